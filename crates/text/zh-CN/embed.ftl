@@ -38,7 +38,6 @@ parameter-poster = 嵌入对话框生成的完整代码
 embedding-title = 嵌入你的文档
 embedding-open = 嵌入…
 embedding-story-hint = 读者可以在你的页面中逐步查看本案例，并在任意一步接手操作集群。
-embedding-run-hint = 将本次运行作为可操作的集群嵌入你的页面，可用的操作由你选择。
 embedding-step = 步骤
 embedding-start = 起点
 embedding-start-moment = 当前时刻

@@ -51,7 +51,7 @@ pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
     let press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
     let buttons =
         if model.has_folded_actions() { None } else { Some(&model.guide.bar.buttons[..]) };
-    action_bar(model.suggested_button().as_ref(), buttons, model.lang, Some(&press))
+    action_bar(model.filled_button().as_ref(), buttons, model.lang, Some(&press))
 }
 
 /// The last action's last command other than a wait. It expands to all commands of the action.

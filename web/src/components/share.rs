@@ -1,14 +1,17 @@
-//! The Share dialog: it offers the run as a link, an embed, a lesson, a file or an export, and
-//! opens a run from a file or from pasted text.
+//! The Share dialog: it offers the run as a link, a picture or an embed. A fold has the rest: it
+//! makes a lesson, a file or an export, and opens a run from a file or from pasted text.
 
+use figure::drawing::SceneView;
 use text::{Lang, text};
-use view::export::share::describe_link_length;
+use view::export::share::{LINK_LIMIT, describe_link_length};
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use super::cluster::{cluster_letter, release_name};
 use super::send_on_event;
 use crate::effects::share as files;
-use crate::model::share::{AddressMsg, ExportFormat, SHARE_DIALOG_ID, ShareDialog, ShareMsg};
+use crate::model::share::{
+    AddressMsg, ExportFormat, LinkDestination, SHARE_DIALOG_ID, ShareDialog, ShareMsg,
+};
 use crate::model::{LayoutMode, Model, Msg, ScreenMsg};
 
 pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
@@ -31,7 +34,7 @@ pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The open dialog's heading, and a section for each way to share or open a run.
+/// The open dialog's heading, its picture, the three usual ways to share, and a fold for the rest.
 fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let share = &model.share;
@@ -45,80 +48,143 @@ fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
                     { "✕" }
                 </button>
             </div>
+            <div class="share-preview"><SceneView drawing={share.preview.clone()} /></div>
+            if model.can_share_start() { { destination_choice(model, send) } }
+            { main_buttons(model, send) }
+            { link_status(model, share) }
+            <details class="share-more" open={model.mode == LayoutMode::Lab}>
+                <summary data-testid="share-more">{ lang.text("share-more") }</summary>
+                { link_section(model, share, send) }
+                { file_section(model, send) }
+                { lesson_section(model, send) }
+                { export_section(model, send) }
+                { open_section(model, share, send) }
+            </details>
             <p class="share-hint">{ lang.text("share-intro") }</p>
-            { link_section(model, share, send) }
-            { embed_section(model) }
-            { lesson_section(model, send) }
-            { file_section(model, send) }
-            { export_section(model, send) }
-            { open_section(model, share, send) }
         </>
     }
 }
 
-/// The run's link with buttons that copy it, or the reason why the run has no link. A run that also
-/// has a short address gets a second button for that.
-fn link_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Html {
+/// The choice of whether the link opens the shown moment or the start of the tour.
+fn destination_choice(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let option = |destination, name_key: &'static str, hint_key| {
+        let msg = Msg::Share(ShareMsg::SetDestination(destination));
+        html! {
+            <label>
+                <input type="radio" name="share-destination" data-testid={name_key}
+                    checked={model.share.destination == destination}
+                    onchange={send_on_event(send, msg)} />
+                <b>{ lang.text(name_key) }</b>{ " " }<span>{ lang.text(hint_key) }</span>
+            </label>
+        }
+    };
+    html! {
+        <div class="share-destination" role="radiogroup"
+            aria-label={lang.text("share-destination")}>
+            { option(LinkDestination::Moment, "share-moment", "share-moment-hint") }
+            { option(LinkDestination::Start, "share-start", "share-start-hint") }
+        </div>
+    }
+}
+
+/// The buttons that copy the link, save the picture and embed the run.
+fn main_buttons(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="share-main">
+            if model.share.link_error.is_none() {
+                <button type="button" class="primary" data-testid="copy-link"
+                    onclick={send_on_event(send, Msg::Share(ShareMsg::CopyLink))}>
+                    { model.lang.text("share-copy-link") }
+                </button>
+            }
+            { export_button(ExportFormat::Png, model, send) }
+            { embed_button(model) }
+        </div>
+    }
+}
+
+/// Says whether the link was copied, and shows it if it was not. Also warns of a link that is too
+/// long, or says why the run has none.
+fn link_status(model: &Model, share: &ShareDialog) -> Html {
     let lang = model.lang;
     if let Some(reason) = &share.link_error {
-        return html! {
-            <section>
-                <h3>{ lang.text("share-links") }</h3>
-                <p class="share-refused" data-testid="no-link">{ reason.get(lang) }</p>
-            </section>
-        };
+        return html! { <p class="share-refused" data-testid="no-link">{ reason.get(lang) }</p> };
     }
-    let copy_status = share.copied.map(|copied| match copied {
-        true => lang.text("share-copied"),
-        false => lang.text("share-not-copied"),
-    });
+    let status = match share.copied {
+        Some(true) => lang.text("share-copied"),
+        Some(false) => lang.text("share-not-copied"),
+        None => "",
+    };
+    let has_failed = share.copied == Some(false);
+    html! {
+        <>
+            <p class={classes!("share-copied", has_failed.then_some("failed"))} role="status"
+                data-testid="share-copied">{ status }</p>
+            if has_failed { { link_field(share, lang) } }
+            if is_too_long(share) { { link_length(share, lang) } }
+        </>
+    }
+}
+
+fn is_too_long(share: &ShareDialog) -> bool {
+    share.chosen_link().chars().count() > LINK_LIMIT
+}
+
+fn link_field(share: &ShareDialog, lang: Lang) -> Html {
+    html! {
+        <input id="share-link" class="share-link" type="text" readonly=true
+            value={share.chosen_link().to_owned()} aria-label={lang.text("share-link-field")}
+            data-testid="share-link" />
+    }
+}
+
+fn link_length(share: &ShareDialog, lang: Lang) -> Html {
+    html! {
+        <p class="share-hint" data-testid="share-length">
+            { describe_link_length(share.chosen_link().chars().count(), lang) }
+        </p>
+    }
+}
+
+/// The link and its length, unless [`link_status`] shows them, and the button for a short address.
+fn link_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    if share.link_error.is_some() {
+        return Html::default();
+    }
     html! {
         <section>
             <h3>{ lang.text("share-links") }</h3>
-            <input id="share-link" class="share-link" type="text" readonly=true
-                value={share.link.clone()} aria-label={lang.text("share-link-field")}
-                data-testid="share-link" />
-            <p class="share-hint" data-testid="share-length">
-                { describe_link_length(share.link.chars().count(), lang) }
-            </p>
-            <div class="share-row">
-                { message_button("share-copy-link", "copy-link", ShareMsg::CopyLink, model, send) }
-                if share.short_address.is_some() {
+            if share.copied != Some(false) { { link_field(share, lang) } }
+            if !is_too_long(share) { { link_length(share, lang) } }
+            if share.short_address.is_some() {
+                <div class="share-row">
                     { message_button("share-copy-address", "copy-address", ShareMsg::CopyAddress,
                         model, send) }
-                }
-            </div>
-            if share.short_address.is_none() {
+                </div>
+            } else {
                 <p class="share-hint">{ lang.text("share-no-address") }</p>
             }
-            <p class="share-copied" role="status" data-testid="share-copied">
-                { copy_status.unwrap_or_default() }
-            </p>
         </section>
     }
 }
 
 /// The button for the site's embed dialog, which reads the run and its static preview pictures
 /// (`posters`) from the button's attributes. Empty if the run has no link.
-fn embed_section(model: &Model) -> Html {
+fn embed_button(model: &Model) -> Html {
     // The link's fragment holds the run.
     let Some((_, run)) = model.share.link.split_once('#') else { return Html::default() };
-    let lang = model.lang;
     let scenario = model.run().scenario();
     let [wide, narrow] = model.share.posters.clone();
     html! {
-        <section class="share-embed">
-            <h3>{ lang.text("embedding-title") }</h3>
-            <p class="share-hint">{ lang.text("embedding-run-hint") }</p>
-            <div class="share-row">
-                <button type="button" aria-haspopup="dialog" data-embed={scenario.id.clone()}
-                    data-run={run.to_owned()} data-wide={wide} data-narrow={narrow}
-                    data-en={scenario.title.get(Lang::En).to_owned()}
-                    data-zh={scenario.title.get(Lang::Zh).to_owned()}>
-                    { lang.text("embedding-open") }
-                </button>
-            </div>
-        </section>
+        <button type="button" class="share-embed" aria-haspopup="dialog"
+            data-embed={scenario.id.clone()} data-run={run.to_owned()}
+            data-wide={wide} data-narrow={narrow}
+            data-en={scenario.title.get(Lang::En).to_owned()}
+            data-zh={scenario.title.get(Lang::Zh).to_owned()}>
+            { model.lang.text("embedding-open") }
+        </button>
     }
 }
 
@@ -159,6 +225,8 @@ fn file_section(model: &Model, send: &Callback<Msg>) -> Html {
 fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let cluster_count = model.frame.clusters.len();
+    // The picture has its button above the fold.
+    let formats = ExportFormat::ALL.into_iter().filter(|format| *format != ExportFormat::Png);
     html! {
         <section>
             <h3>{ lang.text("share-exports") }</h3>
@@ -183,24 +251,22 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
                         }
                     }) }
                 </div>
-                { for ExportFormat::ALL.map(|format| {
-                    let (label_key, id) = export_key_and_id(format);
-                    message_button(label_key, id, ShareMsg::Export(format), model, send)
-                }) }
+                { for formats.map(|format| export_button(format, model, send)) }
             </div>
         </section>
     }
 }
 
-/// The text key of a format's button, and its test ID.
-fn export_key_and_id(format: ExportFormat) -> (&'static str, &'static str) {
-    match format {
+/// The button that downloads the run in this format.
+fn export_button(format: ExportFormat, model: &Model, send: &Callback<Msg>) -> Html {
+    let (label_key, test_id) = match format {
         ExportFormat::Svg => ("share-save-svg", "save-svg"),
         ExportFormat::Png => ("share-save-png", "save-png"),
         ExportFormat::Mermaid => ("share-save-mermaid", "save-mermaid"),
         ExportFormat::Itf => ("share-save-itf", "save-itf"),
         ExportFormat::Shiviz => ("share-save-shiviz", "save-shiviz"),
-    }
+    };
+    message_button(label_key, test_id, ShareMsg::Export(format), model, send)
 }
 
 /// The section that opens a run from a chosen file or from pasted text, and says why if it cannot.

@@ -79,6 +79,8 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     } else if model.notice == Some(Notice::PausedWhileQuiet) {
         // The clock has stopped because nothing new has happened for a long time.
         return html! { <span role="status">{ lang.text("paused-quiet") }</span> };
+    } else if model.is_shared_run_paused() {
+        (lang.text("share-paused").into(), None)
     } else if pace.is_in_slow_motion(now) && model.follows_events() {
         (lang.text("pace-slowed").into(), None)
     } else if model.is_between_lesson_steps() {

@@ -12,7 +12,7 @@ use web_sys::{
     HtmlDialogElement, HtmlImageElement, HtmlInputElement, HtmlTextAreaElement, Url,
 };
 
-use super::{element_by_id, when_settled};
+use super::{defer, element_by_id, when_settled};
 use crate::model::file::{FileReadError, FileText, MAX_READ_BYTES};
 use crate::model::share::Address;
 
@@ -51,25 +51,29 @@ pub(crate) fn copy_to_clipboard(text: &str, callback: impl Fn(bool) + 'static) {
     // The clipboard exists only in a secure context, such as HTTPS.
     let clipboard = web_sys::window().map(|window| window.navigator().clipboard());
     let Some(clipboard) = clipboard.filter(|clipboard| !clipboard.is_undefined()) else {
-        select_link_field();
-        return callback(false);
+        callback(false);
+        return select_link_field();
     };
     // The promise resolves with `undefined`, or is rejected with an error.
     when_settled(&clipboard.write_text(text), move |result| {
         let copied = result.is_undefined();
+        callback(copied);
         if !copied {
             select_link_field();
         }
-        callback(copied);
     });
 }
 
+/// Selects the link in the next turn, when the page has drawn its field.
 fn select_link_field() {
-    let field =
-        element_by_id("share-link").and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
-    if let Some(field) = field {
-        field.select();
-    }
+    defer(0, || {
+        let field =
+            element_by_id("share-link").and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
+        if let Some(field) = field {
+            let _ = field.focus();
+            field.select();
+        }
+    });
 }
 
 /// Offers `text` as a download with the file name `name`.

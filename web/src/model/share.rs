@@ -4,11 +4,15 @@
 
 mod export;
 
+use std::rc::Rc;
+
+use figure::drawing::Drawing;
 use scenario::{OpenedRun, SavedRun, Scenario, Text};
 use sim::Millis;
 use view::Lang;
 use view::state::timeline::Frame;
 
+use super::clock::PlayMode;
 use super::file::FileText;
 use super::runs::{RunKind, Runs};
 use super::{Effect, Update, journal};
@@ -18,7 +22,8 @@ pub(crate) use export::ExportFormat;
 pub(crate) enum ShareMsg {
     Show,
     Closed,
-    /// Copy the link, and put it into the address bar.
+    SetDestination(LinkDestination),
+    /// Copy the link. One to the shown moment is also put into the address bar.
     CopyLink,
     CopyAddress,
     /// Reports whether copying to the clipboard has worked.
@@ -32,6 +37,16 @@ pub(crate) enum ShareMsg {
     OpenPasted,
     /// A file was chosen: its name and its text.
     FileChosen(String, FileText),
+}
+
+/// The place at which a shared link opens.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum LinkDestination {
+    /// The run, at the shown moment.
+    #[default]
+    Moment,
+    /// The start of the tour, which is the front page itself.
+    Start,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -69,8 +84,13 @@ pub(crate) struct ShareDialog {
     pub(crate) page: String,
     /// The run that an embed was opened with. Its reader can neither undo nor lose it.
     pub(super) embedded_run: Option<SavedRun>,
-    /// The link as it was when the dialog was opened.
+    /// The link to the run, as it was when the dialog was opened.
     pub(crate) link: String,
+    pub(crate) destination: LinkDestination,
+    /// The scene at the moment that is shared.
+    pub(crate) preview: Rc<Drawing>,
+    /// How the clock ran before the dialog paused it; `None` if it stood still.
+    pub(super) interrupted_mode: Option<PlayMode>,
     /// Why the run has no link.
     pub(crate) link_error: Option<Text>,
     /// The short, readable address, if a query can express the run.
@@ -108,6 +128,8 @@ pub(super) enum ShareRequest {
     Effects(Vec<Effect>),
     /// Pause, draw the posters, and show the dialog.
     ShowDialog,
+    /// Let the clock run as it did before the dialog was shown.
+    Resume(PlayMode),
     /// Download the shown scene as a PNG slide with this file name.
     SaveSlide(String),
     OpenRun(Box<OpenedRun>, RunKind),
@@ -121,7 +143,20 @@ impl ShareDialog {
         let mut effects = Vec::new();
         match msg {
             ShareMsg::Show => return self.open(context),
-            ShareMsg::Closed => self.is_open = false,
+            ShareMsg::Closed => {
+                self.is_open = false;
+                self.destination = LinkDestination::Moment;
+                if let Some(mode) = self.interrupted_mode.take() {
+                    return ShareRequest::Resume(mode);
+                }
+            }
+            ShareMsg::SetDestination(destination) => {
+                self.destination = destination;
+                self.copied = None;
+            }
+            ShareMsg::CopyLink if self.destination == LinkDestination::Start => {
+                effects.push(Effect::CopyToClipboard(self.page.clone()));
+            }
             ShareMsg::CopyLink => {
                 // An open dialog has made its link already.
                 if !self.is_open {
@@ -163,6 +198,14 @@ impl ShareDialog {
             }
         }
         ShareRequest::Effects(effects)
+    }
+
+    /// The link to the destination that the visitor has chosen.
+    pub(crate) fn chosen_link(&self) -> &str {
+        match self.destination {
+            LinkDestination::Moment => &self.link,
+            LinkDestination::Start => &self.page,
+        }
     }
 
     /// Prepares the run's link and its short address, and asks the page to show the dialog.

@@ -21,6 +21,9 @@ const CURE_SPEED_INDEX: usize = 3;
 /// The sizes of an embed's static pictures: for a wide screen, and for a phone.
 const POSTER_SIZES: [(u32, u32); 2] = [(616, 330), (296, 560)];
 
+/// The size for which the dialog's picture is laid out. It has room for two releases.
+const PREVIEW_SIZE: Size = Size::new(680, 330);
+
 impl Model {
     /// Passes a message to the share dialog, and carries out its request.
     pub(super) fn handle_share(&mut self, msg: ShareMsg) -> Update {
@@ -34,11 +37,20 @@ impl Model {
         let effects = match self.share.update(msg, &mut context) {
             ShareRequest::Effects(effects) => effects,
             ShareRequest::ShowDialog => {
+                if self.playback.clock.is_playing() {
+                    self.share.interrupted_mode = Some(self.playback.clock.mode);
+                }
                 self.playback.clock.mode = PlayMode::Paused;
                 // The dialog offers static pictures of the scene, without a heading or a caption.
                 let sizes = POSTER_SIZES.map(|(width, height)| Size::new(width, height));
                 self.share.posters = sizes.map(|size| svg_file("", "", &self.still_drawing(size)));
+                self.share.preview = Rc::new(self.still_drawing(PREVIEW_SIZE));
                 vec![Effect::ShowDialog(SHARE_DIALOG_ID)]
+            }
+            ShareRequest::Resume(mode) => {
+                self.playback.clock.mode = mode;
+                self.guide.pace.reset_idle_timer();
+                Vec::new()
             }
             ShareRequest::SaveSlide(name) => {
                 let scene = self.still_drawing(SLIDE_SCENE_SIZE);
@@ -59,6 +71,18 @@ impl Model {
             }
         };
         Update { redraw: true, effects }
+    }
+
+    /// Whether the share dialog offers a link to the start of the tour.
+    pub(crate) fn can_share_start(&self) -> bool {
+        self.mode == LayoutMode::Playground && self.is_on_tour()
+    }
+
+    /// Whether the front page shows a run from a link, and its clock has not been started.
+    pub(crate) fn is_shared_run_paused(&self) -> bool {
+        self.mode == LayoutMode::Playground
+            && self.runs.current.is_viewed
+            && !self.playback.clock.is_playing()
     }
 
     pub(crate) fn lab_address(&self) -> String {

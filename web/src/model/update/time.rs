@@ -2,7 +2,7 @@
 //! The *cursor* is the shown moment if that is not the newest. An *incident* is a scenario with
 //! steps that reproduce a failure.
 
-use figure::action_bar::SUGGESTION_BUTTON;
+use figure::action_bar::{SUGGESTION_BUTTON, SuggestedButton};
 use scenario::RunInput;
 use sim::Millis;
 
@@ -37,6 +37,17 @@ impl Model {
             self.invalidate(Derived::Guide);
         }
         Update { redraw: true, effects: vec![self.persist_runs()] }
+    }
+
+    /// The filled button as it is drawn. One that only waits for the cluster would wait for ever in
+    /// a pause, so there it offers to start the clock.
+    pub(crate) fn filled_button(&self) -> Option<SuggestedButton> {
+        let button = self.suggested_button()?;
+        if button.is_waiting && !self.playback.clock.is_playing() {
+            let label = self.lang.text("share-resume").to_owned();
+            return Some(SuggestedButton { label, is_waiting: false });
+        }
+        Some(button)
     }
 
     /// Lets the clock run without a fixed end, and restarts the timers that pause it by themselves.
