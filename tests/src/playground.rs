@@ -51,3 +51,10 @@ pub fn skip_to_contrast(browser: &Browser) -> Result<()> {
     browser.find("[data-world='1']")?;
     browser.wait_for_rest()
 }
+
+/// Takes all steps of the first act, so that the ending stands below the repaired cluster.
+pub fn skip_to_ending(browser: &Browser) -> Result<()> {
+    skip_to_contrast(browser)?;
+    take_step(browser, "Repair 8.5.2")?;
+    browser.find(".tour-ending").map(drop)
+}

@@ -426,6 +426,7 @@ impl App {
                 Effect::FocusPicture => effects::defer(0, screen::focus_picture),
                 Effect::ScrollToPicture => screen::scroll_to_top(),
                 Effect::ScrollTo(id) => screen::scroll_to(id),
+                Effect::Reveal(id) => effects::scroll_into_view(id),
                 Effect::PostToParent(line) => screen::post_to_parent(&line),
                 Effect::SetBarHeight(height) => screen::set_bar_height(height),
                 Effect::OpenTab(address) => screen::open_tab(&address),

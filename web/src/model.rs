@@ -308,6 +308,8 @@ pub(crate) enum Effect {
     ScrollToPicture,
     /// Scroll to the element of this ID, and give it the focus.
     ScrollTo(&'static str),
+    /// Scroll just far enough to show the element of this ID, if there is one.
+    Reveal(&'static str),
     /// Post a line to the page that embeds this frame.
     PostToParent(String),
     /// Keep this many pixels below the scene for the controls, as the story around the frame does.

@@ -66,9 +66,18 @@ const INCIDENTS: &[&str] = &[
 const CLUSTERS: &[LibraryFile] = scenarios!["clusters", "own-cluster", "playground"];
 
 /// The front page's tour, in order. A file with a `cause` begins an *act* (a chapter of the tour),
-/// and a file without one continues the previous act.
-const TOUR: &[LibraryFile] =
-    scenarios!["tour", "tour-replica", "tour-lookups", "tour-lookups-cure", "tour-check"];
+/// and a file without one continues the previous act. [`TOUR_EXPERIMENT`] belongs to no act.
+const TOUR: &[LibraryFile] = scenarios![
+    "tour",
+    "tour-replica",
+    "tour-lookups",
+    "tour-lookups-cure",
+    "tour-check",
+    "tour-no-slow-link",
+];
+
+/// The ID of the tour's file that repeats the first act without its slow link.
+pub const TOUR_EXPERIMENT: &str = "tour-no-slow-link";
 
 /// The IDs of the lessons, sorted.
 pub const LESSONS: &[&str] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));

@@ -186,7 +186,7 @@ fn tour_has_its_ending_without_a_network() -> Result<()> {
         wait_until_kept(browser, "pictures/tour-replica-card.svg", 1)?;
         disconnect(browser, site)?;
         tests::page::reload(browser)?;
-        tests::playground::skip_to_contrast(browser)?;
+        tests::playground::skip_to_ending(browser)?;
         wait_for_cards(browser, ".tour-ending img")
     })
 }

@@ -173,10 +173,10 @@ fn look_at_playground(browser: &Browser, setting: &Setting, look_at: LookAt<'_>)
     setting.dress(browser)?;
     look_at("the playground at its start");
     SETTINGS[0].dress(browser)?;
-    playground::skip_to_contrast(browser)?;
+    playground::skip_to_ending(browser)?;
     playground::pause(browser)?;
     setting.dress(browser)?;
-    look_at("the bug beside its fix");
+    look_at("the repaired release beside the fixed one");
     for (view, opener, opened) in [
         ("the menu of a store", part(0, "store:5"), "[role=menu]"),
         ("the causes", "#why-sentence".to_owned(), "[data-testid=why-summary]"),

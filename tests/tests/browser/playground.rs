@@ -61,7 +61,8 @@ fn journey_tour_three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Resu
 fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
     let browser = Browser::blank()?;
     playground::open(&browser)?;
-    playground::skip_to_contrast(&browser)?;
+    playground::skip_to_ending(&browser)?;
+    wait_for_text(&browser, DRAWN, "repaired by you")?;
     browser.click_at(SUGGESTION)?;
     browser.find(".tour-ending:focus")?;
     browser.wait_for_count(".tour-ending li:has(img, p)", 3)?;
@@ -79,6 +80,71 @@ fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
     }
     wait_for_text(&browser, ".tour-ending", view::Lang::En.text("tour-seen-all"))?;
     wait_for_text(&browser, ".tour-ending .strip-summary", "so install 8.5.8")?;
+    wait_for_text(&browser, ".tour-ending .says-yes mark", "avoid 8.5.7")?;
+    wait_for_text(&browser, ".tour-ending .strip-avoid", "can cause an outage")?;
+
+    browser.test_id("without-slow-link")?.click()?;
+    playground::skip_to_contrast(&browser)?;
+    wait_for_text(&browser, HEADLINE, "the bug did not strike")?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn on_a_phone_the_ending_shows_the_next_card_with_its_button() -> Result<()> {
+    let Some(browser) = crate::touch::phone()? else { return Ok(()) };
+    playground::open(&browser)?;
+    playground::skip_to_ending(&browser)?;
+    let is_in_window = "const card = document.querySelector(arguments[0]).closest('li');
+        const { top, bottom } = card.getBoundingClientRect();
+        return top >= 0 && bottom <= innerHeight;";
+    let goes_to = |button: &str| {
+        browser.tap(SUGGESTION)?;
+        ensure!(browser.execute(is_in_window, &[json!(button)])? == true, "{button} is hidden");
+        browser.tap(button)
+    };
+    goes_to("[data-testid=act-1].primary")?;
+    for words in ["Remove store 502", "newest release", "proposed fix", "Restart TiKV 5"] {
+        playground::take_step(&browser, words)?;
+    }
+    goes_to("[data-testid=act-3].primary")
+}
+
+#[test]
+fn the_replay_of_a_found_difference_shows_one_region_and_leads_back() -> Result<()> {
+    let browser = Browser::blank()?;
+    playground::open(&browser)?;
+    playground::skip_to_ending(&browser)?;
+    browser.find(".tour-links > button")?.click()?;
+    browser.find("#hunt-next")?.click()?;
+    let next = "[data-testid=next-step]";
+    wait_for_text(&browser, next, "Back to the tour")?;
+    browser.find("[data-touch='distance:region'][aria-pressed=true]")?;
+    browser.click_at(next)?;
+    browser.find(".tour-ending:focus")?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn share_has_one_picture_and_shows_the_link_only_without_a_clipboard() -> Result<()> {
+    let browser = Browser::blank()?;
+    playground::open(&browser)?;
+    browser.execute("Object.defineProperty(navigator, 'clipboard', { value: undefined })", &[])?;
+    browser.test_id("open-share")?.send_keys(tests::page::ENTER)?;
+    browser.find("#share .share-preview svg.picture")?;
+    let shows_link = "return document.querySelector('#share-link').checkVisibility()";
+    ensure!(browser.execute(shows_link, &[])? == false, "the link is not folded away");
+
+    tab_to(&browser, "[data-testid=share-moment]")?;
+    browser.test_id("share-start")?.click()?;
+    tab_to(&browser, "[data-testid=copy-link]")?;
+    browser.press(ENTER)?;
+    let is_selected = "const link = document.querySelector('#share-link');
+        return link.checkVisibility() && link.value === location.origin + location.pathname
+            && link.selectionEnd - link.selectionStart === link.value.length;";
+    browser.wait_until("the selected link", || Ok(browser.execute(is_selected, &[])? == true))?;
+
+    browser.press(ESCAPE)?;
+    browser.find("[data-testid=play][aria-label=Pause]")?;
     ensure_no_errors(&browser)
 }
 

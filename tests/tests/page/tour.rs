@@ -1,12 +1,13 @@
 //! The tour's words are true of its runs, however long the visitor takes between two clicks, and
 //! its frames move from one scene to the next.
 
+use explore::Comparison;
 use figure::Story;
 use figure::drawing::{Color, Drawing, Movement, Shape, svg_file};
 use scenario::{ConsoleOutcome, Run, RunInput, SavedRun, library};
 use sim::health::HealthScope;
 use sim::ids::{MINUTE, SECOND};
-use sim::{StoreId, TableId};
+use sim::{RegionId, Release, StoreId, TableId};
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::{ClusterView, Lang, Projector};
 
@@ -85,6 +86,125 @@ fn three_clicks_show_why_the_replica_stays_away_at_any_pace() {
 }
 
 #[test]
+fn the_repair_brings_the_replica_back_and_leaves_the_fixed_release_alone() {
+    let learner_in_fixed = |run: &Run| {
+        let view = &views(run)[1];
+        let row = view.matrix.row(RegionId(60)).expect("the Region stays");
+        let mut members = view.matrix.members(row);
+        members.find(|(_, store)| store.id == StoreId(503)).map(|(cell, _)| cell.member)
+    };
+    for pause in [0, 1_900, 25_000, 11 * MINUTE] {
+        let (mut run, _) = clicked("tour-replica", pause);
+        let learner = learner_in_fixed(&run);
+        run.start_step(4);
+        run.finish_script();
+        let sides = drawings(&run, 4);
+        for side in &sides {
+            assert_shows(side, &["100%", "New learner", "so I added one"], pause);
+            assert!(side.texts().all(|text| text != "502" && text != "Dead"), "pause {pause}");
+        }
+        assert!(learner.is_some() && learner_in_fixed(&run) == learner, "pause {pause}");
+    }
+}
+
+#[test]
+fn without_the_slow_link_the_learner_survives_at_any_pace() {
+    // The load writes once a second. Some of these clicks come while a write is under way.
+    for pause in (498..506).chain([0, 25_000, 11 * MINUTE]) {
+        let (run, beats) = clicked(library::TOUR_EXPERIMENT, pause);
+        let mut texts = beats.iter().flatten().flat_map(Drawing::texts);
+        let untrue = texts
+            .find(|text| ["Dead", "ahead", "slow link"].iter().any(|word| text.contains(word)));
+        assert_eq!(untrue, None, "pause {pause}");
+        for view in views(&run) {
+            assert_eq!(view.totals.lost_writes, 0, "pause {pause}");
+        }
+        assert_shows(&beats[3][0], &["100%"], pause);
+        assert!(beats[3].iter().flat_map(Drawing::texts).all(|text| text != "New learner"));
+    }
+}
+
+#[test]
+fn the_three_causes_have_the_same_names_and_order_everywhere() {
+    let acts = library::tour_ids().filter_map(library::load).filter(|part| !part.causes.is_empty());
+    let names: Vec<_> = acts.map(|act| act.title).collect();
+    let incident = library::load("tikv-18440").expect("it is in the library");
+    assert_eq!((names.len(), incident.causes.len()), (3, 3));
+
+    for (lang, pages) in [
+        (Lang::En, ["README.md", "docs/playground.md"]),
+        (Lang::Zh, ["docs/zh/README.md", "docs/zh/playground.md"]),
+    ] {
+        for (name, cause) in names.iter().zip(&incident.causes) {
+            assert!(cause.text.get(lang).starts_with(name.get(lang)), "{}", cause.text.get(lang));
+        }
+        for page in pages {
+            let text = std::fs::read_to_string(tests::project::root().join(page));
+            let text = text.expect("the page exists").replace('\n', " ").to_lowercase();
+            let place = |name: &scenario::Text| text.find(&name.get(lang).to_lowercase());
+            let places: Vec<_> = names.iter().map(place).collect();
+            assert!(places[0].is_some() && places.is_sorted(), "{page}: {places:?}");
+        }
+    }
+}
+
+#[test]
+fn only_the_bar_of_releases_warns_of_8_5_7() {
+    let act = library::load("tour-replica").expect("it is in the library");
+    let questions = Comparison::for_first_act().question_views(&act, &act.releases, Lang::En);
+    let rows = questions.iter().flat_map(|question| &question.rows);
+    let avoided: Vec<_> = rows.filter_map(|row| Some((row.name.as_str(), row.avoided?))).collect();
+    assert_eq!(avoided, [("8.5", (Release::V8_5_7, "tikv-19980"))]);
+    for id in library::tour_ids() {
+        assert!(library::source_text(id).is_some_and(|text| !text.contains("8.5.7")), "{id}");
+    }
+}
+
+#[test]
+fn the_names_of_pds_lists_keep_a_chinese_word_on_one_line() {
+    let story = Story::from_scenario(&library::load("tour-check").expect("it is in the library"));
+    for moment in &story.moments {
+        for size in [SIZE, Size::new(1_196, 440), Size::new(366, 508)] {
+            assert!(moment.drawing(size, Lang::Zh).texts().all(|line| line != "员"), "{size:?}");
+        }
+    }
+}
+
+#[test]
+fn the_releases_part_and_join_without_colliding() {
+    let story = Story::from_scenario(&library::load("tour-replica").expect("it is in the library"));
+    let [single, split] = [2, 3].map(|step| story.moments[step].drawing(SIZE, Lang::En));
+    let places_of_names = |drawing: &Drawing| -> Vec<_> {
+        let visible = drawing.items.iter().filter(|item| item.opacity > 0.0);
+        let texts = visible.filter_map(|item| match &item.shape {
+            Shape::Text(text) => Some(text),
+            Shape::Box(..) | Shape::Glyph(..) | Shape::Curve(_) | Shape::Tear(_) => None,
+        });
+        texts
+            .filter(|text| text.content.starts_with("TiKV 8.5"))
+            .map(|text| text.position.1)
+            .collect()
+    };
+    let resting_places = [places_of_names(&single), places_of_names(&split)].concat();
+
+    for (before, after) in [(&single, &split), (&split, &single)] {
+        let movement = Movement::between(before, after);
+        for tenth in 0..10 {
+            let frame = movement.frame(f64::from(tenth) / 10.0);
+            let is_at_rest = |y: &f64| resting_places.iter().any(|rest| (rest - y).abs() < 1.0);
+            assert!(places_of_names(&frame).iter().all(is_at_rest), "{tenth}: a name slides");
+
+            // The second panel shows only while the first keeps to its half.
+            let visible = || frame.items.iter().filter(|item| item.opacity > 0.0);
+            let crosses_middle = visible().filter(|item| item.panel_index() == 0).any(|item| {
+                matches!(item.shape, Shape::Box(area, _) if area.span.right() > frame.width / 2.0)
+            });
+            assert!(!crosses_middle || visible().all(|item| item.panel_index() == 0), "{tenth}");
+        }
+    }
+}
+
+#[test]
 fn the_second_act_counts_the_same_lookups_and_ends_them() {
     for pause in [0, 40 * SECOND] {
         let (run, beats) = clicked("tour-lookups", pause);
@@ -115,8 +235,12 @@ fn the_third_act_holds_the_change_back_and_repairs_the_table() {
         let (run, beats) = clicked("tour-check", pause);
         assert_shows(&beats[0][0], &["Members of Region 60", "502 Tombstone 5 5 503 503"], pause);
         assert_shows(&beats[1][0], &["502 No record 5 5 503 503"], pause);
-        assert_shows(&beats[2][0], &["Accepted", "Dead"], pause);
-        assert_shows(&beats[2][1], &["Held back", "Health check: no record of 502"], pause);
+        assert_shows(&beats[2][0], &["Hangs", "Dead"], pause);
+        assert_shows(&beats[2][1], &["Warned", "no record of 502, and 503 is dead"], pause);
+        let is_check_frame = |item: &&figure::drawing::DrawingItem| {
+            matches!(item.shape, Shape::Box(..)) && item.colors().eq([Color::Warn])
+        };
+        assert_eq!(beats[2][1].items.iter().filter(is_check_frame).count(), 2, "pause {pause}");
         assert_shows(&beats[3][0], &["it knows 5 5 503 503"], pause);
         let is_repaired =
             |view: &ClusterView| view.tables[0].is_tiflash_ready() && view.totals.dead_peers == 0;

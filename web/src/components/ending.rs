@@ -10,7 +10,7 @@ use yew::{Callback, Html, classes, html};
 use super::difference_search::search_button;
 use super::send_on_event;
 use crate::model::release_comparison::ComparisonMsg;
-use crate::model::tour::{ENDING_ID, TourMsg};
+use crate::model::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
 use crate::model::{Model, Msg};
 
 /// A card for each act, the first act's outcome in every release, and links that lead further.
@@ -46,7 +46,7 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="tour-links">
                 { search_button(model, if next_unseen.is_none() { "primary" } else { "" }, send) }
                 <button type="button" data-testid="without-slow-link"
-                    onclick={send_on_event(send, TourMsg::WithoutSlowLink.into())}>
+                    onclick={send_on_event(send, TourMsg::Open(Tour::experiment()).into())}>
                     { lang.text("tour-without-link") }
                 </button>
                 if let Some(root) = root {
@@ -77,18 +77,25 @@ fn act_card(
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
+    let lacks_replica =
+        model.cluster_view(0).matrix.rows.iter().any(|row| row.lacks_tiflash_replica);
     let (label_key, msg) = if is_next {
         ("tour-next", TourMsg::Open(act))
     } else if !model.tour.has_seen(act) {
         ("tour-see", TourMsg::Open(act))
-    } else if act == 0 && model.tour_part() == Some(0) {
-        // The first act is still on the screen, so the visitor can leave the tour to repair it.
+    } else if act == 0
+        && model.tour_part() == Some(0)
+        && model.run().next_step().is_none()
+        && lacks_replica
+    {
+        // The first act's bug is on the screen, so the visitor can leave the tour to repair it.
         ("tour-repair", TourMsg::Leave)
     } else {
         ("tour-again", TourMsg::Open(act))
     };
     html! {
-        <li key={act}>
+        <li key={act} id={is_next.then_some(NEXT_CARD_ID)}
+            class={classes!(model.tour.has_seen(act).then_some("seen"))}>
             if let Some(root) = model.screen.site_root.as_deref() {
                 <img alt="" width="359" height="249"
                     src={format!(

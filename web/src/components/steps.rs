@@ -7,6 +7,7 @@ use yew::{Callback, Html, classes, html};
 use super::send_on_event;
 use super::with_inline_code;
 use crate::model::exercise::turn_start;
+use crate::model::tour::TourMsg;
 use crate::model::{Model, Msg};
 
 /// The numbered steps with "Play all", the current step's caption, and the optional steps.
@@ -33,10 +34,20 @@ pub(crate) fn step_navigation(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The button that plays the next step. Its label also says when the steps begin or are done.
+/// If the visitor has come from the tour, it then leads back there.
 pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
     // The steps are over when there is neither one to play again nor one that has not started.
     let is_over = model.next_played_step().is_none() && run.next_step().is_none();
+    if is_over && run.is_idle() && model.saved_tour_run().is_some() {
+        return html! {
+            <button type="button" class="primary next-step" data-testid="next-step"
+                onclick={send_on_event(send, TourMsg::Return.into())}>
+                { model.lang.text("tour-return") }
+            </button>
+        };
+    }
+
     let label_key = if !is_over && model.is_paused_at_start() {
         "steps-begin"
     } else if is_over && run.is_idle() {

@@ -23,7 +23,7 @@ pub(crate) fn tour_row(model: &Model, send: &Callback<Msg>) -> Html {
         model.mode == LayoutMode::Lab || (model.mode == LayoutMode::Playground && model.can_undo());
     html! {
         <>
-            if model.is_tour_scenario() {
+            if model.is_tour_scenario() || model.saved_tour_run().is_some() {
                 <button type="button" class="screen-link" data-testid="tour-return"
                     onclick={send_on_event(send, TourMsg::Return.into())}>
                     { lang.text("tour-return") }

@@ -133,11 +133,13 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Whether the run consists of all steps of the tour's first act, and nothing else.
+    /// Whether the run consists of all steps of the tour's first act, and nothing else. A run
+    /// with the repair does not show the chart's answers any more.
     fn is_run_of_first_act(&self) -> bool {
         let record = self.runs.current.record();
+        let steps = self.runs.current.scenario.steps.iter().filter(|step| !step.optional);
         self.tour_part() == Some(0)
-            && record.inputs.len() == self.runs.current.scenario.steps.len()
+            && record.inputs.len() == steps.count()
             && record.inputs.iter().all(|input| matches!(input.action, RunInput::StartStep(_)))
     }
 

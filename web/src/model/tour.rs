@@ -1,33 +1,35 @@
 //! The tour of the front page. It has several *acts*, each of one or more *parts*; a part is a
 //! scenario file. Each click plays the next step. Any other action leaves the tour for free play,
 //! and one click returns to it. Below the picture, the *ending* sums up the acts that were seen.
+//! It also offers the *experiment*, a part outside the acts that leaves the bug's trigger out.
 //! The *filled button* is the action bar's highlighted one, which continues the tour.
 
 use std::cell::OnceCell;
 
 use scenario::{RunInput, RunRecord, Scenario, library};
-use view::guide::restore_links;
-use view::state::links::LinkFault;
 
-use super::menu::MenuAnchor;
 use super::refresh::Derived;
 use super::session::{AfterReplay, compared_clusters};
-use super::{Effect, InputSubmission, LayoutMode, Model, Update};
+use super::{BranchMsg, Effect, InputSubmission, LayoutMode, Model, Update};
 
 /// The ID of the ending's element.
 pub(crate) const ENDING_ID: &str = "ending";
+
+/// The ID of the ending's card for the act to see next.
+pub(crate) const NEXT_CARD_ID: &str = "ending-next";
 
 /// A click on a control of the tour, other than the filled button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum TourMsg {
     /// Begin the part at this index.
     Open(usize),
-    /// Take back everything that was done since the last step.
+    /// Take back everything that was done since the last step, or leave another scenario for the
+    /// tour's saved run.
     Return,
     /// Go on from here in free play.
     Leave,
-    /// Begin the first act in free play, without its slow link.
-    WithoutSlowLink,
+    /// Scroll to the ending.
+    ShowEnding,
 }
 
 #[derive(Default)]
@@ -64,8 +66,17 @@ impl Tour {
         self.parts().iter().enumerate().filter(|(_, part)| !part.causes.is_empty())
     }
 
-    /// The index of the first part of the act that `part` belongs to.
+    /// The index of the experiment.
+    pub(crate) fn experiment() -> usize {
+        let index = library::tour_ids().position(|id| id == library::TOUR_EXPERIMENT);
+        index.expect("the experiment is a file of the tour")
+    }
+
+    /// The index of the first part of the act that `part` belongs to. The experiment stands alone.
     pub(crate) fn act_of(&self, part: usize) -> usize {
+        if part == Tour::experiment() {
+            return part;
+        }
         self.acts().map(|(first, _)| first).filter(|first| *first <= part).last().unwrap_or(0)
     }
 
@@ -85,7 +96,8 @@ impl Tour {
 
     /// The index of the next part, if it continues the same act.
     fn continuation(&self, part: usize) -> Option<usize> {
-        self.parts().get(part + 1).is_some_and(|next| next.causes.is_empty()).then_some(part + 1)
+        let next = part + 1;
+        (next < self.parts().len() && self.act_of(next) == self.act_of(part)).then_some(next)
     }
 }
 
@@ -169,6 +181,15 @@ impl Model {
             && !self.tour.seen_acts.is_empty()
     }
 
+    /// The number of the tour's saved run, while the front page shows another scenario, such as a
+    /// difference that the search has found.
+    pub(crate) fn saved_tour_run(&self) -> Option<u32> {
+        if self.mode != LayoutMode::Playground || self.is_tour_scenario() {
+            return None;
+        }
+        self.runs.find_last_saved(|run| run.scenario.is_tour())
+    }
+
     /// Handles a click on the tour's filled button.
     pub(super) fn continue_tour(&mut self, next: TourNext) -> Update {
         match next {
@@ -185,27 +206,31 @@ impl Model {
                 update
             }
             TourNext::Part(part) => self.handle_tour(TourMsg::Open(part)),
-            TourNext::Ending => Update { redraw: true, effects: vec![Effect::ScrollTo(ENDING_ID)] },
+            TourNext::Ending => self.handle_tour(TourMsg::ShowEnding),
         }
     }
 
-    /// Handles a control of the tour. Each starts the clock, and returns to the picture.
+    /// Handles a control of the tour. Unless it leads to the ending, it starts the clock and
+    /// returns to the picture.
     pub(super) fn handle_tour(&mut self, msg: TourMsg) -> Update {
-        self.tour.is_unfolded = false;
         let mut update = match msg {
+            TourMsg::ShowEnding => {
+                // On a phone, the cards stand in a column, and the next one may be out of sight.
+                let effects = vec![Effect::ScrollTo(ENDING_ID), Effect::Reveal(NEXT_CARD_ID)];
+                return Update { redraw: true, effects };
+            }
             TourMsg::Open(part) => self.open_part(part),
-            TourMsg::Return => self.return_to_tour(),
+            TourMsg::Return => match self.saved_tour_run() {
+                Some(number) => return self.reopen_tour_run(number),
+                None => self.return_to_tour(),
+            },
             TourMsg::Leave => {
                 self.tour.has_left = true;
                 self.invalidate(Derived::Guide);
                 Update::redraw()
             }
-            TourMsg::WithoutSlowLink => {
-                let mut update = self.open_part(0);
-                update.effects.extend(self.restore_slow_link().effects);
-                update
-            }
         };
+        self.tour.is_unfolded = false;
         self.play_freely();
         update.effects.extend([
             Effect::ScrollToPicture,
@@ -227,18 +252,17 @@ impl Model {
         update
     }
 
-    /// Restores the slow link with which the first act begins, as a click on that link would.
-    fn restore_slow_link(&mut self) -> Update {
-        let view = self.cluster_view(0);
-        let slow_link =
-            view.matrix.faulty_links.iter().find(|link| matches!(link.fault, LinkFault::Slow(_)));
-        // The link leads to a store, which is its second end.
-        let Some((_, sim::fault::Node::Store(store))) = slow_link.map(|link| link.ends) else {
-            return Update::nothing();
-        };
-        let restore = restore_links(view, store, self.lang);
-        let requests = restore.map(|action| action.requests).unwrap_or_default();
-        self.submit(InputSubmission::Click { requests, only: None, place: MenuAnchor::default() })
+    /// Shows the tour's saved run again, and its ending if the visitor has got that far.
+    fn reopen_tour_run(&mut self, number: u32) -> Update {
+        let mut update = self.handle_branch(BranchMsg::Switch(number));
+        self.finish_replay();
+        self.invalidate(Derived::Guide);
+        self.play_freely();
+        if self.shows_ending() {
+            // The ending is in the document only once the page has been drawn again.
+            update.effects.push(Effect::SendNextTurn(TourMsg::ShowEnding.into()));
+        }
+        update
     }
 
     /// Goes back to the moment before the visitor's first own action, in the tour's own releases.

@@ -704,9 +704,21 @@ impl Run {
                 break;
             };
             self.dequeued_lines += 1;
-            self.execute_request(origin, request, ClusterTarget::All);
+            let target = self.target_of_line(origin, &request);
+            self.execute_request(origin, request, target);
         }
         self.compare_clusters();
+    }
+
+    /// The clusters that a line of the script goes to: all, except for a command of the tour's
+    /// optional step. That repairs the first cluster, and would harm the one with the fix.
+    fn target_of_line(&self, origin: RequestOrigin, request: &Request) -> ClusterTarget {
+        let is_optional = origin.step().is_some_and(|step| self.scenario.steps[step].optional);
+        if is_optional && matches!(request, Request::Command(_)) && self.scenario.is_tour() {
+            ClusterTarget::One(0)
+        } else {
+            ClusterTarget::All
+        }
     }
 
     /// Ends the active wait as not reached, and drops the lines that are queued behind it.

@@ -89,13 +89,13 @@ mod slow {
 
     #[test]
     fn a_release_of_the_ending_is_shown_in_the_first_act_whatever_was_seen_last() {
-        let act =
-            library::tour_ids().filter_map(library::load).next_back().expect("the tour has acts");
+        let act = library::load("tour-check").expect("it is in the library");
         let mut model = Model::new(act, &[Release::V8_5_2, Release::Proposed]);
         model.mode = LayoutMode::Playground;
         replay(&mut model);
         send(&mut model, ComparisonMsg::ChooseForFirstAct(Release::V7_5_7).into());
-        let last = model.run().scenario().steps.len() - 1;
+        let steps = &model.run().scenario().steps;
+        let last = steps.iter().rposition(|step| !step.optional).expect("the act has steps");
         assert!(model.tour_part() == Some(0) && model.run().is_step_started(last));
         assert_eq!(model.runs.current.releases(), [Release::V8_5_2, Release::V7_5_7].map(Some));
     }

@@ -1,13 +1,14 @@
 //! The tour as a visitor clicks through it, leaves it and returns, and as a story plays it.
 
 use view::picture::Size;
-use view::scene::ZoomLevel;
+use view::scene::{Amount, Grade, ZoomLevel};
 
 use super::guide::watch;
 use super::*;
 use crate::model::guide::GuideMsg;
+use crate::model::share::LinkDestination;
 use crate::model::story_frame::StoryFrame;
-use crate::model::tour::{TourMsg, TourNext};
+use crate::model::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg, TourNext};
 use crate::model::viewing::ViewMsg;
 
 pub(super) fn front_page() -> Model {
@@ -27,8 +28,51 @@ pub(super) fn click(model: &mut Model) -> usize {
     watch(model, |model| model.next_on_tour() != Some(TourNext::Skip)).len()
 }
 
+/// The large value of each side.
+fn large_values(model: &mut Model) -> Vec<(Amount, Grade)> {
+    model.draw_scene(0.0, false);
+    let panels = &model.pictures.picture().expect("it has been drawn").panels;
+    let values = panels.iter().filter_map(|panel| panel.measurement);
+    values.map(|value| (value.amount, value.grade)).collect()
+}
+
+fn drawn_texts(model: &mut Model) -> String {
+    model.draw_scene(0.0, false).drawing.texts().collect::<Vec<_>>().join(" ")
+}
+
+const BROKEN: (Amount, Grade) = (Amount::Percent(0), Grade::Broken);
+const WHOLE: (Amount, Grade) = (Amount::Percent(100), Grade::Good);
+
+fn at_the_contrast() -> Model {
+    let mut model = front_page();
+    for _ in 0..3 {
+        click(&mut model);
+    }
+    model
+}
+
+fn filled_label(model: &Model) -> String {
+    model.filled_button().expect("there is a filled button").label
+}
+
+/// Opens a link on a new front page.
+fn open_link(link: &str) -> Model {
+    let (page, fragment) = link.split_once('#').expect("a link has a fragment");
+    let address = Address { page: page.into(), query: String::new(), fragment: fragment.into() };
+    let mut model = front_page();
+    send(&mut model, Msg::Address(AddressMsg::Open(address)));
+    replay(&mut model);
+    model
+}
+
+fn shared_link(model: &mut Model) -> String {
+    send(model, Msg::Share(ShareMsg::Show));
+    send(model, Msg::Share(ShareMsg::Closed));
+    model.share.link.clone()
+}
+
 #[test]
-fn three_clicks_reveal_the_contrast_and_the_ending() {
+fn three_clicks_reveal_the_contrast_and_the_fourth_repairs_it() {
     let mut model = front_page();
     assert_eq!(model.viewing.scene.region(), Some(RegionId(60)));
     for _ in 0..3 {
@@ -37,7 +81,145 @@ fn three_clicks_reveal_the_contrast_and_the_ending() {
         assert!(tenths < 150, "{tenths} tenths of a second for “{}”", model.guide.headline);
     }
     assert_eq!(model.guide.headline, "With the bug, the replica never comes back.");
-    assert!(model.shown_clusters() == [0, 1] && model.shows_ending());
+    assert_eq!(large_values(&mut model), [BROKEN, WHOLE]);
+    assert_eq!(filled_label(&model), "Repair 8.5.2");
+
+    assert!(click(&mut model) < 150);
+    assert_eq!(model.guide.headline, "Remove the dead member, and the replica comes back.");
+    assert_eq!(large_values(&mut model), [WHOLE, WHOLE]);
+    let texts = drawn_texts(&mut model);
+    assert!(texts.contains("repaired by you") && !texts.contains("No store can"), "{texts}");
+
+    assert!(model.shows_ending());
+    assert_eq!(filled_label(&model), "What went wrong?");
+    let effects =
+        model.update(Msg::Guide(GuideMsg::ClickButton("suggestion".into(), None))).effects;
+    assert_eq!(effects, [Effect::ScrollTo(ENDING_ID), Effect::Reveal(NEXT_CARD_ID)]);
+
+    send(&mut model, Msg::Branch(BranchMsg::Undo));
+    replay(&mut model);
+    assert_eq!(filled_label(&model), "Repair 8.5.2");
+}
+
+#[test]
+fn a_repair_in_free_play_keeps_the_large_value_and_so_does_its_link() {
+    let mut model = at_the_contrast();
+    send(&mut model, TourMsg::Leave.into());
+    model.console.target = Some(ClusterTarget::One(0));
+    type_line(&mut model, "pd-ctl operator add remove-peer 60 503");
+    let end = model.run().now().after(90_000);
+    while model.run().now() < end {
+        send(&mut model, Msg::Frame(100.0));
+        while model.work_slice() {}
+        model.end_frame();
+        let values = large_values(&mut model);
+        assert!(values == [BROKEN, WHOLE] || values == [WHOLE, WHOLE], "{values:?}");
+    }
+    assert_eq!(large_values(&mut model), [WHOLE, WHOLE]);
+    assert!(!drawn_texts(&mut model).contains("No store can"));
+    assert_eq!(large_values(&mut open_link(&shared_link(&mut model))), [WHOLE, WHOLE]);
+
+    // The old value does not hide a new outage.
+    model.console.target = None;
+    type_line(&mut model, "stop store 5");
+    let end = model.run().now().after(5_000);
+    watch(&mut model, |model| model.frame.at >= end);
+    assert!(large_values(&mut model).iter().all(|(_, grade)| *grade == Grade::Broken));
+}
+
+#[test]
+fn a_release_of_the_ending_is_shown_without_the_repair() {
+    let mut model = at_the_contrast();
+    click(&mut model);
+    let choice = release_comparison::ComparisonMsg::ChooseForFirstAct(Release::V8_5_5);
+    send(&mut model, choice.into());
+    assert!(model.run().is_step_started(3) && !model.run().is_step_started(4));
+}
+
+#[test]
+fn the_experiment_says_that_the_bug_did_not_strike_and_is_no_act() {
+    let mut model = at_the_contrast();
+    click(&mut model);
+    send(&mut model, TourMsg::Open(Tour::experiment()).into());
+    assert_eq!(model.tour_progress(), (0, 4));
+    for _ in 0..3 {
+        assert!(click(&mut model) < 150, "{}", model.guide.headline);
+    }
+    assert_eq!(model.guide.headline, "Without the slow link, the bug did not strike.");
+    assert_eq!(large_values(&mut model), [WHOLE, WHOLE]);
+    assert_eq!(filled_label(&model), "Back to the three causes");
+    assert_eq!(model.tour.acts().filter(|(act, _)| model.tour.has_seen(*act)).count(), 1);
+}
+
+#[test]
+fn a_link_into_the_tour_without_its_repair_still_leads_to_the_ending() {
+    let links = include_str!("../../../../tests/compat/079480ee/links.txt");
+    let model = open_link(links.lines().next().expect("the first link is the tour's"));
+    assert_eq!(model.guide.headline, "With the bug, the replica never comes back.");
+    assert!(model.next_on_tour() == Some(TourNext::Ending) && model.shows_ending());
+}
+
+#[test]
+fn another_scenario_leads_back_to_the_ending() {
+    let mut model = at_the_contrast();
+    click(&mut model);
+    assert_eq!(model.saved_tour_run(), None);
+    send(&mut model, Msg::OpenScenario("pd-10350".into()));
+    replay(&mut model);
+    assert!(model.saved_tour_run().is_some() && !model.shows_ending());
+
+    let effects = model.update(TourMsg::Return.into()).effects;
+    assert!(effects.contains(&Effect::SendNextTurn(TourMsg::ShowEnding.into())), "{effects:?}");
+    assert_eq!(model.next_on_tour(), Some(TourNext::Ending));
+}
+
+#[test]
+fn only_the_tour_can_be_shared_from_its_start() {
+    let mut model = at_the_contrast();
+    model.share.page = "https://example.org/zh/".into();
+    send(&mut model, Msg::Share(ShareMsg::Show));
+    assert!(model.can_share_start());
+    let preview: Vec<_> = model.share.preview.texts().collect();
+    assert!(preview.contains(&"0%") && preview.contains(&"100%"), "{preview:?}");
+
+    send(&mut model, Msg::Share(ShareMsg::SetDestination(LinkDestination::Start)));
+    let effects = model.update(Msg::Share(ShareMsg::CopyLink)).effects;
+    assert_eq!(effects, [Effect::CopyToClipboard("https://example.org/zh/".into())]);
+
+    send(&mut model, Msg::Share(ShareMsg::Closed));
+    type_line(&mut model, "stop store 5");
+    send(&mut model, Msg::Share(ShareMsg::Show));
+    assert!(!model.can_share_start() && model.share.chosen_link().contains('#'));
+}
+
+#[test]
+fn sharing_leaves_the_clock_as_it_was() {
+    let mut model = front_page();
+    for is_playing in [true, false] {
+        assert_eq!(model.playback.clock.is_playing(), is_playing);
+        send(&mut model, Msg::Share(ShareMsg::Show));
+        assert!(!model.playback.clock.is_playing());
+        send(&mut model, Msg::Share(ShareMsg::Closed));
+        assert_eq!(model.playback.clock.is_playing(), is_playing);
+        send(&mut model, Msg::TogglePlay);
+    }
+}
+
+#[test]
+fn a_run_that_is_shared_in_a_recovery_says_that_it_is_paused_and_resumes() {
+    let mut sender = front_page();
+    click(&mut sender);
+    let end = sender.run().now().after(25_000);
+    watch(&mut sender, |model| model.frame.at >= end);
+    type_line(&mut sender, "pd-ctl unsafe remove-failed-stores 1,2,502");
+    watch(&mut sender, |model| model.cluster_view(0).is_recovering());
+
+    let mut model = open_link(&shared_link(&mut sender));
+    let button = model.filled_button().expect("there is a filled button");
+    assert!(model.is_shared_run_paused() && !button.is_waiting);
+    assert_eq!(button.label, "Resume the paused run");
+    send(&mut model, Msg::Guide(GuideMsg::ClickButton("suggestion".into(), None)));
+    assert!(model.playback.clock.is_playing() && !model.is_shared_run_paused());
 }
 
 #[test]
