@@ -292,7 +292,7 @@ fn harmed_region<'a>(fact: &OutcomeFact, view: &'a ClusterView) -> Option<&'a Rc
         HarmKind::RecoveryStuck
         | HarmKind::RecoveryFailed
         | HarmKind::LaggingMembers
-        | HarmKind::DeadMembers => matrix.row(worst_region(&[view], None)?),
+        | HarmKind::DeadMembers => matrix.row(worst_region(&[view])?),
         HarmKind::StuckStore | HarmKind::Lookups | HarmKind::Refused => None,
     }
 }

@@ -60,7 +60,10 @@ pub(super) enum Action {
     /// Adds or moves a replica of a Region.
     ChangeMembers(RegionId),
     /// Any other command of TiUP, with its verb.
-    Tiup { verb: &'static str, has_ended: bool },
+    Tiup {
+        verb: &'static str,
+        has_ended: bool,
+    },
     Other(Command),
 }
 
@@ -81,9 +84,12 @@ impl Action {
             Command::StopStores(stores) if !matches!(commands.last()?, Command::LoseDisk(_)) => {
                 Action::Stop(stores.clone())
             }
-            Command::Tiup(command) => Action::from_tiup_command(command, view).unwrap_or_else(|| {
-                Action::Tiup { verb: command.action.name(), has_ended: has_tiup_ended(events) }
-            }),
+            Command::Tiup(command) => {
+                Action::from_tiup_command(command, view).unwrap_or_else(|| Action::Tiup {
+                    verb: command.action.name(),
+                    has_ended: has_tiup_ended(events),
+                })
+            }
             _ => Action::from_last_command(commands.last()?, &commands, view),
         })
     }
@@ -231,7 +237,9 @@ impl Action {
             Action::TransferLeader(_, id) => text!(lang, "done-transfer", store = name(id)),
             Action::RemoveReplicas(replicas) => text!(lang, "done-remove", count = replicas.len()),
             Action::ChangeMembers(region) => text!(lang, "done-change", region),
-            Action::Tiup { verb, has_ended: false } => text!(lang, "done-tiup-running", action = verb),
+            Action::Tiup { verb, has_ended: false } => {
+                text!(lang, "done-tiup-running", action = verb)
+            }
             Action::Tiup { verb, has_ended: true } => text!(lang, "done-tiup-ended", action = verb),
             Action::Other(command) => other_commands::clause(command, view, lang),
         }

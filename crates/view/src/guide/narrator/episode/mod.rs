@@ -133,7 +133,10 @@ impl<'a> Episode<'a> {
             Action::Merge { source, target } => Some(regions::merge_stage(self, *source, *target)),
             Action::RemoveReplicas(replicas) => members::removal_stage(self, replicas),
             Action::ChangeMembers(region) => members::change_stage(self, *region),
-            Action::CutLinks(_) | Action::RestoreLinks(None) | Action::Tiup { .. } | Action::Other(_) => None,
+            Action::CutLinks(_)
+            | Action::RestoreLinks(None)
+            | Action::Tiup { .. }
+            | Action::Other(_) => None,
         };
         Some(stage.unwrap_or_else(|| self.plain_stage()))
     }

@@ -151,7 +151,11 @@ pub(super) fn transfer_stage(
             return Some(outage);
         }
         let sentence = text!(lang, "episode-asks-for-votes", store);
-        return Some(Statement::under_way(episode.done.clone(), sentence, Mechanism::LeaderTransfer));
+        return Some(Statement::under_way(
+            episode.done.clone(),
+            sentence,
+            Mechanism::LeaderTransfer,
+        ));
     }
 
     let leader = episode.view.matrix.row(region)?.leader?;
