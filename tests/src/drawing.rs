@@ -55,9 +55,17 @@ fn is_between_replicas(text: &TextShape, drawing: &Drawing) -> bool {
     if !["Leader", "Follower", "Learner"].contains(&text.content.as_str()) {
         return false;
     }
+    // On a phone the panels stand one above the other, each in a frame of its own.
+    let mut clusters: Vec<_> = drawing.controls.iter().map(|control| control.cluster).collect();
+    clusters.dedup();
+    clusters.into_iter().any(|cluster| is_between_replicas_of(cluster, text, drawing))
+}
+
+fn is_between_replicas_of(cluster: usize, text: &TextShape, drawing: &Drawing) -> bool {
     let (x, y) = text.position;
     let replicas = drawing.controls.iter().filter(|control| {
-        matches!(control.role, ControlRole::Replica(_))
+        control.cluster == cluster
+            && matches!(control.role, ControlRole::Replica(_))
             && (control.area.span.middle() - x).abs() < 1.0
     });
     let offsets: Vec<_> = replicas.map(|control| control.area.band.middle() - y).collect();

@@ -102,11 +102,9 @@ pub fn contrast_measure(
         return differing;
     }
 
-    // PD removes the other dead learners only once the TiFlash replica is back. Until it has done
-    // so, their number is no new difference.
-    let values = Measurement::for_each_cluster(earlier, views, scene);
-    let is_repaired = values.iter().all(|value| value.grade == Grade::Good);
-    if is_tiflash && is_repaired && differing == Some(ContrastMeasure::Dead) {
+    // Dead learners are the cause of the difference in TiFlash, and no new one. Their number takes
+    // over neither while both replicas start again at 0%, nor while PD tidies up after the repair.
+    if is_tiflash && differing == Some(ContrastMeasure::Dead) {
         return Some(earlier);
     }
     differing.or(Some(earlier))
