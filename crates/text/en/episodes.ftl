@@ -18,7 +18,7 @@ done-started = { $count ->
    *[other] { $stores } are back
 }
 done-restarted = { $stores } restarted
-done-reconnected = { $store }’s links work again
+done-reconnected = { $store }'s links work again
 done-healed = the links work again
 done-added = { $stores } joined
 done-scale-in = { $count ->
@@ -31,12 +31,11 @@ done-disk-filled = { $percent ->
    *[other] other files take { $percent }% of the disk of { $store }
 }
 done-disk-freed = { $count ->
-    [one] the disk of { $stores } is free
-   *[other] the disks of { $stores } are free
+    [one] { $stores } has disk space again
+   *[other] { $stores } have disk space again
 }
 done-records-lost = PD lost its records
-done-stores-restarted = the stores restarted
-done-tombstones-erased = PD erased the removed stores from its list
+done-tombstones-erased = PD erased its records of the Tombstone stores
 done-recovered = recovery has finished
 done-tiflash = the TiFlash replicas are set
 done-write = a row was sent to Region { $region }
@@ -56,7 +55,7 @@ done-share-all = all
 done-messages-dropped = { $share } messages of { $nodes } get lost
 done-messages-duplicated = { $share } messages of { $nodes } arrive twice
 done-messages-reordered = { $share } messages of { $nodes } arrive out of order
-done-messages-pass = those messages of { $nodes } pass again
+done-messages-pass = those messages of { $nodes } get through again
 done-apply-paused = { $store } stopped applying its logs
 done-apply-resumed = { $store } applies its logs again
 done-disk-slow = { $ms ->
@@ -68,32 +67,33 @@ done-clock = { $ms ->
    *[other] the clock of { $store } is wrong now
 }
 done-disk-resized = the disk of { $store } has a new capacity
-done-table-created = the table { $table } is created
-done-table-dropped = the table { $table } is dropped
-done-table-split = the table { $table } is split into more Regions
+done-table-created = table { $table } was created
+done-table-dropped = table { $table } was dropped
+done-table-split = table { $table } was split into more Regions
 done-max-replicas = { $count ->
     [one] PD now wants one replica of each Region
    *[other] PD now wants { $count } replicas of each Region
 }
 done-halted = PD has halted all scheduling
-done-resumed-scheduling = PD schedules again
+done-resumed-scheduling = PD resumed scheduling
 done-evict = PD keeps all leaders off { $store }
-done-scheduler-runs = that scheduler of PD runs now
-done-scheduler-stopped = that scheduler of PD has stopped
+done-scheduler-runs = PD runs `{ $scheduler }` now
+done-scheduler-stopped = PD has stopped `{ $scheduler }`
 done-rules = the placement rules have changed
 done-labels = { $store } has new labels
 done-weights = { $store } has new weights
 done-store-limit = PD has a new limit for moving replicas
-done-pd-lease-lost = PD’s leader lost its lease
-done-pd-resigned = PD’s leader has handed over
+done-pd-lease-lost = PD's leader lost its lease
+done-pd-resigned = PD's leader has handed over
 done-pd-member-deleted = a member was deleted from PD
 done-pd-recover = `pd-recover` ran, and takes effect when PD restarts
 done-merge = Region { $source } is being merged into Region { $target }
 done-setting = PD now has `{ $setting }`
 done-tiup-running = TiUP is running `{ $action }`
 done-tiup-ended = TiUP has run `{ $action }`
+done-tiup-failed = TiUP's `{ $action }` has failed
 done-policies = the placement policies have changed
-done-database-created = the database { $name } is created
+done-database-created = database { $name } was created
 done-command = the command has run
 episode-unharmed = Each Region has a leader and all its replicas.
 episode-raft-resends = Raft sends again what gets no answer, so such a fault costs time. It loses no committed write.
@@ -102,8 +102,11 @@ episode-and-writes-work = { $done }, and writes work
 
 ## Writes fail
 
-episode-writes-stop = { $done }, so writes stop
 episode-writes-fail = { $done }. Writes fail
+episode-disks-full = { $count ->
+    [one] the disk of { $stores } is full, so writes stop
+   *[other] the disks of { $stores } are full, so writes stop
+}
 episode-writes-still-fail = { $done }. Writes still fail
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
@@ -119,7 +122,7 @@ episode-leader-lost = { $count ->
     [one] { $done }, and Region { $region } lost its leader
    *[other] { $done }, and { $count } Regions lost their leaders
 }
-episode-writes-wait = Only a leader takes writes, so they fail until the other voters have elected a new one.
+episode-writes-wait = Only a leader takes writes, so none succeeds until the other voters have elected a new one.
 episode-election = { $count ->
     [one] { $done }, and Region { $region } is electing a leader
    *[other] { $done }, and { $count } Regions are electing leaders
@@ -130,14 +133,16 @@ episode-pd-silent = { $done }: TiDB can neither read nor write
 episode-pd-still-silent = { $done }. Without PD, writes still fail
 episode-pd-starting = PD is back, and is electing its leader
 episode-pd-rebuilding = PD lost its records, and is starting afresh
+episode-restarted-to-register = the stores restarted, to register with the rebuilt PD
+episode-restart-costs-leaders = That fills the list that PD had lost. But the restart cost the Regions their leaders, so writes wait for elections.
 episode-pd-electing = { $done }, and PD is electing a leader
-episode-pd-election = Only PD’s leader gives TiDB the timestamps that each read and write needs. Until there is one, they fail.
+episode-pd-election = Only PD's leader gives TiDB the timestamps that each read and write needs. Until there is one, they fail.
 
 ## A store is absent
 
 episode-no-replica-there = { $done }, but Region { $region } has no replica there
 episode-was-empty = { $done }, but no Region has a replica there
-episode-others-unaffected = A store’s failure affects only the Regions that have a replica on it.
+episode-others-unaffected = A store's failure affects only the Regions that have a replica on it.
 episode-still-has = { $done }: Region { $region } still has { $working } of { $total } voters
 episode-writes-go-on = { $done }: writes go on, with { $working } of { $total } voters
 episode-majority-left = That is a majority, so writes go on. PD replaces a store only after it has been silent for a long time.
@@ -154,31 +159,31 @@ episode-other-tiflash = Analytics read the other copy, on { $store }. TiFlash re
 episode-analytics-fail = { $done }: analytics fail, and writes go on
 episode-no-tiflash = Analytics read from TiFlash, and no copy there is within reach. Writes need only the voters, on TiKV.
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
-episode-rebuild-steps = A new replica starts empty. The Region’s leader sends it a snapshot of the data, and then its log.
+episode-rebuild-steps = A new replica starts empty. The Region's leader sends it a snapshot of the data, and then its log.
 episode-cannot-rebuild = { $store } is Down, and no store can take its replicas
 episode-needs-own-store = Each replica of a Region needs a { $engine } store of its own, and no other one is free.
-episode-replica-rebuilt = PD rebuilt the replica of { $absent } on { $store }
+episode-replica-rebuilt = PD rebuilt { $absent }'s replica on { $store }
 episode-replicas-rebuilt = { $count ->
     [one] PD rebuilt the replica of { $absent } elsewhere
    *[other] PD rebuilt the { $count } replicas of { $absent } elsewhere
 }
-episode-rebuilt-after-down = { $absent } stayed silent for too long, so PD copied the data to another store. { $working } of { $total } voters work.
+episode-rebuilt-after-down = PD no longer waits for { $absent }, and has copied the data to another store. { $working } of { $total } voters are up.
 
 ## A store is back
 
-episode-missed-writes = A replica that was away has missed writes. It gets them from its leader’s log, or from a snapshot.
+episode-missed-writes = A replica that is behind gets what it lacks from its leader: the rest of the log, or a snapshot.
 episode-catching-up = { $count ->
     [one] { $stores } is catching up with the leader
    *[other] { $stores } are catching up with the leader
 }
 episode-caught-up = { $count ->
-    [one] { $stores } has caught up: { $working } of { $total } voters work
-   *[other] { $stores } have caught up: { $working } of { $total } voters work
+    [one] { $stores } has caught up: { $working } of { $total } voters are up
+   *[other] { $stores } have caught up: { $working } of { $total } voters are up
 }
 episode-got-missed-writes = Any missed writes have arrived, so the replicas there count towards the majority again.
 episode-votes-again = { $count ->
-    [one] { $stores } is back: { $working } of { $total } voters work
-   *[other] { $stores } are back: { $working } of { $total } voters work
+    [one] { $stores } is back: { $working } of { $total } voters are up
+   *[other] { $stores } are back: { $working } of { $total } voters are up
 }
 episode-behind-slow-link = Any missed writes have arrived. Across the slow link, new ones arrive a little late.
 episode-serves-analytics = { $count ->
@@ -190,6 +195,7 @@ episode-region-not-there = Region { $region }, which the picture shows, has no r
 episode-back-empty = No Region has a replica there at the moment. PD can place new ones there.
 episode-reloading = TiUP is restarting { $stores }
 episode-evicts-first = TiUP first moves the leaders off a TiKV store, so that no Region has to wait for an election.
+episode-tiflash-has-no-leaders = A TiFlash store leads no Region, so TiUP has no leaders to move first.
 episode-waits-for-pd = { $count ->
     [one] { $stores } started, and waits for PD
    *[other] { $stores } started, and wait for PD
@@ -205,12 +211,16 @@ episode-joined-empty = { $count ->
 episode-gets-replicas-when = PD gives a store replicas when a Region lacks one, or when other stores hold much more data.
 episode-gets-learners-when = PD gives a TiFlash store replicas when a table asks for more, or when other TiFlash stores hold much more.
 episode-moving-to = PD is moving replicas to { $stores }
+episode-only-balances = For now PD only evens out the running stores. It replaces the replicas of { $store } once it marks that store Down.
+episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
+episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
+episode-other-regions-first = It moves a few Regions at a time. So far these are others than Region { $region }, which the picture shows.
 episode-holds = { $replicas ->
     [one] PD has put one replica on { $stores }
    *[other] PD has put { $replicas } replicas on { $stores }
 }
 episode-all-replicas = Every Region has all its replicas, and the cluster is healthy.
-episode-copied-from-leaders = A new replica gets its data from the Region’s leader, and from then on follows its log.
+episode-copied-from-leaders = A new replica gets its data from the Region's leader, and from then on follows its log.
 episode-leaves-when-empty = A store leaves the cluster only when PD has moved all its replicas to other stores.
 episode-moving-off = { $count ->
     [one] PD is moving the last replica off { $stores }
@@ -226,21 +236,19 @@ episode-has-left = { $count ->
    *[other] { $stores } are empty, and have left the cluster
 }
 episode-is-tombstone = PD has moved all replicas away, and marks a store that has left for good as Tombstone.
-episode-scale-in-refused = TiUP could not scale in { $stores }
-episode-too-few-would-remain = The command has ended with an error, and PD has not begun to empty the store.
 episode-keeps-replicas = The scale-in is cancelled. The store keeps the replicas that PD has not moved yet.
 
 ## Disks
 
 episode-no-new-replicas = PD places no new replica on { $store } while it is short of disk space.
 episode-other-disk-full = The disk of { $store } is still full, but the voters with room are a majority.
-episode-pd-learns-later = PD still thinks that the disk is full. It learns better from the store’s next heartbeats.
+episode-pd-learns-later = PD still thinks that the disk is full. The store's next heartbeats correct that.
 episode-takes-writes-again = With room on its disk, a store accepts writes again, and PD may place replicas there.
 
 ## PD
 
 episode-pd-new-leader = { $leader } leads PD now, and writes go on
-episode-pd-serves = PD has a leader, { $leader }, so TiDB gets its timestamps. { $running } of PD’s { $total } members are running.
+episode-pd-serves = PD has a leader, { $leader }, so TiDB gets its timestamps. { $running } of PD's { $total } members are running.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
 episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
 episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
@@ -271,15 +279,16 @@ episode-recovery-idle = recovery has finished, and found nothing to do
 episode-no-store-failed = No store has failed, and every Region has its majority.
 episode-recovery-gave-up = recovery has finished, and gave up the stopped stores
 episode-majority-never-lost = No leader had to be forced, because a majority was left. The given-up stores can never come back.
+episode-kept-majority = Region { $region } had kept its majority, so it needed no forced leader. The given-up stores can never come back.
 
 ## TiFlash replicas
 
 episode-tiflash-asked = { $count ->
-    [0] no TiFlash replica of { $tables } is wanted now
-    [one] one TiFlash replica of { $tables } is wanted now
-   *[other] { $count } TiFlash replicas of { $tables } are wanted now
+    [0] you asked for no TiFlash replica of { $tables }
+    [one] you asked for one TiFlash replica of { $tables }
+   *[other] you asked for { $count } TiFlash replicas of { $tables }
 }
-episode-pd-checks-list = PD compares that with its list of each Region’s members, and adds or removes learners.
+episode-pd-checks-list = PD compares that with its list of each Region's members, and adds or removes learners.
 episode-tiflash-held = the change for { $tables } is held back
 episode-dead-learner-stays = a dead learner of { $tables } stays listed
 episode-tiflash-removing = { $count ->
@@ -300,9 +309,9 @@ episode-tiflash-building = { $count ->
     [one] PD is building the TiFlash replica of { $tables }
    *[other] PD is building { $count } TiFlash replicas of { $tables }
 }
-episode-learner-per-region = It adds a learner on TiFlash to each Region of the table, and the leaders send them the data.
-episode-tiflash-copied = TiFlash has the data of { $tables }, and TiDB will soon know
-episode-progress-lags = The percentage lags behind: the leaders report to PD, and TiDB asks from time to time.
+episode-learner-per-region = It adds a learner on TiFlash to each Region with rows of the table. A Region of indexes gets none.
+episode-tiflash-copied = TiFlash has copied { $tables }, and TiDB has yet to check
+episode-progress-lags = The percentage lags behind, because TiDB asks for the progress only from time to time.
 episode-tiflash-silent = a TiFlash replica of { $tables } is on a stopped store
 episode-waits-for-down = PD still counts the learner on { $store }, and replaces it only when that store is Down.
 episode-tiflash-none = TiFlash no longer has a replica of { $tables }
@@ -311,7 +320,7 @@ episode-tiflash-ready = { $count ->
     [one] the TiFlash replica of { $tables } is ready
    *[other] { $count } TiFlash replicas of { $tables } are ready
 }
-episode-analytics-read = Analytics read from TiFlash. Its replicas are learners, which copy each write from their leaders.
+episode-analytics-read = Analytics read from TiFlash. It copies each write to the table's rows, but no Region of indexes.
 episode-ready-but-few-stores = Analytics work again. The cluster still has only { $left } of the { $wanted } TiKV stores that its replicas need.
 
 ## One Region
@@ -326,18 +335,18 @@ episode-split-done = Region { $region } split, and Region { $new } took half of 
 episode-split-halves = No data moves: both halves have replicas on the same stores. Each is now a Raft group of its own.
 episode-split-undone = Region { $region } split, but Region { $new } was merged away
 episode-small-merged = Some time after a split, PD merges small neighbors again.
-episode-merge-needs-same-stores = PD first puts the replicas of both Regions on the same stores. Then one takes over the other’s rows.
+episode-merge-needs-same-stores = PD first puts the replicas of both Regions on the same stores. Then one takes over the other's rows.
 episode-merged-rows = One Region holds the rows of both now, so there is one Raft group less to run.
 episode-change-abandoned = PD has given up the change of Region { $region }
 episode-operator-ended = PD drops a change that takes too long, that no longer fits the Region, or that a more urgent one replaces.
 episode-needs-whole-log = The old leader hands over as soon as { $store } has its whole log.
 episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. Writes wait until it has them.
 episode-leads-now = { $store } leads Region { $region } now
-episode-handed-over = The old leader handed over directly, so nobody had to wait for an election timeout.
+episode-handed-over = The old leader handed over directly. Writes paused only until the new one had its votes.
 episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
 episode-removing = PD is removing the replica of Region { $region } on { $store }
-episode-change-in-log = A change of members goes through the leader’s log, and needs a majority like a write.
+episode-change-in-log = A change of members goes through the leader's log, and needs a majority like a write.
 episode-removed = the replica of Region { $region } on { $store } is removed
 episode-will-add = { $wanted ->
     [one] PD wants one such replica, so it will add a new one.
@@ -364,8 +373,8 @@ episode-makes-room = Once a dead learner is off the list, PD sees that a replica
 ## Trouble in another Region than the enlarged one
 
 elsewhere-no-leader = { $count ->
-    [one] Region { $region } has no leader.
-   *[other] { $count } other Regions have no leader.
+    [one] Region { $region } has no working leader.
+   *[other] { $count } other Regions have no working leader.
 }
 elsewhere-no-majority = { $count ->
     [one] Region { $region } has no majority.
@@ -383,19 +392,19 @@ elsewhere-show = Show Region { $region }
 mechanism-majority = A Region keeps several copies of its data, and a write counts only once most of the voting copies have it. So it works while more than half of its voters do, and stops otherwise.
 mechanism-election = Each Region has one leader, which takes all writes and keeps telling its followers that it is there. When it falls silent, a follower asks for votes, and leads if a majority agrees.
 mechanism-catch-up = The leader keeps recent writes in a log, and knows how far each replica has got. A replica that was away gets the missing part of that log, or a whole snapshot if it has missed too much.
-mechanism-replacement = Copying a store’s data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each of its replicas on a store that has none of that Region.
+mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each of its replicas on a store that has none of that Region.
 mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, and to even out stores that differ clearly in size.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.
 mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own copies of a table, and they need one such copy that runs. These copies are learners: they receive each write but have no vote, so writes never wait for them.
-mechanism-tiflash-replica = A table’s number of TiFlash replicas is a rule for PD. PD adds or removes learners until each Region of the table has that many, each on a TiFlash store of its own.
-mechanism-dead-learner = PD decides from a Region’s list of members whether a replica is missing. A learner that was destroyed but is still on that list counts as present, so PD adds no new one.
+mechanism-tiflash-replica = A table's number of TiFlash replicas is a rule for PD. PD adds or removes learners until each Region of the table has that many, each on a TiFlash store of its own.
+mechanism-dead-learner = PD decides from a Region's list of members whether a replica is missing. A learner that was destroyed but is still on that list counts as present, so PD adds no new one.
 mechanism-unsafe-recovery = A Region without a majority can do nothing, not even change its members. Unsafe recovery forces a survivor to lead and drops the failed voters, at the price of any write that the survivor lacks.
-mechanism-learner-ahead = Unsafe recovery forces a surviving voter to lead, and no replica may have more log than its leader. So it destroys a TiFlash learner that is ahead of that voter, and only such a one.
+mechanism-learner-ahead = Unsafe recovery wants the replica with the newest log to lead, but a TiFlash learner cannot lead. So it destroys a learner that is ahead of every surviving voter, and only such a one.
 mechanism-disk-space = A TiKV store with a full disk refuses new writes, so that it does not crash. A Region takes writes as long as a majority of its voters has room.
-mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD’s leader gives them out. PD’s members elect that leader, so more than half of them have to run.
-mechanism-store-records = PD keeps the list of all stores and their addresses, and a store enters it by registering when it starts. A store that is not on that list cannot be found by the others.
+mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD's leader gives them out. PD's members elect that leader, so more than half of them have to run.
+mechanism-store-records = PD keeps the list of all stores and their addresses, and a store enters it by registering when it starts. So after PD has lost that list, each store has to restart, or the others cannot find it.
 mechanism-address-lookup = A Region lists its members by store ID, and a store asks PD for the address behind each ID. If PD has no record of that store, the lookup fails, and most releases keep repeating it.
-mechanism-split-and-merge = A Region is a range of rows, and a split or a merge only moves the borders between such ranges. The replicas stay on their stores, and each Region has a leader of its own.
+mechanism-split-and-merge = A Region is a range of rows, and a split or a merge changes the borders between such ranges. A split moves no data, and before a merge PD brings both Regions onto the same stores.
 mechanism-leader-transfer = A leader can hand over to a follower that has its whole log, by telling it to start an election at once. PD uses the same means to spread the leaders over the stores.
-mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stores and the Regions’ leaders send at intervals. So its view can lag behind what is so.
+mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stores and the Regions' leaders send at intervals. So its view can lag behind what is so.

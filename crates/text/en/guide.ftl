@@ -113,6 +113,7 @@ now-healthy = A Region is a slice of a table. Its leader takes each write, and c
 now-vanished = That Region no longer exists, so the picture shows the whole cluster.
 now-hopeless = Unsafe recovery needs a survivor. Only a backup helps now; here, you can also undo or start over.
 now-no-majority = A write needs most of the voters. Start the stores again; if they are lost for good, run unsafe recovery.
+now-stopped-and-cut = Some voters are stopped and others are cut off, and a write needs most of them. Start the stores, or restore the links.
 now-partitioned = No side of the partition has most of the voters. Restore the links: no data is lost.
 now-voters-silent = A write needs most of the voters, and too few of them answer.
 now-voters-lost = Most voters are lost for good. Only unsafe recovery or a backup is left, and both can lose writes.
@@ -155,7 +156,7 @@ now-create-empty = Some key ranges have no replica left. Recovery creates empty 
 now-exit-force = The forced leaders step down, and the Regions hold regular elections.
 now-learners-removed = The destroyed learners are no longer listed. But { $table } wants more TiFlash replicas than there are TiFlash stores.
 now-tiflash-back = The destroyed learners are no longer listed, so PD could add new ones. TiFlash is back.
-now-tiflash-coming = TiFlash for { $table } needs a learner in each Region. Its progress lags: leaders report to PD, and TiDB polls.
+now-tiflash-coming = TiFlash for { $table } needs a learner in each Region. Its progress lags, because TiDB asks for it only from time to time.
 now-tiflash-no-store = Too few TiFlash stores are up for the replicas that { $table } asks for.
 now-tiflash-held = The change of the TiFlash replicas waits until { $table } passes its health check.
 now-store-out = { $store } is stopped. Every Region still has a majority of its voters, so writes go on.
@@ -186,10 +187,6 @@ choice-start-pd = Start PD
 choice-stop-pd = Stop PD
 choice-stop-pd-member = Stop { $member }
 choice-recover = Run unsafe recovery
-choice-tiflash = { $count ->
-    [one] Set { $count } TiFlash replica
-   *[other] Set { $count } TiFlash replicas
-}
 choice-tiflash-for = { $count ->
     [one] Set { $count } TiFlash replica for { $tables }
    *[other] Set { $count } TiFlash replicas for { $tables }
@@ -295,7 +292,7 @@ verdict-no-space = { $count ->
 verdict-disk-full = the disk of store { $store } is full
 verdict-low-space = PD counts store { $store } as low on disk space
 now-no-space = A write needs a majority of voters with disk space. Too few are left, so TiKV refuses writes.
-now-disk-full = { $store } refuses writes, and hands over the Regions that are written to. The other voters are still a majority.
+now-disk-full = { $store } takes no more writes: it hands a Region over as soon as one arrives for it. The other voters are a majority.
 now-low-space = The heartbeats of { $store } have reported little free space. Past low-space-ratio, PD places no new replica there.
 choice-fill-disk = Fill the disk
 choice-free-disk = Free the disk

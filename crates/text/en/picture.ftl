@@ -58,6 +58,8 @@ picture-block = Each block
 picture-block-is = Each block { $what }
 picture-block-write = is one write
 picture-block-entry = is a log entry
+picture-hollow = Hollow: not
+picture-hollow-means = committed yet
 picture-entry = entry { $index }
 picture-has = has { $index }
 picture-vote = Vote?
@@ -178,6 +180,11 @@ picture-lost = { $count ->
 }
 picture-lost-short = { $count } lost
 picture-regions = { $count } Regions
+picture-verdict-cluster = Cluster
+picture-verdict-regions = { $count ->
+    [one] { $count } Region
+   *[other] { $count } Regions
+}
 picture-rest = { $count ->
     [one] { $count } more Region
    *[other] { $count } more Regions

@@ -28,11 +28,10 @@ done-disk-filled = { $percent ->
    *[other] { $store } 的磁盘被其他文件占用了 { $percent }%
 }
 done-disk-freed = { $count ->
-   *[other] { $stores } 的磁盘已清理
+   *[other] { $stores } 的磁盘又有空间了
 }
 done-records-lost = PD 丢失了记录
-done-stores-restarted = 各个 store 已重启
-done-tombstones-erased = PD 已从列表中删除下线的 store
+done-tombstones-erased = PD 已清除 Tombstone store 的记录
 done-recovered = 恢复已完成
 done-tiflash = TiFlash 副本数已设置
 done-write = 已向 Region { $region } 发送一行数据
@@ -68,8 +67,8 @@ done-max-replicas = PD 现在要求每个 Region 有 { $count } 个副本
 done-halted = PD 已暂停全部调度
 done-resumed-scheduling = PD 已恢复调度
 done-evict = PD 不再让 { $store } 担任 Leader
-done-scheduler-runs = PD 的这个调度器已开始运行
-done-scheduler-stopped = PD 的这个调度器已停止
+done-scheduler-runs = PD 已开始运行 `{ $scheduler }`
+done-scheduler-stopped = PD 已停止 `{ $scheduler }`
 done-rules = 放置规则已变更
 done-labels = { $store } 的标签已变更
 done-weights = { $store } 的权重已变更
@@ -82,27 +81,33 @@ done-merge = Region { $source } 正在合并到 Region { $target }
 done-setting = PD 的配置已改为 `{ $setting }`
 done-tiup-running = TiUP 正在执行 `{ $action }`
 done-tiup-ended = TiUP 已执行 `{ $action }`
+done-tiup-failed = TiUP 的 `{ $action }` 执行失败
 done-policies = 放置策略已变更
 done-database-created = 已创建数据库 { $name }
 done-command = 命令已执行
 episode-unharmed = 每个 Region 都有 Leader，副本也齐全。
 episode-raft-resends = 没有得到回应的消息，Raft 会重发，所以这类故障只会耗费时间，不会丢失已提交的写入。
-episode-but-writes-go-on = { $done }，但写入不受影响
+episode-but-writes-go-on = { $done }，但仍可写入
 episode-and-writes-work = { $done }，写入正常
 
 ## Writes fail
 
-episode-writes-stop = { $done }，写入因此中断
 episode-writes-fail = { $done }，写入失败
+episode-disks-full = { $count ->
+   *[other] { $stores } 的磁盘已满，写入因此中断
+}
 episode-writes-still-fail = { $done }，写入仍然失败
-episode-voters-left = { $done }：{ $total } 个 Voter 只剩 { $working } 个，写入中断
+episode-voters-left = { $working ->
+    [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
+   *[other] { $done }：{ $total } 个 Voter 只剩 { $working } 个，写入中断
+}
 episode-no-side-has-majority = { $done }：已凑不齐多数派，写入中断
 episode-no-majority = { $done }，{ $count } 个 Region 失去多数派
 episode-leader-lost = { $count ->
     [one] { $done }，Region { $region } 失去了 Leader
    *[other] { $done }，{ $count } 个 Region 失去了 Leader
 }
-episode-writes-wait = 只有 Leader 能接收写入。在其余 Voter 选出新 Leader 之前，写入都会失败。
+episode-writes-wait = 只有 Leader 能接收写入。在其余 Voter 选出新 Leader 之前，写入都无法成功。
 episode-election = { $count ->
     [one] { $done }，Region { $region } 正在选举 Leader
    *[other] { $done }，{ $count } 个 Region 正在选举 Leader
@@ -113,6 +118,8 @@ episode-pd-silent = { $done }：TiDB 无法读写
 episode-pd-still-silent = { $done }。没有 PD，写入仍然失败
 episode-pd-starting = PD 已恢复运行，正在选举 Leader
 episode-pd-rebuilding = PD 丢失了记录，正在重新启动
+episode-restarted-to-register = 各个 store 已重启，以便向重建的 PD 注册
+episode-restart-costs-leaders = 这样 PD 就补回了丢失的列表。但重启让各个 Region 失去了 Leader，写入要等选举结束。
 episode-pd-electing = { $done }，PD 正在选举 Leader
 episode-pd-election = 每次读写都需要时间戳，而只有 PD 的 Leader 能分配。选出 Leader 之前，读写都会失败。
 
@@ -132,7 +139,7 @@ episode-new-leaders = { $count ->
    *[other] { $count } 个 Region 选出了新 Leader，写入继续
 }
 episode-elected = { $done }，但 { $total } 个 Voter 中的 { $working } 个仍是多数派，足以选出 Leader 并提交写入。
-episode-analytics-go-on = { $done }，但分析查询和写入不受影响
+episode-analytics-go-on = { $done }，但分析查询和写入仍可进行
 episode-other-tiflash = 分析查询改读 { $store } 上的另一份副本。TiFlash 副本是 Learner，不参与投票。
 episode-analytics-fail = { $done }：分析查询失败，写入继续
 episode-no-tiflash = 分析查询从 TiFlash 读取，而那里已没有可用的副本。写入只需要 TiKV 上的 Voter。
@@ -142,16 +149,16 @@ episode-cannot-rebuild = { $store } 已变为 Down，但没有 store 能接收�
 episode-needs-own-store = 同一 Region 的每个副本都需要单独的 { $engine } store，而现在没有空余的。
 episode-replica-rebuilt = PD 已在 { $store } 上重建了 { $absent } 的副本
 episode-replicas-rebuilt = PD 已在别处重建了 { $absent } 的 { $count } 个副本
-episode-rebuilt-after-down = { $absent } 长时间没有响应，PD 便把数据复制到了其他 store。{ $total } 个 Voter 中有 { $working } 个正常。
+episode-rebuilt-after-down = PD 不再等待 { $absent }，已把数据复制到其他 store。{ $total } 个 Voter 中有 { $working } 个正常。
 
 ## A store is back
 
-episode-missed-writes = 离开过的副本错过了一些写入，它会通过 Leader 的日志或快照补上。
+episode-missed-writes = 落后的副本会从 Leader 那里补上缺少的内容：剩余的日志，或者一份快照。
 episode-catching-up = { $count ->
    *[other] { $stores } 正在追赶 Leader 的日志
 }
 episode-caught-up = { $count ->
-   *[other] { $stores } 已追上：{ $total } 个 Voter 中有 { $working } 个正常
+   *[other] { $stores } 已追平日志：{ $total } 个 Voter 中有 { $working } 个正常
 }
 episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
 episode-votes-again = { $count ->
@@ -159,13 +166,14 @@ episode-votes-again = { $count ->
 }
 episode-behind-slow-link = 错过的写入已经补齐。经过慢速链路的新写入会稍晚到达。
 episode-serves-analytics = { $count ->
-   *[other] { $stores } 已追上，可以处理分析查询
+   *[other] { $stores } 已追平日志，可以处理分析查询
 }
 episode-learner-follows = TiFlash 副本是 Learner：它从 Leader 复制每次写入，但不参与投票。
 episode-region-not-there = 图中的 Region { $region } 在那里没有副本。
 episode-back-empty = 目前没有 Region 在那里有副本，PD 可以把新副本放到那里。
 episode-reloading = TiUP 正在重启 { $stores }
 episode-evicts-first = TiUP 会先把 Leader 从 TiKV store 上迁走，这样 Region 就不必等待选举。
+episode-tiflash-has-no-leaders = TiFlash store 不担任 Leader，所以 TiUP 不需要先迁移 Leader。
 episode-waits-for-pd = { $count ->
    *[other] { $stores } 已启动，正在等待 PD
 }
@@ -179,6 +187,10 @@ episode-joined-empty = { $count ->
 episode-gets-replicas-when = 当某个 Region 缺少副本，或其他 store 的数据多出很多时，PD 才会给它分配副本。
 episode-gets-learners-when = 当某张表需要更多副本，或其他 TiFlash store 的数据多出很多时，PD 才会给它分配副本。
 episode-moving-to = PD 正在向 { $stores } 迁移副本
+episode-only-balances = 目前 PD 只是在运行中的 store 之间做均衡。等它把 { $store } 标记为 Down，才会替换那里的副本。
+episode-takes-from-lost = 新增的空间用来接收原先在 { $store } 上的副本，PD 从各个 Region 的 Leader 重建它们。
+episode-takes-from-leaving = 新增的空间用来接收 { $store } 的副本。它正在缩容（Offline），清空之前仍会提供服务。
+episode-other-regions-first = PD 每次只迁移少数几个 Region。目前迁移的还不是图中的 Region { $region }。
 episode-holds = PD 已在 { $stores } 上放置 { $replicas } 个副本
 episode-all-replicas = 每个 Region 的副本齐全，集群状态正常。
 episode-copied-from-leaders = 新副本从 Region 的 Leader 获得数据，此后跟随它的日志。
@@ -192,8 +204,6 @@ episode-has-left = { $count ->
    *[other] { $stores } 已清空并离开集群
 }
 episode-is-tombstone = PD 已迁走全部副本，并把永久离开的 store 标记为 Tombstone。
-episode-scale-in-refused = TiUP 未能缩容 { $stores }
-episode-too-few-would-remain = 命令以错误结束，PD 没有开始迁出这个 store 的副本。
 episode-keeps-replicas = 缩容已取消。PD 尚未迁走的副本仍留在这个 store 上。
 
 ## Disks
@@ -207,10 +217,10 @@ episode-takes-writes-again = 磁盘有了空间，store 就重新接受写入，
 
 episode-pd-new-leader = { $leader } 接任 PD 的 Leader，写入继续
 episode-pd-serves = PD 的 Leader 是 { $leader }，TiDB 可以取得时间戳。PD 的 { $total } 个成员中有 { $running } 个在运行。
-episode-stores-register = PD 已被重建，不认识任何 store。每个 store 都要重启才能重新注册。
-episode-pd-knows-all = PD 已重建，重新认识了全部 { $known } 个 store
+episode-stores-register = PD 已被重建，没有任何 store 的记录。每个 store 都要重启才能重新注册。
+episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已重新注册
 episode-registered = 每个 store 都已重启并重新注册。数据没有丢失：数据存放在 store 上，而不在 PD 里。
-episode-pd-knows-some = PD 已重建，{ $total } 个 store 中只认识 { $known } 个
+episode-pd-knows-some = PD 已重建，{ $total } 个 store 中只有 { $known } 个重新注册
 episode-stopped-unknown = store 在启动时注册。所以 PD 没有已停止的 store 的记录，也无法提供它的地址。
 episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会回答“not found”。
 
@@ -222,7 +232,7 @@ episode-recovery-failed = unsafe recovery 失败
 episode-recover-again = 恢复没有完成。请指定所有故障 store 再执行一次，或从备份恢复。
 episode-recovered-empty = 写入已恢复，但 { $count } 个 Region 的数据已丢失
 episode-recreated-empty = 一些数据已没有任何副本，恢复流程便在原处创建了空 Region。
-episode-recovered-dead-learner = 写入已恢复，但残留的 Learner 仍在列表中
+episode-recovered-dead-learner = 写入已恢复，但已销毁的 Learner 仍在成员列表中
 episode-learner-left-listed = { $store } 上的 Learner 领先于新 Leader，所以被恢复流程销毁了，但 PD 仍把它算作副本。
 episode-recovered-clean = 写入已恢复，列表中没有残留的 Learner
 episode-learner-unlisted = { $store } 上的 Learner 领先于新 Leader，恢复流程销毁了它，并把它移出了列表。
@@ -234,10 +244,14 @@ episode-recovery-idle = 恢复已完成，没有需要处理的内容
 episode-no-store-failed = 没有 store 发生故障，每个 Region 都有多数派。
 episode-recovery-gave-up = 恢复已完成，已停止的 store 被放弃
 episode-majority-never-lost = 多数派仍在，所以不需要强制指定 Leader。被放弃的 store 永远无法回到集群。
+episode-kept-majority = Region { $region } 一直有多数派，不需要强制指定 Leader。被放弃的 store 永远无法回到集群。
 
 ## TiFlash replicas
 
-episode-tiflash-asked = { $tables } 现在需要 { $count } 个 TiFlash 副本
+episode-tiflash-asked = { $count ->
+    [0] { $tables } 不再需要 TiFlash 副本
+   *[other] { $tables } 现在需要 { $count } 个 TiFlash 副本
+}
 episode-pd-checks-list = PD 把这个数目与每个 Region 的成员列表相比较，再添加或移除 Learner。
 episode-tiflash-held = { $tables } 的变更被暂缓
 episode-dead-learner-stays = { $tables } 残留的 Learner 仍在列表中
@@ -251,15 +265,15 @@ episode-tiflash-few-stores = { $stores ->
    *[other] { $stores } 个 TiFlash store 放不下 { $tables } 的 { $count } 个副本
 }
 episode-tiflash-building = PD 正在为 { $tables } 创建 { $count } 个 TiFlash 副本
-episode-learner-per-region = PD 为表的每个 Region 在 TiFlash 上添加 Learner，再由 Leader 向它们发送数据。
-episode-tiflash-copied = TiFlash 已有 { $tables } 的数据，TiDB 很快就会得知
-episode-progress-lags = 进度百分比会滞后：Leader 先上报 PD，TiDB 再定期查询。
+episode-learner-per-region = PD 为表中每个存放数据行的 Region 在 TiFlash 上添加 Learner。只存放索引的 Region 不需要。
+episode-tiflash-copied = TiFlash 已复制完 { $tables }，等待 TiDB 确认
+episode-progress-lags = 进度百分比会滞后，因为 TiDB 只是定期查询进度。
 episode-tiflash-silent = { $tables } 的一个 TiFlash 副本在已停止的 store 上
 episode-waits-for-down = PD 仍把 { $store } 上的 Learner 算作副本，等这个 store 变为 Down 才会替换它。
 episode-tiflash-none = TiFlash 上已没有 { $tables } 的副本
 episode-rows-stay-in-tikv = 数据没有丢失，全都还在 TiKV 中。移除的只是供分析查询使用的副本。
 episode-tiflash-ready = { $tables } 的 { $count } 个 TiFlash 副本已就绪
-episode-analytics-read = 分析查询从 TiFlash 读取。它的副本是 Learner，从各自的 Leader 复制每次写入。
+episode-analytics-read = 分析查询从 TiFlash 读取。它复制对表中数据行的每次写入，但不复制存放索引的 Region。
 episode-ready-but-few-stores = 分析查询已恢复。但副本需要 { $wanted } 个 TiKV store，集群目前只有 { $left } 个。
 
 ## One Region
@@ -281,7 +295,7 @@ episode-operator-ended = 如果变更耗时太久、不再适用于该 Region，
 episode-needs-whole-log = { $store } 拥有完整的日志之后，原 Leader 就会交接。
 episode-asks-for-votes = 原 Leader 已通知 { $store } 立即请求投票。在它得到多数票之前，写入需要等待。
 episode-leads-now = { $store } 现在是 Region { $region } 的 Leader
-episode-handed-over = 原 Leader 直接交接，不需要等待选举超时。
+episode-handed-over = 原 Leader 直接交接，写入只在新 Leader 得到多数票之前短暂停顿。
 episode-lead-moved-on = { $store } 接任过 Leader，但现在是 { $leader }
 episode-pd-moves-leaders = 转移不会固定 Leader。PD 自己也会迁移 Leader，让它们均匀分布在各个 store 上。
 episode-removing = PD 正在移除 Region { $region } 在 { $store } 上的副本
@@ -300,8 +314,8 @@ episode-makes-room = 残留的 Learner 移出列表后，PD 就会发现缺少�
 ## Trouble in another Region than the enlarged one
 
 elsewhere-no-leader = { $count ->
-    [one] Region { $region } 没有 Leader。
-   *[other] 另有 { $count } 个 Region 没有 Leader。
+    [one] Region { $region } 没有可用的 Leader。
+   *[other] 另有 { $count } 个 Region 没有可用的 Leader。
 }
 elsewhere-no-majority = { $count ->
     [one] Region { $region } 失去了多数派。
@@ -317,7 +331,7 @@ elsewhere-show = 查看 Region { $region }
 ## The two sentences that begin the answer to Why?
 
 mechanism-majority = 一个 Region 保存多份数据副本，多数有投票权的副本收到写入后，这次写入才算数。所以只要过半的 Voter 正常，它就能工作，否则就会停止。
-mechanism-election = 每个 Region 只有一个 Leader，它接收所有写入，并不断告诉 Follower 自己还在。它一旦沉默，就会有 Follower 请求投票，得到多数同意后成为新 Leader。
+mechanism-election = 每个 Region 只有一个 Leader，它接收所有写入，并不断告诉 Follower 自己还在。它一旦失联，就会有 Follower 请求投票，得到多数同意后成为新 Leader。
 mechanism-catch-up = Leader 把最近的写入保存在日志里，并且知道每个副本的进度。离开过的副本会收到缺少的那段日志；如果错过太多，则会收到完整的快照。
 mechanism-replacement = 复制一个 store 的数据代价很高，所以 PD 会先等待没有响应的 store 恢复，默认等 30 分钟。之后 PD 把它标记为 Down，并在还没有该 Region 副本的 store 上逐个重建副本。
 mechanism-replica-count = PD 不断把每个 Region 的成员与所要求的副本数相比较。缺了就补，多了就删，不管差异是谁造成的。
@@ -327,11 +341,11 @@ mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着�
 mechanism-tiflash-replica = 表的 TiFlash 副本数是给 PD 的一条规则。PD 会添加或移除 Learner，直到表的每个 Region 都有这么多个，并且各在不同的 TiFlash store 上。
 mechanism-dead-learner = PD 根据 Region 的成员列表判断是否缺少副本。已被销毁却仍在列表中的 Learner 会被当作存在，所以 PD 不会补新的。
 mechanism-unsafe-recovery = 失去多数派的 Region 什么都做不了，连成员也无法变更。unsafe recovery 强制一个幸存副本担任 Leader，并去掉故障的 Voter，代价是丢失幸存副本没有的写入。
-mechanism-learner-ahead = unsafe recovery 强制一个幸存的 Voter 担任 Leader，而任何副本的日志都不能比 Leader 多。所以它会销毁领先于这个 Voter 的 TiFlash Learner，也只销毁这样的 Learner。
+mechanism-learner-ahead = unsafe recovery 希望日志最新的副本担任 Leader，但 TiFlash Learner 无法担任 Leader。所以它会销毁领先于所有幸存 Voter 的 Learner，也只销毁这样的 Learner。
 mechanism-disk-space = 磁盘已满的 TiKV store 会拒绝新的写入，以免崩溃。只要多数 Voter 还有空间，Region 就可以写入。
 mechanism-timestamps = 每个事务都需要 PD 分配的时间戳，而只有 PD 的 Leader 能分配。Leader 由 PD 的成员选出，所以必须有过半的成员在运行。
-mechanism-store-records = PD 保存着所有 store 及其地址的列表，store 在启动时通过注册加入列表。不在列表中的 store，其他 store 就找不到。
+mechanism-store-records = PD 保存着所有 store 及其地址的列表，store 在启动时通过注册加入列表。所以 PD 丢失这份列表之后，每个 store 都要重启，否则其他 store 找不到它。
 mechanism-address-lookup = Region 按 store ID 记录成员，store 要向 PD 查询每个 ID 对应的地址。如果 PD 没有那个 store 的记录，查询就会失败，而多数版本会不断重试。
-mechanism-split-and-merge = Region 是一段连续的数据，分裂和合并只是改变这些范围的边界。副本仍在原来的 store 上，每个 Region 都有自己的 Leader。
-mechanism-leader-transfer = Leader 可以让一个日志完整的 Follower 立即发起选举，从而把职位交给它。PD 也用同样的办法把 Leader 分散到各个 store 上。
+mechanism-split-and-merge = Region 是一段连续的数据，分裂和合并改变的是这些范围的边界。分裂不迁移数据；合并之前，PD 会先把两个 Region 放到相同的 store 上。
+mechanism-leader-transfer = Leader 可以让一个日志完整的 Follower 立即发起选举，从而把 Leader 角色交给它。PD 也用同样的办法把 Leader 分散到各个 store 上。
 mechanism-heartbeats = PD 只能通过心跳了解集群，心跳由各个 store 和 Region 的 Leader 定期发送。所以它看到的情况可能落后于实际。

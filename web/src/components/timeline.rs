@@ -91,9 +91,9 @@ fn write_bars(timeline: &Timeline, cluster: usize) -> Vec<Bar> {
 
         let has_succeeded = last.answered > first.answered;
         // While a write waits for a leader, it is neither answered nor refused. So an unavailable
-        // cluster without any answered write counts as failing, too.
+        // cluster counts as failing, even if the writes of other Regions are answered.
         let is_unavailable = frames[end].clusters[cluster].findings.health == Health::Unavailable;
-        let has_failed = last.refused > first.refused || (is_unavailable && !has_succeeded);
+        let has_failed = last.refused > first.refused || is_unavailable;
         Bar { has_succeeded, has_failed }
     };
     (0..BAR_COUNT).map(bar).collect()

@@ -8,7 +8,7 @@ use scenario::Request;
 use sim::{RegionId, StoreId};
 use view::control::actions::{MenuAction, entity_name};
 use view::control::zones;
-use view::guide::{ActionKind, QuickAction, store_group_actions, stores_name, top_actions};
+use view::guide::{ActionKind, QuickAction, store_group_actions, top_actions, zone_or_store_names};
 use view::{ClusterView, EntityRef, Lang};
 
 use super::InputSubmission;
@@ -228,10 +228,10 @@ impl Overlays {
         for &store in stores {
             items.push(MenuItem::Related(
                 Some(EntityRef::Store(store)),
-                stores_name(view, &[store], lang),
+                zone_or_store_names(view, &[store], lang),
             ));
         }
-        self.show_menu(None, stores_name(view, stores, lang), items, place, lang);
+        self.show_menu(None, zone_or_store_names(view, stores, lang), items, place, lang);
     }
 
     /// Opens a menu of just these quick actions.

@@ -7,6 +7,7 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::health::Health;
+use text::text;
 use view::picture::{Band, ClickTarget, HiddenRegions, PanelLayout, Span};
 use view::scene::{Grade, Measurement};
 
@@ -107,7 +108,15 @@ fn draw_gutter(pen: &mut Pen<'_>) {
     if let Some(verdict) = &pen.panel.verdict {
         let font = Font::small(Grade::from(verdict.health).into()).bold().align_left();
         let text = labels::verdict(verdict.health, lang);
-        pen.draw_text(("verdict", 0, 0), &text, (left, layout.pd.middle()), font);
+        // Beside the name "PD", a verdict without its subject would seem to be about PD.
+        let subject = match verdict.unavailable_region_count() {
+            Some(count) => text!(lang, "picture-verdict-regions", count),
+            None => text!(lang, "picture-verdict-cluster"),
+        };
+        let y = layout.pd.middle();
+        let subject_font = Font::small(Color::Soft).align_left();
+        pen.draw_text(("verdict", 1, 0), &subject, (left, y - 0.5 * em), subject_font);
+        pen.draw_text(("verdict", 0, 0), &text, (left, y + 0.55 * em), font);
     }
 
     // From the bottom up: the worst problem of the hidden Regions, their number, and the release.

@@ -398,6 +398,10 @@ fn draw_remark(pen: &mut Pen<'_>) {
     }
 
     let bubble = pen.draw_pill(("remark", 0, 0), &text, (x, remark_y(pen)), font);
+    // With a stem, a general remark would seem to be about whichever store is below it.
+    if subject_column.is_none() {
+        return;
+    }
     let stem_x = bubble.span.middle();
     let paint = Paint::outline(color, Stroke::Thin);
     pen.draw_line(("remark", 1, 0), (stem_x, layout.pd.bottom()), (stem_x, bubble.band.top), paint);

@@ -115,6 +115,10 @@ fn has_remarks(pen: &Pen<'_>) -> bool {
     })
 }
 
+/// The most uncommitted entries that the stacks show without a working leader. A stranded leader
+/// appends ever more. If those filled the stacks, the committed writes would seem to be gone.
+const MAX_STRANDED_BLOCKS: u64 = 3;
+
 /// A summary of all Raft logs of a Region, against which each one is ahead or behind.
 pub(super) struct LogSummary {
     /// The index of the highest block.
@@ -159,9 +163,10 @@ impl LogSummary {
         let failed = all().filter(|(member, _)| member.state.is_unresponsive());
         let heights =
             live().map(|(_, log)| log.drawn_index).chain(failed.map(|(_, log)| log.commit_index));
+        let committed = all().map(|(_, log)| log.commit_index).max().unwrap_or(0);
         let top_index = match leader.and_then(|leader| leader.log) {
             Some(log) => log.drawn_index,
-            None => heights.max().unwrap_or(0),
+            None => heights.max().unwrap_or(0).min(committed + MAX_STRANDED_BLOCKS),
         };
 
         // Without a leader, all learners are compared with the best voter, which could lead next.
@@ -176,7 +181,6 @@ impl LogSummary {
             Some(_) => None,
         };
 
-        let committed = all().map(|(_, log)| log.commit_index).max().unwrap_or(0);
         LogSummary { top_index, committed, reference_index, focused_learner, highest_term }
     }
 
@@ -251,7 +255,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         }
     }
     draw_lost_writes(pen, detail, body);
-    draw_block_legend(pen, detail, body, indexes.len() as u64);
+    draw_block_legend(pen, detail, body, &logs, indexes.len() as u64);
 }
 
 /// Draws a replica's symbol and, if it runs, its election timer, role and note.
@@ -620,7 +624,13 @@ fn draw_link_fault(
 
 /// Draws the legend of the log's blocks ("Each block is one write"), but only while the table is
 /// healthy. It goes beside the leftmost stack or, without a gutter, into the footer.
-fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout, blocks: u64) {
+fn draw_block_legend(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    body: ReplicaLayout,
+    logs: &LogSummary,
+    blocks: u64,
+) {
     let Pen { em, layout, lang, .. } = *pen;
 
     // The legend needs a tall enough stack in the first card to point at.
@@ -640,11 +650,19 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
     let block_meaning = lang.text(key);
     if layout.gutter.width == 0.0 {
         draw_legend_in_footer(pen, block_meaning);
+        return;
+    }
+
+    // Each write is hollow for a moment. Only a queue of them, as behind a slow link, needs words.
+    let has_queue = logs.top_index > logs.committed + 1;
+    let (lines, level) = if has_queue {
+        ([lang.text("picture-hollow"), lang.text("picture-hollow-means")], blocks)
     } else {
         // Point at the third block from the bottom, or at the top one of a lower stack.
-        let block_y = body.logs.bottom() - 0.1 * em - (blocks.min(3) as f64 - 0.5) * pitch;
-        draw_legend_in_gutter(pen, block_meaning, block_y);
-    }
+        ([lang.text("picture-block"), block_meaning], blocks.min(3))
+    };
+    let block_y = body.logs.bottom() - 0.1 * em - (level as f64 - 0.5) * pitch;
+    draw_legend_in_gutter(pen, lines, block_y);
 }
 
 /// Draws the blocks' legend on the right of the footer, unless the number of hidden Regions is
@@ -662,18 +680,13 @@ fn draw_legend_in_footer(pen: &mut Pen<'_>, block_meaning: &str) {
 }
 
 /// Draws the blocks' legend as two lines in the gutter, with a line to the block at `block_y`.
-fn draw_legend_in_gutter(pen: &mut Pen<'_>, block_meaning: &str, block_y: f64) {
-    let Pen { em, layout, lang, .. } = *pen;
+fn draw_legend_in_gutter(pen: &mut Pen<'_>, lines: [&str; 2], block_y: f64) {
+    let Pen { em, layout, .. } = *pen;
     let font = Font::small(Color::Soft).align_right();
     let right = layout.gutter.right() - 0.8 * em;
     let y = block_y.min(layout.body.bottom() - 1.2 * em);
-    pen.draw_text(
-        ("block-note", 0, 0),
-        &text!(lang, "picture-block"),
-        (right, y - 0.55 * em),
-        font,
-    );
-    pen.draw_text(("block-note", 1, 0), block_meaning, (right, y + 0.55 * em), font);
+    pen.draw_text(("block-note", 0, 0), lines[0], (right, y - 0.55 * em), font);
+    pen.draw_text(("block-note", 1, 0), lines[1], (right, y + 0.55 * em), font);
 
     let block_left = pen.column_x(0) - (0.31 * layout.cards[0].width).min(3.0 * em);
     let paint = Paint::outline(Color::Dim, Stroke::Thin);

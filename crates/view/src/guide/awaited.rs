@@ -43,7 +43,9 @@ impl Awaited {
     /// state.
     pub fn all(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> Vec<Awaited> {
         let mut awaited = Vec::new();
-        if verdict.is_electing() {
+        if verdict.is_electing()
+            || (!view.pd.is_serving && view.findings.get(Code::NoLeader).is_some())
+        {
             awaited.push(Awaited::Election);
         }
         if let PdState::Electing(elected_at) = cluster.pd().state() {
@@ -137,8 +139,8 @@ fn next_store_timeout(cluster: &Cluster, view: &ClusterView, store: &StoreView) 
     (awaited.due()? > cluster.now()).then_some(awaited)
 }
 
-/// Whether PD still believes in a fault of a store or a replica that can be reached again. The next
-/// heartbeats will correct that.
+/// Whether PD still believes in a fault that is over: a store or a replica can be reached again, or
+/// a disk was freed. The next heartbeats will correct that.
 fn has_outdated_reports(view: &ClusterView) -> bool {
     let reported = [Code::StoreDown, Code::DownPeer, Code::PendingPeer, Code::DeadPeer];
     let is_reachable = |id: &StoreId| {
@@ -150,6 +152,7 @@ fn has_outdated_reports(view: &ClusterView) -> bool {
     };
     let mut findings = reported.into_iter().filter_map(|code| view.findings.get(code));
     findings.any(|finding| finding.stores.iter().all(is_reachable))
+        || view.matrix.stores.iter().any(|store| store.is_low_space_outdated)
 }
 
 /// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
@@ -158,6 +161,18 @@ fn is_placing_replicas(view: &ClusterView, verdict: &Verdict) -> bool {
     operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader)
         || can_add_tiflash_replica(view, verdict)
         || can_replace_tikv_replica(view)
+        || is_about_to_bury_store(view)
+}
+
+/// Whether a store that is being scaled in is empty, so that PD will soon mark it as Tombstone.
+fn is_about_to_bury_store(view: &ClusterView) -> bool {
+    let stores = view.matrix.stores.iter();
+    let mut offline =
+        stores.filter(|store| store.pd_status == StatusInPd::Known(StoreStatus::Offline));
+    offline.any(|store| {
+        let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
+        members.all(|(_, other)| other.id != store.id)
+    })
 }
 
 /// Whether a table lacks a TiFlash replica that PD can add: there are enough TiFlash stores, and no

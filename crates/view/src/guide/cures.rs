@@ -11,12 +11,13 @@ use diagnosis::simulated::{PlayableCure, StoppedStores, playable_cures};
 use sim::command::MachineCommand;
 use sim::health::Code;
 use sim::store::Engine;
-use sim::{Cluster, Command, Millis, PdCommand};
+use sim::{Cluster, Command, Millis, PdCommand, StoreId};
 use text::text;
 
 use super::allowed::ActionKind;
-use super::names::stores_name;
+use super::names::zone_or_store_names;
 use super::quick_action::{self, QuickAction};
+use super::verdict::short_table_name;
 use crate::state::findings::Findings;
 use crate::{ClusterView, Lang};
 
@@ -82,9 +83,16 @@ impl CureCache {
         predicate: fn(&PlayableCure) -> bool,
         lang: Lang,
     ) -> Vec<QuickAction> {
-        let matching = self.cures.iter().filter(|cure| predicate(cure));
+        let matching = self.cures.iter().filter(|cure| predicate(cure) && !is_outdated(cure, view));
         matching.map(|cure| action_for_cure(cure, view, lang)).collect()
     }
+}
+
+/// Whether a cure is for disks that have been freed already, which PD has yet to hear.
+fn is_outdated(cure: &PlayableCure, view: &ClusterView) -> bool {
+    let is_freed =
+        |id: &StoreId| view.matrix.store(*id).is_some_and(|store| store.is_low_space_outdated);
+    cure.code == Code::LowSpace && cure.stores.iter().all(is_freed)
 }
 
 /// The one-click action that carries out a cure.
@@ -121,7 +129,7 @@ fn initial_scale_out(cure: &PlayableCure) -> Option<(Engine, u64)> {
 /// The button label and the action kind for a cure, chosen by the cure's first command.
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
 fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, ActionKind) {
-    let name = |ids: &[_]| stores_name(view, ids, lang);
+    let name = |ids: &[_]| zone_or_store_names(view, ids, lang);
     // A cure that reloads nodes is named after the reload, whichever command comes first.
     if cure.steps.iter().any(|step| matches!(step.task(), Some(DeployTask::Reload(..)))) {
         return (text!(lang, "choice-reload"), ActionKind::Switch);
@@ -157,8 +165,9 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         Command::SetTiflashReplica { count: 0, .. } if cure.requests.len() > 1 => {
             (text!(lang, "choice-reset-tiflash"), ActionKind::Tiflash)
         }
-        Command::SetTiflashReplica { count, .. } => {
-            (text!(lang, "choice-tiflash", count), ActionKind::Tiflash)
+        Command::SetTiflashReplica { table, count } => {
+            let tables = short_table_name(table);
+            (text!(lang, "choice-tiflash-for", count, tables), ActionKind::Tiflash)
         }
         Command::Pd(PdCommand::AddOperator(_)) if cure.code == Code::DeadLearner => {
             (text!(lang, "choice-remove-learners"), ActionKind::Region)

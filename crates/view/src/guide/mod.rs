@@ -23,7 +23,7 @@ pub use awaited::{Awaited, Highlight};
 pub use bar::{ActionBar, BarButton};
 pub use context_menu::{store_group_actions, top_actions};
 pub use cures::CureCache;
-pub use names::stores_name;
+pub use names::zone_or_store_names;
 pub use narrator::{LastAction, Mechanism, NarratedCluster, Narration, TroubleElsewhere};
 pub use quick_action::{
     QuickAction, continues_action, restore_links, toggle_stores, written_region,

@@ -15,7 +15,7 @@ pub(super) fn store_name(view: &ClusterView, id: StoreId, lang: Lang) -> String 
 
 /// A name for a set of stores: the zone's name for a whole zone, and otherwise as in
 /// [`listed_stores`].
-pub fn stores_name(view: &ClusterView, ids: &[StoreId], lang: Lang) -> String {
+pub fn zone_or_store_names(view: &ClusterView, ids: &[StoreId], lang: Lang) -> String {
     let is_whole_zone = |zone: &str| {
         let mut stores = view.matrix.stores.iter();
         !zone.is_empty() && stores.all(|store| (store.zone == zone) == ids.contains(&store.id))

@@ -13,7 +13,7 @@ use sim::{AddOperator, ClientRequest, Command, PdCommand, RegionId, StoreId, Tab
 use text::text;
 
 use super::allowed::ActionKind;
-use super::names::stores_name;
+use super::names::zone_or_store_names;
 use super::verdict::dead_learners;
 use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView, TableView};
 use crate::state::links::LinkFault;
@@ -151,12 +151,12 @@ pub(super) fn usable_store_count(view: &ClusterView, engine: Engine) -> u64 {
 }
 
 pub(super) fn stop_stores(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) -> QuickAction {
-    let label = text!(lang, "choice-stop", stores = stores_name(view, &ids, lang));
+    let label = text!(lang, "choice-stop", stores = zone_or_store_names(view, &ids, lang));
     QuickAction::from_command(label, ActionKind::Switch, Command::StopStores(ids))
 }
 
 pub(super) fn start_stores(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) -> QuickAction {
-    let label = text!(lang, "choice-start", stores = stores_name(view, &ids, lang));
+    let label = text!(lang, "choice-start", stores = zone_or_store_names(view, &ids, lang));
     QuickAction::from_command(label, ActionKind::Switch, Command::StartStores(ids))
 }
 
@@ -190,7 +190,7 @@ pub fn restore_links(view: &ClusterView, store: StoreId, lang: Lang) -> Option<Q
 }
 
 pub(super) fn restart_store(view: &ClusterView, id: StoreId, lang: Lang) -> QuickAction {
-    let label = text!(lang, "choice-restart", stores = stores_name(view, &[id], lang));
+    let label = text!(lang, "choice-restart", stores = zone_or_store_names(view, &[id], lang));
     QuickAction::from_command(
         label,
         ActionKind::Switch,

@@ -49,8 +49,8 @@ impl Suggestion {
         }
         let candidates = Candidates { views, cures, allowed, is_busy, refused, lang };
 
-        // Restore service first. A lost majority is not restored by starting the stopped stores:
-        // that would undo the failure that leads to the bug.
+        // Restore service first. Starting stopped stores comes later, because it may undo the
+        // failure that leads to the bug.
         if let Some(action) = candidates.first_cure(|cure| cure.restores() && !starts_stores(cure))
         {
             return Suggestion::Do(action);
@@ -61,9 +61,11 @@ impl Suggestion {
         }
 
         let urgent_action = candidates
-            .first_step(&[recovery_step])
+            .first_step(&[lost_zone_recovery_step])
             .or_else(|| candidates.first_cure(PlayableCure::restores))
-            .or_else(|| candidates.first_step(&[start_stores_step, reset_tiflash_step]));
+            .or_else(|| {
+                candidates.first_step(&[start_stores_step, recovery_step, reset_tiflash_step])
+            });
         if let Some(action) = urgent_action {
             return Suggestion::Do(action);
         }
@@ -168,7 +170,7 @@ fn has_majorities(view: &ClusterView) -> bool {
 }
 
 /// Whether the cluster has yet to go through an unsafe recovery that gives up stores.
-fn is_intact(view: &ClusterView) -> bool {
+fn is_before_recovery(view: &ClusterView) -> bool {
     view.pd.recovery.stage == RecoveryStage::Idle
         || !view.matrix.stores.iter().any(StoreView::is_gone)
 }
@@ -181,23 +183,36 @@ fn recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     quick_action::unsafe_recovery(view, lang)
 }
 
-/// Fails the first zone of an intact cluster with two zones.
+/// Unsafe recovery, if the stopped TiKV stores are those that the way to the bug has stopped. In a
+/// cluster with two zones they are all in one zone. Any other store is better started again.
+fn lost_zone_recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    let stores = view.matrix.stores.iter();
+    let stopped: Vec<_> =
+        stores.filter(|store| store.engine == Engine::TiKv && store.is_stopped()).collect();
+    let spans_zones = stopped.windows(2).any(|pair| pair[0].zone != pair[1].zone);
+    if spans_zones && view.matrix.zones().len() == 2 {
+        return None;
+    }
+    recovery_step(view, lang)
+}
+
+/// Fails the first zone of a cluster with two zones that has had no recovery.
 fn fail_zone_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     let [(first_zone, _), _] = view.matrix.zones()[..] else { return None };
-    if !is_intact(view) {
+    if !is_before_recovery(view) {
         return None;
     }
     quick_action::fail_zone(view, first_zone, lang)
 }
 
-/// Stops the stores of most of the first Region's voters, if the cluster is intact and a voter is
-/// left for the recovery.
+/// Stops the stores of most of the first Region's voters, if the cluster has had no recovery and
+/// a voter is left for one.
 fn stop_majority_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     let members = view.matrix.members(view.matrix.rows.first()?).map(|(_, store)| store);
     let mut voters: Vec<_> =
         members.filter(|store| store.engine == Engine::TiKv).map(|store| store.id).collect();
     let majority = voters.len() / 2 + 1;
-    if majority >= voters.len() || !is_intact(view) {
+    if majority >= voters.len() || !is_before_recovery(view) {
         return None;
     }
     voters.truncate(majority);

@@ -190,6 +190,16 @@ impl Verdict {
         std::mem::discriminant(&self.leading) == std::mem::discriminant(&other.leading)
     }
 
+    /// The number of Regions that take no writes, if that is the leading finding.
+    pub fn unavailable_region_count(&self) -> Option<usize> {
+        match self.leading {
+            LeadingFinding::NoMajority { count, .. }
+            | LeadingFinding::NoLeader { count, .. }
+            | LeadingFinding::NoSpace { count } => Some(count),
+            _ => None,
+        }
+    }
+
     /// Whether no action can bring the data back.
     pub fn is_hopeless(&self) -> bool {
         self.leading == LeadingFinding::Hopeless

@@ -28,6 +28,10 @@ pub(super) fn outdated_beliefs(matrix: &ReplicaMatrix, scene: &Scene) -> Vec<Opt
 
     for row in matrix.rows.iter().filter(|row| scene.is_about(row)) {
         for &index in row.occupied_cells.iter() {
+            // For a store that is really silent, PD's bar has more important things to say.
+            if matrix.stores[index].pd_status.is_silent() {
+                continue;
+            }
             let cell = &row.cells[index];
             let belief = match cell.condition {
                 recorded if recorded == cell.live_condition => continue,

@@ -10,11 +10,13 @@ mod value;
 use std::cmp::Reverse;
 
 pub use commands::look::{ContrastMeasure, Layer, Layers, SceneSubject};
+use sim::fault::Node;
 use sim::{RegionId, StoreId};
 
 use crate::ClusterView;
 use crate::picture::{RegionHealth, region_health};
 use crate::state::cluster_view::{RegionRow, SpaceState, differing_rows};
+use crate::state::links::LinkFault;
 pub use value::{Amount, Grade, Measurement, contrast_measure, differing_measure};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
@@ -74,8 +76,7 @@ impl Scene {
     pub fn for_free_play(views: &[&ClusterView], zoom: ZoomLevel) -> Scene {
         // Turn on each layer that shows a present fault. In a large cluster a row stands for many
         // Regions, so the stores' replica counts are shown as numbers.
-        let has_failing_lookup =
-            views.iter().any(|view| view.matrix.main_failing_lookup().is_some());
+        let has_failing_lookup = views.iter().any(|view| has_lookup_fault(view));
         let mut stores = views.iter().flat_map(|view| view.matrix.stores.iter());
         let has_full_disk =
             stores.any(|store| store.disk_space != SpaceState::Enough && !store.is_stopped());
@@ -124,6 +125,14 @@ impl Scene {
             SceneSubject::States | SceneSubject::Routes | SceneSubject::Lookups => &[],
         }
     }
+}
+
+/// Whether a lookup fails although its store reaches PD. Any other failed lookup only follows from
+/// a fault that the picture shows already.
+fn has_lookup_fault(view: &ClusterView) -> bool {
+    let reaches_pd =
+        |store: StoreId| view.matrix.link_fault(store, Node::Pd) != Some(LinkFault::Cut);
+    view.pd.is_serving && view.matrix.failing_lookups().any(|lookup| reaches_pd(lookup.from))
 }
 
 /// The zoom level and layers that the user has chosen. They persist from scene to scene.

@@ -1,7 +1,7 @@
 //! The headline that states a cluster's condition, for moments at which no episode is told.
 
 use sim::event::RecoveryStage;
-use sim::{EventId, EventKind};
+use sim::{Event, EventId, EventKind};
 use text::text;
 
 use super::sentence::{NarratorSentence, blocks_new_tiflash_replica, leaderless_region_to_name};
@@ -32,22 +32,24 @@ pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statem
 pub(super) fn vanished_region(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Statement> {
     let region = cluster.open_region.filter(|open| cluster.view.matrix.row(*open).is_none())?;
     let events = &cluster.events[..cluster.view.event_count];
-    let (index, clause) = events.iter().enumerate().rev().find_map(|(index, event)| {
-        let clause = match &event.kind {
-            EventKind::RegionsMerged { source, region: target, .. } if *source == region => {
-                text!(lang, "state-merged", region, target = target.id)
-            }
-            EventKind::EmptyRegionCreated(_) => text!(lang, "state-recreated", region),
-            _ => return None,
-        };
-        Some((index, clause))
-    })?;
 
-    let is_command = |event: &sim::Event| matches!(event.kind, EventKind::Commanded(_));
-    if events[index..].iter().any(is_command) {
+    // A Region ends by a merge, or else by a recovery that finds no replica of it.
+    let merge = events.iter().enumerate().rev().find_map(|(index, event)| match &event.kind {
+        EventKind::RegionsMerged { source, region: target, .. } if *source == region => {
+            Some((index, text!(lang, "state-merged", region, target = target.id)))
+        }
+        _ => None,
+    });
+    let is_merged = merge.is_some();
+    let is_recreation = |event: &Event| matches!(event.kind, EventKind::EmptyRegionCreated(_));
+    let (index, clause) = match merge {
+        Some(merge) => merge,
+        None => (events.iter().rposition(is_recreation)?, text!(lang, "state-recreated", region)),
+    };
+
+    if events[index..].iter().any(|event| matches!(event.kind, EventKind::Commanded(_))) {
         return None;
     }
-    let is_merged = matches!(events[index].kind, EventKind::RegionsMerged { .. });
     Some(Statement {
         clause,
         sentence: text!(lang, "now-vanished"),

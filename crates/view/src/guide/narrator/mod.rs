@@ -110,31 +110,31 @@ impl Narration {
             .min_by_key(|&index| (clusters[index].action.is_none(), statements[index].rank))
             .expect("the screen shows a cluster");
         let cluster = &clusters[cluster_index];
-        let told = &statements[cluster_index];
+        let chosen = &statements[cluster_index];
 
         // The headline names the release if the clusters differ. In a passing state it does not:
         // which cluster finishes first is chance, and says nothing about the release.
-        let is_same_everywhere = statements.iter().all(|other| other.clause == told.clause);
-        let headline = if is_same_everywhere || told.rank.is_transient() {
-            text!(lang, "headline", clause = capitalized(&told.clause, cluster.view))
+        let is_same_everywhere = statements.iter().all(|other| other.clause == chosen.clause);
+        let headline = if is_same_everywhere || chosen.rank.is_transient() {
+            text!(lang, "headline", clause = capitalized(&chosen.clause, cluster.view))
         } else {
-            text!(lang, "headline-in", release = cluster.release, clause = told.clause)
+            text!(lang, "headline-in", release = cluster.release, clause = chosen.clause)
         };
 
         // After an action, *Why?* can at least show the action's command.
         let events = &cluster.events[..cluster.view.event_count];
         let command = cluster.action.and_then(LastAction::first_event).map(Question::Event);
-        let mut questions = told.question.into_iter().chain(command);
+        let mut questions = chosen.question.into_iter().chain(command);
         let question = questions.find(|question| question.answer(events).is_some());
 
         Narration {
             headline,
-            sentence: with_lost_writes(&told.sentence, clusters, cluster, lang),
+            sentence: with_lost_writes(&chosen.sentence, clusters, cluster, lang),
             elsewhere: TroubleElsewhere::find(cluster.view, cluster.open_region, lang),
             cluster_index,
-            mechanism: told.mechanism,
+            mechanism: chosen.mechanism,
             question,
-            is_under_way: cluster.action.is_some() && told.rank.is_transient(),
+            is_under_way: cluster.action.is_some() && chosen.rank.is_transient(),
         }
     }
 }
@@ -155,18 +155,18 @@ fn statement(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
         .unwrap_or_else(|| condition::worst_finding(cluster, lang))
 }
 
-/// Adds the lost writes to the `sentence` about the `told` cluster, if all `clusters` have lost
+/// Adds the lost writes to the `sentence` about the `chosen` cluster, if all `clusters` have lost
 /// equally many. An episode mentions them only if they were lost in its course.
 fn with_lost_writes(
     sentence: &str,
     clusters: &[NarratedCluster<'_>],
-    told: &NarratedCluster<'_>,
+    chosen: &NarratedCluster<'_>,
     lang: Lang,
 ) -> String {
-    let count = told.view.totals.lost_writes;
+    let count = chosen.view.totals.lost_writes;
     let is_same_everywhere = clusters.iter().all(|other| other.view.totals.lost_writes == count);
-    let is_worth_telling = match told.action {
-        Some(_) => !told.view.is_recovering() && episode::has_lost_writes(told),
+    let is_worth_telling = match chosen.action {
+        Some(_) => !chosen.view.is_recovering() && episode::has_lost_writes(chosen),
         None => clusters.len() > 1,
     };
     if count == 0 || !is_same_everywhere || !is_worth_telling {

@@ -13,7 +13,10 @@ use text::text;
 use crate::guide::names::store_name;
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::{Health, LeadingFinding, Verdict, short_table_name, table_names};
-use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd};
+use crate::state::cluster_view::{
+    FailedLookups, LookupState, PlanProgress, RegionRow, StatusInPd, StoreView,
+};
+use crate::state::flags::StoreFault;
 use crate::why::Question;
 use crate::words::narration::{TableNames, describe};
 use crate::{ClusterView, Lang};
@@ -210,6 +213,11 @@ fn explain_finding(
             explain_no_majority(view, *region, events, lang)
         }
         LeadingFinding::NoLeader { region, .. } => {
+            if let Some(leader) = view.matrix.row(*region).and_then(|row| stalled_leader(row, view))
+            {
+                let store = name(&leader.id);
+                return without_question(text!(lang, "episode-leader-not-applying", store));
+            }
             match leaderless_region_to_name(view, *region, open_region) {
                 Some(region) => {
                     with_question(text!(lang, "now-no-leader", region), Question::Leader(region))
@@ -289,7 +297,9 @@ pub(super) fn explain_no_majority(
         let is_stopped_voter = voter_questions.contains(&Question::Process(store.id));
         is_stopped_voter && store.can_return() && !store.has_lost_disk
     });
-    let text = if can_start_voter {
+    let text = if can_start_voter && view.matrix.has_cut_link() {
+        text!(lang, "now-stopped-and-cut")
+    } else if can_start_voter {
         text!(lang, "now-no-majority")
     } else if view.matrix.has_cut_link() {
         text!(lang, "now-partitioned")
@@ -303,6 +313,11 @@ pub(super) fn explain_no_majority(
     // question's answer is the ID of an event, and later events have higher IDs.
     let why = voter_questions.into_iter().max_by_key(|question| question.answer(events));
     NarratorSentence { text, why: why.or(Some(Question::Leader(region))) }
+}
+
+/// The store of a Region's leader, if that store applies no entries.
+pub(super) fn stalled_leader<'a>(row: &RegionRow, view: &'a ClusterView) -> Option<&'a StoreView> {
+    view.matrix.store(row.leader?).filter(|store| store.faults.contains(&StoreFault::HeldApplier))
 }
 
 /// The question "Why is this store stopped?" for each stopped TiKV store with a member of `region`.

@@ -38,10 +38,12 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
 
 /// The outcome for a subject that has no replica on the absent stores.
 fn unaffected_stage(episode: &Episode<'_>) -> Statement {
-    let Episode { lang, ref done, .. } = *episode;
+    let Episode { lang, ref action_clause, .. } = *episode;
     let clause = match episode.open_row {
-        Some(row) => text!(lang, "episode-no-replica-there", done, region = row.region),
-        None => text!(lang, "episode-was-empty", done),
+        Some(row) => {
+            text!(lang, "episode-no-replica-there", done = action_clause, region = row.region)
+        }
+        None => text!(lang, "episode-was-empty", done = action_clause),
     };
     Statement::outcome(clause, text!(lang, "episode-others-unaffected"), Mechanism::Majority)
 }
@@ -130,7 +132,7 @@ fn new_leader_stage(
     let sentence = text!(
         lang,
         "episode-elected",
-        done = capitalized(&episode.done, episode.view),
+        done = capitalized(&episode.action_clause, episode.view),
         working,
         total
     );
@@ -160,7 +162,7 @@ fn analytics_stage(
     stores: &[StoreId],
     affected: &[&RegionRow],
 ) -> Option<Statement> {
-    let Episode { view, lang, ref done, .. } = *episode;
+    let Episode { view, lang, ref action_clause, .. } = *episode;
     if episode.stores(stores).iter().any(|store| store.engine == Engine::TiKv) {
         return None;
     }
@@ -177,12 +179,12 @@ fn analytics_stage(
     let serving: Option<Vec<StoreId>> = affected.iter().map(serving_store).collect();
     Some(match serving.and_then(|stores| stores.first().copied()) {
         Some(other) => Statement::outcome(
-            text!(lang, "episode-analytics-go-on", done),
+            text!(lang, "episode-analytics-go-on", done = action_clause),
             text!(lang, "episode-other-tiflash", store = episode.store_name(other)),
             Mechanism::TiflashLearners,
         ),
         None => Statement::stuck(
-            text!(lang, "episode-analytics-fail", done),
+            text!(lang, "episode-analytics-fail", done = action_clause),
             text!(lang, "episode-no-tiflash"),
             Mechanism::TiflashLearners,
         ),
@@ -191,11 +193,18 @@ fn analytics_stage(
 
 /// The outcome in which the leaders stay, and have fewer followers.
 fn fewer_voters_stage(episode: &Episode<'_>, affected: &[&RegionRow]) -> Option<Statement> {
-    let Episode { view, lang, ref done, .. } = *episode;
+    let Episode { view, lang, ref action_clause, .. } = *episode;
     let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied(), view)?;
     let clause = match episode.open_row {
-        Some(row) => text!(lang, "episode-still-has", done, region = row.region, working, total),
-        None => text!(lang, "episode-writes-go-on", done, working, total),
+        Some(row) => text!(
+            lang,
+            "episode-still-has",
+            done = action_clause,
+            region = row.region,
+            working,
+            total
+        ),
+        None => text!(lang, "episode-writes-go-on", done = action_clause, working, total),
     };
     let sentence = match episode.action {
         Action::LoseDisk(_) | Action::ScaleInByForce(_) => text!(lang, "episode-data-gone"),

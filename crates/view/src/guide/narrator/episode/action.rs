@@ -62,9 +62,28 @@ pub(super) enum Action {
     /// Any other command of TiUP, with its verb.
     Tiup {
         verb: &'static str,
-        has_ended: bool,
+        state: TiupState,
     },
     Other(Command),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum TiupState {
+    Running,
+    Finished,
+    Failed,
+}
+
+impl TiupState {
+    /// The state of the TiUP command with which `events` begin.
+    pub(super) fn from_events(events: &[Event]) -> TiupState {
+        for event in events {
+            if let EventKind::TiupEnded { error, .. } = &event.kind {
+                return if error.is_some() { TiupState::Failed } else { TiupState::Finished };
+            }
+        }
+        TiupState::Running
+    }
 }
 
 impl Action {
@@ -85,10 +104,12 @@ impl Action {
                 Action::Stop(stores.clone())
             }
             Command::Tiup(command) => {
-                Action::from_tiup_command(command, view).unwrap_or_else(|| Action::Tiup {
-                    verb: command.action.name(),
-                    has_ended: has_tiup_ended(events),
-                })
+                let state = TiupState::from_events(events);
+                // A command that has failed says nothing about the stores that it names.
+                let on_stores = Action::from_tiup_command(command, view);
+                on_stores
+                    .filter(|_| state != TiupState::Failed)
+                    .unwrap_or(Action::Tiup { verb: command.action.name(), state })
             }
             _ => Action::from_last_command(commands.last()?, &commands, view),
         })
@@ -237,17 +258,18 @@ impl Action {
             Action::TransferLeader(_, id) => text!(lang, "done-transfer", store = name(id)),
             Action::RemoveReplicas(replicas) => text!(lang, "done-remove", count = replicas.len()),
             Action::ChangeMembers(region) => text!(lang, "done-change", region),
-            Action::Tiup { verb, has_ended: false } => {
+            Action::Tiup { verb, state: TiupState::Running } => {
                 text!(lang, "done-tiup-running", action = verb)
             }
-            Action::Tiup { verb, has_ended: true } => text!(lang, "done-tiup-ended", action = verb),
+            Action::Tiup { verb, state: TiupState::Finished } => {
+                text!(lang, "done-tiup-ended", action = verb)
+            }
+            Action::Tiup { verb, state: TiupState::Failed } => {
+                text!(lang, "done-tiup-failed", action = verb)
+            }
             Action::Other(command) => other_commands::clause(command, view, lang),
         }
     }
-}
-
-pub(super) fn has_tiup_ended(events: &[Event]) -> bool {
-    events.iter().any(|event| matches!(event.kind, EventKind::TiupEnded { .. }))
 }
 
 /// The zone of the stopped stores `ids`, if they are several and no store of that zone runs.

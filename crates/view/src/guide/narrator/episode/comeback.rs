@@ -5,7 +5,7 @@ use sim::StoreId;
 use sim::store::Engine;
 use text::text;
 
-use super::action::has_tiup_ended;
+use super::action::TiupState;
 use super::replicas::{VoterCount, has_data, has_member_on, is_working};
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
@@ -19,7 +19,7 @@ const CATCH_UP_MS: u64 = 3_000;
 
 /// The stage for the `stores` that are back. `None` if one of them has stopped again.
 pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
-    let Episode { view, lang, ref done, .. } = *episode;
+    let Episode { view, lang, ref action_clause, .. } = *episode;
     let returned = episode.stores(stores);
     if returned.iter().any(|store| store.is_stopped()) {
         return None;
@@ -42,7 +42,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
             Some(row) => text!(lang, "episode-region-not-there", region = row.region),
             None => text!(lang, "episode-back-empty"),
         };
-        return Some(Statement::outcome(done.clone(), sentence, Mechanism::Balance));
+        return Some(Statement::outcome(action_clause.clone(), sentence, Mechanism::Balance));
     }
 
     let members = || {
@@ -57,7 +57,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     }
     if episode.has_just_begun() {
         let sentence = text!(lang, "episode-missed-writes");
-        return Some(Statement::under_way(done.clone(), sentence, Mechanism::CatchUp));
+        return Some(Statement::under_way(action_clause.clone(), sentence, Mechanism::CatchUp));
     }
     let is_behind = episode.elapsed_ms() < CATCH_UP_MS
         || members().any(|(row, cell, store)| !has_data(cell) || !is_reached(row, store.id, view));
@@ -74,11 +74,15 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
 
 /// The stage for the `stores` that TiUP restarts one at a time.
 pub(super) fn reload_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
-    if has_tiup_ended(episode.events) {
+    if TiupState::from_events(episode.events) == TiupState::Finished {
         return stage(episode, stores);
     }
     let clause = text!(episode.lang, "episode-reloading", stores = episode.store_names(stores));
-    let sentence = text!(episode.lang, "episode-evicts-first");
+    let sentence = if episode.stores(stores).iter().any(|store| store.engine == Engine::TiKv) {
+        text!(episode.lang, "episode-evicts-first")
+    } else {
+        text!(episode.lang, "episode-tiflash-has-no-leaders")
+    };
     Some(Statement::under_way(clause, sentence, Mechanism::LeaderTransfer))
 }
 

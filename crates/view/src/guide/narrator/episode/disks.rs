@@ -16,7 +16,7 @@ pub(super) fn filled_stage(episode: &Episode<'_>, id: StoreId) -> Option<Stateme
         SpaceState::Low => text!(lang, "episode-no-new-replicas", store),
         SpaceState::Enough => return None,
     };
-    let clause = text!(lang, "episode-but-writes-go-on", done = episode.done);
+    let clause = text!(lang, "episode-but-writes-go-on", done = episode.action_clause);
     Some(Statement::outcome(clause, sentence, Mechanism::DiskSpace))
 }
 
@@ -33,6 +33,6 @@ pub(super) fn freed_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statemen
     } else {
         text!(lang, "episode-takes-writes-again")
     };
-    let clause = text!(lang, "episode-and-writes-work", done = episode.done);
+    let clause = text!(lang, "episode-and-writes-work", done = episode.action_clause);
     Statement::outcome(clause, sentence, Mechanism::DiskSpace)
 }

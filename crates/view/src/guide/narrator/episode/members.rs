@@ -118,7 +118,11 @@ pub(super) fn change_stage(episode: &Episode<'_>, region: RegionId) -> Option<St
     let Episode { view, lang, .. } = *episode;
     if is_being_changed(region, view) {
         let sentence = text!(lang, "episode-rebuild-steps");
-        return Some(Statement::under_way(episode.done.clone(), sentence, Mechanism::ReplicaCount));
+        return Some(Statement::under_way(
+            episode.action_clause.clone(),
+            sentence,
+            Mechanism::ReplicaCount,
+        ));
     }
     if let Some(abandoned) = abandoned_stage(episode, region) {
         return Some(abandoned);

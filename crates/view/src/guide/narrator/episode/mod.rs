@@ -29,7 +29,7 @@ use crate::guide::names::{listed_stores, store_name};
 use crate::state::cluster_view::{RegionRow, StoreView};
 use crate::why::Question;
 use crate::{ClusterView, Lang};
-use action::Action;
+use action::{Action, TiupState};
 
 /// How long the first stage lasts, in which the headline only says what was done.
 const FIRST_STAGE_MS: u64 = SECOND;
@@ -78,7 +78,7 @@ struct Episode<'a> {
     view: &'a ClusterView,
     action: Action,
     /// The action as a clause, such as `TiKV 1 stopped`.
-    done: String,
+    action_clause: String,
     earlier_events: &'a [Event],
     /// The events since the action, beginning with its first command.
     events: &'a [Event],
@@ -93,9 +93,18 @@ impl<'a> Episode<'a> {
         let events = events_since_action(cluster)?;
         let earlier_events = &cluster.events[..view.event_count - events.len()];
         let action = Action::from_events(events, view)?;
-        let done = action.clause(view, lang);
+        let action_clause = action.clause(view, lang);
         let open_row = cluster.open_region.and_then(|region| view.matrix.row(region));
-        Some(Episode { cluster, view, action, done, earlier_events, events, open_row, lang })
+        Some(Episode {
+            cluster,
+            view,
+            action,
+            action_clause,
+            earlier_events,
+            events,
+            open_row,
+            lang,
+        })
     }
 
     /// The stage that the episode has reached. `None` if nothing can bring the data back, which
@@ -154,9 +163,9 @@ impl<'a> Episode<'a> {
             (_, Rank::Healthy) => self.lang.text("episode-unharmed").to_owned(),
             _ => condition.sentence,
         };
-        let is_running = matches!(self.action, Action::Tiup { has_ended: false, .. });
+        let is_running = matches!(self.action, Action::Tiup { state: TiupState::Running, .. });
         let rank = if is_running { Rank::UnderWay } else { Rank::Degraded };
-        Statement { clause: self.done.clone(), sentence, rank, ..condition }
+        Statement { clause: self.action_clause.clone(), sentence, rank, ..condition }
     }
 
     /// The event of the action's first command.

@@ -4,6 +4,7 @@
 use commands::Request;
 use sim::command::{Halt, MachineCommand, Scheduler, TableCommand};
 use sim::fault::{Links, MessageFault, MessageFaults, Node};
+use sim::setting::SchedulerKind;
 use sim::{Command, PdCommand, StoreId};
 use text::text;
 
@@ -124,12 +125,21 @@ fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<Stri
         PdCommand::AddScheduler(Scheduler::EvictLeader(store)) => {
             text!(lang, "done-evict", store = name(store))
         }
-        PdCommand::AddScheduler(_) | PdCommand::PauseScheduler { seconds: 0, .. } => {
-            text!(lang, "done-scheduler-runs")
+        PdCommand::AddScheduler(scheduler) => {
+            text!(lang, "done-scheduler-runs", scheduler = scheduler_kind(*scheduler).name())
         }
-        PdCommand::RemoveScheduler(_)
-        | PdCommand::RemoveEvictLeader
-        | PdCommand::PauseScheduler { .. } => text!(lang, "done-scheduler-stopped"),
+        PdCommand::RemoveScheduler(scheduler) => {
+            text!(lang, "done-scheduler-stopped", scheduler = scheduler_kind(*scheduler).name())
+        }
+        PdCommand::PauseScheduler { kind, seconds: 0 } => {
+            text!(lang, "done-scheduler-runs", scheduler = kind.name())
+        }
+        PdCommand::PauseScheduler { kind, .. } => {
+            text!(lang, "done-scheduler-stopped", scheduler = kind.name())
+        }
+        PdCommand::RemoveEvictLeader => {
+            text!(lang, "done-scheduler-stopped", scheduler = SchedulerKind::EvictLeader.name())
+        }
         PdCommand::Rules(_) => text!(lang, "done-rules"),
         PdCommand::SetStoreLabels { store, .. } => text!(lang, "done-labels", store = name(store)),
         PdCommand::SetStoreWeight { store, .. } => text!(lang, "done-weights", store = name(store)),
@@ -140,6 +150,14 @@ fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<Stri
         PdCommand::RecoverPd | PdCommand::RebuildPd { .. } => text!(lang, "done-pd-recover"),
         _ => return None,
     })
+}
+
+fn scheduler_kind(scheduler: Scheduler) -> SchedulerKind {
+    match scheduler {
+        Scheduler::BalanceLeader => SchedulerKind::BalanceLeader,
+        Scheduler::BalanceRegion => SchedulerKind::BalanceRegion,
+        Scheduler::EvictLeader(_) => SchedulerKind::EvictLeader,
+    }
 }
 
 /// Names the setting and its value as they are typed. `None` unless the command is a `config set`.

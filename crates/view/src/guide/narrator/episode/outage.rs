@@ -1,19 +1,20 @@
 //! The stage of any episode in which the writes of its subject fail. The headline blames the action
 //! only if the action has caused the failure.
 
+use sim::fault::{Links, Node};
 use sim::health::Code;
 use sim::sorted::SortedSet;
-use sim::{Event, EventId, EventKind, RegionId};
+use sim::store::Engine;
+use sim::{Event, EventId, EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::VoterCount;
+use super::replicas::{VoterCount, member_stores};
 use super::{Episode, Mechanism, Rank, Statement, recovery};
 use crate::guide::narrator::sentence::{
-    explain_no_majority, explain_pd_outage, stopped_voter_questions,
+    explain_no_majority, explain_pd_outage, stalled_leader, stopped_voter_questions,
 };
-use crate::state::cluster_view::MemberRole;
-use crate::state::flags::StoreFault;
+use crate::state::cluster_view::{MemberRole, SpaceState};
 use crate::why::Question;
 
 /// How long the headline says that a leader was lost, before it speaks of the election.
@@ -28,11 +29,11 @@ struct FailingRegions {
 
 /// Tells why the writes of the episode's subject fail. `None` if they work.
 pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
-    let Episode { view, lang, ref done, .. } = *episode;
+    let Episode { view, lang, ref action_clause, .. } = *episode;
     if view.is_recovering() {
         let running = recovery::running_stage(episode);
         return Some(Statement {
-            clause: text!(lang, "episode-recovery-goes-on", done),
+            clause: text!(lang, "episode-recovery-goes-on", done = action_clause),
             ..running
         });
     }
@@ -43,11 +44,12 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
     let failing = failing_regions(episode)?;
     Some(match failing.code {
         Code::NoMajority => no_majority_stage(episode, &failing),
-        Code::NoLeader => stalled_leader_stage(episode, failing.first)
-            .unwrap_or_else(|| election_stage(episode, &failing)),
+        Code::NoLeader => {
+            stalled_leader_stage(episode).unwrap_or_else(|| election_stage(episode, &failing))
+        }
         Code::WritesRefused => {
             let clause = match episode.action {
-                Action::FillDisk { .. } => text!(lang, "episode-writes-stop", done),
+                Action::FillDisk { .. } => full_disks_clause(episode),
                 _ => unexplained_clause(episode),
             };
             let sentence = text!(lang, "now-no-space");
@@ -72,17 +74,34 @@ fn failing_regions(episode: &Episode<'_>) -> Option<FailingRegions> {
 
 /// Says what was done, and that writes fail, without blaming the one for the other.
 fn unexplained_clause(episode: &Episode<'_>) -> String {
-    let Episode { lang, ref done, .. } = *episode;
+    let Episode { lang, ref action_clause, .. } = *episode;
     match episode.action {
         // Nothing is known about these, so the failure may be older or newer than the action.
-        Action::Tiup { .. } | Action::Other(_) => text!(lang, "episode-writes-fail", done),
-        _ => text!(lang, "episode-writes-still-fail", done),
+        Action::Tiup { .. } | Action::Other(_) => {
+            text!(lang, "episode-writes-fail", done = action_clause)
+        }
+        _ => text!(lang, "episode-writes-still-fail", done = action_clause),
     }
+}
+
+/// Says that writes stop because of all the disks that are full, not only the last one.
+fn full_disks_clause(episode: &Episode<'_>) -> String {
+    let stores = episode.view.matrix.stores.iter();
+    let full: Vec<StoreId> = stores
+        .filter(|store| store.disk_space == SpaceState::Full && !store.is_stopped())
+        .map(|store| store.id)
+        .collect();
+    text!(
+        episode.lang,
+        "episode-disks-full",
+        stores = episode.store_names(&full),
+        count = full.len()
+    )
 }
 
 /// The stage in which TiDB gets no timestamps from PD.
 fn pd_stage(episode: &Episode<'_>) -> Statement {
-    let Episode { view, lang, ref done, .. } = *episode;
+    let Episode { view, lang, ref action_clause, .. } = *episode;
     let has_majority = 2 * view.pd.running_members().count() > view.pd.members.len();
     let has_leader = view.pd.members.iter().any(|member| member.role == MemberRole::Leader);
 
@@ -90,16 +109,16 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
         let clause = match episode.action {
             Action::StartPd => text!(lang, "episode-pd-starting"),
             Action::LosePdRecords => text!(lang, "episode-pd-rebuilding"),
-            _ => text!(lang, "episode-pd-electing", done),
+            _ => text!(lang, "episode-pd-electing", done = action_clause),
         };
         Statement::under_way(clause, text!(lang, "episode-pd-election"), Mechanism::Timestamps)
             .with_rank(Rank::Electing)
     } else {
         let clause = match episode.action {
             Action::StopPd | Action::PdMembers { are_started: false, .. } => {
-                text!(lang, "episode-pd-silent", done)
+                text!(lang, "episode-pd-silent", done = action_clause)
             }
-            _ => text!(lang, "episode-pd-still-silent", done),
+            _ => text!(lang, "episode-pd-still-silent", done = action_clause),
         };
         Statement::stuck(clause, explain_pd_outage(view, lang), Mechanism::Timestamps)
             .with_rank(Rank::Outage)
@@ -108,25 +127,20 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
 }
 
 fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement {
-    let Episode { view, lang, ref done, .. } = *episode;
+    let Episode { view, lang, ref action_clause, .. } = *episode;
     let is_cut = view.matrix.has_cut_link();
-    let is_caused = match episode.action {
-        Action::Isolate(_) | Action::CutLinks(_) => is_cut,
-        Action::Pause(ref stores) => {
-            stores.iter().any(|store| view.matrix.has_member(failing.first, *store))
-        }
-        _ => is_caused_by_action(episode, &stopped_voter_questions(view, failing.first)),
-    };
+    let is_caused = has_lost_majority_by_reach(episode, failing.first)
+        || is_caused_by_action(episode, &stopped_voter_questions(view, failing.first));
 
     let clause = match episode.open_row {
         _ if !is_caused => unexplained_clause(episode),
         // In a partition, each side has its own count of voters.
-        Some(_) if is_cut => text!(lang, "episode-no-side-has-majority", done),
+        Some(_) if is_cut => text!(lang, "episode-no-side-has-majority", done = action_clause),
         Some(row) => {
             let VoterCount { working, total } = VoterCount::in_row(row, view);
-            text!(lang, "episode-voters-left", done, working, total)
+            text!(lang, "episode-voters-left", done = action_clause, working, total)
         }
-        None => text!(lang, "episode-no-majority", done, count = failing.count),
+        None => text!(lang, "episode-no-majority", done = action_clause, count = failing.count),
     };
     let events = &episode.cluster.events[..view.event_count];
     let sentence = explain_no_majority(view, failing.first, events, lang);
@@ -140,13 +154,9 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
 }
 
 /// The stage in which a Region's leader applies no entries. It still sends heartbeats, so there is
-/// no election. `None` if the Region has no such leader.
-fn stalled_leader_stage(episode: &Episode<'_>, region: RegionId) -> Option<Statement> {
-    let matrix = &episode.view.matrix;
-    let leader = matrix.store(matrix.row(region)?.leader?)?;
-    if !leader.faults.contains(&StoreFault::HeldApplier) {
-        return None;
-    }
+/// no election. `None` if the subject has no such leader.
+fn stalled_leader_stage(episode: &Episode<'_>) -> Option<Statement> {
+    let leader = episode.subject_rows().iter().find_map(|row| stalled_leader(row, episode.view))?;
     let store = episode.store_name(leader.id);
     let sentence = text!(episode.lang, "episode-leader-not-applying", store);
     let stage = Statement::stuck(unexplained_clause(episode), sentence, Mechanism::Election);
@@ -154,28 +164,61 @@ fn stalled_leader_stage(episode: &Episode<'_>, region: RegionId) -> Option<State
 }
 
 fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement {
-    let lang = episode.lang;
-    // After PD has lost its records, it is the restart of the stores that costs the leaders.
-    let done = match episode.action {
-        Action::LosePdRecords => lang.text("done-stores-restarted"),
-        _ => &episode.done,
-    };
+    let Episode { lang, ref action_clause, .. } = *episode;
     let FailingRegions { first: region, count, .. } = *failing;
     let question = Question::Leader(region);
-    let is_caused = matches!(episode.action, Action::Isolate(_) | Action::CutLinks(_))
+    if matches!(episode.action, Action::LosePdRecords) {
+        let clause = text!(lang, "episode-restarted-to-register");
+        let stage = Statement::under_way(
+            clause,
+            text!(lang, "episode-restart-costs-leaders"),
+            Mechanism::StoreRecords,
+        );
+        return stage.with_rank(Rank::Electing).with_question(question);
+    }
+
+    let leader = episode.view.matrix.row(region).and_then(|row| row.leader);
+    let is_caused = leader.is_some_and(|leader| is_put_out_of_reach(&episode.action, leader))
         || is_caused_by_action(episode, &[question]);
 
     let (clause, sentence) = if is_caused && episode.elapsed_ms() < LEADER_LOST_MS {
         (
-            text!(lang, "episode-leader-lost", done, region, count),
+            text!(lang, "episode-leader-lost", done = action_clause, region, count),
             text!(lang, "episode-writes-wait"),
         )
     } else {
-        (text!(lang, "episode-election", done, region, count), text!(lang, "now-election"))
+        (
+            text!(lang, "episode-election", done = action_clause, region, count),
+            text!(lang, "now-election"),
+        )
     };
     Statement::under_way(clause, sentence, Mechanism::Election)
         .with_rank(Rank::Electing)
         .with_question(question)
+}
+
+/// Whether the action has frozen a store, or has cut a link between it and another store. No event
+/// records what follows from that, so the recorded causes do not lead back to such an action.
+fn is_put_out_of_reach(action: &Action, store: StoreId) -> bool {
+    match action {
+        Action::Isolate(isolated) => *isolated == store,
+        Action::Pause(stores) => stores.contains(&store),
+        Action::CutLinks(Links { from, to, .. }) => {
+            let is_store = |node: &Node| *node != Node::Pd;
+            let is_between_stores = from.iter().any(is_store) && to.iter().any(is_store);
+            is_between_stores && from.iter().chain(to).any(|node| *node == Node::Store(store))
+        }
+        _ => false,
+    }
+}
+
+/// Whether most voters of a Region run, and the action has put one of them out of reach.
+fn has_lost_majority_by_reach(episode: &Episode<'_>, region: RegionId) -> bool {
+    let Some(row) = episode.view.matrix.row(region) else { return false };
+    let voters = episode.stores(&member_stores(row, Engine::TiKv, episode.view));
+    let running: Vec<_> = voters.iter().filter(|store| !store.is_stopped()).collect();
+    2 * running.len() > voters.len()
+        && running.iter().any(|store| is_put_out_of_reach(&episode.action, store.id))
 }
 
 /// Whether the recorded causes lead from the answer to one of the `questions` back to a command of

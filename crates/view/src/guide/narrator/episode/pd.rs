@@ -12,7 +12,7 @@ use crate::why::Question;
 
 /// The outcome after members of PD were stopped or started. `None` if PD has no leader.
 pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
-    let Episode { view, lang, ref done, .. } = *episode;
+    let Episode { view, lang, ref action_clause, .. } = *episode;
     let leader = view.pd.members.iter().find(|member| member.role == MemberRole::Leader)?.id.name();
     let running = view.pd.running_members().count();
     let total = view.pd.members.len();
@@ -23,9 +23,9 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
             text!(lang, "episode-pd-new-leader", leader)
         }
         Action::PdMembers { are_started: false, .. } => {
-            text!(lang, "episode-but-writes-go-on", done)
+            text!(lang, "episode-but-writes-go-on", done = action_clause)
         }
-        _ => text!(lang, "episode-and-writes-work", done),
+        _ => text!(lang, "episode-and-writes-work", done = action_clause),
     };
     let sentence = text!(lang, "episode-pd-serves", leader, running, total);
     Some(Statement::outcome(clause, sentence, Mechanism::Timestamps).with_question(Question::Pd))
@@ -44,7 +44,11 @@ pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
     }
     if matches!(episode.action, Action::EraseTombstones) {
         let sentence = text!(lang, "episode-erased-not-found");
-        return Some(Statement::outcome(episode.done.clone(), sentence, Mechanism::StoreRecords));
+        return Some(Statement::outcome(
+            episode.action_clause.clone(),
+            sentence,
+            Mechanism::StoreRecords,
+        ));
     }
 
     let stores = &view.matrix.stores;
@@ -52,7 +56,7 @@ pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
     let known = stores.len() - unknown().count();
     let stage = if unknown().any(|store| !store.is_stopped()) {
         let sentence = text!(lang, "episode-stores-register");
-        Statement::under_way(episode.done.clone(), sentence, Mechanism::StoreRecords)
+        Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::StoreRecords)
     } else if unknown().next().is_some() {
         let clause = text!(lang, "episode-pd-knows-some", known, total = stores.len());
         Statement::outcome(clause, text!(lang, "episode-stopped-unknown"), Mechanism::StoreRecords)

@@ -96,7 +96,13 @@ fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
         .collect();
     let rows = || episode.subject_rows().iter().filter(|row| forced.contains(&row.region));
     let Some(voters) = VoterCount::lowest(rows().map(|row| &**row), view) else {
-        let (clause, sentence) = if view.matrix.stores.iter().any(StoreView::is_gone) {
+        let (clause, sentence) = if let Some(row) = episode.open_row.filter(|_| !forced.is_empty())
+        {
+            (
+                text!(lang, "episode-recovery-gave-up"),
+                text!(lang, "episode-kept-majority", region = row.region),
+            )
+        } else if view.matrix.stores.iter().any(StoreView::is_gone) {
             (text!(lang, "episode-recovery-gave-up"), text!(lang, "episode-majority-never-lost"))
         } else {
             (text!(lang, "episode-recovery-idle"), text!(lang, "episode-no-store-failed"))

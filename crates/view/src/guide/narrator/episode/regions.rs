@@ -20,7 +20,11 @@ pub(super) fn write_stage(episode: &Episode<'_>, region: RegionId) -> Option<Sta
     let lang = episode.lang;
     let Some(LastAction::TrackedWrite(_, progress)) = episode.cluster.action else {
         let sentence = text!(lang, "episode-commit-rule");
-        return Some(Statement::outcome(episode.done.clone(), sentence, Mechanism::Majority));
+        return Some(Statement::outcome(
+            episode.action_clause.clone(),
+            sentence,
+            Mechanism::Majority,
+        ));
     };
     Some(match progress {
         WriteProgress::Appended { index, leader } => Statement::under_way(
@@ -55,7 +59,8 @@ pub(super) fn split_stage(
     });
     let Some(new) = split_off.map(|new| new.id) else {
         let sentence = text!(lang, "episode-split-in-log");
-        let asked = Statement::under_way(episode.done.clone(), sentence, Mechanism::SplitAndMerge);
+        let asked =
+            Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::SplitAndMerge);
         return outage.or_else(|| abandoned_stage(episode, region)).or(Some(asked));
     };
 
@@ -92,7 +97,7 @@ pub(super) fn merge_stage(episode: &Episode<'_>, source: RegionId, target: Regio
     }
     abandoned_stage(episode, source).unwrap_or_else(|| {
         let sentence = text!(lang, "episode-merge-needs-same-stores");
-        Statement::under_way(episode.done.clone(), sentence, Mechanism::SplitAndMerge)
+        Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::SplitAndMerge)
     })
 }
 
@@ -152,7 +157,7 @@ pub(super) fn transfer_stage(
         }
         let sentence = text!(lang, "episode-asks-for-votes", store);
         return Some(Statement::under_way(
-            episode.done.clone(),
+            episode.action_clause.clone(),
             sentence,
             Mechanism::LeaderTransfer,
         ));
@@ -179,7 +184,7 @@ pub(super) fn transfer_stage(
         return Some(abandoned);
     } else {
         let sentence = text!(lang, "episode-needs-whole-log", store);
-        Statement::under_way(episode.done.clone(), sentence, Mechanism::LeaderTransfer)
+        Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::LeaderTransfer)
     };
     Some(stage.with_question(Question::Leader(region)))
 }

@@ -3,7 +3,7 @@
 
 use sim::event::OperatorName;
 use sim::fault::Node;
-use sim::region::PeerRole;
+use sim::region::{PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 use sim::{EventKind, RegionId, StoreId};
 
@@ -80,11 +80,15 @@ pub(super) fn has_spare_store(row: &RegionRow, engine: Engine, view: &ClusterVie
     })
 }
 
-/// Whether PD is changing the members of a Region. A transfer of its leader does not count.
+/// Whether PD has an operator for a Region that does more than transfer its leader.
 pub(super) fn is_being_changed(region: RegionId, view: &ClusterView) -> bool {
+    use OperatorName::{AdminTransferLeader, BalanceLeader, EvictLeader, FixLeaderRole};
     view.pd.operators.iter().any(|operator| {
         operator.region == region
-            && !matches!(operator.name, OperatorName::BalanceLeader | OperatorName::EvictLeader)
+            && !matches!(
+                operator.name,
+                AdminTransferLeader | BalanceLeader | EvictLeader | FixLeaderRole
+            )
     })
 }
 
@@ -94,26 +98,35 @@ pub(super) fn is_being_emptied(store: &StoreView) -> bool {
         || matches!(store.pd_status, StatusInPd::Known(StoreStatus::Down | StoreStatus::Offline))
 }
 
+/// The stores of the peers that `region` has and `other` lacks.
+fn peers_only_in(region: &Region, other: &Region) -> Vec<StoreId> {
+    let peers = region.peers.iter().filter(|peer| other.peer(peer.id).is_none());
+    peers.map(|peer| peer.store).collect()
+}
+
 impl Episode<'_> {
     /// The members that the subject's Regions have gained since the action, in order.
     pub(super) fn added_replicas(&self) -> Vec<(RegionId, StoreId)> {
-        self.changed_replicas(true)
+        self.changed_replicas(|before, after| peers_only_in(after, before))
     }
 
     /// The members that the subject's Regions have lost since the action, in order.
     pub(super) fn removed_replicas(&self) -> Vec<(RegionId, StoreId)> {
-        self.changed_replicas(false)
+        self.changed_replicas(peers_only_in)
     }
 
-    fn changed_replicas(&self, are_added: bool) -> Vec<(RegionId, StoreId)> {
+    /// Collects the stores that `select` finds in each change of members. It gets the Region before
+    /// and after the change.
+    fn changed_replicas(
+        &self,
+        select: fn(&Region, &Region) -> Vec<StoreId>,
+    ) -> Vec<(RegionId, StoreId)> {
         let mut changed = Vec::new();
         for kind in self.event_kinds() {
             if let EventKind::MembershipChanged { region, before, .. } = kind
                 && self.is_about(region.id)
             {
-                let (with, without) = if are_added { (region, before) } else { (before, region) };
-                let peers = with.peers.iter().filter(|peer| without.peer(peer.id).is_none());
-                changed.extend(peers.map(|peer| (region.id, peer.store)));
+                changed.extend(select(before, region).into_iter().map(|store| (region.id, store)));
             }
         }
         changed

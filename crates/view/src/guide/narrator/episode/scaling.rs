@@ -5,11 +5,10 @@ use sim::ids::SECOND;
 use sim::store::{Engine, StoreStatus};
 use text::text;
 
-use super::action::has_tiup_ended;
 use super::replicas::{
     has_data, has_member_on, has_spare_store, is_being_changed, is_being_emptied, member_stores,
 };
-use super::{Episode, Mechanism, Rank, Statement};
+use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
 use crate::guide::verdict::Health;
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
@@ -30,8 +29,8 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
     let count = stores.len();
 
     let members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
-    let held: Vec<_> = members.filter(|(_, store)| stores.contains(&store.id)).collect();
-    let is_receiving = held.iter().any(|(cell, _)| !has_data(cell))
+    let replicas: Vec<_> = members.filter(|(_, store)| stores.contains(&store.id)).collect();
+    let is_receiving = replicas.iter().any(|(cell, _)| !has_data(cell))
         || view.matrix.rows.iter().any(|row| {
             let is_moving_there =
                 has_member_on(row, stores, view) && is_being_changed(row.region, view);
@@ -39,30 +38,55 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
                 || (needs_replica(row, engine, view) && has_spare_store(row, engine, view))
         });
 
-    let stage = if held.is_empty() && (episode.has_just_begun() || !is_receiving) {
+    let stage = if replicas.is_empty() && (episode.has_just_begun() || !is_receiving) {
         let clause = text!(lang, "episode-joined-empty", stores = names, count);
-        let sentence = match engine {
+        let sentence = explain_source(episode, engine).unwrap_or_else(|| match engine {
             Engine::TiKv => text!(lang, "episode-gets-replicas-when"),
             Engine::TiFlash => text!(lang, "episode-gets-learners-when"),
-        };
-        let rank =
-            if episode.elapsed_ms() < FIRST_MOVE_MS { Rank::UnderWay } else { Rank::Healthy };
-        Statement::outcome(clause, sentence, Mechanism::Balance).with_rank(rank)
+        });
+        if episode.elapsed_ms() < FIRST_MOVE_MS {
+            Statement::under_way(clause, sentence, Mechanism::Balance)
+        } else {
+            Statement::outcome(clause, sentence, Mechanism::Balance)
+        }
     } else if is_receiving {
         let clause = text!(lang, "episode-moving-to", stores = names);
-        Statement::under_way(clause, text!(lang, "episode-rebuild-steps"), Mechanism::Balance)
+        let sentence = match episode.open_row {
+            Some(row) if !has_member_on(row, stores, view) => {
+                text!(lang, "episode-other-regions-first", region = row.region)
+            }
+            _ => explain_source(episode, engine)
+                .unwrap_or_else(|| text!(lang, "episode-rebuild-steps")),
+        };
+        Statement::under_way(clause, sentence, Mechanism::Balance)
     } else {
-        let clause = text!(lang, "episode-holds", stores = names, replicas = held.len());
+        let clause = text!(lang, "episode-holds", stores = names, replicas = replicas.len());
         let sentence = match episode.open_row {
             Some(row) if !has_member_on(row, stores, view) => {
                 text!(lang, "episode-region-not-there", region = row.region)
             }
             _ if view.findings.health == Health::Healthy => text!(lang, "episode-all-replicas"),
-            _ => text!(lang, "episode-copied-from-leaders"),
+            _ => explain_source(episode, engine)
+                .unwrap_or_else(|| text!(lang, "episode-copied-from-leaders")),
         };
         Statement::outcome(clause, sentence, Mechanism::Balance)
     };
     Some(stage.with_question(Question::Record(stores[0])))
+}
+
+/// Says whether a new store gets the replicas of a store that is leaving or silent, which is what
+/// the user has probably added it for. `None` if no such store of this engine has replicas.
+fn explain_source(episode: &Episode<'_>, engine: Engine) -> Option<String> {
+    let Episode { view, lang, .. } = *episode;
+    let members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
+    let mut stores = members.map(|(_, store)| store).filter(|store| store.engine == engine);
+    let source = stores.find(|store| is_being_emptied(store) || store.is_stopped())?;
+    let store = episode.store_name(source.id);
+    Some(match source.pd_status {
+        StatusInPd::Known(StoreStatus::Offline) => text!(lang, "episode-takes-from-leaving", store),
+        _ if is_being_emptied(source) => text!(lang, "episode-takes-from-lost", store),
+        _ => text!(lang, "episode-only-balances", store),
+    })
 }
 
 /// Whether PD wants to give a Region a replica on another store of this engine: the Region has too
@@ -99,12 +123,9 @@ pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Optio
     let stage = if leaving.iter().all(|store| store.is_gone()) {
         let clause = text!(lang, "episode-has-left", stores = names, count = stores.len());
         Statement::outcome(clause, text!(lang, "episode-is-tombstone"), Mechanism::ScaleIn)
-    } else if !leaving.iter().any(is_offline) && has_tiup_ended(episode.events) {
-        let clause = text!(lang, "episode-scale-in-refused", stores = names);
-        Statement::stuck(clause, text!(lang, "episode-too-few-would-remain"), Mechanism::ScaleIn)
     } else if episode.has_just_begun() || !leaving.iter().any(is_offline) {
         let sentence = text!(lang, "episode-leaves-when-empty");
-        Statement::under_way(episode.done.clone(), sentence, Mechanism::ScaleIn)
+        Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::ScaleIn)
     } else if remaining.is_empty() {
         let clause = text!(lang, "episode-about-to-leave", stores = names, count = stores.len());
         Statement::under_way(clause, text!(lang, "episode-leaves-when-empty"), Mechanism::ScaleIn)
@@ -121,5 +142,5 @@ pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Optio
 
 pub(super) fn cancelled_stage(episode: &Episode<'_>) -> Statement {
     let sentence = text!(episode.lang, "episode-keeps-replicas");
-    Statement::outcome(episode.done.clone(), sentence, Mechanism::ScaleIn)
+    Statement::outcome(episode.action_clause.clone(), sentence, Mechanism::ScaleIn)
 }
