@@ -107,6 +107,7 @@ episode-disks-full = { $count ->
     [one] the disk of { $stores } is full, so writes stop
    *[other] the disks of { $stores } are full, so writes stop
 }
+episode-leader-has-room = { $store } has room and leads now, but a write needs a majority with room. Full stores only catch up on earlier writes.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
@@ -156,9 +157,10 @@ episode-new-leaders = { $count ->
 episode-elected = { $done }, but { $working } of { $total } voters are a majority. That is enough to elect a leader and to commit writes.
 episode-analytics-go-on = { $done }, but analytics and writes go on
 episode-other-tiflash = Analytics read the other copy, on { $store }. TiFlash replicas are learners: they have no vote.
-episode-analytics-fail = { $done }: analytics fail, and writes go on
-episode-no-tiflash = Analytics read from TiFlash, and no copy there is within reach. Writes need only the voters, on TiKV.
+episode-analytics-fail = { $done }: analytics on { $tables } fail
+episode-no-tiflash = Analytics read from TiFlash, where these rows have no other copy. Writes go on: they need only the voters, on TiKV.
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
+episode-skipping = Fast-forwarding to the moment at which PD stops waiting for { $store }, and marks it Down…
 episode-rebuild-steps = A new replica starts empty. The Region's leader sends it a snapshot of the data, and then its log.
 episode-cannot-rebuild = { $store } is Down, and no store can take its replicas
 episode-needs-own-store = Each replica of a Region needs a { $engine } store of its own, and no other one is free.
@@ -181,6 +183,7 @@ episode-caught-up = { $count ->
    *[other] { $stores } have caught up: { $working } of { $total } voters are up
 }
 episode-got-missed-writes = Any missed writes have arrived, so the replicas there count towards the majority again.
+episode-pd-has-older-news = Any missed writes have arrived. PD does not know that yet, and will learn it from the next heartbeats.
 episode-votes-again = { $count ->
     [one] { $stores } is back: { $working } of { $total } voters are up
    *[other] { $stores } are back: { $working } of { $total } voters are up
@@ -221,7 +224,7 @@ episode-holds = { $replicas ->
 }
 episode-all-replicas = Every Region has all its replicas, and the cluster is healthy.
 episode-copied-from-leaders = A new replica gets its data from the Region's leader, and from then on follows its log.
-episode-leaves-when-empty = A store leaves the cluster only when PD has moved all its replicas to other stores.
+episode-leaves-when-empty = PD calls a store that is leaving Offline. It goes on serving until PD has moved all its replicas to other stores.
 episode-moving-off = { $count ->
     [one] PD is moving the last replica off { $stores }
    *[other] PD is moving { $count } replicas off { $stores }
@@ -231,6 +234,7 @@ episode-about-to-leave = { $count ->
    *[other] { $stores } are empty, and are about to leave
 }
 episode-nowhere-to-put = PD has nowhere to put the replicas of { $stores }
+episode-stays-offline = Each replica needs a { $engine } store of its own, and none is free. So it stays Offline (leaving), and goes on serving.
 episode-has-left = { $count ->
     [one] { $stores } is empty, and has left the cluster
    *[other] { $stores } are empty, and have left the cluster
@@ -353,9 +357,10 @@ episode-will-add = { $wanted ->
    *[other] PD wants { $wanted } such replicas, so it will add a new one.
 }
 episode-enough-left = The Region still has as many replicas as PD wants, so PD adds none.
-episode-adding-again = { $wanted ->
-    [one] PD wants a replica, and is adding one on { $store }
-   *[other] PD wants { $wanted } replicas, and is adding one on { $store }
+episode-adding-again = you removed a replica, so PD is adding one on { $store }
+episode-wants-and-copies = { $wanted ->
+    [one] PD wants one replica on { $engine }. The new one starts empty, and gets a snapshot from the leader.
+   *[other] PD wants { $wanted } replicas on { $engine }. The new one starts empty, and gets a snapshot from the leader.
 }
 episode-put-new = PD put a new replica of Region { $region } on { $store }
 episode-wants-count = { $wanted ->

@@ -96,6 +96,7 @@ episode-writes-fail = { $done }，写入失败
 episode-disks-full = { $count ->
    *[other] { $stores } 的磁盘已满，写入因此中断
 }
+episode-leader-has-room = { $store } 还有空间，现在由它担任 Leader，但写入需要多数 Voter 都有空间。磁盘已满的 store 只会补上先前的写入。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
@@ -141,9 +142,10 @@ episode-new-leaders = { $count ->
 episode-elected = { $done }，但 { $total } 个 Voter 中的 { $working } 个仍是多数派，足以选出 Leader 并提交写入。
 episode-analytics-go-on = { $done }，但分析查询和写入仍可进行
 episode-other-tiflash = 分析查询改读 { $store } 上的另一份副本。TiFlash 副本是 Learner，不参与投票。
-episode-analytics-fail = { $done }：分析查询失败，写入继续
-episode-no-tiflash = 分析查询从 TiFlash 读取，而那里已没有可用的副本。写入只需要 TiKV 上的 Voter。
+episode-analytics-fail = { $done }：{ $tables } 的分析查询失败
+episode-no-tiflash = 分析查询从 TiFlash 读取，而这些数据在那里已没有其他副本。写入只需要 TiKV 上的 Voter，所以不受影响。
 episode-rebuilding = { $store } 已变为 Down，PD 正在重建它的副本
+episode-skipping = 正在快进，直到 PD 不再等待 { $store }、把它标记为 Down……
 episode-rebuild-steps = 新副本起初是空的。Region 的 Leader 先向它发送数据快照，再发送日志。
 episode-cannot-rebuild = { $store } 已变为 Down，但没有 store 能接收它的副本
 episode-needs-own-store = 同一 Region 的每个副本都需要单独的 { $engine } store，而现在没有空余的。
@@ -161,6 +163,7 @@ episode-caught-up = { $count ->
    *[other] { $stores } 已追平日志：{ $total } 个 Voter 中有 { $working } 个正常
 }
 episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
+episode-pd-has-older-news = 错过的写入已经补齐。PD 还不知道，它会从之后的心跳得知。
 episode-votes-again = { $count ->
    *[other] { $stores } 已恢复：{ $total } 个 Voter 中有 { $working } 个正常
 }
@@ -194,12 +197,13 @@ episode-other-regions-first = PD 每次只迁移少数几个 Region。目前迁�
 episode-holds = PD 已在 { $stores } 上放置 { $replicas } 个副本
 episode-all-replicas = 每个 Region 的副本齐全，集群状态正常。
 episode-copied-from-leaders = 新副本从 Region 的 Leader 获得数据，此后跟随它的日志。
-episode-leaves-when-empty = PD 把一个 store 的副本全部迁到其他 store 之后，它才会离开集群。
+episode-leaves-when-empty = PD 把正在下线的 store 称为 Offline。在 PD 把它的副本全部迁走之前，它仍会提供服务。
 episode-moving-off = PD 正在从 { $stores } 迁出 { $count } 个副本
 episode-about-to-leave = { $count ->
    *[other] { $stores } 已清空，即将离开集群
 }
 episode-nowhere-to-put = { $stores } 的副本无处可迁
+episode-stays-offline = 每个副本都需要单独的 { $engine } store，而现在没有空余的。所以它停留在 Offline（下线中）状态，并继续提供服务。
 episode-has-left = { $count ->
    *[other] { $stores } 已清空并离开集群
 }
@@ -303,7 +307,8 @@ episode-change-in-log = 成员变更要经过 Leader 的日志，和写入一样
 episode-removed = Region { $region } 在 { $store } 上的副本已移除
 episode-will-add = PD 要求有 { $wanted } 个这样的副本，所以它会补一个新的。
 episode-enough-left = 这个 Region 的副本数仍满足 PD 的要求，所以 PD 不会再补。
-episode-adding-again = PD 要求 { $wanted } 个副本，正在 { $store } 上补一个
+episode-adding-again = 你移除了一个副本，所以 PD 正在 { $store } 上补一个
+episode-wants-and-copies = PD 要求 { $engine } 上有 { $wanted } 个副本。新副本起初是空的，会从 Leader 获得快照。
 episode-put-new = PD 已在 { $store } 上为 Region { $region } 放置新副本
 episode-wants-count = 你移除了 { $store } 上的副本，但 PD 要求有 { $wanted } 个这样的副本，所以又补了一个。
 episode-removed-again = PD 在 { $store } 上添加了副本，随后又移除了

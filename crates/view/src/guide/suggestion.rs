@@ -183,14 +183,15 @@ fn recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     quick_action::unsafe_recovery(view, lang)
 }
 
-/// Unsafe recovery, if the stopped TiKV stores are those that the way to the bug has stopped. In a
-/// cluster with two zones they are all in one zone. Any other store is better started again.
+/// Unsafe recovery, if TiKV stores have failed as on the way to the bug: they are merely stopped,
+/// and with two zones all in one of them. After any other failure, starting stores is tried first.
 fn lost_zone_recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     let stores = view.matrix.stores.iter();
     let stopped: Vec<_> =
         stores.filter(|store| store.engine == Engine::TiKv && store.is_stopped()).collect();
     let spans_zones = stopped.windows(2).any(|pair| pair[0].zone != pair[1].zone);
-    if spans_zones && view.matrix.zones().len() == 2 {
+    let has_lost_disk = stopped.iter().any(|store| store.has_lost_disk);
+    if has_lost_disk || (spans_zones && view.matrix.zones().len() == 2) {
         return None;
     }
     recovery_step(view, lang)

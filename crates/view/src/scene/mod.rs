@@ -10,13 +10,11 @@ mod value;
 use std::cmp::Reverse;
 
 pub use commands::look::{ContrastMeasure, Layer, Layers, SceneSubject};
-use sim::fault::Node;
 use sim::{RegionId, StoreId};
 
 use crate::ClusterView;
 use crate::picture::{RegionHealth, region_health};
-use crate::state::cluster_view::{RegionRow, SpaceState, differing_rows};
-use crate::state::links::LinkFault;
+use crate::state::cluster_view::{LookupState, RegionRow, SpaceState, StoreView, differing_rows};
 pub use value::{Amount, Grade, Measurement, contrast_measure, differing_measure};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
@@ -127,12 +125,13 @@ impl Scene {
     }
 }
 
-/// Whether a lookup fails although its store reaches PD. Any other failed lookup only follows from
-/// a fault that the picture shows already.
+/// Whether a lookup fails because of what PD answers. A lookup that only cannot reach PD follows
+/// from a fault that the picture shows already, and ends with it.
 fn has_lookup_fault(view: &ClusterView) -> bool {
-    let reaches_pd =
-        |store: StoreId| view.matrix.link_fault(store, Node::Pd) != Some(LinkFault::Cut);
-    view.pd.is_serving && view.matrix.failing_lookups().any(|lookup| reaches_pd(lookup.from))
+    view.matrix.failing_lookups().any(|lookup| {
+        lookup.state == LookupState::Blacklisted
+            || view.matrix.store(lookup.to).is_none_or(StoreView::is_gone)
+    })
 }
 
 /// The zoom level and layers that the user has chosen. They persist from scene to scene.

@@ -2,7 +2,8 @@
 //! (`view::guide::Narration`), unless the scenario's step has texts of its own.
 
 use figure::staging;
-use view::guide::{LastAction, NarratedCluster, Narration};
+use text::text;
+use view::guide::{Awaited, LastAction, NarratedCluster, Narration, zone_or_store_names};
 
 use super::NarratorWhy;
 use crate::model::Model;
@@ -15,6 +16,12 @@ impl Model {
         let lang = self.lang;
         let (cluster, narration) = self.narration();
         let Narration { mut headline, mut sentence, mechanism, question, .. } = narration;
+
+        // Half an hour can take a slow machine seconds, in which the cluster looks the same.
+        if let Some(Awaited::Down(_, store)) = self.guide.pace.skipped_wait() {
+            let store = zone_or_store_names(self.cluster_view(cluster), &[store], lang);
+            sentence = text!(lang, "episode-skipping", store);
+        }
 
         let scene_step = self.scene_step();
         if let Some(scene_step) = scene_step {

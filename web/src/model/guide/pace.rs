@@ -98,6 +98,11 @@ impl Pace {
         self.awaited.is_some_and(|awaited| !awaited.is_long())
     }
 
+    /// The wait that a Skip is running towards.
+    pub(super) fn skipped_wait(&self) -> Option<Awaited> {
+        self.skip_to.and(self.skipped_wait)
+    }
+
     /// Lets the step that is playing end as soon as possible.
     pub(crate) fn hurry(&mut self) {
         self.is_hurried = true;

@@ -45,7 +45,7 @@ fn a_shared_link_shows_the_episode_of_its_moment() {
     send(&mut receiver, Msg::Share(ShareMsg::Input(sender.share.link.clone())));
     send(&mut receiver, Msg::Share(ShareMsg::OpenPasted));
     replay(&mut receiver);
-    assert_eq!(receiver.guide.headline, "TiFlash 503 stopped: analytics fail, and writes go on.");
+    assert_eq!(receiver.guide.headline, "TiFlash 503 stopped: analytics on stock fail.");
 }
 
 #[test]

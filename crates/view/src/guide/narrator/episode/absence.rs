@@ -1,6 +1,8 @@
 //! The episode of stores that were stopped, frozen, cut off or destroyed, while writes go on: new
 //! leaders take over, and much later PD replaces the replicas.
 
+use std::rc::Rc;
+
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::{EventKind, RegionId, StoreId};
@@ -12,6 +14,7 @@ use super::replicas::{
 };
 use super::{Episode, Mechanism, Statement};
 use crate::guide::narrator::capitalized;
+use crate::guide::verdict::table_names;
 use crate::state::cluster_view::{RegionRow, StatusInPd};
 use crate::why::Question;
 
@@ -176,19 +179,27 @@ fn analytics_stage(
         })?;
         Some(store.id)
     };
-    let serving: Option<Vec<StoreId>> = affected.iter().map(serving_store).collect();
-    Some(match serving.and_then(|stores| stores.first().copied()) {
-        Some(other) => Statement::outcome(
+    let mut unserved_tables: Vec<Rc<str>> = affected
+        .iter()
+        .filter(|row| serving_store(row).is_none())
+        .filter_map(|row| row.table.clone())
+        .collect();
+    unserved_tables.dedup();
+
+    if unserved_tables.is_empty() {
+        let other = affected.iter().find_map(serving_store)?;
+        return Some(Statement::outcome(
             text!(lang, "episode-analytics-go-on", done = action_clause),
             text!(lang, "episode-other-tiflash", store = episode.store_name(other)),
             Mechanism::TiflashLearners,
-        ),
-        None => Statement::stuck(
-            text!(lang, "episode-analytics-fail", done = action_clause),
-            text!(lang, "episode-no-tiflash"),
-            Mechanism::TiflashLearners,
-        ),
-    })
+        ));
+    }
+    let tables = table_names(&unserved_tables, lang);
+    Some(Statement::stuck(
+        text!(lang, "episode-analytics-fail", done = action_clause, tables),
+        text!(lang, "episode-no-tiflash"),
+        Mechanism::TiflashLearners,
+    ))
 }
 
 /// The outcome in which the leaders stay, and have fewer followers.

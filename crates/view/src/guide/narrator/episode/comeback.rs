@@ -116,16 +116,23 @@ fn caught_up_stage(
     }
     let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied(), view)?;
     // Behind a slow link, a follower always lacks the newest writes.
-    let (clause, sentence) = if has_slow_link {
-        (
-            text!(lang, "episode-votes-again", stores = names, count, working, total),
-            text!(lang, "episode-behind-slow-link"),
-        )
+    let clause = if has_slow_link {
+        text!(lang, "episode-votes-again", stores = names, count, working, total)
     } else {
-        (
-            text!(lang, "episode-caught-up", stores = names, count, working, total),
-            text!(lang, "episode-got-missed-writes"),
-        )
+        text!(lang, "episode-caught-up", stores = names, count, working, total)
+    };
+
+    let mut members = affected.iter().flat_map(|row| view.matrix.members(row));
+    let is_pd_outdated = members.any(|(cell, store)| {
+        stores.contains(&store.id)
+            && (store.pd_status.is_silent() || cell.condition != cell.live_condition)
+    });
+    let sentence = if is_pd_outdated {
+        text!(lang, "episode-pd-has-older-news")
+    } else if has_slow_link {
+        text!(lang, "episode-behind-slow-link")
+    } else {
+        text!(lang, "episode-got-missed-writes")
     };
     Some(Statement::outcome(clause, sentence, Mechanism::CatchUp))
 }

@@ -41,8 +41,8 @@ pub(super) fn removal_stage(
     let removed = text!(lang, "episode-removed", store = name, region);
     let stage = match successor {
         Some(new) if is_being_changed(region, view) => Statement::under_way(
-            text!(lang, "episode-adding-again", store = episode.store_name(new), wanted),
-            text!(lang, "episode-rebuild-steps"),
+            text!(lang, "episode-adding-again", store = episode.store_name(new)),
+            text!(lang, "episode-wants-and-copies", wanted, engine = engine.name()),
             Mechanism::ReplicaCount,
         ),
         Some(new) => Statement::outcome(

@@ -52,7 +52,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
                 Action::FillDisk { .. } => full_disks_clause(episode),
                 _ => unexplained_clause(episode),
             };
-            let sentence = text!(lang, "now-no-space");
+            let sentence = explain_full_disks(episode, failing.first);
             Statement::stuck(clause, sentence, Mechanism::DiskSpace).with_rank(Rank::Outage)
         }
         code => {
@@ -97,6 +97,19 @@ fn full_disks_clause(episode: &Episode<'_>) -> String {
         stores = episode.store_names(&full),
         count = full.len()
     )
+}
+
+/// Explains why a Region with too many full disks takes no writes, although it may have a leader
+/// with room.
+fn explain_full_disks(episode: &Episode<'_>, region: RegionId) -> String {
+    let matrix = &episode.view.matrix;
+    let leader = matrix.row(region).and_then(|row| matrix.store(row.leader?));
+    match leader {
+        Some(leader) if episode.open_row.is_some() && leader.disk_space != SpaceState::Full => {
+            text!(episode.lang, "episode-leader-has-room", store = episode.store_name(leader.id))
+        }
+        Some(_) | None => text!(episode.lang, "now-no-space"),
+    }
 }
 
 /// The stage in which TiDB gets no timestamps from PD.

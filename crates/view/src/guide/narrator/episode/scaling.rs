@@ -134,7 +134,7 @@ pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Optio
         Statement::under_way(clause, text!(lang, "episode-leaves-when-empty"), Mechanism::ScaleIn)
     } else {
         let clause = text!(lang, "episode-nowhere-to-put", stores = names);
-        let sentence = text!(lang, "episode-needs-own-store", engine = engine.name());
+        let sentence = text!(lang, "episode-stays-offline", engine = engine.name());
         Statement::stuck(clause, sentence, Mechanism::ScaleIn)
     };
     Some(stage.with_question(Question::Record(stores[0])))
