@@ -90,10 +90,11 @@ fn write_bars(timeline: &Timeline, cluster: usize) -> Vec<Bar> {
         let [first, last] = [start, end].map(|index| frames[index].clusters[cluster].requests);
 
         let has_succeeded = last.answered > first.answered;
-        // While a write waits for a leader, it is neither answered nor refused. So an unavailable
-        // cluster counts as failing, even if the writes of other Regions are answered.
-        let is_unavailable = frames[end].clusters[cluster].findings.health == Health::Unavailable;
-        let has_failed = last.refused > first.refused || is_unavailable;
+        // While a request waits for a leader, it is neither answered nor refused. So a hanging
+        // write counts as failing, too, and so does an unavailable cluster that answers nothing.
+        let view = &frames[end].clusters[cluster];
+        let is_silent = view.findings.health == Health::Unavailable && !has_succeeded;
+        let has_failed = last.refused > first.refused || view.has_hanging_writes || is_silent;
         Bar { has_succeeded, has_failed }
     };
     (0..BAR_COUNT).map(bar).collect()

@@ -47,6 +47,8 @@ pub struct ClusterView {
     pub totals: ClusterTotals,
     /// The outcomes of clients' requests so far.
     pub requests: RequestCounts,
+    /// Whether clients are writing to a Region that takes no writes.
+    pub has_hanging_writes: bool,
     /// The stores, the Regions and their peers.
     pub matrix: Rc<ReplicaMatrix>,
     /// PD's recovery, operators and unsolved repairs.

@@ -25,7 +25,7 @@ use crate::state::affected::AffectedTable;
 use crate::state::cluster_view::{ClusterTotals, ClusterView, RegionRow, ReplicaMatrix, TableView};
 use crate::state::findings::{self, Findings};
 use crate::state::flags::RegionFlag;
-use crate::state::requests::RequestCounts;
+use crate::state::requests::{RequestCounts, has_hanging_writes};
 
 /// Turns one cluster into views, moment by moment.
 #[derive(Clone, Debug, Default)]
@@ -68,6 +68,7 @@ impl Projector {
             findings,
             totals,
             requests: RequestCounts::from_stats(cluster.client_stats()),
+            has_hanging_writes: has_hanging_writes(cluster, &matrix),
             pd: pd::pd_view(cluster, &self.counts, previous.as_ref().map(|view| &view.pd)),
             resolvers: resolvers::resolver_views(
                 cluster,

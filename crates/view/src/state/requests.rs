@@ -1,7 +1,9 @@
 //! The totals of clients' requests at a recorded moment, from which the time bar draws its bars.
 
-use sim::ClientStats;
 use sim::clients::{RequestKind, RequestOutcome};
+use sim::{ClientStats, Cluster};
+
+use crate::state::cluster_view::ReplicaMatrix;
 
 /// The attempted reads, writes and TiFlash queries since the start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -26,4 +28,15 @@ impl RequestCounts {
         }
         counts
     }
+}
+
+/// Whether clients write to a table of which a Region takes no writes. Such a write may hang for a
+/// long time before it counts as refused.
+pub(super) fn has_hanging_writes(cluster: &Cluster, matrix: &ReplicaMatrix) -> bool {
+    let is_written = |table| {
+        let mut rates = cluster.clients().rates();
+        rates.any(|(kind, id, rate)| kind == RequestKind::Write && id == table && rate > 0)
+    };
+    let mut unavailable = matrix.rows.iter().filter(|row| matrix.outages.contains_key(&row.region));
+    unavailable.any(|row| row.table_id.is_some_and(is_written))
 }

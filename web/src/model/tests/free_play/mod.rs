@@ -62,6 +62,17 @@ fn trouble_elsewhere_is_a_line_whose_link_shows_its_region() {
 }
 
 #[test]
+fn writes_hang_only_where_a_table_that_is_written_to_has_no_leader() {
+    for (store, hangs) in [(1, true), (2, false)] {
+        let mut visitor = after(&[]);
+        visitor.click(&format!("switch {store}"));
+        let view = visitor.model.cluster_view(0);
+        assert!(!view.matrix.outages.is_empty(), "TiKV {store} led Regions");
+        assert_eq!(view.has_hanging_writes, hangs, "TiKV {store}");
+    }
+}
+
+#[test]
 fn a_region_that_is_merged_away_is_told_and_the_picture_zooms_out() {
     let mut visitor = after(&[]);
     visitor.model.open_region(RegionId(30));
