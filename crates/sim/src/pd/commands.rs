@@ -7,7 +7,6 @@
 use super::Pd;
 use super::builder::build_steps;
 use super::checker::Change;
-use super::identity::Identity;
 use super::leader::{LEASE_MS, PdState, RESIGN_MS};
 use super::operator::Priority;
 use super::region_tree::RegionInfo;
@@ -58,7 +57,9 @@ impl Pd {
             | PdCommand::LosePdDisks
             | PdCommand::ResignPdLeader => Ok(()),
             PdCommand::RecoverPd => self.check_recover(),
-            PdCommand::RebuildPd { alloc_id, .. } => self.check_rebuild(*alloc_id),
+            PdCommand::RebuildPd { cluster_id, alloc_id } => {
+                self.check_rebuild(*cluster_id, *alloc_id)
+            }
             PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options } => {
                 let request = recovery_request(stores, *auto_detect, *timeout_s, *options);
                 self.recovery.check_start(now, &self.stores, request)
@@ -171,8 +172,7 @@ impl Pd {
             // `pd-recover` only writes to PD's storage. PD reads it at its next start. PD:
             // `tools/pd-recover/main.go:recoverFromNewPDCluster`.
             PdCommand::RebuildPd { cluster_id, alloc_id } => {
-                self.storage.identity =
-                    Identity::Given { cluster_id: *cluster_id, alloc_id: *alloc_id };
+                self.storage.write_identity(*cluster_id, *alloc_id);
             }
             // The answer "Success!" means that the recovery has begun, not that it has succeeded.
             PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options } => {

@@ -43,6 +43,28 @@ impl PdCommand {
     }
 }
 
+impl PdStorage {
+    /// The id of the bootstrapped cluster that PD serves after its next start.
+    fn current_cluster(&self) -> Option<u64> {
+        match self.identity {
+            Identity::Own => Some(CLUSTER_ID),
+            Identity::New => None,
+            Identity::Given { cluster_id, .. } => Some(cluster_id),
+        }
+    }
+
+    fn has_cluster(&self, cluster_id: u64) -> bool {
+        self.current_cluster() == Some(cluster_id) || self.replaced_clusters.contains(&cluster_id)
+    }
+
+    /// Writes the arguments of `pd-recover`. The keys of the previous cluster stay under its id, so
+    /// the tool cannot go back to it.
+    pub(super) fn write_identity(&mut self, cluster_id: u64, alloc_id: u64) {
+        self.replaced_clusters.extend(self.current_cluster());
+        self.identity = Identity::Given { cluster_id, alloc_id };
+    }
+}
+
 impl Pd {
     /// The cluster ID that PD read when it started. `pd-recover` changes only the one on disk.
     pub fn cluster_id(&self) -> u64 {
@@ -62,13 +84,15 @@ impl Pd {
         }
     }
 
-    /// Checks `pd-recover`: it needs an empty PD, and an `alloc_id` that covers all ids in use.
-    pub(super) fn check_rebuild(&self, alloc_id: u64) -> Result<(), Refusal> {
+    /// Checks `pd-recover`. It refuses only a `cluster_id` that PD's disks already have a cluster
+    /// for, so any other id replaces that of a healthy PD. The simulation also refuses an
+    /// `alloc_id` that would hand out the stores' ids again.
+    pub(super) fn check_rebuild(&self, cluster_id: u64, alloc_id: u64) -> Result<(), Refusal> {
         // `alloc_id` must be at least the highest id that has been allocated.
         let least = self.ids.peek() - 1;
-        if self.storage.identity != Identity::New {
+        if self.storage.has_cluster(cluster_id) {
             Err(Refusal::Pd(PdError::AlreadyBootstrapped))
-        } else if alloc_id < least {
+        } else if cluster_id == CLUSTER_ID && alloc_id < least {
             Err(Refusal::Pd(PdError::AllocIdTooSmall { least }))
         } else {
             Limit::Ids.check(alloc_id).map_err(Refusal::Limit)
@@ -78,10 +102,9 @@ impl Pd {
     /// Checks `pd-recover --from-old-member`, which needs an old member's disk.
     pub(super) fn check_recover(&self) -> Result<(), Refusal> {
         match self.storage.identity {
-            Identity::Own => Ok(()),
-            Identity::New | Identity::Given { .. } => {
-                Err(Refusal::Pd(PdError::AlreadyBootstrapped))
-            }
+            Identity::Own | Identity::Given { .. } => Ok(()),
+            // The tool has the same message for a cluster that is not bootstrapped.
+            Identity::New => Err(Refusal::Pd(PdError::AlreadyBootstrapped)),
         }
     }
 

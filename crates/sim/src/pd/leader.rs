@@ -72,6 +72,8 @@ pub(super) struct PdStorage {
     stores_deleted_by: Option<EventId>,
     /// Which cluster's metadata this is.
     pub(super) identity: Identity,
+    /// The ids of the clusters that `pd-recover` has replaced.
+    pub(super) replaced_clusters: Vec<u64>,
 }
 
 /// A new leader's wait for the heartbeats of most regions, before it schedules.

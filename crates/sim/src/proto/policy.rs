@@ -153,7 +153,7 @@ impl PlacementPolicy {
             start: Key::table_prefix(table),
             end: Key::table_prefix(TableId(table.0 + 1)),
             role: spec.role,
-            constraints: spec.constraints,
+            constraints: without_tiflash(spec.constraints),
             location_labels: labels.iter().map(|label| (*label).to_owned()).collect(),
             table: Some(table),
             set_by,
@@ -387,6 +387,15 @@ fn parse_constraint(text: &str) -> Result<LabelConstraint, PolicyError> {
     Ok(constraint)
 }
 
+/// Adds the constraint by which TiDB keeps a policy's replicas off TiFlash. TiDB: `Bundle.Tidy`.
+fn without_tiflash(mut constraints: Vec<LabelConstraint>) -> Vec<LabelConstraint> {
+    let not_tiflash = LabelConstraint { op: LabelOp::NotIn, ..LabelConstraint::tiflash() };
+    if !constraints.contains(&not_tiflash) {
+        constraints.push(not_tiflash);
+    }
+    constraints
+}
+
 /// Simplifies a policy's specs as TiDB does: equal ones are merged, and so are the leader's and the
 /// voters' if they all have the same constraints. TiDB: `Bundle.Tidy`.
 fn tidy_specs(specs: Vec<RuleSpec>) -> Vec<RuleSpec> {
@@ -429,14 +438,16 @@ fn merge_equal_specs(specs: Vec<RuleSpec>) -> Vec<RuleSpec> {
 mod tests {
     use super::*;
 
-    /// `ROLE COUNT CONSTRAINTS` of each rule.
+    /// `ROLE COUNT CONSTRAINTS` of each rule, without the constraint on the engine that ends each.
     fn rules(options: &[(PolicyOption, &str)]) -> Result<Vec<String>, PolicyError> {
         let options = options.iter().map(|(option, value)| (*option, (*value).to_owned()));
         let policy = PlacementPolicy { name: "p".to_owned(), options: options.collect() };
         let in_words = |rule: &Rule| {
             let asked = rule.constraints.iter();
             let asked = asked.map(|c| format!(" {} {} {}", c.key, c.op.name(), c.values.join(",")));
-            format!("{} {}{}", rule.role.name(), rule.count, asked.collect::<String>())
+            let asked: String = asked.collect();
+            let asked = asked.strip_suffix(" engine notIn tiflash").expect("TiDB adds it");
+            format!("{} {}{asked}", rule.role.name(), rule.count)
         };
         Ok(policy.rules(TableId(104), None)?.iter().map(in_words).collect())
     }
