@@ -134,8 +134,16 @@ fn without_prompt(line: &str) -> &str {
     let words = line.strip_prefix("MySQL ").unwrap_or(line);
     let (first, rest) = words.split_once(' ').unwrap_or((words, ""));
     let is_login = first.contains('@') && first.ends_with(['$', '#']);
-    if first.ends_with('>') || is_login {
+    // Bash's default prompt has its name and version: `sh-4.2#` or `bash-5.1$`.
+    let is_shell = ["sh-", "bash-"].iter().any(|name| first.starts_with(name));
+    if first.ends_with('>') || is_login || (is_shell && first.ends_with(['$', '#'])) {
         return rest;
+    }
+
+    // BusyBox prints the directory and a space before the sign: `/ #` or `~ $`.
+    let (sign, command) = rest.split_once(' ').unwrap_or((rest, ""));
+    if first.starts_with(['/', '~']) && matches!(sign, "#" | "$") {
+        return command;
     }
 
     // These prompts need no space after them. But `$PD_CTL` is a variable.
@@ -181,6 +189,11 @@ mod tests {
             "»",
             "root@h:/opt# ",
             "a@b:~$ ",
+            "sh-4.2# ",
+            "bash-4.2$ ",
+            "/ # ",
+            "/var/lib $ ",
+            "~ # ",
         ];
         for prompt in prompts {
             let commands: Vec<String> = split_pasted([format!("{prompt}df -h # look")]).collect();

@@ -453,9 +453,7 @@ fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
         return ok_query(Query::StoreLimits);
     };
 
-    let Ok(per_minute @ 1..=MOST_PER_MINUTE) = rate.text.parse::<u64>() else {
-        return Err(rate.error(Problem::PdCtl("rate should be a number that > 0.")));
-    };
+    let per_minute = parse_limit_rate(rate, is_for_all)?;
     let store = match target.text {
         "all" => None,
         _ => Some(StoreId(number_or_message(target, "store_id should be a number")?)),
@@ -466,13 +464,29 @@ fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
     ok_command(PdCommand::SetStoreLimit { store, labels, per_minute, load })
 }
 
+/// Parses the rate of `store limit`, in peers a minute. pd-ctl bounds it only for all stores.
+fn parse_limit_rate(word: Word<'_>, is_for_all: bool) -> Result<u64, ParseError> {
+    // pd-ctl takes fractions too, which the simulation does not.
+    let is_fraction = word.text.split_once('.').is_some_and(|(whole, fraction)| {
+        (whole.is_empty() || is_number(whole)) && fraction.parse::<u64>().is_ok_and(|n| n > 0)
+    });
+    match word.text.parse::<u64>() {
+        Ok(rate) if is_for_all && rate > MOST_PER_MINUTE => {
+            Err(word.error(Problem::PdCtl("rate should less than 200.000000 for all")))
+        }
+        Ok(rate @ 1..) => Ok(rate),
+        Err(_) if is_fraction => Err(word.expected("expect-whole-rate")),
+        Ok(0) | Err(_) => Err(word.error(Problem::PdCtl("rate should be a number that > 0."))),
+    }
+}
+
 /// Parses `add-peer` or `remove-peer`.
 fn parse_limit_type(word: Word<'_>) -> Result<StoreLimitType, ParseError> {
     let known = StoreLimitType::ALL.into_iter().find(|limit| limit.name() == word.text);
     known.ok_or_else(|| word.expected("expect-limit-kind"))
 }
 
-/// PD: `maxStoreLimit`.
+/// pd-ctl: `maxStoreLimit`.
 const MOST_PER_MINUTE: u64 = 200;
 
 fn ok_query(query: Query) -> Result<Request, ParseError> {

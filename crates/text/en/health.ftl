@@ -133,6 +133,7 @@ expect-line-before-check = a command or a wait before `check`
 expect-bound = `at least N`, `at most N` or `exactly N`
 expect-recovery-end = `finished` or `failed`, as in `recovery finished`
 expect-number = a number, such as `100`
+expect-whole-rate = a whole number of replicas a minute, such as `30`
 expect-store = a store ID, such as `502`
 expect-region = a Region ID, such as `52973`
 expect-stores = store IDs separated by commas, without spaces, such as `1,2,9`

@@ -127,6 +127,7 @@ expect-line-before-check = `check` 之前的命令或等待
 expect-bound = `at least N`、`at most N` 或 `exactly N`
 expect-recovery-end = `finished` 或 `failed`，如 `recovery finished`
 expect-number = 数字，如 `100`
+expect-whole-rate = 每分钟的副本数（整数），例如 `30`
 expect-store = store ID，如 `502`
 expect-region = Region ID，如 `52973`
 expect-stores = 以逗号分隔且不含空格的 store ID，如 `1,2,9`
