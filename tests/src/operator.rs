@@ -92,6 +92,7 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
             (_, Some(until)) => wait(run, &line, until)?,
             // The simulation has no indexes to compare, and no shell that saves files.
             (PlannedCommand::CheckTable(_) | PlannedCommand::SaveOutput(_), _) => {}
+            (PlannedCommand::ByHand { .. }, _) => {}
             (PlannedCommand::MayFail(_) | PlannedCommand::RecoverAgain(_), _) => {}
             (PlannedCommand::CheckMount, _) => {
                 let unmounted = cluster(run).stores().filter(|store| store.is_unmounted());

@@ -1,6 +1,8 @@
 //! Recognises the common errors of pd-ctl, TiUP, PD and TiDB in pasted lines, and the topics that
 //! are out of the diagnosis's scope.
 
+use sim::StoreId;
+
 use crate::LogMessage;
 
 /// A common error, or a sign of a topic that is out of scope.
@@ -20,12 +22,16 @@ pub enum NextInput {
     /// `tiup cluster display`, which answers without PD.
     Nodes,
     Members,
+    Stores,
     Regions,
+    PdLog,
+    TidbLog,
     TikvLog,
     TiflashLog,
 }
 
 const NOT_BOOTSTRAPPED: &str = "pasted-not-bootstrapped";
+const STORE_ZERO: &str = "pasted-store-zero";
 
 const fn error(key: &'static str, words: &'static [&'static str], next: NextInput) -> KnownError {
     KnownError { key, phrases: words, next_input: Some(next) }
@@ -37,16 +43,24 @@ const fn out_of_scope(key: &'static str, words: &'static [&'static str]) -> Know
 
 /// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
-static KNOWN_ERRORS: [KnownError; 14] = [
+static KNOWN_ERRORS: [KnownError; 19] = [
     error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"],
         NextInput::TikvLog),
     error("pasted-no-region-leader", &["build operator for region with no leader"],
         NextInput::Regions),
-    error("pasted-no-pd-leader", &["[503] no leader", "[500] no leader"], NextInput::Nodes),
+    error("pasted-no-pd-leader",
+        &["[503] no leader", "[500] no leader", "redirect finds no leader"], NextInput::Nodes),
     error("pasted-refused", &["connect: connection refused"], NextInput::Nodes),
-    error("pasted-unjoined-member", &["a member that has not joined successfully"],
-        NextInput::Members),
-    error("pasted-port-timeout", &["timed out waiting for port"], NextInput::TikvLog),
+    error("pasted-unjoined-member", &["that has not joined successfully"], NextInput::Members),
+    // TiUP names only the port. These are the default ones; TiKV's are 20160 to 20169.
+    error("pasted-port-timeout", &["timed out waiting for port 2016"], NextInput::TikvLog),
+    error("pasted-pd-port-timeout", &["timed out waiting for port 2379 "], NextInput::PdLog),
+    error("pasted-tidb-port-timeout", &["timed out waiting for port 4000 "], NextInput::TidbLog),
+    error("pasted-tiflash-port-timeout",
+        &["timed out waiting for port 9000 ", "timed out waiting for port 3930 "],
+        NextInput::TiflashLog),
+    error("pasted-other-port-timeout", &["timed out waiting for port"], NextInput::Nodes),
+    error(STORE_ZERO, &["invalid store ID 0,"], NextInput::Stores),
     error("pasted-ssh", &["Failed to execute command over SSH"], NextInput::Nodes),
     error("pasted-pd-timeout", &["PD server timeout"], NextInput::Nodes),
     error("pasted-region-unavailable", &["Region is unavailable"], NextInput::Regions),
@@ -56,6 +70,16 @@ static KNOWN_ERRORS: [KnownError; 14] = [
     out_of_scope("outside-backups", &["[BR:", "br backup", "br restore", "Welcome to Backup"]),
     out_of_scope("outside-rocksdb", &["Stalling writes", "Stopping writes", "Compaction Stats"]),
 ];
+
+/// Turns a failed lookup of store 0 into its known error. No store has that ID, so the lookup says
+/// nothing about a removed store. Any other message stays as it is.
+pub(crate) fn separate_store_zero(message: LogMessage) -> LogMessage {
+    if message == LogMessage::StoreNotFound(StoreId(0)) {
+        LogMessage::CommonError(STORE_ZERO)
+    } else {
+        message
+    }
+}
 
 impl KnownError {
     /// The first entry that matches a line.

@@ -151,6 +151,8 @@ impl Snapshot {
 
         let members = self.pd_members.iter().map(|(id, is_up)| (mask(id), *is_up)).collect();
         let listed = self.listed_pd_members.iter().map(mask).collect();
+        let shared = self.shared_pd_addresses.iter();
+        let shared = shared.map(|(address, ids)| (mask(address), ids.clone())).collect();
         let nodes = self.nodes.iter().map(|(id, state)| (mask(id), *state)).collect();
         for log_match in &mut self.log_matches {
             if log_match.message == LogMessage::PdConnectFailed {
@@ -159,6 +161,7 @@ impl Snapshot {
         }
         self.pd_members = members;
         self.listed_pd_members = listed;
+        self.shared_pd_addresses = shared;
         self.nodes = nodes;
     }
 
@@ -411,6 +414,7 @@ fn file_names_mut(problem: &mut Problem) -> &mut [String] {
         | Problem::OtherCounts { .. }
         | Problem::StatesConflict { .. }
         | Problem::StoresDiffer { .. }
+        | Problem::ScaleInEnded { .. }
         | Problem::RegionsDiffer { .. }
         | Problem::Outdated { .. }
         | Problem::ErasedStores { .. }

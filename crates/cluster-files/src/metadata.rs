@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId, TableId};
 
-use crate::errors::KnownError;
+use crate::errors::{KnownError, separate_store_zero};
 use crate::read::ParsedSettings;
 use crate::{LogMatch, LogMessage, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 4;
+pub(crate) const FORMAT_VERSION: u64 = 5;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -43,8 +43,14 @@ pub(crate) struct EndLine {
     pub(crate) listed_pd_members: BTreeSet<String>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) unstarted_pd_members: BTreeSet<u64>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) shared_pd_addresses: BTreeMap<String, BTreeSet<u64>>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) shows_pd_leader: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) pd_utc_offset_s: Option<i32>,
+    #[serde(default)]
+    pub(crate) quiet_logs: u32,
     /// The state of each TiUP node, by its ID.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) nodes: BTreeMap<String, String>,
@@ -65,10 +71,11 @@ pub(crate) struct StoredLogMatch {
 
 /// Each message with its stored name. Those about a store, Region or table get this ID. The common
 /// errors are not here: they are stored under their keys.
-fn named_messages(id: u64) -> [(&'static str, LogMessage); 25] {
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 26] {
     [
         ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
         ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
+        ("tidb-store-not-found", LogMessage::TidbStoreNotFound(StoreId(id))),
         ("resolve-failed", LogMessage::ResolveFailed(StoreId(id))),
         ("connect-failed", LogMessage::ConnectFailed(StoreId(id))),
         ("destroyed-peer", LogMessage::DestroyedPeer(RegionId(id))),
@@ -123,7 +130,7 @@ impl StoredLogMatch {
     pub(crate) fn into_log_match(self) -> Option<LogMatch> {
         let StoredLogMatch { message, id, file, count, last_ms, log_end_ms, details } = self;
         let message = match named_messages(id).into_iter().find(|(name, _)| *name == message) {
-            Some((_, message)) => message,
+            Some((_, message)) => separate_store_zero(message),
             None => KnownError::from_key(&message)?.message(),
         };
         Some(LogMatch { message, file, count, last_ms, log_end_ms, details })

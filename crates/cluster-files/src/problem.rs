@@ -134,6 +134,12 @@ pub enum Problem {
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
+    /// These stores became Tombstone while the files were saved, after the list of Regions. They
+    /// count as Offline.
+    ScaleInEnded {
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
     /// Regions were described in different ways, in the same epoch. One of them is used.
     RegionsDiffer {
         #[serde(with = "region_ids")]
@@ -212,6 +218,8 @@ pub enum ExportFault {
     Cut,
     /// A tool's error message.
     Error,
+    /// Content in a form that is not read, such as a picture, XML, or rows without their header.
+    OtherForm,
 }
 
 /// Why an archive could not be read to its end.
@@ -261,6 +269,7 @@ impl Problem {
                 ExportFault::Empty => text!(lang, "input-export-empty", file),
                 ExportFault::Cut => text!(lang, "input-export-cut", file),
                 ExportFault::Error => text!(lang, "input-export-error", file),
+                ExportFault::OtherForm => text!(lang, "input-export-other-form", file),
             },
             Problem::NoPeerStatus { count } => text!(lang, "input-no-marks", count),
             Problem::MissingRows { count } => text!(lang, "input-missing-rows", count),
@@ -299,6 +308,9 @@ impl Problem {
             }
             Problem::StoresDiffer { stores } => {
                 text!(lang, "plan-stores-differ", stores = short_list(lang, stores))
+            }
+            Problem::ScaleInEnded { stores } => {
+                text!(lang, "input-scale-in-ended", stores = short_list(lang, stores))
             }
             Problem::RegionsDiffer { regions } => {
                 text!(lang, "input-regions-differ", regions = short_list(lang, regions))
@@ -352,6 +364,7 @@ impl Problem {
             | Problem::NoRoles { .. }
             | Problem::NoPeerStatus { .. }
             | Problem::MissingRows { .. }
+            | Problem::ScaleInEnded { .. }
             | Problem::RegionsDiffer { .. } => Some("pd-ctl region"),
             Problem::UnknownStores { .. } => Some("pd-ctl store check Tombstone"),
             Problem::Archive { .. }
@@ -376,6 +389,15 @@ impl Problem {
             return false;
         };
         *of == list
+    }
+
+    /// Whether a file that may be an export was not read, or only in part. It may have shown a
+    /// fault.
+    pub fn is_unread_file(&self) -> bool {
+        if let Problem::NotUsed { kind, .. } = self {
+            return kind.may_hide_export();
+        }
+        matches!(self, Problem::Dropped { .. } | Problem::FailedExport { .. })
     }
 
     /// Whether entries of any list were lost.
@@ -427,6 +449,7 @@ impl Problem {
             | Problem::Dropped { .. }
             | Problem::UnknownStores { .. }
             | Problem::StoresDiffer { .. }
+            | Problem::ScaleInEnded { .. }
             | Problem::TwoMoments { .. }
             | Problem::Outdated { .. }
             | Problem::Keyspaces { .. }
@@ -488,6 +511,7 @@ impl ContentKind {
             ContentKind::Stamped => "input-kind-stamped",
             ContentKind::NewerFormat => "input-kind-newer-format",
             ContentKind::StoreLimits => "input-kind-store-limits",
+            ContentKind::Office => "input-kind-office",
             ContentKind::Binary => "plan-kind-binary",
         })
     }

@@ -33,6 +33,9 @@ pub struct Snapshot {
     /// The IDs of members of PD that were added and have never started. They have no address, and
     /// count for the majority all the same.
     pub unstarted_pd_members: BTreeSet<u64>,
+    /// The IDs of the members of PD that have the same client address, by that address. PD checks a
+    /// member's health at its address, so the answer proves only that one of them runs.
+    pub shared_pd_addresses: BTreeMap<String, BTreeSet<u64>>,
     /// Whether only TiUP's rows gave the members, and one of them leads.
     pub shows_pd_leader: bool,
     /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
@@ -43,6 +46,8 @@ pub struct Snapshot {
     pub cluster_name: Option<String>,
     /// The latest heartbeat of a store, in Unix milliseconds, if its time zone is known.
     pub now_ms: Option<u64>,
+    /// How many seconds PD's time zone is ahead of UTC. The times of a recovery have no zone.
+    pub pd_utc_offset_s: Option<i32>,
     /// The Regions in the order of their keys. None overlaps another: of those that did, the one
     /// with the newer epoch is kept, as in PD. Regions of which only the peers were given come
     /// last, with empty keys. [`Snapshot::regions_with_ranges`] leaves them out.
@@ -54,6 +59,8 @@ pub struct Snapshot {
     /// The Regions whose `approximate_size` is 0. A new leader of PD shows that until a Region
     /// reports, and knows none of its down and pending peers until then.
     pub unreported_regions: SortedSet<RegionId>,
+    /// The `approximate_size` of the other Regions, where it was given.
+    pub region_sizes_mib: SortedMap<RegionId, u64>,
     /// Peers that their leader has not heard from for some time.
     pub down_peers: SortedSet<PeerId>,
     /// For how many seconds each of them has been down, where that was given.
@@ -94,6 +101,8 @@ pub struct Snapshot {
     pub log_matches: Vec<LogMatch>,
     /// How many files had log lines of TiKV, PD or TiDB.
     pub logs_read: usize,
+    /// How many of those show none of the modeled messages at their end.
+    pub quiet_logs: usize,
     /// The position of each replica's Raft log, as `tikv-ctl` printed it on its store.
     pub log_positions: BTreeMap<(RegionId, StoreId), LogPosition>,
     /// The output of `unsafe remove-failed-stores show`, stage by stage.
@@ -256,6 +265,13 @@ impl Snapshot {
         }
         let (voters, _) = regions_by_voters.iter().max_by_key(|(_, regions)| **regions)?;
         Some(*voters)
+    }
+
+    /// How many members of PD have no address of their own, but count for the majority: those that
+    /// never started, and all but one of those that share an address.
+    pub fn hidden_pd_member_count(&self) -> usize {
+        let sharing = self.shared_pd_addresses.values().map(|ids| ids.len().saturating_sub(1));
+        self.unstarted_pd_members.len() + sharing.sum::<usize>()
     }
 
     /// Whether every store and every Region is known. If not, the missing part may hide harm.

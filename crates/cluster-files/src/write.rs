@@ -75,7 +75,10 @@ impl Snapshot {
             pd_members: self.pd_members.clone(),
             listed_pd_members: self.listed_pd_members.clone(),
             unstarted_pd_members: self.unstarted_pd_members.clone(),
+            shared_pd_addresses: self.shared_pd_addresses.clone(),
             shows_pd_leader: self.shows_pd_leader,
+            pd_utc_offset_s: self.pd_utc_offset_s,
+            quiet_logs: self.quiet_logs.try_into().unwrap_or(u32::MAX),
             nodes: nodes.collect(),
         }
     }
@@ -140,7 +143,11 @@ impl Snapshot {
                 .collect(),
             pending_peers: peers_among(&self.pending_peers),
             // The size 0 is how PD shows a Region that has not reported to its current leader.
-            approximate_size: self.unreported_regions.contains(&region.id).then_some(0),
+            approximate_size: if self.unreported_regions.contains(&region.id) {
+                Some(0)
+            } else {
+                self.region_sizes_mib.get(&region.id).copied()
+            },
         }
     }
 
@@ -238,6 +245,7 @@ fn needs_storing(problem: &Problem) -> bool {
         | Problem::UncheckedRows
         | Problem::StatesConflict { .. }
         | Problem::StoresDiffer { .. }
+        | Problem::ScaleInEnded { .. }
         | Problem::RegionsDiffer { .. }
         | Problem::TwoMoments { .. }
         | Problem::Outdated { .. }

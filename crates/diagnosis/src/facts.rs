@@ -9,6 +9,7 @@ use sim::health::{
     Facts, LeaderState, PeerFacts, RegionFacts, SchedulingFacts, SpaceState, StoreFacts,
     StoreRecordState, TableFacts,
 };
+use sim::ids::MINUTE;
 use sim::pd::RuleSet;
 use sim::pd::store_load::is_low_space;
 use sim::placement::Rule;
@@ -24,6 +25,9 @@ use cluster_files::{Problem, Snapshot, Store};
 
 /// A Region count too high for PD's exception from `low-space-ratio` for stores with few Regions.
 const MANY_REGIONS: u64 = u64::MAX;
+
+/// After this time, every leader has reported to PD. A hibernating one takes up to six minutes.
+const REPORTS_DUE_MS: u64 = 10 * MINUTE;
 
 /// Converts a snapshot into the facts that the health rules read.
 pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
@@ -46,9 +50,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         is_pd_serving: has_pd_answered.then_some(true),
         is_pd_handing_over: false,
         pd_members: pd_member_counts(snapshot),
-        // Only a PD with a leader lists its members without their health. With their health, a
-        // leader is known only if TiUP's rows show one.
-        has_pd_leader: snapshot.shows_pd_leader || snapshot.pd_members.is_empty(),
+        has_pd_leader: has_pd_leader(snapshot),
         is_pd_new: has_new_pd_leader(snapshot),
         stores: snapshot
             .stores
@@ -60,8 +62,8 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         node_states: snapshot.nodes.values().copied().collect(),
         regions: region_facts(snapshot),
         knows_regions: snapshot.is_complete(),
-        has_region_gaps: !snapshot.is_complete()
-            && snapshot.problems.iter().all(is_gap_or_harmless),
+        has_region_gaps: has_only_gaps(snapshot),
+        has_lasting_gaps: has_lasting_gaps(snapshot),
         peers: peer_facts(snapshot),
         knows_tiflash: snapshot.has_all_rules
             || (snapshot.has_tiflash_replicas && !has_unexplained_learners(snapshot, &tables)),
@@ -93,14 +95,24 @@ pub(crate) fn regions_on<'a>(
 
 /// How many of PD's members are up, and how many there are; `None` if the files do not tell.
 fn pd_member_counts(snapshot: &Snapshot) -> Option<(usize, usize)> {
-    let unstarted = snapshot.unstarted_pd_members.len();
+    let hidden = snapshot.hidden_pd_member_count();
     if !snapshot.pd_members.is_empty() {
         let up = snapshot.pd_members.values().filter(|is_up| **is_up).count();
-        return Some((up, snapshot.pd_members.len() + unstarted));
+        return Some((up, snapshot.pd_members.len() + hidden));
     }
-    // Without their health, only a member that never started is known to be down.
+    // Without their health, only the members without an address of their own count as down.
     let listed = snapshot.listed_pd_members.len();
-    (unstarted > 0).then_some((listed, listed + unstarted))
+    (hidden > 0).then_some((listed, listed + hidden))
+}
+
+/// Whether PD has a leader, even if too few of its members are known to be up.
+fn has_pd_leader(snapshot: &Snapshot) -> bool {
+    // Members that share an address may all be running, so their count proves no outage.
+    let mut shared = snapshot.shared_pd_addresses.keys();
+    let may_be_miscounted = shared.any(|address| snapshot.pd_members.get(address) == Some(&true));
+    // Only a PD with a leader lists its members without their health. With their health, a leader
+    // is known only if TiUP's rows show one.
+    snapshot.shows_pd_leader || snapshot.pd_members.is_empty() || may_be_miscounted
 }
 
 /// Whether `isolation-level` is set, but missing from the default placement rule. Before 6.5.6,
@@ -368,6 +380,30 @@ fn scheduling_facts(snapshot: &Snapshot) -> SchedulingFacts {
     }
 }
 
-fn is_gap_or_harmless(problem: &Problem) -> bool {
-    matches!(problem, Problem::Gaps { .. }) || !problem.may_hide_failures()
+/// Whether the files are complete, except that the Regions do not cover all keys.
+fn has_only_gaps(snapshot: &Snapshot) -> bool {
+    let is_gap_or_harmless =
+        |problem: &Problem| matches!(problem, Problem::Gaps { .. }) || !problem.may_hide_failures();
+    !snapshot.is_complete() && snapshot.problems.iter().all(is_gap_or_harmless)
+}
+
+/// Whether PD itself has no Region for some keys, long after an unsafe recovery has finished.
+pub(crate) fn has_lasting_gaps(snapshot: &Snapshot) -> bool {
+    let is_overdue = RecoveryProgress::finished_ms_ago(snapshot) >= Some(REPORTS_DUE_MS);
+    is_overdue && has_only_gaps(snapshot) && lists_all_counted_peers(snapshot)
+}
+
+/// Whether the Regions have as many peers as PD counts on its Up stores. That tells a gap in PD
+/// from a list that was filtered, as by `pd-ctl region store 1`.
+fn lists_all_counted_peers(snapshot: &Snapshot) -> bool {
+    let is_up = |store: &&Store| store.status == Some(StoreStatus::Up);
+    let mut counted = 0_u64;
+    for store in snapshot.stores.values().filter(is_up) {
+        let Some(count) = store.region_count else { return false };
+        counted = counted.saturating_add(count);
+    }
+    let peers = snapshot.regions.iter().flat_map(|region| &region.peers);
+    let listed = peers.filter_map(|peer| snapshot.stores.get(&peer.store)).filter(is_up).count();
+    // Regions split and move while the two lists are saved, so allow for one in a hundred.
+    counted - counted / 100 <= listed as u64
 }

@@ -15,6 +15,9 @@ input-garbled = { $place }: the name of a table has an unknown encoding or a con
 input-export-empty = { $file } is empty, so its command has probably failed. Save it again, or leave it out
 input-export-cut = { $file } is cut. Save it again
 input-export-error = { $file } has an error in place of an answer. Save it again, or leave it out
+input-export-other-form = { $file } is named like an export, but nothing in it can be read. Save the command’s output as plain text with `>`, and an SQL result with its header, or leave the file out
+input-scale-in-ended = The scale-in of these stores ended while the files were saved: { $stores }. They count as Offline here, since the list of Regions is older. Save the files again
+input-kind-office = a workbook or another office document. Save each sheet as CSV, and other output as plain text
 input-no-marks = { $count ->
     [one] One Region was given in a form that does not show its leader, or its down and pending peers. Use the whole output of `pd-ctl region`
    *[other] { $count } Regions were given in a form that does not show their leaders, or their down and pending peers. Use the whole output of `pd-ctl region`
@@ -31,7 +34,7 @@ input-keyspaces = { $count ->
 }
 input-kind-tikv-log = a TiKV log whose lines are cut, or older than the unified log format
 input-kind-pd-log = a PD log or TiDB log whose lines are cut, or older than the unified log format
-input-kind-log = a log, but not of TiKV, PD or TiDB
+input-kind-log = a log in which no known message was found
 input-kind-compressed = compressed with another method than gzip or zip. Decompress it first
 input-kind-empty-answer = an empty answer that does not say to which question. Keep the command above it, or name the file after it, such as tiflash_replica.txt or operators.json
 input-kind-stamped = JSON with a time before each line, as some terminals record it. Save the output with `>`

@@ -1,10 +1,14 @@
 //! Answers of `--before` in situations that the random clusters do not have.
 
-use diagnosis::before::Safety::{Safe, Unknown, Unsafe};
+use cluster_files::Reader;
+use diagnosis::before::Safety::{self, Safe, Unknown, Unsafe};
 use scenario::{Condition, holds};
+use sim::health::Health;
 use tests::console::type_line;
+use tests::exam;
 use tests::operator::cluster;
 
+use super::archives;
 use super::situation::{FIVE, Situation};
 
 /// The rows of `tiup cluster display` for members of PD in these states, on the first TiKV hosts.
@@ -119,4 +123,84 @@ fn a_tombstone_that_still_has_members_is_found_by_its_address() {
     Situation::after(setup, &format!("{recover}; wait 12m"))
         .answers("tiup cluster stop prod -N tikv-1:20160", Safe, "TiKV 1")
         .answers("pd-ctl store remove-tombstone", Unsafe, "still have members");
+}
+
+/// The answer about a command in one of the reported cases, and its first reason.
+fn reported(name: &str, command: &str) -> (Safety, String) {
+    let input = archives::read(Reader::default(), &format!("reported/{name}"));
+    let mut verdict = archives::gate(&exam::report(&input), command);
+    (verdict.safety, verdict.reasons.swap_remove(0).text)
+}
+
+#[test]
+fn members_of_pd_are_counted_by_id() {
+    let (safety, reason) = reported("shared-pd-url", "restart host pd-2");
+    assert!(safety == Unsafe && reason.contains("2 of its 4 members"), "{reason}");
+
+    // Three running members that advertise one address have not lost their majority.
+    let shared = Situation::after(FIVE, "wait 1s")
+        .edit("http://pd-2:2379", "http://pd-1:2379")
+        .edit("http://pd-3:2379", "http://pd-1:2379");
+    assert_eq!(shared.health(), Health::Degraded);
+
+    // `jq` rounds the IDs, so two answers may differ in them.
+    let member = r#"[{"member_id": 1, "client_urls": ["http://pd-1:2379"], "health": true}]"#;
+    Situation::after(FIVE, "wait 1s").with("old-health.json", member).answers(
+        "restart host pd-2",
+        Safe,
+        "2 of its 3",
+    );
+}
+
+#[test]
+fn each_store_needs_room_for_the_replicas_that_only_it_can_take() {
+    let (safety, reason) = reported("one-disk-short", "pd-ctl store delete 4");
+    assert_eq!(safety, Unsafe);
+    assert!(reason.starts_with("TiKV 1 (10.0.1.1:20160) has 8 GiB left"), "{reason}");
+    assert_eq!(reported("one-disk-short", "pd-ctl store delete 1").0, Safe);
+}
+
+#[test]
+fn a_tiflash_replica_that_may_not_fit_is_not_safe() {
+    let add = "ALTER TABLE shop.orders SET TIFLASH REPLICA 1";
+    let (safety, reason) = reported("table-too-big", add);
+    assert!(safety == Unknown && reason.contains("up to 30 GiB"), "{reason}");
+    let add = "ALTER TABLE shop.items SET TIFLASH REPLICA 2";
+    Situation::after(FIVE, "wait 1s").answers(add, Safe, "members are healthy");
+}
+
+#[test]
+fn the_address_of_pd_is_compared_with_its_members() {
+    let named = Situation::after(FIVE, "wait 1s").with("nodes", "Cluster name: prod");
+    for form in [
+        "pd-ctl -u http://HOST:2379 store delete 4",
+        "pd-ctl store delete 4 --pd=HOST:2379",
+        "pd-ctl -u http://pd-1:2379,http://HOST:2379/ store delete addr tikv-4:20160",
+        "tiup ctl:v8.5.2 pd -u 'http://HOST:2379' store delete 4",
+        "curl -X DELETE http://HOST:2379/pd/api/v1/store/4",
+    ] {
+        named
+            .answers(&form.replace("HOST", "pd-2"), Safe, "finds a place")
+            .answers(&form.replace("HOST", "127.0.0.1"), Safe, "finds a place")
+            .answers(&form.replace("HOST", "10.9.9.9"), Unknown, "the PD at 10.9.9.9:2379");
+    }
+}
+
+#[test]
+fn a_prompt_before_the_command_is_ignored() {
+    let named = Situation::after(FIVE, "wait 1s").with("nodes", "Cluster name: prod");
+    named
+        .answers("[tidb@host ~]$ pd-ctl store delete 4", Safe, "finds a place")
+        .answers("sh-4.2# restart host tikv-1", Safe, "keeps a majority")
+        .answers("/ # tiup cluster reload test -R tikv", Unknown, "of the cluster prod")
+        .answers("MySQL [(none)]> ALTER TABLE shop.items SET TIFLASH REPLICA 1;", Safe, "healthy");
+}
+
+#[test]
+fn only_a_rolling_restart_of_tidb_is_safe_beside_stores() {
+    let nodes = "prod -N tikv-1:20160,tidb-1:4000";
+    Situation::after(FIVE, "wait 1s")
+        .answers(&format!("tiup cluster reload {nodes}"), Safe, "TiDB servers")
+        .answers(&format!("tiup cluster stop {nodes}"), Unknown, "TiDB servers")
+        .answers(&format!("tiup cluster scale-in {nodes}"), Unknown, "TiDB servers");
 }

@@ -14,6 +14,8 @@ mod incidents;
 mod pastes;
 mod properties;
 mod one_source;
+mod outlook;
+mod summary;
 mod random;
 mod rare;
 mod recorded;

@@ -16,6 +16,9 @@ fn alone(paste: &str) -> (Health, String) {
     (report.health, lines::diagnosis(&report).iter().map(|it| format!("{it}\n")).collect())
 }
 
+const TIDB_LOOKUP: &str =
+    r#"["errors:\nloadStore from PD failed, id: 44, err: invalid store ID 44, not found"]"#;
+
 fn log(level: &str, source: &str, rest: &str) -> String {
     format!("[2025/05/06 10:01:00.000 +08:00] [{level}] [{source}:1] {rest}\n")
 }
@@ -34,6 +37,25 @@ fn a_common_error_is_explained_and_gets_the_one_file_to_save() {
         ("Failed to get store: [500] no leader", "PD has no leader", "> display.txt"),
         (log("FATAL", "main.go", join).as_str(), "has never started", "> health.json"),
         ("Error: timed out waiting for port 20160", "`--wait-timeout`", "> tikv-tail.log"),
+        ("Error: timed out waiting for port 2379 to be started", "of PD", "> pd-tail.log"),
+        ("Error: timed out waiting for port 4000 to be started", "TiDB", "> tidb-tail.log"),
+        ("Error: timed out waiting for port 9000 to be started", "TiFlash", "> tiflash-tail.log"),
+        ("Error: timed out waiting for port 9100 to be started", "by its port", "> display.txt"),
+        (
+            "Failed to get store: [503] [PD:apiutil:ErrRedirectNoLeader]redirect finds no leader",
+            "PD has no leader",
+            "> display.txt",
+        ),
+        (
+            log("FATAL", "main.go", &join.replace("member that", "member 42 that")).as_str(),
+            "has never started",
+            "> health.json",
+        ),
+        (
+            log("WARN", "backoff.go", TIDB_LOOKUP).as_str(),
+            "a member on store 44, of which PD has no record",
+            "> region.json",
+        ),
         ("ERROR 9005 (HY000): Region is unavailable", "error 9005", "> region.json"),
         ("ERROR 9012 (HY000): TiFlash server timeout", "catching up", "> tiflash-tail.log"),
     ] {
@@ -169,5 +191,46 @@ fn only_a_long_wait_for_a_learner_is_a_finding() {
         ("[region_id=12] wait learner index 85 timeout current 82".to_owned(), true),
     ] {
         assert_eq!(wait(&message).contains("[tiflash-behind]"), is_behind, "{message}");
+    }
+}
+
+#[test]
+fn a_crash_is_known_by_its_trace_until_the_next_start() {
+    let trace = log("ERROR", "BaseDaemon.cpp", r#"["\n 0x1\tfaultSignalHandler(int, void*)"]"#);
+    let unfolded = "backtrace:\n   0: tikv_util::set_panic_hook::{{closure}}\n   1: main\n";
+    for paste in [&trace, unfolded] {
+        assert!(alone(paste).1.contains("[store-panic]"), "{paste}");
+    }
+    let started = log("INFO", "Server.cpp", r#"["Start to wait for terminal signal"]"#);
+    assert!(!alone(&(trace + &started)).1.contains("[store-panic]"));
+}
+
+#[test]
+fn the_reason_for_a_refused_start_may_precede_the_fatal_line() {
+    let refusal =
+        log("ERROR", "util.rs", r#"["request failed"] [err="placement rules is disabled"]"#);
+    let fatal = |message| log("FATAL", "server.rs", message);
+    let (_, text) =
+        alone(&(refusal.clone() + &fatal(r#"["failed to start node: fail to request"]"#)));
+    assert!(text.contains("placement rules are off") && !text.contains("[store-panic]"), "{text}");
+    let (_, text) = alone(&(refusal + &fatal(r#"["index out of bounds"]"#)));
+    assert!(text.contains("[store-panic]"), "{text}");
+}
+
+#[test]
+fn a_file_that_may_be_an_unreadable_export_allows_no_all_clear() {
+    let xml = "<resultset>\n<row><field name='AVAILABLE'>0</field></row>\n</resultset>\n";
+    for (name, content, advice) in [
+        ("tiflash_replica.xml", xml, "as plain text"),
+        ("replicas.txt", "shop\torders\t45\t2\t\t0\t0\n", "with its header"),
+        ("stores.png", "PNG\0\0", "as plain text"),
+        ("all.bz2", "BZh91AY", "Decompress it"),
+    ] {
+        let situation = Situation::after(FIVE, "wait 1s").with(name, content);
+        assert_eq!(situation.health(), Health::Unknown, "{name}");
+        assert!(situation.printed().contains(advice), "{name}");
+    }
+    for (name, content) in [("notes.txt", "Call Li"), ("recovery-5.4.json", "[404] not found")] {
+        assert_eq!(Situation::after(FIVE, "wait 1s").with(name, content).health(), Health::Healthy);
     }
 }

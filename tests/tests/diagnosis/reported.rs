@@ -54,6 +54,9 @@ fn each_case_has_its_verdict_and_its_cause_first() {
         ("tidb-17186", Degraded, Some(Code::PdMemberDown)),
         ("tidb-operator-3349", Unavailable, Some(Code::PdNotBootstrapped)),
         ("tiflash-2470", Degraded, Some(Code::TiflashBehind)),
+        ("scale-in-ends-between-files", Degraded, Some(Code::StoreOffline)),
+        ("shared-pd-url", Degraded, Some(Code::PdMemberDown)),
+        ("store-zero", Unknown, Some(Code::ToolError)),
     ] {
         let input = case(name);
         let report = exam::report(&input);
@@ -90,6 +93,14 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("pd-8480", "fixed in 6.5.11, 7.1.6, 7.5.4, 8.1.2 and 8.3", "Before 7.5.4"),
         ("tidb-17186", "7699000000000000001", "pd-5:2379"),
         ("tidb-operator-3349", "the cluster 7300000000000000001", "pd-ctl store"),
+        ("scale-in-ends-between-files", "ended while the files were saved: 5", "never answer"),
+        ("shared-pd-url", "Degraded: members of PD share a client URL", "tiup cluster start"),
+        ("store-zero", "fixed in 5.1.5, 5.3.2, 5.4.2 and 6.1.0", "remove-tombstone"),
+        ("peers-on-compute-node", "TiDB_DDL_101/table_rule_101_0", "tiup cluster start"),
+        ("peers-on-compute-node", "compute node: First reset the placement policy", "store delete"),
+        ("learner-in-the-way", "learner on store 1064 to replace a voter", "Too few TiKV stores"),
+        ("learner-in-the-way", "pd-ctl operator add remove-peer 30 1064", "It ends by itself"),
+        ("long-down-learners", "peers are down: Remove the member", "It ends by itself"),
     ] {
         let input = case(name);
         let text =

@@ -2,6 +2,7 @@
 
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::findings::Finding;
+use diagnosis::report::lines;
 use scenario::Run;
 use sim::Release;
 use sim::health::{Code, Health};
@@ -51,6 +52,18 @@ impl Situation {
     pub(super) fn without(mut self, name: &str) -> Situation {
         self.files.retain(|(file, _)| file != name);
         self
+    }
+
+    /// Leaves out the logs, as most operators do.
+    pub(super) fn without_logs(mut self) -> Situation {
+        self.files.retain(|(file, _)| !file.ends_with(".log"));
+        self
+    }
+
+    /// The diagnosis as a terminal prints it.
+    pub(super) fn printed(&self) -> String {
+        let input = operator::read(&self.files);
+        lines::diagnosis(&exam::report(&input)).iter().map(|line| format!("{line}\n")).collect()
     }
 
     pub(super) fn health(&self) -> Health {

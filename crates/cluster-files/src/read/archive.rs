@@ -7,7 +7,7 @@ use std::io::{self, Read};
 use flate2::read::{DeflateDecoder, MultiGzDecoder};
 use rawzip::{CompressionMethod, ZipArchive};
 
-use super::{Reader, file, to_printable};
+use super::{ContentKind, Reader, file, to_printable};
 use crate::Problem;
 use crate::problem::ArchiveFault;
 
@@ -27,6 +27,9 @@ const HEAD_BYTES: u64 = 512;
 const TAR_SIGNATURE: std::ops::Range<usize> = 257..263;
 /// How much of a long path in a tar archive is read.
 const MAX_PATH_BYTES: u64 = 4_096;
+
+/// A zip file with one of these entries is a document of Microsoft Office, LibreOffice or Numbers.
+const OFFICE_ENTRIES: [&[u8]; 3] = [b"[Content_Types].xml", b"mimetype", b"Index/Document.iwa"];
 
 /// The remaining limits while one input file is unpacked.
 struct UnpackBudget {
@@ -171,6 +174,14 @@ impl Unpacker<'_> {
         }
 
         let archive = ZipArchive::from_slice(&bytes).map_err(io::Error::other)?;
+        for header in archive.entries() {
+            let header = header.map_err(io::Error::other)?;
+            if OFFICE_ENTRIES.contains(&header.file_path().as_ref()) {
+                file::skip(self.reader, name, ContentKind::Office);
+                return Ok(());
+            }
+        }
+
         for header in archive.entries() {
             let header = header.map_err(io::Error::other)?;
             if header.is_dir() {

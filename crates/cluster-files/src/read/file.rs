@@ -38,6 +38,8 @@ pub(super) struct FileParser<'a> {
     is_in_node_table: bool,
     /// Whether a line is a tool's error.
     has_error: bool,
+    /// Whether a line is PD's answer that it lacks a feature.
+    has_missing_feature: bool,
     /// How many lines or values are of each kind that cannot be used.
     unused_counts: BTreeMap<ContentKind, u64>,
     /// For each list that is cut, the first line where that shows.
@@ -96,6 +98,12 @@ pub(super) fn read(
     result
 }
 
+/// Lists a file as unused without reading it.
+pub(super) fn skip(reader: &mut Reader, name: &str, kind: ContentKind) {
+    reader.file_names.push(name.to_owned());
+    reader.unused_files.entry(kind).or_default().push(name.to_owned());
+}
+
 /// Whether a line looks like columns in an SQL query: a comma is followed by a space, another
 /// comma or the end of the line.
 fn looks_like_query_columns(line: &[u8]) -> bool {
@@ -112,6 +120,7 @@ impl<'a> FileParser<'a> {
             is_cut: false,
             is_in_node_table: false,
             has_error: false,
+            has_missing_feature: false,
             unused_counts: BTreeMap::new(),
             cut_lines: BTreeMap::new(),
             short_lists: BTreeMap::new(),
@@ -285,6 +294,7 @@ impl<'a> FileParser<'a> {
         } else {
             // The line has no data, but may be the command of the next answer.
             self.has_error |= kind != ContentKind::Log && line::is_error(text);
+            self.has_missing_feature |= line::is_missing_feature(text);
             if origin::is_command(text) {
                 self.end_table(table, None, line);
             }
@@ -347,8 +357,12 @@ impl<'a> FileParser<'a> {
             None
         } else if self.has_error {
             Some(ExportFault::Error)
-        } else if self.unused_counts.is_empty() && self.origin.is_named_like_export() {
+        } else if !self.origin.is_named_like_export() || self.has_missing_feature {
+            None
+        } else if self.unused_counts.is_empty() {
             Some(ExportFault::Empty)
+        } else if self.unused_counts.keys().all(|kind| kind.is_unidentified()) {
+            Some(ExportFault::OtherForm)
         } else {
             None
         }
@@ -410,7 +424,10 @@ impl<'a> FileParser<'a> {
         reader.snapshot.has_tiflash_replicas |= has_replicas;
         reader.snapshot.has_all_rules |= has_rules;
         reader.snapshot.logs_read += usize::from(log.is_read);
-        reader.snapshot.log_matches.extend(log.finish(name));
+        let is_log = log.is_read;
+        let log_matches: Vec<_> = log.finish(name).collect();
+        reader.snapshot.quiet_logs += usize::from(is_log && log_matches.is_empty());
+        reader.snapshot.log_matches.extend(log_matches);
         reader.recoveries.push(self.recovery);
         if !dump.logs.is_empty() {
             reader.dumps.push((name.to_owned(), dump));

@@ -93,7 +93,7 @@ impl FileParser<'_> {
             std::mem::take(&mut self.current_answer);
         // A partial list of PD members says nothing about their majority.
         if value.is_complete() {
-            members.into_iter().for_each(|member| self.reader.pd_members.add(member));
+            self.reader.pd_members.add_answer(members);
         } else {
             // A cut list of members is a failed export. So is a file with an export's name that
             // ends before any list begins.
@@ -211,6 +211,11 @@ impl FileParser<'_> {
         if !value.is_outermost() {
             self.current_answer.has_store_up |= store.status == Some(StoreStatus::Up);
             self.current_answer.has_tombstone |= store.status == Some(StoreStatus::Tombstone);
+        }
+        // Only a recent heartbeat shows PD's present offset, which summer time changes.
+        if store.status == Some(StoreStatus::Up) {
+            let offset = &mut self.reader.snapshot.pd_utc_offset_s;
+            *offset = (*offset).max(pd::utc_offset_s(value));
         }
         self.reader.stores.add(store, pd::local_heartbeat(value));
         self.note_if_truncated(value);
@@ -450,6 +455,8 @@ impl FileParser<'_> {
         snapshot.has_tiflash_replicas |= end.has_tiflash_replicas;
         snapshot.has_all_rules |= end.has_all_rules;
         snapshot.logs_read += end.logs_read as usize;
+        snapshot.quiet_logs += end.quiet_logs as usize;
+        snapshot.pd_utc_offset_s = snapshot.pd_utc_offset_s.max(end.pd_utc_offset_s);
         snapshot.shows_pd_leader |= end.shows_pd_leader;
         for (node, state) in end.nodes {
             if let Some(status) = pd::parse_store_status(&state) {
@@ -459,13 +466,17 @@ impl FileParser<'_> {
 
         // PD members of known health, members of unknown health, and those that never started.
         for (address, is_up) in end.pd_members {
-            self.reader.pd_members.add(PdMemberEntry::Started(address, Some(is_up)));
+            let member = PdMemberEntry::Started { address, id: None, is_up: Some(is_up) };
+            self.reader.pd_members.add(member);
         }
         for address in end.listed_pd_members {
-            self.reader.pd_members.add(PdMemberEntry::Started(address, None));
+            self.reader.pd_members.add(PdMemberEntry::Started { address, id: None, is_up: None });
         }
         for id in end.unstarted_pd_members {
             self.reader.pd_members.add(PdMemberEntry::Unstarted(id));
+        }
+        for (address, ids) in end.shared_pd_addresses {
+            self.reader.pd_members.add_shared_address(&address, ids);
         }
         self.reader.settings.add(end.settings);
         self.masked_state = MaskedState::Unmasked;

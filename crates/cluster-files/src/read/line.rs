@@ -53,12 +53,26 @@ pub enum ContentKind {
     NewerFormat,
     /// The answer of `pd-ctl store limit`.
     StoreLimits,
+    /// A workbook, or another document of an office program.
+    Office,
 }
 
 impl ContentKind {
     /// Whether it explains why a file is of no use, however few of its lines are of this kind.
     pub(super) fn explains_unused_file(self) -> bool {
         matches!(self, ContentKind::Stamped | ContentKind::NewerFormat)
+    }
+
+    /// Whether a file of this kind may hold an export, whatever its name.
+    pub(crate) fn may_hide_export(self) -> bool {
+        use ContentKind::{Compressed, NewerFormat, Office, Stamped};
+        matches!(self, Compressed | NewerFormat | Office | Stamped)
+    }
+
+    /// Whether nothing is known of the content but its form.
+    pub(super) fn is_unidentified(self) -> bool {
+        use ContentKind::{Binary, Json, Table, Text};
+        matches!(self, Binary | Json | Table | Text)
     }
 }
 
@@ -179,16 +193,19 @@ pub(super) fn without_colours(line: &str) -> String {
     parts.fold(first, |text, part| text + part.split_once(is_end).map_or("", |(_, rest)| rest))
 }
 
-/// Whether a line is an error message of a tool. PD's 404 and 412 count as answers instead: the
-/// release lacks the feature, or it is switched off.
+/// Whether a line is PD's 404 or 412: the release lacks the feature, or it is switched off.
+pub(super) fn is_missing_feature(line: &str) -> bool {
+    line.contains("[404]") || line.contains("[412]") || line.contains("404 page not found")
+}
+
+/// Whether a line is an error message of a tool. A missing feature counts as an answer instead.
 pub(super) fn is_error(line: &str) -> bool {
     let line = line.trim_start();
     // `[5` begins PD's HTTP errors, such as `[500]`.
     let prefixes = ["Failed", "Error", "ERROR ", "curl: (", "[5"];
     let looks_like_error = prefixes.iter().any(|prefix| line.starts_with(prefix))
         || line.contains("command not found");
-    let is_answer = line.contains("[404]") || line.contains("[412]");
-    looks_like_error && !is_answer
+    looks_like_error && !is_missing_feature(line)
 }
 
 /// Classifies a line without data: a message of tikv-ctl, YAML, TOML or prose.
@@ -223,6 +240,10 @@ pub(super) fn binary_kind(head: &[u8]) -> Option<ContentKind> {
         [b"\x28\xB5\x2F\xFD", b"\xFD7zXZ", b"BZh", b"7z\xBC\xAF", b"Rar!"];
     if COMPRESSED.iter().any(|magic| head.starts_with(magic)) {
         return Some(ContentKind::Compressed);
+    }
+    // The container of `.xls` and `.doc`. Later office formats are zip files.
+    if head.starts_with(b"\xD0\xCF\x11\xE0") {
+        return Some(ContentKind::Office);
     }
     // Text has no zero bytes.
     let first_line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();

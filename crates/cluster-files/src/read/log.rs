@@ -13,7 +13,7 @@ use sim::{RegionId, StoreId, TableId};
 
 use super::line::ContentKind;
 use super::{pd_members, to_printable};
-use crate::errors::KnownError;
+use crate::errors::{KnownError, separate_store_zero};
 use crate::{LogMatch, LogMessage};
 
 // The subjects in a message's kind. No real store, Region or table has the ID 0.
@@ -45,6 +45,9 @@ pub(super) struct LogScanner {
     /// "resolve store not found", and the failed requests of PD's client. They accompany the line
     /// about a failed address lookup, so they count only if that line is not logged.
     lookup_hints: BTreeMap<StoreId, MatchingLines>,
+    /// PD's reason for refusing the store's start. Old releases of TiKV log it before the FATAL
+    /// line, and leave it out there.
+    start_refusal: Option<LogMessage>,
     /// The time of the last line that had one.
     end_ms: Option<u64>,
 }
@@ -101,6 +104,12 @@ impl LogScanner {
     /// Handles a line of TiFlash's own log, or a line outside any log, which may be a tool's error.
     /// Returns whether the line was recognised.
     pub(super) fn handle_other_line(&mut self, kind: ContentKind, line: &str) -> bool {
+        if is_crash_trace(line) {
+            let time_ms = parse_time_ms(line);
+            self.end_ms = time_ms.or(self.end_ms);
+            self.add_without_subject(LogMessage::Panic, time_ms);
+            return true;
+        }
         // Outside a log, only the known errors of tools are of interest.
         if kind != ContentKind::Log {
             let Some(error) = KnownError::find_in_line(line) else { return false };
@@ -115,8 +124,12 @@ impl LogScanner {
     }
 
     /// Records that a TiFlash learner is behind if a read waits for many entries, or times out.
-    /// Returns `None` for any other message. TiFlash: `Region::waitIndex`.
+    /// A completed start clears an earlier crash. Returns `None` for any other message.
+    /// TiFlash: `Region::waitIndex`, `Server::main`.
     fn handle_tiflash_message(&mut self, message: &str, time_ms: Option<u64>) -> Option<()> {
+        if message.contains("tart to wait for terminal signal") {
+            return self.active.remove(&LogMessage::Panic).map(drop);
+        }
         let (before, after) = message.split_once("wait learner index")?;
         let is_behind = if before.ends_with("need to ") {
             // The message gives the applied index before these words, and the awaited one after.
@@ -143,10 +156,7 @@ impl LogScanner {
     ) -> Option<()> {
         let starts_with = |prefix: &str| message.starts_with(prefix);
         let store = || number_field(line, "store_id").map(StoreId);
-        let store_in_error = || {
-            let (_, rest) = line.split_once("invalid store ID ")?;
-            leading_number(rest).map(StoreId)
-        };
+        let store_in_error = || unknown_store(line);
         let region = || number_field(line, "region_id").map(RegionId);
 
         if starts_with("resolve store address failed") {
@@ -157,6 +167,10 @@ impl LogScanner {
             self.add(LogMessage::StoreNotFound, store()?, ANY_STORE, time_ms);
         } else if starts_with("request failed") && line.contains("duplicated store address") {
             self.add_duplicate_address(line, time_ms);
+        } else if starts_with("request failed")
+            && let Some(refusal) = start_refusal(line)
+        {
+            self.start_refusal = Some(refusal);
         } else if starts_with("store heartbeat failed") && line.contains(" not found") {
             let (before, _) = line.split_once(" not found")?;
             let (_, store) = before.rsplit_once("store ")?;
@@ -212,6 +226,8 @@ impl LogScanner {
         } else if is_fatal(line) {
             self.active.remove(&LogMessage::Starting);
             self.add_fatal(line, time_ms);
+        } else if is_crash_trace(line) {
+            self.add_without_subject(LogMessage::Panic, time_ms);
         } else if line.contains("[<unknown>]") {
             // Older releases of TiFlash name no source file.
             self.handle_tiflash_message(message, time_ms);
@@ -234,7 +250,11 @@ impl LogScanner {
         if line.contains("duplicated store address") {
             return self.add_duplicate_address(line, time_ms);
         }
-        let message = fatal_cause(line);
+        let earlier_refusal = self.start_refusal.take();
+        let message = match (fatal_cause(line), earlier_refusal) {
+            (LogMessage::Panic, Some(refusal)) if line.contains("failed to start") => refusal,
+            (cause, _) => cause,
+        };
         let words = line.split(|c: char| !c.is_ascii_alphanumeric() && c != '.');
         let detail = if message == LogMessage::DamagedFile {
             words.map(|word| word.trim_end_matches('.')).find(|word| word.ends_with(".sst"))
@@ -269,6 +289,9 @@ impl LogScanner {
             let (_, rest) = line.split_once("store_id:")?;
             let store = StoreId(leading_number(rest)?);
             self.add(LogMessage::WriteRefused, store, ANY_STORE, time_ms);
+        } else if line.contains("loadStore from PD failed") {
+            let store = unknown_store(line)?;
+            self.add(LogMessage::TidbStoreNotFound, store, ANY_STORE, time_ms);
         } else if starts_with("Tiflash replica is not available") {
             self.add(LogMessage::TiflashNotReady, table()?, ANY_TABLE, time_ms);
         } else if starts_with("Tiflash replica is available") {
@@ -349,6 +372,7 @@ impl LogScanner {
     /// addresses. It registers with PD, and assumes a free disk without logging that.
     fn clear_on_restart(&mut self) {
         self.lookup_hints.clear();
+        self.start_refusal = None;
         self.active.remove(&LogMessage::DiskFull);
         self.active.remove(&LogMessage::PdConnectFailed);
         let others: [fn(_) -> _; 2] = [LogMessage::ConnectFailed, LogMessage::HeartbeatRefused];
@@ -371,7 +395,7 @@ impl LogScanner {
 
         active.into_iter().map(move |(message, MatchingLines { count, last_ms, details })| {
             LogMatch {
-                message,
+                message: separate_store_zero(message),
                 file: file.to_owned(),
                 count,
                 last_ms,
@@ -440,21 +464,40 @@ fn is_fatal(line: &str) -> bool {
         .any(|level| line.contains(level))
 }
 
-/// The cause that a FATAL line of TiKV names. Any unknown cause counts as a panic.
-fn fatal_cause(line: &str) -> LogMessage {
-    let causes = [
-        ("StoreTombstone", LogMessage::RefusedAsTombstone),
-        // PD: `cluster.go:checkStoreLabels`, `checkStoreVersion`; `grpc_service.go:PutStore`.
+/// Whether a line belongs to the trace of a crash: of TiFlash's signal handler, or of a panic of
+/// TiKV whose lines were unfolded.
+fn is_crash_trace(line: &str) -> bool {
+    line.contains("faultSignalHandler") || line.contains("tikv_util::set_panic_hook")
+}
+
+/// The store of which PD says in this line that it has no record.
+fn unknown_store(line: &str) -> Option<StoreId> {
+    let (_, rest) = line.split_once("invalid store ID ")?;
+    leading_number(rest).map(StoreId)
+}
+
+/// PD's reason for refusing a store's labels, release or engine, if the line has one.
+/// PD: `cluster.go:checkStoreLabels`, `checkStoreVersion`; `grpc_service.go:PutStore`.
+fn start_refusal(line: &str) -> Option<LogMessage> {
+    let refusals = [
         ("key matching the label was not found", LogMessage::RefusedForLabels),
         ("label configuration is incorrect", LogMessage::RefusedForLabels),
         ("version should compatible", LogMessage::RefusedForRelease),
         ("placement rules is disabled", LogMessage::RefusedWithoutRules),
+    ];
+    refusals.into_iter().find(|(words, _)| line.contains(words)).map(|(_, message)| message)
+}
+
+/// The cause that a FATAL line of TiKV names. Any unknown cause counts as a panic.
+fn fatal_cause(line: &str) -> LogMessage {
+    let causes = [
+        ("StoreTombstone", LogMessage::RefusedAsTombstone),
         ("cluster ID mismatch", LogMessage::ClusterIdMismatch),
         // RocksDB's status for a file that fails its checks.
         ("Corruption: ", LogMessage::DamagedFile),
     ];
     let cause = causes.into_iter().find(|(words, _)| line.contains(words));
-    cause.map_or(LogMessage::Panic, |(_, message)| message)
+    cause.map(|(_, message)| message).or_else(|| start_refusal(line)).unwrap_or(LogMessage::Panic)
 }
 
 /// Parses the first time like `2025/05/06 10:04:41.004 +08:00` in a line to Unix milliseconds.

@@ -47,6 +47,7 @@ pub(crate) use archive::{MAX_FILES, MAX_LAYERS, MAX_UNPACKED_BYTES, MAX_ZIP_BYTE
 pub use encoding::decode;
 pub use line::ContentKind;
 use pd_members::PdMemberMerger;
+pub use pd_members::url_address;
 use regions::{Contradictions, ParsedRegion, RegionDetailLevel, RegionRange};
 use rows::ParsedTableName;
 use rules::RuleMerger;
@@ -249,6 +250,7 @@ fn add_regions(snapshot: &mut Snapshot, mut parsed_regions: Vec<ParsedRegion>) {
     snapshot.regions = regions::compact_copies(&parsed_regions);
 
     let mut unreported = Vec::new();
+    let mut sizes = Vec::new();
     let mut leaders = Vec::new();
     let mut down = Vec::new();
     let mut pending = Vec::new();
@@ -256,6 +258,8 @@ fn add_regions(snapshot: &mut Snapshot, mut parsed_regions: Vec<ParsedRegion>) {
     for parsed in parsed_regions {
         if parsed.is_unreported {
             unreported.push(parsed.region.id);
+        } else if let Some(mib) = parsed.size_mib {
+            sizes.push((parsed.region.id, u64::from(mib)));
         }
         if let Some(leader) = parsed.leader {
             leaders.push((parsed.region.id, leader));
@@ -267,11 +271,13 @@ fn add_regions(snapshot: &mut Snapshot, mut parsed_regions: Vec<ParsedRegion>) {
 
     // A sorted map or set is built fastest from sorted input.
     unreported.sort_unstable();
+    sizes.sort_unstable();
     leaders.sort_unstable();
     down.sort_unstable();
     pending.sort_unstable();
     witnesses.sort_unstable();
     snapshot.unreported_regions = unreported.into_iter().collect();
+    snapshot.region_sizes_mib = sizes.into_iter().collect();
     snapshot.leaders = leaders.into_iter().collect();
     snapshot.down_peers = down.iter().map(|(peer, _)| *peer).collect();
     snapshot.down_seconds =

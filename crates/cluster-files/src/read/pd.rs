@@ -81,6 +81,23 @@ pub(super) fn local_heartbeat(value: Value<'_>) -> Option<u64> {
     number_field(value.get("store")?, &["local_heartbeat_ms"])
 }
 
+/// The offset from UTC of the time zone in which PD has printed a store's last heartbeat, as in
+/// `2025-05-06T10:00:22.466+08:00`.
+pub(super) fn utc_offset_s(value: Value<'_>) -> Option<i32> {
+    let time = value.get("status").unwrap_or(value).get("last_heartbeat_ts")?.string()?;
+    if time.ends_with('Z') {
+        return Some(0);
+    }
+    let offset = time.get(time.len().checked_sub("+08:00".len())?..)?;
+    let sign = match offset.get(..1)? {
+        "+" => 1,
+        "-" => -1,
+        _ => return None,
+    };
+    let (hours, minutes) = offset[1..].split_once(':')?;
+    Some(sign * 60 * (60 * hours.parse::<i32>().ok()? + minutes.parse::<i32>().ok()?))
+}
+
 /// Removes the `v` that TiFlash puts before its version.
 pub(super) fn normalize_version(text: &str) -> String {
     text.trim_start_matches('v').to_owned()
@@ -167,7 +184,9 @@ pub(super) fn parse_region(value: Value<'_>) -> Option<ParsedRegion> {
     }
 
     // PD shows the size 0 until the Region's first heartbeat to the current leader.
-    parsed.is_unreported = number_field(value, &["approximate_size"]) == Some(0);
+    let size_mib = number_field(value, &["approximate_size"]);
+    parsed.is_unreported = size_mib == Some(0);
+    parsed.size_mib = size_mib.and_then(|mib| u32::try_from(mib).ok());
     let peer_values = value.get("peers").into_iter().flat_map(Value::children);
     let witnesses = peer_values.filter(|peer| is_true(*peer, "is_witness"));
     parsed.witnesses = witnesses.filter_map(peer_id).collect();

@@ -9,8 +9,13 @@ use crate::Snapshot;
 
 /// An entry of `pd-ctl health` or `pd-ctl member`.
 pub(super) enum PdMemberEntry {
-    /// The member's `host:port`, as in TiUP's node IDs, and its health if the entry has one.
-    Started(String, Option<bool>),
+    Started {
+        /// The member's `host:port`, as in TiUP's node IDs.
+        address: String,
+        id: Option<u64>,
+        /// Its health, if the entry has one.
+        is_up: Option<bool>,
+    },
     /// Only the member's ID. A member publishes its name and its client address when it starts.
     Unstarted(u64),
 }
@@ -18,17 +23,18 @@ pub(super) enum PdMemberEntry {
 impl PdMemberEntry {
     /// Parses an entry. `None` if it has neither a client URL nor an ID.
     pub(super) fn parse(value: Value<'_>) -> Option<PdMemberEntry> {
+        let id = value.get("member_id").and_then(Value::number);
         let urls = value.get("client_urls").into_iter().flat_map(Value::children);
         let Some(url) = urls.filter_map(Value::string).next() else {
-            return Some(PdMemberEntry::Unstarted(value.get("member_id")?.number()?));
+            return id.map(PdMemberEntry::Unstarted);
         };
-        let health = value.get("health").and_then(Value::text).map(|text| text == b"true");
-        Some(PdMemberEntry::Started(url_address(&url).to_owned(), health))
+        let is_up = value.get("health").and_then(Value::text).map(|text| text == b"true");
+        Some(PdMemberEntry::Started { address: url_address(&url).to_owned(), id, is_up })
     }
 }
 
 /// The host and port of a URL.
-pub(super) fn url_address(url: &str) -> &str {
+pub fn url_address(url: &str) -> &str {
     url.split_once("://").map_or(url, |(_, address)| address).trim_end_matches('/')
 }
 
@@ -40,19 +46,46 @@ pub(super) struct PdMemberMerger {
     /// The members that were listed without their health.
     listed: BTreeSet<String>,
     unstarted: BTreeSet<u64>,
+    /// The IDs of the members that share an address.
+    shared: BTreeMap<String, BTreeSet<u64>>,
     /// Whether each PD node is Up, from `tiup cluster display`.
     tiup_rows: BTreeMap<String, bool>,
     has_leader_row: bool,
 }
 
 impl PdMemberMerger {
+    /// Records the entries of one answer of pd-ctl. IDs are compared only within it: `jq` rounds
+    /// them, and a member may have been replaced between two answers.
+    pub(super) fn add_answer(&mut self, members: Vec<PdMemberEntry>) {
+        let mut ids_by_address: BTreeMap<String, BTreeSet<u64>> = BTreeMap::new();
+        for member in members {
+            if let PdMemberEntry::Started { address, id: Some(id), .. } = &member {
+                ids_by_address.entry(address.clone()).or_default().insert(*id);
+            }
+            self.add(member);
+        }
+        for (address, ids) in ids_by_address {
+            if ids.len() > 1 {
+                self.add_shared_address(&address, ids);
+            }
+        }
+    }
+
+    /// Records that the members `ids` have one address. Of two such lists, the longer one is kept.
+    pub(super) fn add_shared_address(&mut self, address: &str, ids: BTreeSet<u64>) {
+        let known = self.shared.entry(to_printable(address)).or_default();
+        if (known.len(), &*known) < (ids.len(), &ids) {
+            *known = ids;
+        }
+    }
+
     /// Records an entry of pd-ctl. A member counts as Up only while all its entries say so.
     pub(super) fn add(&mut self, member: PdMemberEntry) {
         match member {
-            PdMemberEntry::Started(address, Some(is_up)) => {
+            PdMemberEntry::Started { address, is_up: Some(is_up), .. } => {
                 *self.health.entry(to_printable(&address)).or_insert(true) &= is_up;
             }
-            PdMemberEntry::Started(address, None) => {
+            PdMemberEntry::Started { address, is_up: None, .. } => {
                 self.listed.insert(to_printable(&address));
             }
             PdMemberEntry::Unstarted(id) => {
@@ -70,7 +103,8 @@ impl PdMemberMerger {
 
     /// Moves the members into the snapshot. TiUP's rows stand in if `pd-ctl health` is missing.
     pub(super) fn finish(self, snapshot: &mut Snapshot) {
-        let PdMemberMerger { mut health, listed, unstarted, mut tiup_rows, has_leader_row } = self;
+        let PdMemberMerger { mut health, listed, unstarted, mut tiup_rows, has_leader_row, .. } =
+            self;
         if health.is_empty() {
             // Drop the nodes that PD does not list, unless TiUP knows the members under other
             // addresses.
@@ -90,5 +124,6 @@ impl PdMemberMerger {
         snapshot.pd_members = health;
         snapshot.listed_pd_members = listed;
         snapshot.unstarted_pd_members = unstarted;
+        snapshot.shared_pd_addresses = self.shared;
     }
 }

@@ -38,6 +38,7 @@ pub(super) struct ParsedRegion {
     pub(super) has_peer_status: bool,
     /// Whether its size is 0: see [`crate::Snapshot::unreported_regions`].
     pub(super) is_unreported: bool,
+    pub(super) size_mib: Option<u32>,
     /// Whether its peers are rows of an SQL result, of which some may be missing.
     pub(super) is_from_rows: bool,
     /// Whether it comes from a masked file, whose keys must not mix with the real ones.
@@ -65,6 +66,7 @@ impl ParsedRegion {
             has_roles: true,
             has_peer_status: false,
             is_unreported: false,
+            size_mib: None,
             is_from_rows: false,
             is_masked: false,
         }
@@ -80,6 +82,7 @@ impl ParsedRegion {
         }
         self.has_peer_status |= older.has_peer_status;
         self.is_unreported |= older.is_unreported;
+        self.size_mib = self.size_mib.max(older.size_mib);
 
         for (peers, older_peers) in
             [(&mut self.pending, &older.pending), (&mut self.witnesses, &older.witnesses)]

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::StoreId;
+use sim::ids::MINUTE;
 use sim::region::{PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 
@@ -31,6 +32,9 @@ pub(super) struct StoreMerger {
     pub(super) has_complete_list: bool,
     /// The rows of `tiup cluster display`.
     pub(super) tiup_nodes: BTreeSet<DisplayedNode>,
+    /// The running stores that one file shows as Offline, and a file of the same minute as
+    /// Tombstone.
+    just_removed: BTreeSet<StoreId>,
 }
 
 impl StoreMerger {
@@ -82,7 +86,9 @@ impl StoreMerger {
             }
             if let Some(older) = snapshot.stores.remove(&store.meta.id) {
                 let states_differ = older.status.zip(store.status).is_some_and(|(a, b)| a != b);
-                if states_differ || older.meta.address != store.meta.address {
+                if has_just_been_removed(&older, &store, snapshot.now_ms) {
+                    self.just_removed.insert(store.meta.id);
+                } else if states_differ || older.meta.address != store.meta.address {
                     differing.insert(store.meta.id);
                 }
                 fill_missing_fields(&mut store, older);
@@ -141,9 +147,27 @@ impl StoreMerger {
         }
     }
 
+    /// Takes a store for Offline again if its scale-in has ended after the Regions were saved. PD
+    /// ends a scale-in only once the store is empty, so its peers would look like dead members.
+    fn undo_late_removals(&self, snapshot: &mut Snapshot) {
+        let mut stores = Vec::new();
+        for id in &self.just_removed {
+            if snapshot.regions.iter().any(|region| region.peer_on(*id).is_some())
+                && let Some(store) = snapshot.stores.get_mut(id)
+            {
+                store.status = Some(StoreStatus::Offline);
+                stores.push(*id);
+            }
+        }
+        if !stores.is_empty() {
+            snapshot.problems.push(Problem::ScaleInEnded { stores });
+        }
+    }
+
     /// Once the snapshot has its Regions, guesses unknown engines from them. If the list of stores
     /// is partial, adds a store of unknown state for each unlisted one that has a peer.
     pub(super) fn finish(&self, snapshot: &mut Snapshot) {
+        self.undo_late_removals(snapshot);
         snapshot.problems.extend(assume_engines(&mut snapshot.stores, &snapshot.regions));
         let stores = &mut snapshot.stores;
         let has_up_store = stores.values().any(|store| store.status == Some(StoreStatus::Up));
@@ -156,6 +180,14 @@ impl StoreMerger {
             }
         }
     }
+}
+
+/// Whether a running store has gone from Offline to Tombstone in the minute before `now_ms`.
+fn has_just_been_removed(older: &Store, newer: &Store, now_ms: Option<u64>) -> bool {
+    let silent_ms = now_ms.zip(older.last_heartbeat).map(|(now, last)| now.saturating_sub(last));
+    older.status == Some(StoreStatus::Offline)
+        && newer.status == Some(StoreStatus::Tombstone)
+        && silent_ms.is_some_and(|ms| ms <= MINUTE)
 }
 
 /// Fills in what the newer description of a store lacks from an older one.

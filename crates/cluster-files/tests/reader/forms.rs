@@ -161,3 +161,16 @@ fn archives_have_limits() {
     encrypted[directory + 8] |= 1;
     assert_eq!(fault(&encrypted), Some(ArchiveFault::Unsupported));
 }
+
+#[test]
+fn a_workbook_is_named_and_counts_as_unread() {
+    let xlsx = saved::zip(&[("xl/workbook.xml", b"<a/>"), ("[Content_Types].xml", b"<a/>")]);
+    let ods = saved::zip(&[("mimetype", b"spreadsheet"), ("content.xml", b"<a/>")]);
+    let xls = b"\xD0\xCF\x11\xE0\xA1\xB1\x1A\xE1\0\0".to_vec();
+    for workbook in [saved::zip(&[("in/a.xlsx", &xlsx)]), xlsx, ods, xls] {
+        let problems = read_all(&[workbook]).problems;
+        let unread: Vec<_> = problems.iter().filter(|problem| problem.is_unread_file()).collect();
+        assert_eq!(unread.len(), 1, "{problems:?}");
+        assert!(unread[0].text(text::Lang::En).contains("Save each sheet as CSV"));
+    }
+}

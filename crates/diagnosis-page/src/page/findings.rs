@@ -39,7 +39,7 @@ impl ReportPage<'_> {
         let Finding { code, stores, regions, tables, evidence, causes, fix, .. } = finding;
         let lang = self.lang;
         let is_note = code.severity() == Severity::Note;
-        let prognosis = (!is_note).then(|| finding.prognosis.text(lang).to_owned());
+        let prognosis = (!is_note).then(|| finding.outlook(lang).to_owned());
         let incident = finding.incident.map(|incident| {
             // Open a new tab: the cluster's files exist only in this one.
             html! {

@@ -50,10 +50,6 @@ pub(crate) fn capacity_by_group<'a>(
     leaving: &[StoreId],
 ) -> Vec<GroupCapacity<'a>> {
     let disk = |store: &StoreFacts<'_>| snapshot.stores[&store.meta.id].space;
-    // PD moves nothing into the part of a disk beyond `low-space-ratio`.
-    let reserved_mib = |disk: DiskSpace| {
-        disk.capacity_mib / RATIO_ONE * RATIO_ONE.saturating_sub(low_space_ratio(snapshot))
-    };
     let is_named = |store: &&StoreFacts<'_>| leaving.contains(&store.meta.id);
     let is_drained =
         |store: &&StoreFacts<'_>| is_named(store) || store.status() == Some(StoreStatus::Offline);
@@ -69,7 +65,7 @@ pub(crate) fn capacity_by_group<'a>(
 
     // The stores that are drained need space, and the other Up stores of their group offer it.
     // Both sums are `None` if the size of any disk in them is unknown.
-    let free_mib = |disk: DiskSpace| disk.available_mib.saturating_sub(reserved_mib(disk));
+    let free_mib = |disk: DiskSpace| room_mib(snapshot, disk);
     let mut capacities = Vec::new();
     for ((engine, zone), (example, label)) in groups {
         let is_in_group = |store: &&StoreFacts<'_>| {
@@ -82,17 +78,28 @@ pub(crate) fn capacity_by_group<'a>(
             example: example.meta,
             needed_mib: sources.map(|store| Some(disk(store)?.used_mib)).sum(),
             free_mib: targets.map(|store| disk(store).map(free_mib)).sum(),
-            per_new_store_mib: disk(example).map(|disk| disk.capacity_mib - reserved_mib(disk)),
+            per_new_store_mib: disk(example)
+                .map(|disk| disk.capacity_mib - reserved_mib(snapshot, disk)),
             label,
         });
     }
     capacities
 }
 
+/// The part of a disk beyond `low-space-ratio`, into which PD moves nothing.
+fn reserved_mib(snapshot: &Snapshot, disk: DiskSpace) -> u64 {
+    disk.capacity_mib / RATIO_ONE * RATIO_ONE.saturating_sub(low_space_ratio(snapshot))
+}
+
+/// The free space on a disk that PD may fill.
+pub(super) fn room_mib(snapshot: &Snapshot, disk: DiskSpace) -> u64 {
+    disk.available_mib.saturating_sub(reserved_mib(snapshot, disk))
+}
+
 /// The location label, such as `zone`, within whose value a TiKV store's replicas have to stay.
 /// With no more zones than replicas, PD keeps each replica in its zone as long as another store is
 /// left there.
-fn confining_label(
+pub(super) fn confining_label(
     facts: &Facts<'_>,
     store: &StoreFacts<'_>,
     leaving: &[StoreId],

@@ -10,12 +10,15 @@ use sim::tiup::{TiupRole, host_and_port, is_pd_node_id, node_id};
 use sim::{Command, PdCommand, Release, StoreId};
 use text::{Lang, text};
 
+use cluster_files::read::url_address;
 use cluster_files::{Snapshot, Store};
 
 /// A command whose safety can be checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProposedCommand {
     pub(super) text: String,
+    /// The same without a prompt and a comment.
+    line: String,
     pub(super) effect: CommandEffect,
     /// The target release, if the command is an upgrade.
     pub(super) upgrades_to: Option<Release>,
@@ -64,33 +67,84 @@ impl ProposedCommand {
     /// Returns a translated message if the line is not a supported command.
     pub fn parse(line: &str, lang: Lang) -> Result<ProposedCommand, String> {
         let text = line.trim().to_owned();
-        let (effect, upgrades_to) = match parse_non_console_command(&text) {
+        let pasted: Vec<String> = ::commands::split_pasted([&text]).collect();
+        let line = if let [only] = &pasted[..] { only.clone() } else { text.clone() };
+        let (effect, upgrades_to) = match parse_non_console_command(&line) {
             Some(effect) => (effect, None),
             None => {
-                let command = parse_console_equivalent(&text, lang)?;
+                let command = parse_console_equivalent(&line, lang)?;
                 let upgrades_to = command.upgraded_to();
                 let effect = effect_of(command).ok_or_else(|| text!(lang, "before-unsupported"))?;
                 (effect, upgrades_to)
             }
         };
-        Ok(ProposedCommand { text, effect, upgrades_to, accepts_tiflash_pause: false })
+        Ok(ProposedCommand { text, line, effect, upgrades_to, accepts_tiflash_pause: false })
     }
 
-    /// Whether it is a TiUP command for another cluster than the one called `name`.
+    /// Whether it is a command of `tiup cluster` for another cluster than the one called `name`.
     pub(super) fn is_for_other_cluster(&self, name: &str) -> bool {
-        self.text.starts_with("tiup ") && self.text.split_whitespace().all(|word| word != name)
+        let words: Vec<_> = self.line.split_whitespace().collect();
+        let is_tiup_cluster = matches!(words[..], ["tiup", component, ..] if !is_ctl(component));
+        is_tiup_cluster && words.iter().all(|word| unquoted(word) != name)
     }
+
+    /// The `host:port` of each PD that the command names: with pd-ctl's `-u`, or in a URL of PD's
+    /// API.
+    pub(super) fn pd_addresses(&self) -> Vec<String> {
+        let words: Vec<_> = self.line.split_whitespace().map(unquoted).collect();
+        let mut urls: Vec<&str> = Vec::new();
+        if let Some((_, flag_values)) = split_pd_ctl(&words) {
+            urls.extend(flag_values.into_iter().flat_map(|list| unquoted(list).split(',')));
+        }
+        urls.extend(words.iter().filter_map(|word| Some(word.split_once("/pd/api/")?.0)));
+        urls.into_iter().map(|url| url_address(url).to_owned()).collect()
+    }
+}
+
+fn unquoted(word: &str) -> &str {
+    word.trim_matches(['"', '\''])
+}
+
+/// Whether this is TiUP's component `ctl`, with or without a version.
+fn is_ctl(component: &str) -> bool {
+    component == "ctl" || component.starts_with("ctl:")
+}
+
+/// Splits a line of `pd-ctl` or `tiup ctl:VERSION pd` into pd-ctl's command and the values of its
+/// `-u`; `None` for another program.
+fn split_pd_ctl<'a>(words: &[&'a str]) -> Option<(Vec<&'a str>, Vec<&'a str>)> {
+    let arguments = match words {
+        ["tiup", component, "pd", rest @ ..] if is_ctl(component) => rest,
+        [program, rest @ ..] if program.ends_with("pd-ctl") => rest,
+        // pd-ctl's own prompt takes its commands without the program's name.
+        ["store" | "unsafe", ..] => words,
+        _ => return None,
+    };
+    let mut command = Vec::new();
+    let mut urls = Vec::new();
+    let mut arguments = arguments.iter().copied();
+    while let Some(word) = arguments.next() {
+        match word.strip_prefix("--pd").or_else(|| word.strip_prefix("-u")) {
+            Some("") => urls.extend(arguments.next()),
+            Some(attached) => urls.push(attached.trim_start_matches('=')),
+            None => command.push(word),
+        }
+    }
+    Some((command, urls))
 }
 
 /// Parses the supported commands that the console does not have; `None` for any other line.
 fn parse_non_console_command(line: &str) -> Option<CommandEffect> {
     let words: Vec<_> = line.split_whitespace().collect();
+    if let Some((command, _urls)) = split_pd_ctl(&words)
+        && let ["store", "delete", "addr", address] = command[..]
+    {
+        let node = NodeSelector::At(vec![address.to_owned()]);
+        return Some(CommandEffect::ScaleIn(NodeSelection::Nodes(node)));
+    }
+
+    // The other commands stop everything on one machine or Pod.
     let host = match words[..] {
-        ["pd-ctl", "store", "delete", "addr", address] => {
-            let node = NodeSelector::At(vec![address.to_owned()]);
-            return Some(CommandEffect::ScaleIn(NodeSelection::Nodes(node)));
-        }
-        // The other commands stop everything on one machine or Pod.
         ["stop" | "restart" | "reboot", "host", host] | ["reboot", host] => host,
         ["ssh", login, "reboot"] | ["ssh", login, "sudo", "reboot"] => login.rsplit('@').next()?,
         ["kubectl", "delete", "pod", pod]

@@ -9,6 +9,7 @@ mod doubt;
 mod intent;
 mod pd;
 mod capacity;
+mod room;
 mod scale_in;
 mod stop;
 mod topology;
@@ -18,7 +19,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use text::{Lang, short_list, text};
 
 use crate::words::{code_name, issue_text};
-use sim::health::{Code, Facts, HealthIssue, HealthScope, SpaceState, TableFacts};
+use sim::disk::GIB;
+use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
 use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
@@ -185,6 +187,7 @@ impl SafetyCheck<'_> {
         {
             self.add_reason(Safety::Unknown, text!(lang, "before-other-cluster", name));
         }
+        pd::check_addresses(self, &intent.pd_addresses());
         if let Some((target, current)) = intent.upgrades_to.zip(snapshot.release())
             && target < current
         {
@@ -204,13 +207,15 @@ impl SafetyCheck<'_> {
         match effect {
             CommandEffect::Stop(nodes) => {
                 self.check_nodes(nodes, stop::check_stop, pd::check_stop);
-                // The checks cannot tell whether clients can do without these TiDB servers.
-                if nodes.names_tidb() {
-                    self.add_reason(Safety::Unknown, text!(lang, "before-tidb"));
-                }
+                self.mention_tidb(nodes, Safety::Unknown);
             }
             CommandEffect::RollingRestart(nodes) => {
                 self.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
+                // TiDB servers restart one by one, so they are only a remark, unless they are all
+                // that the command restarts.
+                let (stores, _unmatched) = nodes.resolve_stores(self.snapshot);
+                let safety = if stores.is_empty() { Safety::Unknown } else { Safety::Safe };
+                self.mention_tidb(nodes, safety);
                 self.mention_dead_machines();
             }
             // With `--force`, TiUP moves no leader away first, and goes on after a node has failed.
@@ -219,10 +224,12 @@ impl SafetyCheck<'_> {
                 self.add_reason(Safety::Unsafe, text!(lang, "before-forced-roll"));
             }
             CommandEffect::ScaleIn(nodes) => {
-                self.check_nodes(nodes, scale_in::check_scale_in, pd::mention_unchecked)
+                self.check_nodes(nodes, scale_in::check_scale_in, pd::mention_unchecked);
+                self.mention_tidb(nodes, Safety::Unknown);
             }
             CommandEffect::Destroy(nodes) => {
-                self.check_nodes(nodes, scale_in::check_forced_scale_in, pd::mention_unchecked)
+                self.check_nodes(nodes, scale_in::check_forced_scale_in, pd::mention_unchecked);
+                self.mention_tidb(nodes, Safety::Unknown);
             }
             CommandEffect::UnsafeRecovery(stores) => {
                 self.check_unsafe_recovery(stores, report.plan_verdict())
@@ -293,11 +300,13 @@ impl SafetyCheck<'_> {
             topology::check_special_roles(self, &stores);
         }
         check_pd(self, nodes);
+    }
+
+    /// Says that TiDB servers are not checked, if the command names any. The files do not tell
+    /// whether clients can do without them.
+    fn mention_tidb(&mut self, nodes: &NodeSelection, safety: Safety) {
         if nodes.names_tidb() {
-            // TiDB servers are not checked. If the command takes no store away, nothing was
-            // checked, and the answer is unknown. Otherwise this is only a remark.
-            let safety = if stores.is_empty() { Safety::Unknown } else { Safety::Safe };
-            self.add_reason(safety, text!(lang, "before-tidb"));
+            self.add_reason(safety, text!(self.lang, "before-tidb"));
         }
     }
 
@@ -426,6 +435,7 @@ impl SafetyCheck<'_> {
         // The safe reason is dropped from the verdict if one of these checks adds a worse one.
         self.check_table_health(&ids);
         self.check_tiflash_space(count);
+        self.check_tiflash_room(&ids, count);
         let leaving_stores = [];
         self.mention_unreliable_stores(Safety::Unknown, &leaving_stores);
         self.add_reason(Safety::Safe, text!(lang, "before-table-healthy"));
@@ -474,6 +484,24 @@ impl SafetyCheck<'_> {
             );
         } else if spaces().any(|space| space.is_none()) {
             self.add_reason(Safety::Unknown, text!(lang, "before-space-unknown"));
+        }
+    }
+
+    /// Compares the size of the tables `ids` with the room on the TiFlash stores. TiFlash
+    /// compresses by an unknown factor, so too little room makes the answer only unknown.
+    fn check_tiflash_room(&mut self, ids: &[TableId], count: u64) {
+        let SafetyCheck { snapshot, facts, lang, .. } = *self;
+        let has_rows = |region: &&RegionFacts<'_>| {
+            let mut tables = facts.tables_of(region).iter();
+            tables.any(|table| ids.contains(&table.id) && table.has_rows_in(region.region))
+        };
+        let regions = facts.regions.iter().filter(has_rows).map(|region_facts| region_facts.region);
+        for overflow in room::overflows_with_tiflash_replicas(snapshot, facts, regions, count) {
+            let store = self.describe_stores(&[overflow.store]);
+            let room = overflow.room_mib / GIB;
+            let needed = overflow.needed_mib.div_ceil(GIB);
+            let text = text!(lang, "before-table-may-not-fit", store, room, needed);
+            self.add_reason_about(Safety::Unknown, text, &[overflow.store], NO_REGIONS);
         }
     }
 

@@ -1,6 +1,9 @@
 //! The safety checks for PD's own members: whether PD keeps its majority while a command takes some
 //! of them away.
 
+use std::collections::BTreeSet;
+
+use sim::tiup::host_and_port;
 use text::{short_list, text};
 
 use super::intent::NodeSelection;
@@ -19,6 +22,24 @@ pub(super) fn check_stop(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
 /// Checks a command that stops one member at a time.
 pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     check_majority(check, nodes, 1);
+}
+
+/// Checks that the `addresses` at which a command looks for PD are those of its members, if the
+/// files list any. A loopback address depends on where the command runs, as pd-ctl's default does.
+pub(super) fn check_addresses(check: &mut SafetyCheck<'_>, addresses: &[String]) {
+    let SafetyCheck { snapshot, lang, .. } = *check;
+    let members: BTreeSet<_> =
+        snapshot.pd_members.keys().chain(&snapshot.listed_pd_members).collect();
+    if members.is_empty() {
+        return;
+    }
+    for address in addresses {
+        let (host, _port) = host_and_port(address);
+        if !members.contains(address) && !matches!(host, "127.0.0.1" | "localhost" | "[::1]") {
+            let members = short_list(lang, &members.iter().collect::<Vec<_>>());
+            check.add_reason(Safety::Unknown, text!(lang, "before-other-pd", address, members));
+        }
+    }
 }
 
 /// Says that PD's members are not checked, for commands that do more than stop them for a while.
@@ -43,13 +64,16 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
     // `members` says for each member whether it is up. Only stopping one that is up costs a vote.
     let leaving = away.iter().filter(|id| members[**id]).count().min(at_once);
     let left = members.values().filter(|is_up| **is_up).count() - leaving;
-    let all = members.len() + check.snapshot.unstarted_pd_members.len();
+    let all = members.len() + check.snapshot.hidden_pd_member_count();
     let nodes = short_list(lang, &away);
     let keeps_majority = 2 * left > all;
     if keeps_majority {
         check.add_reason(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
     } else {
         check.add_reason(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));
+        for address in check.snapshot.shared_pd_addresses.keys() {
+            check.add_reason(Safety::Unsafe, text!(lang, "before-shared-pd-address", address));
+        }
     }
 }
 

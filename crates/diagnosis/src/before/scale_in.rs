@@ -11,7 +11,7 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
-use super::{NO_REGIONS, Safety, SafetyCheck, capacity_by_group, has_healthy_majority, stop};
+use super::{NO_REGIONS, Safety, SafetyCheck, capacity_by_group, has_healthy_majority, room, stop};
 use crate::facts::regions_on;
 use crate::findings::placement::{PlacementBlockers, with_status};
 
@@ -256,12 +256,15 @@ fn check_unfinished_moves(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
     }
 }
 
-/// Compares the data that has to move with the free space on the stores that would take it.
+/// Compares the data that has to move with the free space on the stores that would take it:
+/// first in sum, and if that is enough, store by store.
 fn check_capacity(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
+    let mut fits_in_sum = true;
     for group in capacity_by_group(check.snapshot, check.facts, leaving) {
         match group.needed_mib.zip(group.free_mib) {
             Some((needed, free)) if free >= needed => {}
             Some((needed, free)) => {
+                fits_in_sum = false;
                 let text = text!(
                     check.lang,
                     "before-no-room",
@@ -272,6 +275,18 @@ fn check_capacity(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
             }
             None => check.add_reason(Safety::Unknown, text!(check.lang, "before-space-unknown")),
         }
+    }
+    if !fits_in_sum {
+        return;
+    }
+
+    for overflow in room::overflows_after_scale_in(check.snapshot, check.facts, leaving) {
+        let store = check.describe_stores(&[overflow.store]);
+        let room = overflow.room_mib / GIB;
+        let needed = overflow.needed_mib.div_ceil(GIB);
+        let text = text!(check.lang, "before-no-room-on-store", store, room, needed);
+        let safety = if overflow.is_certain { Safety::Unsafe } else { Safety::Unknown };
+        check.add_reason_about(safety, text, &[overflow.store], NO_REGIONS);
     }
 }
 

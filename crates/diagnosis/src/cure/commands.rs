@@ -123,6 +123,13 @@ pub enum PlannedCommand {
     CheckNetwork(Vec<StoreId>),
     /// Stops the application's writes for a while.
     PauseWrites,
+    /// A step that only the operator can carry out, or judge the result of.
+    ByHand {
+        /// The step's purpose, translated.
+        note: String,
+        /// Empty if it has no command.
+        command: String,
+    },
 }
 
 /// A store to add to the cluster.
@@ -166,6 +173,11 @@ impl PlannedCommand {
             steps.push(StepWait::Up(up).into());
         }
         steps
+    }
+
+    /// A step without a command, which `note` describes.
+    pub(crate) fn by_hand(note: String) -> PlannedCommand {
+        PlannedCommand::ByHand { note, command: String::new() }
     }
 
     /// The step's task, if the deployment tool carries the step out.
@@ -348,6 +360,7 @@ impl PlannedCommand {
         match self {
             Self::Deploy(DeployStep { command, .. })
             | Self::SaveOutput(command)
+            | Self::ByHand { command, .. }
             | Self::FindRegion(command) => command.clone(),
             Self::CancelDelete { store, has_command: true, .. } => {
                 format!("pd-ctl store cancel-delete {store}")
@@ -487,6 +500,7 @@ impl PlannedCommand {
                 return text!(lang, "step-check-network", stores = short_list(lang, stores));
             }
             Self::PauseWrites => "step-pause-writes",
+            Self::ByHand { note, .. } => return note.clone(),
         };
         lang.text(key).to_owned()
     }

@@ -84,6 +84,7 @@ impl StepTranslator<'_> {
             Step::RepairOffline { .. }
             | Step::DeleteTiflashRule(_)
             | Step::PauseWrites
+            | Step::ByHand { .. }
             | Step::DeleteMember(_)
             | Step::CheckPdData
             | Step::RecoverPd(_)

@@ -12,7 +12,7 @@ use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 
-use super::{ExplainContext, pd_members, settings};
+use super::{ExplainContext, key_gaps, pd_members, settings};
 use crate::RecoveryProgress;
 use cluster_files::errors::KnownError;
 use cluster_files::{Problem, Snapshot};
@@ -64,7 +64,12 @@ pub(super) fn collect_evidence(
             let line = |member| text!(lang, "evidence-member-down", member);
             let unstarted = snapshot.unstarted_pd_members.iter();
             let unstarted = unstarted.map(|id| text!(lang, "evidence-member-unstarted", id));
-            pd_members::down_members(snapshot).into_iter().map(line).chain(unstarted).collect()
+            let shared = snapshot.shared_pd_addresses.iter().map(|(address, ids)| {
+                let ids = short_list(lang, &ids.iter().collect::<Vec<_>>());
+                text!(lang, "evidence-shared-address", ids, address)
+            });
+            let down = pd_members::down_members(snapshot).into_iter().map(line);
+            down.chain(unstarted).chain(shared).collect()
         }
         Code::PdLeaderNew => new_pd_leader_lines(snapshot, lang),
         Code::MixedReleases => vec![running_releases(snapshot, lang)],
@@ -95,8 +100,10 @@ pub(super) fn collect_evidence(
         | Code::AddressUnusable
         | Code::SharedMachine
         | Code::AddressLookup => first_lines(states(), MAX_LISTED, lang),
-        Code::RowsWithoutRegion
-        | Code::PdUnavailable
+        Code::RowsWithoutRegion => {
+            first_lines(key_gaps::gap_lines(snapshot, lang).into_iter(), MAX_LISTED, lang)
+        }
+        Code::PdUnavailable
         | Code::TiflashMissing
         | Code::RegionUnreported
         | Code::RuleUnmet
@@ -268,6 +275,7 @@ fn describe_log_match(snapshot: &Snapshot, log_match: &LogMatch, lang: Lang) -> 
     let details = short_list(lang, &log_match.details);
     let message = match log_match.message {
         LogMessage::StoreNotFound(store) => text!(lang, "log-store-not-found", store),
+        LogMessage::TidbStoreNotFound(store) => text!(lang, "log-tidb-store-not-found", store),
         LogMessage::StoreTombstone(store) => text!(lang, "log-store-tombstone", store),
         LogMessage::ResolveFailed(store) => text!(lang, "log-resolve-failed", store),
         LogMessage::ConnectFailed(store) => text!(lang, "log-connect-failed", store),

@@ -7,12 +7,15 @@
 //! data is lost for good.
 
 pub(crate) mod bugs;
+mod compute_nodes;
 mod disks;
 pub(crate) mod evidence;
+mod key_gaps;
 pub(crate) mod lost_nodes;
 mod pd_members;
 mod ordering;
 mod outages;
+pub(crate) mod outlook;
 mod tool_errors;
 pub(crate) mod placement;
 mod replicas;
@@ -39,8 +42,8 @@ use cluster_files::Snapshot;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub code: Code,
-    /// The words for [`Finding::summary`], if the stores are those of whole zones.
-    lost_zones: Option<String>,
+    /// The words for [`Finding::summary`], if they are more specific than the code's name.
+    specific_summary: Option<String>,
     /// The finding that this one is a consequence of.
     pub follows_from: Option<Code>,
     /// The stores at fault, ascending.
@@ -70,8 +73,10 @@ pub struct Finding {
 /// Whether a finding ends by itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Prognosis {
-    /// It ends with time.
+    /// The files show that it is on its way to end.
     ByItself,
+    /// It usually ends with time, but the files do not show that it is on its way.
+    Usually,
     /// Somebody has to act.
     Stays,
     /// It ends once other findings are cured.
@@ -98,15 +103,20 @@ impl Finding {
         if self.code == Code::StoreOffline && is_stuck {
             return lang.text("summary-stuck");
         }
-        self.lost_zones.as_deref().unwrap_or(crate::words::code_name(self.code, lang))
+        if self.code == Code::TiflashMissing && self.prognosis == Prognosis::ByItself {
+            return lang.text("summary-tiflash-building");
+        }
+        if self.code == Code::TiflashMissing && self.prognosis == Prognosis::Usually {
+            return lang.text("summary-tiflash-incomplete");
+        }
+        self.specific_summary.as_deref().unwrap_or(crate::words::code_name(self.code, lang))
     }
-}
 
-impl Prognosis {
-    /// The sentence that the operator reads, translated.
-    pub fn text(self, lang: Lang) -> &'static str {
-        lang.text(match self {
+    /// The prognosis as the operator reads it, translated.
+    pub fn outlook(&self, lang: Lang) -> &'static str {
+        lang.text(match self.prognosis {
             Prognosis::ByItself => "ends-by-itself",
+            Prognosis::Usually => outlook::usual_course_key(self.code),
             Prognosis::Stays => "ends-not",
             Prognosis::WithOthers => "ends-with-others",
             Prognosis::Unknown => "ends-unknown",
@@ -215,9 +225,11 @@ impl<'a> ExplainContext<'a> {
 
     /// Explains an observation without evidence, as for a simulated cluster, which has no files.
     pub(crate) fn explain_without_evidence(self, observation: &HealthFinding) -> Finding {
-        let mut explanation = self.explanation(observation);
+        let mut explanation = compute_nodes::explain(self, observation)
+            .unwrap_or_else(|| self.explanation(observation));
         silent_stores::refine_start_cure(self, &mut explanation);
         let Explanation { mut causes, prognosis, mut cures, bug } = explanation;
+        let prognosis = outlook::require_evidence(self, observation, prognosis);
 
         // While a recovery runs, give cures only for the findings about that recovery. It takes
         // minutes and can change any Region, so other cures would be out of date by its end.
@@ -237,14 +249,9 @@ impl<'a> ExplainContext<'a> {
 
         let mut regions = observation.regions.clone();
         regions.stable_sort();
-        let lost_zones = if observation.code == Code::StoreDown {
-            silent_stores::lost_zones(self, &observation.stores)
-        } else {
-            None
-        };
         Finding {
             code: observation.code,
-            lost_zones,
+            specific_summary: self.specific_summary(observation),
             // `order_by_cause` sets this once all findings are known.
             follows_from: None,
             stores: observation.stores.clone(),
@@ -263,6 +270,20 @@ impl<'a> ExplainContext<'a> {
         }
     }
 
+    /// The words for an observation, if its code's name would say too little or mislead.
+    fn specific_summary(self, observation: &HealthFinding) -> Option<String> {
+        let HealthFinding { code, stores, .. } = observation;
+        if *code == Code::StoreDown {
+            silent_stores::lost_zones(self, stores)
+        } else if *code == Code::PdMemberDown && pd_members::only_share_addresses(self.snapshot) {
+            Some(text!(self.lang, "summary-shared-pd-address"))
+        } else if *code == Code::DeadPeer && !compute_nodes::with_peers(self, stores).is_empty() {
+            Some(text!(self.lang, "summary-compute-peers"))
+        } else {
+            None
+        }
+    }
+
     /// Chooses the causes, the prognosis and the cures for an observation by its code.
     fn explanation(self, observation: &HealthFinding) -> Explanation {
         match observation.code {
@@ -273,9 +294,8 @@ impl<'a> ExplainContext<'a> {
             Code::NoMajority => outages::explain_no_majority(self, observation),
             Code::NoLeader => outages::explain_no_leader(self, observation),
             Code::RegionRefused => outages::explain_region_refused(self, observation),
-            Code::RowsWithoutRegion | Code::AddressUnusable | Code::IsolationIgnored => {
-                Explanation::new(Prognosis::Stays)
-            }
+            Code::RowsWithoutRegion => key_gaps::explain_gaps(self),
+            Code::AddressUnusable | Code::IsolationIgnored => Explanation::new(Prognosis::Stays),
             Code::StorePanic => silent_stores::explain_crash(self, observation),
             Code::PdNotBootstrapped => tool_errors::explain_not_bootstrapped(self, observation),
             Code::ToolError => tool_errors::explain_tool_errors(self, observation),
@@ -319,9 +339,10 @@ impl<'a> ExplainContext<'a> {
             | Code::TiflashBehind
             | Code::MixedReleases
             | Code::SharedMachine
+            | Code::PdLeaderNew
             | Code::OutOfScope => Explanation::new(Prognosis::Unknown),
             Code::RegionUnreported => outages::explain_unreported_regions(self, observation),
-            Code::OperatorRunning | Code::PastErrors | Code::PdLeaderNew | Code::StoreRestarted => {
+            Code::OperatorRunning | Code::PastErrors | Code::StoreRestarted => {
                 Explanation::new(Prognosis::ByItself)
             }
         }

@@ -46,7 +46,9 @@ pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
     let root = |finding: &Finding| finding.follows_from.unwrap_or(finding.code);
     let roots_and_codes: Vec<_> =
         findings.iter().map(|finding| (root(finding), finding.code)).collect();
-    let has_lost_zone = findings.iter().any(|finding| finding.lost_zones.is_some());
+    let has_lost_zone = findings
+        .iter()
+        .any(|finding| finding.code == Code::StoreDown && finding.specific_summary.is_some());
     findings.stable_sort_by_key(|finding| {
         let family = || {
             roots_and_codes

@@ -15,12 +15,20 @@ pub(super) fn down_members(snapshot: &Snapshot) -> Vec<String> {
     down.map(|(address, _)| address.clone()).collect()
 }
 
+/// Whether the only fault of PD's members is that some share an address.
+pub(super) fn only_share_addresses(snapshot: &Snapshot) -> bool {
+    down_members(snapshot).is_empty()
+        && snapshot.unstarted_pd_members.is_empty()
+        && !snapshot.shared_pd_addresses.is_empty()
+}
+
 /// The members that are down, if the others have the majority that it takes to replace them.
 pub(super) fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
     let down = down_members(snapshot);
     let up = snapshot.pd_members.len() - down.len();
-    // A member that never started counts towards the size of the cluster, but has no vote to give.
-    let not_up = down.len() + snapshot.unstarted_pd_members.len();
+    // Members without an address of their own count towards the size of the cluster, but may have
+    // no vote to give.
+    let not_up = down.len() + snapshot.hidden_pd_member_count();
     if up > not_up { down } else { Vec::new() }
 }
 
@@ -43,6 +51,11 @@ pub(super) fn explain_down_members(context: ExplainContext<'_>) -> Explanation {
         ];
     }
     steps.extend(delete_unstarted_steps(snapshot));
+    // The files do not tell which of the members with one address is gone, if any is.
+    if !snapshot.shared_pd_addresses.is_empty() {
+        let note = text!(lang, "step-check-shared-address");
+        steps.push(PlannedCommand::ByHand { note, command: "pd-ctl member".to_owned() });
+    }
     Explanation::new(Prognosis::Stays)
         .because(causes)
         .cured_by(steps)

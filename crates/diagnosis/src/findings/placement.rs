@@ -87,6 +87,14 @@ impl PlacementBlockers {
         causes
     }
 
+    /// Whether down learners are the only reason for all shortfalls. Those have a finding and a
+    /// cure of their own.
+    pub(crate) fn wait_for_down_learners(&self) -> bool {
+        let is_learner =
+            |shortfall: &Shortfall| matches!(shortfall.hindrance, Hindrance::DownLearner(_));
+        !self.shortfalls.is_empty() && self.shortfalls.iter().all(is_learner)
+    }
+
     /// The step that frees disk space, if low space is the only reason for all shortfalls.
     pub(crate) fn free_disks_step(&self) -> Option<PlannedCommand> {
         let mut stores = BTreeSet::new();
@@ -184,6 +192,7 @@ fn describe_shortfall(shortfall: &Shortfall, lang: Lang) -> String {
         Hindrance::TooFewStores => {
             text!(lang, "cause-few-stores", engine = shortfall.rule.engine().name(), rule, count)
         }
+        Hindrance::DownLearner(store) => text!(lang, "cause-learner-in-the-way", store),
         Hindrance::Constraints => {
             let describe = |constraint: &LabelConstraint| {
                 format!(
@@ -195,7 +204,7 @@ fn describe_shortfall(shortfall: &Shortfall, lang: Lang) -> String {
                 .trim_end()
                 .to_owned()
             };
-            // TiDB adds a constraint on `engine` to every placement policy, so that one explains
+            // TiDB may add a constraint on `engine` to every placement policy, so that one explains
             // nothing, unless it is the only one.
             let relevant = constraints
                 .iter()

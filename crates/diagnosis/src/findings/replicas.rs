@@ -2,11 +2,14 @@
 //! handles one kind of *observation* of the health rules. A *shortfall* is a placement rule for
 //! which PD finds too few stores. A *reset* sets a table's TiFlash replica count to 0 and back.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sim::health::placement::Shortfall;
-use sim::health::{Code, HealthFinding, RegionFacts, Severity, StoreFacts};
-use sim::region::Peer;
+use sim::health::{
+    Code, Facts, HealthFinding, RegionFacts, Severity, StoreFacts, StoreRecordState,
+};
+use sim::ids::{HOUR, SECOND};
+use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 use text::{short_list, text};
@@ -252,6 +255,9 @@ pub(super) fn explain_missing_voters(
         .retain_shortfalls(|shortfall| {
             shortfall.rule.engine() == Engine::TiKv && !is_met_by_silent_stores(context, shortfall)
         });
+    if blockers.wait_for_down_learners() {
+        return Explanation::new(Prognosis::WithOthers).because(blockers.causes(facts, lang));
+    }
     // Advice on stores would be premature during an outage, whose cure changes what is needed.
     if !blockers.shortfalls.is_empty() && !has_outage(context) {
         return Explanation::new(Prognosis::Stays)
@@ -263,7 +269,12 @@ pub(super) fn explain_missing_voters(
     if let Some(explanation) = waiting_for_others(context, &silent_stores(context, Engine::TiKv)) {
         return explanation;
     }
-    // Down peers can hold the repair up, and have a cure of their own.
+    // Down peers can hold the repair up, and have a cure of their own. So do members that PD skips.
+    if !skipped_peers(context, observation).is_empty() {
+        let prognosis =
+            if facts.knows_tombstones { Prognosis::WithOthers } else { Prognosis::Unknown };
+        return Explanation::new(prognosis).because([text!(lang, "cause-rules-off")]);
+    }
     if context.has_finding(Code::DownPeer) {
         return Explanation::new(Prognosis::WithOthers);
     }
@@ -283,6 +294,15 @@ pub(super) fn explain_dead_peer(
     let no_silent_stores = [];
     if let Some(explanation) = waiting_for_others(context, &no_silent_stores) {
         return explanation;
+    }
+
+    // Without the list of Tombstones, these stores may be among them, and then PD does repair.
+    let skipped = skipped_peers(context, observation);
+    if !skipped.is_empty() {
+        let prognosis = if facts.knows_tombstones { Prognosis::Stays } else { Prognosis::Unknown };
+        return Explanation::new(prognosis)
+            .because([text!(lang, "cause-rules-off")])
+            .cured_by(PlannedCommand::remove_peers(context.snapshot, skipped));
     }
 
     // PD's repair is blocked if it finds no store for a replica, or the Region has a dead TiFlash
@@ -310,6 +330,27 @@ pub(super) fn explain_dead_peer(
             .cured_by(PlannedCommand::remove_peers(context.snapshot, kept_peers));
     }
     Explanation::new(if is_blocked { Prognosis::WithOthers } else { repair_prognosis(context) })
+}
+
+/// The peers in an observation's Regions that PD never replaces: with placement rules off, it skips
+/// a Region with a peer on a store that it has no record of.
+/// PD: `replica_checker.go:checkDownPeer`, `checkOfflinePeer`.
+fn skipped_peers(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Vec<(RegionId, StoreId)> {
+    if context.snapshot.config.has_placement_rules != Some(false) {
+        return Vec::new();
+    }
+    let mut skipped = Vec::new();
+    for RegionFacts { region, .. } in context.regions_of(observation) {
+        for peer in &region.peers {
+            if context.facts.store_record(peer.store) == StoreRecordState::Missing {
+                skipped.push((region.id, peer.store));
+            }
+        }
+    }
+    skipped
 }
 
 /// Explains peers that their leaders report as down although their stores run.
@@ -340,16 +381,101 @@ pub(super) fn explain_down_peer(
         let search = "grep 'tombstone peer' tiflash_tikv.log > destroyed.log";
         steps.push(PlannedCommand::SaveOutput(search.to_owned()));
     }
-    explanation.cured_by(steps)
+
+    // Removing a learner costs no vote. It comes first if nothing else speaks for the network, and
+    // no table would lose its only TiFlash replica.
+    let learners = long_down_learners(context, observation);
+    let reachable_stores = stores_that_keep_up(facts);
+    let is_sure = |(region, store): &(&RegionFacts<'_>, StoreId)| {
+        let has_spare = facts.engine(*store) == Some(Engine::TiKv)
+            || region.region.peers.iter().any(|peer| facts.serves_tiflash(*peer));
+        has_spare && reachable_stores.contains(store)
+    };
+    let peers = learners.iter().map(|(region, store)| (region.region.id, *store));
+    let removals = PlannedCommand::remove_peers(context.snapshot, peers);
+    if learners.is_empty() || !learners.iter().all(is_sure) {
+        return explanation.cured_by(steps).cured_by(removals);
+    }
+    explanation.prognosis = Prognosis::Stays;
+    explanation.causes.insert(0, text!(lang, "cause-long-down-learners"));
+    explanation.cured_by(removals).cured_by(steps)
 }
 
-/// Explains peers that are behind. There is a cure only if their snapshots keep being canceled.
+/// The learners of an observation that have been down for over an hour on a store that has not just
+/// started. None during an outage, when PD may be unable to remove them.
+fn long_down_learners<'a>(
+    context: ExplainContext<'a>,
+    observation: &'a HealthFinding,
+) -> Vec<(&'a RegionFacts<'a>, StoreId)> {
+    let facts = context.facts;
+    if has_outage(context) || !facts.knows_regions {
+        return Vec::new();
+    }
+    let is_long_down = |peer: &&Peer| {
+        let store = facts.stores.get(&peer.store);
+        peer.role == PeerRole::Learner
+            && observation.stores.contains(&peer.store)
+            && facts.peer_facts(peer.id).down_s >= Some(HOUR / SECOND)
+            && store.is_some_and(|store| !store.has_just_started(facts.now_ms))
+    };
+    let mut learners = Vec::new();
+    for region in context.regions_of(observation) {
+        for peer in region.region.peers.iter().filter(is_long_down) {
+            learners.push((region, peer.store));
+        }
+    }
+    learners
+}
+
+/// The stores on which most peers are neither down nor pending, and that leaders thus reach.
+fn stores_that_keep_up(facts: &Facts<'_>) -> BTreeSet<StoreId> {
+    // For each store, by how many its working peers outnumber the others.
+    let mut margins: BTreeMap<StoreId, i64> = BTreeMap::new();
+    for peer in facts.regions.iter().flat_map(|region_facts| &region_facts.region.peers) {
+        let peer_facts = facts.peer_facts(peer.id);
+        let is_behind = peer_facts.down_s.is_some() || peer_facts.is_pending;
+        *margins.entry(peer.store).or_default() += if is_behind { -1 } else { 1 };
+    }
+    margins.into_iter().filter(|(_, margin)| *margin > 0).map(|(store, _)| store).collect()
+}
+
+/// Explains peers that wait for a snapshot. That is routine for a new learner, and after a restart.
+/// A voter on a store that has kept running has missed its leader's messages.
+fn explain_lagging_peers(context: ExplainContext<'_>, observation: &HealthFinding) -> Explanation {
+    let ExplainContext { facts, lang, .. } = context;
+    let explanation = Explanation::new(Prognosis::Unknown);
+    let other_causes =
+        [Code::NetworkFault, Code::StoreBlacklisted, Code::StoreSlow, Code::DiskFull];
+    if other_causes.iter().any(|code| context.has_finding(*code)) {
+        return explanation;
+    }
+
+    let has_kept_running = |id: &StoreId| {
+        facts.stores.get(id).is_some_and(|store| {
+            store.started_ms.is_some() && !store.has_just_started(facts.now_ms)
+        })
+    };
+    let peers = context.regions_of(observation).flat_map(|region_facts| &region_facts.region.peers);
+    let voters =
+        peers.filter(|peer| peer.role == PeerRole::Voter && facts.peer_facts(peer.id).is_pending);
+    let stores: BTreeSet<StoreId> = voters.map(|peer| peer.store).collect();
+    let is_suspect = |id: &StoreId| observation.stores.contains(id) && has_kept_running(id);
+    let stores: Vec<StoreId> = stores.into_iter().filter(is_suspect).collect();
+    if stores.is_empty() {
+        return explanation;
+    }
+    explanation
+        .because([text!(lang, "cause-voters-behind", stores = short_list(lang, &stores))])
+        .cured_by([PlannedCommand::CheckNetwork(stores)])
+}
+
+/// Explains peers that are behind, or whose snapshots keep being canceled.
 pub(super) fn explain_pending_peer(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
     if observation.code == Code::PendingPeer {
-        return Explanation::new(Prognosis::Unknown);
+        return explain_lagging_peers(context, observation);
     }
     let upgrade = bugs::SNAPSHOT_CANCELED
         .if_affects(context.snapshot)
@@ -360,9 +486,9 @@ pub(super) fn explain_pending_peer(
         .with_bug(&bugs::SNAPSHOT_CANCELED)
 }
 
-/// Whether PD's rule checker will finish a repair by itself. That is certain only if its rules and
-/// limit are known and all stores are fit: an operator waits for a store that is silent, cut off or
-/// full.
+/// Whether PD's rule checker can finish a repair by itself. That takes known rules and limit, and
+/// fit stores: an operator waits for a store that is silent, cut off or full. The module `outlook`
+/// then checks that the repair has begun.
 pub(super) fn repair_prognosis(context: ExplainContext<'_>) -> Prognosis {
     let facts = context.facts;
     let is_awaited =

@@ -41,7 +41,7 @@ pub(super) fn explain_evict_leader(
     let is_rolling =
         context.has_finding(Code::MixedReleases) || context.has_finding(Code::StoreRestarted);
     let explanation = if is_rolling {
-        Explanation::new(Prognosis::Unknown).because([text!(context.lang, "cause-rolling")])
+        Explanation::new(Prognosis::Usually).because([text!(context.lang, "cause-rolling")])
     } else {
         Explanation::new(Prognosis::Stays)
     };

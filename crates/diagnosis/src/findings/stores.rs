@@ -161,6 +161,10 @@ fn explain_blocked_scale_in(
     other_causes: Vec<String>,
 ) -> Explanation {
     let ExplainContext { snapshot, facts, lang, .. } = context;
+    if blockers.wait_for_down_learners() {
+        let causes = [blockers.causes(facts, lang), other_causes].concat();
+        return Explanation::new(Prognosis::WithOthers).because(causes);
+    }
     let leftover = leftover_rules(context, blockers);
     if !leftover.is_empty() {
         return Explanation::new(Prognosis::Stays)
@@ -344,7 +348,7 @@ impl<'a> ExplainContext<'a> {
         if !self.facts.knows_stores {
             steps.push(PlannedCommand::SaveOutput("pd-ctl store > store.json".to_owned()));
         }
-        if !self.facts.knows_regions {
+        if !self.facts.knows_regions && !self.facts.has_lasting_gaps {
             steps.push(PlannedCommand::SaveOutput("pd-ctl region > region.json".to_owned()));
         }
         steps

@@ -18,18 +18,18 @@ pub(super) fn explain_tool_errors(
     let save = |command: &str| PlannedCommand::SaveOutput(command.to_owned());
     let mut steps = Vec::new();
     for index in &observation.log_matches {
-        let Some(next) = KnownError::from_message(snapshot.log_matches[*index].message)
-            .and_then(|error| error.next_input)
-        else {
-            continue;
-        };
+        let Some(next) = next_input(snapshot.log_matches[*index].message) else { continue };
         let step = match next {
-            NextInput::Regions if facts.knows_regions => continue,
+            NextInput::Regions if facts.knows_regions || facts.has_lasting_gaps => continue,
+            NextInput::Stores if facts.knows_stores => continue,
             NextInput::Members | NextInput::Nodes if facts.pd_members.is_some() => continue,
             NextInput::Nodes if is_kubernetes(snapshot) => DeployTask::Display.into_step(snapshot),
             NextInput::Nodes => save("tiup cluster display CLUSTER_NAME > display.txt"),
             NextInput::Members => save("pd-ctl health > health.json"),
             NextInput::Regions => save("pd-ctl region > region.json"),
+            NextInput::Stores => save("pd-ctl store > store.json"),
+            NextInput::PdLog => save("tail -n 10000 pd.log > pd-tail.log"),
+            NextInput::TidbLog => save("tail -n 10000 tidb.log > tidb-tail.log"),
             NextInput::TikvLog => save("tail -n 10000 tikv.log > tikv-tail.log"),
             NextInput::TiflashLog => save("tail -n 10000 tiflash.log > tiflash-tail.log"),
         };
@@ -38,6 +38,15 @@ pub(super) fn explain_tool_errors(
         }
     }
     Explanation::new(Prognosis::Unknown).cured_by(steps)
+}
+
+/// The input that tells more about a tool's error.
+fn next_input(message: LogMessage) -> Option<NextInput> {
+    // The Regions show whether any still has a member on the store that TiDB asks for.
+    if let LogMessage::TidbStoreNotFound(_) = message {
+        return Some(NextInput::Regions);
+    }
+    KnownError::from_message(message)?.next_input
 }
 
 /// Explains a PD that says that it is not bootstrapped. Either the cluster never started, or PD has

@@ -93,6 +93,19 @@ impl RecoveryProgress {
         })
     }
 
+    /// How long before the stores' latest heartbeat the latest recovery has finished. `None` if it
+    /// has not, or PD's time zone is unknown.
+    pub(crate) fn finished_ms_ago(snapshot: &Snapshot) -> Option<u64> {
+        let last = snapshot.recovery.last()?;
+        if parse_stage(last) != Some(Stage::Finished) {
+            return None;
+        }
+        let local_s =
+            parse_time_s(&last.time)?.checked_sub(parse_time_s("1970-01-01 00:00:00")?)?;
+        let finished_s = local_s.checked_add_signed(-i64::from(snapshot.pd_utc_offset_s?))?;
+        snapshot.now_ms?.checked_sub(finished_s * SECOND)
+    }
+
     /// Parses the latest recovery, without comparing it with the plan. Also returns PD's orders to
     /// the stores.
     fn parse(snapshot: &Snapshot) -> Option<(RecoveryProgress, RegionActions)> {

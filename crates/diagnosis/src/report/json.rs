@@ -114,7 +114,7 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
         "ends_by_itself": match finding.prognosis {
             Prognosis::ByItself => Some(true),
             Prognosis::Stays | Prognosis::WithOthers => Some(false),
-            Prognosis::Unknown => None,
+            Prognosis::Usually | Prognosis::Unknown => None,
         },
         "commands": Value::from_iter(commands.filter(|command| !command.is_empty())),
         "cures": Value::from_iter(finding.cures.iter().map(|cure| cure_json(cure, lang))),

@@ -15,7 +15,7 @@ use crate::before::SafetyVerdict;
 use crate::cure::commands::{ListedCommand, PlannedCommand, StepTool};
 use crate::cure::deploy::DeployTask;
 use crate::findings::{Cure, Finding};
-use crate::report::plan_report::{self, PlanReport, PlanSection};
+use crate::report::plan_report::{self, PlanReport, PlanSection, advice};
 
 /// The most steps of a cure that are printed. A longer one is left to `--script`: a part of it
 /// could remove what the rest restores.
@@ -23,6 +23,9 @@ const MAX_PRINTED_STEPS: usize = 60;
 
 /// How many stores the line of a finding names.
 const MAX_NAMED_STORES: usize = 3;
+
+/// Of more Regions than this, a finding names only the first.
+const MAX_NAMED_REGIONS: usize = 5;
 
 // The indentations of lines, in columns.
 const NO_INDENT: usize = 0;
@@ -131,6 +134,9 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
     if report.keeps_majorities() {
         lines.add(NO_INDENT, LineStyle::Prose, text!(lang, "diagnosis-has-majority"));
     }
+    if let Some(advice) = start_advice(report) {
+        lines.add(NO_INDENT, LineStyle::Prose, advice);
+    }
     if report.health == Health::Healthy {
         for line in plan_report::tolerance_summary(report) {
             lines.add(NO_INDENT, LineStyle::Prose, line);
@@ -152,6 +158,21 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
     lines.lines.extend(findings(report));
     add_missing_input(&mut lines, report);
     lines.lines
+}
+
+/// The sentence that says which stores to start so that nothing is lost, if the cure for a lost
+/// majority starts all of the failed stores.
+fn start_advice(report: &Report<'_>) -> Option<String> {
+    let outage = report.findings.iter().find(|finding| finding.code == Code::NoMajority)?;
+    let Some(DeployTask::Start(stores)) = outage.cures.first()?.steps[0].task() else {
+        return None;
+    };
+    let sets = &report.plan.bring_back.sets;
+    let can_all_start = sets.iter().flatten().all(|store| stores.contains(store));
+    if sets.is_empty() || !can_all_start {
+        return None;
+    }
+    advice::headline(report)
 }
 
 /// Lists the problems with the files, and the subjects that they do not cover, each with the
@@ -233,16 +254,23 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     };
 
     let step = &cure.steps[0];
-    let note = step.instruction(lang);
+    let is_early = finding.is_cure_early();
+    let note = if is_early { finding.outlook(lang).to_owned() } else { step.instruction(lang) };
     lines.add(
         BODY_INDENT,
         LineStyle::Prose,
         text!(lang, "diagnosis-next", finding = finding.summary(lang), note),
     );
-    // SQL is not shown here: the first statement of a TiFlash reset must not be run without the
-    // rest.
-    if step.tool() == StepTool::Shell {
+    if is_early {
+        return;
+    }
+    if step.tool() != StepTool::Manual {
         lines.add(COMMAND_INDENT, LineStyle::Command, step.command());
+    }
+    // The first statement of a TiFlash reset must not be run without the rest.
+    if step.tool() == StepTool::Sql && cure.steps.len() > 1 {
+        let code = finding.code.name();
+        lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "diagnosis-next-more", code));
     }
 
     // If both stores and members of PD are down, show the commands that start both.
@@ -261,8 +289,12 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
 /// The findings, each after an empty line.
 pub fn findings(report: &Report<'_>) -> Vec<Line> {
     let mut lines = Lines::default();
-    for finding in &report.findings {
-        add_finding(&mut lines, finding, report.lang);
+    for (index, finding) in report.findings.iter().enumerate() {
+        // Routine work of PD only distracts during an outage.
+        if report.health == Health::Unavailable && finding.code == Code::OperatorRunning {
+            continue;
+        }
+        add_finding(&mut lines, finding, &report.findings[..index], report.lang);
     }
     lines.lines
 }
@@ -345,8 +377,9 @@ pub fn verdict(verdict: &SafetyVerdict, report: &Report<'_>) -> Vec<Line> {
     lines.lines
 }
 
-/// Adds one finding in full: what it affects, its evidence and causes, and its cures.
-fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
+/// Adds one finding in full: what it affects, its evidence and causes, and its cures. A cure
+/// that one of the `earlier` findings has too is not printed again.
+fn add_finding(lines: &mut Lines, finding: &Finding, earlier: &[Finding], lang: Lang) {
     let Finding { code, stores, regions, tables, .. } = finding;
     let is_note = code.severity() == Severity::Note;
     let note = if is_note { format!("{}: ", text!(lang, "severity-note")) } else { String::new() };
@@ -357,10 +390,12 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
         lines.labeled(lang.text("diagnosis-stores"), &short_list(lang, stores));
     }
     if !regions.is_empty() {
-        lines.labeled(
-            &text!(lang, "diagnosis-regions", count = regions.len()),
-            &short_list(lang, regions),
-        );
+        let ids = if regions.len() <= MAX_NAMED_REGIONS {
+            short_list(lang, regions)
+        } else {
+            text!(lang, "diagnosis-many-regions", first = regions[0])
+        };
+        lines.labeled(&text!(lang, "diagnosis-regions", count = regions.len()), &ids);
     }
     if !tables.is_empty() {
         lines.labeled(lang.text("diagnosis-tables"), &short_list(lang, tables));
@@ -369,7 +404,7 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     lines.list(lang.text("diagnosis-evidence"), &finding.evidence);
     lines.list(lang.text("diagnosis-why"), &finding.causes);
     if !is_note {
-        lines.labeled(lang.text("diagnosis-course"), finding.prognosis.text(lang));
+        lines.labeled(lang.text("diagnosis-course"), finding.outlook(lang));
     }
     lines.list(lang.text("diagnosis-release"), finding.fix.as_slice());
     if let Some(incident) = finding.incident {
@@ -380,7 +415,13 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     }
 
     for (index, cure) in finding.cures.iter().enumerate() {
-        add_cure(lines, *code, cure, index, lang);
+        match earlier.iter().find(|other| other.cures.contains(cure)) {
+            Some(other) => {
+                let reference = text!(lang, "diagnosis-same-cure", code = other.code.name());
+                lines.labeled(&cure.heading(index, lang), &reference);
+            }
+            None => add_cure(lines, *code, cure, index, lang),
+        }
     }
     if *code == Code::NoMajority {
         lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "diagnosis-see-plan"));

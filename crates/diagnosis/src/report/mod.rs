@@ -18,10 +18,10 @@ use sim::region::Peer;
 use sim::{RegionId, Release, StoreId};
 use text::{Lang, text};
 
-use self::sample_diff::{ChangePace, OngoingChangeKind, SampleDiff};
+use self::sample_diff::SampleDiff;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::findings::evidence::running_releases;
-use crate::findings::{ExplainContext, Finding, Prognosis, order_by_cause};
+use crate::findings::{ExplainContext, Finding, order_by_cause, outlook};
 use crate::{FailurePlan, Forecast, MajorityVerdict};
 use cluster_files::{Problem, Snapshot};
 
@@ -102,8 +102,12 @@ impl<'a> Report<'a> {
         // A PD that is not bootstrapped has no stores and no Regions to ask for.
         let is_bootstrapped = diagnosis.finding(Code::PdNotBootstrapped).is_none();
         let subjects = if is_bootstrapped { &diagnosis.unchecked[..] } else { &[] };
+        // Saving the Regions again would not fill a lasting gap.
+        let can_be_added =
+            |subject: CheckSubject| subject != CheckSubject::Regions || !facts.has_lasting_gaps;
         let unchecked = subjects
             .iter()
+            .filter(|(subject, _)| can_be_added(*subject))
             .map(|&(subject, is_essential)| UncheckedSubject { subject, is_essential });
 
         let mut report = Report {
@@ -144,31 +148,19 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// Adds the progress since an `earlier` sample, which also settles whether a scale-in ends by
-    /// itself.
+    /// Adds the progress since an `earlier` sample, which also settles whether scale-ins and
+    /// repairs end by themselves.
     pub fn compare_with_earlier(&mut self, earlier: &Snapshot) {
         self.sample_diff = SampleDiff::between(earlier, self.snapshot, self.lang);
         let Some(diff) = &self.sample_diff else {
             return self.problems.push(text!(self.lang, "motion-none"));
         };
 
-        // One stuck store means that somebody has to act. If all stores are draining, an unknown
-        // prognosis becomes a good one.
-        let mut scale_ins =
-            diff.changes.iter().filter(|change| change.kind == OngoingChangeKind::ScaleIn);
-        let is_moving =
-            scale_ins.clone().all(|change| matches!(change.pace, ChangePace::Moving(_)));
-        let is_stuck = scale_ins.any(|change| change.pace == ChangePace::Stuck);
-        for finding in self.findings.iter_mut().filter(|finding| finding.code == Code::StoreOffline)
-        {
-            finding.prognosis = match finding.prognosis {
-                Prognosis::ByItself | Prognosis::Unknown if is_stuck => Prognosis::Stays,
-                Prognosis::Unknown if is_moving => Prognosis::ByItself,
-                known @ (Prognosis::ByItself
-                | Prognosis::Stays
-                | Prognosis::WithOthers
-                | Prognosis::Unknown) => known,
-            };
+        let earlier = Diagnosis::from_facts(&crate::facts::from_snapshot(earlier));
+        for finding in &mut self.findings {
+            if outlook::can_progress(finding.code) {
+                finding.apply_paces(&diff.paces_of(finding, &earlier), self.snapshot, self.lang);
+            }
         }
     }
 
@@ -182,8 +174,9 @@ impl<'a> Report<'a> {
             .iter()
             .filter(|finding| !self.is_muted(finding))
             .map(|finding| finding.code.severity());
-        let knows_enough =
-            self.allows_all_clear() && self.unchecked.iter().all(|subject| !subject.is_essential);
+        let knows_enough = self.allows_all_clear()
+            && self.snapshot.is_complete()
+            && self.unchecked.iter().all(|subject| !subject.is_essential);
         // Muting can only improve the health, which is ordered from best to worst.
         self.health.min(match severities.max() {
             Some(Severity::Unavailable) => Health::Unavailable,
@@ -221,7 +214,8 @@ impl<'a> Report<'a> {
         jiff::Timestamp::from_second(i64::try_from(self.snapshot.now_ms? / 1_000).ok()?).ok()
     }
 
-    /// Phrases for the time of the files and for the releases in them, as far as those are known.
+    /// Phrases for the time of the files and for the releases in them, as far as those are known,
+    /// and for the logs that no finding quotes.
     pub fn origin(&self) -> Vec<String> {
         let mut parts = Vec::new();
         if let Some(time) = self.time() {
@@ -233,6 +227,9 @@ impl<'a> Report<'a> {
             });
         }
         parts.push(running_releases(self.snapshot, self.lang));
+        if let count @ 1.. = self.snapshot.quiet_logs {
+            parts.push(text!(self.lang, "diagnosis-quiet-logs", count));
+        }
         parts.retain(|part| !part.is_empty());
         parts
     }
@@ -297,10 +294,7 @@ fn simulate_on_releases(
 
 /// Whether no file was unreadable, dropped, or the result of a failed export.
 fn were_all_files_read(snapshot: &Snapshot, options: &ReportOptions) -> bool {
-    let is_unread = |problem: &Problem| {
-        matches!(problem, Problem::Dropped { .. } | Problem::FailedExport { .. })
-    };
-    options.unread.is_empty() && !snapshot.problems.iter().any(is_unread)
+    options.unread.is_empty() && !snapshot.problems.iter().any(Problem::is_unread_file)
 }
 
 /// The problems with the files and the options, as sentences.
@@ -317,7 +311,12 @@ fn describe_problems(
             problems.extend(crate::not_simulated_reason(*release, options.lang));
         }
     }
+    let has_lasting_gaps = crate::facts::has_lasting_gaps(snapshot);
     for problem in &snapshot.problems {
+        // A lasting gap is a fault of the cluster, and not of the files.
+        if has_lasting_gaps && matches!(problem, Problem::Gaps { .. }) {
+            continue;
+        }
         // A PD that is not bootstrapped has no stores and no Regions, so none are missing.
         if is_bootstrapped || !matches!(problem, Problem::NoStores | Problem::NoRegions) {
             problems.push(problem.text(options.lang));

@@ -6,17 +6,23 @@
 use std::collections::BTreeMap;
 
 use cluster_files::{Snapshot, Store};
-use sim::StoreId;
+use sim::health::{Code, Diagnosis};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
+use sim::{StoreId, TableId};
 use text::{Lang, rough_duration, text};
+
+use crate::facts::has_lasting_gaps;
+use crate::findings::Finding;
 
 /// A change that is under way in the later sample.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OngoingChange {
     pub kind: OngoingChangeKind,
     pub store: Option<StoreId>,
+    /// The table whose TiFlash replicas are built.
+    table: Option<TableId>,
     /// How it has gone between the samples.
     pub pace: ChangePace,
     /// The sentence that the operator reads, translated.
@@ -99,10 +105,12 @@ impl ChangePace {
 }
 
 impl SampleDiff {
-    /// Compares two samples. `None` unless both have all Regions, and the second is the later one.
+    /// Compares two samples. `None` unless both have all of PD's Regions, and the second is the
+    /// later one.
     pub fn between(earlier: &Snapshot, later: &Snapshot, lang: Lang) -> Option<SampleDiff> {
         let elapsed_ms = later.now_ms?.checked_sub(earlier.now_ms?)?;
-        if elapsed_ms == 0 || !earlier.is_complete() || !later.is_complete() {
+        let is_whole = |snapshot: &Snapshot| snapshot.is_complete() || has_lasting_gaps(snapshot);
+        if elapsed_ms == 0 || !is_whole(earlier) || !is_whole(later) {
             return None;
         }
 
@@ -111,6 +119,30 @@ impl SampleDiff {
         diff.add_tiflash_builds(earlier, later, lang);
         diff.add_peers_behind(earlier, later, lang);
         Some(diff)
+    }
+
+    /// The pace of each part of a finding of the later sample: of its scale-ins, of its tables'
+    /// TiFlash replicas, or else of the Regions that it had in the `earlier` diagnosis.
+    pub(crate) fn paces_of(&self, finding: &Finding, earlier: &Diagnosis) -> Vec<ChangePace> {
+        let is_part = |change: &&OngoingChange| match change.kind {
+            OngoingChangeKind::ScaleIn => finding.code == Code::StoreOffline,
+            OngoingChangeKind::Tiflash => {
+                finding.code == Code::TiflashMissing
+                    && change.table.is_some_and(|table| finding.table_ids.contains(&table))
+            }
+            OngoingChangeKind::ScaleOut | OngoingChangeKind::PeersBehind => false,
+        };
+        let paces: Vec<_> = self.changes.iter().filter(is_part).map(|change| change.pace).collect();
+        if !paces.is_empty() {
+            return paces;
+        }
+
+        let before = earlier.finding(finding.code).map_or(&[][..], |finding| &finding.regions);
+        if before.is_empty() {
+            return Vec::new();
+        }
+        let left = before.iter().filter(|id| finding.regions.binary_search(id).is_ok()).count();
+        vec![ChangePace::estimate(before.len() as u64, left as u64, self.elapsed_ms)]
     }
 
     /// Adds the Offline stores that still have replicas, and the stores that are filling up to the
@@ -158,7 +190,7 @@ impl SampleDiff {
                 PROGRESS_FULL - after,
                 self.elapsed_ms,
             );
-            self.add(OngoingChangeKind::Tiflash, None, &what, pace, lang);
+            self.add(OngoingChangeKind::Tiflash, None, &what, pace, lang).table = Some(*id);
         }
     }
 
@@ -178,7 +210,7 @@ impl SampleDiff {
         }
     }
 
-    /// Records a change. `what` describes it, and its sentence adds the `pace`.
+    /// Records a change, and returns it. `what` describes it, and its sentence adds the `pace`.
     fn add(
         &mut self,
         kind: OngoingChangeKind,
@@ -186,9 +218,10 @@ impl SampleDiff {
         what: &str,
         pace: ChangePace,
         lang: Lang,
-    ) {
+    ) -> &mut OngoingChange {
         let text = text!(lang, "motion-change", what, pace = pace.text(lang));
-        self.changes.push(OngoingChange { kind, store, pace, text });
+        self.changes.push(OngoingChange { kind, store, table: None, pace, text });
+        self.changes.last_mut().expect("it was just added")
     }
 }
 

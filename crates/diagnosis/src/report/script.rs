@@ -167,9 +167,10 @@ fn expected_output(step: &PlannedCommand) -> Option<&'static str> {
 /// test are only shown: it has no indexes, log files or Kubernetes. An offline repair is typed on
 /// other machines.
 fn is_run_by_script(step: &PlannedCommand) -> bool {
-    use PlannedCommand::{CheckTable, RepairOffline, SaveOutput};
-    let is_shown = matches!(step, CheckTable(_) | RepairOffline { .. } | SaveOutput(_))
-        || (step.is_for_tidb_operator() && !step.is_wait());
+    use PlannedCommand::{ByHand, CheckTable, RepairOffline, SaveOutput};
+    let is_shown =
+        matches!(step, ByHand { .. } | CheckTable(_) | RepairOffline { .. } | SaveOutput(_))
+            || (step.is_for_tidb_operator() && !step.is_wait());
     step.tool() != StepTool::Manual && !is_shown
 }
 

@@ -88,6 +88,7 @@ impl Cluster {
             is_pd_new: false,
             node_states: SortedSet::new(),
             has_region_gaps: false,
+            has_lasting_gaps: false,
             is_isolation_ignored: false,
         }
     }

@@ -48,6 +48,9 @@ pub struct Facts<'a> {
     pub knows_regions: bool,
     /// Whether PD's Region list was read completely, and yet does not cover all keys.
     pub has_region_gaps: bool,
+    /// Whether those gaps have outlasted an unsafe recovery by so long that no report will fill
+    /// them.
+    pub has_lasting_gaps: bool,
     /// The peers whose facts differ from the default.
     pub peers: SortedMap<PeerId, PeerFacts>,
     /// The tables and partitions in the order of their keys.
@@ -82,7 +85,7 @@ pub struct StoreFacts<'a> {
     pub meta: &'a StoreMeta,
     /// Its release, as PD shows it. All stores of a simulated cluster run the same one.
     pub version: Option<&'a str>,
-    /// Whether no rule can place a peer there, as on a TiFlash compute node.
+    /// Whether it cannot hold a replica, as a TiFlash compute node.
     pub is_compute: bool,
     pub record: StoreRecordState,
     /// Whether PD has had a heartbeat within 20 s. An Offline store keeps its state when it dies.

@@ -9,6 +9,8 @@ pub enum LogMessage {
     StoreNotFound(StoreId),
     /// TiKV asked PD for a store's address, and concluded that the store is a Tombstone.
     StoreTombstone(StoreId),
+    /// TiDB asked PD for a store's address, and PD has no record of that store.
+    TidbStoreNotFound(StoreId),
     /// An address lookup failed with any other error.
     ResolveFailed(StoreId),
     /// TiKV has the address of a store, and cannot connect.
@@ -85,6 +87,7 @@ impl LogMessage {
         match self {
             LogMessage::StoreNotFound(store)
             | LogMessage::StoreTombstone(store)
+            | LogMessage::TidbStoreNotFound(store)
             | LogMessage::ResolveFailed(store)
             | LogMessage::ConnectFailed(store)
             | LogMessage::AddressHeld(store)

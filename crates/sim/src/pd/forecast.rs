@@ -17,7 +17,7 @@ use crate::base::ids::{HOUR, Millis, PeerId, StoreId};
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::release::ReleaseBehaviors;
 use crate::base::store::{StoreMeta, StoreState};
-use crate::proto::placement::Rule;
+use crate::proto::placement::{Rule, RuleRole};
 use crate::proto::setting::ScheduleConfig;
 
 /// The time of every decision. A store that is alive has sent its heartbeat then.
@@ -52,6 +52,9 @@ pub struct Shortfall {
 pub enum Hindrance {
     /// Every store of the engine that is in service already has a peer of the Region.
     TooFewStores,
+    /// The only store that would do has a learner of the Region that is down. PD neither promotes
+    /// nor replaces it while that store runs.
+    DownLearner(StoreId),
     /// No other store has the labels that the rule asks for.
     Constraints,
     /// Every other store is in the same place as a peer, at the rule's isolation level.
@@ -133,7 +136,7 @@ impl<'a> CheckerForecast<'a> {
     /// The rules that a repaired Region does not meet with stores that stay in service.
     pub(crate) fn shortfalls(&self, info: &RegionInfo) -> Vec<Shortfall> {
         let fits = fit(self.rules, &self.stores, info).map(|fit| fit.rule_fits);
-        fits.iter().flatten().filter_map(|fit| self.shortfall(&info.region, fit)).collect()
+        fits.iter().flatten().filter_map(|fit| self.shortfall(info, fit)).collect()
     }
 
     /// Whether a store stays in service.
@@ -145,7 +148,7 @@ impl<'a> CheckerForecast<'a> {
 
     /// How many peers a rule lacks on stores that stay in service, and why; `None` if it lacks
     /// none.
-    fn shortfall(&self, region: &Region, fit: &RuleFit<'_>) -> Option<Shortfall> {
+    fn shortfall(&self, info: &RegionInfo, fit: &RuleFit<'_>) -> Option<Shortfall> {
         let rule = fit.rule;
         let (staying, leaving): (Vec<&StoreMeta>, Vec<&StoreMeta>) =
             fit.stores.iter().partition(|store| self.stays_in_service(store.id));
@@ -154,9 +157,33 @@ impl<'a> CheckerForecast<'a> {
         if missing == 0 {
             return None;
         }
-        let hindrance = self.hindrance(region, rule, &staying);
+        let hindrance = match self.store_of_down_learner(info, rule, &staying) {
+            Some(store) if missing == 1 => Hindrance::DownLearner(store),
+            Some(_) | None => self.hindrance(&info.region, rule, &staying),
+        };
         let leaving = leaving.iter().map(|store| store.id).collect();
         Some(Shortfall { rule: rule.clone(), missing, leaving, hindrance })
+    }
+
+    /// A store that could take another voter of the rule, if it did not have a down learner of the
+    /// Region. `staying` are the stores of the rule's present peers.
+    fn store_of_down_learner(
+        &self,
+        info: &RegionInfo,
+        rule: &Rule,
+        staying: &[&StoreMeta],
+    ) -> Option<StoreId> {
+        let is_down_learner =
+            |peer: &&Peer| peer.role == PeerRole::Learner && info.is_down(peer.id);
+        let would_do = |store: &&StoreRecord| {
+            self.stays_in_service(store.meta.id)
+                && rule.role != RuleRole::Learner
+                && rule.admits(&store.meta)
+                && (staying.is_empty() || is_isolated(&store.meta, rule, staying))
+        };
+        let learners = info.region.peers.iter().filter(is_down_learner);
+        let mut stores = learners.filter_map(|peer| self.stores.get(&peer.store));
+        stores.find(would_do).map(|store| store.meta.id)
     }
 
     /// Applies PD's filters in turn, to find the one that leaves no store for another peer of the

@@ -67,7 +67,12 @@ pub fn next_step(report: &Report<'_>) -> Option<NextStep> {
     let lang = report.lang;
     let cure_step = report.findings.iter().find_map(|finding| {
         let cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty())?;
-        Some(NextStep { text: cure.steps.first()?.note(lang), finding: Some(finding.code) })
+        let text = if finding.is_cure_early() {
+            finding.outlook(lang).to_owned()
+        } else {
+            cure.steps.first()?.note(lang)
+        };
+        Some(NextStep { text, finding: Some(finding.code) })
     });
     let missing_output = report.unchecked.iter().find(|unchecked| unchecked.is_essential);
     let missing_output = missing_output.map(|unchecked| NextStep {

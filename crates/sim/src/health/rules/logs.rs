@@ -115,6 +115,11 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
             let has_record = matches!(cluster.store_record(store), StoreRecordState::Status(_));
             (Code::AddressLookup, lasts_until_log_end(log_match) && !is_restarted && !has_record)
         }
+        // TiDB only fails the request, so there is no loop that a restart would have to end.
+        LogMessage::TidbStoreNotFound(store) => {
+            let has_record = matches!(cluster.store_record(store), StoreRecordState::Status(_));
+            (Code::ToolError, is_fresh && !has_record)
+        }
         // The asking store has taken a live store for a Tombstone, until its own restart.
         LogMessage::StoreTombstone(_) if is_up => (Code::StoreBlacklisted, !is_restarted),
         LogMessage::StoreTombstone(store) => {

@@ -50,6 +50,11 @@ fn member_fault(
         return peer_facts.down_s.is_some().then_some(Code::DownPeer);
     };
 
+    // A compute node cannot hold a replica, and crashes on its snapshot (tiflash#9750).
+    if store.is_compute {
+        return Some(Code::DeadPeer);
+    }
+
     // A running store has destroyed the peer. That makes a dead learner only if a table wants a
     // TiFlash replica here, as is assumed where the Region's range is unknown.
     let is_running = store.is_running() == Some(true);

@@ -154,14 +154,22 @@ pub(super) fn check_pd_view<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) 
 
 /// Reports each table with rows that belong to no Region.
 pub(super) fn check_key_coverage<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    // In an incomplete list a gap proves nothing, except after a recovery.
     if !cluster.knows_regions {
-        // In an incomplete list a gap proves nothing, except after a recovery.
-        return check_unreported_keys(cluster, sink);
+        check_unreported_keys(cluster, sink);
+        if !cluster.has_lasting_gaps {
+            return;
+        }
+        // The missing keys may belong to no known table.
+        sink(Case::new(Code::RowsWithoutRegion));
     }
+
     // Reports the tables with rows in the gap from `start` to `end`; `None` is unbounded.
     let mut report_gap = |start: &Key, end: Option<&Key>| {
         for table in &cluster.tables {
-            if *start < table.end && end.is_none_or(|end| table.rows_start < *end) {
+            // A real table may have indexes before its rows.
+            let first_key = if cluster.has_lasting_gaps { &table.start } else { &table.rows_start };
+            if *start < table.end && end.is_none_or(|end| first_key < end) {
                 let case = Case { table: Some(table.id), ..Case::new(Code::RowsWithoutRegion) };
                 sink(case.with_issue(HealthIssue::RowsWithoutRegion));
             }
@@ -191,7 +199,9 @@ fn check_unreported_keys<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     if recovery.stage != RecoveryStage::Finished || !cluster.has_region_gaps {
         return;
     }
-    sink(Case::new(Code::RegionUnreported));
+    if !cluster.has_lasting_gaps {
+        sink(Case::new(Code::RegionUnreported));
+    }
     for (id, store) in cluster.stores.iter().filter(|(_, store)| store.meta.engine == Engine::TiKv)
     {
         if store.status() == Some(StoreStatus::Tombstone) && !recovery.named_stores.contains(id) {

@@ -1,0 +1,61 @@
+//! The evidence and the advice for *gaps*: keys that still have no Region in PD long after an
+//! unsafe recovery.
+
+use cluster_files::Snapshot;
+use sim::health::Code;
+use sim::region::Key;
+use sim::store::Engine;
+use text::{Lang, rough_duration, text};
+
+use super::{ExplainContext, Explanation, Prognosis};
+use crate::RecoveryProgress;
+use crate::cure::commands::PlannedCommand;
+use crate::cure::shell;
+
+/// The offline repairs of a single Region, `unsafe-recover` and `recreate-region`.
+const TIKV_CTL_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/tikv-control";
+
+/// Advises looking for the missing Regions on the stores. A recovery leaves a Region alone if most
+/// of its voters' stores are alive, even if those stores no longer have the voters.
+/// PD: `unsafe_recovery_controller.go:canElectLeader`.
+pub(super) fn explain_gaps(context: ExplainContext<'_>) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let explanation = Explanation::new(Prognosis::Stays);
+    if !facts.has_lasting_gaps {
+        return explanation;
+    }
+    // A store that became Tombstone by mistake may have these keys, and has a finding of its own.
+    if context.has_finding(Code::RegionUnreported) {
+        return Explanation::new(Prognosis::WithOthers);
+    }
+
+    let mut steps = Vec::new();
+    for store in context.running_stores(Engine::TiKv) {
+        steps.push(PlannedCommand::ByHand {
+            note: text!(lang, "step-find-keys"),
+            command: shell::dump_logs_command(snapshot, &snapshot.stores[&store].meta),
+        });
+    }
+    steps.push(PlannedCommand::by_hand(text!(lang, "step-repair-keys", link = TIKV_CTL_GUIDE)));
+    explanation
+        .because([text!(lang, "cause-region-skipped"), text!(lang, "cause-maybe-split")])
+        .cured_by(steps)
+}
+
+/// Says when the recovery has finished, and names the keys of each gap.
+pub(super) fn gap_lines(snapshot: &Snapshot, lang: Lang) -> Vec<String> {
+    let Some(ms) = RecoveryProgress::finished_ms_ago(snapshot) else { return Vec::new() };
+    let mut lines = vec![text!(lang, "evidence-recovery-finished", time = rough_duration(ms))];
+
+    // An empty key is unbounded, so a complete list begins and ends with one.
+    let unbounded = Key::default();
+    let regions = snapshot.regions_with_ranges();
+    let ends = [&unbounded].into_iter().chain(regions.iter().map(|region| &region.end));
+    let next_starts = regions.iter().map(|region| &region.start).chain([&unbounded]);
+    for (start, end) in ends.zip(next_starts) {
+        if start != end {
+            lines.push(text!(lang, "evidence-gap", start, end));
+        }
+    }
+    lines
+}
