@@ -198,9 +198,8 @@ fn a_prompt_before_the_command_is_ignored() {
 
 #[test]
 fn only_a_rolling_restart_of_tidb_is_safe_beside_stores() {
-    let nodes = "prod -N tikv-1:20160,tidb-1:4000";
     Situation::after(FIVE, "wait 1s")
-        .answers(&format!("tiup cluster reload {nodes}"), Safe, "TiDB servers")
-        .answers(&format!("tiup cluster stop {nodes}"), Unknown, "TiDB servers")
-        .answers(&format!("tiup cluster scale-in {nodes}"), Unknown, "TiDB servers");
+        .answers("tiup cluster reload prod -R tikv,tidb", Safe, "TiDB servers")
+        .answers("tiup cluster stop prod -N tikv-1:20160,tidb-1:4000", Unknown, "TiDB servers")
+        .answers("tiup cluster scale-in prod -N tikv-1:20160,tidb-1:4000", Unknown, "TiDB servers");
 }

@@ -36,10 +36,12 @@ fn commands(finding: &Finding) -> Vec<String> {
 
 #[test]
 fn only_an_operator_at_work_promises_an_end() {
+    // Small Regions are copied so fast that PD mostly has no operator.
+    let large_regions = format!("{WITH_TIFLASH} size 2000");
     for (setup, work, code) in [
         (FIVE, "pd-ctl store delete 1; wait 1s".to_owned(), Code::StoreOffline),
         (FIVE, "pd-ctl config set max-replicas 4; wait 1s".to_owned(), Code::FewReplicas),
-        (WITH_TIFLASH, format!("{ADD_REPLICA}; wait 1s"), Code::TiflashMissing),
+        (&large_regions, format!("{ADD_REPLICA}; wait 10s"), Code::TiflashMissing),
     ] {
         let working = Situation::after(setup, &work);
         assert_eq!(working.finding(code).prognosis, Prognosis::ByItself, "{work}");
@@ -162,4 +164,23 @@ fn a_gap_is_no_outage_while_leaders_may_report_or_the_list_may_be_filtered() {
     let mut filtered = region_lost();
     filtered.regions.retain(|region| region.peer_on(StoreId(50)).is_some());
     assert_eq!(first_code(&filtered), Code::RegionUnreported);
+}
+
+#[test]
+fn a_stores_copy_of_the_missing_region_does_not_hide_the_gap() {
+    let mut reader = Reader::default();
+    let dump = r#"{"region_infos": {"1028": {"region_id": 1028,
+        "raft_apply_state": {"applied_index": 69, "commit_index": 69},
+        "raft_local_state": {"hard_state": {"commit": 69, "term": 6}, "last_index": 69},
+        "region_local_state": {"region": {"id": 1028, "state": "Normal",
+            "start_key": "7480000000000000FF655F728000000000FF000FA00000000000FA",
+            "end_key": "7480000000000000FF655F728000000000FF0013880000000000FA",
+            "region_epoch": {"conf_ver": 2, "version": 1},
+            "peers": [{"id": 1029, "role": "Voter", "store_id": 2},
+                {"id": 1030, "role": "Voter", "store_id": 3},
+                {"id": 1031, "role": "Voter", "store_id": 4}]}}}}}"#;
+    reader.read("3.json", dump.as_bytes()).expect("bytes can be read");
+    let input = archives::read(reader, "reported/region-lost");
+    assert_eq!(input.log_positions.len(), 1);
+    assert_eq!(exam::report(&input).findings[0].code, Code::RowsWithoutRegion);
 }

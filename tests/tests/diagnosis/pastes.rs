@@ -234,3 +234,13 @@ fn a_file_that_may_be_an_unreadable_export_allows_no_all_clear() {
         assert_eq!(Situation::after(FIVE, "wait 1s").with(name, content).health(), Health::Healthy);
     }
 }
+
+#[test]
+fn a_loosely_written_number_hides_no_fault() {
+    let rows = "TABLE_SCHEMA,TABLE_NAME,TABLE_ID,REPLICA_COUNT,AVAILABLE,PROGRESS\na,b,45,1,0,\n";
+    assert!(alone(rows).1.contains("[tiflash-replica-missing]"));
+
+    let member = |id| format!(r#"{{"member_id": {id}.0, "client_urls": ["a:1"], "health": true}}"#);
+    let (_, text) = alone(&format!("[{}, {}]", member(1), member(2)));
+    assert!(text.contains("share a client URL"), "{text}");
+}

@@ -55,6 +55,7 @@ fn each_case_has_its_verdict_and_its_cause_first() {
         ("tidb-operator-3349", Unavailable, Some(Code::PdNotBootstrapped)),
         ("tiflash-2470", Degraded, Some(Code::TiflashBehind)),
         ("scale-in-ends-between-files", Degraded, Some(Code::StoreOffline)),
+        ("peers-on-compute-node", Degraded, Some(Code::DeadPeer)),
         ("shared-pd-url", Degraded, Some(Code::PdMemberDown)),
         ("store-zero", Unknown, Some(Code::ToolError)),
     ] {

@@ -173,9 +173,10 @@ impl<'a> Value<'a> {
         is_scalar.then(|| &self.tape.text[*value_start as usize..*value_end as usize])
     }
 
-    /// A number, also one in quotes.
+    /// A number, also one in quotes, or with the `.0` that some exporters add.
     pub(super) fn number(self) -> Option<u64> {
-        std::str::from_utf8(self.text()?).ok()?.parse().ok()
+        let text = std::str::from_utf8(self.text()?).ok()?;
+        text.strip_suffix(".0").unwrap_or(text).parse().ok()
     }
 
     /// A string or literal, with control characters replaced.

@@ -155,6 +155,12 @@ impl Reader {
         // Reduce the descriptions to one for each Region.
         let mut parsed = std::mem::take(&mut self.regions);
         regions::join_ranges(&mut parsed, &std::mem::take(&mut self.ranges));
+        // After a recovery, a store may keep a Region that can never elect a leader.
+        let is_finished =
+            |stage: &RecoveryStage| stage.info.eq_ignore_ascii_case("unsafe recovery finished");
+        if !self.dumps.is_empty() && self.recoveries.iter().flatten().any(is_finished) {
+            regions::drop_unlisted(&mut parsed);
+        }
         let contradictions = regions::keep_newest(&mut parsed, &snapshot.silent_stores());
 
         // Regions without a key range cannot be checked for overlaps, and go to the end.

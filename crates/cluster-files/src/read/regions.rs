@@ -239,6 +239,32 @@ pub(super) fn compact_copies(regions: &[ParsedRegion]) -> Vec<Region> {
     regions.iter().map(copy_region).collect()
 }
 
+/// Drops the Regions that only a store describes, and whose keys PD's list has no Region for. The
+/// store's copy would hide that gap, although no client can find it.
+pub(super) fn drop_unlisted(regions: &mut Vec<ParsedRegion>) {
+    let is_from_pd = |parsed: &ParsedRegion| parsed.pd_file_index.is_some() || parsed.is_from_rows;
+    let has_range = |parsed: &ParsedRegion| parsed.detail == RegionDetailLevel::Range;
+    let listed = regions.iter().filter(|parsed| is_from_pd(parsed) && has_range(parsed));
+    let ends_by_start: BTreeMap<Key, Key> =
+        listed.map(|parsed| (parsed.region.start.clone(), parsed.region.end.clone())).collect();
+    if ends_by_start.is_empty() {
+        return;
+    }
+
+    // An empty end key is unbounded.
+    let overlaps_listed = |region: &Region| {
+        let last_before_end = if region.end.is_empty() {
+            ends_by_start.last_key_value()
+        } else {
+            ends_by_start.range(..&region.end).next_back()
+        };
+        last_before_end.is_some_and(|(_, end)| end.is_empty() || *end > region.start)
+    };
+    regions.retain(|parsed| {
+        is_from_pd(parsed) || !has_range(parsed) || overlaps_listed(&parsed.region)
+    });
+}
+
 /// How many key ranges belong to none of the Regions, which must be sorted by key.
 pub(super) fn count_gaps(regions: &[Region]) -> usize {
     // An empty key is unbounded, so a complete list begins and ends with one.

@@ -202,8 +202,11 @@ impl FileParser<'_> {
             return None;
         }
 
+        // A replica that is not available is incomplete, even if its progress is missing.
+        let is_unavailable = row.flag("AVAILABLE") == Some(false);
+        let progress = row.get("PROGRESS").or(is_unavailable.then_some("0"));
         if row.get("AVAILABLE").is_some()
-            && let Some(fraction) = row.get("PROGRESS")
+            && let Some(fraction) = progress
         {
             // Basis points are ten-thousandths, so this limits the progress to 100%.
             let progress_bp = units::parse_basis_points(fraction)?.min(10_000);

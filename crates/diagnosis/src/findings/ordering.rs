@@ -30,6 +30,9 @@ fn possible_causes(code: Code) -> &'static [Code] {
         ]
     } else if code == DeadPeer {
         &[DeadLearner]
+    } else if code == StoreDown {
+        // A compute node crashes on its peers.
+        &[DeadPeer]
     } else if code == Code::EvictLeader {
         &[StoreSlow]
     } else {
@@ -79,8 +82,10 @@ fn link_to_causes(findings: &mut [Finding]) {
         }
         // These findings follow only from a cause on one of their own stores. The exception is a
         // scale-in, whose moves make peers pending on any store.
-        let needs_same_store =
-            matches!(finding.code, Code::DownPeer | Code::PendingPeer | Code::EvictLeader);
+        let needs_same_store = matches!(
+            finding.code,
+            Code::DownPeer | Code::PendingPeer | Code::EvictLeader | Code::StoreDown
+        );
         let explains = |cause: &Finding| {
             let is_pending_by_scale_in =
                 cause.code == Code::StoreOffline && finding.code == Code::PendingPeer;

@@ -2,7 +2,7 @@
 //! handles one kind of *observation* of the health rules. A *shortfall* is a placement rule for
 //! which PD finds too few stores. A *reset* sets a table's TiFlash replica count to 0 and back.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use sim::health::placement::Shortfall;
 use sim::health::{
@@ -382,10 +382,10 @@ pub(super) fn explain_down_peer(
         steps.push(PlannedCommand::SaveOutput(search.to_owned()));
     }
 
-    // Removing a learner costs no vote. It comes first if nothing else speaks for the network, and
-    // no table would lose its only TiFlash replica.
+    // Removing a learner costs no vote. It comes first if leaders reach its store, and no table
+    // would lose its only TiFlash replica.
     let learners = long_down_learners(context, observation);
-    let reachable_stores = stores_that_keep_up(facts);
+    let reachable_stores = stores_with_working_peers(facts);
     let is_sure = |(region, store): &(&RegionFacts<'_>, StoreId)| {
         let has_spare = facts.engine(*store) == Some(Engine::TiKv)
             || region.region.peers.iter().any(|peer| facts.serves_tiflash(*peer));
@@ -427,16 +427,14 @@ fn long_down_learners<'a>(
     learners
 }
 
-/// The stores on which most peers are neither down nor pending, and that leaders thus reach.
-fn stores_that_keep_up(facts: &Facts<'_>) -> BTreeSet<StoreId> {
-    // For each store, by how many its working peers outnumber the others.
-    let mut margins: BTreeMap<StoreId, i64> = BTreeMap::new();
-    for peer in facts.regions.iter().flat_map(|region_facts| &region_facts.region.peers) {
+/// The stores with a peer that is neither down nor pending, and that leaders thus reach.
+fn stores_with_working_peers(facts: &Facts<'_>) -> BTreeSet<StoreId> {
+    let is_working = |peer: &&Peer| {
         let peer_facts = facts.peer_facts(peer.id);
-        let is_behind = peer_facts.down_s.is_some() || peer_facts.is_pending;
-        *margins.entry(peer.store).or_default() += if is_behind { -1 } else { 1 };
-    }
-    margins.into_iter().filter(|(_, margin)| *margin > 0).map(|(store, _)| store).collect()
+        peer_facts.down_s.is_none() && !peer_facts.is_pending
+    };
+    let peers = facts.regions.iter().flat_map(|region_facts| &region_facts.region.peers);
+    peers.filter(is_working).map(|peer| peer.store).collect()
 }
 
 /// Explains peers that wait for a snapshot. That is routine for a new learner, and after a restart.
