@@ -1,12 +1,15 @@
 //! Acts as the operator of a simulated cluster: saves the tools' output, and types advice as given.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use cluster_files::{Reader, Snapshot};
 use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::waits::ExpectedAnswer;
 use scenario::{ConsoleOutcome, Run};
 use sim::Cluster;
+use sim::release::OnlineRecovery;
 use tool_output::log::{self, LogFile};
 
 use crate::console::type_line;
@@ -36,6 +39,24 @@ const LOGGED_EVENTS: usize = 1_000;
 /// the wait fails.
 const WAIT_PAUSES: [(usize, &str); 3] = [(6, "wait 10s"), (4, "wait 1m"), (6, "wait 5m")];
 
+/// Why an operator cannot go on with a cure.
+#[derive(Debug, PartialEq, Eq)]
+pub enum StepError {
+    /// A command is not understood or is refused, a check has another answer, or a recovery fails.
+    Failed { line: String, answer: String },
+    /// A wait does not end.
+    Endless { query: String, answer: String },
+}
+
+impl fmt::Display for StepError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            StepError::Failed { line, answer } => write!(f, "{line}: {}", answer.trim_end()),
+            StepError::Endless { query, answer } => write!(f, "{query} never ends: {answer}"),
+        }
+    }
+}
+
 /// The only cluster of a run.
 pub fn cluster(run: &Run) -> &Cluster {
     &run.clusters()[0].cluster
@@ -44,6 +65,10 @@ pub fn cluster(run: &Run) -> &Cluster {
 /// The answers of pd-ctl and SQL, and the logs, each with the name of its file.
 pub fn files(run: &mut Run) -> Vec<(String, String)> {
     let mut files = Vec::from(ANSWERS.map(|(name, line)| (name.to_owned(), type_line(run, line))));
+    // Before 6.1 there is no recovery to ask about.
+    if cluster(run).behaviors().online_recovery != OnlineRecovery::Staged {
+        files.retain(|(name, _)| name != "recovery.json");
+    }
     // Without a majority, pd-ctl gets no answer at all.
     if !cluster(run).pd().members().has_majority() {
         files.push(("display.txt".to_owned(), type_line(run, "tiup cluster display")));
@@ -75,8 +100,8 @@ pub fn read<'a>(files: impl IntoIterator<Item = &'a (String, String)>) -> Snapsh
 /// Types the steps literally, and repeats each wait's query until it gives the promised answer.
 ///
 /// # Errors
-/// The first command that is not understood or is refused, or the first wait that does not end.
-pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
+/// The first step that fails, or the first wait that does not end.
+pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), StepError> {
     // New hosts must differ from those of an earlier cure.
     let hosts = format!("new-{}-", run.issued().len());
     for step in steps {
@@ -94,6 +119,14 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
             (PlannedCommand::CheckTable(_) | PlannedCommand::SaveOutput(_), _) => {}
             (PlannedCommand::ByHand { .. }, _) => {}
             (PlannedCommand::MayFail(_) | PlannedCommand::RecoverAgain(_), _) => {}
+            // The new stores get new hosts.
+            (PlannedCommand::FreeAddress(_), _) => {}
+            (PlannedCommand::Check(check), _) => {
+                let answer = type_line(run, &line);
+                if !is_expected(&answer, check.expected()) {
+                    return Err(StepError::Failed { line, answer });
+                }
+            }
             (PlannedCommand::CheckMount, _) => {
                 let unmounted = cluster(run).stores().filter(|store| store.is_unmounted());
                 for store in unmounted.map(|store| store.id()).collect::<Vec<_>>() {
@@ -107,29 +140,47 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
             (PlannedCommand::PauseWrites, _) => {
                 ["load off", "wait 1m"].into_iter().try_for_each(|line| enter(run, line))?;
             }
-            // An unknown node is no error: the step's note says that an earlier cure may have
-            // removed it.
-            _ => match enter(run, &line) {
-                Err(error) if error.contains("cannot find node id") => {}
-                result => result?,
-            },
+            _ => enter_step(run, step, &line)?,
         }
     }
     Ok(())
+}
+
+/// Types the `line` of a step, and goes on after the errors that the step's note foresees.
+fn enter_step(run: &mut Run, step: &PlannedCommand, line: &str) -> Result<(), StepError> {
+    // The simulation has no systemd.
+    if matches!(step.task(), Some(DeployTask::Disable(_))) {
+        return Ok(());
+    }
+    let result = enter(run, line);
+    let Err(StepError::Failed { answer, .. }) = &result else { return result };
+
+    // Leave out a node that TiUP no longer has.
+    if let Some((_, rest)) = answer.split_once("cannot find node id '")
+        && let Some((node, _)) = rest.split_once('\'')
+    {
+        let shorter = line.replace(&format!(",{node}"), "").replace(&format!(" {node},"), " ");
+        return if shorter == line { Ok(()) } else { enter_step(run, step, &shorter) };
+    }
+    let is_deleted = answer.contains("has been removed") || answer.contains("physically destroyed");
+    let is_foreseen = (matches!(step, PlannedCommand::DeleteStore(_)) && is_deleted)
+        || (*step == PlannedCommand::RemoveTombstones && answer.contains("failed stores"))
+        || matches!(step.task(), Some(DeployTask::StopLost(_)));
+    if is_foreseen { Ok(()) } else { result }
 }
 
 /// Types a line that has to be accepted. TiUP returns to the prompt only when it is done.
 ///
 /// # Errors
 /// The line with its answer.
-pub fn enter(run: &mut Run, line: &str) -> Result<(), String> {
+pub fn enter(run: &mut Run, line: &str) -> Result<(), StepError> {
     let before = run.issued().len();
     let answer = type_line(run, line);
     let outcome = run.issued().get(before).map(|issued| &issued.outcomes[0]);
     if matches!(outcome, None | Some(Some(ConsoleOutcome::Refused(_))))
         || answer.starts_with("Error")
     {
-        return Err(format!("{line}: {answer}"));
+        return Err(StepError::Failed { line: line.to_owned(), answer });
     }
     if cluster(run).tiup().is_busy() && line.starts_with("tiup") {
         type_line(run, "wait until tiup finished for at most 1h");
@@ -138,23 +189,31 @@ pub fn enter(run: &mut Run, line: &str) -> Result<(), String> {
 }
 
 /// Repeats `query`, with simulated pauses, until its answer meets the condition.
-fn wait(run: &mut Run, query: &str, until: ExpectedAnswer) -> Result<(), String> {
+fn wait(run: &mut Run, query: &str, until: ExpectedAnswer) -> Result<(), StepError> {
     let mut answer = String::new();
     for pause in
         WAIT_PAUSES.into_iter().flat_map(|(count, pause)| std::iter::repeat_n(pause, count))
     {
         answer = type_line(run, query);
-        let has_ended = match until {
-            ExpectedAnswer::True => answer.trim() == "true",
-            ExpectedAnswer::Row => answer.contains("1 row in set"),
-            ExpectedAnswer::Says(words) => answer.contains(words),
-        };
-        if has_ended {
+        if is_expected(&answer, until) {
             return Ok(());
+        }
+        if answer.to_lowercase().contains("unsafe recovery failed") {
+            let answer = "the recovery has failed".to_owned();
+            return Err(StepError::Failed { line: query.to_owned(), answer });
         }
         type_line(run, pause);
     }
-    Err(format!("{query} never ends: {}", answer.lines().last().unwrap_or_default()))
+    let answer = answer.lines().last().unwrap_or_default().to_owned();
+    Err(StepError::Endless { query: query.to_owned(), answer })
+}
+
+fn is_expected(answer: &str, expected: ExpectedAnswer) -> bool {
+    match expected {
+        ExpectedAnswer::True => answer.trim() == "true",
+        ExpectedAnswer::Row => answer.contains("1 row in set"),
+        ExpectedAnswer::Says(words) => answer.contains(words),
+    }
 }
 
 /// Replaces whole words only: `ADDRESS_OF_STORE_1` is also the beginning of `ADDRESS_OF_STORE_10`.

@@ -5,11 +5,14 @@ use std::fmt;
 use diagnosis::Report;
 use diagnosis::cure::commands::{NEW_HOST, PlannedCommand};
 use diagnosis::cure::deploy::DeployTask;
-use diagnosis::cure::play::StepTranslator;
+use diagnosis::cure::play::{StepTranslator, Translation};
 use diagnosis::findings::{CodeTraits, Cure};
 use diagnosis::report::plan_report::advice;
-use sim::TableId;
+use scenario::Request;
 use sim::health::Code;
+use sim::store::StoreMeta;
+use sim::tiup::node_id;
+use sim::{StoreId, TableId};
 
 use super::state::table_name;
 
@@ -96,25 +99,37 @@ pub(super) fn scenario_lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<Str
         let is_in_run = report.plan.tables.binary_search_by_key(&id, |table| table.id).is_ok();
         is_in_run.then(|| table_name(id))
     };
+    // Its stores have default addresses, and it has no compute nodes.
+    let node = |id: StoreId| {
+        let engine = report.snapshot.stores.get(&id).filter(|store| !store.is_compute)?.meta.engine;
+        Some(node_id(engine, &StoreMeta::default_address(id, engine)))
+    };
     let translator = StepTranslator {
         snapshot: report.snapshot,
         simulated_table_name: &table,
+        simulated_node: &node,
         host_prefix: NEW_HOST,
     };
-    let mut lines = Vec::new();
+    let mut requests = Vec::new();
     for step in &cure.steps {
-        lines.extend(translator.console_lines(step)?);
+        match translator.translate(step) {
+            Ok(Translation::Requests(more)) => requests.extend(more),
+            Ok(Translation::Skipped(_)) => {}
+            // A cure with a step left out would show another outcome than the real one.
+            Ok(Translation::Blocked(_)) | Err(_) => return None,
+        }
     }
 
-    let has_command = lines.iter().any(|line| !line.starts_with("wait "));
-    has_command.then_some(lines)
+    let has_command = requests.iter().any(|request| matches!(request, Request::Command(_)));
+    has_command.then(|| requests.iter().map(Request::to_string).collect())
 }
 
 /// Whether the run has what a step acts on. It lacks the traces of earlier events, and the machines
 /// of stores without a record.
 fn is_step_reproducible(report: &Report<'_>, step: &PlannedCommand) -> bool {
     use PlannedCommand::{
-        CheckMount, FindRegion, ForgetRegion, RemoveTombstones, ResignLeader, SaveOutput,
+        CheckMount, DeleteMember, DeleteTiflashRule, FindRegion, ForgetRegion, RemoveTombstones,
+        ResignLeader, SaveOutput,
     };
     match step.task() {
         Some(DeployTask::Start(stores)) => {
@@ -122,7 +137,13 @@ fn is_step_reproducible(report: &Report<'_>, step: &PlannedCommand) -> bool {
         }
         Some(task) => matches!(
             task,
-            DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd | DeployTask::Remove { .. }
+            DeployTask::ScaleOut(..)
+                | DeployTask::ScaleOutPd
+                | DeployTask::Remove { .. }
+                | DeployTask::Stop(_)
+                | DeployTask::StopTiflash(_)
+                | DeployTask::Disable(_)
+                | DeployTask::StopLost(_)
         ),
         None => !matches!(
             step,
@@ -132,6 +153,8 @@ fn is_step_reproducible(report: &Report<'_>, step: &PlannedCommand) -> bool {
                 | FindRegion(_)
                 | SaveOutput(_)
                 | CheckMount
+                | DeleteMember(_)
+                | DeleteTiflashRule(_)
         ),
     }
 }

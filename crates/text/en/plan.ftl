@@ -160,7 +160,7 @@ warn-offline-in-doubt = Nothing shows that these Offline stores are alive: { $st
 } without a majority. No recovery is advised until that is settled: add the whole output of `pd-ctl store`, and start the dead ones or count them as failed
 warn-offline = These stores are being taken offline: { $stores }. After a recovery, PD may mark them as Tombstone although they have the last replicas of Regions
 warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store, or restore a backup
-warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experiment of that name. What this plan says of a recovery applies to later releases
+warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experiment of that name. The surviving stores have to be repaired offline with tikv-ctl (https://docs.pingcap.com/tidb/stable/tikv-control). What a plan forecasts for a recovery applies to later releases
 warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores
 warn-with-witness = These Regions have lost their majority, and a witness is among their living replicas: { $regions }. PD may choose it as the leader. Then `unsafe remove-failed-stores` cannot finish. It was not simulated
 warn-majority-in-doubt = PD shows peers of these Regions as down although their stores are alive: { $regions }. Save the files again after a minute. If these peers are still down, the Regions have no majority, and `unsafe remove-failed-stores` does not help: it gives up stores, not single peers

@@ -173,6 +173,8 @@ fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(
             Some(
                 DeployTask::Restart(_)
                     | DeployTask::Stop(_)
+                    | DeployTask::StopTiflash(_)
+                    | DeployTask::StopLost(_)
                     | DeployTask::Upgrade(_)
                     | DeployTask::Remove { .. }
                     | DeployTask::Reload(Engine::TiFlash, _)
@@ -185,7 +187,7 @@ fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(
                 format!("{name}: {}: {}", verdict.command, verdict.reasons[0].text)
             });
         }
-        operator::follow(run, std::slice::from_ref(step))?;
+        operator::follow(run, std::slice::from_ref(step)).map_err(|error| error.to_string())?;
     }
     Ok(())
 }
@@ -233,13 +235,16 @@ fn choose_cure<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
 
 /// Whether a step changes the cluster, and does not only wait, check or show something.
 pub fn changes_cluster(step: &PlannedCommand) -> bool {
-    use PlannedCommand::{CheckMount, CheckTable, FindRegion, SaveOutput, ShowOperators};
+    use PlannedCommand::{Check, CheckMount, CheckTable, FindRegion, SaveOutput, ShowOperators};
     step.until().is_none()
         && !matches!(
             step,
-            SaveOutput(_) | ShowOperators | CheckTable(_) | CheckMount | FindRegion(_)
+            Check(_) | SaveOutput(_) | ShowOperators | CheckTable(_) | CheckMount | FindRegion(_)
         )
-        && !matches!(step.task(), Some(DeployTask::Display | DeployTask::CheckTopology))
+        && !matches!(
+            step.task(),
+            Some(DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost)
+        )
 }
 
 /// Lets up to a quarter of an hour pass, until the cluster is sound. Returns its faults.

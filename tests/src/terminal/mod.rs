@@ -19,6 +19,13 @@ use crate::project;
 const TOOLS: [&str; 9] =
     ["pd-ctl", "tiup", "mysql", "curl", "tikv-ctl", "pd-recover", "jq", "sleep", "kubectl"];
 
+/// The ends of the questions of a script and of TiUP, each with the answer that agrees.
+const QUESTIONS: [(&str, &str); 3] = [
+    ("[yes/no] ", "yes"),
+    ("(default=N) ", "y"),
+    ("to continue)\n: ", "Yes, I know my data might be lost."),
+];
+
 /// A script with this many tool calls is taken to be in an endless loop.
 const MAX_CALLS: usize = 1_000;
 
@@ -31,7 +38,8 @@ pub struct ScriptResult {
     pub calls: usize,
 }
 
-/// Runs the script to its end. `agrees` answers each of its questions, given the output so far.
+/// Runs the script to its end. `agrees` answers each question of it or of TiUP, given the output so
+/// far.
 pub fn run_script(
     script: &str,
     run: &mut Run,
@@ -71,8 +79,8 @@ pub fn run_script(
             continue;
         }
         output.extend(byte);
-        if output.ends_with(b"[yes/no] ") {
-            let reply = if agrees(run, &String::from_utf8_lossy(&output)) { "yes" } else { "no" };
+        if let Some((_, yes)) = QUESTIONS.iter().find(|(end, _)| output.ends_with(end.as_bytes())) {
+            let reply = if agrees(run, &String::from_utf8_lossy(&output)) { yes } else { "no" };
             writeln!(keyboard, "{reply}").expect("the script reads");
             output.push(b'\n');
         }
@@ -123,13 +131,19 @@ impl Call {
             }
             "pd-ctl" => run_tool(run, &line, 0),
             "tikv-ctl" => run_tool(run, &line, 255),
-            "pd-recover" => run_tool(run, &line, 1),
+            // pd-recover ends with an error only if it cannot reach PD.
+            "pd-recover" => {
+                let failure = u8::from(!cluster(run).pd().members().has_majority());
+                run_tool(run, &line, failure)
+            }
             "curl" => run_tool(run, &line, if has_fail { 22 } else { 0 }),
             // In batch mode, the client prints nothing but rows.
             "mysql" => match run_tool(run, &last, 1) {
                 (0, answer) if !answer.contains(" in set") => (0, String::new()),
                 other => other,
             },
+            // The simulation has no systemd.
+            "tiup" if line.starts_with("tiup cluster disable ") => (0, String::new()),
             "tiup" => {
                 if last == "scale-out.yml" {
                     let file = fs::read_to_string(folder.join(&last)).expect("it was written");
@@ -153,7 +167,8 @@ fn run_tool(run: &mut Run, line: &str, failure: u8) -> (u8, String) {
     let text = type_line(run, line).trim_end().to_owned();
     match last_answer(run, &request) {
         Some(answer) if answer.status == AnswerStatus::Done => (0, text),
-        Some(_) => (failure, text),
+        // pd-ctl hands only a good answer to jq.
+        Some(answer) => (failure, answer.text.trim_end().to_owned()),
         None => (0, String::new()),
     }
 }

@@ -8,6 +8,7 @@ mod plan_page;
 mod plan_scripts;
 mod archives;
 mod before;
+mod give_up;
 mod in_motion;
 mod reported;
 mod incidents;

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_files::{Reader, Snapshot};
+use diagnosis::cure::checks::StepCheck;
 use diagnosis::cure::commands::{NewStore, PlannedCommand};
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::waits::StepWait;
@@ -39,7 +40,7 @@ region 30 keys 7480000000000000FF2E00000000000000F8.. leader 4 voters 4 5 6";
 fn every_failed_store_is_named() {
     let mut run = after(CLUSTER, Release::V8_5_7, &["stop store 1,2,70", "wait 30s"]);
     let steps = recover(&mut run);
-    assert_eq!(steps[1], PlannedCommand::RemoveFailedStores([1, 2, 70].map(StoreId).into()));
+    assert!(steps.contains(&PlannedCommand::RemoveFailedStores([1, 2, 70].map(StoreId).into())));
 }
 
 #[test]
@@ -56,10 +57,9 @@ fn a_store_that_is_being_taken_offline_is_kept_until_the_recovery_is_over() {
     let mut run =
         after(CLUSTER, Release::V8_5_7, &["pd-ctl store delete 6", "stop store 1,2", "wait 30s"]);
     let steps = recover(&mut run);
-    assert_eq!(
-        steps[0],
-        PlannedCommand::CancelDelete { store: StoreId(6), has_command: true, is_kubernetes: false }
-    );
+    let cancel =
+        PlannedCommand::CancelDelete { store: StoreId(6), has_command: true, is_kubernetes: false };
+    assert!(steps.iter().take_while(|step| !step.gives_up_stores()).any(|step| *step == cancel));
     let state = run.clusters()[0].cluster.pd().stores()[&StoreId(6)].state;
     assert_eq!(state, StoreState::Up);
 }
@@ -104,6 +104,7 @@ fn stores_without_a_record_are_detected() {
     assert_eq!(
         steps,
         [
+            DeployTask::FindLost.into_step(&Snapshot::default()),
             PlannedCommand::ShowOperators,
             PlannedCommand::AutoDetect,
             PlannedCommand::AwaitRecovery(ShowWords::Capitals),
@@ -119,16 +120,25 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
     let before = snapshot(&mut run);
     let steps = recover(&mut run);
     let named = PlannedCommand::RemoveFailedStores([4, 5].map(StoreId).into());
+    let listed = [4, 5].map(StoreId).to_vec();
+    let check = PlannedCommand::Check(StepCheck::AddressesUnused {
+        addresses: vec!["10.0.0.4:20160".to_owned(), "10.0.0.5:20160".to_owned()],
+        lost: [1, 2, 4, 5].map(StoreId).into(),
+    });
     assert_eq!(
         steps,
         [
+            check.clone(),
+            DeployTask::Disable(listed.clone()).into_step(&before),
+            DeployTask::StopLost(listed.clone()).into_step(&before),
+            DeployTask::FindLost.into_step(&before),
             PlannedCommand::ShowOperators,
             named,
             PlannedCommand::AwaitRecovery(ShowWords::Capitals),
             PlannedCommand::AutoDetect,
             PlannedCommand::AwaitRecovery(ShowWords::Capitals),
-            DeployTask::Remove { stores: [4, 5].map(StoreId).into(), members: Vec::new() }
-                .into_step(&before),
+            check,
+            DeployTask::Remove { stores: listed, members: Vec::new() }.into_step(&before),
             DeployTask::CheckTopology.into_step(&before),
             PlannedCommand::DescribeStores(vec![tikv()]),
             DeployTask::ScaleOut(Engine::TiKv, 1).into_step(&Snapshot::default()),
@@ -203,7 +213,7 @@ fn a_store_without_a_record_gives_every_region_a_leader_again() {
 fn a_dead_offline_store_is_given_up_with_the_others() {
     let lines = ["stop store 1,2", "pd-ctl store delete 2", "wait 1m"];
     let steps = recover(&mut after(CLUSTER, Release::V8_5_7, &lines));
-    assert_eq!(steps[1], PlannedCommand::RemoveFailedStores([1, 2].map(StoreId).into()));
+    assert!(steps.contains(&PlannedCommand::RemoveFailedStores([1, 2].map(StoreId).into())));
 }
 
 /// Three TiKV stores and one of TiFlash: the smallest cluster that can lose its majority.

@@ -7,6 +7,7 @@ use std::path::Path;
 
 use diagnosis::cure::commands::{PlannedCommand, StepTool};
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::waits::StepWait;
 use diagnosis::findings::Cure;
 use diagnosis::report::script::script;
 use scenario::{Run, library};
@@ -29,14 +30,15 @@ const REPLACEMENTS: [(&str, &str); 4] = [
 ];
 
 /// Every kind of step, as [`kind`] names it.
-const KINDS: &str = "AddLearner AllRegions AutoDetect AwaitRecovery CancelDelete CheckMount \
-    CheckNetwork CheckPdData CheckTable CheckTopology DeleteMember DeleteStore DeleteTiflashRule \
-    DescribeMember DescribeStores Display EvictLeader FindRegion ForgetRegion FreeDisk MayFail \
-    Members NoLearners NoRecovery PauseWrites RebuildPd RecoverAgain RecoverPd Reload Remove \
+const KINDS: &str = "AddLearner AddressesUnused AllRegions AutoDetect AwaitRecovery CancelDelete \
+    CheckMount CheckNetwork CheckPdData CheckTable CheckTopology DeleteMember DeleteStore \
+    DeleteTiflashRule DescribeMember DescribeStores DestroyStore Disable Display Erased \
+    EvictLeader FindLost FindRegion ForgetRegion FreeAddress FreeDisk MayFail Members NoLearners \
+    NoRecovery PauseWrites PdIsEmpty RebuildPd RecoverAgain RecoverPd Reload Remove \
     RemoveEvictLeader RemoveFailedStores RemovePeer RemoveTiflashReplicas RemoveTombstones \
-    Removed RepairOffline ResignLeader Restart RestartAll SaveOutput ScaleOut ScaleOutPd \
-    SetConfig SetTiflashReplica ShowOperators Start StartPd Stop TiflashReady Tombstone Up \
-    UpCount Upgrade";
+    Removed RepairOffline Repaired ResignLeader Restart RestartAll RetainVolumes SaveOutput \
+    ScaleOut ScaleOutPd SetConfig SetTiflashReplica ShowOperators Start StartPd Stop StopLost \
+    StopTiflash TiflashReady Tombstone Up UpCount Upgrade";
 
 /// A block of the file.
 struct Case(String);
@@ -110,7 +112,7 @@ impl Case {
             if is_by_hand && !matches!(step, PlannedCommand::MayFail(_)) {
                 type_lines(run, by_hand.next().unwrap_or_default());
             }
-            !output.contains("TiUP has failed")
+            !output.contains("If it cannot find a node")
         });
         if ended.status != 0 || !ended.output.contains("All steps are done") {
             return Err(ended.output);
@@ -178,10 +180,11 @@ fn current_step<'a>(cure: &'a Cure, output: &str) -> &'a PlannedCommand {
     &cure.numbered_steps(Lang::En)[number - 1][0]
 }
 
-/// The name of a step's variant, or of its task's or its wait's.
+/// The name of a step's variant, or of its task's, its wait's or its check's.
 fn kind(step: &PlannedCommand) -> String {
     let debug = match (step, step.task()) {
         (PlannedCommand::Await(wait), _) => format!("{wait:?}"),
+        (PlannedCommand::Check(check), _) => format!("{check:?}"),
         (_, Some(task)) => format!("{task:?}"),
         (_, None) => format!("{step:?}"),
     };
@@ -223,7 +226,38 @@ fn no_placeholder_reaches_a_cluster() {
     }
     for label in ["$region", "机房", "data center"] {
         let script = script(&cure_of(vec![set("tpcc.NEW_ORDER", label)]), Lang::En);
-        assert!(script.contains(&format!("LABELS \"{label}\";'")) && !script.contains("exit 64"));
+        assert!(script.contains(&format!("LABELS \"{label}\";'")) && !script.contains("left="));
+    }
+}
+
+#[test]
+fn a_missing_program_stops_the_script_before_its_first_step() {
+    let mut run = Run::from_releases(cluster_of("cure", "store 1 tikv"), &[Release::V8_5_8], None)
+        .expect("it can run");
+    let wait = StepWait::Tombstone(StoreId(1)).into();
+    let script = filled_in(&cure_of(vec![PlannedCommand::DeleteStore(StoreId(1)), wait]));
+    let script = script.replace("need jq", "need absent-jq");
+    let ScriptResult { status, output, calls } = run_script(&script, &mut run, 1, |_, _| true);
+    let said = "Nothing was run. First install this program: absent-jq\n";
+    assert_eq!((status, calls, output.as_str()), (64, 0, said));
+}
+
+#[test]
+fn a_node_stays_if_one_of_the_questions_of_tiup_is_declined() {
+    for agreed in 1..=3 {
+        let scenario = cluster_of("cure", "store 1,2,3,4 tikv");
+        let mut run = Run::from_releases(scenario, &[Release::V8_5_8], None).expect("it can run");
+        let snapshot = operator::read(&operator::files(&mut run));
+        let remove = DeployTask::Remove { stores: vec![StoreId(4)], members: Vec::new() };
+        let script = filled_in(&cure_of(vec![remove.into_step(&snapshot)]));
+        // The script's own question comes first.
+        let mut asked = 0;
+        let ended = run_script(&script, &mut run, 1, |_, _| {
+            asked += 1;
+            asked <= agreed
+        });
+        assert_eq!((ended.status, ended.calls), (1, 0), "{}", ended.output);
+        assert!(ended.output.contains("or you have declined"), "{}", ended.output);
     }
 }
 

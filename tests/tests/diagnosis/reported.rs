@@ -2,6 +2,7 @@
 
 use cluster_files::{Reader, Snapshot};
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
+use diagnosis::cure::checks::StepCheck;
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::report::{json, lines};
 use expect_test::expect;
@@ -122,6 +123,10 @@ fn cure_steps(name: &str) -> String {
         for cure in &finding.cures {
             text += &format!("{:?}:\n", finding.code);
             for step in &cure.steps {
+                if let PlannedCommand::Check(StepCheck::AddressesUnused { addresses, .. }) = step {
+                    text += &format!("  AddressesUnused({addresses:?})\n");
+                    continue;
+                }
                 text += &match step.task() {
                     Some(task) => format!("  {task:?}\n"),
                     None => format!("  {step:?}\n"),
@@ -141,9 +146,13 @@ fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
           Start([StoreId(2), StoreId(3)])
           Await(Up([StoreId(2), StoreId(3)]))
         NoMajority:
+          AddressesUnused(["10.0.1.2:20160", "10.0.1.3:20160"])
+          Disable([StoreId(2), StoreId(3)])
+          StopLost([StoreId(2), StoreId(3)])
           ShowOperators
           RemoveFailedStores([StoreId(2), StoreId(3)])
           AwaitRecovery(Capitals)
+          AddressesUnused(["10.0.1.2:20160", "10.0.1.3:20160"])
           Remove { stores: [StoreId(2), StoreId(3)], members: [] }
           DescribeStores([{ engine: TiKv, labels: {} }, { engine: TiKv, labels: {} }])
           ScaleOut(TiKv, 2)
@@ -165,17 +174,25 @@ fn a_store_with_an_erased_disk_is_deleted() {
           Start([StoreId(1), StoreId(6)])
           Await(Up([StoreId(1), StoreId(6)]))
         StoreDown:
+          AddressesUnused(["10.0.1.1:20160", "10.0.1.6:20160"])
+          Disable([StoreId(1), StoreId(6)])
+          StopLost([StoreId(1), StoreId(6)])
           DeleteStore(StoreId(1))
           DeleteStore(StoreId(6))
           Await(Tombstone(StoreId(1)))
           Await(Tombstone(StoreId(6)))
+          AddressesUnused(["10.0.1.1:20160", "10.0.1.6:20160"])
           Remove { stores: [StoreId(1), StoreId(6)], members: [] }
         StartRefused:
           CheckMount
         StartRefused:
+          AddressesUnused(["10.0.1.6:20160"])
+          Disable([StoreId(6)])
+          StopLost([StoreId(6)])
           DeleteStore(StoreId(6))
           Await(Tombstone(StoreId(6)))
-          Start([StoreId(6)])
+          AddressesUnused(["10.0.1.6:20160"])
+          Remove { stores: [StoreId(6)], members: [] }
     "#]]
     .assert_eq(&cure_steps("erased-disks"));
 }

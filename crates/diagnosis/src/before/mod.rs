@@ -9,7 +9,7 @@ mod doubt;
 mod intent;
 mod pd;
 mod capacity;
-mod room;
+pub(crate) mod room;
 mod scale_in;
 mod stop;
 mod topology;

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use ::commands::Request;
 use ::commands::words::List;
 use sim::release::{PdCommands, ShowWords};
 use sim::sorted::StableSort;
@@ -12,8 +13,10 @@ use sim::tiup::TiupRole;
 use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, short_list, text};
 
+use crate::cure::checks::StepCheck;
 use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
-use crate::cure::waits::{ExpectedAnswer, StepWait};
+use crate::cure::settings::SchedulingSetting;
+use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
 use crate::recovery::forecast::FailureRisk;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
@@ -41,6 +44,12 @@ pub enum PlannedCommand {
     },
     /// Takes a dead store offline.
     DeleteStore(StoreId),
+    /// Takes a dead store offline for good. PD marks it as physically destroyed.
+    DestroyStore(StoreId),
+    /// The same, only if a new store is to have its address, which PD then accepts.
+    FreeAddress(StoreId),
+    /// Warns that TiDB Operator v2 deletes the volumes of a Tombstone, and says how to keep them.
+    RetainVolumes,
     /// Erases the records of the Tombstones.
     RemoveTombstones,
     /// Shows the operators that run. PD does not cancel them when a recovery begins (pd#10908).
@@ -91,8 +100,8 @@ pub enum PlannedCommand {
         /// Whether it is deleted from PD's storage too, as it can be from 7.3.
         from_storage: bool,
     },
-    /// Changes a setting of PD.
-    SetConfig(&'static str, String),
+    /// Restores the default of a setting of PD.
+    SetConfig(SchedulingSetting),
     /// Keeps all leaders off a store.
     EvictLeader(StoreId),
     /// Ends the eviction of leaders from a store, or from all.
@@ -113,6 +122,8 @@ pub enum PlannedCommand {
     CheckTable(String),
     /// Waits for a condition.
     Await(StepWait),
+    /// Ends the cure unless a condition holds.
+    Check(StepCheck),
     /// Saves the output of a command, for another diagnosis.
     SaveOutput(String),
     /// Checks that a store that cannot start has its own data directory.
@@ -196,12 +207,21 @@ impl PlannedCommand {
 
     /// The steps that add stores and wait until they are Up; none if there are no stores.
     pub(crate) fn scale_out(snapshot: &Snapshot, stores: Vec<NewStore>) -> Vec<PlannedCommand> {
+        PlannedCommand::scale_out_beside(snapshot, stores, 0)
+    }
+
+    /// The same, while the cure keeps so many of the Up stores `stopped`.
+    pub(crate) fn scale_out_beside(
+        snapshot: &Snapshot,
+        stores: Vec<NewStore>,
+        stopped: usize,
+    ) -> Vec<PlannedCommand> {
         if stores.is_empty() {
             return Vec::new();
         }
         let up =
             snapshot.stores.values().filter(|store| store.status == Some(StoreStatus::Up)).count();
-        let wait = StepWait::UpCount(up + stores.len()).into();
+        let wait = StepWait::UpCount(up.saturating_sub(stopped) + stores.len()).into();
 
         // TiUP adds the stores of all engines from one topology file, so any engine will do here.
         if !is_kubernetes(snapshot) {
@@ -279,8 +299,14 @@ impl PlannedCommand {
 
     /// Whether the step takes stores out of the cluster for good.
     pub fn gives_up_stores(&self) -> bool {
-        use PlannedCommand::{AutoDetect, DeleteStore, RemoveFailedStores, RepairOffline};
-        matches!(self, RemoveFailedStores(_) | AutoDetect | DeleteStore(_) | RepairOffline { .. })
+        use PlannedCommand::{DeleteStore, DestroyStore, FreeAddress};
+        matches!(self, DeleteStore(_) | DestroyStore(_) | FreeAddress(_)) || self.is_recovery()
+    }
+
+    /// Whether the step removes failed stores from Regions that have lost their majority.
+    pub(crate) fn is_recovery(&self) -> bool {
+        use PlannedCommand::{AutoDetect, RemoveFailedStores, RepairOffline};
+        matches!(self, RemoveFailedStores(_) | AutoDetect | RepairOffline { .. })
     }
 
     /// Whether the step cannot be undone: it gives up stores, or deletes nodes or PD's identity.
@@ -318,10 +344,12 @@ impl PlannedCommand {
         self.wait().map(StepWait::until)
     }
 
-    /// The timeout of a wait in minutes, and its polling interval in seconds. The default is for a
-    /// recovery, which fails up to two minutes after its own timeout of ten.
-    pub(crate) fn timeout_and_interval(&self) -> (u64, u64) {
-        self.wait().map_or((15, 10), StepWait::timeout_and_interval)
+    /// How long the step may take and what to do then, if it is a wait.
+    pub fn deadline(&self) -> Option<Deadline> {
+        if let PlannedCommand::AwaitRecovery(_) = self {
+            return Some(Deadline::RECOVERY);
+        }
+        self.wait().map(StepWait::deadline)
     }
 
     /// The page of the documentation that the step's note names.
@@ -369,6 +397,10 @@ impl PlannedCommand {
                 format!("curl -X POST '{PD_API_URL}/store/{store}/state?state=Up'")
             }
             Self::DeleteStore(store) => format!("pd-ctl store delete {store}"),
+            // pd-ctl has no command for it. PD: `server/api/store.go:DeleteStore`.
+            Self::DestroyStore(store) | Self::FreeAddress(store) => {
+                format!("curl -X DELETE '{PD_API_URL}/store/{store}?force=true'")
+            }
             Self::RemoveTombstones => "pd-ctl store remove-tombstone".to_owned(),
             Self::ShowOperators => "pd-ctl operator show".to_owned(),
             Self::RemoveFailedStores(stores) => {
@@ -377,7 +409,7 @@ impl PlannedCommand {
             Self::AutoDetect => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
             Self::AwaitRecovery(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
             Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
-            Self::DescribeStores(stores) => write_topology(stores, NEW_HOST),
+            Self::DescribeStores(stores) => write_topology(stores),
             Self::DescribeMember(number) => {
                 format!("echo 'pd_servers: [{{host: {NEW_HOST}PD_{number}}}]' > scale-out.yml")
             }
@@ -409,7 +441,7 @@ impl PlannedCommand {
                 let place = if *from_storage { "storage" } else { "cache" };
                 format!("curl -X DELETE {PD_API_URL}/admin/{place}/region/{region}")
             }
-            Self::SetConfig(name, value) => format!("pd-ctl config set {name} {value}"),
+            Self::SetConfig(setting) => Request::Command(setting.command().into()).to_string(),
             Self::EvictLeader(store) => {
                 format!("pd-ctl scheduler add evict-leader-scheduler {store}")
             }
@@ -428,7 +460,9 @@ impl PlannedCommand {
             }
             Self::CheckTable(table) => format!("ADMIN CHECK TABLE {table};"),
             Self::Await(wait) => wait.query(),
+            Self::Check(check) => check.query(),
             Self::FreeDisk(_)
+            | Self::RetainVolumes
             | Self::CheckNetwork(_)
             | Self::CheckMount
             | Self::PauseWrites
@@ -439,13 +473,11 @@ impl PlannedCommand {
         }
     }
 
-    /// The step's purpose, and for a wait the answer that ends it.
+    /// The step's purpose. For a wait, also the answer that ends it, and what to do without one.
     pub fn instruction(&self, lang: Lang) -> String {
         let note = self.note(lang);
-        match self.until() {
-            Some(until) => text!(lang, "step-and-until", note, until = until.text(lang)),
-            None => note,
-        }
+        let (Some(until), Some(deadline)) = (self.until(), self.deadline()) else { return note };
+        text!(lang, "step-and-until", note, until = until.text(lang), late = deadline.text(lang))
     }
 
     /// The step's purpose, translated.
@@ -457,6 +489,9 @@ impl PlannedCommand {
             }
             Self::CancelDelete { .. } => "step-cancel-delete",
             Self::DeleteStore(_) => "step-delete",
+            Self::DestroyStore(_) => "step-destroy",
+            Self::FreeAddress(_) => "step-free-address",
+            Self::RetainVolumes => "step-retain-volumes",
             Self::RemoveTombstones => "step-erase-tombstones",
             Self::ShowOperators => "step-show-operators",
             Self::MayFail(risk) => return risk.text(lang),
@@ -468,6 +503,9 @@ impl PlannedCommand {
             Self::AutoDetect => "step-auto-detect",
             Self::AwaitRecovery(_) => "step-show",
             Self::ResignLeader => "step-resign",
+            Self::DescribeStores(stores) if stores.iter().any(|new| !new.labels.is_empty()) => {
+                "step-topology-labels"
+            }
             Self::DescribeStores(_) => "step-topology",
             Self::DescribeMember(_) => "step-pd-topology",
             Self::DeleteMember(_) => "step-delete-member",
@@ -481,7 +519,7 @@ impl PlannedCommand {
             Self::AddLearner(..) => "step-add-learner",
             Self::ForgetRegion { from_storage: true, .. } => "step-forget",
             Self::ForgetRegion { from_storage: false, .. } => "step-forget-cached",
-            Self::SetConfig(..) => "step-setting",
+            Self::SetConfig(_) => "step-setting",
             Self::EvictLeader(_) => "step-evict",
             Self::RemoveEvictLeader(_) => "step-remove-evict",
             Self::SetTiflashReplica { count, before, .. } if count < before => {
@@ -491,6 +529,7 @@ impl PlannedCommand {
             Self::RemoveTiflashReplicas(_) => "step-remove-tiflash-replicas",
             Self::CheckTable(_) => "step-check-table",
             Self::Await(wait) => return wait.note(lang).to_owned(),
+            Self::Check(check) => return check.note(lang).to_owned(),
             Self::SaveOutput(_) => "step-save",
             Self::CheckMount => "step-check-mount",
             Self::FreeDisk(stores) => {
@@ -509,6 +548,12 @@ impl PlannedCommand {
 impl From<StepWait> for PlannedCommand {
     fn from(wait: StepWait) -> PlannedCommand {
         PlannedCommand::Await(wait)
+    }
+}
+
+impl From<StepCheck> for PlannedCommand {
+    fn from(check: StepCheck) -> PlannedCommand {
+        PlannedCommand::Check(check)
     }
 }
 
@@ -543,12 +588,17 @@ fn plain_label_or<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
     if !text.is_empty() && text.chars().all(is_allowed) { text } else { placeholder }
 }
 
-/// The command that writes a topology for TiUP on one line. Each host is `host_prefix` and a
-/// number. Labels come from the files, so only plain ones are written.
-pub(super) fn write_topology(stores: &[NewStore], host_prefix: &str) -> String {
+/// The labels of a new store. They come from the files, so odd ones become placeholders.
+pub(super) fn plain_labels(store: &NewStore) -> impl Iterator<Item = (&str, &str)> {
+    let labels = store.labels.iter();
+    labels.map(|(key, value)| (plain_label_or(key, "LABEL"), plain_label_or(value, "VALUE")))
+}
+
+/// The command that writes a topology for TiUP on one line, with a placeholder for each host.
+fn write_topology(stores: &[NewStore]) -> String {
     let mut nodes_by_role: BTreeMap<TiupRole, Vec<String>> = BTreeMap::new();
     for (store, number) in stores.iter().zip(1..) {
-        let node = format!("{{host: {host_prefix}{number}{}}}", labels_setting(store));
+        let node = format!("{{host: {NEW_HOST}{number}{}}}", labels_setting(store));
         nodes_by_role.entry(TiupRole::from_engine(store.engine)).or_default().push(node);
     }
 
@@ -565,10 +615,8 @@ fn labels_setting(store: &NewStore) -> String {
     if store.labels.is_empty() {
         return String::new();
     }
-    let label = |(key, value): (&String, &String)| {
-        format!("{}: \"{}\"", plain_label_or(key, "LABEL"), plain_label_or(value, "VALUE"))
-    };
-    let labels = store.labels.iter().map(label).collect::<Vec<_>>().join(", ");
+    let labels = plain_labels(store).map(|(key, value)| format!("{key}: \"{value}\""));
+    let labels = labels.collect::<Vec<_>>().join(", ");
     // TiFlash's labels belong in the configuration of its Raft proxy.
     let section = if store.engine == Engine::TiKv { "config" } else { "learner_config" };
     format!(", {section}: {{server.labels: {{{labels}}}}}")
@@ -637,7 +685,8 @@ pub struct ListedCommand {
 }
 
 /// The steps as a list of commands that is safe to paste into a shell as a whole. A step is
-/// commented out if it cannot be undone, follows such a step or a wait, or is not for a shell.
+/// commented out if it cannot be undone, follows such a step, a check or a wait, or is not for a
+/// shell.
 pub fn list_commands(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand> {
     let mut commands = Vec::new();
     // Once a step needs the operator's attention, no later one may run by being pasted.
@@ -645,7 +694,8 @@ pub fn list_commands(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand>
     for step in steps {
         let is_commented_out =
             must_pause || step.is_destructive() || step.tool() != StepTool::Shell;
-        must_pause |= step.is_wait() || step.is_destructive();
+        let is_check = matches!(step, PlannedCommand::Check(_));
+        must_pause |= is_check || step.is_wait() || step.is_destructive();
 
         let tool = if step.tool() == StepTool::Sql { "[SQL] " } else { "" };
         let note = format!("{tool}{}", step.instruction(lang));

@@ -23,6 +23,14 @@ pub enum DeployTask {
     StartPd(Vec<String>),
     /// Stop running TiKV stores, for an offline repair.
     Stop(Vec<StoreId>),
+    /// Stop TiFlash stores whose learners may be ahead of the Regions of an offline repair.
+    StopTiflash(Vec<StoreId>),
+    /// Keep systemd from starting lost stores at a reboot. Only for TiUP.
+    Disable(Vec<StoreId>),
+    /// Keep systemd from restarting lost stores now. Only for TiUP.
+    StopLost(Vec<StoreId>),
+    /// Show the nodes, to find those of lost stores whose addresses the files lack.
+    FindLost,
     /// Restart TiKV stores at the same time.
     Restart(Vec<StoreId>),
     /// Restart every node, PD too.
@@ -46,6 +54,14 @@ pub enum DeployTask {
     CheckTopology,
 }
 
+/// The tool that has deployed a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Deployment {
+    Tiup,
+    OperatorV1,
+    OperatorV2,
+}
+
 /// A task with its command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeployStep {
@@ -65,6 +81,7 @@ pub struct OperatorGuide {
     link: Option<String>,
     /// The wait by which PD shows that Operator is done, unless that is a step of its own.
     pub(super) result: Option<StepWait>,
+    is_v2: bool,
 }
 
 /// The Kubernetes Pod in which TiDB Operator runs a node. Clusters in several namespaces can share
@@ -77,7 +94,18 @@ struct Pod<'a> {
 
 /// Whether TiDB Operator has deployed the cluster.
 pub fn is_kubernetes(snapshot: &Snapshot) -> bool {
-    Pod::all(snapshot).next().is_some()
+    Deployment::from_snapshot(snapshot) != Deployment::Tiup
+}
+
+impl Deployment {
+    /// Tells the tool by the addresses of the cluster's nodes.
+    pub(crate) fn from_snapshot(snapshot: &Snapshot) -> Deployment {
+        match Pod::all(snapshot).next() {
+            None => Deployment::Tiup,
+            Some(pod) if pod.is_operator_v2 => Deployment::OperatorV2,
+            Some(_) => Deployment::OperatorV1,
+        }
+    }
 }
 
 /// Warns of nodes that PD has given up and TiUP still knows. The files do not show whether their
@@ -104,9 +132,12 @@ impl DeployTask {
 
     /// The step for the tool that has deployed this cluster.
     pub fn into_step(self, snapshot: &Snapshot) -> PlannedCommand {
-        PlannedCommand::Deploy(match Pod::all(snapshot).next() {
-            Some(pod) => self.for_operator(snapshot, pod.is_operator_v2),
-            None => DeployStep { command: self.tiup_command(snapshot), task: self, operator: None },
+        PlannedCommand::Deploy(match Deployment::from_snapshot(snapshot) {
+            Deployment::Tiup => {
+                DeployStep { command: self.tiup_command(snapshot), task: self, operator: None }
+            }
+            Deployment::OperatorV1 => self.for_operator(snapshot, false),
+            Deployment::OperatorV2 => self.for_operator(snapshot, true),
         })
     }
 
@@ -120,7 +151,10 @@ impl DeployTask {
         match self {
             DeployTask::Start(stores) => on_nodes("start", stores, &[]),
             DeployTask::StartPd(members) => on_nodes("start", &[], members),
-            DeployTask::Stop(stores) => on_nodes("stop", stores, &[]),
+            DeployTask::Stop(stores)
+            | DeployTask::StopTiflash(stores)
+            | DeployTask::StopLost(stores) => on_nodes("stop", stores, &[]),
+            DeployTask::Disable(stores) => on_nodes("disable", stores, &[]),
             DeployTask::Restart(stores) => on_nodes("restart", stores, &[]),
             DeployTask::RestartAll => format!("tiup cluster restart {name}"),
             DeployTask::Reload(_, stores) => on_nodes("reload", stores, &[]),
@@ -133,7 +167,7 @@ impl DeployTask {
             DeployTask::Remove { stores, members } => {
                 on_nodes("scale-in", stores, members) + " --force"
             }
-            DeployTask::Display | DeployTask::CheckTopology => {
+            DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => {
                 format!("tiup cluster display {name}")
             }
         }
@@ -163,10 +197,14 @@ impl DeployTask {
             }
             DeployTask::ScaleOut(..) => (Vec::new(), Some("scale-a-tidb-cluster"), None),
             DeployTask::ScaleOutPd => (Vec::new(), Some("maintain-a-kubernetes-node"), None),
-            DeployTask::Stop(stores) | DeployTask::Remove { stores, .. } => {
+            DeployTask::Stop(stores)
+            | DeployTask::StopTiflash(stores)
+            | DeployTask::Disable(stores)
+            | DeployTask::StopLost(stores)
+            | DeployTask::Remove { stores, .. } => {
                 (pods_of(stores), Some("maintain-a-kubernetes-node"), None)
             }
-            DeployTask::Display | DeployTask::CheckTopology => {
+            DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => {
                 (Pod::all(snapshot).collect(), None, None)
             }
         };
@@ -182,6 +220,7 @@ impl DeployTask {
                 format!("https://docs.pingcap.com/tidb-in-kubernetes/{version}/{page}")
             }),
             result,
+            is_v2,
         };
         DeployStep { task: self, command: commands.join("; "), operator: Some(operator) }
     }
@@ -235,6 +274,10 @@ impl<'a> Pod<'a> {
 }
 
 impl DeployStep {
+    pub(super) fn is_operator_v2(&self) -> bool {
+        self.operator.as_ref().is_some_and(|operator| operator.is_v2)
+    }
+
     pub(super) fn link(&self) -> Option<&str> {
         self.operator.as_ref()?.link.as_deref()
     }
@@ -246,6 +289,9 @@ impl DeployStep {
                 DeployTask::Start(_) => "step-start-stores",
                 DeployTask::StartPd(_) => "step-start-pd",
                 DeployTask::Stop(_) => "step-stop-stores",
+                DeployTask::StopTiflash(_) => "step-stop-tiflash",
+                DeployTask::Disable(_) | DeployTask::StopLost(_) => "step-keep-stopped",
+                DeployTask::FindLost => "step-find-lost",
                 DeployTask::Restart(_) => "step-restart",
                 DeployTask::RestartAll => "step-restart-all",
                 DeployTask::Reload(Engine::TiKv, _) => "step-reload",
@@ -265,6 +311,10 @@ impl DeployStep {
         match &self.task {
             DeployTask::Start(_) | DeployTask::StartPd(_) => text!(lang, "step-pod-down", link),
             DeployTask::Stop(_) => lang.text("step-stop-stores").to_owned(),
+            DeployTask::StopTiflash(_) => lang.text("step-stop-tiflash").to_owned(),
+            DeployTask::Disable(_) | DeployTask::StopLost(_) => {
+                lang.text("step-keep-stopped").to_owned()
+            }
             DeployTask::Restart(_) => text!(lang, "step-restart-pods", pods, link),
             DeployTask::RestartAll => text!(lang, "step-restart-all-pods", link),
             DeployTask::Reload(Engine::TiKv, _) => text!(lang, "step-reload-pods", pods, link),
@@ -278,8 +328,13 @@ impl DeployStep {
                 text!(lang, "step-more-pods", engine = engine.name(), count, link)
             }
             DeployTask::ScaleOutPd => text!(lang, "step-replace-pd-pod", link),
+            DeployTask::Remove { .. } if operator.is_v2 => {
+                text!(lang, "step-delete-instances", pods, link)
+            }
             DeployTask::Remove { .. } => text!(lang, "step-replace-pods", pods, link),
-            DeployTask::Display | DeployTask::CheckTopology => lang.text("step-display").to_owned(),
+            DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => {
+                lang.text("step-display").to_owned()
+            }
         }
     }
 }

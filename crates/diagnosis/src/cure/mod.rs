@@ -2,11 +2,14 @@
 //! steps that ends a finding; [`crate::findings`] chooses them.
 //!
 //! Start at [`commands::PlannedCommand`], which is one step. [`deploy`] has the steps for TiUP and
-//! TiDB Operator, [`waits`] the conditions to wait for, [`shell`] the quoting of text from the
+//! TiDB Operator, [`waits`] the conditions to wait for, [`checks`] those that must hold already,
+//! [`settings`] the settings of PD that cures restore, [`shell`] the quoting of text from the
 //! files, and [`play`] the translation of steps for a simulated cluster.
 
+pub mod checks;
 pub mod commands;
 pub mod deploy;
 pub mod play;
+pub mod settings;
 pub mod shell;
 pub mod waits;

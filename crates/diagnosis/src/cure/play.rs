@@ -1,13 +1,20 @@
-//! Translates the steps of a cure into lines for the console of a simulated cluster. Each wait
-//! becomes a `wait until`.
+//! Translates the steps of a cure into *requests*: the commands and waits of a simulated cluster.
+//! Each step has requests, is marked as [`NotSimulated`], or fails with a [`TranslationError`].
 
 use cluster_files::Snapshot;
-use commands::words::List;
-use sim::TableId;
+use commands::{Bound, ClusterMeasure, Condition, DEFAULT_LIMIT_MS, Query, Request, Wait};
+use sim::command::{AddOperator, MachineCommand, MemberKey, RemoveFailStores, Scheduler};
+use sim::file::{FileCommand, FileContent, FileReader};
+use sim::placement::RuleChange;
+use sim::store::{Engine, StoreMeta, StoreState};
+use sim::tiup::{NewNode, NodeSelector, Rolling, TiupAction, host_and_port};
+use sim::{Command, PdCommand, StoreId, TableId};
 
-use super::commands::{PlannedCommand, write_topology};
-use super::deploy::DeployTask;
+use super::commands::{NewStore, PlannedCommand, plain_labels};
+use super::deploy::{DeployStep, DeployTask};
 use super::waits::StepWait;
+
+const TOPOLOGY_FILE: &str = "scale-out.yml";
 
 /// Translates steps for one simulated cluster.
 pub struct StepTranslator<'a> {
@@ -15,108 +22,230 @@ pub struct StepTranslator<'a> {
     pub snapshot: &'a Snapshot,
     /// The name of a table in the simulation, if it is there. Each partition is a table there.
     pub simulated_table_name: &'a dyn Fn(TableId) -> Option<String>,
+    /// TiUP's ID of a store's node in the simulation, if it is there.
+    pub simulated_node: &'a dyn Fn(StoreId) -> Option<String>,
     /// The beginning of the names of the hosts that a scale-out adds.
     pub host_prefix: &'a str,
 }
 
+/// A step in the simulation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Translation {
+    /// Its commands and waits. A step that only looks at the cluster may have none.
+    Requests(Vec<Request>),
+    /// The simulation lacks it, and the cure works there without it.
+    Skipped(NotSimulated),
+    /// The simulation lacks it, and so cannot play the cure.
+    Blocked(NotSimulated),
+}
+
+/// The parts of a real cluster's operation that the simulation leaves out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NotSimulated {
+    /// A person has to look, decide, or work on a machine.
+    Manual,
+    /// No simulated node starts by itself.
+    Systemd,
+    Kubernetes,
+    /// A simulated member of PD is never lost by itself, so none needs to be replaced.
+    PdMachines,
+}
+
+/// A step names something that the simulated cluster does not have.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TranslationError {
+    UnknownStore(StoreId),
+    UnknownTable(String),
+}
+
+type Requests = Result<Vec<Request>, TranslationError>;
+
 impl StepTranslator<'_> {
-    /// The console lines for a step: empty if it changes nothing in a simulation, and `None` if it
-    /// cannot be simulated.
-    pub fn console_lines(&self, step: &PlannedCommand) -> Option<Vec<String>> {
+    /// Translates one step.
+    ///
+    /// # Errors
+    /// The step names a store or a table that the simulated cluster lacks.
+    pub fn translate(&self, step: &PlannedCommand) -> Result<Translation, TranslationError> {
         use PlannedCommand as Step;
-        let set_replicas = |name: &str, count: u64| {
-            let tables = self.tables_named(name).into_iter();
-            tables
-                .map(|table| format!("ALTER TABLE {table} SET TIFLASH REPLICA {count};"))
-                .collect()
-        };
-        Some(match step {
-            Step::Deploy(deployed) => match &deployed.task {
-                DeployTask::Start(stores) => vec![format!("start store {}", List(stores))],
-                DeployTask::Restart(stores) => vec![format!("restart store {}", List(stores))],
-                // The simulation has no dead machines, and does not share the members of a real PD.
-                DeployTask::Display
-                | DeployTask::CheckTopology
-                | DeployTask::Remove { .. }
-                | DeployTask::ScaleOutPd => Vec::new(),
-                DeployTask::Reload(..) | DeployTask::Upgrade(_) | DeployTask::ScaleOut(..) => {
-                    // The simulation has only TiUP.
-                    if step.is_for_tidb_operator() {
-                        return None;
-                    }
-                    vec![step.command(), wait_until("tiup finished")]
-                }
-                DeployTask::StartPd(_) => vec!["start pd".to_owned(), wait_until("pd has leader")],
-                DeployTask::Stop(_) | DeployTask::RestartAll => return None,
-            },
-            Step::SetTiflashReplica { table, count, .. } => set_replicas(table, *count),
-            Step::RemoveTiflashReplicas(table) => set_replicas(table, 0),
-            Step::FreeDisk(stores) => {
-                stores.iter().map(|id| format!("fill disk of {id} to 0%")).collect()
+        let requests = match step {
+            Step::Deploy(deployed) => return self.translate_task(deployed),
+            Step::Await(wait) => self.wait_requests(wait)?,
+            Step::AwaitRecovery(_) => {
+                vec![wait_until(Condition::RecoveryFinished), Request::Query(Query::Recovery)]
             }
-            Step::DescribeStores(stores) => vec![write_topology(stores, self.host_prefix)],
-            Step::AwaitRecovery(_) => vec![wait_until("recovery finished"), step.command()],
-            Step::Await(wait) => {
-                self.conditions(wait)?.iter().map(|condition| wait_until(condition)).collect()
+            Step::ShowOperators => vec![Request::Query(Query::Operators(None))],
+            Step::Check(_) | Step::CheckTable(_) | Step::FindRegion(_) | Step::SaveOutput(_) => {
+                Vec::new()
             }
-            // The simulation has no indexes to compare, no mounts and no shell.
-            Step::CheckTable(_)
+
+            Step::CancelDelete { store, has_command: true, .. } => {
+                one(PdCommand::CancelDeleteStore(*store))
+            }
+            Step::CancelDelete { store, has_command: false, .. } => one(PdCommand::UpStore(*store)),
+            Step::DeleteStore(store) => one(PdCommand::DeleteStore(*store)),
+            Step::DestroyStore(store) => one(PdCommand::DestroyStore(*store)),
+            Step::RemoveTombstones => one(PdCommand::RemoveTombstone),
+            Step::RemoveFailedStores(stores) => one(recovery_command(stores)),
+            Step::AutoDetect => one(recovery_command(&[])),
+            Step::ResignLeader => one(PdCommand::ResignPdLeader),
+            Step::DeleteMember(id) => one(PdCommand::DeleteMember(MemberKey::Id(*id))),
+            Step::SetConfig(setting) => one(setting.command()),
+            Step::EvictLeader(store) => {
+                one(PdCommand::AddScheduler(Scheduler::EvictLeader(*store)))
+            }
+            Step::RemoveEvictLeader(Some(store)) => {
+                one(PdCommand::RemoveScheduler(Scheduler::EvictLeader(*store)))
+            }
+            Step::RemoveEvictLeader(None) => one(PdCommand::RemoveEvictLeader),
+            &Step::RemovePeer(region, store) => one(AddOperator::RemovePeer { region, store }),
+            &Step::AddLearner(region, store) => one(AddOperator::AddLearner { region, store }),
+            Step::ForgetRegion { region, from_storage: true } => {
+                one(PdCommand::DeleteRegionStorage(*region))
+            }
+            Step::ForgetRegion { region, from_storage: false } => {
+                one(PdCommand::DeleteRegionCache(*region))
+            }
+            Step::DeleteTiflashRule(table) => one(PdCommand::Rules(RuleChange::Delete {
+                group: "tiflash".to_owned(),
+                id: format!("table-{table}-r"),
+            })),
+
+            Step::SetTiflashReplica { table, count, .. } => self.set_replicas(table, *count)?,
+            Step::RemoveTiflashReplicas(table) => self.set_replicas(table, 0)?,
+            Step::DescribeStores(stores) => one(self.write_topology(stores)),
+            Step::RepairOffline { store, failed, .. } => one(repair_command(*store, failed)),
+            Step::FreeDisk(stores) => stores.iter().copied().map(empty_disk).collect(),
+
+            // The simulation gives each new store a new host, so no address has to be freed.
+            Step::FreeAddress(_)
             | Step::CheckNetwork(_)
             | Step::CheckMount
-            | Step::MayFail(_)
-            | Step::RecoverAgain(_)
-            | Step::DescribeMember(_)
-            | Step::FindRegion(_)
-            | Step::SaveOutput(_) => Vec::new(),
-            Step::CancelDelete { .. }
-            | Step::DeleteStore(_)
-            | Step::ShowOperators
-            | Step::RemoveFailedStores(_)
-            | Step::RemoveTombstones
-            | Step::AutoDetect
-            | Step::RemovePeer(..)
-            | Step::AddLearner(..)
-            | Step::ForgetRegion { .. }
-            | Step::ResignLeader
-            | Step::SetConfig(..)
-            | Step::EvictLeader(_)
-            | Step::RemoveEvictLeader(_) => vec![step.command()],
-            Step::RepairOffline { .. }
-            | Step::DeleteTiflashRule(_)
-            | Step::PauseWrites
-            | Step::ByHand { .. }
-            | Step::DeleteMember(_)
             | Step::CheckPdData
-            | Step::RecoverPd(_)
-            | Step::RebuildPd => return None,
-        })
+            | Step::MayFail(_)
+            | Step::RecoverAgain(_) => return Ok(Translation::Skipped(NotSimulated::Manual)),
+            Step::RetainVolumes => return Ok(Translation::Skipped(NotSimulated::Kubernetes)),
+            Step::DescribeMember(_) => return Ok(Translation::Skipped(NotSimulated::PdMachines)),
+            // For `pd-recover`, a person has to find an ID that the old PD has not reached.
+            Step::PauseWrites | Step::ByHand { .. } | Step::RecoverPd(_) | Step::RebuildPd => {
+                return Ok(Translation::Blocked(NotSimulated::Manual));
+            }
+        };
+        Ok(Translation::Requests(requests))
     }
 
-    /// Translates a wait into the conditions of the console's `wait until`: none if there is
-    /// nothing left to wait for, and `None` if it cannot be simulated.
-    fn conditions(&self, wait: &StepWait) -> Option<Vec<String>> {
-        Some(match wait {
-            StepWait::Up(stores) => vec![format!("running {}", List(stores))],
-            // These follow a scale-out, whose own console lines wait for any new nodes.
+    /// Translates a task of TiUP or TiDB Operator. The simulation has only TiUP, but a process
+    /// starts and stops alike under both.
+    fn translate_task(&self, deployed: &DeployStep) -> Result<Translation, TranslationError> {
+        let is_kubernetes = deployed.operator.is_some();
+        let requests = match &deployed.task {
+            DeployTask::Start(stores) => one(Command::StartStores(stores.clone())),
+            DeployTask::Stop(stores) | DeployTask::StopTiflash(stores) => {
+                one(Command::StopStores(stores.clone()))
+            }
+            DeployTask::Restart(stores) => {
+                one(Command::Machine(MachineCommand::Restart(stores.clone())))
+            }
+            DeployTask::StartPd(_) => {
+                [one(PdCommand::StartPd), vec![wait_until(Condition::PdHasLeader)]].concat()
+            }
+            DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => Vec::new(),
+            DeployTask::Disable(_) | DeployTask::StopLost(_) => {
+                return Ok(Translation::Skipped(NotSimulated::Systemd));
+            }
+            DeployTask::ScaleOutPd => return Ok(Translation::Skipped(NotSimulated::PdMachines)),
+
+            DeployTask::Remove { .. } if is_kubernetes && !deployed.is_operator_v2() => {
+                return Ok(Translation::Skipped(NotSimulated::Kubernetes));
+            }
+            DeployTask::Remove { .. }
+            | DeployTask::RestartAll
+            | DeployTask::Reload(..)
+            | DeployTask::Upgrade(_)
+            | DeployTask::ScaleOut(..)
+                if is_kubernetes =>
+            {
+                return Ok(Translation::Blocked(NotSimulated::Kubernetes));
+            }
+
+            DeployTask::Remove { stores, .. } if stores.is_empty() => {
+                return Ok(Translation::Skipped(NotSimulated::PdMachines));
+            }
+            DeployTask::Remove { stores, .. } => {
+                run_tiup(TiupAction::ScaleIn { force: true }.on(self.nodes(stores)?))
+            }
+            DeployTask::RestartAll => run_tiup(TiupAction::Restart.on(NodeSelector::All)),
+            DeployTask::Reload(_, stores) => {
+                run_tiup(TiupAction::Reload(Rolling::default()).on(self.nodes(stores)?))
+            }
+            DeployTask::Upgrade(release) => run_tiup(Command::upgrade(*release)),
+            DeployTask::ScaleOut(..) => run_tiup(Command::File(FileCommand::Read(
+                TOPOLOGY_FILE.to_owned(),
+                FileReader::ScaleOut,
+            ))),
+        };
+        Ok(Translation::Requests(requests))
+    }
+
+    /// Translates a wait: no request if there is nothing left to wait for.
+    fn wait_requests(&self, wait: &StepWait) -> Requests {
+        let conditions = match wait {
+            StepWait::Up(stores)
+            | StepWait::Restarted(stores, _)
+            | StepWait::Upgraded(stores, _) => vec![Condition::Running(stores.clone())],
+            // These follow a command whose own requests wait for the nodes.
             StepWait::UpCount(_) | StepWait::Members(_) => Vec::new(),
-            StepWait::Tombstone(store) => vec![format!("store {store} is Tombstone")],
+            StepWait::Tombstone(store) | StepWait::Repaired(store) => {
+                vec![Condition::StoreIs { store: *store, state: Some(StoreState::Tombstone) }]
+            }
             // An operator removes the peer, so the peer is gone once no operator runs.
-            StepWait::Removed(..) => vec!["operators at most 0".to_owned()],
-            StepWait::AllRegions => vec!["all regions led".to_owned()],
+            StepWait::Removed(..) => {
+                vec![Condition::Within(ClusterMeasure::Operators, Bound::AtMost(0))]
+            }
+            StepWait::AllRegions => vec![Condition::AllLed],
+            // A partitioned table has an ID but no Region, and so is no table of the simulation.
             StepWait::NoLearners { tables, .. } => {
                 let tables = tables.iter().filter_map(|id| (self.simulated_table_name)(*id));
-                tables.map(|table| format!("no learners {table}")).collect()
+                tables.map(Condition::NoLearners).collect()
             }
             StepWait::TiflashReady(table) => {
-                let tables = self.tables_named(&self.snapshot.sql_name(*table)?).into_iter();
-                tables.map(|table| format!("available {table}")).collect()
+                let name = self.snapshot.sql_name(*table).unwrap_or_else(|| table.to_string());
+                self.tables_named(&name)?.into_iter().map(Condition::Available).collect()
             }
-            StepWait::NoRecovery | StepWait::Restarted(..) | StepWait::Upgraded(..) => return None,
-        })
+            StepWait::NoRecovery => vec![Condition::PdHasLeader],
+        };
+        Ok(conditions.into_iter().map(wait_until).collect())
+    }
+
+    /// TiUP's nodes of these stores in the simulation.
+    fn nodes(&self, stores: &[StoreId]) -> Result<NodeSelector, TranslationError> {
+        let node =
+            |id: &StoreId| (self.simulated_node)(*id).ok_or(TranslationError::UnknownStore(*id));
+        Ok(NodeSelector::At(stores.iter().map(node).collect::<Result<_, _>>()?))
+    }
+
+    /// The command that writes the topology file for new stores, each on a host of its own.
+    fn write_topology(&self, stores: &[NewStore]) -> Command {
+        let mut nodes = Vec::new();
+        for engine in [Engine::TiKv, Engine::TiFlash] {
+            let default_address = StoreMeta::default_address(StoreId(1), engine);
+            let (_host, port) = host_and_port(&default_address);
+            for (store, number) in stores.iter().zip(1..).filter(|(new, _)| new.engine == engine) {
+                let address = format!("{}{number}:{port}", self.host_prefix);
+                let labels = plain_labels(store).map(|(key, value)| (key.into(), value.into()));
+                nodes.push(NewNode { engine, address, labels: labels.collect() });
+            }
+        }
+        let content = Box::new(FileContent::Topology(nodes));
+        Command::File(FileCommand::Write(TOPOLOGY_FILE.to_owned(), content))
+    }
+
+    fn set_replicas(&self, name: &str, count: u64) -> Requests {
+        let set = |table| Request::Command(Command::SetTiflashReplica { table, count });
+        Ok(self.tables_named(name)?.into_iter().map(set).collect())
     }
 
     /// The simulation's tables for the table that SQL calls `name`: one for each partition.
-    fn tables_named(&self, name: &str) -> Vec<String> {
+    fn tables_named(&self, name: &str) -> Result<Vec<String>, TranslationError> {
         // `sql_name` quotes a table's name, which for all tables of a large cluster would take
         // seconds. So first keep only the tables whose unquoted name occurs in `name`. A name with
         // a backtick is always kept, because quoting changes it.
@@ -126,10 +255,48 @@ impl StepTranslator<'_> {
         };
         let ids = self.snapshot.table_names.keys().copied().filter(may_match);
         let named = ids.filter(|id| self.snapshot.sql_name(*id).as_deref() == Some(name));
-        named.filter_map(self.simulated_table_name).collect()
+        let tables: Vec<String> = named.filter_map(self.simulated_table_name).collect();
+        if tables.is_empty() {
+            return Err(TranslationError::UnknownTable(name.to_owned()));
+        }
+        Ok(tables)
     }
 }
 
-fn wait_until(condition: &str) -> String {
-    format!("wait until {condition}")
+fn one(command: impl Into<Command>) -> Vec<Request> {
+    vec![Request::Command(command.into())]
+}
+
+/// A command of TiUP, and the wait for its end.
+fn run_tiup(command: Command) -> Vec<Request> {
+    vec![Request::Command(command), wait_until(Condition::TiupFinished)]
+}
+
+fn wait_until(condition: Condition) -> Request {
+    Request::Wait(Wait::Until { condition, at_most_ms: DEFAULT_LIMIT_MS })
+}
+
+/// `unsafe remove-failed-stores`, with `--auto-detect` if it names no store.
+fn recovery_command(stores: &[StoreId]) -> PdCommand {
+    PdCommand::RemoveFailedStores {
+        stores: stores.to_vec(),
+        auto_detect: stores.is_empty(),
+        timeout_s: None,
+        options: Default::default(),
+    }
+}
+
+/// `tikv-ctl unsafe-recover remove-fail-stores` for all Regions of a store.
+fn repair_command(store: StoreId, failed: &[StoreId]) -> Command {
+    Command::Machine(MachineCommand::RemoveFailStores(RemoveFailStores {
+        store,
+        failed: failed.to_vec(),
+        regions: Vec::new(),
+        promote_learner: false,
+    }))
+}
+
+/// The command that deletes the other files on a store's disk.
+fn empty_disk(store: StoreId) -> Request {
+    Request::Command(Command::Machine(MachineCommand::FillDisk { store, percent: 0 }))
 }

@@ -20,6 +20,11 @@ fn address_or_placeholder(store: StoreId, address: &str) -> String {
     if is_plain(address) { address.to_owned() } else { mask::address_placeholder(store) }
 }
 
+/// A store's address in PD, or a placeholder.
+pub(super) fn store_address(store: &StoreMeta) -> String {
+    address_or_placeholder(store.id, &store.address)
+}
+
 /// The text if a shell takes it for one word, or else a placeholder.
 pub(super) fn plain_or<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
     if is_plain(text) { text } else { placeholder }
@@ -60,13 +65,16 @@ fn debug_address(snapshot: &Snapshot, store: &StoreMeta) -> String {
     }
 }
 
-/// The command that prints a running store's replica of a Region.
+/// The command that prints a running store's replica of a Region. Before 7.1.6, 7.5.2 and 8.1.1,
+/// tikv-ctl prints no state, so a destroyed replica has to be skipped. TiKV:
+/// `executor.rs:dump_region_info`.
 pub(crate) fn find_region_command(
     snapshot: &Snapshot,
     store: &StoreMeta,
     region: RegionId,
 ) -> String {
-    format!("tikv-ctl --host {} raft region -r {region}", debug_address(snapshot, store))
+    let host = debug_address(snapshot, store);
+    format!("tikv-ctl --host {host} raft region -r {region} --skip-tombstone")
 }
 
 /// The command that saves the log positions of a running store. From 6.5 on, tikv-ctl stops after

@@ -1,5 +1,5 @@
 //! Waits between commands. Each has a query whose answer ends it, so that nobody has to guess how
-//! long is enough.
+//! long is enough, and a [`Deadline`] with the next step if that answer does not come.
 
 use std::collections::BTreeSet;
 
@@ -24,8 +24,12 @@ pub enum StepWait {
     Upgraded(Vec<StoreId>, String),
     /// At least so many members of PD answer.
     Members(usize),
-    /// PD shows the store as Tombstone.
+    /// PD shows the store as Tombstone, or has erased that already.
     Tombstone(StoreId),
+    /// The same for a store whose peers an offline repair has removed, so that nothing is copied. A
+    /// survivor that has missed a change of members leads with an older epoch than PD's copy of the
+    /// Region, and PD refuses its heartbeats. PD v5.4.3: `basic_cluster.go:PreCheckPutRegion`.
+    Repaired(StoreId),
     /// The Region no longer has this peer. PD may add a new one on the same store at once.
     Removed(RegionId, PeerId),
     /// PD has a Region for every key.
@@ -45,7 +49,7 @@ pub enum StepWait {
     NoRecovery,
 }
 
-// How long a script waits for a condition, in minutes.
+// How long a condition may take, in minutes.
 const SHORT_TIMEOUT_MIN: u64 = 15;
 const LONG_TIMEOUT_MIN: u64 = 6 * 60;
 const DAY_TIMEOUT_MIN: u64 = 24 * 60;
@@ -53,6 +57,16 @@ const DAY_TIMEOUT_MIN: u64 = 24 * 60;
 // How long a script pauses between two queries, in seconds.
 const SHORT_INTERVAL_S: u64 = 10;
 const LONG_INTERVAL_S: u64 = 60;
+
+/// The time that a wait may take, and the next step once that has passed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Deadline {
+    pub minutes: u64,
+    /// The pause between two queries of a script, in seconds.
+    pub(crate) interval_s: u64,
+    /// The key of the next step's text.
+    next_step: &'static str,
+}
 
 /// The answer that ends a wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -136,8 +150,11 @@ impl StepWait {
                 format!("pd-ctl health | jq 'map(select(.health)) | length >= {count}'")
             }
             StepWait::UpCount(count) => format!("pd-ctl store --jq='[{up}] | length >= {count}'"),
-            StepWait::Tombstone(store) => {
-                format!(r#"pd-ctl store {store} --jq='.store.state_name == "Tombstone"'"#)
+            // PD erases the Tombstone of a store that has been silent for 30 days within seconds,
+            // and then answers `store ID` with an error. PD: `cluster.go:checkStore`.
+            StepWait::Tombstone(store) | StepWait::Repaired(store) => {
+                let is_gone = format!(r#".id != {store} or .state_name == "Tombstone""#);
+                format!("pd-ctl store --jq='all(.stores[].store; {is_gone})'")
             }
             StepWait::Removed(region, peer) => {
                 format!("pd-ctl region {region} --jq='all(.peers[]; .id != {peer})'")
@@ -174,6 +191,7 @@ impl StepWait {
             | StepWait::Upgraded(..)
             | StepWait::Members(_)
             | StepWait::Tombstone(_)
+            | StepWait::Repaired(_)
             | StepWait::Removed(..)
             | StepWait::AllRegions
             | StepWait::NoLearners { .. } => ExpectedAnswer::True,
@@ -182,22 +200,25 @@ impl StepWait {
         }
     }
 
-    /// A script's timeout in minutes, and its polling interval in seconds. Copying data can take
-    /// hours, and a query of all Regions is costly for PD.
-    pub(super) fn timeout_and_interval(&self) -> (u64, u64) {
-        match self {
-            StepWait::Up(_)
-            | StepWait::UpCount(_)
-            | StepWait::Members(_)
-            | StepWait::Removed(..)
-            | StepWait::NoRecovery => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S),
-            StepWait::AllRegions => (SHORT_TIMEOUT_MIN, LONG_INTERVAL_S),
-            StepWait::NoLearners { .. } => (LONG_TIMEOUT_MIN, LONG_INTERVAL_S),
-            StepWait::Restarted(..)
-            | StepWait::Upgraded(..)
-            | StepWait::Tombstone(_)
-            | StepWait::TiflashReady(_) => (DAY_TIMEOUT_MIN, LONG_INTERVAL_S),
-        }
+    /// The wait's deadline. Copying data and rolling restarts can take hours, and a query of all
+    /// Regions is costly for PD.
+    pub(super) fn deadline(&self) -> Deadline {
+        let (minutes, interval_s, next_step) = match self {
+            StepWait::Up(_) | StepWait::UpCount(_) | StepWait::Members(_) => {
+                (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-read-logs")
+            }
+            StepWait::Removed(..) => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-diagnose"),
+            StepWait::Repaired(_) => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-repair"),
+            StepWait::NoRecovery => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-restart-pd"),
+            StepWait::AllRegions => (SHORT_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose"),
+            StepWait::NoLearners { .. } => (LONG_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose"),
+            StepWait::Restarted(..) | StepWait::Upgraded(..) => {
+                (DAY_TIMEOUT_MIN, LONG_INTERVAL_S, "late-pods")
+            }
+            StepWait::Tombstone(_) => (DAY_TIMEOUT_MIN, LONG_INTERVAL_S, "late-drain"),
+            StepWait::TiflashReady(_) => (DAY_TIMEOUT_MIN, LONG_INTERVAL_S, "late-tiflash"),
+        };
+        Deadline { minutes, interval_s, next_step }
     }
 
     /// Describes the condition, translated.
@@ -209,12 +230,32 @@ impl StepWait {
             | StepWait::Upgraded(..) => "wait-up",
             StepWait::Members(_) => "wait-members",
             StepWait::Tombstone(_) => "wait-tombstone",
+            StepWait::Repaired(_) => "wait-repaired",
             StepWait::Removed(..) => "wait-removed",
             StepWait::AllRegions => "step-await-regions",
             StepWait::NoLearners { .. } => "wait-learners-gone",
             StepWait::TiflashReady(_) => "wait-tiflash",
             StepWait::NoRecovery => "wait-no-recovery",
         })
+    }
+}
+
+impl Deadline {
+    /// A recovery fails up to two minutes after its own timeout of ten.
+    pub(super) const RECOVERY: Deadline = Deadline {
+        minutes: SHORT_TIMEOUT_MIN,
+        interval_s: SHORT_INTERVAL_S,
+        next_step: "late-recovery",
+    };
+
+    /// Says how long to wait, and what to do then.
+    pub fn text(self, lang: Lang) -> String {
+        let time = if self.minutes < 2 * 60 {
+            text!(lang, "late-minutes", minutes = self.minutes)
+        } else {
+            text!(lang, "late-hours", hours = self.minutes / 60)
+        };
+        text!(lang, "late", time, next = lang.text(self.next_step))
     }
 }
 

@@ -58,7 +58,7 @@ pub(super) fn collect_evidence(
             vec![text!(lang, "evidence-setting", name = "halt-scheduling", value = true)]
         }
         Code::LimitZero => settings::zero_limits(context.facts)
-            .map(|(name, _)| text!(lang, "evidence-setting", name, value = 0))
+            .map(|limit| text!(lang, "evidence-setting", name = limit.name(), value = 0))
             .collect(),
         Code::PdNoMajority | Code::PdMemberDown => {
             let line = |member| text!(lang, "evidence-member-down", member);

@@ -10,8 +10,8 @@ pub(crate) mod bugs;
 mod compute_nodes;
 mod disks;
 pub(crate) mod evidence;
+pub(crate) mod give_up;
 mod key_gaps;
-pub(crate) mod lost_nodes;
 mod pd_members;
 mod ordering;
 mod outages;
@@ -33,9 +33,9 @@ use text::{Lang, short_list, text};
 use self::bugs::KnownBug;
 pub(crate) use self::ordering::order_by_cause;
 pub use self::traits::CodeTraits;
-use crate::FailurePlan;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, tombstone_warning};
+use crate::{FailurePlan, Forecast};
 use cluster_files::Snapshot;
 
 /// Something that is wrong with the cluster, or worth a note, explained for the operator.
@@ -145,7 +145,7 @@ impl Cure {
 
         if self.is_retry {
             text!(lang, "cure-again")
-        } else if matches!(self.steps[0], PlannedCommand::RecoverPd(_)) {
+        } else if self.steps.iter().any(|step| matches!(step, PlannedCommand::RecoverPd(_))) {
             text!(lang, "cure-if-pd-empty")
         } else if given_up_count > 0 && replaces_pd_members {
             text!(lang, "cure-if-machines-lost", stores)
@@ -168,6 +168,8 @@ pub(crate) struct ExplainContext<'a> {
     pub(crate) plan: &'a FailurePlan,
     /// The steps of the unsafe recovery that the plan is about.
     pub(crate) recovery_steps: &'a [PlannedCommand],
+    /// The simulation of that recovery on the cluster's release, if there is one.
+    pub(crate) forecast: Option<&'a Forecast>,
     pub(crate) lang: Lang,
 }
 

@@ -10,18 +10,19 @@ use text::{short_list, text};
 use crate::words::obstacle_text;
 use sim::StoreId;
 use sim::event::RecoveryStage;
-use sim::health::recovery::RecoveryObstacle;
 use sim::health::{Code, Facts, HealthFinding, PdMismatch, StoreRecordState};
 use sim::release::PdCommands;
 use sim::store::{Engine, StoreStatus};
 
-use super::{Cure, ExplainContext, Explanation, Prognosis, bugs, lost_nodes};
+use super::{Cure, ExplainContext, Explanation, Prognosis, bugs, give_up, settings};
+use crate::cure::checks::StepCheck;
 use crate::cure::commands::{NamedTable, PlannedCommand, pd_supports};
-use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::deploy::DeployTask;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
+use crate::facts::regions_on;
 use crate::recovery::plan::TABLE_NAMES_QUERY;
-use crate::recovery::steps::{is_retry, retry_step};
+use crate::recovery::steps::{recovery_as_cure, retry_step};
 use crate::recovery::warning::PlanWarning;
 
 /// Explains Regions without a majority. The first cure starts the failed stores again. The second,
@@ -96,7 +97,7 @@ fn with_recovery_cure(context: ExplainContext<'_>, mut explanation: Explanation)
     }
     let has_recovery_command = context.recovery_steps.iter().any(PlannedCommand::gives_up_stores);
     if !has_recovery_command {
-        return explanation.cured_if_lost(plan.given_up(), offline_repair_steps(context));
+        return explanation;
     }
 
     // The steps have no SQL for tables without a known name, so say which those are.
@@ -104,11 +105,7 @@ fn with_recovery_cure(context: ExplainContext<'_>, mut explanation: Explanation)
     if !unnamed.is_empty() {
         explanation.causes.push(PlanWarning::Unnamed(unnamed).text(lang));
     }
-    explanation.cures.push(Cure {
-        gives_up: plan.given_up(),
-        is_retry: is_retry(snapshot, plan),
-        steps: context.recovery_steps.to_vec(),
-    });
+    explanation.cures.push(recovery_as_cure(snapshot, plan, context.recovery_steps));
     explanation
 }
 
@@ -125,30 +122,6 @@ fn tombstones_by_mistake(facts: &Facts<'_>, stores: &[StoreId]) -> Vec<StoreId> 
             && facts.store_record(*id) == StoreRecordState::Status(StoreStatus::Tombstone)
     };
     stores.iter().copied().filter(is_mistake).collect()
-}
-
-/// The steps of a recovery with tikv-ctl, for releases before 6.1; none if there is any other
-/// obstacle. It needs a surviving voter in each Region, and access to the data directories.
-fn offline_repair_steps(context: ExplainContext<'_>) -> Vec<PlannedCommand> {
-    let ExplainContext { snapshot, facts, plan, .. } = context;
-    let lacks_only_online_recovery = plan.recovery.obstacles == [RecoveryObstacle::NoRecovery];
-    let has_surviving_voters = facts.knows_regions && plan.all_voters_lost.is_empty();
-    if !lacks_only_online_recovery || !has_surviving_voters || is_kubernetes(snapshot) {
-        return Vec::new();
-    }
-
-    let living = context.running_stores(Engine::TiKv);
-    // tikv-ctl takes `--data-dir` since 5.1. An unknown release is assumed to be recent.
-    let has_data_dir = snapshot.is_older_than((5, 1)) != Some(true);
-    let repair = |store: &StoreId| PlannedCommand::RepairOffline {
-        store: *store,
-        failed: plan.given_up(),
-        has_data_dir,
-    };
-    let mut steps = vec![DeployTask::Stop(living.clone()).into_step(snapshot)];
-    steps.extend(living.iter().map(repair));
-    steps.extend(PlannedCommand::start_stores(snapshot, &living));
-    steps
 }
 
 /// Advises comparing the rows and indexes of the tables that a recovery has affected, or asks for
@@ -197,8 +170,20 @@ pub(super) fn explain_unreported_regions(
 /// The steps that let Tombstones register again: erase their records, start them, and restart the
 /// running stores, which do not connect to a store that they have seen as Tombstone.
 fn readmit_steps(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<PlannedCommand> {
-    let mut steps = vec![PlannedCommand::RemoveTombstones];
-    steps.extend(PlannedCommand::start_stores(context.snapshot, stores));
+    let ExplainContext { snapshot, facts, .. } = context;
+    // PD erases all Tombstones at once, and then no longer refuses the stores that were given up.
+    let given_up = facts.recovery.as_ref().map_or(&[][..], |recovery| &recovery.named_stores);
+    let mut steps = give_up::keep_stopped_steps(snapshot, given_up);
+    steps.extend(settings::unblocking_steps(facts));
+
+    // PD keeps a Tombstone on which it knows a Region. PD: `cluster.go:RemoveTombStoneRecords`.
+    let from_storage = pd_supports(snapshot, PdCommands::DeleteStoredRegion);
+    for region_facts in regions_on(facts, stores) {
+        steps.push(PlannedCommand::ForgetRegion { region: region_facts.region.id, from_storage });
+    }
+    steps.extend([PlannedCommand::RemoveTombstones, StepCheck::Erased(stores.to_vec()).into()]);
+
+    steps.extend(PlannedCommand::start_stores(snapshot, stores));
     steps.extend(context.task_on_running_stores(Engine::TiKv, DeployTask::Restart));
     steps
 }
@@ -298,25 +283,28 @@ pub(super) fn explain_hanging_recovery(
 
     // An upgrade fixes the bug and ends the recovery. Before it, the nodes of the stores that the
     // recovery named have to be removed, which deletes their data. So the first cure only names
-    // the release, and these steps are the second.
-    let named = context
-        .facts
-        .recovery
-        .as_ref()
-        .map_or(Vec::new(), |recovery| recovery.named_stores.clone());
-    let mut steps = lost_nodes::steps_before_upgrade(snapshot, &named);
-    steps.extend(bug.upgrade_step(snapshot));
-    // Further steps depend on the Regions' state afterwards.
-    steps.push(PlannedCommand::SaveOutput("pd-ctl region > region.json".to_owned()));
-
+    // the release, and the steps are the second.
     let mut explanation = Explanation::new(Prognosis::Stays)
         .because([text!(lang, "cause-tiflash-ahead")])
         .cured_by(
             bug.upgrade_target(snapshot).map(|release| PlannedCommand::RecoverAgain(Some(release))),
         )
         .with_bug(bug);
-    explanation.cures.push(Cure { gives_up: named, is_retry: true, steps });
+    let steps = next_recovery_steps(context);
+    if !steps.is_empty() {
+        explanation.cures.push(Cure { gives_up: plan.given_up(), is_retry: true, steps });
+    }
     explanation
+}
+
+/// The steps that end the running recovery and run the next. The context of a simulated cluster has
+/// them already, up to the point at which it is diagnosed again.
+fn next_recovery_steps(context: ExplainContext<'_>) -> Vec<PlannedCommand> {
+    let ExplainContext { snapshot, facts, plan, recovery_steps, forecast, .. } = context;
+    if recovery_steps.iter().any(PlannedCommand::gives_up_stores) {
+        return recovery_steps.to_vec();
+    }
+    give_up::recovery_steps(snapshot, facts, plan, forecast)
 }
 
 /// Explains a recovery that waits for `dead` stores that its command did not name. Either they are
@@ -326,21 +314,7 @@ fn explain_wait_for_dead_stores(context: ExplainContext<'_>, dead: Vec<StoreId>)
     let mut start = PlannedCommand::start_stores(snapshot, &dead);
     start.push(PlannedCommand::await_recovery(snapshot));
 
-    // Another recovery is advised only if nothing rules it out.
-    let mut recover_again = Vec::new();
-    if plan.recovery.obstacles.is_empty() {
-        recover_again = vec![
-            // A new leader of PD knows nothing of the running recovery.
-            PlannedCommand::ResignLeader,
-            StepWait::NoRecovery.into(),
-            PlannedCommand::RemoveFailedStores(plan.recovery.named_stores.clone()),
-            PlannedCommand::await_recovery(snapshot),
-            StepWait::AllRegions.into(),
-        ];
-        let no_pd_members = Vec::new();
-        let named_stores = &plan.recovery.named_stores;
-        recover_again.extend(lost_nodes::removal_steps(snapshot, named_stores, no_pd_members));
-    }
+    let recover_again = next_recovery_steps(context);
 
     Explanation::new(Prognosis::Stays)
         .because([text!(lang, "cause-silent", stores = short_list(lang, &dead))])

@@ -5,6 +5,7 @@ use sim::health::Code;
 use text::text;
 
 use super::{ExplainContext, Explanation, Prognosis};
+use crate::cure::checks::StepCheck;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::waits::StepWait;
@@ -115,6 +116,7 @@ pub(super) fn add_member_steps(snapshot: &Snapshot, count: usize) -> Vec<Planned
 /// the wrong directory looks the same, so that is checked first.
 pub(super) fn explain_lost_pd_data(context: ExplainContext<'_>, cluster_id: u64) -> Explanation {
     Explanation::new(Prognosis::Stays).cured_by([PlannedCommand::CheckPdData]).cured_by([
+        StepCheck::PdIsEmpty.into(),
         PlannedCommand::RecoverPd(cluster_id),
         DeployTask::RestartAll.into_step(context.snapshot),
         StepWait::AllRegions.into(),

@@ -8,15 +8,12 @@ use sim::health::{Facts, RegionFacts, StoreRecordState};
 use sim::limits::MAX_REPLICAS;
 use sim::placement::{LabelConstraint, LabelOp, Rule};
 use sim::sorted::StableSort;
-use sim::store::{Engine, StoreStatus};
+use sim::store::StoreStatus;
 use sim::{RegionId, StoreId};
 use text::{Lang, short_list, text};
 
-use crate::FailurePlan;
 use crate::cure::commands::{NewStore, PlannedCommand};
-use crate::facts::regions_on;
 use crate::releases::LATEST;
-use cluster_files::Snapshot;
 
 /// How many different causes are listed.
 const MAX_CAUSES: usize = 5;
@@ -231,26 +228,4 @@ pub(crate) fn with_status<'a>(
         store.record = StoreRecordState::Status(status);
     }
     changed
-}
-
-/// The TiKV stores to add so that the placement rules can be met once the plan's stores are given
-/// up.
-pub(crate) fn stores_needed_after_recovery(
-    snapshot: &Snapshot,
-    plan: &FailurePlan,
-) -> Vec<NewStore> {
-    let mut facts =
-        with_status(&crate::facts::from_snapshot(snapshot), &plan.failed, StoreStatus::Tombstone);
-    // Treat all other stores as Up: the recovery's steps cancel the scale-in of Offline stores, and
-    // it finishes only if the rest are alive.
-    for store in facts.stores.values_mut().filter(|store| !store.is_removed()) {
-        store.record = StoreRecordState::Status(StoreStatus::Up);
-        store.is_connected = Some(true);
-    }
-
-    let lost = plan.given_up();
-    let blockers = PlacementBlockers::check_regions(&facts, regions_on(&facts, &lost));
-    blockers
-        .retain_shortfalls(|shortfall| shortfall.rule.engine() == Engine::TiKv)
-        .new_stores(&facts)
 }

@@ -5,10 +5,9 @@ use sim::health::log::LogMessage;
 use sim::health::{Code, HealthFinding};
 use text::text;
 
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{ExplainContext, Explanation, Prognosis, give_up};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
-use crate::cure::waits::StepWait;
 
 /// Explains a store that PD refuses at its start, usually for its address. A store with an empty
 /// data directory asks for a new ID, while its old ID still holds the address. A lost disk looks
@@ -47,18 +46,12 @@ pub(super) fn explain_refused_start(
         .because([text!(lang, "cause-empty-directory")])
         .cured_by([PlannedCommand::CheckMount]);
 
-    // The second cure retires the old store, which is advised only on complete files. PD cannot
+    // The second cure gives up the old store, which is advised only on complete files. PD cannot
     // move its replicas while Regions lack their majority, and that has a cure of its own.
     if !facts.knows_stores || !facts.knows_regions || context.has_finding(Code::NoMajority) {
         return explanation;
     }
-    // If the data is lost, retire the old store. That frees its address for the node's new start.
-    let mut steps = super::stores::scale_out_to_replace(context, &silent);
-    steps.extend(silent.iter().copied().map(PlannedCommand::DeleteStore));
-    steps.extend(silent.iter().map(|store| StepWait::Tombstone(*store).into()));
-    if !silent.is_empty() {
-        steps.push(DeployTask::Start(silent.clone()).into_step(snapshot));
-    }
+    let steps = give_up::drain_steps(snapshot, facts, &silent);
     explanation.cured_if_lost(silent, steps)
 }
 

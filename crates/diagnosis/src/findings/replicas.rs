@@ -307,8 +307,18 @@ pub(super) fn explain_dead_peer(
 
     // PD's repair is blocked if it finds no store for a replica, or the Region has a dead TiFlash
     // learner too. Other findings have the cures for both.
-    let PlacementBlockers { shortfalls, mut kept_peers } =
-        PlacementBlockers::check_regions(facts, context.regions_of(observation));
+    let blockers = PlacementBlockers::check_regions(facts, context.regions_of(observation));
+    // The exception is a TiFlash replica that TiDB goes on counting as complete.
+    let others = [Code::FewReplicas, Code::RuleUnmet, Code::TiflashMissing, Code::StoreDown];
+    let new_stores = blockers.new_stores(facts);
+    if new_stores.iter().any(|store| store.engine == Engine::TiFlash)
+        && !others.iter().any(|code| context.has_finding(*code))
+    {
+        return Explanation::new(Prognosis::Stays)
+            .because(blockers.causes(facts, lang))
+            .cured_by(PlannedCommand::scale_out(context.snapshot, new_stores));
+    }
+    let PlacementBlockers { shortfalls, mut kept_peers } = blockers;
     let dead_learners = context.diagnosis.finding(Code::DeadLearner);
     let with_dead_learner: BTreeSet<RegionId> =
         dead_learners.into_iter().flat_map(|other| &other.regions).copied().collect();

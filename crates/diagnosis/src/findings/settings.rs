@@ -1,20 +1,20 @@
 //! The causes and cures for settings and schedulers that hold PD back.
 
-use sim::ScheduleConfig;
 use sim::health::{Code, Facts, HealthFinding};
 use text::{Lang, text};
 
 use super::{ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
+use crate::cure::settings::SchedulingSetting;
 
 pub(super) fn explain_halted_scheduling() -> Explanation {
-    let resume = PlannedCommand::SetConfig("halt-scheduling", false.to_string());
+    let resume = PlannedCommand::SetConfig(SchedulingSetting::Halt);
     Explanation::new(Prognosis::Stays).cured_by([resume])
 }
 
 pub(super) fn explain_zero_limits(context: ExplainContext<'_>) -> Explanation {
-    let restore = |(name, default): (_, u64)| PlannedCommand::SetConfig(name, default.to_string());
-    Explanation::new(Prognosis::Stays).cured_by(zero_limits(context.facts).map(restore))
+    let restore = zero_limits(context.facts).map(PlannedCommand::SetConfig);
+    Explanation::new(Prognosis::Stays).cured_by(restore)
 }
 
 /// Advises removing the evict-leader scheduler, except from slow stores, where it is itself the
@@ -48,19 +48,27 @@ pub(super) fn explain_evict_leader(
     explanation.cured_by(removals)
 }
 
-/// The names of the schedule limits that are 0, each with PD's default.
-pub(super) fn zero_limits(facts: &Facts<'_>) -> impl Iterator<Item = (&'static str, u64)> {
+/// The schedule limits that are 0.
+pub(super) fn zero_limits(facts: &Facts<'_>) -> impl Iterator<Item = SchedulingSetting> {
     let given = &facts.scheduling;
-    let default = ScheduleConfig::default();
     let limits = [
-        ("leader-schedule-limit", given.leader_limit, default.leader_schedule_limit),
-        ("region-schedule-limit", given.region_limit, default.region_schedule_limit),
-        ("replica-schedule-limit", given.replica_limit, default.replica_schedule_limit),
+        (SchedulingSetting::LeaderLimit, given.leader_limit),
+        (SchedulingSetting::RegionLimit, given.region_limit),
+        (SchedulingSetting::ReplicaLimit, given.replica_limit),
     ];
-    limits
-        .into_iter()
-        .filter(|(_, limit, _)| *limit == Some(0))
-        .map(|(name, _, default)| (name, default))
+    limits.into_iter().filter(|(_, limit)| *limit == Some(0)).map(|(setting, _)| setting)
+}
+
+/// The steps that let PD add and remove replicas again, if settings keep it from that.
+pub(super) fn unblocking_steps(facts: &Facts<'_>) -> Vec<PlannedCommand> {
+    let mut steps = Vec::new();
+    if facts.scheduling.is_halted == Some(true) {
+        steps.push(PlannedCommand::SetConfig(SchedulingSetting::Halt));
+    }
+    if facts.scheduling.replica_limit == Some(0) {
+        steps.push(PlannedCommand::SetConfig(SchedulingSetting::ReplicaLimit));
+    }
+    steps
 }
 
 /// A sentence on the setting that keeps PD from adding and removing replicas, if one does.

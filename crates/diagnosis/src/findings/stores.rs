@@ -13,9 +13,9 @@ use sim::{RegionId, StoreId, TableId};
 use text::{short_list, text};
 
 use super::placement::PlacementBlockers;
-use super::{ExplainContext, Explanation, Prognosis, bugs, replicas, settings};
+use super::{ExplainContext, Explanation, Prognosis, bugs, give_up, replicas, settings};
 use crate::before;
-use crate::cure::commands::{NewStore, PlannedCommand};
+use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
@@ -49,32 +49,8 @@ pub(super) fn explain_down_stores(
     }
     explanation.cured_if_lost(
         observation.stores.clone(),
-        super::lost_nodes::lost_stores_cure(context, &observation.stores),
+        give_up::drain_steps(snapshot, facts, &observation.stores),
     )
-}
-
-/// The steps that add the stores that PD needs to replace the replicas of the `lost` ones: those
-/// that the placement rules ask for, and more if the remaining disks are too small.
-pub(super) fn scale_out_to_replace(
-    context: ExplainContext<'_>,
-    lost: &[StoreId],
-) -> Vec<PlannedCommand> {
-    let ExplainContext { snapshot, facts, .. } = context;
-    let mut new_stores =
-        PlacementBlockers::check_regions(facts, regions_on(facts, lost)).new_stores(facts);
-
-    // Add stores for space, as far as those planned for the rules do not provide it.
-    for group in before::capacity_by_group(snapshot, facts, lost) {
-        let engine = group.example.engine;
-        let planned = new_stores.iter().filter(|store| store.engine == engine).count();
-        // If replicas have to stay in their zone, the new stores need its label.
-        let labels =
-            group.example.labels.iter().filter(|(key, _)| Some(*key) == group.label.as_ref());
-        let labels = labels.map(|(key, value)| (key.clone(), value.clone())).collect();
-        let missing = group.stores_lacking().saturating_sub(planned);
-        new_stores.extend(std::iter::repeat_n(NewStore { engine, labels }, missing));
-    }
-    PlannedCommand::scale_out(snapshot, new_stores)
 }
 
 /// A sentence that names the tables whose only TiFlash replicas are on the stores that are down.

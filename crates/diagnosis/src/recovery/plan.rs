@@ -12,6 +12,7 @@ use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
+use crate::cure::deploy::is_kubernetes;
 use crate::recovery::bring_back::{BringBack, NoSetReason, ShortagePatterns};
 use crate::recovery::tables::{self, OutsideLoss, TableLoss};
 use crate::recovery::tolerance::{self, FailureLevel};
@@ -23,6 +24,9 @@ use cluster_files::{Problem, Snapshot};
 pub struct FailurePlan {
     /// The recovery that gives up the failed stores.
     pub recovery: RecoveryAssessment,
+    /// Whether the release has no such recovery, and tikv-ctl can repair the surviving stores
+    /// instead. That takes a voter in each Region, and access to the stopped stores' directories.
+    pub can_repair_offline: bool,
     /// How many TiKV stores are in service after it.
     tikv_left: u64,
     /// The same for TiFlash.
@@ -155,6 +159,7 @@ impl FailurePlan {
             outside_tables,
             recovery,
             // The rest is filled in below.
+            can_repair_offline: false,
             may_return: Vec::new(),
             regions: RegionCounts::default(),
             majority_lost: Vec::new(),
@@ -175,6 +180,10 @@ impl FailurePlan {
         }
         plan.sort_region_lists();
         plan.find_stores_to_bring_back(snapshot, &facts, &shortages);
+        plan.can_repair_offline = plan.recovery.obstacles == [RecoveryObstacle::NoRecovery]
+            && facts.knows_regions
+            && plan.all_voters_lost.is_empty()
+            && !is_kubernetes(snapshot);
         plan
     }
 

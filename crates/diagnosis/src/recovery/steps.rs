@@ -1,19 +1,19 @@
-//! Turns a recovery plan into commands: the unsafe recovery itself, the repairs that have to follow
-//! it, and the alternative of starting failed stores again.
+//! Turns a recovery plan into commands: the repairs of tables that have to follow a recovery, and
+//! the alternative of starting failed stores again. [`give_up`] has the recovery itself.
 
 use std::collections::BTreeMap;
 
 use sim::event::RecoveryStage;
 use sim::health::RecoveryFacts;
-use sim::health::recovery::RecoveryStep;
 use sim::sorted::StableSort;
 use sim::store::Engine;
-use sim::{Release, StoreId, TableId};
+use sim::{StoreId, TableId};
 
 use crate::cure::commands::{NamedTable, PlannedCommand};
-use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::deploy::DeployTask;
 use crate::cure::waits::StepWait;
-use crate::findings::{bugs, lost_nodes, placement};
+use crate::findings::Cure;
+use crate::findings::give_up::{self, required_upgrade};
 use crate::recovery::simulation::Chance;
 use crate::recovery::tiflash::TiflashResets;
 use crate::{FailurePlan, Forecast, RecoveryProgress};
@@ -40,92 +40,28 @@ impl PlannedCommand {
             );
         }
 
-        let is_impossible = plan.recovery.steps.is_empty()
-            || forecast.is_some_and(|forecast| forecast.fails == Chance::Always);
-        if is_impossible {
+        // No release that needs an offline repair is simulated, so a forecast is of another one.
+        let forecast = if plan.can_repair_offline { None } else { forecast };
+        let is_possible = !plan.recovery.steps.is_empty() || plan.can_repair_offline;
+        if !is_possible || forecast.is_some_and(|forecast| forecast.fails == Chance::Always) {
             return Vec::new();
         }
-        let earlier = RecoveryProgress::facts(snapshot);
-        let mut steps = PlannedCommand::until_recovered(snapshot, plan, earlier.as_ref());
-
-        // If the forecast says that the recovery may fail, warn just before its first command. If
-        // the steps include an upgrade, the forecast is for the old release and does not apply.
-        let is_upgraded = required_upgrade(snapshot, earlier.as_ref()).is_some();
-        if !is_upgraded
-            && let Some(risk) = forecast.and_then(|forecast| forecast.failure_risk(snapshot))
-        {
-            let first = steps.iter().position(PlannedCommand::gives_up_stores).unwrap_or(0);
-            steps.insert(first, PlannedCommand::MayFail(risk));
-        }
-
-        // Replace the lost nodes. With TiUP, they were removed before the upgrade already.
-        let scale_out = PlannedCommand::scale_out(
-            snapshot,
-            placement::stores_needed_after_recovery(snapshot, plan),
-        );
-        let (scale_out, removal) = if is_upgraded && !is_kubernetes(snapshot) {
-            (scale_out, Vec::new())
-        } else {
-            lost_nodes::replacement_steps(snapshot, &plan.given_up(), scale_out)
-        };
-        steps.extend(scale_out);
-        steps.extend(table_repair_steps(snapshot, plan, forecast));
-        steps.extend(removal);
-        steps
-    }
-
-    /// The steps up to the end of the recovery itself. If an `earlier` recovery has failed because
-    /// of a bug, they begin with an upgrade.
-    pub(crate) fn until_recovered(
-        snapshot: &Snapshot,
-        plan: &FailurePlan,
-        earlier: Option<&RecoveryFacts>,
-    ) -> Vec<PlannedCommand> {
-        let mut steps = Vec::new();
-        // The recovery waits for every store that it does not give up, so these must run first.
-        if !plan.assumed_to_return.is_empty() {
-            steps.extend(PlannedCommand::start_stores(snapshot, &plan.assumed_to_return));
-        }
-
-        // The wait looks for PD's words for the end of a recovery, which depend on the release.
-        let mut await_recovery = PlannedCommand::await_recovery(snapshot);
-        if let Some(release) = required_upgrade(snapshot, earlier) {
-            steps.extend(lost_nodes::steps_before_upgrade(snapshot, &plan.given_up()));
-            steps.push(DeployTask::Upgrade(release).into_step(snapshot));
-            await_recovery = PlannedCommand::AwaitRecovery(release.behaviors().show_words);
-        }
-
-        for step in &plan.recovery.steps {
-            let command = match step {
-                RecoveryStep::CancelDelete(store) => {
-                    steps.push(PlannedCommand::cancel_delete(snapshot, *store));
-                    continue;
-                }
-                RecoveryStep::RemoveFailedStores(stores) => {
-                    PlannedCommand::RemoveFailedStores(stores.clone())
-                }
-                RecoveryStep::AutoDetect => PlannedCommand::AutoDetect,
-            };
-            // PD does not cancel running operators, so look at them before the first recovery.
-            if !steps.contains(&PlannedCommand::ShowOperators) {
-                steps.push(PlannedCommand::ShowOperators);
-            }
-            steps.extend([command, await_recovery.clone()]);
-        }
-        steps
+        give_up::recovery_steps(snapshot, &crate::facts::from_snapshot(snapshot), plan, forecast)
     }
 }
 
-/// The release to upgrade to, if a bug has made the `earlier` recovery fail.
-pub(super) fn required_upgrade(
+/// The `steps` of [`PlannedCommand::for_recovery`] as a cure.
+pub(crate) fn recovery_as_cure(
     snapshot: &Snapshot,
-    earlier: Option<&RecoveryFacts>,
-) -> Option<Release> {
-    // The bug in `--auto-detect` is known in advance, without an earlier failure.
-    if bugs::auto_detect_fails(snapshot) {
-        return Some(Release::V6_5_11);
+    plan: &FailurePlan,
+    steps: &[PlannedCommand],
+) -> Cure {
+    let recovers = steps.iter().any(PlannedCommand::gives_up_stores);
+    Cure {
+        gives_up: if recovers { plan.given_up() } else { Vec::new() },
+        is_retry: recovers && is_retry(snapshot, plan),
+        steps: steps.to_vec(),
     }
-    bugs::bug_in_recovery(snapshot, earlier)?.upgrade_target(snapshot)
 }
 
 /// The step that says how to go on after a failed recovery; `None` unless one has failed and these
@@ -151,12 +87,13 @@ pub(crate) fn is_retry(snapshot: &Snapshot, plan: &FailurePlan) -> bool {
 
 /// The SQL that follows a recovery: it repairs TiFlash replicas, and checks the tables that had a
 /// Region without a majority.
-fn table_repair_steps(
+pub(crate) fn table_repair_steps(
     snapshot: &Snapshot,
     plan: &FailurePlan,
+    earlier: Option<&RecoveryFacts>,
     forecast: Option<&Forecast>,
 ) -> Vec<PlannedCommand> {
-    let mut steps = tiflash_repair_steps(snapshot, plan, forecast);
+    let mut steps = tiflash_repair_steps(snapshot, plan, earlier, forecast);
     let affected_tables = plan.tables.iter().filter(|table| table.hit > 0).map(|table| table.id);
     steps.extend(check_table_steps(snapshot, affected_tables));
 
@@ -182,10 +119,11 @@ fn check_table_steps(
 fn tiflash_repair_steps(
     snapshot: &Snapshot,
     plan: &FailurePlan,
+    earlier: Option<&RecoveryFacts>,
     forecast: Option<&Forecast>,
 ) -> Vec<PlannedCommand> {
     let stores_left = plan.stores_left(Engine::TiFlash);
-    let resets = TiflashResets::new(snapshot, plan, forecast);
+    let resets = TiflashResets::new(snapshot, plan, earlier, forecast);
     let with_replicas = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| **wanted > 0);
     // Without any TiFlash store left, every table has to give up its replicas.
     let (to_reset, others): (Vec<NamedTable>, Vec<NamedTable>) =

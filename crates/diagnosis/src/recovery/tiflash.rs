@@ -4,14 +4,13 @@
 use std::collections::BTreeSet;
 
 use sim::TableId;
+use sim::health::RecoveryFacts;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 
-use crate::findings::bugs;
 use crate::recovery::simulation::TiflashRepair;
-use crate::recovery::steps;
 use crate::recovery::tables::TableIds;
-use crate::{FailurePlan, Forecast, RecoveryProgress};
+use crate::{FailurePlan, Forecast};
 use cluster_files::Snapshot;
 
 /// The tables to reset after the planned recovery.
@@ -30,6 +29,7 @@ impl TiflashResets {
     pub(crate) fn new(
         snapshot: &Snapshot,
         plan: &FailurePlan,
+        earlier: Option<&RecoveryFacts>,
         forecast: Option<&Forecast>,
     ) -> TiflashResets {
         // The forecast can rule a reset out only if the cluster's release is known, and PD lists
@@ -57,22 +57,17 @@ impl TiflashResets {
             }
         }
 
-        resets.assume_after_failed_recovery(snapshot);
+        if let Some(earlier) = earlier {
+            resets.assume_after_failed_recovery(snapshot, earlier);
+        }
         resets.assume_for_unidentified_tables(snapshot, &replicated);
         resets
     }
 
     /// Adds the tables whose learners an earlier recovery has destroyed already, which the forecast
-    /// does not know of. They need a reset only on a release that keeps destroyed learners as
-    /// members.
-    fn assume_after_failed_recovery(&mut self, snapshot: &Snapshot) {
-        let Some(earlier) = RecoveryProgress::facts(snapshot) else { return };
-        // The next recovery runs on the upgraded release, if an upgrade is needed.
-        let release = steps::required_upgrade(snapshot, Some(&earlier)).or(snapshot.release());
-        if !release.is_some_and(|release| bugs::DEAD_LEARNERS.is_in_release(release)) {
-            return;
-        }
-
+    /// does not know of. No release removes those learners, and the next recovery replaces PD's
+    /// account of them, so no later diagnosis could tell.
+    fn assume_after_failed_recovery(&mut self, snapshot: &Snapshot, earlier: &RecoveryFacts) {
         let ids = TableIds::from_snapshot(snapshot);
         let damaged_regions = snapshot
             .regions_with_ranges()

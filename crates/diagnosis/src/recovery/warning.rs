@@ -98,7 +98,7 @@ impl PlanWarning {
 
     /// The reasons why no recovery command is given although Regions have lost their majority.
     pub fn blocking_recovery(plan: &FailurePlan) -> Vec<PlanWarning> {
-        if plan.regions.lost() == 0 {
+        if plan.regions.lost() == 0 || plan.can_repair_offline {
             return Vec::new();
         }
         plan.recovery.obstacles.iter().cloned().map(PlanWarning::Obstacle).collect()

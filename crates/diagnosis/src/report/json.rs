@@ -125,7 +125,7 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
 }
 
 /// A cure: the stores that it gives up, and its steps. A manual step has no `command`, and only a
-/// wait has `until`, the answer that ends it.
+/// wait has `until`, the answer that ends it, and a deadline.
 fn cure_json(cure: &Cure, lang: Lang) -> Value {
     let step = |step: &PlannedCommand| {
         json!({
@@ -133,6 +133,8 @@ fn cure_json(cure: &Cure, lang: Lang) -> Value {
             "command": Some(step.command()).filter(|command| !command.is_empty()),
             "note": step.note(lang),
             "until": step.until().map(|until| until.text(lang)),
+            "timeout_minutes": step.deadline().map(|deadline| deadline.minutes),
+            "if_late": step.deadline().map(|deadline| deadline.text(lang)),
         })
     };
     let steps = Value::from_iter(cure.steps.iter().map(step));

@@ -93,6 +93,7 @@ impl<'a> Report<'a> {
             diagnosis: &diagnosis,
             plan: &plan,
             recovery_steps: &recovery_steps,
+            forecast: forecasts.first(),
             lang,
         };
         let findings = order_by_cause(

@@ -524,7 +524,9 @@ impl SectionBuilder<'_> {
             return lang.text("report-recovery-withheld").to_owned();
         }
 
-        let command = match steps.iter().find(|step| step.gives_up_stores()) {
+        let command = match steps.iter().find(|step| step.is_recovery()) {
+            // Each surviving store has a command line of its own.
+            Some(PlannedCommand::RepairOffline { .. }) => "tikv-ctl unsafe-recover".to_owned(),
             Some(step) => step.command(),
             None => "unsafe remove-failed-stores".to_owned(),
         };
@@ -641,7 +643,10 @@ impl SectionBuilder<'_> {
         let simulated_repairs = tiflash_repairs(self.forecasts);
         let resets = match plan.regions.lost() {
             0 => TiflashResets::default(),
-            _ => TiflashResets::new(snapshot, plan, self.forecasts.first()),
+            _ => {
+                let earlier = RecoveryProgress::facts(snapshot);
+                TiflashResets::new(snapshot, plan, earlier.as_ref(), self.forecasts.first())
+            }
         };
         let assumed: Vec<_> = resets.assumed.into_iter().collect();
         if !assumed.is_empty() {

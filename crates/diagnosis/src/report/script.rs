@@ -1,7 +1,7 @@
 //! Writes a *cure*, the steps that end a finding, as a Bash script. The script waits where the cure
 //! waits, and stops at the first failure with its reason. It runs only commands that the tests run
-//! against a simulated cluster, and shows the others. Its functions (`step`, `run`, `expect`,
-//! `await`, `confirm`, `sql`, `stop`) are defined in `script.sh`.
+//! against a simulated cluster, and shows the others. Its functions (`need`, `step`, `run`,
+//! `expect`, `check`, `await`, `confirm`, `sql`, `stop`) are defined in `script.sh`.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,8 @@ use crate::cure::waits::ExpectedAnswer;
 use crate::findings::Cure;
 
 /// The variables of `script.sh` that hold its messages, with the keys of those.
-const MESSAGES: [(&str, &str); 7] = [
+const MESSAGES: [(&str, &str); 8] = [
+    ("missing", "script-missing"),
     ("stopped", "script-stopped"),
     ("declined", "script-declined"),
     ("failed", "script-failed"),
@@ -50,7 +51,7 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
 }
 
 /// The script's lines that stop it before its first step, rather than halfway through the cure, if
-/// the operator has not replaced a placeholder or not set a variable that a command needs.
+/// a placeholder is left, or a variable or a program that a command needs is missing.
 fn startup_checks(cure: &Cure, lang: Lang) -> Vec<String> {
     let mut lines = Vec::new();
     let executed: Vec<_> = cure.steps.iter().filter(|step| is_run_by_script(step)).collect();
@@ -70,12 +71,26 @@ fn startup_checks(cure: &Cure, lang: Lang) -> Vec<String> {
 
     // `${NAME:?}` ends the script if the variable is unset or empty.
     if executed.iter().any(|step| step.command().starts_with("pd-ctl")) {
-        lines.push(": \"${PD_CTL:?}\"".to_owned());
+        lines.push("need \"${PD_CTL:?}\"".to_owned());
     }
     if executed.iter().any(|step| step.tool() == StepTool::Sql) {
-        lines.push(": \"${MYSQL:?}\"".to_owned());
+        lines.push("need \"${MYSQL:?}\"".to_owned());
     }
+    let programs: BTreeSet<_> = executed.iter().flat_map(|step| programs(step)).collect();
+    lines.extend(programs.into_iter().map(|program| format!("need {program}")));
     lines
+}
+
+/// The programs that a step runs, apart from pd-ctl and the SQL client.
+fn programs(step: &PlannedCommand) -> Vec<&'static str> {
+    let command = step.command();
+    let mut programs = vec!["curl", "pd-recover", "tikv-ctl", "tiup"];
+    programs.retain(|program| command.split(' ').next() == Some(program));
+    // pd-ctl runs jq too. Without it, it prints an error and ends with the status 0.
+    if command.contains("--jq=") || command.contains("| jq ") {
+        programs.push("jq");
+    }
+    programs
 }
 
 /// The script's lines for consecutive steps of one kind, with the confirmations around them.
@@ -98,8 +113,8 @@ fn group_lines(steps: &[PlannedCommand], lang: Lang) -> Vec<String> {
     for step in steps {
         lines.extend(step_lines(step, lang));
     }
-    // The operator has to look for dead machines in the output.
-    if first.task() == Some(&DeployTask::CheckTopology) {
+    // The operator has to look for lost nodes in the output.
+    if matches!(first.task(), Some(DeployTask::CheckTopology | DeployTask::FindLost)) {
         lines.push(confirm("script-go-on"));
     }
     lines
@@ -112,22 +127,25 @@ fn step_lines(step: &PlannedCommand, lang: Lang) -> Vec<String> {
         command = format!("sql {}", shell_quote(&command));
     }
 
+    if let PlannedCommand::Check(check) = step {
+        return vec![
+            format!("query() {{ {command}; }}"),
+            format!("check {}", answer_pattern(check.expected())),
+        ];
+    }
+
     // A wait repeats its query until the answer matches. A second pattern means failure.
-    if let Some(until) = step.until() {
-        let mut patterns = shell_quote(match until {
-            ExpectedAnswer::True => "^true$",
-            ExpectedAnswer::Row => ".",
-            ExpectedAnswer::Says(words) => words,
-        });
+    if let (Some(until), Some(deadline)) = (step.until(), step.deadline()) {
+        let mut patterns = answer_pattern(until);
         // A recovery has failed if PD says so, with or without a capital depending on the release.
         // "No on-going recovery" is a failure too: PD has a new leader, which has forgotten it.
         if matches!(step, PlannedCommand::AwaitRecovery(_)) {
             patterns += " 'recovery [Ff]ailed|No on-going recovery'";
         }
-        let (minutes, pause_s) = step.timeout_and_interval();
         return vec![
             format!("query() {{ {command}; }}"),
-            format!("await {minutes} {pause_s} {patterns}"),
+            format!("if_late={}", shell_quote(&deadline.text(lang))),
+            format!("await {} {} {patterns}", deadline.minutes, deadline.interval_s),
         ];
     }
 
@@ -136,6 +154,8 @@ fn step_lines(step: &PlannedCommand, lang: Lang) -> Vec<String> {
     } else if matches!(step.task(), Some(DeployTask::Remove { .. })) {
         // The removal fails if the nodes are gone already, so the operator may go on.
         format!("{command} || confirm {}", shell_quote(lang.text("script-removed-already")))
+    } else if matches!(step.task(), Some(DeployTask::Disable(_) | DeployTask::StopLost(_))) {
+        format!("{command} || confirm {}", shell_quote(lang.text("script-unreachable")))
     } else if command.starts_with("echo ") {
         // The command is redirected to a file, which would also catch what `run` prints.
         format!("{command} || stop \"$failed\"")
@@ -145,17 +165,30 @@ fn step_lines(step: &PlannedCommand, lang: Lang) -> Vec<String> {
     vec![line]
 }
 
+/// The quoted pattern for the answer that ends a wait or passes a check.
+fn answer_pattern(answer: ExpectedAnswer) -> String {
+    shell_quote(match answer {
+        ExpectedAnswer::True => "^true$",
+        ExpectedAnswer::Row => ".",
+        ExpectedAnswer::Says(words) => words,
+    })
+}
+
 /// The pattern that a step's output must match, for a tool whose exit status does not show failure.
 fn expected_output(step: &PlannedCommand) -> Option<&'static str> {
     use PlannedCommand as Step;
     if matches!(step, Step::FindRegion(_)) {
-        // The Region may be deleted from PD afterwards only if the store does not have it.
-        Some("NOT_FOUND|NotFound|Tombstone")
+        // The Region may be deleted from PD afterwards only if the store does not have it. For a
+        // destroyed replica, tikv-ctl prints an empty list, and in old releases nothing.
+        Some(r#"NOT_FOUND|NotFound|Tombstone|"region_infos": \{\}|^$"#)
     } else if matches!(step, Step::RecoverPd(_)) {
         Some("recover success")
     } else if matches!(step, Step::DeleteStore(_)) {
-        // TiUP's scale-in may have drained the store already.
-        Some("Success!|has been removed")
+        // TiUP's scale-in, or freeing the address, may have deleted the store already.
+        Some("Success!|has been removed|physically destroyed|ErrStoreNotFound")
+    } else if matches!(step, Step::RemoveTombstones) {
+        // PD names the Tombstones that it keeps. The check that follows tells if that matters.
+        Some("Success!|failed stores")
     } else if step.command().starts_with("pd-ctl") && *step != Step::ShowOperators {
         Some("Success!")
     } else {
@@ -165,12 +198,12 @@ fn expected_output(step: &PlannedCommand) -> Option<&'static str> {
 
 /// Whether the script runs a step itself, rather than showing it. Steps that the simulation cannot
 /// test are only shown: it has no indexes, log files or Kubernetes. An offline repair is typed on
-/// other machines.
+/// other machines, and only the operator knows whether an address has to be freed.
 fn is_run_by_script(step: &PlannedCommand) -> bool {
-    use PlannedCommand::{ByHand, CheckTable, RepairOffline, SaveOutput};
-    let is_shown =
-        matches!(step, ByHand { .. } | CheckTable(_) | RepairOffline { .. } | SaveOutput(_))
-            || (step.is_for_tidb_operator() && !step.is_wait());
+    use PlannedCommand::{ByHand, CheckTable, FreeAddress, RepairOffline, SaveOutput};
+    let is_shown = matches!(step, ByHand { .. } | CheckTable(_) | SaveOutput(_))
+        || matches!(step, FreeAddress(_) | RepairOffline { .. })
+        || (step.is_for_tidb_operator() && !step.is_wait());
     step.tool() != StepTool::Manual && !is_shown
 }
 

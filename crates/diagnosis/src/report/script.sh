@@ -7,11 +7,22 @@
 set -euo pipefail
 
 # TEXTS
+if_late=
 
+# need COMMAND: ends the script unless the program in the first word is installed.
+need() {
+    local program
+    read -r program _ <<<"$1"
+    type -P "$program" >/dev/null && return
+    printf '%s %s\n' "$missing" "$program" >&2
+    exit 64
+}
+
+# pd-ctl adds its input to its arguments unless that is a terminal or /dev/null.
 client() {
     local -a words
     read -ra words <<<"$1"
-    command "${words[@]}" "${@:2}"
+    command "${words[@]}" "${@:2}" </dev/null
 }
 pd-ctl() { client "$PD_CTL" "$@"; }
 sql() { client "$MYSQL" --skip-column-names --execute "$1"; }
@@ -46,13 +57,21 @@ expect() {
     [[ $answer =~ $1 ]] || stop "$unexpected"
 }
 
+# check PATTERN: stops unless the answer of `query` has PATTERN.
+check() {
+    local answer
+    answer=$(query) || :
+    printf '%s\n' "$answer"
+    [[ $answer =~ $1 ]] || stop "$unexpected"
+}
+
 # await MINUTES SECONDS PATTERN [FAILURE]: repeats `query` every SECONDS until its answer has
-# PATTERN. It stops after MINUTES, or at an answer with FAILURE.
+# PATTERN. It stops after MINUTES with the advice `if_late`, or at an answer with FAILURE.
 await() {
     local answer waited=0 deadline=$((60 * ${WAIT_MINUTES:-$1}))
     until answer=$(query) || :; [[ $answer =~ $3 ]]; do
         [[ -z ${4:-} || ! $answer =~ $4 ]] || stop "$answer"$'\n'"$not_recovered"
-        ((waited < deadline)) || stop "$answer"$'\n'"$too_late"
+        ((waited < deadline)) || stop "$answer"$'\n'"$too_late"$'\n'"$if_late"
         printf '%s: %s/%s s\n' "$waiting" "$waited" "$deadline"
         sleep "$2"
         waited=$((waited + $2))

@@ -33,6 +33,8 @@ fn add_stores(snapshot: &mut Snapshot, cluster: &Cluster) {
     // Cures look bugs up by the stores' version, so give the release that behaves most alike.
     let version = Release::closest_to_behaviors(&cluster.behaviors()).name();
     for (id, record) in cluster.pd().stores() {
+        // A new store has no size until its first heartbeat, which must not count as a full disk.
+        let space = if record.space.capacity_mib > 0 { Some(record.space) } else { None };
         let store = Store {
             status: Some(record.status(cluster.now())),
             version: version.to_owned(),
@@ -40,7 +42,7 @@ fn add_stores(snapshot: &mut Snapshot, cluster: &Cluster) {
             is_destroyed: record.physically_destroyed,
             region_count: Some(record.region_count),
             has_labels: true,
-            space: Some(record.space),
+            space,
             ..Store::new(record.meta.clone())
         };
         snapshot.stores.insert(*id, store);

@@ -22,7 +22,7 @@ pub use advisor::{Advice, Advisor};
 
 use crate::FailurePlan;
 use crate::cure::commands::PlannedCommand;
-use crate::findings::{CodeTraits, Cure, ExplainContext, Finding, order_by_cause};
+use crate::findings::{CodeTraits, Cure, ExplainContext, Finding, give_up, order_by_cause};
 
 /// A cure that a simulated cluster can carry out now.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -105,10 +105,7 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
 fn findings_with_cures(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
     // An unsafe recovery is among the cures for a lost majority, so work out its steps first.
     let plan = FailurePlan::new(snapshot, Some(&facts.failed_stores()));
-    let mut recovery_steps = Vec::new();
-    if !plan.recovery.steps.is_empty() {
-        recovery_steps = PlannedCommand::until_recovered(snapshot, &plan, facts.recovery.as_ref());
-    }
+    let recovery_steps = give_up::steps_until_recovered(snapshot, facts, &plan);
 
     let diagnosis = Diagnosis::from_facts(facts);
     // Only the cures' commands are used, so the language does not matter.
@@ -118,6 +115,7 @@ fn findings_with_cures(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
         diagnosis: &diagnosis,
         plan: &plan,
         recovery_steps: &recovery_steps,
+        forecast: None,
         lang: Lang::En,
     };
     let serious =

@@ -7,12 +7,13 @@ use sim::command::MachineCommand;
 use sim::disk::GIB;
 use sim::fault::{Fault, Links, Node};
 use sim::sorted::{SortedMap, SortedSet};
+use sim::tiup::node_id;
 use sim::{Cluster, Command, StoreId, TableId};
 
 use super::StoppedStores;
 use crate::cure::commands::{NEW_HOST, PlannedCommand};
 use crate::cure::deploy::DeployTask;
-use crate::cure::play::StepTranslator;
+use crate::cure::play::{StepTranslator, Translation};
 use crate::cure::waits::StepWait;
 use crate::findings::Cure;
 
@@ -33,8 +34,12 @@ impl CureTranslator<'_> {
             return None;
         }
         let mut requests = Vec::new();
+        let mut stopped_by_cure: &[StoreId] = &[];
         for step in &cure.steps {
-            requests.extend(self.step_requests(step)?);
+            if let Some(DeployTask::Stop(stores)) = step.task() {
+                stopped_by_cure = stores;
+            }
+            requests.extend(self.step_requests(step, stopped_by_cure)?);
         }
         // Queries only show something, and neighboring steps may translate to the same request.
         requests.retain(|request| !matches!(request, Request::Query(_)));
@@ -43,22 +48,27 @@ impl CureTranslator<'_> {
     }
 
     /// The requests for one step; `None` if it cannot be carried out.
-    fn step_requests(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
+    fn step_requests(
+        &self,
+        step: &PlannedCommand,
+        stopped_by_cure: &[StoreId],
+    ) -> Option<Vec<Request>> {
         // Start and await only the stores that can return. A real operator finds that out by
         // trying.
         let returning = |stores: &[StoreId]| {
-            let stores: Vec<_> = stores.iter().copied().filter(|id| self.can_return(*id)).collect();
+            let can_start = |id: &StoreId| stopped_by_cure.contains(id) || self.can_return(*id);
+            let stores: Vec<_> = stores.iter().copied().filter(can_start).collect();
             if stores.is_empty() { None } else { Some(stores) }
         };
 
         if let Some(DeployTask::Start(stores)) = step.task() {
             let stores = returning(stores)?;
             let mut requests = self.mount_requests(&stores);
-            requests.extend(self.parse_step(&DeployTask::Start(stores).into_step(self.snapshot))?);
+            requests.extend(self.translate(&DeployTask::Start(stores).into_step(self.snapshot))?);
             return Some(requests);
         }
         if let PlannedCommand::Await(StepWait::Up(stores)) = step {
-            return self.parse_step(&StepWait::Up(returning(stores)?).into());
+            return self.translate(&StepWait::Up(returning(stores)?).into());
         }
         if let PlannedCommand::CheckNetwork(stores) = step {
             return Some(self.heal_requests(stores));
@@ -66,21 +76,36 @@ impl CureTranslator<'_> {
         if let PlannedCommand::FreeDisk(stores) = step {
             return stores.iter().map(|store| self.free_disk_request(*store)).collect();
         }
-        self.parse_step(step)
+        // A store that is given up keeps its node, so that its return can still be tried out.
+        if matches!(step.task(), Some(DeployTask::Remove { .. })) && !step.is_for_tidb_operator() {
+            return Some(Vec::new());
+        }
+        self.translate(step)
     }
 
-    /// Prints a step as console lines, and parses those into requests.
-    fn parse_step(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
+    /// The requests for a step as it stands; `None` if the cure cannot be played without it.
+    fn translate(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
         let table = |id: TableId| self.snapshot.table_names.get(&id).cloned();
+        let node = |id: StoreId| {
+            let meta = self.cluster.store(id)?.meta();
+            Some(node_id(meta.engine, &meta.address))
+        };
         // The hosts of a second scale-out must differ from those of the first.
         let is_taken =
             self.cluster.stores().any(|store| store.meta().address.starts_with(NEW_HOST));
         let unique_prefix = format!("{NEW_HOST}{}_", self.cluster.stores().count());
         let host_prefix = if is_taken { unique_prefix.as_str() } else { NEW_HOST };
-        let lines =
-            StepTranslator { snapshot: self.snapshot, simulated_table_name: &table, host_prefix }
-                .console_lines(step)?;
-        lines.iter().map(|line| ::commands::parse(line).ok()).collect()
+        let translator = StepTranslator {
+            snapshot: self.snapshot,
+            simulated_table_name: &table,
+            simulated_node: &node,
+            host_prefix,
+        };
+        match translator.translate(step).expect("the cure was made for this very cluster") {
+            Translation::Requests(requests) => Some(requests),
+            Translation::Skipped(_) => Some(Vec::new()),
+            Translation::Blocked(_) => None,
+        }
     }
 
     /// Whether a stopped store brings its replicas back when it is started.

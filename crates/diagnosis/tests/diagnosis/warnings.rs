@@ -122,7 +122,7 @@ fn what_no_return_can_mend_is_said() {
 }
 
 #[test]
-fn an_old_release_has_no_recovery_to_recommend() {
+fn an_old_release_is_repaired_offline() {
     let two_down = [("Down", 60), ("Down", 60), ("Up", 0), ("Up", 0)];
     for (version, has_recovery) in
         [("", true), ("8.5.2", true), ("8.5.2-nightly", true), ("5.4.0", false), ("4.0.14", false)]
@@ -135,11 +135,10 @@ fn an_old_release_has_no_recovery_to_recommend() {
         let warns = PlanWarning::all(&snapshot, &plan)
             .contains(&PlanWarning::Obstacle(RecoveryObstacle::NoRecovery));
         assert_eq!(warns, !has_recovery, "{version}");
-        assert_eq!(
-            !PlannedCommand::for_recovery(&snapshot, &plan, None).is_empty(),
-            has_recovery,
-            "{version}"
-        );
+        let steps = PlannedCommand::for_recovery(&snapshot, &plan, None);
+        let has_command = |words| steps.iter().any(|step| step.command().contains(words));
+        assert_eq!(has_command("unsafe remove-failed-stores"), has_recovery, "{version}");
+        assert_eq!(has_command("unsafe-recover remove-fail-stores"), !has_recovery, "{version}");
     }
 }
 

@@ -5,10 +5,10 @@
 use std::rc::Rc;
 
 use commands::Request;
-use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::simulated::{PlayableCure, StoppedStores, playable_cures};
 use sim::command::MachineCommand;
+use sim::file::{FileCommand, FileContent};
 use sim::health::Code;
 use sim::store::Engine;
 use sim::{Cluster, Command, Millis, PdCommand, StoreId};
@@ -114,19 +114,31 @@ fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Quick
 }
 
 /// The engine and the number of the stores that a cure begins by adding, or `None` if it does not
-/// begin with a scale-out. Steps that remove old nodes may come before the scale-out.
+/// begin with a scale-out.
 fn initial_scale_out(cure: &PlayableCure) -> Option<(Engine, u64)> {
-    let mut steps =
-        cure.steps.iter().filter(|step| !matches!(step.task(), Some(DeployTask::Remove { .. })));
     // A scale-out begins by describing the new stores.
-    let Some(PlannedCommand::DescribeStores(stores)) = steps.next() else { return None };
+    let Command::File(FileCommand::Write(_, file)) = main_command(cure) else { return None };
+    let FileContent::Topology(stores) = file.as_ref() else { return None };
     // A quick action adds stores of one engine, so only the first engine's are counted.
     let engine = stores[0].engine;
     let count = stores.iter().filter(|store| store.engine == engine).count();
     Some((engine, count as u64))
 }
 
-/// The button label and the action kind for a cure, chosen by the cure's first command.
+/// The first command of a cure, apart from the settings that it restores to prepare for the rest.
+fn main_command(cure: &PlayableCure) -> &Command {
+    let mut commands = cure.requests.iter().filter_map(|request| match request {
+        Request::Command(command) => Some(command),
+        Request::Query(_) | Request::Wait(_) => None,
+    });
+    let is_setting = |command: &&Command| {
+        matches!(command, Command::Pd(PdCommand::Set(_) | PdCommand::SetHaltScheduling(_)))
+    };
+    let main = commands.clone().find(|command| !is_setting(command));
+    main.or(commands.next()).expect("a cure has a command")
+}
+
+/// The button label and the action kind for a cure, chosen by its main command.
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
 fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, ActionKind) {
     let name = |ids: &[_]| zone_or_store_names(view, ids, lang);
@@ -135,12 +147,7 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         return (text!(lang, "choice-reload"), ActionKind::Switch);
     }
 
-    let mut commands = cure.requests.iter().filter_map(|request| match request {
-        Request::Command(command) => Some(command),
-        Request::Query(_) | Request::Wait(_) => None,
-    });
-    let first = commands.next().expect("a cure has a command");
-    match first {
+    match main_command(cure) {
         Command::Pd(PdCommand::StartPd) => (text!(lang, "choice-start-pd"), ActionKind::Pd),
         Command::StartStores(ids) => {
             (text!(lang, "choice-start", stores = name(ids)), ActionKind::Switch)
@@ -178,7 +185,8 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         Command::Pd(PdCommand::DeleteStore(_)) => {
             (text!(lang, "choice-give-up", stores = name(&cure.gives_up)), ActionKind::Scale)
         }
-        Command::Pd(PdCommand::RemoveFailedStores { .. }) => {
+        // An offline repair begins by marking the lost stores as destroyed.
+        Command::Pd(PdCommand::RemoveFailedStores { .. } | PdCommand::DestroyStore(_)) => {
             (text!(lang, "choice-recover"), ActionKind::Recovery)
         }
         _ => {

@@ -10,11 +10,10 @@ use sim::health::{Code, Health};
 use sim::store::StoreStatus;
 use text::{Lang, text};
 
-use crate::cure::commands::PlannedCommand;
 use crate::findings::Cure;
 use crate::recovery::bring_back::BringBack;
 use crate::recovery::simulation::Chance;
-use crate::recovery::steps::{is_retry, retry_step};
+use crate::recovery::steps::{is_retry, recovery_as_cure, retry_step};
 use crate::recovery::warning::PlanWarning;
 use crate::{MajorityVerdict, RecoveryProgress, Report};
 
@@ -127,11 +126,8 @@ pub fn bring_back_cures(report: &Report<'_>) -> Vec<Cure> {
 
 /// The recovery as a cure, or the checks that remain after it.
 pub fn recovery_cure(report: &Report<'_>) -> Option<Cure> {
-    let steps = report.recovery_steps.clone();
-    let recovers = steps.iter().any(PlannedCommand::gives_up_stores);
-    let gives_up = if recovers { report.plan.given_up() } else { Vec::new() };
-    let is_retry = recovers && is_retry(report.snapshot, &report.plan);
-    (!steps.is_empty()).then_some(Cure { gives_up, is_retry, steps })
+    let Report { snapshot, plan, recovery_steps: steps, .. } = report;
+    (!steps.is_empty()).then(|| recovery_as_cure(snapshot, plan, steps))
 }
 
 /// The stores that were named as failed although PD shows them as Up.

@@ -1,0 +1,93 @@
+//! The steps that stop and remove the nodes of lost stores. TiUP and Kubernetes know a node by its
+//! address, and act on whatever runs there. So PD is first asked whether that is a living store.
+
+use cluster_files::{Snapshot, Store};
+use sim::StoreId;
+use sim::store::{Engine, StoreStatus};
+
+use crate::cure::checks::StepCheck;
+use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::{DeployTask, is_kubernetes};
+
+/// The steps that keep the nodes of `lost` stores from running. systemd starts a node every 15 s,
+/// and after a reboot. With an empty disk, it would register as a new store as soon as the old one
+/// is a Tombstone. Kubernetes cannot stop a single Pod. TiUP: `system.service.tpl`.
+pub(crate) fn keep_stopped_steps(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<PlannedCommand> {
+    let mut steps = Vec::new();
+    if is_kubernetes(snapshot) {
+        return steps;
+    }
+    let deployed = deployed_stores(snapshot, lost);
+    if !deployed.is_empty() {
+        steps.push(StepCheck::addresses_unused(snapshot, &deployed, lost).into());
+    }
+
+    // TiUP tries all nodes of an engine, but after a dead machine no other engine. TiUP:
+    // `operation/action.go:Enable`, `Stop`.
+    for engine in [Engine::TiKv, Engine::TiFlash] {
+        let mut stores = deployed.clone();
+        stores.retain(|id| snapshot.stores[id].meta.engine == engine);
+        if !stores.is_empty() {
+            steps.push(DeployTask::Disable(stores.clone()).into_step(snapshot));
+            steps.push(DeployTask::StopLost(stores).into_step(snapshot));
+        }
+    }
+    if has_unlisted(snapshot, lost) {
+        steps.push(DeployTask::FindLost.into_step(snapshot));
+    }
+    steps
+}
+
+/// The steps that take `lost` stores and `members` of PD out of the deployment. The operator has to
+/// look for the nodes that the files do not name.
+pub(super) fn removal_steps(
+    snapshot: &Snapshot,
+    lost: &[StoreId],
+    members: Vec<String>,
+) -> Vec<PlannedCommand> {
+    let stores = deployed_stores(snapshot, lost);
+    let mut steps = Vec::new();
+    if !stores.is_empty() {
+        steps.push(StepCheck::addresses_unused(snapshot, &stores, lost).into());
+    }
+    if !stores.is_empty() || !members.is_empty() {
+        steps.push(DeployTask::Remove { stores, members }.into_step(snapshot));
+    }
+    if !is_kubernetes(snapshot) && has_unlisted(snapshot, lost) {
+        steps.push(DeployTask::CheckTopology.into_step(snapshot));
+    }
+    steps
+}
+
+/// Whether the files lack the address of one of the `lost` stores.
+fn has_unlisted(snapshot: &Snapshot, lost: &[StoreId]) -> bool {
+    lost.iter().any(|id| !snapshot.stores.contains_key(id))
+}
+
+/// Those of the `lost` stores that still have a node of their own, one for each address.
+fn deployed_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<StoreId> {
+    let mut deployed: Vec<&Store> = Vec::new();
+    for store in lost.iter().filter_map(|id| snapshot.stores.get(id)) {
+        let has_address = |other: &Store| {
+            !store.meta.address.is_empty() && other.meta.address == store.meta.address
+        };
+        let is_successor = |other: &Store| {
+            has_address(other)
+                && other.status != Some(StoreStatus::Tombstone)
+                && !lost.contains(&other.meta.id)
+        };
+        if !has_left_topology(snapshot, store)
+            && !snapshot.stores.values().any(is_successor)
+            && !deployed.iter().any(|other| has_address(other))
+        {
+            deployed.push(store);
+        }
+    }
+    deployed.into_iter().map(|store| store.meta.id).collect()
+}
+
+/// Whether `tiup cluster display` lists other stores of this one's engine, but not this one.
+fn has_left_topology(snapshot: &Snapshot, store: &Store) -> bool {
+    let is_listed = |other: &Store| other.meta.engine == store.meta.engine && other.node.is_some();
+    store.node.is_none() && snapshot.stores.values().any(is_listed)
+}

@@ -1,0 +1,294 @@
+//! The procedure that gives up stores, beside the troubles that could spoil it. The exam's two
+//! shifts try the same at random.
+
+use diagnosis::cure::checks::StepCheck;
+use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::play::{NotSimulated, StepTranslator, Translation, TranslationError};
+use diagnosis::cure::settings::SchedulingSetting;
+use diagnosis::cure::waits::StepWait;
+use diagnosis::report::lines;
+use scenario::Run;
+use sim::health::Code;
+use sim::store::StoreState;
+use sim::tiup::NodeSelector;
+use sim::{RegionId, Release, StoreId, TableId};
+use tests::console::type_line;
+use tests::exam::{self, truth};
+use tests::operator::{self, StepError};
+use tests::script::cluster_of;
+use view::Lang;
+
+const THREE: &str = "store 1,2,3 tikv; table db.t regions 2";
+const FOUR: &str = "store 1,2,3,4 tikv; table db.t regions 2";
+
+/// The cluster after some lines. Both have `; ` between their parts.
+fn after(cluster: &str, release: Release, lines: &str) -> Run {
+    let scenario = cluster_of("loss", &cluster.replace("; ", "\n"));
+    let mut run = Run::from_releases(scenario, &[release], None).expect("it can run");
+    type_all(&mut run, &format!("wait 15s; {lines}"));
+    run
+}
+
+fn type_all(run: &mut Run, lines: &str) {
+    for line in lines.split("; ") {
+        operator::enter(run, line).unwrap_or_else(|error| panic!("{error}"));
+    }
+}
+
+/// The steps of the finding's cure that gives up stores.
+fn cure_if_lost(run: &mut Run, code: Code) -> Vec<PlannedCommand> {
+    let (_, findings) = exam::diagnose(run);
+    let cures = findings.iter().filter(|finding| finding.code == code);
+    let cure = cures.flat_map(|finding| &finding.cures).find(|cure| !cure.gives_up.is_empty());
+    cure.unwrap_or_else(|| panic!("no such cure in {findings:#?}")).steps.clone()
+}
+
+/// The index of the first step whose command or note has these words.
+fn position(steps: &[PlannedCommand], words: &str) -> Option<usize> {
+    let has_words = |step: &PlannedCommand| {
+        step.command().contains(words) || step.note(Lang::En).contains(words)
+    };
+    steps.iter().position(has_words)
+}
+
+fn assert_in_order(steps: &[PlannedCommand], all_words: &[&str]) {
+    let mut rest = steps;
+    for words in all_words {
+        let index = position(rest, words).unwrap_or_else(|| panic!("no {words} in {steps:#?}"));
+        rest = &rest[index + 1..];
+    }
+}
+
+#[test]
+fn a_node_is_stopped_first_and_checked_just_before_it_is_destroyed() {
+    let hold = "pd-ctl config set replica-schedule-limit 0; pd-ctl config set halt-scheduling true";
+    let mut run = after(FOUR, Release::V8_5_8, &format!("{hold}; stop store 4; wait 40s"));
+    let steps = cure_if_lost(&mut run, Code::StoreDown);
+    let check = concat!(
+        r#"pd-ctl store --jq='[.stores[].store | select(.address == "tikv-4:20160") | "#,
+        r#"select(.state_name == "Up" or .id != 4)] == []'"#
+    );
+    assert_eq!(
+        steps.iter().map(PlannedCommand::command).collect::<Vec<_>>(),
+        [
+            check,
+            "tiup cluster disable CLUSTER_NAME -N tikv-4:20160",
+            "tiup cluster stop CLUSTER_NAME -N tikv-4:20160",
+            "pd-ctl config set halt-scheduling false",
+            "pd-ctl config set replica-schedule-limit 64",
+            "pd-ctl store delete 4",
+            r#"pd-ctl store --jq='all(.stores[].store; .id != 4 or .state_name == "Tombstone")'"#,
+            check,
+            "tiup cluster scale-in CLUSTER_NAME -N tikv-4:20160 --force",
+        ]
+    );
+
+    // Somebody starts the node with an empty disk while the cure is under way.
+    let (until_tombstone, removal) = steps.split_at(7);
+    assert_eq!(operator::follow(&mut run, until_tombstone), Ok(()));
+    type_all(&mut run, "lose disk of 4; start store 4; wait 20s");
+    let stopped = operator::follow(&mut run, removal);
+    assert!(matches!(stopped, Err(StepError::Failed { line, .. }) if line == check));
+}
+
+#[test]
+fn a_store_that_has_come_back_is_not_given_up() {
+    let mut run = after(FOUR, Release::V8_5_8, "stop store 4; wait 40s");
+    let steps = cure_if_lost(&mut run, Code::StoreDown);
+    type_all(&mut run, "start store 4; wait 20s");
+    assert!(operator::follow(&mut run, &steps[..1]).is_err());
+}
+
+#[test]
+fn the_node_of_a_new_store_at_a_lost_address_is_left_alone() {
+    let failed = "stop store 1,2,4; wait 30s; pd-ctl unsafe remove-failed-stores 1,2; wait 13m";
+    let cluster = "store 1,2,3,4,5 tikv; table db.t; \
+        region 10 table db.t rows .. leader 1 voters 1 2 3; \
+        region 20 before db.t leader 3 voters 3 4 5";
+    let reborn = "lose disk of 1; start store 1; wait 40s";
+    let mut run = after(cluster, Release::V8_5_8, &format!("{failed}; {reborn}"));
+    let steps = cure_if_lost(&mut run, Code::NoMajority);
+    assert_in_order(
+        &steps,
+        &["remove-failed-stores 1,2,4", "-N tikv-2:20160,tikv-4:20160 --force"],
+    );
+    assert_eq!(position(&steps, "tikv-1:20160"), None);
+}
+
+#[test]
+fn the_replacement_may_have_the_old_address() {
+    let mut run = after(THREE, Release::V7_5_7, "stop store 3; lose disk of 3; wait 40s");
+    for step in cure_if_lost(&mut run, Code::StoreDown) {
+        if matches!(step, PlannedCommand::FreeAddress(_) | PlannedCommand::DescribeStores(_)) {
+            type_all(&mut run, &step.command().replace("NEW_HOST_1", "tikv-3"));
+        } else {
+            assert_eq!(operator::follow(&mut run, &[step]), Ok(()));
+        }
+    }
+    let is_new = |store: &sim::raftstore::Store| store.meta().address == "tikv-3:20160";
+    assert!(operator::cluster(&run).stores().any(|store| store.is_running() && is_new(store)));
+}
+
+#[test]
+fn a_lost_zone_is_replaced_unless_enough_zones_are_left() {
+    let zones = "store 1,4 tikv zone z1; store 2,5 tikv zone z2; store 3,6 tikv zone z3";
+    let loss = "pd-ctl config set location-labels zone; wait 5m; stop store 1,4; wait 40s";
+    for (more, new_stores) in [("", 2), ("; store 7 tikv zone z4", 0)] {
+        let mut run = after(&format!("{zones}{more}; table db.t regions 4"), Release::V7_5_7, loss);
+        let steps = cure_if_lost(&mut run, Code::StoreDown);
+        let commands: String = steps.iter().map(PlannedCommand::command).collect();
+        assert_eq!(commands.matches(r#"{zone: "z1"}"#).count(), new_stores, "{commands}");
+    }
+}
+
+#[test]
+fn a_store_is_added_if_one_that_has_to_take_replicas_lacks_room() {
+    // Each Region of store 4 has only one other store to go to. Store 1 is not low on space yet.
+    let cluster = "store 1,2,3,4 tikv; table db.t regions 80";
+    let fill = "resize disk of 1 to 10GiB; fill disk of 1 to 75%; wait 15s; ";
+    for (before, is_added) in [("", false), (fill, true)] {
+        let mut run = after(cluster, Release::V8_5_8, &format!("{before}stop store 4; wait 40s"));
+        let steps = cure_if_lost(&mut run, Code::StoreDown);
+        assert_eq!(position(&steps, "cluster scale-out").is_some(), is_added, "{steps:#?}");
+    }
+}
+
+#[test]
+fn no_diagnosis_starts_the_stores_of_an_offline_repair() {
+    let mut run = after(THREE, Release::V5_4_3, "stop store 1,2; wait 40s");
+    let steps = cure_if_lost(&mut run, Code::NoMajority);
+    let input = operator::read(&operator::files(&mut run));
+    let report = exam::report(&input);
+    assert_eq!(report.recovery_steps, steps);
+    let plan: String = lines::plan(&report).iter().map(|line| format!("{line}\n")).collect();
+    assert!(plan.contains("LOST FOR GOOD: tikv-ctl unsafe-recover\n"), "{plan}");
+
+    // That holds from the first repair on, even if the cure is broken off.
+    let repair = position(&steps, "remove-fail-stores").expect("the cure has it");
+    assert_eq!(operator::follow(&mut run, &steps[..repair]), Ok(()));
+    for step in &steps[repair..] {
+        assert_eq!(operator::follow(&mut run, std::slice::from_ref(step)), Ok(()));
+        let (_, findings) = exam::diagnose(&mut run);
+        let cures = findings.iter().flat_map(|finding| &finding.cures);
+        for later in cures.flat_map(|cure| &cure.steps) {
+            if let Some(DeployTask::Start(stores)) = later.task() {
+                assert_eq!(stores, &[StoreId(3)], "after {step:?}");
+            }
+        }
+    }
+    type_all(&mut run, "wait 5m");
+    let cluster = operator::cluster(&run);
+    assert_eq!(cluster.pd().stores()[&StoreId(1)].state, StoreState::Tombstone);
+    assert!(cluster.tiup_nodes(&NodeSelector::All).iter().all(|node| node.id >= StoreId(3)));
+    assert!(truth::Service::from_cluster(cluster).is_whole);
+}
+
+#[test]
+fn the_next_recovery_resets_the_tiflash_replicas_that_an_earlier_one_destroyed() {
+    let cluster = "store 1,2,3,4,5 tikv; store 7 tiflash; table db.t tiflash 1 available; \
+        region 10 table db.t rows .. leader 1 voters 1 2 3 learners 7";
+    let loss = "load all 1/s; wait 15s; delay 1,2 3,4,5 3s; wait 5s; stop store 1,2; load off; \
+        heal; wait 40s; pd-ctl unsafe remove-failed-stores 1,2";
+    for (wait, code) in [("5m", Code::RecoveryHangs), ("13m", Code::NoMajority)] {
+        let mut run = after(cluster, Release::V8_5_0, &format!("{loss}; wait {wait}"));
+        let steps = cure_if_lost(&mut run, code);
+        let order = ["upgrade", "remove-failed-stores 1,2", "REPLICA 0", "REPLICA 1"];
+        assert_in_order(&steps, &order);
+    }
+}
+
+#[test]
+fn a_pod_is_replaced_only_after_its_store_is_a_tombstone() {
+    let cluster = "store 1 tikv address a-tikv-0.a-tikv-peer.db.svc:20160; store 2,3,4 tikv; \
+        table db.t regions 2";
+    let loss = "pd-ctl config set halt-scheduling true; stop store 1; pd-ctl store delete 1; \
+        wait 40s";
+    let steps = cure_if_lost(&mut after(cluster, Release::V8_5_8, loss), Code::StoreDown);
+    assert_in_order(&steps, &[r#"== "Tombstone""#, "no living store", "replace these Pods"]);
+}
+
+#[test]
+fn operator_v2_deletes_the_stores_itself() {
+    let cluster = "store 1 tikv address a-tikv-0.a-tikv-peer.db:20160; store 2,3 tikv; table db.t";
+    let mut run = after(cluster, Release::V8_5_8, "stop store 1; wait 40s");
+    let steps = cure_if_lost(&mut run, Code::StoreDown);
+    assert_in_order(&steps, &["no living store", "Delete the TiKV", r#"== "Tombstone""#]);
+    assert_eq!(steps.len(), 3, "Operator also adds the new store: {steps:#?}");
+
+    type_all(&mut run, "stop store 2; wait 40s");
+    let steps = cure_if_lost(&mut run, Code::NoMajority);
+    assert_in_order(&steps, &["`Retain`", "remove-failed-stores 1,2"]);
+    assert_eq!(position(&steps, "these Pods"), None);
+}
+
+#[test]
+fn the_wait_for_a_tombstone_ends_for_an_erased_store_and_has_a_next_step() {
+    let wait = PlannedCommand::from(StepWait::Tombstone(StoreId(4)));
+    let mut run = after(FOUR, Release::V8_5_8, "stop store 4; wait 40s");
+    assert_eq!(type_line(&mut run, &wait.command()).trim(), "false");
+    let erase = "pd-ctl store delete 4; wait until store 4 is Tombstone; wait 2m; \
+        pd-ctl store remove-tombstone";
+    type_all(&mut run, erase);
+    assert_eq!(type_line(&mut run, &wait.command()).trim(), "true");
+
+    let instruction = wait.instruction(Lang::En);
+    assert!(instruction.contains("Wait at most 24 hours. Then, or as soon as"), "{instruction}");
+}
+
+#[test]
+fn a_step_reaches_the_simulation_as_it_is_printed_or_says_why_not() {
+    let mut run = after(THREE, Release::V8_5_8, "wait 1s");
+    let snapshot = operator::read(&operator::files(&mut run));
+    let translator = StepTranslator {
+        snapshot: &snapshot,
+        simulated_table_name: &|id| snapshot.table_names.get(&id).cloned(),
+        simulated_node: &|id| Some(snapshot.stores.get(&id)?.meta.address.clone()),
+        host_prefix: "NEW_HOST_",
+    };
+    let store = StoreId(1);
+    let region = RegionId(10);
+    let task = |task: DeployTask| task.into_step(&snapshot);
+
+    for step in [
+        PlannedCommand::CancelDelete { store, has_command: false, is_kubernetes: false },
+        PlannedCommand::DeleteStore(store),
+        PlannedCommand::DestroyStore(store),
+        PlannedCommand::RemoveFailedStores(vec![store]),
+        PlannedCommand::AutoDetect,
+        PlannedCommand::DeleteMember(7),
+        PlannedCommand::DeleteTiflashRule(TableId(45)),
+        PlannedCommand::ForgetRegion { region, from_storage: true },
+        PlannedCommand::ForgetRegion { region, from_storage: false },
+        PlannedCommand::RemovePeer(region, store),
+        PlannedCommand::RemoveEvictLeader(Some(store)),
+        PlannedCommand::RemoveEvictLeader(None),
+        PlannedCommand::SetConfig(SchedulingSetting::RegionLimit),
+        PlannedCommand::RemoveTiflashReplicas("db.t".to_owned()),
+        PlannedCommand::RepairOffline { store, failed: vec![StoreId(2)], has_data_dir: true },
+        task(DeployTask::Remove { stores: vec![store], members: Vec::new() }),
+        task(DeployTask::Upgrade(Release::V8_5_8)),
+        task(DeployTask::RestartAll),
+    ] {
+        let line = step.command().replace("DATA_DIR_OF_STORE_1", "/tikv/1/data");
+        let Ok(Translation::Requests(requests)) = translator.translate(&step) else {
+            panic!("{line} is not simulated");
+        };
+        assert_eq!(Ok(&requests[0]), scenario::parse(&line).as_ref(), "{line}");
+    }
+
+    let translate = |step: PlannedCommand| translator.translate(&step);
+    assert_eq!(translate(StepCheck::PdIsEmpty.into()), Ok(Translation::Requests(Vec::new())));
+    assert_eq!(
+        translate(task(DeployTask::Disable(vec![store]))),
+        Ok(Translation::Skipped(NotSimulated::Systemd))
+    );
+    assert_eq!(
+        translate(PlannedCommand::RebuildPd),
+        Ok(Translation::Blocked(NotSimulated::Manual))
+    );
+    assert_eq!(
+        translate(PlannedCommand::RemoveTiflashReplicas("db.other".to_owned())),
+        Err(TranslationError::UnknownTable("db.other".to_owned()))
+    );
+}
