@@ -9,7 +9,7 @@ use crate::console::type_line;
 use crate::operator;
 use crate::script::cluster_of;
 
-const RELEASES: [Release; 8] = [
+pub(super) const RELEASES: [Release; 8] = [
     Release::V6_5_0,
     Release::V6_5_10,
     Release::V7_1_6,
@@ -44,6 +44,20 @@ impl Case {
     /// The case of a seed. A fifth of them have no fault.
     pub fn from_seed(seed: u64) -> Case {
         let mut prng = Prng::new(seed);
+        let (mut case, has_zones) = Case::healthy(seed, &mut prng, &RELEASES);
+        let is_routine = prng.once_in(4);
+        let (kind, expected, lines) = match seed % 10 {
+            3 => case.fault_beside_raft(&mut prng),
+            6 => case.quiet_fault(&mut prng),
+            _ if is_routine => case.routine(&mut prng),
+            _ => case.any_fault(&mut prng, has_zones),
+        };
+        case.inject(kind, &lines);
+        Case { expected, ..case }
+    }
+
+    /// A random cluster of one of the `releases`, and whether its stores are in zones.
+    pub(super) fn healthy(seed: u64, prng: &mut Prng, releases: &[Release]) -> (Case, bool) {
         let tikv: Vec<u64> = (1..=prng.between(3, 6)).collect();
         let tiflash: Vec<u64> = (101..101 + prng.between(0, 2)).collect();
         let table = |nth| (format!("db.t{nth}"), prng.between(0, tiflash.len() as u64));
@@ -79,9 +93,9 @@ impl Case {
         if has_zones {
             lines.push("pd-ctl config set location-labels zone".to_owned());
         }
-        let release = prng.one_of(&RELEASES);
+        let release = prng.one_of(releases);
         let setup = setup.join("\n");
-        let mut case = Case {
+        let case = Case {
             name: String::new(),
             expected: &[],
             tikv,
@@ -92,21 +106,14 @@ impl Case {
             setup,
             lines,
         };
+        (case, has_zones)
+    }
 
-        let is_routine = prng.once_in(4);
-        let (kind, expected, lines) = match seed % 10 {
-            3 => case.fault_beside_raft(&mut prng),
-            6 => case.quiet_fault(&mut prng),
-            _ if is_routine => case.routine(&mut prng),
-            _ => loop {
-                if let Some(injection) = case.fault(&mut prng, has_zones) {
-                    break injection;
-                }
-            },
-        };
-        case.lines.extend(lines.split("; ").map(str::to_owned));
-        case.lines.push("wait 70s".to_owned());
-        Case { name: format!("seed {seed}, {release}, {kind}"), expected, ..case }
+    /// Adds a fault of this `kind`, whose commands have `; ` between them, and lets it settle.
+    pub(super) fn inject(&mut self, kind: &str, lines: &str) {
+        self.lines.extend(lines.split("; ").map(str::to_owned));
+        self.lines.push("wait 70s".to_owned());
+        self.name = format!("seed {}, {}, {kind}", self.seed, self.release);
     }
 
     /// The cluster after the fault has settled.
@@ -205,6 +212,15 @@ impl Case {
                 ("other data fills a disk", &[Code::LowSpace], lines)
             }
             _ => (UNSTARTED, &[Code::PdMemberDown], "wait 1s".to_owned()),
+        }
+    }
+
+    /// A random fault that fits the cluster.
+    pub(super) fn any_fault(&self, prng: &mut Prng, has_zones: bool) -> Injection {
+        loop {
+            if let Some(injection) = self.fault(prng, has_zones) {
+                return injection;
+            }
         }
     }
 
@@ -347,4 +363,4 @@ impl Case {
 }
 
 /// The kind of a fault, the codes that name it, and its commands with `; ` between them.
-type Injection = (&'static str, &'static [Code], String);
+pub(super) type Injection = (&'static str, &'static [Code], String);

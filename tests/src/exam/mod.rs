@@ -7,6 +7,8 @@
 pub mod busy;
 pub mod cases;
 pub mod gate;
+pub mod shifts;
+pub mod troubles;
 pub mod truth;
 
 use std::collections::BTreeMap;

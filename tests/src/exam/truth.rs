@@ -9,12 +9,16 @@ use sim::disk::{DiskSpace, DiskUsage};
 use sim::fault::Fault;
 use sim::monitor::AlertRule;
 use sim::raftstore::Store;
-use sim::region::{Key, Peer, PeerRole};
+use sim::region::{Key, Peer, PeerRole, Region};
 use sim::store::{StoreState, StoreStatus};
-use sim::{Cluster, Halt, RegionId, StoreId};
+use sim::{Cluster, Halt, PeerId, RegionId, StoreId};
 
 use crate::console::type_line;
 use crate::operator::cluster;
+
+// Two of the results of `faults`.
+pub const PEER_BEHIND: &str = "a peer is behind";
+pub const CUT_LINK: &str = "a link is cut";
 
 /// The service that a cluster gives its clients at one moment.
 #[derive(Debug, PartialEq, Eq)]
@@ -123,10 +127,7 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         })
     };
     note(cluster.region_ids().any(|id| is_short(&id)), &|| "a Region lacks voters".to_owned());
-    let is_behind = pd
-        .regions()
-        .any(|region| !region.down_peers.is_empty() || !region.pending_peers.is_empty());
-    note(is_behind, &|| "a peer is behind".to_owned());
+    note(!peers_behind(cluster).is_empty(), &|| PEER_BEHIND.to_owned());
 
     for record in pd.stores().values().filter(|record| record.state != StoreState::Tombstone) {
         let id = record.meta.id;
@@ -151,9 +152,19 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
     let is_held = limits.contains(&0) || pd.halt() == Halt::Halted || pd.evicting_since().is_some();
     note(is_held, &|| "PD is held back".to_owned());
     note(cluster.faults().iter().any(|fault| matches!(fault, Fault::Cut(_))), &|| {
-        "a link is cut".to_owned()
+        CUT_LINK.to_owned()
     });
     faults
+}
+
+/// The peers that PD shows as pending or down.
+pub fn peers_behind(cluster: &Cluster) -> BTreeSet<PeerId> {
+    let mut peers = BTreeSet::new();
+    for region in cluster.pd().regions() {
+        peers.extend(region.pending_peers.iter().map(|peer| peer.id));
+        peers.extend(region.down_peers.iter().map(|(peer, _)| peer.id));
+    }
+    peers
 }
 
 /// The alerts that fire, and whose causes are in PD's answers. The others are about durations and
@@ -183,11 +194,24 @@ pub fn has_slow_disk(cluster: &Cluster) -> bool {
 
 /// Whether only a backup helps: the definitions of the tables were on disks that are all lost.
 pub fn needs_backup(cluster: &Cluster) -> bool {
-    let is_lost = |peer: &Peer| cluster.store(peer.store).is_none_or(Store::has_lost_disk);
-    let mut regions = cluster.pd().regions().map(|info| &info.region);
-    regions.find(|region| region.contains(&Key::new(b"m"))).is_some_and(|region| {
-        region.peers.iter().filter(|peer| peer.role != PeerRole::Learner).all(is_lost)
+    let is_lost = |id: StoreId| cluster.store(id).is_none_or(Store::has_lost_disk);
+    regions_without_voters(cluster, is_lost).any(holds_metadata)
+}
+
+/// The Regions of which PD knows only voters on stores that are lost.
+pub fn regions_without_voters(
+    cluster: &Cluster,
+    is_lost: impl Fn(StoreId) -> bool,
+) -> impl Iterator<Item = &Region> {
+    let regions = cluster.pd().regions().map(|info| -> &Region { &info.region });
+    regions.filter(move |region| {
+        region.peers.iter().all(|peer| peer.role == PeerRole::Learner || is_lost(peer.store))
     })
+}
+
+/// Whether a Region has the definitions of the tables.
+pub fn holds_metadata(region: &Region) -> bool {
+    region.contains(&Key::new(b"m"))
 }
 
 /// Whether a Region has a regular leader, and most of its voters run and have disk space.

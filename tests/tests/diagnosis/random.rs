@@ -5,7 +5,8 @@ use diagnosis::Report;
 use sim::health::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
-use tests::exam::{self, Score, busy, gate, truth};
+use tests::exam::troubles::TroubledCase;
+use tests::exam::{self, Score, busy, gate, shifts, truth};
 use tests::operator::{self, cluster};
 
 /// A rate is checked only among at least so many seeds. They give about 400 harmless commands.
@@ -13,6 +14,9 @@ const SEEDS: u64 = 1_000;
 
 /// The same for the busy clusters.
 const BUSY_SEEDS: u64 = 200;
+
+/// The same for the clusters with a second trouble.
+const TROUBLED_SEEDS: u64 = 200;
 
 /// The promises whose rates are checked.
 const PROMISES: [&str; 7] = [
@@ -59,6 +63,31 @@ fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
     assert!(count < BUSY_SEEDS || score.percent(busy::HEALTHY) >= 99, "{score}");
+}
+
+#[test]
+#[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
+fn no_harm_comes_from_a_second_trouble_or_the_next_shift() {
+    let seeds = seeds::range(12, TROUBLED_SEEDS);
+    let count = seeds.end - seeds.start;
+    let mut score = Score::default();
+    seeds.clone().for_each(|seed| shifts::examine(seed, &mut score));
+    if count == 1 {
+        println!("{}", TroubledCase::from_seed(seeds.start).case.script());
+    }
+    println!("{score}");
+    assert!(score.violations.is_empty(), "{score}");
+    assert!(count < TROUBLED_SEEDS || score.percent(shifts::HEALED) >= 95, "{score}");
+}
+
+/// Rare cases: a survivor of an offline repair has missed a change of members, a TiFlash learner is
+/// ahead of one, a repeated recovery hangs, and a lost TiFlash store has nothing to replace it.
+#[test]
+fn the_next_steps_lead_on_after_a_recovery_that_went_wrong() {
+    let mut score = Score::default();
+    [90, 1122, 226, 5, 275].into_iter().for_each(|seed| shifts::examine(seed, &mut score));
+    assert!(score.violations.is_empty() && score.percent(shifts::HEALED) == 100, "{score}");
+    assert_eq!(score.rates[shifts::IN_TIME].1.len(), 3, "the seeds give other cases\n{score}");
 }
 
 /// Rare cases: the only Region with a majority on Up stores has not reported to a new leader.
