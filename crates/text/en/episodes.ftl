@@ -128,6 +128,7 @@ episode-election = { $count ->
     [one] { $done }, and Region { $region } is electing a leader
    *[other] { $done }, and { $count } Regions are electing leaders
 }
+episode-election-takes-time = The failure has cost the leader its role. A voter asks for votes only when its timer runs out, after 10 to 20 seconds.
 episode-leader-not-applying = { $store } still leads, but applies nothing from its log, so no write completes.
 episode-recovery-goes-on = { $done }, and the recovery goes on
 episode-pd-silent = { $done }: TiDB can neither read nor write
@@ -150,10 +151,7 @@ episode-majority-left = That is a majority, so writes go on. PD replaces a store
 episode-data-gone = That is a majority, so writes go on. But the data on that disk is gone, and the store cannot start as it was.
 episode-falls-behind = That is a majority, so writes go on. The store that is out of reach gets none of them, and falls behind.
 episode-new-leader = { $store } leads now, and writes go on
-episode-new-leaders = { $count ->
-    [one] Region { $region } has a new leader, and writes go on
-   *[other] { $count } Regions have new leaders, and writes go on
-}
+episode-new-leaders = every Region has a leader again, and writes go on
 episode-elected = { $done }, but { $working } of { $total } voters are a majority. That is enough to elect a leader and to commit writes.
 episode-analytics-go-on = { $done }, but analytics and writes go on
 episode-other-tiflash = Analytics read the other copy, on { $store }. TiFlash replicas are learners: they have no vote.
@@ -217,10 +215,14 @@ episode-moving-to = PD is moving replicas to { $stores }
 episode-only-balances = For now PD only evens out the running stores. It replaces the replicas of { $store } once it marks that store Down.
 episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
 episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
-episode-other-regions-first = It moves a few Regions at a time. So far these are others than Region { $region }, which the picture shows.
+episode-other-regions-first = It moves a few Regions at a time, and has not come to Region { $region }, which the picture shows.
 episode-holds = { $replicas ->
     [one] PD has put one replica on { $stores }
    *[other] PD has put { $replicas } replicas on { $stores }
+}
+episode-has-moved = { $replicas ->
+    [one] PD has moved one replica to { $stores }
+   *[other] PD has moved { $replicas } replicas to { $stores }
 }
 episode-all-replicas = Every Region has all its replicas, and the cluster is healthy.
 episode-copied-from-leaders = A new replica gets its data from the Region's leader, and from then on follows its log.

@@ -113,6 +113,7 @@ episode-election = { $count ->
     [one] { $done }，Region { $region } 正在选举 Leader
    *[other] { $done }，{ $count } 个 Region 正在选举 Leader
 }
+episode-election-takes-time = 故障已让原来的 Leader 退位。Voter 要等计时器到期（10 到 20 秒）才会请求投票。
 episode-leader-not-applying = { $store } 仍是 Leader，但不再应用日志，所以写入无法完成。
 episode-recovery-goes-on = { $done }，恢复仍在进行
 episode-pd-silent = { $done }：TiDB 无法读写
@@ -135,10 +136,7 @@ episode-majority-left = 剩下的仍是多数派，所以写入继续。store �
 episode-data-gone = 剩下的仍是多数派，所以写入继续。但那块磁盘上的数据已丢失，这个 store 无法按原样启动。
 episode-falls-behind = 剩下的仍是多数派，所以写入继续。联系不上的 store 收不到这些写入，会逐渐落后。
 episode-new-leader = { $store } 接任 Leader，写入继续
-episode-new-leaders = { $count ->
-    [one] Region { $region } 选出了新 Leader，写入继续
-   *[other] { $count } 个 Region 选出了新 Leader，写入继续
-}
+episode-new-leaders = 每个 Region 都重新有了 Leader，写入继续
 episode-elected = { $done }，但 { $total } 个 Voter 中的 { $working } 个仍是多数派，足以选出 Leader 并提交写入。
 episode-analytics-go-on = { $done }，但分析查询和写入仍可进行
 episode-other-tiflash = 分析查询改读 { $store } 上的另一份副本。TiFlash 副本是 Learner，不参与投票。
@@ -195,6 +193,7 @@ episode-takes-from-lost = 新增的空间用来接收原先在 { $store } 上的
 episode-takes-from-leaving = 新增的空间用来接收 { $store } 的副本。它正在缩容（Offline），清空之前仍会提供服务。
 episode-other-regions-first = PD 每次只迁移少数几个 Region。目前迁移的还不是图中的 Region { $region }。
 episode-holds = PD 已在 { $stores } 上放置 { $replicas } 个副本
+episode-has-moved = PD 已把 { $replicas } 个副本迁到 { $stores }
 episode-all-replicas = 每个 Region 的副本齐全，集群状态正常。
 episode-copied-from-leaders = 新副本从 Region 的 Leader 获得数据，此后跟随它的日志。
 episode-leaves-when-empty = PD 把正在下线的 store 称为 Offline。在 PD 把它的副本全部迁走之前，它仍会提供服务。

@@ -282,7 +282,7 @@ fn the_headline_blames_an_action_only_if_it_caused_the_state() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("stop store 1");
     visit.wait(MINUTE);
-    assert_eq!(visit.headline(), "3 Regions have new leaders, and writes go on.");
+    assert_eq!(visit.headline(), "Every Region has a leader again, and writes go on.");
     visit.enter("stop store 2");
     assert_eq!(visit.headline(), "TiKV 2 stopped, and 8 Regions lost their majority.");
     // A learner has no vote, and PD can do without a follower.

@@ -654,9 +654,12 @@ fn draw_block_legend(
     }
 
     // Each write is hollow for a moment. Only a queue of them, as behind a slow link, needs words.
-    let has_queue = logs.top_index > logs.committed + 1;
-    let (lines, level) = if has_queue {
-        ([lang.text("picture-hollow"), lang.text("picture-hollow-means")], blocks)
+    let uncommitted = logs.top_index.saturating_sub(logs.committed);
+    let has_hollow_block = first.log.is_some_and(|log| log.drawn_index > logs.committed);
+    let (lines, level) = if uncommitted > 1 && has_hollow_block {
+        // Point at the lowest hollow block. The higher ones may still be on their way.
+        let level = blocks.saturating_sub(uncommitted) + 1;
+        ([lang.text("picture-hollow"), lang.text("picture-hollow-means")], level)
     } else {
         // Point at the third block from the bottom, or at the top one of a lower stack.
         ([lang.text("picture-block"), block_meaning], blocks.min(3))

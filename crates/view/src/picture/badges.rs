@@ -193,7 +193,7 @@ fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<F
     // With the layer of address caches, the cache entry shows a failing lookup instead. An authored
     // scene gets no such badge either: its author shows lookups in a step of their own.
     if !scene.layers.has(Layer::Caches) && !scene.is_authored {
-        let failing = view.matrix.failing_lookups().filter(|lookup| lookup.from == store.id);
+        let failing = view.matrix.refused_lookups().filter(|lookup| lookup.from == store.id);
         if let Some(lookup) = failing.last() {
             badges.push(FaultBadge::NoAddress(lookup.to));
         }

@@ -14,7 +14,7 @@ use sim::{RegionId, StoreId};
 
 use crate::ClusterView;
 use crate::picture::{RegionHealth, region_health};
-use crate::state::cluster_view::{LookupState, RegionRow, SpaceState, StoreView, differing_rows};
+use crate::state::cluster_view::{RegionRow, SpaceState, differing_rows};
 pub use value::{Amount, Grade, Measurement, contrast_measure, differing_measure};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
@@ -74,7 +74,8 @@ impl Scene {
     pub fn for_free_play(views: &[&ClusterView], zoom: ZoomLevel) -> Scene {
         // Turn on each layer that shows a present fault. In a large cluster a row stands for many
         // Regions, so the stores' replica counts are shown as numbers.
-        let has_failing_lookup = views.iter().any(|view| has_lookup_fault(view));
+        let has_failing_lookup =
+            views.iter().any(|view| view.matrix.refused_lookups().next().is_some());
         let mut stores = views.iter().flat_map(|view| view.matrix.stores.iter());
         let has_full_disk =
             stores.any(|store| store.disk_space != SpaceState::Enough && !store.is_stopped());
@@ -123,15 +124,6 @@ impl Scene {
             SceneSubject::States | SceneSubject::Routes | SceneSubject::Lookups => &[],
         }
     }
-}
-
-/// Whether a lookup fails because of what PD answers. A lookup that only cannot reach PD follows
-/// from a fault that the picture shows already, and ends with it.
-fn has_lookup_fault(view: &ClusterView) -> bool {
-    view.matrix.failing_lookups().any(|lookup| {
-        lookup.state == LookupState::Blacklisted
-            || view.matrix.store(lookup.to).is_none_or(StoreView::is_gone)
-    })
 }
 
 /// The zoom level and layers that the user has chosen. They persist from scene to scene.

@@ -559,6 +559,15 @@ impl ReplicaMatrix {
         })
     }
 
+    /// The lookups that fail because of what PD answers. Any other one only cannot reach PD. That
+    /// follows from a fault which the picture shows already, and ends with it.
+    pub fn refused_lookups(&self) -> impl Iterator<Item = &FailedLookups> {
+        self.failing_lookups().filter(|lookup| {
+            lookup.state == LookupState::Blacklisted
+                || self.store(lookup.to).is_none_or(StoreView::is_gone)
+        })
+    }
+
     /// The failing lookup that the picture and the narrator show: that of the lowest store ID, for
     /// the highest target ID.
     pub fn main_failing_lookup(&self) -> Option<&FailedLookups> {

@@ -125,11 +125,9 @@ fn new_leader_stage(
         affected.iter().copied().filter(|row| formerly_led.contains(&row.region)).collect();
     let first = led.first()?;
 
-    let clause = match led.len() {
-        1 if episode.open_row.is_some() => {
-            text!(lang, "episode-new-leader", store = episode.store_name(first.leader?))
-        }
-        count => text!(lang, "episode-new-leaders", count, region = first.region),
+    let clause = match episode.open_row {
+        Some(row) => text!(lang, "episode-new-leader", store = episode.store_name(row.leader?)),
+        None => text!(lang, "episode-new-leaders"),
     };
     let VoterCount { working, total } = VoterCount::lowest(led.iter().copied(), episode.view)?;
     let sentence = text!(

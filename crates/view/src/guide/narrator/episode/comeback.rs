@@ -6,10 +6,10 @@ use sim::store::Engine;
 use text::text;
 
 use super::action::TiupState;
-use super::replicas::{VoterCount, has_data, has_member_on, is_working};
+use super::replicas::{VoterCount, has_member_on, is_working};
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
-use crate::state::cluster_view::{ConnectionState, RegionRow};
+use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow};
 use crate::state::flags::StoreFault;
 use crate::state::links::LinkFault;
 
@@ -60,7 +60,9 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return Some(Statement::under_way(action_clause.clone(), sentence, Mechanism::CatchUp));
     }
     let is_behind = episode.elapsed_ms() < CATCH_UP_MS
-        || members().any(|(row, cell, store)| !has_data(cell) || !is_reached(row, store.id, view));
+        || members().any(|(row, cell, store)| {
+            cell.live_condition != PeerCondition::Well || !is_reached(row, store.id, view)
+        });
     if is_behind {
         let clause = text!(lang, "episode-catching-up", stores = names, count);
         return Some(Statement::under_way(

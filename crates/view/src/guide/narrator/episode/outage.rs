@@ -194,16 +194,16 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
     let is_caused = leader.is_some_and(|leader| is_put_out_of_reach(&episode.action, leader))
         || is_caused_by_action(episode, &[question]);
 
+    let is_repair = matches!(episode.action, Action::Start(_) | Action::RestoreLinks(_));
     let (clause, sentence) = if is_caused && episode.elapsed_ms() < LEADER_LOST_MS {
         (
             text!(lang, "episode-leader-lost", done = action_clause, region, count),
             text!(lang, "episode-writes-wait"),
         )
     } else {
-        (
-            text!(lang, "episode-election", done = action_clause, region, count),
-            text!(lang, "now-election"),
-        )
+        let sentence =
+            lang.text(if is_repair { "episode-election-takes-time" } else { "now-election" });
+        (text!(lang, "episode-election", done = action_clause, region, count), sentence.to_owned())
     };
     Statement::under_way(clause, sentence, Mechanism::Election)
         .with_rank(Rank::Electing)

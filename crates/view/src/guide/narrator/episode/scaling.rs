@@ -51,16 +51,22 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
         }
     } else if is_receiving {
         let clause = text!(lang, "episode-moving-to", stores = names);
-        let sentence = match episode.open_row {
+        let sentence = explain_source(episode, engine).unwrap_or_else(|| match episode.open_row {
             Some(row) if !has_member_on(row, stores, view) => {
                 text!(lang, "episode-other-regions-first", region = row.region)
             }
-            _ => explain_source(episode, engine)
-                .unwrap_or_else(|| text!(lang, "episode-rebuild-steps")),
-        };
+            _ => text!(lang, "episode-rebuild-steps"),
+        });
         Statement::under_way(clause, sentence, Mechanism::Balance)
     } else {
-        let clause = text!(lang, "episode-holds", stores = names, replicas = replicas.len());
+        // A replica that has only moved from a running store repairs nothing.
+        let removed = episode.about_all_regions().removed_replicas();
+        let is_running = |id| view.matrix.store(id).is_some_and(|store| !store.is_stopped());
+        let clause = if !removed.is_empty() && removed.iter().all(|(_, store)| is_running(*store)) {
+            text!(lang, "episode-has-moved", stores = names, replicas = replicas.len())
+        } else {
+            text!(lang, "episode-holds", stores = names, replicas = replicas.len())
+        };
         let sentence = match episode.open_row {
             Some(row) if !has_member_on(row, stores, view) => {
                 text!(lang, "episode-region-not-there", region = row.region)
