@@ -147,8 +147,8 @@ impl StoreMerger {
         }
     }
 
-    /// Takes a store for Offline again if its scale-in has ended after the Regions were saved. PD
-    /// ends a scale-in only once the store is empty, so its peers would look like dead members.
+    /// Treats a Tombstone as Offline if its scale-in ended after the Regions were saved. The older
+    /// list of Regions still has peers on it, which would otherwise look like dead members.
     fn undo_late_removals(&self, snapshot: &mut Snapshot) {
         let mut stores = Vec::new();
         for id in &self.just_removed {

@@ -211,8 +211,8 @@ impl SafetyCheck<'_> {
             }
             CommandEffect::RollingRestart(nodes) => {
                 self.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
-                // TiDB servers restart one by one, so they are only a remark, unless they are all
-                // that the command restarts.
+                // TiDB servers restart one by one, so the answer only mentions them. If the command
+                // restarts nothing else, the answer is unknown.
                 let (stores, _unmatched) = nodes.resolve_stores(self.snapshot);
                 let safety = if stores.is_empty() { Safety::Unknown } else { Safety::Safe };
                 self.mention_tidb(nodes, safety);

@@ -13,7 +13,7 @@ use sim::store::{Engine, StoreStatus};
 
 use super::capacity::{confining_label, room_mib};
 
-/// The size of a Region that the files give none for: the default `region-max-size` from 8.4 on.
+/// Assumed for a Region whose size the files lack: the default `region-max-size` from 8.4 on.
 const MAX_REGION_MIB: u64 = 384;
 
 /// A store that would get more data than it has room for.
@@ -21,7 +21,7 @@ pub(crate) struct Overflow {
     pub(crate) store: StoreId,
     pub(crate) room_mib: u64,
     pub(crate) needed_mib: u64,
-    /// Whether the replicas that no other store can take are too much by themselves.
+    /// Whether it overflows even with only the replicas that no other store can take.
     pub(crate) is_certain: bool,
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn overflows_after_scale_in(
         };
         let targets: Vec<_> = facts.up_stores(source.meta.engine).filter(is_target).collect();
 
-        // Regions' sizes are before compression, so they only divide up what the disk holds.
+        // A Region's size is before compression, so use it only as its share of the used space.
         let regions = || facts.regions.iter().filter(|region| region.region.peer_on(id).is_some());
         let total_mib: u64 = regions().map(|region| region_mib(snapshot, region.region)).sum();
         for region in regions() {
@@ -129,8 +129,8 @@ struct Intake {
     forced_mib: u64,
 }
 
-/// Gives each replica to the candidate with the most room left, those with the fewest candidates
-/// first. Returns the stores that get too much. A store whose disk is unknown has room for all.
+/// Gives each replica to the candidate with the most room left, and returns the stores that get too
+/// much. Replicas with the fewest candidates go first. An unknown disk counts as unlimited.
 fn find_overflows(snapshot: &Snapshot, mut replicas: Vec<NewReplicas>) -> Vec<Overflow> {
     let room = |store: &StoreId| {
         snapshot.stores[store].space.map_or(u64::MAX, |disk| room_mib(snapshot, disk))

@@ -1,5 +1,5 @@
-//! Checks before a step that would do harm if the cluster is not as the files showed it. Unlike a
-//! wait, a check is asked once, and a wrong answer ends the cure.
+//! Checks that guard harmful steps, in case the cluster differs from what the files showed. Unlike
+//! a wait, a check runs its query once, and a wrong answer ends the cure.
 
 use cluster_files::Snapshot;
 use sim::StoreId;

@@ -46,7 +46,7 @@ pub enum PlannedCommand {
     DeleteStore(StoreId),
     /// Takes a dead store offline for good. PD marks it as physically destroyed.
     DestroyStore(StoreId),
-    /// The same, only if a new store is to have its address, which PD then accepts.
+    /// The request of `DestroyStore`, as an optional step: it lets a new store take the address.
     FreeAddress(StoreId),
     /// Warns that TiDB Operator v2 deletes the volumes of a Tombstone, and says how to keep them.
     RetainVolumes,
@@ -210,7 +210,8 @@ impl PlannedCommand {
         PlannedCommand::scale_out_beside(snapshot, stores, 0)
     }
 
-    /// The same, while the cure keeps so many of the Up stores `stopped`.
+    /// Like `scale_out`, but the wait leaves out `stopped` stores: the number of Up stores that the
+    /// cure has stopped by then.
     pub(crate) fn scale_out_beside(
         snapshot: &Snapshot,
         stores: Vec<NewStore>,

@@ -26,9 +26,9 @@ pub enum StepWait {
     Members(usize),
     /// PD shows the store as Tombstone, or has erased that already.
     Tombstone(StoreId),
-    /// The same for a store whose peers an offline repair has removed, so that nothing is copied. A
-    /// survivor that has missed a change of members leads with an older epoch than PD's copy of the
-    /// Region, and PD refuses its heartbeats. PD v5.4.3: `basic_cluster.go:PreCheckPutRegion`.
+    /// Like `Tombstone`, but after an offline repair, so PD has no replica to move. The wait hangs
+    /// if a survivor has missed a change of members: its Region then has an older epoch than PD's
+    /// copy, and PD refuses its heartbeats. PD v5.4.3: `basic_cluster.go:PreCheckPutRegion`.
     Repaired(StoreId),
     /// The Region no longer has this peer. PD may add a new one on the same store at once.
     Removed(RegionId, PeerId),

@@ -73,9 +73,9 @@ pub struct Finding {
 /// Whether a finding ends by itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Prognosis {
-    /// The files show that it is on its way to end.
+    /// The files show that the work that ends it is under way.
     ByItself,
-    /// It usually ends with time, but the files do not show that it is on its way.
+    /// It usually ends with time, but the files do not show the work under way.
     Usually,
     /// Somebody has to act.
     Stays,

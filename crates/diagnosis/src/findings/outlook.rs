@@ -72,8 +72,8 @@ impl Finding {
         self.prognosis == Prognosis::Usually && first_step.is_some_and(|step| !step.is_wait())
     }
 
-    /// Lets the `paces` of the finding's parts between two samples decide an open prognosis. One
-    /// stuck part means that somebody has to act.
+    /// Updates the prognosis from two samples. `paces` has the progress of each part of the
+    /// finding, such as a store or a table. If one part is stuck, somebody has to act.
     pub(crate) fn apply_paces(&mut self, paces: &[ChangePace], snapshot: &Snapshot, lang: Lang) {
         if paces.is_empty() || matches!(self.prognosis, Prognosis::Stays | Prognosis::WithOthers) {
             return;

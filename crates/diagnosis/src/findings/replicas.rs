@@ -269,7 +269,7 @@ pub(super) fn explain_missing_voters(
     if let Some(explanation) = waiting_for_others(context, &silent_stores(context, Engine::TiKv)) {
         return explanation;
     }
-    // Down peers can hold the repair up, and have a cure of their own. So do members that PD skips.
+    // Members that PD skips and down peers can both hold the repair up. Each has its own cure.
     if !skipped_peers(context, observation).is_empty() {
         let prognosis =
             if facts.knows_tombstones { Prognosis::WithOthers } else { Prognosis::Unknown };
@@ -308,7 +308,7 @@ pub(super) fn explain_dead_peer(
     // PD's repair is blocked if it finds no store for a replica, or the Region has a dead TiFlash
     // learner too. Other findings have the cures for both.
     let blockers = PlacementBlockers::check_regions(facts, context.regions_of(observation));
-    // The exception is a TiFlash replica that TiDB goes on counting as complete.
+    // No other finding has the cure if TiDB still counts the TiFlash replica as complete.
     let others = [Code::FewReplicas, Code::RuleUnmet, Code::TiflashMissing, Code::StoreDown];
     let new_stores = blockers.new_stores(facts);
     if new_stores.iter().any(|store| store.engine == Engine::TiFlash)

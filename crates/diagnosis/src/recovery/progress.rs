@@ -93,8 +93,8 @@ impl RecoveryProgress {
         })
     }
 
-    /// How long before the stores' latest heartbeat the latest recovery has finished. `None` if it
-    /// has not, or PD's time zone is unknown.
+    /// The time from the end of the latest recovery to the stores' latest heartbeat. `None` if the
+    /// recovery has not finished, or PD's time zone is unknown.
     pub(crate) fn finished_ms_ago(snapshot: &Snapshot) -> Option<u64> {
         let last = snapshot.recovery.last()?;
         if parse_stage(last) != Some(Stage::Finished) {

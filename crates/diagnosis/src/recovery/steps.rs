@@ -40,7 +40,7 @@ impl PlannedCommand {
             );
         }
 
-        // No release that needs an offline repair is simulated, so a forecast is of another one.
+        // The forecast simulates a later release, so it does not apply to an offline repair.
         let forecast = if plan.can_repair_offline { None } else { forecast };
         let is_possible = !plan.recovery.steps.is_empty() || plan.can_repair_offline;
         if !is_possible || forecast.is_some_and(|forecast| forecast.fails == Chance::Always) {

@@ -65,8 +65,8 @@ impl TiflashResets {
     }
 
     /// Adds the tables whose learners an earlier recovery has destroyed already, which the forecast
-    /// does not know of. No release removes those learners, and the next recovery replaces PD's
-    /// account of them, so no later diagnosis could tell.
+    /// does not know of. No release removes those learners, and the next recovery overwrites PD's
+    /// report of the earlier one, so no later diagnosis could find them.
     fn assume_after_failed_recovery(&mut self, snapshot: &Snapshot, earlier: &RecoveryFacts) {
         let ids = TableIds::from_snapshot(snapshot);
         let damaged_regions = snapshot

@@ -1,5 +1,5 @@
-//! Gives up stores with which Regions have lost their majority: by PD's unsafe recovery or, before
-//! 6.1, by an *offline repair* of the surviving stores with tikv-ctl.
+//! Gives up stores whose loss has left Regions without a majority. From 6.1 on, PD's unsafe
+//! recovery does that. Earlier releases need an *offline repair* of the survivors with tikv-ctl.
 
 use std::collections::BTreeSet;
 
@@ -91,7 +91,7 @@ fn recover<'a>(
         return None;
     }
 
-    // A recovery that has not finished has left the nodes of its stores behind too.
+    // An unfinished recovery has made its stores Tombstones, but their nodes are still deployed.
     let mut stores: BTreeSet<StoreId> = plan.given_up().into_iter().collect();
     for earlier in facts.recovery.iter().filter(|earlier| earlier.stage != RecoveryStage::Finished)
     {
@@ -124,7 +124,7 @@ fn tiflash_of_lost_regions(facts: &Facts<'_>, plan: &FailurePlan) -> Vec<StoreId
     living.filter(|store| stores.contains(store)).collect()
 }
 
-/// The commands of the unsafe recovery. While one runs, those of the next.
+/// The commands of the unsafe recovery. If one is running, returns those of the next attempt.
 fn recovery_commands(facts: &Facts<'_>, plan: &FailurePlan) -> Vec<RecoveryStep> {
     if !facts.is_recovering() {
         return plan.recovery.steps.clone();
@@ -195,9 +195,9 @@ impl Procedure<'_> {
     /// Removes the stores from the Regions on each surviving store, while that is stopped.
     fn repair_offline(&mut self, facts: &Facts<'_>, plan: &FailurePlan) {
         let snapshot = self.snapshot;
-        // PD learns nothing of the repair, and the old peers still are a majority among themselves.
-        // So the stores are marked as destroyed first: then no diagnosis starts them, even if the
-        // cure is broken off.
+        // tikv-ctl does not tell PD of the repair. If the lost stores started again, their peers
+        // would form a second majority. So mark the stores as destroyed first: then no diagnosis
+        // advises starting them, even if the operator stops halfway.
         let undeleted = self.store_ids(holds_its_address);
         self.steps.extend(undeleted.into_iter().map(PlannedCommand::DestroyStore));
 

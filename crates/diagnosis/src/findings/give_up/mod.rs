@@ -3,12 +3,13 @@
 //!
 //! 1. keeps the nodes stopped;
 //! 2. restores the settings that would keep PD from replacing replicas;
-//! 3. lets PD drain the stores ([`drain_steps`]) or, if Regions have lost their majority, recovers
-//!    those ([`recovery_steps`]), and adds the stores that the replicas need;
+//! 3. lets PD drain the stores ([`drain_steps`]), or recovers the Regions that have lost their
+//!    majority ([`recovery_steps`]). Either way, it adds the stores that the replicas need;
 //! 4. removes the nodes from the deployment, once PD shows that no living store has their address.
 //!
 //! The stores end as Tombstones, which PD refuses and no diagnosis starts. Removing a node deletes
-//! what is left of its data, so that comes last, unless a command of TiUP needs it earlier.
+//! what is left of its data, so it comes last. It comes earlier before a scale-out or an upgrade
+//! with TiUP, which fail at a dead machine, and when TiDB Operator v2 has to drain the store.
 //!
 //! [`nodes`] has the steps for the stores' nodes, [`new_stores`] finds the stores to add, and
 //! [`majority`] has the two kinds of recovery.
@@ -43,7 +44,7 @@ pub(super) fn drain_steps(
     let new_stores = new_stores::for_draining(snapshot, facts, lost);
 
     if procedure.deployment == Deployment::OperatorV2 {
-        // Operator v2 cancels any deletion that it has not ordered, so it has to do that itself.
+        // Operator v2 cancels a `store delete` from pd-ctl, so let it delete the stores itself.
         // tidb-operator v2.0.1: `common/store_offline.go:TaskOfflineStore`.
         procedure.remove_nodes();
         procedure.add_stores(new_stores, &[]);
@@ -67,7 +68,8 @@ struct Procedure<'a> {
     steps: Vec<PlannedCommand>,
     /// Whether the nodes still have to be removed from the deployment.
     has_nodes: bool,
-    /// The living TiFlash stores that are stopped during an offline repair, and some steps beyond.
+    /// The living TiFlash stores that an offline repair stops. They stay stopped until PD has
+    /// removed their learners.
     stopped_tiflash: Vec<StoreId>,
 }
 
@@ -87,14 +89,14 @@ impl<'a> Procedure<'a> {
         }
     }
 
-    /// Those of the given-up stores that PD lists, and that pass the `test`.
+    /// The given-up stores that PD lists and that pass the `test`.
     fn store_ids(&self, test: impl Fn(&Store) -> bool) -> Vec<StoreId> {
         let listed = self.stores.iter().filter_map(|id| self.snapshot.stores.get(id));
         listed.filter(|store| test(store)).map(|store| store.meta.id).collect()
     }
 
-    /// Removes the nodes, unless that was done before. With TiUP, the dead members of PD go with
-    /// them and are replaced, since their machines would fail its commands too.
+    /// Removes the nodes, unless an earlier step has. With TiUP, it also replaces the dead members
+    /// of PD, because TiUP's commands would fail at their machines too.
     fn remove_nodes(&mut self) {
         if !std::mem::take(&mut self.has_nodes) {
             return;
@@ -121,8 +123,8 @@ impl<'a> Procedure<'a> {
         }
     }
 
-    /// Adds the `new_stores`. The records of the stores `holding_address` still keep a new store
-    /// from registering at their addresses. PD: `cluster.go:putStoreImpl`.
+    /// Adds the `new_stores`. `holding_address` lists the lost stores at whose addresses PD still
+    /// refuses a new store. PD: `cluster.go:putStoreImpl`.
     fn add_stores(&mut self, mut new_stores: Vec<NewStore>, holding_address: &[StoreId]) {
         if !new_stores.is_empty() || !self.dead_pd_members().is_empty() {
             self.clear_tiup_topology();
@@ -148,7 +150,7 @@ impl<'a> Procedure<'a> {
         self.steps.extend(PlannedCommand::scale_out_beside(self.snapshot, new_stores, stopped));
     }
 
-    /// Adds a `wait` for each store that is no Tombstone yet.
+    /// Adds a `wait` for each store that is not a Tombstone yet.
     fn await_tombstones(&mut self, wait: fn(StoreId) -> StepWait) {
         let draining = self.store_ids(|store| store.status != Some(StoreStatus::Tombstone));
         self.steps.extend(draining.into_iter().map(|store| wait(store).into()));

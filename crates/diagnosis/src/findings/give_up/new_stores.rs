@@ -70,7 +70,7 @@ fn add_for_zones(new_stores: &mut Vec<NewStore>, facts: &Facts<'_>, lost: &[Stor
     lost_by_zone.retain(|zone, _| !zone.is_empty() && !kept_zones.contains(zone));
 
     for (zone, lost_stores) in lost_by_zone {
-        // Count the zones without this one, with those of the stores that are planned already.
+        // Count the other zones, including those that only a planned store will be in.
         let planned = new_stores.iter().filter(|store| store.engine == Engine::TiKv);
         let (in_zone, elsewhere): (Vec<&str>, Vec<&str>) = planned
             .filter_map(|store| Some(store.labels.get(key)?.as_str()))
@@ -89,7 +89,7 @@ fn add_for_zones(new_stores: &mut Vec<NewStore>, facts: &Facts<'_>, lost: &[Stor
     }
 }
 
-/// Adds stores for disk space, as far as those that are planned already do not provide it.
+/// Adds stores for disk space. Those that are already planned count towards the need.
 fn add_for_room(
     new_stores: &mut Vec<NewStore>,
     snapshot: &Snapshot,

@@ -9,9 +9,11 @@ use crate::cure::checks::StepCheck;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 
-/// The steps that keep the nodes of `lost` stores from running. systemd starts a node every 15 s,
-/// and after a reboot. With an empty disk, it would register as a new store as soon as the old one
-/// is a Tombstone. Kubernetes cannot stop a single Pod. TiUP: `system.service.tpl`.
+/// The steps that keep the nodes of `lost` stores from running. systemd restarts a failed node
+/// every 15 s, and starts it at boot (TiUP: `system.service.tpl`). A node with an empty disk would
+/// then register as a new store as soon as the old one is a Tombstone.
+///
+/// There are no such steps for Kubernetes, which cannot keep a single Pod stopped.
 pub(crate) fn keep_stopped_steps(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<PlannedCommand> {
     let mut steps = Vec::new();
     if is_kubernetes(snapshot) {
@@ -22,8 +24,8 @@ pub(crate) fn keep_stopped_steps(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<P
         steps.push(StepCheck::addresses_unused(snapshot, &deployed, lost).into());
     }
 
-    // TiUP tries all nodes of an engine, but after a dead machine no other engine. TiUP:
-    // `operation/action.go:Enable`, `Stop`.
+    // Each engine gets its own commands. If a machine is dead, TiUP still tries the other nodes of
+    // that engine, but skips the next engine. TiUP: `operation/action.go:Enable`, `Stop`.
     for engine in [Engine::TiKv, Engine::TiFlash] {
         let mut stores = deployed.clone();
         stores.retain(|id| snapshot.stores[id].meta.engine == engine);
