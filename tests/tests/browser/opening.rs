@@ -44,7 +44,7 @@ fn the_incident_plays_without_a_request_and_ends_as_on_the_command_line() -> Res
             .map(row => `${row.cells[0].textContent} ${row.cells[1].textContent}`).sort()";
     let missing = browser.execute(missing, &[])?;
     ensure!(missing == json!(["tpcc.order_line A", "tpcc.stock A"]), "not available: {missing}");
-    wait_for_text(&browser, "[data-testid=outcome]", "block TiFlash for stock, order_line")?;
+    wait_for_text(&browser, "[data-testid=outcome]", "block TiFlash for stock and order_line")?;
     show_whole_clusters(&browser)?;
     browser.find("[data-world='0'] [data-mark=dead]")?;
     let dead = browser.count("[data-world='1'] [data-target$=':503'][data-mark=dead]")?;
