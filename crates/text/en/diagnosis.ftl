@@ -189,7 +189,7 @@ cause-compute-rules = These rules do not exclude `engine=tiflash_compute`, so PD
 step-reset-policy = First reset the placement policy, with `ALTER TABLE … PLACEMENT POLICY=DEFAULT` or `ALTER RANGE global PLACEMENT POLICY=DEFAULT`. Then scale the compute nodes in, wait until PD has removed their peers, and deploy them again ({ $link })
 step-check-shared-address = Compare the `peer_urls` of the members that share a client URL. If one is gone, remove it with `pd-ctl member delete id ID`. Otherwise give each its own `advertise-client-urls`
 step-find-keys = List the Regions of each store, and look in these files for one that has the missing keys
-step-repair-keys = If a store has such a Region, keep its data: it has the only copy of these rows, and needs an offline repair. If none has, the rows are lost, and the keys need an empty Region. Both are done with tikv-ctl ({ $link })
+step-repair-keys = If a store has such a Region, keep its data: it may have the only copy of these rows, and needs an offline repair. These files cover only the running TiKV stores: stopped stores, TiFlash and the disks of given-up stores may still have the rows. Only if none of those has them either, give the keys an empty Region. Both repairs are done with tikv-ctl ({ $link })
 step-read-store-logs = Read the logs of these stores, whose peers stay pending or down: { $stores }. Look for snapshots that fail or are never applied
 step-read-operators = See whether PD has operators for these Regions. If it has, PD’s log shows why they do not finish. If not, check `pd-ctl store limit` and the schedule limits
 ends-by-itself = It ends by itself

@@ -180,7 +180,7 @@ cause-compute-rules = 这些规则没有排除 `engine=tiflash_compute`，因此
 step-reset-policy = 先用 `ALTER TABLE … PLACEMENT POLICY=DEFAULT` 或 `ALTER RANGE global PLACEMENT POLICY=DEFAULT` 重置放置策略。然后缩容计算节点，等 PD 移除其上的 peer 后再重新部署（{ $link }）
 step-check-shared-address = 比较 client URL 相同的各成员的 `peer_urls`。如果某个成员已不存在，用 `pd-ctl member delete id ID` 将其删除；否则为每个成员设置各自的 `advertise-client-urls`
 step-find-keys = 列出每个 store 上的 Region，并在这些文件中查找包含缺失 key 的 Region
-step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它是这些行仅存的副本，需要离线修复。如果都没有，这些行已经丢失，需要为这些 key 创建空 Region。两者都用 tikv-ctl 完成（{ $link }）
+step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它可能是这些行仅存的副本，需要离线修复。这些文件只涵盖正在运行的 TiKV store：已停止的 store、TiFlash 以及已放弃的 store 的磁盘上仍可能有这些行。只有这些地方也都没有时，才为这些 key 创建空 Region。两种修复都用 tikv-ctl 完成（{ $link }）
 step-read-store-logs = 查看这些 store 的日志，其上的 peer 一直处于 pending 或 down 状态：{ $stores }。重点查找失败或始终未应用的快照
 step-read-operators = 查看 PD 是否有针对这些 Region 的 operator。如果有，PD 的日志会说明它们为何无法完成；如果没有，请检查 `pd-ctl store limit` 和各项调度限制
 ends-by-itself = 会自行结束

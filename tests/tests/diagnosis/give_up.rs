@@ -2,7 +2,7 @@
 //! shifts try the same at random.
 
 use diagnosis::cure::checks::StepCheck;
-use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::commands::{PlannedCommand, StepTool};
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::play::{NotSimulated, StepTranslator, Translation, TranslationError};
 use diagnosis::cure::settings::SchedulingSetting;
@@ -163,6 +163,7 @@ fn no_diagnosis_starts_the_stores_of_an_offline_repair() {
     assert_eq!(report.recovery_steps, steps);
     let plan: String = lines::plan(&report).iter().map(|line| format!("{line}\n")).collect();
     assert!(plan.contains("LOST FOR GOOD: tikv-ctl unsafe-recover\n"), "{plan}");
+    assert!(!plan.contains("Simulated on"), "{plan}");
 
     // That holds from the first repair on, even if the cure is broken off.
     let repair = position(&steps, "remove-fail-stores").expect("the cure has it");
@@ -182,6 +183,64 @@ fn no_diagnosis_starts_the_stores_of_an_offline_repair() {
     assert_eq!(cluster.pd().stores()[&StoreId(1)].state, StoreState::Tombstone);
     assert!(cluster.tiup_nodes(&NodeSelector::All).iter().all(|node| node.id >= StoreId(3)));
     assert!(truth::Service::from_cluster(cluster).is_whole);
+}
+
+/// The text of `diagnose`, for files that include TiUP's topology.
+fn diagnosis_text(run: &mut Run) -> String {
+    let mut files = operator::files(run);
+    files.push(("topology.txt".to_owned(), type_line(run, "tiup cluster display prod")));
+    let input = operator::read(&files);
+    lines::diagnosis(&exam::report(&input)).iter().map(|line| format!("{line}\n")).collect()
+}
+
+#[test]
+fn an_interrupted_offline_repair_is_continued() {
+    let mut run = after(THREE, Release::V5_4_3, "stop store 1,2; wait 40s");
+    let steps = cure_if_lost(&mut run, Code::NoMajority);
+    assert_in_order(&steps, &["back up", "store/1?force", "store/2?force", "remove-fail-stores"]);
+
+    let deletions = [StoreId(1), StoreId(2)].map(PlannedCommand::DestroyStore);
+    assert_eq!(operator::follow(&mut run, &deletions), Ok(()));
+    type_all(&mut run, "wait 40s");
+    let text = diagnosis_text(&mut run);
+    assert!(text.contains("follow the steps under [no-majority]"), "{text}");
+    assert!(text.contains("Continue the recovery") && !text.contains("still has its"), "{text}");
+}
+
+#[test]
+fn a_start_warns_if_an_offline_repair_may_have_given_up_the_store() {
+    let warning = "Never start a store that `tikv-ctl unsafe-recover` has given up";
+    let mut run = after(THREE, Release::V5_4_3, "stop store 1,2; wait 40s");
+    assert!(!diagnosis_text(&mut run).contains(warning));
+
+    let repair = "stop store 3; \
+        tikv-ctl --data-dir /tikv/3/data unsafe-recover remove-fail-stores -s 1,2 --all-regions; \
+        start store 3; wait 5m";
+    type_all(&mut run, repair);
+    let text = diagnosis_text(&mut run);
+    assert!(text.contains(warning), "{text}");
+}
+
+#[test]
+fn a_node_that_has_left_the_topology_is_not_started() {
+    let mut run = after(THREE, Release::V7_5_7, "stop store 3; wait 40s");
+    assert!(diagnosis_text(&mut run).contains("tiup cluster start"));
+    type_all(&mut run, "tiup cluster scale-in prod -N tikv-3:20160 --force; wait 40s");
+    let text = diagnosis_text(&mut run);
+    assert!(!text.contains("tiup cluster start") && text.contains("TiUP cannot start"), "{text}");
+}
+
+#[test]
+fn other_nodes_are_removed_only_from_a_machine_without_a_living_store() {
+    for (address, is_advised) in [("10.0.1.3:20160", false), ("10.0.1.4:20160", true)] {
+        let cluster = format!(
+            "store 1,2 tikv; store 3 tikv address {address}; \
+            store 4 tikv address 10.0.1.3:20161; table db.t regions 2"
+        );
+        let mut run = after(&cluster, Release::V8_5_8, "stop store 4; wait 40s");
+        let steps = cure_if_lost(&mut run, Code::StoreDown);
+        assert_eq!(position(&steps, "add its other nodes").is_some(), is_advised, "{address}");
+    }
 }
 
 #[test]
@@ -206,6 +265,8 @@ fn a_pod_is_replaced_only_after_its_store_is_a_tombstone() {
         wait 40s";
     let steps = cure_if_lost(&mut after(cluster, Release::V8_5_8, loss), Code::StoreDown);
     assert_in_order(&steps, &[r#"== "Tombstone""#, "no living store", "replace these Pods"]);
+    assert_in_order(&steps, &["with their old volumes", "Until then PD replaces no replicas"]);
+    assert_eq!(steps[0].tool(), StepTool::Manual);
 }
 
 #[test]
@@ -214,7 +275,7 @@ fn operator_v2_deletes_the_stores_itself() {
     let mut run = after(cluster, Release::V8_5_8, "stop store 1; wait 40s");
     let steps = cure_if_lost(&mut run, Code::StoreDown);
     assert_in_order(&steps, &["no living store", "Delete the TiKV", r#"== "Tombstone""#]);
-    assert_eq!(steps.len(), 3, "Operator also adds the new store: {steps:#?}");
+    assert_eq!(steps.len(), 4, "Operator also adds the new store: {steps:#?}");
 
     type_all(&mut run, "stop store 2; wait 40s");
     let steps = cure_if_lost(&mut run, Code::NoMajority);
@@ -233,7 +294,7 @@ fn the_wait_for_a_tombstone_ends_for_an_erased_store_and_has_a_next_step() {
     assert_eq!(type_line(&mut run, &wait.command()).trim(), "true");
 
     let instruction = wait.instruction(Lang::En);
-    assert!(instruction.contains("Wait at most 24 hours. Then, or as soon as"), "{instruction}");
+    assert!(instruction.contains("If it takes over 24 hours, or if the store"), "{instruction}");
 }
 
 #[test]

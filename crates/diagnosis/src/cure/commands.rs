@@ -207,12 +207,12 @@ impl PlannedCommand {
 
     /// The steps that add stores and wait until they are Up; none if there are no stores.
     pub(crate) fn scale_out(snapshot: &Snapshot, stores: Vec<NewStore>) -> Vec<PlannedCommand> {
-        PlannedCommand::scale_out_beside(snapshot, stores, 0)
+        PlannedCommand::scale_out_while_stopped(snapshot, stores, 0)
     }
 
     /// Like `scale_out`, but the wait leaves out `stopped` stores: the number of Up stores that the
     /// cure has stopped by then.
-    pub(crate) fn scale_out_beside(
+    pub(crate) fn scale_out_while_stopped(
         snapshot: &Snapshot,
         stores: Vec<NewStore>,
         stopped: usize,
@@ -520,6 +520,9 @@ impl PlannedCommand {
             Self::AddLearner(..) => "step-add-learner",
             Self::ForgetRegion { from_storage: true, .. } => "step-forget",
             Self::ForgetRegion { from_storage: false, .. } => "step-forget-cached",
+            Self::SetConfig(SchedulingSetting::Halt | SchedulingSetting::ReplicaLimit) => {
+                "step-unblock"
+            }
             Self::SetConfig(_) => "step-setting",
             Self::EvictLeader(_) => "step-evict",
             Self::RemoveEvictLeader(_) => "step-remove-evict",

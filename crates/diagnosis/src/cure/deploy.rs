@@ -5,7 +5,7 @@
 
 use cluster_files::Snapshot;
 use sim::sorted::SortedMap;
-use sim::store::Engine;
+use sim::store::{Engine, StoreStatus};
 use sim::tiup::host_and_port;
 use sim::{Release, StoreId};
 use text::{Lang, text};
@@ -27,7 +27,7 @@ pub enum DeployTask {
     StopTiflash(Vec<StoreId>),
     /// Keep systemd from starting lost stores at a reboot. Only for TiUP.
     Disable(Vec<StoreId>),
-    /// Keep systemd from restarting lost stores now. Only for TiUP.
+    /// Keep lost stores from being restarted now. Under TiDB Operator, that is a manual step.
     StopLost(Vec<StoreId>),
     /// Show the nodes, to find those of lost stores whose addresses the files lack.
     FindLost,
@@ -70,6 +70,8 @@ pub struct DeployStep {
     pub command: String,
     /// `None` with TiUP.
     pub operator: Option<OperatorGuide>,
+    /// The text key of a warning that the files call for, which follows the step's note.
+    pub(crate) caution: Option<&'static str>,
 }
 
 /// The Pods, guide and wait that stand in for a command in a cluster of TiDB Operator.
@@ -118,6 +120,34 @@ pub(crate) fn tombstone_warning(snapshot: &Snapshot, lang: Lang) -> Option<Strin
     Some(text!(lang, "cause-tombstone-nodes", nodes))
 }
 
+/// Whether a silent TiKV store has no member of any Region. An offline repair leaves the stores
+/// that it gives up like that, and does not tell PD.
+fn may_be_given_up(snapshot: &Snapshot, id: StoreId) -> bool {
+    let Some(store) = snapshot.stores.get(&id) else { return false };
+    store.meta.engine == Engine::TiKv
+        && matches!(store.status, Some(StoreStatus::Disconnected | StoreStatus::Down))
+        && !snapshot.regions.is_empty()
+        && snapshot.regions.iter().all(|region| region.peer_on(id).is_none())
+}
+
+/// Whether a store or a member of PD that stays in the cluster is on a machine of these `stores` or
+/// `members`.
+fn shares_machines(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> bool {
+    let mut removed: Vec<&String> = members.iter().collect();
+    let mut kept: Vec<&String> =
+        snapshot.pd_members.keys().chain(&snapshot.listed_pd_members).collect();
+    kept.retain(|address| !members.contains(address));
+    for store in snapshot.stores.values() {
+        if stores.contains(&store.meta.id) {
+            removed.push(&store.meta.address);
+        } else if store.status != Some(StoreStatus::Tombstone) {
+            kept.push(&store.meta.address);
+        }
+    }
+    let is_removed_host = |host: &str| removed.iter().any(|other| host_and_port(other).0 == host);
+    kept.iter().any(|address| is_removed_host(host_and_port(address).0))
+}
+
 impl DeployTask {
     /// Whether TiUP connects to every machine of its topology to carry out this task.
     pub(crate) fn reaches_all_machines(&self) -> bool {
@@ -133,12 +163,31 @@ impl DeployTask {
     /// The step for the tool that has deployed this cluster.
     pub fn into_step(self, snapshot: &Snapshot) -> PlannedCommand {
         PlannedCommand::Deploy(match Deployment::from_snapshot(snapshot) {
-            Deployment::Tiup => {
-                DeployStep { command: self.tiup_command(snapshot), task: self, operator: None }
-            }
+            Deployment::Tiup => DeployStep {
+                command: self.tiup_command(snapshot),
+                caution: self.caution(snapshot),
+                task: self,
+                operator: None,
+            },
             Deployment::OperatorV1 => self.for_operator(snapshot, false),
             Deployment::OperatorV2 => self.for_operator(snapshot, true),
         })
+    }
+
+    /// The text key of the warning that the task needs in this cluster.
+    fn caution(&self, snapshot: &Snapshot) -> Option<&'static str> {
+        if let DeployTask::Start(stores) = self
+            && stores.iter().any(|store| may_be_given_up(snapshot, *store))
+        {
+            return Some("caution-maybe-given-up");
+        }
+        if let DeployTask::Remove { stores, members } = self
+            && !is_kubernetes(snapshot)
+            && !shares_machines(snapshot, stores, members)
+        {
+            return Some("caution-other-nodes");
+        }
+        None
     }
 
     /// The TiUP command line for the task.
@@ -222,7 +271,8 @@ impl DeployTask {
             result,
             is_v2,
         };
-        DeployStep { task: self, command: commands.join("; "), operator: Some(operator) }
+        let caution = self.caution(snapshot);
+        DeployStep { task: self, command: commands.join("; "), operator: Some(operator), caution }
     }
 
     /// The kubectl commands that show the state of the `pods`, one for each namespace. Only the
@@ -282,8 +332,15 @@ impl DeployStep {
         self.operator.as_ref()?.link.as_deref()
     }
 
-    /// The step's purpose, translated. With TiDB Operator it also says how, with a link.
+    /// The step's purpose and its warning, translated.
     pub(super) fn note(&self, lang: Lang) -> String {
+        let note = self.purpose(lang);
+        let Some(key) = self.caution else { return note };
+        text!(lang, "step-with-caution", note, caution = lang.text(key))
+    }
+
+    /// The step's purpose, translated. With TiDB Operator it also says how, with a link.
+    fn purpose(&self, lang: Lang) -> String {
         let Some(operator) = &self.operator else {
             let key = match &self.task {
                 DeployTask::Start(_) => "step-start-stores",
@@ -313,7 +370,7 @@ impl DeployStep {
             DeployTask::Stop(_) => lang.text("step-stop-stores").to_owned(),
             DeployTask::StopTiflash(_) => lang.text("step-stop-tiflash").to_owned(),
             DeployTask::Disable(_) | DeployTask::StopLost(_) => {
-                lang.text("step-keep-stopped").to_owned()
+                text!(lang, "step-keep-pods-stopped", link)
             }
             DeployTask::Restart(_) => text!(lang, "step-restart-pods", pods, link),
             DeployTask::RestartAll => text!(lang, "step-restart-all-pods", link),

@@ -149,6 +149,9 @@ impl StepTranslator<'_> {
                 [one(PdCommand::StartPd), vec![wait_until(Condition::PdHasLeader)]].concat()
             }
             DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => Vec::new(),
+            DeployTask::StopLost(_) if is_kubernetes => {
+                return Ok(Translation::Skipped(NotSimulated::Kubernetes));
+            }
             DeployTask::Disable(_) | DeployTask::StopLost(_) => {
                 return Ok(Translation::Skipped(NotSimulated::Systemd));
             }

@@ -91,7 +91,7 @@ pub enum Prognosis {
 pub struct Cure {
     /// The stores that it gives up. It is only for the case that their data is lost for good.
     pub gives_up: Vec<StoreId>,
-    /// Whether a recovery that failed has given them up already.
+    /// Whether a recovery that failed or was interrupted has given them up already.
     pub is_retry: bool,
     pub steps: Vec<PlannedCommand>,
 }
@@ -240,6 +240,14 @@ impl<'a> ExplainContext<'a> {
             self.facts.is_recovering() && !recovery_codes.contains(&observation.code);
         if waits_for_recovery {
             cures.clear();
+        }
+
+        // A new store cannot restore a majority, and the recovery adds the stores that it needs.
+        let has_recovery = self.recovery_steps.iter().any(PlannedCommand::is_recovery);
+        if has_recovery && self.has_finding(Code::NoMajority) {
+            let adds_stores =
+                |step: &PlannedCommand| matches!(step.task(), Some(DeployTask::ScaleOut(..)));
+            cures.retain(|cure| !cure.gives_up.is_empty() || !cure.steps.iter().any(adds_stores));
         }
 
         // If a cure makes TiUP reach every machine, warn of Tombstones that are still in its

@@ -67,7 +67,7 @@ pub(super) fn usual_course_key(code: Code) -> &'static str {
 
 impl Finding {
     /// Whether the first cure is needed only if the finding outlasts its usual time.
-    pub(crate) fn is_cure_early(&self) -> bool {
+    pub(crate) fn is_cure_premature(&self) -> bool {
         let first_step = self.cures.first().and_then(|cure| cure.steps.first());
         self.prognosis == Prognosis::Usually && first_step.is_some_and(|step| !step.is_wait())
     }

@@ -396,14 +396,14 @@ pub(super) fn explain_down_peer(
     // would lose its only TiFlash replica.
     let learners = long_down_learners(context, observation);
     let reachable_stores = stores_with_working_peers(facts);
-    let is_sure = |(region, store): &(&RegionFacts<'_>, StoreId)| {
+    let is_safe_to_remove = |(region, store): &(&RegionFacts<'_>, StoreId)| {
         let has_spare = facts.engine(*store) == Some(Engine::TiKv)
             || region.region.peers.iter().any(|peer| facts.serves_tiflash(*peer));
         has_spare && reachable_stores.contains(store)
     };
     let peers = learners.iter().map(|(region, store)| (region.region.id, *store));
     let removals = PlannedCommand::remove_peers(context.snapshot, peers);
-    if learners.is_empty() || !learners.iter().all(is_sure) {
+    if learners.is_empty() || !learners.iter().all(is_safe_to_remove) {
         return explanation.cured_by(steps).cured_by(removals);
     }
     explanation.prognosis = Prognosis::Stays;

@@ -10,7 +10,7 @@ use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use text::{short_list, text};
 
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{ExplainContext, Explanation, Prognosis, give_up};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::waits::StepWait;
@@ -149,14 +149,19 @@ fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObsta
 }
 
 /// Whether `scale-in --force` has taken the store's node out of TiUP's topology, which leaves the
-/// store Offline in PD.
+/// store Offline in PD, or in service if PD has refused to delete it.
 fn is_removed_from_topology(snapshot: &Snapshot, store: &Store) -> bool {
     // A missing node proves something only if TiUP's list is complete. It is taken to be complete
     // if it has a node for every store that is Up.
     let mut up =
         snapshot.stores.values().filter(|other| other.status == Some(StoreStatus::Up)).peekable();
     let has_all_nodes = up.peek().is_some() && up.all(|other| other.node.is_some());
-    has_all_nodes && store.node.is_none() && store.status == Some(StoreStatus::Offline)
+    if !has_all_nodes || store.node.is_some() {
+        return false;
+    }
+    let is_silent = matches!(store.status, Some(StoreStatus::Disconnected | StoreStatus::Down));
+    store.status == Some(StoreStatus::Offline)
+        || (is_silent && give_up::has_left_topology(snapshot, store))
 }
 
 /// Finds a `message` that was logged since the store's last heartbeat: older lines cannot tell why

@@ -59,9 +59,16 @@ pub(crate) fn recovery_as_cure(
     let recovers = steps.iter().any(PlannedCommand::gives_up_stores);
     Cure {
         gives_up: if recovers { plan.given_up() } else { Vec::new() },
-        is_retry: recovers && is_retry(snapshot, plan),
+        is_retry: recovers && (is_retry(snapshot, plan) || is_repair_begun(snapshot, plan)),
         steps: steps.to_vec(),
     }
+}
+
+/// Whether an offline repair has got as far as marking all of its stores as destroyed.
+fn is_repair_begun(snapshot: &Snapshot, plan: &FailurePlan) -> bool {
+    let is_destroyed =
+        |id: &StoreId| snapshot.stores.get(id).is_some_and(|store| store.is_destroyed);
+    plan.can_repair_offline && plan.given_up().iter().all(is_destroyed)
 }
 
 /// The step that says how to go on after a failed recovery; `None` unless one has failed and these

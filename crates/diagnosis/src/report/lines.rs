@@ -254,14 +254,14 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     };
 
     let step = &cure.steps[0];
-    let is_early = finding.is_cure_early();
-    let note = if is_early { finding.outlook(lang).to_owned() } else { step.instruction(lang) };
+    let is_premature = finding.is_cure_premature();
+    let note = if is_premature { finding.outlook(lang).to_owned() } else { step.instruction(lang) };
     lines.add(
         BODY_INDENT,
         LineStyle::Prose,
         text!(lang, "diagnosis-next", finding = finding.summary(lang), note),
     );
-    if is_early {
+    if is_premature {
         return;
     }
     if step.tool() != StepTool::Manual {

@@ -249,6 +249,10 @@ pub fn forecast_summaries(
     forecasts: &[Forecast],
     lang: Lang,
 ) -> Vec<String> {
+    // The forecasts simulate PD's recovery in a later release, which is another procedure.
+    if plan.can_repair_offline {
+        return Vec::new();
+    }
     let builder = SectionBuilder { snapshot, plan, forecasts, lang };
     forecasts.iter().flat_map(|forecast| builder.forecast_summary(forecast)).collect()
 }
@@ -315,6 +319,8 @@ struct SectionBuilder<'a> {
 impl<'a> SectionBuilder<'a> {
     fn new(report: &'a Report<'_>) -> SectionBuilder<'a> {
         let Report { snapshot, plan, forecasts, lang, .. } = report;
+        // No forecast covers an offline repair, nor its effect on TiFlash.
+        let forecasts = if plan.can_repair_offline { &[] } else { forecasts.as_slice() };
         SectionBuilder { snapshot, plan, forecasts, lang: *lang }
     }
 }

@@ -211,6 +211,7 @@ fn is_run_by_script(step: &PlannedCommand) -> bool {
 fn needs_confirmation(step: &PlannedCommand) -> bool {
     use PlannedCommand::{CancelDelete, DeleteTiflashRule};
     step.is_destructive()
+        || matches!(step, PlannedCommand::Deploy(deployed) if deployed.caution.is_some())
         || step.is_for_tidb_operator()
         || matches!(step, DeleteTiflashRule(_) | CancelDelete { is_kubernetes: true, .. })
         || matches!(

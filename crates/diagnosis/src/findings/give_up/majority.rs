@@ -155,7 +155,7 @@ impl Procedure<'_> {
         // tidb-operator v2.0.1: `tikv/builder.go`, `tikv/tasks/finalizer.go`.
         if self.deployment == Deployment::OperatorV2 {
             self.steps.push(PlannedCommand::RetainVolumes);
-            self.has_nodes = false;
+            self.must_remove_nodes = false;
         }
 
         // The wait looks for PD's words for the end of a recovery, which depend on the release.
@@ -163,7 +163,7 @@ impl Procedure<'_> {
         let mut risk = forecast.and_then(|forecast| forecast.failure_risk(snapshot));
         // Only the present leader of PD knows of a recovery, so an upgrade ends it too.
         if let Some(release) = required_upgrade(snapshot, facts.recovery.as_ref()) {
-            self.clear_tiup_topology();
+            self.remove_nodes_if_tiup();
             self.steps.push(DeployTask::Upgrade(release).into_step(snapshot));
             await_recovery = PlannedCommand::AwaitRecovery(release.behaviors().show_words);
             // The forecast is for the old release.
@@ -195,12 +195,6 @@ impl Procedure<'_> {
     /// Removes the stores from the Regions on each surviving store, while that is stopped.
     fn repair_offline(&mut self, facts: &Facts<'_>, plan: &FailurePlan) {
         let snapshot = self.snapshot;
-        // tikv-ctl does not tell PD of the repair. If the lost stores started again, their peers
-        // would form a second majority. So mark the stores as destroyed first: then no diagnosis
-        // advises starting them, even if the operator stops halfway.
-        let undeleted = self.store_ids(holds_its_address);
-        self.steps.extend(undeleted.into_iter().map(PlannedCommand::DestroyStore));
-
         let survivors = plan.recovery.remaining_stores(facts, Engine::TiKv);
         let survivors: Vec<StoreId> = survivors.map(|store| store.meta.id).collect();
         // tikv-ctl takes `--data-dir` since 5.1. An unknown release is assumed to be recent.
@@ -210,6 +204,13 @@ impl Procedure<'_> {
             self.steps.push(stop.into_step(snapshot));
         }
         self.steps.push(DeployTask::Stop(survivors.clone()).into_step(snapshot));
+
+        // tikv-ctl does not tell PD of the repair. If the lost stores started again, their peers
+        // would form a second majority. So mark them as destroyed before it: then no diagnosis
+        // advises starting them, even if the operator stops halfway. That cannot be undone, so it
+        // follows the survivors' backup.
+        let undeleted = self.store_ids(holds_its_address);
+        self.steps.extend(undeleted.into_iter().map(PlannedCommand::DestroyStore));
         for &store in &survivors {
             let failed = plan.given_up();
             self.steps.push(PlannedCommand::RepairOffline { store, failed, has_data_dir });

@@ -24,7 +24,7 @@ use sim::health::Facts;
 use sim::store::StoreStatus;
 
 pub(crate) use self::majority::{recovery_steps, required_upgrade, steps_until_recovered};
-pub(super) use self::nodes::keep_stopped_steps;
+pub(super) use self::nodes::{has_left_topology, keep_stopped_steps};
 use super::{pd_members, settings};
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::deploy::Deployment;
@@ -67,7 +67,7 @@ struct Procedure<'a> {
     stores: Vec<StoreId>,
     steps: Vec<PlannedCommand>,
     /// Whether the nodes still have to be removed from the deployment.
-    has_nodes: bool,
+    must_remove_nodes: bool,
     /// The living TiFlash stores that an offline repair stops. They stay stopped until PD has
     /// removed their learners.
     stopped_tiflash: Vec<StoreId>,
@@ -84,7 +84,7 @@ impl<'a> Procedure<'a> {
             deployment,
             stores,
             steps,
-            has_nodes: true,
+            must_remove_nodes: true,
             stopped_tiflash: Vec::new(),
         }
     }
@@ -98,7 +98,7 @@ impl<'a> Procedure<'a> {
     /// Removes the nodes, unless an earlier step has. With TiUP, it also replaces the dead members
     /// of PD, because TiUP's commands would fail at their machines too.
     fn remove_nodes(&mut self) {
-        if !std::mem::take(&mut self.has_nodes) {
+        if !std::mem::take(&mut self.must_remove_nodes) {
             return;
         }
         let members = self.dead_pd_members();
@@ -117,7 +117,7 @@ impl<'a> Procedure<'a> {
     }
 
     /// Prepares for a command of TiUP that fails unless it reaches every machine of its topology.
-    fn clear_tiup_topology(&mut self) {
+    fn remove_nodes_if_tiup(&mut self) {
         if self.deployment == Deployment::Tiup {
             self.remove_nodes();
         }
@@ -127,7 +127,7 @@ impl<'a> Procedure<'a> {
     /// refuses a new store. PD: `cluster.go:putStoreImpl`.
     fn add_stores(&mut self, mut new_stores: Vec<NewStore>, holding_address: &[StoreId]) {
         if !new_stores.is_empty() || !self.dead_pd_members().is_empty() {
-            self.clear_tiup_topology();
+            self.remove_nodes_if_tiup();
         }
         match self.deployment {
             // A repaired machine may be the only one to spare.
@@ -147,7 +147,11 @@ impl<'a> Procedure<'a> {
             Deployment::Tiup | Deployment::OperatorV1 => {}
         }
         let stopped = self.stopped_tiflash.len();
-        self.steps.extend(PlannedCommand::scale_out_beside(self.snapshot, new_stores, stopped));
+        self.steps.extend(PlannedCommand::scale_out_while_stopped(
+            self.snapshot,
+            new_stores,
+            stopped,
+        ));
     }
 
     /// Adds a `wait` for each store that is not a Tombstone yet.

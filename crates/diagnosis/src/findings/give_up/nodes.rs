@@ -13,10 +13,13 @@ use crate::cure::deploy::{DeployTask, is_kubernetes};
 /// every 15 s, and starts it at boot (TiUP: `system.service.tpl`). A node with an empty disk would
 /// then register as a new store as soon as the old one is a Tombstone.
 ///
-/// There are no such steps for Kubernetes, which cannot keep a single Pod stopped.
+/// Kubernetes cannot keep a single Pod stopped, so there the step is left to the operator.
 pub(crate) fn keep_stopped_steps(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<PlannedCommand> {
     let mut steps = Vec::new();
     if is_kubernetes(snapshot) {
+        if !lost.is_empty() {
+            steps.push(DeployTask::StopLost(lost.to_vec()).into_step(snapshot));
+        }
         return steps;
     }
     let deployed = deployed_stores(snapshot, lost);
@@ -89,7 +92,7 @@ fn deployed_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<StoreId> {
 }
 
 /// Whether `tiup cluster display` lists other stores of this one's engine, but not this one.
-fn has_left_topology(snapshot: &Snapshot, store: &Store) -> bool {
+pub(crate) fn has_left_topology(snapshot: &Snapshot, store: &Store) -> bool {
     let is_listed = |other: &Store| other.meta.engine == store.meta.engine && other.node.is_some();
     store.node.is_none() && snapshot.stores.values().any(is_listed)
 }

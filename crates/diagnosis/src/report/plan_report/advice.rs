@@ -66,7 +66,7 @@ pub fn next_step(report: &Report<'_>) -> Option<NextStep> {
     let lang = report.lang;
     let cure_step = report.findings.iter().find_map(|finding| {
         let cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty())?;
-        let text = if finding.is_cure_early() {
+        let text = if finding.is_cure_premature() {
             finding.outlook(lang).to_owned()
         } else {
             cure.steps.first()?.note(lang)
