@@ -359,8 +359,12 @@ fn a_store_that_is_taken_offline_is_kept_before_a_recovery() {
     pass(&mut run, MINUTE);
     assert!(issues(&run).contains(&HealthIssue::OfflineStoreAtRisk(StoreId(3))));
     let found = advice(&run);
-    let keep = ["pd-ctl store cancel-delete 3", "pd-ctl unsafe remove-failed-stores 1,2"];
-    assert_eq!(lines(&found)[0][..2], keep);
+    let keep = [
+        "pd-ctl config set halt-scheduling false",
+        "pd-ctl store cancel-delete 3",
+        "pd-ctl unsafe remove-failed-stores 1,2",
+    ];
+    assert_eq!(lines(&found)[0][..3], keep);
 }
 
 #[test]

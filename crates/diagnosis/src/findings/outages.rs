@@ -179,6 +179,13 @@ fn readmit_steps(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<Planned
     // PD keeps a Tombstone on which it knows a Region. PD: `cluster.go:RemoveTombStoneRecords`.
     let from_storage = pd_supports(snapshot, PdCommands::DeleteStoredRegion);
     for region_facts in regions_on(facts, stores) {
+        // A simulated cluster also names Regions that PD does not know, and refuses to delete.
+        if matches!(
+            region_facts.pd_mismatch,
+            Some(PdMismatch::Unreported | PdMismatch::RefusedFor { .. })
+        ) {
+            continue;
+        }
         steps.push(PlannedCommand::ForgetRegion { region: region_facts.region.id, from_storage });
     }
     steps.extend([PlannedCommand::RemoveTombstones, StepCheck::Erased(stores.to_vec()).into()]);
