@@ -107,7 +107,8 @@ episode-disks-full = { $count ->
     [one] the disk of { $stores } is full, so writes stop
    *[other] the disks of { $stores } are full, so writes stop
 }
-episode-leader-has-room = { $store } has room and leads now, but a write needs a majority with room. Full stores only catch up on earlier writes.
+episode-too-few-have-room = { $done }: too few voters with room are left
+episode-leader-has-room = Writes stop: { $store } leads and has room, but they need a majority with room. A full store gets earlier writes at most.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
@@ -180,6 +181,8 @@ episode-caught-up = { $count ->
     [one] { $stores } has caught up: { $working } of { $total } voters are up
    *[other] { $stores } have caught up: { $working } of { $total } voters are up
 }
+episode-voters-are-up = { $working } of { $total } voters are up, and writes go on.
+episode-back-and-leads = { $store } is back, and leads Region { $region }
 episode-got-missed-writes = Any missed writes have arrived, so the replicas there count towards the majority again.
 episode-pd-has-older-news = Any missed writes have arrived. PD does not know that yet, and will learn it from the next heartbeats.
 episode-votes-again = { $count ->
@@ -326,7 +329,7 @@ episode-tiflash-ready = { $count ->
     [one] the TiFlash replica of { $tables } is ready
    *[other] { $count } TiFlash replicas of { $tables } are ready
 }
-episode-analytics-read = Analytics read from TiFlash. It copies each write to the table's rows, but no Region of indexes.
+episode-analytics-read = Analytics read from TiFlash. Only the table's rows are copied there, so a Region of indexes has no learner.
 episode-ready-but-few-stores = Analytics work again. The cluster still has only { $left } of the { $wanted } TiKV stores that its replicas need.
 
 ## One Region

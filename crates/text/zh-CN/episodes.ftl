@@ -96,7 +96,8 @@ episode-writes-fail = { $done }，写入失败
 episode-disks-full = { $count ->
    *[other] { $stores } 的磁盘已满，写入因此中断
 }
-episode-leader-has-room = { $store } 还有空间，现在由它担任 Leader，但写入需要多数 Voter 都有空间。磁盘已满的 store 只会补上先前的写入。
+episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
+episode-leader-has-room = 写入中断：{ $store } 是 Leader，也还有空间，但写入需要多数 Voter 都有空间。磁盘已满的 store 最多只能补上先前的写入。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
@@ -160,6 +161,8 @@ episode-catching-up = { $count ->
 episode-caught-up = { $count ->
    *[other] { $stores } 已追平日志：{ $total } 个 Voter 中有 { $working } 个正常
 }
+episode-voters-are-up = { $total } 个 Voter 中有 { $working } 个正常，写入继续。
+episode-back-and-leads = { $store } 已恢复，并担任 Region { $region } 的 Leader
 episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
 episode-pd-has-older-news = 错过的写入已经补齐。PD 还不知道，它会从之后的心跳得知。
 episode-votes-again = { $count ->
@@ -276,7 +279,7 @@ episode-waits-for-down = PD 仍把 { $store } 上的 Learner 算作副本，等�
 episode-tiflash-none = TiFlash 上已没有 { $tables } 的副本
 episode-rows-stay-in-tikv = 数据没有丢失，全都还在 TiKV 中。移除的只是供分析查询使用的副本。
 episode-tiflash-ready = { $tables } 的 { $count } 个 TiFlash 副本已就绪
-episode-analytics-read = 分析查询从 TiFlash 读取。它复制对表中数据行的每次写入，但不复制存放索引的 Region。
+episode-analytics-read = 分析查询从 TiFlash 读取。只有表的数据行会复制到那里，所以存放索引的 Region 没有 Learner。
 episode-ready-but-few-stores = 分析查询已恢复。但副本需要 { $wanted } 个 TiKV store，集群目前只有 { $left } 个。
 
 ## One Region

@@ -73,6 +73,12 @@ fn writes_hang_only_where_a_table_that_is_written_to_has_no_leader() {
 }
 
 #[test]
+fn a_stop_beside_a_full_disk_is_blamed_for_the_failing_writes() {
+    let visitor = after(&["store 2 > Fill the disk", "switch 5"]);
+    assert_eq!(visitor.model.guide.headline, "TiKV 5 stopped: too few voters with room are left.");
+}
+
+#[test]
 fn a_region_that_is_merged_away_is_told_and_the_picture_zooms_out() {
     let mut visitor = after(&[]);
     visitor.model.open_region(RegionId(30));

@@ -117,6 +117,16 @@ fn caught_up_stage(
         return Some(Statement::outcome(clause, sentence, Mechanism::TiflashLearners));
     }
     let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied(), view)?;
+    // A leader has nobody to catch up with.
+    if let Some(row) = episode.open_row
+        && let Some(leader) = row.leader.filter(|leader| stores.contains(leader))
+    {
+        let store = episode.store_name(leader);
+        let clause = text!(lang, "episode-back-and-leads", store, region = row.region);
+        let sentence = text!(lang, "episode-voters-are-up", working, total);
+        return Some(Statement::outcome(clause, sentence, Mechanism::Election));
+    }
+
     // Behind a slow link, a follower always lacks the newest writes.
     let clause = if has_slow_link {
         text!(lang, "episode-votes-again", stores = names, count, working, total)

@@ -50,6 +50,9 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
         Code::WritesRefused => {
             let clause = match episode.action {
                 Action::FillDisk { .. } => full_disks_clause(episode),
+                _ if has_taken_voter_with_room(episode, failing.first) => {
+                    text!(lang, "episode-too-few-have-room", done = action_clause)
+                }
                 _ => unexplained_clause(episode),
             };
             let sentence = explain_full_disks(episode, failing.first);
@@ -82,6 +85,19 @@ fn unexplained_clause(episode: &Episode<'_>) -> String {
         }
         _ => text!(lang, "episode-writes-still-fail", done = action_clause),
     }
+}
+
+/// Whether the action has stopped one of a Region's voters, or put it out of reach, while its disk
+/// had room.
+fn has_taken_voter_with_room(episode: &Episode<'_>, region: RegionId) -> bool {
+    let Some(row) = episode.view.matrix.row(region) else { return false };
+    let is_taken = |id: StoreId| match &episode.action {
+        Action::Stop(stores) | Action::ScaleInByForce(stores) => stores.contains(&id),
+        Action::LoseDisk(store) => *store == id,
+        other => is_put_out_of_reach(other, id),
+    };
+    let voters = episode.stores(&member_stores(row, Engine::TiKv, episode.view));
+    voters.iter().any(|store| is_taken(store.id) && store.disk_space != SpaceState::Full)
 }
 
 /// Says that writes stop because of all the disks that are full, not only the last one.
