@@ -37,6 +37,9 @@ const ROUNDS: usize = 3;
 /// The promise about the steps of cures.
 pub const SAFE_STEP: &str = "a step of a cure is not unsafe by --before";
 
+/// The same promise for a recovery that a cure repeats.
+const NEEDED_REPETITION: &str = "a repeated recovery is not unsafe by --before";
+
 /// The promise that the verdict agrees with the alerts.
 pub const ALERTED: &str = "a cluster with an alert is not healthy";
 
@@ -169,23 +172,30 @@ pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String
 fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(), String> {
     for step in &cure.steps {
         // These notes say that Regions, or queries on TiFlash, are unavailable meanwhile. Lost
-        // nodes leave before their replacements come, since TiUP cannot scale out beside them.
-        let is_announced = matches!(
-            step.task(),
-            Some(
-                DeployTask::Restart(_)
-                    | DeployTask::Stop(_)
-                    | DeployTask::StopTiflash(_)
-                    | DeployTask::StopLost(_)
-                    | DeployTask::Upgrade(_)
-                    | DeployTask::Remove { .. }
-                    | DeployTask::Reload(Engine::TiFlash, _)
-            )
-        );
+        // nodes leave before their replacements come, since TiUP cannot scale out beside them. For
+        // the same reason, a store whose address is freed stays Offline until the scale-out.
+        let is_announced = matches!(step, PlannedCommand::FreeAddress(_))
+            || matches!(
+                step.task(),
+                Some(
+                    DeployTask::Restart(_)
+                        | DeployTask::Stop(_)
+                        | DeployTask::StopTiflash(_)
+                        | DeployTask::StopLost(_)
+                        | DeployTask::Upgrade(_)
+                        | DeployTask::Remove { .. }
+                        | DeployTask::Reload(Engine::TiFlash, _)
+                )
+            );
         if !is_announced && let Ok(intent) = ProposedCommand::parse(&step.command(), Lang::En) {
             let input = operator::read(&operator::files(run));
             let verdict = SafetyVerdict::new(&report(&input), &intent);
-            score.count(SAFE_STEP, verdict.safety != Safety::Unsafe, || {
+            // A recovery that has failed is repeated even if every Region has its majority. That
+            // gives up no further store, but `--before` calls it needless, so it has its own rate.
+            let is_repetition =
+                cure.is_retry && matches!(step, PlannedCommand::RemoveFailedStores(_));
+            let promise = if is_repetition { NEEDED_REPETITION } else { SAFE_STEP };
+            score.count(promise, verdict.safety != Safety::Unsafe, || {
                 format!("{name}: {}: {}", verdict.command, verdict.reasons[0].text)
             });
         }
