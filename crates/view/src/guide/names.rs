@@ -13,8 +13,8 @@ pub(super) fn store_name(view: &ClusterView, id: StoreId, lang: Lang) -> String 
     }
 }
 
-/// A name for a set of stores: the zone's name for a whole zone, and otherwise as in
-/// [`listed_stores`].
+/// A name for a set of stores: the zone's name for a whole zone, and otherwise the names of one or
+/// two stores, or the number of more.
 pub fn zone_or_store_names(view: &ClusterView, ids: &[StoreId], lang: Lang) -> String {
     let is_whole_zone = |zone: &str| {
         let mut stores = view.matrix.stores.iter();
