@@ -196,11 +196,7 @@ fn can_replace_tikv_replica(view: &ClusterView) -> bool {
         return false;
     }
     let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
-    members.any(|(_, store)| {
-        let is_leaving =
-            matches!(store.pd_status, StatusInPd::Known(StoreStatus::Down | StoreStatus::Offline));
-        store.engine == Engine::TiKv && (store.is_gone() || is_leaving)
-    })
+    members.any(|(_, store)| store.engine == Engine::TiKv && store.is_being_emptied())
 }
 
 /// A kind of event that a newcomer should see. After an action, the simulation pauses at the first

@@ -17,7 +17,7 @@ use text::text;
 use super::allowed::ActionKind;
 use super::names::zone_or_store_names;
 use super::quick_action::{self, QuickAction};
-use super::verdict::short_table_name;
+use crate::state::cluster_view::short_table_name;
 use crate::state::findings::Findings;
 use crate::{ClusterView, Lang};
 

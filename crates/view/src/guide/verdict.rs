@@ -11,7 +11,7 @@ use sim::{RegionId, StoreId, TableId};
 use text::text;
 
 use super::quick_action::usable_store_count;
-use crate::state::cluster_view::{PeerCondition, RegionRow, TableView};
+use crate::state::cluster_view::{PeerCondition, RegionRow, TableView, short_table_name};
 use crate::state::findings::{FindingSummary, Findings};
 use crate::{ClusterView, Lang};
 
@@ -258,11 +258,6 @@ fn outranks_last_replica(code: Code) -> bool {
 fn is_hopeless(view: &ClusterView) -> bool {
     let mut stores = view.matrix.stores.iter().filter(|store| store.engine == Engine::TiKv);
     stores.all(|store| store.is_stopped() && (store.has_lost_disk || !store.can_return()))
-}
-
-/// A table's name without its database, as the picture shows it.
-pub(super) fn short_table_name(table: &str) -> &str {
-    table.split_once('.').map_or(table, |(_, name)| name)
 }
 
 /// Lists one or two tables by name. More tables are only counted.

@@ -137,6 +137,12 @@ impl StoreView {
         matches!(self.pd_status, StatusInPd::Unknown | StatusInPd::Known(StoreStatus::Tombstone))
     }
 
+    /// Whether PD wants to move all replicas off the store.
+    pub fn is_being_emptied(&self) -> bool {
+        self.is_gone()
+            || matches!(self.pd_status, StatusInPd::Known(StoreStatus::Down | StoreStatus::Offline))
+    }
+
     pub fn is_stopped(&self) -> bool {
         self.process == ProcessState::Stopped
     }
@@ -509,10 +515,15 @@ pub struct TableView {
     pub regions_without_replica: usize,
 }
 
+/// A table's name without its database, as the picture shows it.
+pub(crate) fn short_table_name(table: &str) -> &str {
+    table.split_once('.').map_or(table, |(_, name)| name)
+}
+
 impl TableView {
     /// Its name without the database.
     pub fn short_name(&self) -> &str {
-        self.name.split_once('.').map_or(&self.name, |(_, name)| name)
+        short_table_name(&self.name)
     }
 
     /// Whether the table should have a TiFlash replica, now or after a held change.

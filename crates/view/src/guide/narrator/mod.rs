@@ -65,7 +65,7 @@ pub struct Narration {
     pub is_under_way: bool,
 }
 
-/// What the narrator says about one cluster.
+/// The narrator's words about one cluster, before it is compared with the others.
 struct Statement {
     /// The headline, without a capital letter or a full stop.
     clause: String,

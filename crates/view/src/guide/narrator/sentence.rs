@@ -12,7 +12,7 @@ use text::text;
 
 use crate::guide::names::store_name;
 use crate::guide::quick_action::usable_store_count;
-use crate::guide::verdict::{Health, LeadingFinding, Verdict, short_table_name, table_names};
+use crate::guide::verdict::{Health, LeadingFinding, Verdict, table_names};
 use crate::state::cluster_view::{
     FailedLookups, LookupState, PlanProgress, RegionRow, StatusInPd, StoreView,
 };
@@ -375,7 +375,7 @@ pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String 
 fn explain_missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> String {
     let table_view =
         view.tables.iter().find(|table| table.id == id).expect("a finding names a table");
-    let table = short_table_name(&table_view.name);
+    let table = table_view.short_name();
     if table_view.held_replica_count.is_some() {
         text!(lang, "now-tiflash-held", table)
     } else if table_view.replica_count <= usable_store_count(view, Engine::TiFlash) {

@@ -9,9 +9,7 @@ use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::{
-    VoterCount, has_member_on, has_spare_store, is_being_changed, is_working, member_stores,
-};
+use super::replicas::{VoterCount, has_member_on, has_spare_store, is_being_changed, is_working};
 use super::{Episode, Mechanism, Statement};
 use crate::guide::narrator::capitalized;
 use crate::guide::verdict::table_names;
@@ -170,10 +168,9 @@ fn analytics_stage(
 
     // For each Region, a TiFlash store that still serves it.
     let serving_store = |row: &&RegionRow| {
-        let tiflash_stores = member_stores(row, Engine::TiFlash, view);
         let mut members = view.matrix.members(row);
         let (_, store) = members.find(|(cell, store)| {
-            tiflash_stores.contains(&store.id) && is_working(row, cell, store, view)
+            store.engine == Engine::TiFlash && is_working(row, cell, store, view)
         })?;
         Some(store.id)
     };

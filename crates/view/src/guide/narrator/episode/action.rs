@@ -11,6 +11,7 @@ use text::text;
 
 use super::other_commands;
 use crate::guide::names::{listed_stores, store_name};
+use crate::state::cluster_view::short_table_name;
 use crate::{ClusterView, Lang};
 
 /// An action, with the stores, Regions or tables that it has touched.
@@ -320,7 +321,7 @@ fn changed_tables(commands: &[&Command], view: &ClusterView) -> Vec<TableId> {
         commands.iter().any(|command| match command {
             // A command may name the table without its database.
             Command::SetTiflashReplica { table, .. } => {
-                name == table || name.split_once('.').is_some_and(|(_, short)| short == table)
+                name == table || short_table_name(name) == table
             }
             _ => false,
         })

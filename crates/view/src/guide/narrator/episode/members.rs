@@ -2,12 +2,13 @@
 //! of replicas, so it often undoes such a change.
 
 use sim::event::DestroyReason;
-use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId, TableId};
 use text::text;
 
 use super::regions::abandoned_stage;
-use super::replicas::{has_member_on, has_spare_store, is_being_changed, member_stores};
+use super::replicas::{
+    has_member_on, has_spare_store, is_being_changed, member_stores, wanted_replicas,
+};
 use super::{Episode, Mechanism, Statement, tiflash};
 use crate::why::Question;
 
@@ -37,7 +38,7 @@ pub(super) fn removal_stage(
     let added = episode.added_replicas();
     let members = member_stores(row, engine, view);
     let successor = added.iter().map(|(_, store)| *store).rfind(|store| members.contains(store));
-    let wanted = wanted_replicas(episode, row.table_id, engine);
+    let wanted = wanted_replicas(row.table_id, engine, view);
     let removed = text!(lang, "episode-removed", store = name, region);
     let stage = match successor {
         Some(new) if is_being_changed(region, view) => Statement::under_way(
@@ -64,18 +65,6 @@ pub(super) fn removal_stage(
         }
     };
     Some(stage)
-}
-
-/// How many replicas on stores of this engine a Region of the table `table_id` should have.
-fn wanted_replicas(episode: &Episode<'_>, table_id: Option<TableId>, engine: Engine) -> u64 {
-    let view = episode.view;
-    match engine {
-        Engine::TiKv => view.matrix.max_replicas,
-        Engine::TiFlash => {
-            let table = view.tables.iter().find(|table| Some(table.id) == table_id);
-            table.map_or(0, |table| table.replica_count)
-        }
-    }
 }
 
 /// Whether the last thing that happened to a Region's peer on a store, before the action, was that

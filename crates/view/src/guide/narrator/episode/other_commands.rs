@@ -9,7 +9,7 @@ use sim::{Command, PdCommand, StoreId};
 use text::text;
 
 use crate::guide::names::{listed_stores, store_name};
-use crate::guide::verdict::short_table_name;
+use crate::state::cluster_view::short_table_name;
 use crate::{ClusterView, Lang};
 
 /// Says what a command has done, as a clause without a full stop.

@@ -4,13 +4,12 @@
 use sim::event::OperatorName;
 use sim::fault::Node;
 use sim::region::{PeerRole, Region};
-use sim::store::{Engine, StoreStatus};
-use sim::{EventKind, RegionId, StoreId};
+use sim::store::Engine;
+use sim::{EventKind, RegionId, StoreId, TableId};
 
 use super::Episode;
 use crate::ClusterView;
-use crate::state::cluster_view::{Cell, PeerOnDisk, RegionRow, SpaceState, StatusInPd, StoreView};
-use crate::state::flags::StoreFault;
+use crate::state::cluster_view::{Cell, PeerOnDisk, RegionRow, SpaceState, StoreView};
 use crate::state::links::LinkFault;
 
 /// How many voters of a Region take part in its writes.
@@ -47,10 +46,7 @@ pub(super) fn is_working(
     store: &StoreView,
     view: &ClusterView,
 ) -> bool {
-    let is_cut_from = |leader| view.matrix.link_fault(leader, store.id) == Some(LinkFault::Cut);
-    cell.runs_on(store)
-        && !store.faults.contains(&StoreFault::Paused)
-        && !row.leader.is_some_and(is_cut_from)
+    cell.runs_on(store) && !store.is_paused() && !view.matrix.is_out_of_reach(row, store)
 }
 
 /// Whether a member has received the Region's data. A new member first waits for a snapshot.
@@ -92,10 +88,19 @@ pub(super) fn is_being_changed(region: RegionId, view: &ClusterView) -> bool {
     })
 }
 
-/// Whether PD wants to move all replicas off a store.
-pub(super) fn is_being_emptied(store: &StoreView) -> bool {
-    store.is_gone()
-        || matches!(store.pd_status, StatusInPd::Known(StoreStatus::Down | StoreStatus::Offline))
+/// How many replicas on stores of this engine a Region of the table `table_id` should have.
+pub(super) fn wanted_replicas(
+    table_id: Option<TableId>,
+    engine: Engine,
+    view: &ClusterView,
+) -> u64 {
+    match engine {
+        Engine::TiKv => view.matrix.max_replicas,
+        Engine::TiFlash => {
+            let table = view.tables.iter().find(|table| Some(table.id) == table_id);
+            table.map_or(0, |table| table.replica_count)
+        }
+    }
 }
 
 /// The stores of the peers that `region` has and `other` lacks.

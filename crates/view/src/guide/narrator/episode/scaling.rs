@@ -6,7 +6,7 @@ use sim::store::{Engine, StoreStatus};
 use text::text;
 
 use super::replicas::{
-    has_data, has_member_on, has_spare_store, is_being_changed, is_being_emptied, member_stores,
+    has_data, has_member_on, has_spare_store, is_being_changed, member_stores, wanted_replicas,
 };
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
@@ -86,11 +86,11 @@ fn explain_source(episode: &Episode<'_>, engine: Engine) -> Option<String> {
     let Episode { view, lang, .. } = *episode;
     let members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
     let mut stores = members.map(|(_, store)| store).filter(|store| store.engine == engine);
-    let source = stores.find(|store| is_being_emptied(store) || store.is_stopped())?;
+    let source = stores.find(|store| store.is_being_emptied() || store.is_stopped())?;
     let store = episode.store_name(source.id);
     Some(match source.pd_status {
         StatusInPd::Known(StoreStatus::Offline) => text!(lang, "episode-takes-from-leaving", store),
-        _ if is_being_emptied(source) => text!(lang, "episode-takes-from-lost", store),
+        _ if source.is_being_emptied() => text!(lang, "episode-takes-from-lost", store),
         _ => text!(lang, "episode-only-balances", store),
     })
 }
@@ -99,14 +99,10 @@ fn explain_source(episode: &Episode<'_>, engine: Engine) -> Option<String> {
 /// few, or one is on a store that PD is emptying.
 fn needs_replica(row: &RegionRow, engine: Engine, view: &ClusterView) -> bool {
     let members = member_stores(row, engine, view);
-    let has_too_few = match engine {
-        Engine::TiKv => (members.len() as u64) < view.matrix.max_replicas,
-        Engine::TiFlash => {
-            let table = view.tables.iter().find(|table| Some(table.id) == row.table_id);
-            !row.is_index && table.is_some_and(|table| (members.len() as u64) < table.replica_count)
-        }
-    };
-    let is_leaving = |id: &StoreId| view.matrix.store(*id).is_some_and(is_being_emptied);
+    let is_tiflash_index = engine == Engine::TiFlash && row.is_index;
+    let has_too_few =
+        !is_tiflash_index && (members.len() as u64) < wanted_replicas(row.table_id, engine, view);
+    let is_leaving = |id: &StoreId| view.matrix.store(*id).is_some_and(StoreView::is_being_emptied);
     has_too_few || members.iter().any(is_leaving)
 }
 

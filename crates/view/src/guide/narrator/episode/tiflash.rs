@@ -8,7 +8,7 @@ use sim::{StoreId, TableId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::{has_data, is_being_emptied, is_working, member_stores};
+use super::replicas::{has_data, is_working, member_stores};
 use super::{Episode, Mechanism, Statement};
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::{dead_learners, table_names};
@@ -183,7 +183,7 @@ fn silent_learner_store(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> O
     let members = changed.rows.iter().flat_map(|row| episode.view.matrix.members(row));
     let mut stores = members.map(|(_, store)| store);
     let silent = stores.find(|store| {
-        store.engine == Engine::TiFlash && store.is_stopped() && !is_being_emptied(store)
+        store.engine == Engine::TiFlash && store.is_stopped() && !store.is_being_emptied()
     })?;
     Some(silent.id)
 }
