@@ -1,4 +1,4 @@
-//! What menus and the palette offer is what the grammar has: each line can be read, each verb of
+//! The actions of menus and the palette match the grammar: each line can be read, each verb of
 //! the grammar is offered on some thing, and what is said to make no sense is not done.
 
 use std::collections::{BTreeMap, BTreeSet};

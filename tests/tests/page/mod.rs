@@ -1,4 +1,4 @@
-//! What the pages show and offer, checked without a browser.
+//! The contents and actions of the pages, checked without a browser.
 
 mod actions;
 mod advice;

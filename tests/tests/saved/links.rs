@@ -16,7 +16,7 @@ fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("links")
 }
 
-/// What comes of a run, told so that a change is seen for what it is.
+/// The outcome of a run, as text in which a change is easy to recognize.
 fn printed(saved: SavedRun) -> String {
     let SavedRun { scenario, record, viewed_at: looked_at } = saved;
     let mut out = String::new();

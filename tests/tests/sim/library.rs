@@ -33,7 +33,7 @@ fn every_incident_says_what_it_expects_before_and_after_its_fix() {
     }
 }
 
-/// What was asked and refused, the stages of recovery, and how it stands in the end.
+/// A run's commands and refusals, the stages of its recovery, and its final state.
 fn tell(run: &Run, printed: &mut String) -> std::fmt::Result {
     let cluster = &run.clusters()[0].cluster;
     writeln!(printed, "{}", run.clusters()[0].release.expect("it was given one"))?;
