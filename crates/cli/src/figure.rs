@@ -11,7 +11,7 @@ use figure::Story;
 
 use crate::folder::{self, FolderKind};
 use crate::source::{self, Language};
-use crate::{ExitReason, bundle, output, soundness, terminal};
+use crate::{ExitReason, bundle, output, soundness, terminal, transcript};
 
 /// What to write, and where.
 #[derive(Args)]
@@ -46,7 +46,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     }
 
     let bundle = options.source.read()?;
-    let story = Story::from_scenario(&scenario);
+    let story = Story::with_jq(&scenario, transcript::apply_jq_filter);
     let mut out = options.out.clone().unwrap_or_else(|| story.id.clone().into());
     if options.single_file {
         if out.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("html")) {

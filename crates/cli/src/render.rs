@@ -11,18 +11,18 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use clap::{Args, ValueEnum};
 use figure::drawing::{export, export_slide};
-use figure::{Moment, Story, slides};
+use figure::{Story, moment, slides};
 use scenario::{Releases, SavedRun};
 use sim::{Millis, Release};
 use view::export::itf::itf;
 use view::export::mermaid::{last_drawn_time, mermaid};
 use view::export::shiviz::shiviz;
 use view::words::narration::TableNames;
-use view::{ClusterView, Projector};
+use view::{ClusterView, Lang, Projector};
 
 use self::raster::{Painter, WATERMARK};
 use crate::source::{self, FinishedRun, Language, Playback, ScenarioSource};
-use crate::{ExitReason, output, soundness, terminal};
+use crate::{ExitReason, output, soundness, terminal, transcript};
 
 /// The width of a PNG: that of a projector.
 const PNG_WIDTH: u32 = 1920;
@@ -39,7 +39,7 @@ pub(crate) struct Options {
     /// standard output]
     #[arg(long, value_name = "PATH")]
     out: Option<PathBuf>,
-    /// The step for png [default: the last]
+    /// The step for png or svg [default: for png the last, for svg the end of the run]
     #[arg(long, value_name = "NUMBER", conflicts_with = "at")]
     step: Option<usize>,
     /// The time to export, such as 90s or 1h30m [default: the end of the run]
@@ -93,7 +93,7 @@ pub(crate) fn render(options: &Options) -> Result<ExitReason> {
     validate_options(options, is_image)?;
 
     let saved = options.source.load()?;
-    if !is_image {
+    if !is_image && options.step.is_none() {
         return render_moment(saved, options);
     }
 
@@ -116,7 +116,8 @@ pub(crate) fn render(options: &Options) -> Result<ExitReason> {
 fn validate_options(options: &Options, is_image: bool) -> Result<()> {
     let is_for_terminal = options.out.is_none() && io::stdout().is_terminal();
     ensure!(!is_image || !is_for_terminal, "a terminal cannot show an image: add `--out FILE`");
-    ensure!(options.step.is_none() || options.format == Format::Png, "--step is only for png");
+    let has_steps = matches!(options.format, Format::Png | Format::Svg);
+    ensure!(options.step.is_none() || has_steps, "--step is only for png and svg");
 
     // Reject a file name that has the extension of another format.
     let Some(out) = &options.out else { return Ok(()) };
@@ -130,7 +131,8 @@ fn validate_options(options: &Options, is_image: bool) -> Result<()> {
     Ok(())
 }
 
-/// Renders the scenario's steps: as a GIF, as a folder with a PNG for each, or as one step's PNG.
+/// Renders the scenario's steps: as a GIF, as a folder with a PNG for each, or one step as PNG or
+/// SVG.
 fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
     let mut scenario = saved.scenario;
@@ -144,57 +146,99 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
         scenario.releases = Releases::two(release, release);
     }
 
-    let story = Story::from_scenario(&scenario);
-    let painter = Painter::new(lang)?;
+    let story = Story::with_jq(&scenario, transcript::apply_jq_filter);
     let out = options.out.as_deref();
     if options.format == Format::Gif {
-        let gif = animation::encode_gif(&slides::animation_frames(&story, lang), &painter)?;
-        write_output(&gif, out)?;
+        let frames = slides::animation_frames(&story, lang);
+        write_output(&animation::encode_gif(&frames, &Painter::new(lang)?)?, out)?;
         return Ok(ExitReason::AsExpected);
     }
 
-    // A story has one moment for each step. A path that does not end in `.png` is a folder.
-    let slide_png = |moment: &Moment| {
-        raster::encode_png(&painter.paint(&slides::slide(&story, moment, lang), PNG_WIDTH)?)
-    };
+    // A path that does not end in `.png` is a folder.
     if let Some(folder) = out
         && !has_extension(folder, "png")
         && options.step.is_none()
     {
-        write_all_slides(&story, folder, slide_png)?;
+        write_all_slides(&story, folder, lang)?;
+        return Ok(ExitReason::AsExpected);
+    }
+
+    // A story has one moment for each step. Steps are numbered from 1, and the default is the last.
+    let step_count = story.moments.len();
+    let number = options.step.unwrap_or(step_count);
+    let moment = number.checked_sub(1).and_then(|index| story.moments.get(index));
+    let moment = moment.with_context(|| format!("the steps are 1 to {step_count}"))?;
+    if options.format == Format::Svg {
+        write_output(moment::svg_file(&story, moment, lang).as_bytes(), out)?;
     } else {
-        // Steps are numbered from 1, and the default is the last.
-        let step_count = story.moments.len();
-        let number = options.step.unwrap_or(step_count);
-        let moment = number.checked_sub(1).and_then(|index| story.moments.get(index));
-        let moment = moment.with_context(|| format!("the steps are 1 to {step_count}"))?;
-        write_output(&slide_png(moment)?, out)?;
+        write_step(number, &slides::slides(&story, moment, lang), &Painter::new(lang)?, out)?;
     }
     Ok(ExitReason::AsExpected)
 }
 
-/// Writes a numbered PNG for each step of the story into `folder`. `slide_png` renders one.
-fn write_all_slides(
-    story: &Story,
-    folder: &Path,
-    slide_png: impl Fn(&Moment) -> Result<Vec<u8>>,
-) -> Result<()> {
+/// Writes the numbered slides of each step of the story into `folder`.
+fn write_all_slides(story: &Story, folder: &Path, lang: Lang) -> Result<()> {
+    let painter = Painter::new(lang)?;
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     let slide_path = |number: usize| folder.join(format!("{}-{number}.png", story.id));
     for (moment, number) in story.moments.iter().zip(1..) {
-        write_output(&slide_png(moment)?, Some(&slide_path(number)))?;
+        let slides = slides::slides(story, moment, lang);
+        write_step(number, &slides, &painter, Some(&slide_path(number)))?;
     }
 
     // An earlier version of the story may have had more steps.
     let step_count = story.moments.len();
     for path in (step_count + 1..).map(slide_path).take_while(|path| path.exists()) {
         remove_stale_slide(&path)?;
+        remove_stale_parts(&path, 1)?;
     }
     Ok(())
 }
 
-/// Removes the slide of a step that the story no longer has. If RegionScope did not make the file,
-/// this only prints a warning.
+/// Writes the first of a step's `slides` as PNG to `out`, and those that continue it beside it.
+fn write_step(
+    number: usize,
+    slides: &[String],
+    painter: &Painter,
+    out: Option<&Path>,
+) -> Result<()> {
+    let png = |svg: &str| raster::encode_png(&painter.paint(svg, PNG_WIDTH)?);
+    write_output(&png(&slides[0])?, out)?;
+    let Some(first) = out else {
+        if slides.len() > 1 {
+            terminal::print_note(&format!(
+                "warning: step {number} does not fit on one slide. Add `--out NAME.png` to get \
+                 the rest"
+            ));
+        }
+        return Ok(());
+    };
+
+    for (svg, part) in slides[1..].iter().zip(2..) {
+        let path = part_path(first, part);
+        write_output(&png(svg)?, Some(&path))?;
+        let name = path.display();
+        terminal::print_note(&format!("Step {number} does not fit, and continues in {name}"));
+    }
+    remove_stale_parts(first, slides.len())
+}
+
+/// The name of a slide that continues the one in `first`. It sorts directly after that.
+fn part_path(first: &Path, part: usize) -> PathBuf {
+    let stem = if has_extension(first, "png") { first.file_stem() } else { first.file_name() };
+    let mut name = stem.unwrap_or_default().to_owned();
+    name.push(format!("_part{part}.png"));
+    first.with_file_name(name)
+}
+
+/// Removes the continuations of `first` beyond the `part_count` slides that its step has now.
+fn remove_stale_parts(first: &Path, part_count: usize) -> Result<()> {
+    let paths = (part_count + 1..).map(|part| part_path(first, part));
+    paths.take_while(|path| path.exists()).try_for_each(|path| remove_stale_slide(&path))
+}
+
+/// Removes a slide that the story no longer has. If RegionScope did not make the file, this only
+/// prints a warning.
 fn remove_stale_slide(path: &Path) -> Result<()> {
     let name = path.display();
     if has_watermark(path) {

@@ -9,7 +9,7 @@ use scenario::{
     SimulatedCluster, Wait,
 };
 use serde::Serialize;
-use sim::{Cluster, Millis};
+use sim::{Cluster, Command, Millis, StoreId};
 use tool_output::{Answer, AnswerStatus};
 use view::Lang;
 use view::why::refused::{full_width_hint, refusal_hint};
@@ -37,6 +37,9 @@ pub(crate) struct Exchange {
     pub(crate) checks: Vec<CheckResult>,
     #[serde(skip)]
     pub(crate) origin: RequestOrigin,
+    /// The stores to which PD has given an ID since the previous exchange.
+    #[serde(skip)]
+    new_stores: Vec<StoreId>,
 }
 
 /// Collects the exchanges of a run's first cluster while the run is played.
@@ -49,10 +52,20 @@ impl Transcript {
         let (sender, receiver) = mpsc::channel();
         let checks = LineChecks::from_run(run);
         let scenario = Scenario::clone(run.scenario());
+        let mut known_stores = store_ids(&run.clusters()[0].cluster);
         run.set_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
             let mut exchange = Exchange::new(issued, &clusters[0].cluster, &checks);
             // Show TiUP commands with the name that the scenario gives its cluster.
             exchange.command = scenario.with_cluster_name(&exchange.command);
+
+            // A `look` needs the ID of a new store, which only `add store` lets the author choose.
+            let mut new_stores = store_ids(&clusters[0].cluster);
+            new_stores.retain(|store| !known_stores.contains(store));
+            known_stores.extend(&new_stores);
+            if !matches!(issued.request, Request::Command(Command::AddStores(_))) {
+                exchange.new_stores = new_stores;
+            }
+
             // Sending fails only if the transcript was dropped, and then nobody needs the exchange.
             let _ = sender.send(exchange);
         }));
@@ -110,6 +123,7 @@ impl Exchange {
             answer,
             failed,
             origin: issued.origin,
+            new_stores: Vec::new(),
         }
     }
 
@@ -139,7 +153,11 @@ impl Exchange {
             writeln!(out, "\n{BOLD}# {title}{BOLD:#}")?;
         }
         writeln!(out, "{}{BOLD}{}{BOLD:#}", prompt(Millis(self.at_ms)), self.command)?;
-        self.print_answer(out)
+        self.print_answer(out)?;
+        for id in &self.new_stores {
+            writeln!(out, "  {DIM}new store{DIM:#}        {id}")?;
+        }
+        Ok(())
     }
 
     /// Prints the answer, the hint if there is one, and the result of each check.
@@ -165,6 +183,10 @@ impl Exchange {
     }
 }
 
+fn store_ids(cluster: &Cluster) -> Vec<StoreId> {
+    cluster.stores().map(|store| store.id()).collect()
+}
+
 /// The answer to a wait that timed out at `timed_out_at`, with the reasons that are known.
 fn timeout_message(request: &Request, timed_out_at: Millis, cluster: &Cluster) -> String {
     let mut sentences = vec![format!("not reached by {}", Elapsed(timed_out_at))];
@@ -176,7 +198,7 @@ fn timeout_message(request: &Request, timed_out_at: Millis, cluster: &Cluster) -
 
 /// Passes an answer through the request's `--jq` filter, if it has one, and through the line
 /// filters after that.
-fn apply_jq_filter(request: &Request, text: String) -> Result<String, String> {
+pub(crate) fn apply_jq_filter(request: &Request, text: String) -> Result<String, String> {
     let Request::Query(query) = request else { return Ok(text) };
     let Some((filter, line_filters)) = query.jq() else { return Ok(text) };
     Ok(LineFilter::apply_all(line_filters, &jq_process::filter(&text, filter)?))

@@ -4,6 +4,7 @@
 //! Start at `story.rs`. [`Story::from_scenario`] plays a scenario and records a [`Moment`] (the
 //! state of the clusters, with its texts) after each step. `moment.rs` renders a moment as HTML,
 //! `slides.rs` as a slide, and both use `drawing` to turn its scene into shapes and SVG.
+//! `procedure` has the commands, waits and answers of a step.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
 
@@ -13,6 +14,7 @@ mod goals;
 pub mod header;
 mod issue;
 pub mod moment;
+pub mod procedure;
 mod render;
 pub mod screen;
 pub mod slides;
@@ -20,7 +22,6 @@ pub mod staging;
 pub mod story;
 pub mod release_chart;
 pub mod terms;
-mod real_commands;
 
 pub use issue::issue_link;
 pub use render::render;

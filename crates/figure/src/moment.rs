@@ -8,7 +8,9 @@ use view::picture::Size;
 use yew::{Html, classes, html};
 
 use crate::drawing::{self, Drawing, SceneView};
-use crate::story::Moment;
+use crate::procedure::rows::line_rows;
+use crate::slides::rows_by_line;
+use crate::story::{Moment, Story};
 use crate::terms::Glossary;
 
 /// The size that a static scene is laid out for. A page contains the scene in every format, and its
@@ -39,6 +41,26 @@ impl SceneFormat {
         }
     }
 
+    /// The size for a step of a runbook, whose procedure needs room too.
+    fn size_in_runbook(self, moment: &Moment, lang: Lang) -> Size {
+        /// On a stage: the height of a row of text, of the space around a line, and of all lines.
+        const ROW_HEIGHT: usize = 27;
+        const LINE_SPACING: usize = 14;
+        const MAX_HEIGHT: usize = 200;
+
+        let size = self.size();
+        match self {
+            SceneFormat::Wide => {
+                let lines = moment.procedure.lines(lang).iter();
+                let row_counts = lines.map(|line| line_rows(line, drawing::ROW_WIDTH, lang).len());
+                let height: usize = row_counts.map(|count| count * ROW_HEIGHT + LINE_SPACING).sum();
+                Size { height: size.height - height.min(MAX_HEIGHT) as u32, ..size }
+            }
+            SceneFormat::Medium | SceneFormat::Low => size,
+            SceneFormat::Narrow => Size::new(334, 310),
+        }
+    }
+
     fn class(self) -> &'static str {
         match self {
             SceneFormat::Wide => "for-wide",
@@ -49,24 +71,26 @@ impl SceneFormat {
     }
 }
 
-/// Renders a moment as a section with the element ID `id`, and `commands` above its scene. If the
-/// scene is `interactive`, its parts are buttons and switches.
+/// Renders a moment as a section with the element ID `id`, and in a runbook with its `procedure`
+/// below the scene. If the scene is `interactive`, its parts are buttons and switches.
 pub fn moment_section(
     moment: &Moment,
     id: &str,
-    commands: Html,
+    procedure: Option<Html>,
     interactive: bool,
     glossary: &Glossary,
 ) -> Html {
     let title_id = format!("{id}-title");
     let lang = glossary.lang;
     // The scene is rendered in every format, and the style sheet shows the one that fits.
+    let is_runbook = procedure.is_some();
     let scene = |format: SceneFormat| {
-        let Size { width, height, font } = format.size();
+        let size = if is_runbook { format.size_in_runbook(moment, lang) } else { format.size() };
+        let Size { width, height, font } = size;
         html! {
             <div class={classes!("scene", format.class())}
                 data-size={format!("{width} {height} {font}")}>
-                <SceneView drawing={Rc::new(moment.drawing(format.size(), lang))} {interactive} />
+                <SceneView drawing={Rc::new(moment.drawing(size, lang))} {interactive} />
             </div>
         }
     };
@@ -74,8 +98,8 @@ pub fn moment_section(
         <section class="moment" id={id.to_owned()} aria-labelledby={title_id.clone()}>
             <h2 id={title_id}>{ moment.title.get(lang) }</h2>
             <p class="say">{ glossary.link_text_with_code(&moment.sentence(lang)) }</p>
-            { commands }
             { for SceneFormat::ALL.map(scene) }
+            { procedure.unwrap_or_default() }
         </section>
     }
 }
@@ -86,8 +110,9 @@ pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
     first.drawing(Size::new(350, 240), lang)
 }
 
-/// A moment as a standalone SVG file, in the wide format.
-pub fn svg_file(moment: &Moment, lang: Lang) -> String {
+/// A moment as a standalone SVG file in the wide format, in a runbook with its whole procedure.
+pub fn svg_file(story: &Story, moment: &Moment, lang: Lang) -> String {
     let drawing = moment.drawing(SceneFormat::Wide.size(), lang);
-    drawing::svg_file(moment.title.get(lang), &moment.sentence(lang), &drawing)
+    let rows = rows_by_line(story, moment, lang).concat();
+    drawing::svg_file_with_rows(moment.title.get(lang), &moment.sentence(lang), &drawing, &rows)
 }

@@ -1,20 +1,26 @@
 //! Renders a story as 16:9 slides, one for each *moment* (the state after a step), and as the
 //! frames of an animation. Each slide or frame is an SVG file.
 //!
-//! A *runbook* is a story that shows a procedure. Its slides also list the commands of each step.
+//! A *runbook* is a story that shows a procedure. Its slides also list the procedure of each
+//! step, which continues on further slides if it is long.
 
 use text::Lang;
 
 use crate::Story;
-use crate::drawing::{Drawing, MOVEMENT_MS, Movement, slide_file, slide_scene_size};
+use crate::drawing::{
+    Drawing, MOVEMENT_MS, Movement, ROW_WIDTH, slide_file_with_rows, slide_scene_size,
+};
+use crate::procedure::rows::{RowKind, TextRow, line_rows};
 use crate::story::Moment;
 
 /// The time between two frames of a movement, in milliseconds. GIF needs a multiple of 10.
 const FRAME_MS: u32 = 50;
 
-/// The maximum number of command lines on a slide, and of characters in one line.
-const MAX_COMMAND_LINES: usize = 6;
-const MAX_COMMAND_CHARS: usize = 110;
+/// The most rows of a procedure on a slide.
+const MAX_ROWS: usize = 7;
+
+/// The most rows on the slides of a story with a command that alone needs more than `MAX_ROWS`.
+const MAX_ROWS_OF_COMMAND: usize = 13;
 
 /// A finished step is shown for `MIN_STILL_MS` plus the time to read it, up to `MAX_STILL_MS`.
 const MIN_STILL_MS: u32 = 1_500;
@@ -34,33 +40,80 @@ pub struct SlideFrame {
     pub is_still: bool,
 }
 
-/// The slide of one moment: its title, its sentence, its scene and, in a runbook, its commands.
-pub fn slide(story: &Story, moment: &Moment, lang: Lang) -> String {
-    let commands = command_lines(story, moment, lang);
-    let drawing = moment.drawing(slide_scene_size(commands.len()), lang);
-    slide_file(moment.title.get(lang), &moment.sentence(lang), &commands, &drawing)
+/// The slides of one moment: its title, its sentence, its scene and, in a runbook, its procedure.
+/// There is more than one if the procedure does not fit.
+pub fn slides(story: &Story, moment: &Moment, lang: Lang) -> Vec<String> {
+    let step = StepSlides::new(story, moment, lang);
+    (0..step.parts.len()).map(|part| step.file(part, &step.drawing)).collect()
 }
 
-/// The command lines below a moment's scene. Every slide of a story gets the same number of lines,
-/// so that the scene keeps its size. An ellipsis marks text that does not fit.
-fn command_lines(story: &Story, moment: &Moment, lang: Lang) -> Vec<String> {
+/// The content of a step's slides.
+struct StepSlides<'a> {
+    title: &'a str,
+    sentence: String,
+    drawing: Drawing,
+    /// The rows of each slide. There is at least one slide.
+    parts: Vec<Vec<TextRow>>,
+    reserved_rows: usize,
+}
+
+impl<'a> StepSlides<'a> {
+    fn new(story: &Story, moment: &'a Moment, lang: Lang) -> StepSlides<'a> {
+        let reserved_rows = reserved_rows(story, lang);
+        StepSlides {
+            title: moment.title.get(lang),
+            sentence: moment.sentence(lang),
+            drawing: moment.drawing(slide_scene_size(reserved_rows), lang),
+            parts: split_into_parts(&rows_by_line(story, moment, lang), reserved_rows),
+            reserved_rows,
+        }
+    }
+
+    /// One slide as an SVG file. The title of a step with several says which one it is.
+    fn file(&self, part: usize, drawing: &Drawing) -> String {
+        let title = match self.parts.len() {
+            1 => self.title.to_owned(),
+            count => format!("{} ({}/{count})", self.title, part + 1),
+        };
+        slide_file_with_rows(&title, &self.sentence, &self.parts[part], self.reserved_rows, drawing)
+    }
+}
+
+/// The rows of each line of a moment's procedure; none unless the story is a runbook.
+pub(crate) fn rows_by_line(story: &Story, moment: &Moment, lang: Lang) -> Vec<Vec<TextRow>> {
     if !story.is_runbook() {
         return Vec::new();
     }
-    let counts = story.moments.iter().map(|moment| moment.commands.get(lang).lines().count());
-    let line_count = counts.max().unwrap_or(0).min(MAX_COMMAND_LINES);
+    moment.procedure.lines(lang).iter().map(|line| line_rows(line, ROW_WIDTH, lang)).collect()
+}
 
-    let shortened = |line: &str| match line.char_indices().nth(MAX_COMMAND_CHARS) {
-        Some((end, _)) => format!("{}…", &line[..end]),
-        None => line.to_owned(),
-    };
-    let mut lines: Vec<String> = moment.commands.get(lang).lines().map(shortened).collect();
-    // If there are too many lines, the last one that is shown becomes an ellipsis.
-    if lines.len() > line_count {
-        lines[line_count - 1] = "…".to_owned();
+/// The number of rows for which each slide of a story has room, so that the scene keeps its size.
+fn reserved_rows(story: &Story, lang: Lang) -> usize {
+    let mut reserved = 0;
+    for moment in &story.moments {
+        let lines = rows_by_line(story, moment, lang);
+        reserved = reserved.max(lines.concat().len().min(MAX_ROWS));
+        for rows in &lines {
+            let command_end = rows.iter().rposition(|row| row.kind == RowKind::Command);
+            reserved = reserved.max(command_end.map_or(0, |last| last + 1));
+        }
     }
-    lines.resize(line_count, String::new());
-    lines
+    reserved.min(MAX_ROWS_OF_COMMAND)
+}
+
+/// Distributes the lines over slides of `max_rows`. A line that does not fit begins a new slide,
+/// and is divided only if it is longer than a whole one.
+fn split_into_parts(lines: &[Vec<TextRow>], max_rows: usize) -> Vec<Vec<TextRow>> {
+    let mut parts = Vec::new();
+    let mut part = Vec::new();
+    for rows in lines.iter().flat_map(|rows| rows.chunks(max_rows)) {
+        if part.len() + rows.len() > max_rows {
+            parts.push(std::mem::take(&mut part));
+        }
+        part.extend_from_slice(rows);
+    }
+    parts.push(part);
+    parts
 }
 
 /// The frames of a whole story. For each moment, the shapes move from the previous moment's
@@ -69,29 +122,28 @@ pub fn animation_frames(story: &Story, lang: Lang) -> Vec<SlideFrame> {
     let mut frames = Vec::new();
     let mut previous_drawing: Option<Drawing> = None;
     for moment in &story.moments {
-        let title = moment.title.get(lang);
-        let sentence = moment.sentence(lang);
-        let commands = command_lines(story, moment, lang);
-        let drawing = moment.drawing(slide_scene_size(commands.len()), lang);
+        let step = StepSlides::new(story, moment, lang);
 
         // The frames of the movement from the previous moment, if anything moves.
         if let Some(previous) = &previous_drawing
-            && previous.needs_movement_to(&drawing)
+            && previous.needs_movement_to(&step.drawing)
         {
-            let movement = Movement::between(previous, &drawing);
+            let movement = Movement::between(previous, &step.drawing);
             for elapsed_ms in (FRAME_MS..MOVEMENT_MS as u32).step_by(FRAME_MS as usize) {
-                let interpolated = movement.frame(f64::from(elapsed_ms) / MOVEMENT_MS);
-                let svg = slide_file(title, &sentence, &commands, &interpolated);
+                let svg = step.file(0, &movement.frame(f64::from(elapsed_ms) / MOVEMENT_MS));
                 frames.push(SlideFrame { svg, duration_ms: FRAME_MS, is_still: false });
             }
         }
 
-        // The still frame, which is shown longer if it has more text.
-        let text_bytes = title.len() + sentence.len() + commands.concat().len();
-        let still_ms = (MIN_STILL_MS + READING_MS_PER_BYTE * text_bytes as u32).min(MAX_STILL_MS);
-        let svg = slide_file(title, &sentence, &commands, &drawing);
-        frames.push(SlideFrame { svg, duration_ms: still_ms, is_still: true });
-        previous_drawing = Some(drawing);
+        // A still frame for each slide, which is shown longer if it has more text.
+        for (part, rows) in step.parts.iter().enumerate() {
+            let row_bytes: usize = rows.iter().map(|row| row.text.len()).sum();
+            let text_bytes = (step.title.len() + step.sentence.len() + row_bytes) as u32;
+            let duration_ms = (MIN_STILL_MS + READING_MS_PER_BYTE * text_bytes).min(MAX_STILL_MS);
+            let svg = step.file(part, &step.drawing);
+            frames.push(SlideFrame { svg, duration_ms, is_still: true });
+        }
+        previous_drawing = Some(step.drawing);
     }
     frames
 }

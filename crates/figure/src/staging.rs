@@ -53,7 +53,34 @@ pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
 
 /// The scene of a step; `None` if the step has no `look` line.
 pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
-    Some(Scene { counts_hidden_regions: !scenario.is_tour(), ..scene_from_looks(&step.scenes)? })
+    Some(Scene {
+        counts_hidden_regions: !scenario.is_tour(),
+        command_words: command_words(scenario),
+        ..scene_from_looks(&step.scenes)?
+    })
+}
+
+/// The words in the real commands of a scenario's story, among which are the hosts that it uses.
+/// Lessons and incidents get none: they have an exercise, and their texts name stores by ID.
+pub(crate) fn command_words(scenario: &Scenario) -> Vec<String> {
+    let mut words: Vec<String> = Vec::new();
+    if scenario.exercise.is_some() {
+        return words;
+    }
+    let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '-' | '.' | '_');
+    for step in scenario.steps.iter().filter(|step| !step.optional) {
+        let real_lines = step.lines.iter().filter(|line| line.request.is_real());
+        let simulated = real_lines.map(|line| line.request.to_string());
+        let manual = step.manual_commands.iter().map(|(_, command)| command.clone());
+        for command in simulated.chain(manual) {
+            for word in command.split(is_separator) {
+                if !word.is_empty() && words.iter().all(|known| known != word) {
+                    words.push(word.to_owned());
+                }
+            }
+        }
+    }
+    words
 }
 
 /// Which panels to show at the end of a step. `releases` and `views` have an entry for each

@@ -20,8 +20,9 @@ use view::words::narration::TableNames;
 use view::{ClusterView, Projector};
 
 use crate::drawing::Drawing;
+use crate::goals;
+use crate::procedure::{JqFilter, Procedure, RecordedAnswers};
 use crate::staging::{self, ShownPanels};
-use crate::{goals, real_commands};
 
 /// A chain of causes that is shorter than this says no more than the picture.
 const MIN_CAUSES: usize = 3;
@@ -67,8 +68,8 @@ pub struct Moment {
     pub title: Text,
     /// The longer explanation.
     pub explanation: Text,
-    /// The step's commands for a real cluster; empty if it has none.
-    pub commands: Text,
+    /// The step's commands for a real cluster, with its waits and answers.
+    pub procedure: Procedure,
     /// The scene that the step's `look` selects.
     pub scene: Scene,
     /// One panel while both releases look the same, then one for each.
@@ -108,7 +109,7 @@ pub struct TriedCure {
     pub title: Text,
     pub text: Text,
     /// The cure's commands, as an operator types them for a real cluster.
-    pub commands: Text,
+    pub procedure: Procedure,
     /// The simulated time from the cure's first command until its last line was done.
     pub duration: Millis,
     /// Whether a command was refused, or a wait timed out.
@@ -121,9 +122,24 @@ pub struct TriedCure {
 
 impl Story {
     /// Plays the scenario in each of its releases, and each of its cures in the faulty release.
+    /// A query with `--jq` gets no answer.
     pub fn from_scenario(scenario: &Scenario) -> Story {
-        let (mut moments, addresses) = play_steps(scenario);
+        Story::play(scenario, None)
+    }
+
+    /// Like [`Story::from_scenario`], but `jq` filters the answers to queries with `--jq`.
+    pub fn with_jq(scenario: &Scenario, jq: JqFilter) -> Story {
+        Story::play(scenario, Some(jq))
+    }
+
+    fn play(scenario: &Scenario, jq: Option<JqFilter>) -> Story {
+        let (mut moments, addresses) = play_steps(scenario, jq);
         clear_redundant_causes(&mut moments);
+        if moments.iter().any(|moment| moment.panels.len() > 1) {
+            for moment in &mut moments {
+                moment.procedure.remove_answers();
+            }
+        }
 
         // The optional steps are the cures.
         let cure_steps = (0..scenario.steps.len()).filter(|step| scenario.steps[*step].optional);
@@ -145,7 +161,7 @@ impl Story {
 
     /// Whether the story is a procedure to follow, whose commands matter as much as its pictures.
     pub fn is_runbook(&self) -> bool {
-        let has_commands = self.moments.iter().any(|moment| !moment.commands.en.is_empty());
+        let has_commands = self.moments.iter().any(|moment| moment.procedure.has_commands());
         has_commands && !self.is_comparison()
     }
 
@@ -157,8 +173,9 @@ impl Story {
 
 /// Plays a scenario's steps, except the optional ones, in each of its releases. Returns the moment
 /// after each step, and the address that opens each of these moments in the lab.
-fn play_steps(scenario: &Scenario) -> (Vec<Moment>, Vec<String>) {
+fn play_steps(scenario: &Scenario, jq: Option<JqFilter>) -> (Vec<Moment>, Vec<String>) {
     let mut run = new_run(scenario, &scenario.releases);
+    let answers = RecordedAnswers::attach(&mut run, jq);
     // A story has at most two releases. Each needs its own projector, which makes its views.
     let mut projectors = [Projector::default(), Projector::default()];
     let mut moments = Vec::new();
@@ -168,7 +185,7 @@ fn play_steps(scenario: &Scenario) -> (Vec<Moment>, Vec<String>) {
         let clusters = run.clusters().iter().zip(&mut projectors);
         let views: Vec<ClusterView> =
             clusters.map(|(simulated, projector)| projector.project(&simulated.cluster)).collect();
-        moments.push(Moment::after_step(&run, &scenario.steps[step_index], &views));
+        moments.push(Moment::after_step(&run, &scenario.steps[step_index], &views, &answers));
         // The record has no later step yet, so the lab continues from exactly this moment.
         addresses.push(lab_address(scenario, run.record()));
     }
@@ -184,13 +201,20 @@ fn play_steps(scenario: &Scenario) -> (Vec<Moment>, Vec<String>) {
 
 impl Moment {
     /// The moment at the end of `step`. `views` has the state of each of the run's clusters.
-    fn after_step(run: &Run, step: &Step, views: &[ClusterView]) -> Moment {
+    fn after_step(
+        run: &Run,
+        step: &Step,
+        views: &[ClusterView],
+        answers: &RecordedAnswers,
+    ) -> Moment {
         let views: Vec<&ClusterView> = views.iter().collect();
         let releases: Vec<Option<Release>> =
             run.clusters().iter().map(|simulated| simulated.release).collect();
         // A step without a `look` line shows the whole cluster.
-        let scene = staging::scene_for_step(run.scenario(), step)
-            .unwrap_or_else(|| Scene::for_free_play(&views, ZoomLevel::Cluster));
+        let scene = staging::scene_for_step(run.scenario(), step).unwrap_or_else(|| Scene {
+            command_words: staging::command_words(run.scenario()),
+            ..Scene::for_free_play(&views, ZoomLevel::Cluster)
+        });
         let panel = |index: usize| {
             let spec = staging::spec_for_release(step, releases[index]);
             ReleasePanel::new(run, index, views[index], spec, &scene)
@@ -213,12 +237,14 @@ impl Moment {
             ShownPanels::All => {}
         }
 
+        let stores = views[0].matrix.stores.iter();
+        let named_stores: Vec<_> = stores.filter(|store| scene.uses_host(store)).collect();
         let title = if step.has_title() { &step.title } else { &run.scenario().title };
         Moment {
             at: run.now(),
             title: title.clone(),
             explanation: step.text.clone(),
-            commands: real_commands::step_commands(step, run.scenario()),
+            procedure: Procedure::from_step(step, run.scenario(), answers, &named_stores),
             scene,
             panels,
             is_shared: shown_panels == ShownPanels::Shared,
@@ -452,7 +478,7 @@ impl TriedCure {
         TriedCure {
             title: step.title.clone(),
             text: step.text.clone(),
-            commands: real_commands::cure_commands(step, scenario),
+            procedure: Procedure::from_cure(step, scenario),
             duration: Millis(run.now().0 - started_at.0),
             has_failed: cure_requests.iter().any(has_failed),
             address,
@@ -479,7 +505,7 @@ impl StoryTask {
             at: run.now(),
             title: exercise.title.clone(),
             explanation: Text::default(),
-            commands: Text::default(),
+            procedure: Procedure::default(),
             scene,
             panels: vec![panel],
             is_shared: true,

@@ -5,6 +5,8 @@ document.documentElement.classList.add("script");
 const early = new URLSearchParams(location.search).get("theme");
 if (["light", "dark"].includes(early)) document.documentElement.dataset.theme = early;
 const root = new URL("..", document.currentScript?.src || location);
+// The share of a stage's height that a procedure may take.
+const PROCEDURE_SHARE = 0.28;
 const begin = () => {
   // `?theme=dark&step=5&release=8.5.8&lang=zh`, for who embeds the figure. What is wrong is said, with
   // what would be right.
@@ -111,6 +113,43 @@ const begin = () => {
     const first = Number(story.dataset.first);
     let at = first;
 
+    // On a stage nothing scrolls, so a long procedure is shown in parts, one after the other.
+    let parts = [[]];
+    let part = 0;
+    const showPart = (to) => {
+      part = to;
+      parts.forEach((lines, index) => lines.forEach((line) => (line.hidden = index !== part)));
+      const count = find(".step-count");
+      const ofParts = parts.length > 1 ? ` (${part + 1}/${parts.length})` : "";
+      count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}${ofParts}`;
+      back.disabled = at === first && part === 0;
+      const isLast = at === steps.length && part === parts.length - 1;
+      go.textContent = at === 0 ? go.dataset.begin : isLast ? go.dataset.end : go.dataset.next;
+      go.hidden = isLast && !causes && !canSearch();
+      if (isLast && !causes) go.textContent = go.dataset.search;
+    };
+    const divideProcedure = () => {
+      const lines = all(".now .moment > .procedure > *");
+      lines.forEach((line) => (line.hidden = false));
+      const room = isOnStage() ? PROCEDURE_SHARE * story.clientHeight : Infinity;
+      parts = [[]];
+      for (const line of lines) {
+        const [top] = parts.at(-1);
+        if (top && line.offsetTop + line.offsetHeight - top.offsetTop > room) parts.push([]);
+        parts.at(-1).push(line);
+      }
+      // All parts take the same room, so that the scene stays in place.
+      const heights = parts.map((own) => own.at(-1)?.getBoundingClientRect().bottom - own[0]?.getBoundingClientRect().top);
+      const style = find(".now .moment > .procedure")?.style;
+      style?.setProperty("box-sizing", parts.length > 1 ? "content-box" : "");
+      style?.setProperty("height", parts.length > 1 ? `${Math.max(...heights)}px` : "");
+    };
+    addEventListener("resize", () => {
+      if (story.matches(".ended")) return;
+      divideProcedure();
+      showPart(Math.min(part, parts.length - 1));
+    });
+
     const show = (to) => {
       const before = at;
       at = Math.min(Math.max(to, first), steps.length);
@@ -125,13 +164,9 @@ const begin = () => {
         if (index === at - 1) dot.setAttribute("aria-current", "step");
         else dot.removeAttribute("aria-current");
       });
-      back.disabled = at === first;
-      const count = find(".step-count");
-      count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}`;
-      const isLast = at === steps.length;
-      go.textContent = at === 0 ? go.dataset.begin : isLast ? go.dataset.end : go.dataset.next;
-      go.hidden = isLast && !causes && !canSearch();
-      if (isLast && !causes) go.textContent = go.dataset.search;
+      divideProcedure();
+      showPart(0);
+      find(".moments").scrollTop = 0;
       story.dispatchEvent(new CustomEvent("step", { detail: { isNext: before > 0 && at === before + 1 } }));
       const said = [...shown.querySelectorAll("h2, .say")].map((one) => one.textContent);
       said.push(shown.querySelector(".picture").getAttribute("aria-label"));
@@ -139,6 +174,7 @@ const begin = () => {
     };
     const move = (by) => {
       const isOver = story.matches(".ended");
+      if (!isOver && parts[part + by]) return showPart(part + by);
       if (at === steps.length && (isOver || 0 < by)) {
         if (0 < by && (isOver || !causes)) return search();
         show(at);

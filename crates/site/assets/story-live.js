@@ -6,9 +6,12 @@
 addEventListener("DOMContentLoaded", () => {
   /** After this time the frame is shown even if it is not ready, because it says what went wrong. */
   const PATIENCE_MS = 10_000;
+  /** The height of the live cluster's bar on a phone. */
+  const NARROW_BAR_PX = 92;
   const story = document.querySelector("article.story");
   const bar = story?.querySelector(".detour");
-  if (!(story instanceof HTMLElement && bar instanceof HTMLElement)) return;
+  const controls = story?.querySelector(".steps");
+  if (!(story instanceof HTMLElement && bar instanceof HTMLElement && controls)) return;
   const [back, status] = bar.children;
   const steps = [...story.querySelectorAll(".step")];
   /** @type {{ lock(keys: string[]): Promise<void>, unlock(): void } | undefined} */
@@ -47,9 +50,11 @@ addEventListener("DOMContentLoaded", () => {
     if (!frame || !(scene instanceof HTMLElement)) return;
     const [own, whole] = [scene, story].map((it) => it.getBoundingClientRect());
     const top = own.top - whole.top - story.clientTop;
-    const below = Math.round(story.clientHeight - top - own.height);
+    let below = Math.round(story.clientHeight - top - own.height);
+    // A runbook has its procedure below the scene, which is higher than a bar.
+    if (story.matches(".runbook")) below = Math.min(below, scene.matches(".for-narrow") ? NARROW_BAR_PX : controls.clientHeight);
     frame.style.top = `${top}px`;
-    frame.style.height = `calc(100% - ${top}px)`;
+    frame.style.height = `${own.height + below}px`;
     frame.style.setProperty("--below", `${below}px`);
     tell(`size ${scene.dataset.size} ${below}`);
   };
@@ -85,6 +90,7 @@ addEventListener("DOMContentLoaded", () => {
 
   const reveal = () => {
     if (!frame || !live) return;
+    story.querySelector(".moments")?.scrollTo(0, 0);
     frame.inert = false;
     frame.focus({ preventScroll: true });
     story.dataset.detour = "shown";
@@ -163,6 +169,7 @@ addEventListener("DOMContentLoaded", () => {
   back.addEventListener("click", stop);
   const resized = new ResizeObserver(align);
   for (const scene of story.querySelectorAll(".scene")) resized.observe(scene);
+  story.querySelector(".moments")?.addEventListener("scroll", align);
 
   // The key that returns must not also turn the page, so this listener captures it.
   addEventListener("keydown", (event) => {

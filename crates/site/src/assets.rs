@@ -17,6 +17,7 @@ pub(crate) const FIGURE_CSS: &str = concat!(
     include_str!("../../figure/assets/strip.css"),
     include_str!("../assets/figure.css"),
     include_str!("../assets/story.css"),
+    include_str!("../assets/runbook.css"),
     include_str!("../assets/embed-dialog.css"),
 );
 pub(crate) const FIGURE_JS: &str = concat!(

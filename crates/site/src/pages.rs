@@ -249,7 +249,7 @@ impl<'a> Pages<'a> {
 
             for (index, moment) in story.moments.iter().enumerate() {
                 let name = format!("pictures/{id}-{}.svg", index + 1);
-                self.add_file(lang, &name, || moment::svg_file(moment, lang));
+                self.add_file(lang, &name, || moment::svg_file(story, moment, lang));
             }
             if is_front {
                 // Relative links differ in the top folder, so the moments are rendered again.

@@ -4,6 +4,7 @@
 //! `comparison` is its outcome in every release.
 
 mod ending;
+mod procedure;
 mod steps;
 
 use explore::Comparison;

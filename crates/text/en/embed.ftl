@@ -65,3 +65,5 @@ embedding-preview = Preview
 embedding-html = HTML
 embedding-markdown = Markdown: a link that embed.js turns into the frame
 story-not-simulated = The next command is not simulated.
+story-long-answer = Answer of { $count } lines
+story-host-of-store = { $host } (store { $store })

@@ -65,3 +65,5 @@ embedding-preview = 预览
 embedding-html = HTML
 embedding-markdown = Markdown：链接，由 embed.js 替换为 iframe
 story-not-simulated = 下一条命令未经模拟。
+story-long-answer = 输出共 { $count } 行
+story-host-of-store = { $host }（store { $store }）

@@ -125,8 +125,8 @@ fn a_frame_takes_the_theme_and_background_of_its_page_and_passes_keys_on() -> Re
         browser.wait_until("the page's look", || {
             Ok(browser.execute(look, &[])? == json!(["dark", "rgb(30, 33, 41)"]))
         })?;
-        let commands = browser.find(".now .commands pre")?.text()?;
-        ensure!(commands.ends_with("\ntiup cluster display prod"), "{commands}");
+        let commands = browser.find(".now .procedure")?.text()?;
+        ensure!(commands.contains("\ntiup cluster display prod"), "{commands}");
         let over = "return document.documentElement.scrollHeight - innerHeight";
         ensure!(browser.execute(over, &[])? == json!(0), "the runbook scrolls in its frame");
         // The button says so only for two seconds.

@@ -9,6 +9,7 @@ mod first_view;
 mod labels;
 mod playground;
 mod precheck;
+mod runbook;
 pub(crate) mod site;
 mod tour;
 mod why;

@@ -109,15 +109,45 @@ mod slow {
         let scenario = scenario::Scenario::parse("two", &story).expect("it is a scenario");
         assert!(scenario.to_string().contains(commands), "{scenario}");
         let story = figure::Story::from_scenario(&scenario);
-        let slide = figure::slides::slide(&story, &story.moments[1], view::Lang::En);
-        let places = [
-            "# The next command is not simulated.",
-            "'s3://b/&lt;1&gt;'",
-            "pd-ctl store limit 1 5",
-        ];
+        let slide = figure::slides::slides(&story, &story.moments[1], view::Lang::En).concat();
+        let places =
+            ["The next command is not simulated.", "'s3://b/&lt;1&gt;'", "pd-ctl store limit 1 5"];
         let places = places.map(|line| slide.find(line));
         assert!(places[0].is_some() && places.is_sorted(), "{places:?}");
         assert!(call(folder.path(), "run --strict two.scn").status.success());
+    }
+
+    #[test]
+    fn a_long_step_continues_beside_its_slide_and_is_whole_as_svg() {
+        let commands = "    pd-ctl store limit 1 5\n".repeat(8);
+        let query = "    pd-ctl store --jq '.count * 111'\n";
+        let folder = folder_with(&STORY.replace("    stop store 1\n", &(commands + query)));
+        let output = call(folder.path(), "render two.scn --format png --out last.png");
+        assert_eq!(output.stdout, b"last.png\nlast_part2.png\n", "{output:?}");
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(said.contains("Step 2 does not fit, and continues in last_part2.png"), "{said}");
+
+        let output = call(folder.path(), "render two.scn --format svg --step 2");
+        let svg = String::from_utf8_lossy(&output.stdout);
+        assert_eq!(svg.matches("pd-ctl store limit 1 5").count(), 8, "{output:?}");
+        assert!(svg.contains(">333<"), "the answer has not passed its filter: {svg}");
+
+        // The continuation goes when the step has become shorter.
+        fs::write(folder.path().join("two.scn"), STORY).expect("a file can be written");
+        assert!(call(folder.path(), "render two.scn --format png --out last.png").status.success());
+        assert!(!folder.path().join("last_part2.png").exists());
+    }
+
+    #[test]
+    fn a_run_prints_the_id_of_a_new_store() {
+        let commands = "    echo 'tikv_servers: [{host: tikv-4}]' > new.yml
+    tiup cluster scale-out prod new.yml
+    check store 2001 is Up
+";
+        let folder = folder_with(&STORY.replace("    stop store 1\n", commands));
+        let output = call(folder.path(), "run two.scn --until 2m");
+        let printed = String::from_utf8_lossy(&output.stdout);
+        assert!(output.status.success() && printed.contains("new store        2001"), "{printed}");
     }
 
     #[test]

@@ -113,8 +113,13 @@ mod slow {
         folder.put("runbook.scn", RUNBOOK)?;
         folder.succeeds("figure runbook.scn")?;
         let page = fs::read_to_string(folder.path("runbook/embed/runbook.html"))?;
-        let typed = ">tiup cluster scale-in prod -N tikv-4:20160 -y\ntiup cluster display prod\n# ";
-        assert!(page.contains(typed), "{page}");
+        for shown in [
+            ">tiup cluster scale-in prod -N tikv-4:20160 -y<",
+            ">tiup cluster display prod<",
+            ">Wait until tikv-4 (store 4) is removed from the cluster (Tombstone)<",
+        ] {
+            assert!(page.contains(shown), "{shown} is not in {page}");
+        }
         Ok(())
     }
 

@@ -5,11 +5,13 @@ use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::Scene;
 use view::words::clock::Elapsed;
 use view::{ClusterView, Lang};
+use yew::virtual_dom::VTag;
 use yew::{Html, html};
 
 use super::pen::wrap;
 use super::svg::{element, px};
 use super::{Drawing, PICTURE_CSS, TOKENS_CSS};
+use crate::procedure::rows::{RowKind, TextRow};
 
 /// An SVG file of a whole cluster, headed by its time and its most important finding.
 pub fn export(view: &ClusterView, title: &str, lang: Lang) -> String {
@@ -21,12 +23,7 @@ pub fn export(view: &ClusterView, title: &str, lang: Lang) -> String {
 
 /// Like [`export`], but laid out as a slide.
 pub fn export_slide(view: &ClusterView, title: &str, lang: Lang) -> String {
-    slide_file(
-        title,
-        &state_line(view, lang),
-        &[],
-        &draw_whole_cluster(view, SLIDE_SCENE_SIZE, lang),
-    )
+    slide_file(title, &state_line(view, lang), &draw_whole_cluster(view, SLIDE_SCENE_SIZE, lang))
 }
 
 /// Draws one cluster with all of its Regions, in the scene that free play starts with.
@@ -45,15 +42,28 @@ fn state_line(view: &ClusterView, lang: Lang) -> String {
 /// An SVG file of a drawing under a headline and a sentence, either of which may be empty. The file
 /// refers to nothing outside itself, and follows the reader's light or dark theme.
 pub fn svg_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
+    svg_file_with_rows(headline, sentence, drawing, &[])
+}
+
+/// Like [`svg_file`], with the rows of a procedure below the drawing.
+pub(crate) fn svg_file_with_rows(
+    headline: &str,
+    sentence: &str,
+    drawing: &Drawing,
+    rows: &[TextRow],
+) -> String {
     let has_heading = !headline.is_empty() || !sentence.is_empty();
     let margin = if has_heading { 1.4 * drawing.em } else { 0.3 * drawing.em };
     let corner = (margin, 0.6 * margin);
-    let (lines, heading_bottom) =
+    let (mut lines, heading_bottom) =
         heading_lines(headline, sentence, drawing.em, drawing.width, corner);
 
     let drawing_top = heading_bottom + 0.4 * margin;
     let transform = format!("translate({} {})", px(margin), px(drawing_top));
-    let size = (drawing.width + 2.0 * margin, drawing_top + drawing.height + margin);
+    let drawing_bottom = drawing_top + drawing.height;
+    lines.extend(row_lines(rows, margin, drawing_bottom));
+    let bottom = drawing_bottom + f64::from(rows_height(rows.len()));
+    let size = (drawing.width + 2.0 * margin, bottom + margin);
 
     let [light, dark] = theme_styles();
     let style = format!("{light}\n@media (prefers-color-scheme: dark) {{{dark}}}");
@@ -66,24 +76,37 @@ pub const SLIDE_SIZE: (u32, u32) = (1280, 720);
 /// The size available to a slide's scene. Its smallest text is 2.5% of the slide's height.
 pub const SLIDE_SCENE_SIZE: Size = Size { width: 1200, height: 530, font: 18 };
 
-/// The height of a line of commands on a slide.
-const COMMAND_LINE_HEIGHT: u32 = 28;
+/// The height of a row of a procedure.
+const ROW_HEIGHT: u32 = 26;
 
-/// The space between the scene and the commands.
-const COMMAND_GAP: u32 = 14;
+/// The space between the scene and the rows.
+const ROWS_GAP: u32 = 8;
 
-/// The size left for a slide's scene above this many lines of commands.
-pub fn slide_scene_size(commands: usize) -> Size {
-    let below = if commands == 0 { 0 } else { COMMAND_GAP + COMMAND_LINE_HEIGHT * commands as u32 };
-    Size { height: SLIDE_SCENE_SIZE.height - below, ..SLIDE_SCENE_SIZE }
+/// The characters in a row of a procedure. They are 10.8 px wide, and a wide scene has 1140 px.
+pub(crate) const ROW_WIDTH: usize = 105;
+
+/// The height that this many rows of a procedure take below a scene.
+fn rows_height(row_count: usize) -> u32 {
+    if row_count == 0 { 0 } else { ROWS_GAP + ROW_HEIGHT * row_count as u32 }
 }
 
-/// An SVG file of a light 16:9 slide: a heading, the drawing, and lines of commands below it. The
-/// drawing's top is the same on every slide, so that slides can serve as frames of an animation.
-pub fn slide_file(
+/// The size left for a slide's scene above this many rows of a procedure.
+pub(crate) fn slide_scene_size(row_count: usize) -> Size {
+    Size { height: SLIDE_SCENE_SIZE.height - rows_height(row_count), ..SLIDE_SCENE_SIZE }
+}
+
+/// An SVG file of a light 16:9 slide: a heading and the drawing. The drawing's top is the same on
+/// every slide, so that slides can serve as frames of an animation.
+pub fn slide_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
+    slide_file_with_rows(headline, sentence, &[], 0, drawing)
+}
+
+/// Like [`slide_file`], with the `rows` of a procedure in the room for `reserved_rows`.
+pub(crate) fn slide_file_with_rows(
     headline: &str,
     sentence: &str,
-    commands: &[String],
+    rows: &[TextRow],
+    reserved_rows: usize,
     drawing: &Drawing,
 ) -> String {
     let (slide_width, slide_height) = SLIDE_SIZE;
@@ -102,8 +125,8 @@ pub fn slide_file(
     let em = [24.0, 22.0, 20.0, 17.0].into_iter().find(fits).unwrap_or(14.0);
     let (mut lines, _) = heading_in(em);
 
-    let scene_height = f64::from(slide_scene_size(commands.len()).height);
-    lines.extend(command_lines(commands, margin, scene_top + scene_height));
+    let scene_height = f64::from(slide_scene_size(reserved_rows).height);
+    lines.extend(row_lines(rows, margin, scene_top + scene_height));
 
     // A scene with many stores is too large, and has to be scaled down. The scale is formatted from
     // an integer, as "0." and three digits, so a scene that fits gets 0.999 instead of 1.
@@ -115,17 +138,29 @@ pub fn slide_file(
     svg_document(headline, (width, height), light, lines, drawing, transform)
 }
 
-/// A `<text>` line for each command of a slide, below `scene_bottom`. Shell comments are gray.
-fn command_lines(commands: &[String], left: f64, scene_bottom: f64) -> Vec<Html> {
+/// A `<text>` line for each row of a procedure, below `scene_bottom`.
+fn row_lines(rows: &[TextRow], left: f64, scene_bottom: f64) -> Vec<Html> {
     let mut lines = Vec::new();
-    for (number, command) in (1..).zip(commands) {
-        let baseline = scene_bottom + f64::from(COMMAND_GAP + COMMAND_LINE_HEIGHT * number);
-        lines.push(html! {
-            <text class={if command.starts_with('#') { "f-soft" } else { "f-ink" }} x={px(left)}
-                y={px(baseline)} font-size="18" font-family="monospace">
-                { sanitize_name(command) }
-            </text>
-        });
+    for (number, row) in (1..).zip(rows) {
+        let mut line = VTag::new("text");
+        let class = match row.kind {
+            RowKind::Command => "f-ink",
+            RowKind::Wait => "f-warn",
+            RowKind::Answer | RowKind::Note => "f-soft",
+        };
+        line.add_attribute("class", class);
+        line.add_attribute("x", px(left));
+        line.add_attribute("y", px(scene_bottom + f64::from(rows_height(number))));
+        line.add_attribute("font-size", "18");
+        match row.kind {
+            RowKind::Command | RowKind::Answer => line.add_attribute("font-family", "monospace"),
+            RowKind::Wait => line.add_attribute("font-weight", "700"),
+            RowKind::Note => {}
+        }
+        // Spaces align the columns of an answer.
+        line.add_attribute("xml:space", "preserve");
+        line.add_child(Html::from(sanitize_name(&row.text)));
+        lines.push(line.into());
     }
     lines
 }

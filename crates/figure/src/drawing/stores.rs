@@ -226,26 +226,41 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
     let number = pen.ellipsized(&column.id_label(), small, max_width);
 
     if pen.layout.name_layout == NameLayout::Stacked {
-        // The engine and the store's number get a line each.
-        let engine = [column.engine.map_or("", |engine| engine.name())];
+        // The two halves of the host get a line each, or else the engine and the store's number.
+        let engine = column.engine.map_or("", |engine| engine.name());
+        let halves = column.host.as_deref().and_then(|host| split_host(pen, host, small, card));
+        let (upper, lower) = halves.unwrap_or((engine, number.as_str()));
         let above = (x, y - 1.1 * em);
-        pen.draw_first_fitting(
-            ("engine", card_id(column), 0),
-            &engine,
-            above,
-            Font::small(color),
-            max_width,
-        );
-        pen.draw_text(name_item, &number, (x, y), small);
+        let upper_width = if halves.is_some() { card.width } else { max_width };
+        let upper_item = ("engine", card_id(column), 0);
+        pen.draw_first_fitting(upper_item, &[upper], above, Font::small(color), upper_width);
+        pen.draw_text(name_item, lower, (x, y), small);
     } else if !pen.draw_first_fitting(name_item, &[column.name()], (x, y), normal, max_width) {
-        // The name is too wide at normal size: set it small, or show only the store's number.
-        let wordings = [column.name(), number];
+        // The name is too wide at normal size: set it small, or show only the host or the number.
+        let mut wordings = vec![column.name()];
+        wordings.extend(column.host.clone());
+        wordings.push(number);
         pen.draw_first_fitting(name_item, &wordings, (x, y), small, max_width.max(1.5 * em));
     }
 
     let name_band = Band { top: band.top, height: y + 0.55 * em - band.top };
     add_store_button(pen, column, Area::new(card, name_band));
     draw_switch(pen, column, (x, switch_y), card);
+}
+
+/// Splits a host after a hyphen or a dot, so that both halves fit into a card. The upper half is
+/// not bold.
+fn split_host<'a>(
+    pen: &Pen<'_>,
+    host: &'a str,
+    font: Font,
+    card: Span,
+) -> Option<(&'a str, &'a str)> {
+    let mut halves = host.rmatch_indices(['-', '.']).map(|(index, _)| host.split_at(index + 1));
+    halves.find(|(upper, lower)| {
+        pen.text_width(upper, Font::small(font.color)) <= card.width
+            && pen.text_width(lower, font) <= card.width
+    })
 }
 
 /// Makes a click on `area` select the card's store or stores.

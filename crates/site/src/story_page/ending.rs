@@ -65,7 +65,7 @@ fn exercise(task: &StoryTask, place: PageContext<'_>) -> Html {
             { moment::moment_section(
                 &task.start,
                 "goal",
-                Html::default(),
+                None,
                 false,
                 &place.glossary(),
             ) }
@@ -130,7 +130,7 @@ fn cure_item(cure: &TriedCure, place: PageContext<'_>) -> Html {
             <a href={place.lab_link(&cure.address)}>{ lang.text("cure-watch") }</a>
             <details>
                 <summary>{ lang.text("cure-commands") }</summary>
-                { super::steps::command_block(cure.commands.get(lang), lang) }
+                { super::procedure::list(&cure.procedure, lang) }
             </details>
         </li>
     }

@@ -10,6 +10,7 @@ use scenario::{SavedRun, Text};
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
+use super::procedure;
 use crate::pages::{PageContext, render_html};
 
 /// Renders the moments of a story. Their pictures take most of a site's rendering time, so a
@@ -18,14 +19,11 @@ pub(crate) fn render_moments(story: &Story, place: PageContext<'_>) -> Vec<Html>
     let lang = place.lang;
     let glossary = place.glossary();
     let render = |(moment, step): (&Moment, usize)| {
-        // In a runbook, a step without commands still reserves their space, so that the scene stays
-        // in place.
-        let commands =
-            html! { if story.is_runbook() { { command_block(moment.commands.get(lang), lang) } } };
+        let procedure = story.is_runbook().then(|| procedure::list(&moment.procedure, lang));
         render_html(moment::moment_section(
             moment,
             &format!("step-{step}"),
-            commands,
+            procedure,
             true,
             &glossary,
         ))
@@ -156,21 +154,21 @@ fn step_links(story: &Story, step: usize, place: PageContext<'_>) -> Html {
     });
     let explanation = moment.explanation.get(lang);
     // A runbook already shows the commands with the step itself.
-    let command_lines = if story.is_runbook() { "" } else { moment.commands.get(lang) };
+    let has_commands = !story.is_runbook() && moment.procedure.has_commands();
     let causes = moment.panels.iter().map(|panel| &panel.cause_chain).find(|why| !why.is_empty());
     // While no time has passed since the first step, there is nothing to ask "Why?" about.
     let has_reasons = causes.is_some() || story.moments[0].at < moment.at;
     let cause = |cause: &Text| html! { <li>{ cause.get(lang) }</li> };
     html! {
         <div class="doors">
-            if !explanation.is_empty() || !command_lines.is_empty() || causes.is_some() {
+            if !explanation.is_empty() || has_commands || causes.is_some() {
                 <details>
                     <summary>
                         { lang.text(if has_reasons { "figure-why" } else { "figure-more" }) }
                     </summary>
                     <div tabindex="0">
                         <p>{ place.glossary().link_text_with_code(explanation) }</p>
-                        if !command_lines.is_empty() { { command_block(command_lines, lang) } }
+                        if has_commands { { procedure::list(&moment.procedure, lang) } }
                         if let Some(causes) = causes {
                             <h3>{ lang.text("figure-what-happened") }</h3>
                             <ol>
@@ -186,23 +184,6 @@ fn step_links(story: &Story, step: usize, place: PageContext<'_>) -> Html {
             </a>
             if let Some(key) = expectation_key {
                 <p class="expected">{ lang.text(key) }</p>
-            }
-        </div>
-    }
-}
-
-/// A block of commands with a copy button for `copy.js`. Without lines, an empty container.
-pub(super) fn command_block(lines: &str, lang: Lang) -> Html {
-    html! {
-        <div class="commands">
-            if !lines.is_empty() {
-                <pre tabindex="0" role="group" aria-label={lang.text("cure-commands")}>
-                    { lines }
-                </pre>
-                <button type="button" data-copied={lang.text("plan-page-copied")}
-                    data-failed={lang.text("site-not-copied")}>
-                    { lang.text("plan-page-copy") }
-                </button>
             }
         </div>
     }

@@ -121,7 +121,7 @@ fn cache_state(owner: StoreId, cached: &ResolverTarget, view: &ClusterView) -> C
     let is_gone = target.is_some_and(|store| store.is_gone() && store.is_stopped());
     // Compare hosts, not ports: a TiFlash store has one port for its peers, and PD lists another.
     let has_moved = match (&cached.cached_address, target) {
-        (Some((address, _)), Some(store)) => host(address) != host(&store.address),
+        (Some((address, _)), Some(store)) => host(address) != store.host(),
         _ => false,
     };
     let has_failed_lookup = view

@@ -44,6 +44,8 @@ pub struct Column {
     pub stores: Vec<StoreId>,
     /// Their engine, if they have the same.
     pub engine: Option<Engine>,
+    /// The host of its only store, if the scene's commands use that name.
+    pub host: Option<String>,
     /// Their zone; empty if they have none, or several.
     pub zone: String,
     /// Whether they run. Running and stopped stores never share a card.
@@ -76,8 +78,14 @@ pub struct Column {
 }
 
 impl Column {
-    /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several.
+    /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several. A store that
+    /// commands call by its host has that name, and its ID unless the name ends with it.
     pub fn name(&self) -> String {
+        if let Some(host) = &self.host {
+            let id = self.id_label();
+            let has_id = host.ends_with(&format!("-{id}"));
+            return if has_id { host.clone() } else { format!("{host} ({id})") };
+        }
         match self.engine {
             Some(engine) => format!("{} {}", engine.name(), self.id_label()),
             None => self.id_label(),
@@ -107,6 +115,8 @@ impl Column {
             _ if self.is_lost_zone => 2.7,
             // This card has to hold the entries of an address cache.
             SceneSubject::Lookups if self.is_running && !self.is_dimmed => 4.2,
+            // This card has to hold half of a host's name, such as "tiflash-".
+            _ if self.host.is_some() => 3.1,
             SceneSubject::Tables(_)
             | SceneSubject::States
             | SceneSubject::Routes
@@ -262,6 +272,7 @@ impl<'a> ColumnMerger<'a> {
         let is_subject = |(index, store): (usize, &StoreView)| {
             is_pinned(store, focus)
                 || scene.stores.contains(&store.id)
+                || scene.uses_host(store)
                 || close_up_row.is_some_and(|row| row.occupied_cells.contains(&index))
         };
 
@@ -395,7 +406,9 @@ impl<'a> ColumnMerger<'a> {
         let disk_space = stores.iter().map(|store| store.live_disk_space()).max();
         let disk_percent = card.iter().map(|&index| view.matrix.disk_percent[index]).max();
         let named_stores = &self.scene.stores;
+        let has_host = stores.len() == 1 && self.scene.uses_host(stores[0]);
         Column {
+            host: has_host.then(|| stores[0].host().to_owned()),
             engine: common_value(stores.iter().map(|store| store.engine)),
             zone: common_value(stores.iter().map(|store| &store.zone)).cloned().unwrap_or_default(),
             // Running and stopped stores never share a card, so the first store stands for all.

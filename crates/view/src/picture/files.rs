@@ -104,6 +104,7 @@ pub fn compose_from_files(
 fn card_column(card: &FileStores) -> Column {
     let is_up_in_pd = card.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
     Column {
+        host: None,
         stores: card.stores.clone(),
         engine: card.engine,
         zone: card.zone.clone(),

@@ -456,6 +456,12 @@ fn name_layout(panels: &[&[Column]], cards: &[Vec<Span>], em: f64, is_low: bool)
             if !column.is_lost_zone {
                 spare = spare.min(card.width / em - 0.5 * column.name().len() as f64);
             }
+            // A host has no shorter form, so it gets two lines even in a low panel.
+            if let Some(host) = &column.host
+                && card.width / em < 0.45 * host.len() as f64
+            {
+                return NameLayout::Stacked;
+            }
         }
     }
 

@@ -14,7 +14,7 @@ use sim::{RegionId, StoreId};
 
 use crate::ClusterView;
 use crate::picture::{RegionHealth, region_health};
-use crate::state::cluster_view::{RegionRow, SpaceState, differing_rows};
+use crate::state::cluster_view::{RegionRow, SpaceState, StoreView, differing_rows};
 pub use value::{Amount, Grade, Measurement, contrast_measure, differing_measure};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
@@ -36,6 +36,8 @@ pub struct Scene {
     pub is_authored: bool,
     /// Whether a count of the hidden Regions is shown. The tour is about one Region alone.
     pub counts_hidden_regions: bool,
+    /// The words of a runbook's commands. A card shows its store's host if that is among them.
+    pub command_words: Vec<String>,
 }
 
 /// Whether a picture shows one Region or the whole cluster.
@@ -67,6 +69,7 @@ impl Scene {
             measure: None,
             is_authored: false,
             counts_hidden_regions: true,
+            command_words: Vec::new(),
         }
     }
 
@@ -110,6 +113,11 @@ impl Scene {
             Some(region) => row.region == region,
             None => self.tables().is_empty() || self.names_table(row.table.as_deref()),
         }
+    }
+
+    /// Whether the runbook's commands call this store by its host.
+    pub fn uses_host(&self, store: &StoreView) -> bool {
+        self.command_words.iter().any(|word| word == store.host())
     }
 
     /// Whether the scene names this table. A scene about all tables names none.

@@ -132,6 +132,11 @@ impl ClusterView {
 }
 
 impl StoreView {
+    /// Its address without the port.
+    pub fn host(&self) -> &str {
+        self.address.rsplit_once(':').map_or(self.address.as_str(), |(host, _)| host)
+    }
+
     /// Whether the store is a Tombstone in PD, or PD has no record of it.
     pub fn is_gone(&self) -> bool {
         matches!(self.pd_status, StatusInPd::Unknown | StatusInPd::Known(StoreStatus::Tombstone))

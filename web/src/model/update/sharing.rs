@@ -54,7 +54,7 @@ impl Model {
             }
             ShareRequest::SaveSlide(name) => {
                 let scene = self.still_drawing(SLIDE_SCENE_SIZE);
-                let svg = slide_file(&self.guide.headline, &self.guide.sentence, &[], &scene);
+                let svg = slide_file(&self.guide.headline, &self.guide.sentence, &scene);
                 vec![Effect::DownloadPng { name, svg }]
             }
             ShareRequest::OpenRun(opened, kind) => {

@@ -1,0 +1,146 @@
+//! The answers that a procedure shows. A table is split into its columns, so that it can continue
+//! below itself where it is too wide, and need neither scroll nor break within a row.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use scenario::{IssuedRequest, Request, RequestOrigin, Run, SimulatedCluster, Text};
+use sim::Cluster;
+use text::Lang;
+use tool_output::{Answer, AnswerStatus};
+
+/// An answer of more lines than this is folded.
+const MAX_OPEN_LINES: usize = 8;
+
+/// Passes an answer through the `--jq` filter of its request. The error is jq's message.
+pub type JqFilter = fn(&Request, String) -> Result<String, String>;
+
+/// The output of a tool, without the rules of its tables.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ShownAnswer {
+    pub blocks: Vec<AnswerBlock>,
+}
+
+/// A table, or plain lines as a table of one column.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AnswerBlock {
+    /// The cells of each column, from the top.
+    pub columns: Vec<Vec<String>>,
+}
+
+impl ShownAnswer {
+    fn parse(output: &str) -> ShownAnswer {
+        let lines: Vec<&str> = output.lines().filter(|line| !is_rule(line)).collect();
+        let chunks = lines.chunk_by(|upper, lower| cells(upper).len() == cells(lower).len());
+        ShownAnswer { blocks: chunks.map(AnswerBlock::from_lines).collect() }
+    }
+
+    pub fn line_count(&self) -> usize {
+        self.blocks.iter().map(|block| block.columns[0].len()).sum()
+    }
+
+    /// Whether the answer is too long to be shown unasked.
+    pub fn is_folded(&self) -> bool {
+        self.line_count() > MAX_OPEN_LINES
+    }
+}
+
+impl AnswerBlock {
+    /// The block of lines that have the same number of cells. A single line is no table.
+    fn from_lines(lines: &[&str]) -> AnswerBlock {
+        if let [line] = lines {
+            return AnswerBlock { columns: vec![vec![(*line).to_owned()]] };
+        }
+        let mut columns = vec![Vec::new(); cells(lines[0]).len()];
+        for line in lines {
+            for (column, cell) in columns.iter_mut().zip(cells(line)) {
+                column.push(cell.to_owned());
+            }
+        }
+        AnswerBlock { columns }
+    }
+}
+
+/// Whether a line is empty, or only the rule of a table.
+fn is_rule(line: &str) -> bool {
+    let is_drawn = line.contains("--") && line.chars().all(|c| matches!(c, '+' | '-' | ' '));
+    is_drawn || line.trim().is_empty()
+}
+
+/// The cells of a table's row, as the SQL client or TiUP prints it. Any other line is one cell.
+fn cells(line: &str) -> Vec<&str> {
+    if let Some(inner) = line.strip_prefix('|').and_then(|rest| rest.strip_suffix('|')) {
+        return inner.split(" | ").map(str::trim).collect();
+    }
+    if line.starts_with(char::is_whitespace) {
+        return vec![line];
+    }
+    line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect()
+}
+
+/// The answers of a run's first cluster, by the number of their line in the scenario file.
+#[derive(Clone, Default)]
+pub(crate) struct RecordedAnswers(Rc<RefCell<BTreeMap<usize, Text>>>);
+
+impl RecordedAnswers {
+    /// Starts recording. An answer depends on the cluster's state at the time of its request.
+    pub(crate) fn attach(run: &mut Run, jq: Option<JqFilter>) -> RecordedAnswers {
+        let answers = RecordedAnswers::default();
+        let RecordedAnswers(by_line) = answers.clone();
+        run.set_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
+            let RequestOrigin::Step { line, .. } = issued.origin else { return };
+            let output = |lang| shown_output(issued, &clusters[0].cluster, jq, lang);
+            let text = Text::from_fn(|lang| output(lang).unwrap_or_default());
+            by_line.borrow_mut().insert(line, text);
+        }));
+        answers
+    }
+
+    pub(super) fn get(&self, line_number: usize, lang: Lang) -> Option<ShownAnswer> {
+        let RecordedAnswers(by_line) = self;
+        let answer = ShownAnswer::parse(by_line.borrow().get(&line_number)?.get(lang));
+        (!answer.blocks.is_empty()).then_some(answer)
+    }
+}
+
+/// The output of a query or of a failed command. `None` if it needs `jq`, and there is none.
+fn shown_output(
+    issued: &IssuedRequest,
+    cluster: &Cluster,
+    jq: Option<JqFilter>,
+    lang: Lang,
+) -> Option<String> {
+    let request = &issued.request;
+    if !request.is_real() {
+        return None;
+    }
+    let answer = Answer::from_outcome(cluster, request, issued.outcomes[0].as_ref()?, lang)?;
+    if answer.status != AnswerStatus::Done {
+        return Some(answer.text);
+    }
+    let Request::Query(query) = request else { return None };
+    if query.jq().is_none() {
+        return Some(answer.text);
+    }
+    let filter = jq?;
+    Some(filter(request, answer.text).unwrap_or_else(|error| error))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn columns(output: &str) -> Vec<Vec<Vec<String>>> {
+        ShownAnswer::parse(output).blocks.into_iter().map(|block| block.columns).collect()
+    }
+
+    #[test]
+    fn tables_are_split_into_columns_and_other_lines_stay_whole() {
+        let sql = "+---+---+\n| A | B |\n+---+---+\n|   | 2 |\n+---+---+\n1 row in set";
+        assert_eq!(columns(sql), [vec![vec!["A", ""], vec!["B", "2"]], vec![vec!["1 row in set"]]]);
+        let tiup = "ID  Data Dir\n--  --------\na   /data";
+        assert_eq!(columns(tiup), [[["ID", "a"], ["Data Dir", "/data"]]]);
+        assert_eq!(columns("{\n  \"a\":  1\n}"), [[["{", "  \"a\":  1", "}"]]]);
+    }
+}

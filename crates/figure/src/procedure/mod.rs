@@ -1,0 +1,165 @@
+//! The *procedure* of a step: its commands, waits and answers, in the order of the scenario file.
+//!
+//! A command is *real* if a real tool accepts it, and not only the simulation. Start at
+//! [`ProcedureLine`], which pages render as HTML. `rows.rs` breaks the lines into rows of text for
+//! slides and SVG files, `answer.rs` records the answers, and `waits.rs` words the waits.
+
+mod answer;
+pub(crate) mod rows;
+mod waits;
+
+use scenario::{Query, Request, Scenario, Step, StepLine, Wait, is_real};
+use sim::Command;
+use text::{Lang, text};
+use view::state::cluster_view::StoreView;
+
+pub(crate) use answer::RecordedAnswers;
+pub use answer::{AnswerBlock, JqFilter, ShownAnswer};
+
+/// The lines of a procedure in each language.
+#[derive(Clone, Debug, Default)]
+pub struct Procedure {
+    en: Vec<ProcedureLine>,
+    zh: Vec<ProcedureLine>,
+}
+
+/// One thing that an operator does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ProcedureLine {
+    /// A real command. A query and a refused command have an answer.
+    Command { typed: String, answer: Option<ShownAnswer> },
+    /// A command that an operator has to run, but that is not simulated.
+    Manual(String),
+    /// A wait, as a sentence.
+    Wait(String),
+    /// An action that has no real command, such as pausing the clients.
+    Instruction(String),
+}
+
+impl Procedure {
+    /// The real commands of a step as its author wrote them, and its waits. The lines that inject
+    /// the failure are left out, because nobody should copy them. A wait names the host of
+    /// a store that is among `named_stores`.
+    pub(crate) fn from_step(
+        step: &Step,
+        scenario: &Scenario,
+        answers: &RecordedAnswers,
+        named_stores: &[&StoreView],
+    ) -> Procedure {
+        let set_up = set_up_lines(scenario);
+        Procedure::from_lines(step, |line, lang| {
+            let StepLine { written, request, line_number, .. } = line;
+            if let Request::Wait(wait) = request {
+                let sentence =
+                    waits::with_hosts(waits::instruction(wait, lang), named_stores, lang);
+                return (!set_up.contains(line_number)).then_some(ProcedureLine::Wait(sentence));
+            }
+            // A line that is not real as written may still have a real equivalent.
+            let typed = if is_real(written) {
+                written.clone()
+            } else if request.is_real() {
+                scenario.with_cluster_name(request)
+            } else {
+                return None;
+            };
+            Some(ProcedureLine::Command { typed, answer: answers.get(*line_number, lang) })
+        })
+    }
+
+    /// All lines of a cure (a step that repairs a failure).
+    pub(crate) fn from_cure(step: &Step, scenario: &Scenario) -> Procedure {
+        Procedure::from_lines(step, |line, lang| Some(cure_line(line, scenario, lang)))
+    }
+
+    /// Converts the lines of a step, and puts its `manual` commands between them.
+    fn from_lines(
+        step: &Step,
+        convert: impl Fn(&StepLine, Lang) -> Option<ProcedureLine>,
+    ) -> Procedure {
+        let lines_in = |lang| {
+            let mut lines = Vec::new();
+            // A manual command may follow the last line, so the range includes the end.
+            for index in 0..=step.lines.len() {
+                let manual = step.manual_before(index);
+                lines.extend(manual.map(|typed| ProcedureLine::Manual(typed.to_owned())));
+                lines.extend(step.lines.get(index).and_then(|line| convert(line, lang)));
+            }
+            lines
+        };
+        Procedure { en: lines_in(Lang::En), zh: lines_in(Lang::Zh) }
+    }
+
+    pub fn lines(&self, lang: Lang) -> &[ProcedureLine] {
+        match lang {
+            Lang::En => &self.en,
+            Lang::Zh => &self.zh,
+        }
+    }
+
+    /// Whether there is anything to type.
+    pub fn has_commands(&self) -> bool {
+        let is_command = |line: &ProcedureLine| {
+            matches!(line, ProcedureLine::Command { .. } | ProcedureLine::Manual(_))
+        };
+        self.en.iter().any(is_command)
+    }
+
+    /// Removes the answers, which hold for one release only.
+    pub(crate) fn remove_answers(&mut self) {
+        for line in self.en.iter_mut().chain(&mut self.zh) {
+            if let ProcedureLine::Command { answer, .. } = line {
+                *answer = None;
+            }
+        }
+    }
+}
+
+/// The numbers of the lines at a scenario's start that only let the new cluster come to life.
+fn set_up_lines(scenario: &Scenario) -> Vec<usize> {
+    let mut numbers = Vec::new();
+    for step in &scenario.steps {
+        for (index, line) in step.lines.iter().enumerate() {
+            let is_set_up = matches!(
+                line.request,
+                Request::Wait(Wait::For(_)) | Request::Command(Command::SetLoad { .. })
+            );
+            if !is_set_up || step.manual_before(index).next().is_some() {
+                return numbers;
+            }
+            numbers.push(line.line_number);
+        }
+        if !step.manual_commands.is_empty() {
+            break;
+        }
+    }
+    numbers
+}
+
+/// A line of a cure as a command for a real cluster, or in words if there is no such command.
+fn cure_line(line: &StepLine, scenario: &Scenario, lang: Lang) -> ProcedureLine {
+    // An upgrade is shown as the author wrote it. The parsed request would print another version
+    // number: the first of the patch releases that behave like the written one.
+    if line.written.starts_with("tiup cluster upgrade ") {
+        return ProcedureLine::Command { typed: line.written.clone(), answer: None };
+    }
+    ProcedureLine::Instruction(match &line.request {
+        Request::Wait(wait) => return ProcedureLine::Wait(waits::instruction(wait, lang)),
+        Request::Command(Command::SetLoad { writes_per_minute: 0, .. }) => {
+            lang.text("cure-load-off").to_owned()
+        }
+        Request::Command(Command::SetLoad { .. }) => lang.text("cure-load-on").to_owned(),
+        Request::Command(Command::AddStores(stores)) => {
+            let ids: Vec<String> = stores.iter().map(|store| store.id.to_string()).collect();
+            text!(lang, "cure-add-stores", stores = lang.list(&ids))
+        }
+        Request::Query(Query::Metrics(_)) => lang.text("cure-metrics").to_owned(),
+        Request::Command(_) | Request::Query(_) => {
+            let request = scenario.as_real_request(&line.request);
+            if request.is_real() {
+                let typed = scenario.with_cluster_name(request);
+                return ProcedureLine::Command { typed, answer: None };
+            }
+            request.to_string()
+        }
+    })
+}

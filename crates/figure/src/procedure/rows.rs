@@ -1,0 +1,141 @@
+//! Breaks a procedure into *rows* of text for SVG, which does not wrap. Widths are counted in the
+//! characters of a monospace font.
+
+use text::{Lang, text};
+
+use super::{AnswerBlock, ProcedureLine, ShownAnswer};
+
+/// The indentation of the rows that continue a line.
+const INDENT: &str = "    ";
+
+/// The space between two columns of a table.
+const COLUMN_GAP: usize = 2;
+
+/// The number of rows that stand for a folded answer.
+const FOLDED_ROWS: usize = 3;
+
+/// One row of text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct TextRow {
+    pub(crate) kind: RowKind,
+    pub(crate) text: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RowKind {
+    Command,
+    Wait,
+    Answer,
+    Note,
+}
+
+/// The rows of one line of a procedure, each at most `width` wide.
+pub(crate) fn line_rows(line: &ProcedureLine, width: usize, lang: Lang) -> Vec<TextRow> {
+    let rows_of = |kind: RowKind, text: &str| -> Vec<TextRow> {
+        wrap_line(text, width).into_iter().map(|text| TextRow { kind, text }).collect()
+    };
+    match line {
+        ProcedureLine::Command { typed, answer } => {
+            let mut rows = rows_of(RowKind::Command, typed);
+            if let Some(answer) = answer {
+                rows.extend(folded_answer_rows(answer, width, lang));
+            }
+            rows
+        }
+        ProcedureLine::Manual(typed) => {
+            let note = rows_of(RowKind::Note, lang.text("story-not-simulated"));
+            [note, rows_of(RowKind::Command, typed)].concat()
+        }
+        ProcedureLine::Wait(sentence) => rows_of(RowKind::Wait, sentence),
+        ProcedureLine::Instruction(sentence) => rows_of(RowKind::Note, sentence),
+    }
+}
+
+/// The rows of an answer. Of a long one, only the beginning and a note of its length.
+fn folded_answer_rows(answer: &ShownAnswer, width: usize, lang: Lang) -> Vec<TextRow> {
+    let texts = answer_rows(answer, width).into_iter();
+    let mut rows: Vec<TextRow> =
+        texts.map(|text| TextRow { kind: RowKind::Answer, text }).collect();
+    if answer.is_folded() {
+        rows.truncate(FOLDED_ROWS);
+        let note = text!(lang, "story-long-answer", count = answer.line_count());
+        rows.push(TextRow { kind: RowKind::Note, text: format!("… {note}") });
+    }
+    rows
+}
+
+/// All rows of an answer.
+pub(crate) fn answer_rows(answer: &ShownAnswer, width: usize) -> Vec<String> {
+    let lines = answer.blocks.iter().flat_map(|block| table_lines(block, width));
+    lines.flat_map(|line| wrap_line(line.trim_end(), width)).collect()
+}
+
+/// The lines of a table. The columns that do not fit into `width` continue below the others.
+fn table_lines(block: &AnswerBlock, width: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    let mut left = 0;
+    for column in &block.columns {
+        let column_width = column.iter().map(|cell| text_width(cell)).max().unwrap_or(0);
+        if lines.is_empty() || left + column_width > width {
+            lines.resize(lines.len() + column.len(), String::new());
+            left = 0;
+        }
+        let top = lines.len() - column.len();
+        for (line, cell) in lines[top..].iter_mut().zip(column) {
+            let padding = " ".repeat(left - text_width(line));
+            line.extend([padding.as_str(), cell.as_str()]);
+        }
+        left += column_width + COLUMN_GAP;
+    }
+    lines
+}
+
+/// Breaks a line after spaces, and within a word that is wider than a row. Nothing is left out.
+pub(crate) fn wrap_line(line: &str, width: usize) -> Vec<String> {
+    let mut rows = Vec::new();
+    let mut row = String::new();
+    for word in line.split_inclusive(' ') {
+        let word_width = text_width(word.trim_end());
+        if text_width(&row) + word_width > width && INDENT.len() + word_width <= width {
+            rows.push(std::mem::replace(&mut row, INDENT.to_owned()));
+        }
+        for character in word.chars() {
+            if character != ' ' && text_width(&row) + character_width(character) > width {
+                rows.push(std::mem::replace(&mut row, INDENT.to_owned()));
+            }
+            row.push(character);
+        }
+    }
+    rows.push(row);
+    rows
+}
+
+fn text_width(text: &str) -> usize {
+    text.chars().map(character_width).sum()
+}
+
+/// A Chinese character takes the room of two letters.
+fn character_width(character: char) -> usize {
+    if character.is_ascii() { 1 } else { 2 }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_breaks_between_words_unless_a_word_is_too_wide() {
+        assert_eq!(wrap_line("pd-ctl store delete 4", 12), ["pd-ctl store ", "    delete 4"]);
+        assert_eq!(wrap_line("curl abcdefghijkl", 10), ["curl abcde", "    fghijk", "    l"]);
+    }
+
+    #[test]
+    fn a_wide_table_continues_below_itself() {
+        let columns = [["ID", "1"], ["STATE", "Up"], ["ZONE", "z1"]];
+        let columns = columns.map(|cells| cells.map(String::from).to_vec()).to_vec();
+        assert_eq!(
+            table_lines(&AnswerBlock { columns }, 10),
+            ["ID  STATE", "1   Up", "ZONE", "z1"]
+        );
+    }
+}

@@ -1,0 +1,57 @@
+//! The procedure of a step or a cure as HTML. Each command has a box and a button for `copy.js` of
+//! its own, so that no command is copied together with one that has to come first.
+
+use figure::procedure::{AnswerBlock, Procedure, ProcedureLine, ShownAnswer};
+use text::{Lang, text};
+use yew::{Html, html};
+
+/// The commands, waits and answers of a procedure, in their order.
+pub(super) fn list(procedure: &Procedure, lang: Lang) -> Html {
+    let item = |line: &ProcedureLine| match line {
+        ProcedureLine::Command { typed, answer } => html! {
+            <div>
+                { command_box(typed, lang) }
+                if let Some(answer) = answer { { answer_box(answer, lang) } }
+            </div>
+        },
+        ProcedureLine::Manual(typed) => html! {
+            <div>
+                <p class="instruction">{ lang.text("story-not-simulated") }</p>
+                { command_box(typed, lang) }
+            </div>
+        },
+        ProcedureLine::Wait(sentence) => html! { <p class="wait">{ sentence }</p> },
+        ProcedureLine::Instruction(sentence) => html! { <p class="instruction">{ sentence }</p> },
+    };
+    html! { <div class="procedure">{ for procedure.lines(lang).iter().map(item) }</div> }
+}
+
+fn command_box(typed: &str, lang: Lang) -> Html {
+    html! {
+        <div class="commands">
+            <pre>{ typed }</pre>
+            <button type="button" data-copied={lang.text("plan-page-copied")}
+                data-failed={lang.text("site-not-copied")}>
+                { lang.text("plan-page-copy") }
+            </button>
+        </div>
+    }
+}
+
+/// An answer. Each column of a table is an element, so that a wide table continues below itself.
+fn answer_box(answer: &ShownAnswer, lang: Lang) -> Html {
+    let block = |block: &AnswerBlock| {
+        let columns = block.columns.iter().map(|cells| html! { <pre>{ cells.join("\n") }</pre> });
+        html! { <div class="columns">{ for columns }</div> }
+    };
+    let blocks: Html = answer.blocks.iter().map(block).collect();
+    if !answer.is_folded() {
+        return html! { <div class="answer">{ blocks }</div> };
+    }
+    html! {
+        <details class="answer">
+            <summary>{ text!(lang, "story-long-answer", count = answer.line_count()) }</summary>
+            { blocks }
+        </details>
+    }
+}

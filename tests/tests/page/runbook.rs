@@ -1,0 +1,135 @@
+//! Each form of a runbook shows the lines of its file: every command, wait and answer, in order.
+
+use figure::{Story, moment, slides};
+use scenario::Scenario;
+use view::Lang;
+
+use super::site::bundle;
+
+const FILE: &str = include_str!("../../runbook.scn");
+
+/// The lines that set the cluster up or inject the failure, which a reader must not be told.
+const HIDDEN: [&str; 3] = ["wait 30s", "stop store 5", "lose disk of 5"];
+
+fn story() -> Story {
+    Story::from_scenario(&Scenario::parse("runbook.scn", FILE).expect("it is a scenario"))
+}
+
+/// The texts that stand for one line of the file.
+fn texts_of_line(line: &str) -> Vec<&str> {
+    match line {
+        "wait until disconnected 5" => {
+            vec!["Wait until PD shows tiflash-5 (store 5) as Disconnected"]
+        }
+        "wait until tiup finished" => vec!["Wait until TiUP has finished"],
+        "wait until store 5 is Tombstone" => vec!["Wait until tiflash-5 (store 5) is removed"],
+        "wait until available sales.orders" => {
+            vec!["Wait until the TiFlash replicas of sales.orders"]
+        }
+        "wait 30s" => vec!["Wait 30 s"],
+        "pd-ctl store" => vec![line, "\"count\": 5"],
+        _ if line.starts_with("tiup cluster display") => {
+            vec![line, "Disconnected", "Total nodes: 2"]
+        }
+        _ if line.starts_with("SELECT") => vec![line, "PROGRESS", "1 row in set"],
+        _ => match line.strip_prefix("manual ") {
+            Some(command) => vec!["not simulated", command],
+            None => vec![line],
+        },
+    }
+}
+
+/// For each step, the texts that its lines in the file must appear as.
+fn expected_steps() -> Vec<Vec<&'static str>> {
+    let mut steps = Vec::new();
+    for step in FILE.split("\nstep\n").skip(1) {
+        let mut lines: Vec<&str> =
+            step.lines().filter_map(|line| line.strip_prefix("    ")).collect();
+        lines.retain(|line| !line.starts_with("check ") && !line.starts_with("load "));
+        let shown = lines.strip_prefix(&HIDDEN[..]).unwrap_or(&lines);
+        steps.push(shown.iter().copied().flat_map(texts_of_line).collect());
+    }
+    steps
+}
+
+/// The text of HTML or SVG, without the white space that a line break would change.
+fn plain_text(markup: &str) -> String {
+    let texts = markup.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
+    let mut text: String = texts.flat_map(str::split_whitespace).collect();
+    for (entity, character) in [("&gt;", ">"), ("&lt;", "<"), ("&quot;", "\""), ("&amp;", "&")] {
+        text = text.replace(entity, character);
+    }
+    text
+}
+
+/// Checks that a form, which has one piece of markup for each step, shows the file's lines.
+fn assert_shows_the_file(form: &str, steps: &[String]) {
+    let expected_steps = expected_steps();
+    assert_eq!(steps.len(), expected_steps.len(), "{form}");
+    for (markup, expected) in steps.iter().zip(expected_steps) {
+        let text = plain_text(markup);
+        let mut rest = text.as_str();
+        for wanted in &expected {
+            let found = rest.split_once(&wanted.replace(' ', ""));
+            (_, rest) = found.unwrap_or_else(|| panic!("{form}: {wanted:?} is not next in {rest}"));
+        }
+        let waits = expected.iter().filter(|wanted| wanted.starts_with("Wait")).count();
+        assert_eq!(text.matches("Wait").count(), waits, "{form}: {text}");
+        assert!(!text.contains("stopstore") && !text.contains("losedisk"), "{form}: {text}");
+    }
+}
+
+/// The procedure of each step of a page.
+fn procedures(page: &str) -> Vec<String> {
+    let starts = page.split("<div class=\"procedure\">").skip(1);
+    starts.filter_map(|rest| Some(rest.split_once("</section>")?.0.to_owned())).collect()
+}
+
+#[test]
+fn slides_and_svg_files_show_the_lines_of_the_file() {
+    let story = story();
+    let moments = || story.moments.iter();
+    let slides: Vec<_> = moments().map(|moment| slides::slides(&story, moment, Lang::En)).collect();
+    assert_eq!(slides.iter().map(Vec::len).collect::<Vec<_>>(), [1, 1, 3, 1, 1]);
+    assert_shows_the_file("slides", &slides.iter().map(|parts| parts.concat()).collect::<Vec<_>>());
+
+    let files: Vec<_> =
+        moments().map(|moment| moment::svg_file(&story, moment, Lang::En)).collect();
+    assert_shows_the_file("SVG", &files);
+
+    let frames = slides::animation_frames(&story, Lang::En);
+    let stills = frames.into_iter().filter(|frame| frame.is_still).map(|frame| frame.svg);
+    assert!(stills.eq(slides.concat()), "the animation does not rest on each slide");
+}
+
+#[test]
+fn a_card_has_the_name_of_its_host_if_the_commands_use_it() {
+    let story = story();
+    let drawing = story.moments[1].drawing(moment::SceneFormat::Wide.size(), Lang::En);
+    let texts: Vec<&str> = drawing.texts().collect();
+    for name in ["TiFlash 4", "tiflash-5", "tiflash-6 (2001)"] {
+        assert!(texts.contains(&name), "{name} is not among {texts:?}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn pages_frames_and_single_files_show_the_lines_of_the_file() -> anyhow::Result<()> {
+        let files = site::build_for_scenario(&bundle(), story())?;
+        let mut pages = vec![("single file", site::single_file(&story(), Lang::En, &bundle())?)];
+        for path in ["index.html", "incidents/replace-tiflash.html", "embed/replace-tiflash.html"] {
+            pages.push((path, String::from_utf8(files[path].clone())?));
+        }
+        for (form, page) in &pages {
+            assert_shows_the_file(form, &procedures(page));
+            // Copy takes one box, so a box must hold neither a wait nor a second command.
+            for rest in page.split("<div class=\"commands\"><pre>").skip(1) {
+                let (copied, _) = rest.split_once("</pre>").expect("the box ends");
+                assert!(!copied.contains('\n'), "{form}: {copied}");
+            }
+        }
+        Ok(())
+    }
+}
