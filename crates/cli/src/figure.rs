@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use anyhow::{Result, ensure};
 use clap::Args;
-use figure::Story;
+use figure::{FrameHeights, Story};
 
 use crate::folder::{self, FolderKind};
 use crate::source::{self, Language};
@@ -60,7 +60,15 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
             output::create(&out, |file| file.write_all(page.as_bytes()))?;
         }
     } else {
+        let FrameHeights { wide, narrow } = FrameHeights::from_story(&story);
         folder::write(&out, &site::build_for_scenario(&bundle, story)?, FolderKind::Figure)?;
+        if has_story {
+            terminal::print_note(&format!(
+                "A frame of embed/{}.html needs a height of {wide} px, or {narrow} px in a column \
+                 narrower than 640 px",
+                scenario.id
+            ));
+        }
         // Without a story, the page to open is the scenario's live cluster.
         out.push(if has_story { "index.html".to_owned() } else { site::live_page(&scenario) });
     }

@@ -10,6 +10,7 @@
 
 pub mod action_bar;
 pub mod drawing;
+mod frame_heights;
 mod goals;
 pub mod header;
 mod issue;
@@ -23,6 +24,7 @@ pub mod story;
 pub mod release_chart;
 pub mod terms;
 
+pub use frame_heights::FrameHeights;
 pub use issue::issue_link;
 pub use render::render;
 pub use staging::release_label;

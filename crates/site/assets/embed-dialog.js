@@ -58,10 +58,10 @@ const describe = async (subject, form) => {
  * @param {HTMLDialogElement} dialog
  * @param {Embed} embed
  */
-const show = (dialog, { title, frame, link, picture, least = "420" }) => {
+const show = (dialog, { title, frame, link, picture, least }) => {
   const site = dialog.dataset.address ?? root;
   const [html, markdown] = dialog.getElementsByTagName("textarea");
-  const height = dialog.querySelector("[value=narrow]:checked") ? "760" : least;
+  const height = dialog.querySelector("[value=narrow]:checked") ? dialog.dataset.narrow : (least ?? dialog.dataset.wide);
   const attributes = { src: site + frame, title, width: "100%", height, frameBorder: "0", loading: "lazy", allow: "fullscreen" };
   const element = Object.assign(document.createElement("iframe"), attributes);
   html.value = element.outerHTML;

@@ -33,13 +33,13 @@
     const frame = [...document.querySelectorAll("iframe")].find((one) => one.contentWindow === source && one.src.startsWith(origin));
     if (!frame) return;
     if (data?.keystroke) frame.dispatchEvent(new KeyboardEvent("keydown", data.keystroke));
-    if (data?.isRunbook) frame.dataset.runbook = "";
+    if (/^\d+ \d+$/.test(data?.heights)) frame.dataset.heights = data.heights;
     fit(frame);
   });
   // The frames that this script has made get the height for their column.
   const fit = (frame) => {
     if (frame.style.getPropertyPriority("height") !== "important") return;
-    const [narrow, wide] = "runbook" in frame.dataset ? [880, 500] : [760, 420];
+    const [wide, narrow] = frame.dataset.heights?.split(" ") ?? [420, 760];
     frame.style.setProperty("height", `${frame.clientWidth < 640 ? narrow : wide}px`, "important");
   };
   addEventListener("resize", () => frames.forEach(fit));
@@ -61,6 +61,12 @@
     link.replaceWith(frame);
     const address = new URL(link.href);
     address.pathname = address.pathname.replace("/incidents/", "/embed/");
+    // A browser scrolls this page to a fragment in a frame of the same origin.
+    const step = /^#step-([1-9]\d*)$/.exec(address.hash)?.[1];
+    if (step) {
+      address.searchParams.set("step", step);
+      address.hash = "";
+    }
     address.searchParams.set("theme", theme(frame));
     if (release && address.pathname !== link.pathname) address.searchParams.set("release", release);
     frame.src = address;

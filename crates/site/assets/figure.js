@@ -5,6 +5,12 @@ document.documentElement.classList.add("script");
 const early = new URLSearchParams(location.search).get("theme");
 if (["light", "dark"].includes(early)) document.documentElement.dataset.theme = early;
 const root = new URL("..", document.currentScript?.src || location);
+// Whatever scrolls a frame's content into view also scrolls the page around it. A browser does that
+// for a fragment, so in a frame the step leaves the address before the browser has found it.
+const isFramed = parent !== window;
+const askedStep = isFramed && /^#step-\d+$/.test(location.hash) ? location.hash : "";
+if (askedStep) history.replaceState(null, "", location.pathname + location.search);
+const bringIntoView = (element, options) => isFramed || element.scrollIntoView(options);
 // The share of a stage's height that a procedure may take.
 const PROCEDURE_SHARE = 0.28;
 const begin = () => {
@@ -36,7 +42,7 @@ const begin = () => {
   choice("theme", ["light", "dark"]);
   const lang = choice("lang", ["en", "zh"]);
   if (lang && !document.documentElement.lang.startsWith(lang)) {
-    const page = location.href.slice(root.href.length).replace(/^zh\//, "");
+    const page = location.href.slice(root.href.length).replace(/^zh\//, "") + askedStep;
     location.replace(new URL(lang === "zh" ? `zh/${page}` : page, root));
   }
   // The page around a frame may change its theme later.
@@ -61,7 +67,7 @@ const begin = () => {
     card.append(Object.assign(document.createElement("b"), { textContent: term.dataset.name }));
     card.append(" ", term.title);
     term.closest("p").after(card);
-    card.scrollIntoView({ block: "nearest" });
+    bringIntoView(card, { block: "nearest" });
   };
   // The terms are listed in the manual, except in a single file.
   const followTerm = () => {
@@ -78,7 +84,7 @@ const begin = () => {
     if (!kept?.closest(".card, .term")) card?.remove();
     for (const open of document.querySelectorAll(".doors details[open]")) {
       if (open.contains(kept)) continue;
-      if (!kept && open.contains(document.activeElement)) open.firstChild.focus();
+      if (!kept && open.contains(document.activeElement)) open.firstChild.focus({ preventScroll: true });
       open.open = false;
     }
   };
@@ -187,11 +193,20 @@ const begin = () => {
         }
         return;
       }
-      show(at + by);
-      if (story.getBoundingClientRect().top < 0) story.scrollIntoView();
+      goTo(at + by);
+    };
+    const goTo = (to) => {
+      show(to);
+      if (story.getBoundingClientRect().top < 0) bringIntoView(story);
       channel.postMessage({ id: story.dataset.story, at, isNotes });
       history.replaceState(null, "", at === 0 ? location.pathname + location.search : `#step-${at}`);
     };
+    for (const [index, dot] of isFramed ? dots.entries() : []) {
+      dot.onclick = (event) => {
+        event.preventDefault();
+        goTo(index + 1);
+      };
+    }
     const complain = () => {
       for (const problem of problems.splice(0)) {
         const note = document.createElement("p");
@@ -202,13 +217,13 @@ const begin = () => {
       }
     };
     const followAddress = (event) => {
-      const step = /^#step-(\d+)$/.exec(location.hash);
+      const step = /^#step-(\d+)$/.exec(event ? location.hash : askedStep || location.hash);
       if (!step) return;
       if (steps.length < step[1]) unknown("step", step[1], steps.map((_, index) => index + 1));
       else show(Number(step[1]));
       complain();
       // The browser has looked for the step before it was shown.
-      if (event) story.scrollIntoView();
+      if (event) bringIntoView(story);
     };
 
     // The reader's release is named beside the side that it behaves like.
@@ -229,7 +244,7 @@ const begin = () => {
       lab.classList.toggle("loading", isSearch);
       lab.prepend(frame);
       lab.showModal();
-      frame.focus();
+      frame.focus({ preventScroll: true });
     };
     story.addEventListener("click", (event) => {
       const link = event.target.closest('a[href*="?incident="], a[href*="#v"]');
@@ -287,7 +302,7 @@ const begin = () => {
     back.onclick = () => move(-1);
     go.onclick = () => {
       const isLast = at === steps.length || steps.length === 1;
-      if (isLast && causes && !isOnStage() && !isEmbedded && !story.matches(".ended")) causes.scrollIntoView();
+      if (isLast && causes && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) causes.scrollIntoView();
       else move(1);
     };
     stage.hidden = !document.fullscreenEnabled;

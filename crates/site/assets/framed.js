@@ -112,8 +112,9 @@
     }
   });
 
-  // A runbook needs room for its commands.
-  addEventListener("load", () => {
-    if (document.querySelector(".runbook")) parent.postMessage({ isRunbook: true }, "*");
+  // embed.js gives its frames the height that the story needs, in a wide and in a narrow column.
+  addEventListener("DOMContentLoaded", () => {
+    const heights = document.querySelector(".story")?.getAttribute("data-heights");
+    if (heights) parent.postMessage({ heights }, "*");
   });
 })();

@@ -1,8 +1,8 @@
 //! The dialog that produces the HTML or Markdown for embedding a story or a run in another site.
 //! `embed-dialog.js` opens it and fills in the code.
 
-use figure::Story;
 use figure::header::other_language;
+use figure::{FrameHeights, Story};
 use text::Lang;
 use view::guide::ActionKind;
 use yew::{Html, html};
@@ -60,7 +60,7 @@ pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
                 data-zh={story.title.get(Lang::Zh).to_owned()}>
                 { lang.text("embedding-open") }
             </button>
-            { dialog(choices, lang, place.address) }
+            { dialog(choices, FrameHeights::from_story(story), lang, place.address) }
             <script type="module" src={place.asset("embed-dialog.js")}></script>
         </section>
     }
@@ -77,12 +77,12 @@ pub(crate) fn run_dialog(lang: Lang, address: Option<&str>) -> Html {
             { checkbox("poster", "1", lang.text("embedding-poster")) }
         </>
     };
-    dialog(choices, lang, address)
+    dialog(choices, FrameHeights::USUAL, lang, address)
 }
 
 /// The dialog as a `<template>`: the caller's `choices`, the options common to stories and runs, a
 /// preview, and the code to copy. `address` is the site's public URL, if known.
-fn dialog(choices: Html, lang: Lang, address: Option<&str>) -> Html {
+fn dialog(choices: Html, heights: FrameHeights, lang: Lang, address: Option<&str>) -> Html {
     let themes = [
         ("", "embedding-theme-system"),
         ("light", "embedding-theme-light"),
@@ -93,7 +93,8 @@ fn dialog(choices: Html, lang: Lang, address: Option<&str>) -> Html {
     html! {
         <template data-embed-dialog={lang.tag()}>
             <dialog class="embed-dialog" aria-label={lang.text("embedding-title")}
-                data-address={address.map(str::to_owned)}>
+                data-address={address.map(str::to_owned)} data-wide={heights.wide.to_string()}
+                data-narrow={heights.narrow.to_string()}>
                 <form method="dialog">
                     <h2>{ lang.text("embedding-title") }</h2>
                     <button>{ lang.text("close") }</button>
@@ -107,7 +108,8 @@ fn dialog(choices: Html, lang: Lang, address: Option<&str>) -> Html {
                         { for actions }
                     </fieldset>
                 </form>
-                <iframe title={lang.text("embedding-preview")} height="420"></iframe>
+                <iframe title={lang.text("embedding-preview")} height={heights.wide.to_string()}>
+                </iframe>
                 <div class="embed-codes">
                     { code_box("html", lang.text("embedding-html"), lang) }
                     { code_box("markdown", lang.text("embedding-markdown"), lang) }

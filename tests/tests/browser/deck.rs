@@ -128,7 +128,7 @@ fn a_frame_takes_the_theme_and_background_of_its_page_and_passes_keys_on() -> Re
         let commands = browser.find(".now .procedure")?.text()?;
         ensure!(commands.contains("\ntiup cluster display prod"), "{commands}");
         let over = "return document.documentElement.scrollHeight - innerHeight";
-        ensure!(browser.execute(over, &[])? == json!(0), "the runbook scrolls in its frame");
+        ensure!(browser.execute(over, &[])? == json!(0), "the controls scroll with the step");
         // The button says so only for two seconds.
         let watch = "const button = document.querySelector('.now .commands button');
             window.said = new Promise(done => new MutationObserver(() => done(button.textContent))

@@ -29,6 +29,7 @@ mod own_course;
 mod picture;
 mod plan;
 mod playground;
+mod runbook;
 mod saved_runs;
 mod share;
 mod side;

@@ -111,8 +111,17 @@ mod slow {
             assert!(!folder.path("runbook").exists(), "{wrong}");
         }
         folder.put("runbook.scn", RUNBOOK)?;
-        folder.succeeds("figure runbook.scn")?;
+        let said = String::from_utf8(folder.command("figure runbook.scn").output()?.stderr)?;
         let page = fs::read_to_string(folder.path("runbook/embed/runbook.html"))?;
+
+        // The command, the frame and the embed dialog name the same heights.
+        let story = figure::Story::from_scenario(&scenario::Scenario::parse("runbook", RUNBOOK)?);
+        let figure::FrameHeights { wide, narrow } = figure::FrameHeights::from_story(&story);
+        assert!(wide > 500 && said.contains(&format!("{wide} px, or {narrow} px")), "{said}");
+        assert!(page.contains(&format!("data-heights=\"{wide} {narrow}\"")));
+        let front = fs::read_to_string(folder.path("runbook/index.html"))?;
+        assert!(front.contains(&format!("title=\"Preview\" height=\"{wide}\"")));
+
         for shown in [
             ">tiup cluster scale-in prod -N tikv-4:20160 -y<",
             ">tiup cluster display prod<",

@@ -44,6 +44,7 @@ pub use item::{Area, Color, Control, ControlRole, DrawingItem, Shape, TextShape}
 pub use messages::DrawnMessage;
 pub use movement::{MOVEMENT_MS, Movement, Pose, Track};
 use pen::Pen;
+pub(crate) use pen::wrap;
 pub use svg::{SceneView, element, px};
 
 /// The colours and fonts of all pages.

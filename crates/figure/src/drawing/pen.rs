@@ -341,7 +341,7 @@ pub(super) fn width_in_ems(text: &str, is_bold: bool) -> f64 {
 
 /// Breaks a text into lines at most `max_ems` wide, since SVG does not wrap. Chinese may break
 /// after any character, but not before punctuation.
-pub(super) fn wrap(text: &str, max_ems: f64, is_bold: bool) -> Vec<String> {
+pub(crate) fn wrap(text: &str, max_ems: f64, is_bold: bool) -> Vec<String> {
     // The CJK blocks of Unicode, with their punctuation, begin at U+3000.
     let can_break_after = |c: char| c == ' ' || c > '\u{2fff}';
     let mut lines: Vec<String> = Vec::new();

@@ -5,7 +5,7 @@
 
 use explore::Comparison;
 use figure::story::Moment;
-use figure::{Story, moment};
+use figure::{FrameHeights, Story, moment};
 use scenario::{SavedRun, Text};
 use text::{Lang, text};
 use yew::{Html, classes, html};
@@ -48,10 +48,11 @@ pub(super) fn steps(
     let sides: Vec<String> =
         story.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
     let issue = figure::issue_link(&story.id).map(|(name, _)| name);
+    let FrameHeights { wide, narrow } = FrameHeights::from_story(story);
     html! {
         <article class={classes!("story", story.is_runbook().then_some("runbook"))}
             data-story={story.id.clone()} data-first={first_step}
-            data-search={search_link(story, place)}
+            data-search={search_link(story, place)} data-heights={format!("{wide} {narrow}")}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             <p class="story-name">
                 if let Some(issue) = &issue { <b>{ issue }</b>{ " · " } }

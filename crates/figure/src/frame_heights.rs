@@ -1,0 +1,99 @@
+//! The height of a frame that embeds a story.
+//!
+//! A runbook needs as much as its longest step. No browser is at hand to measure that, so it is
+//! estimated generously, from the lengths in the site's `runbook.css`. All lengths are in pixels.
+
+use text::Lang;
+
+use crate::drawing::wrap;
+use crate::procedure::ProcedureLine;
+use crate::procedure::rows::{answer_rows, wrap_line};
+use crate::{Moment, Story};
+
+/// The controls above a step, the margins of its sentence and its procedure, and its padding.
+const AROUND_STEP: usize = 56 + 13 + 10 + 12;
+
+/// The height of a row of a procedure, and the width of a character in it.
+const ROW_HEIGHT: usize = 20;
+const CHARACTER_WIDTH: f64 = 7.85;
+
+/// The space between the lines of a procedure.
+const LINE_GAP: usize = 6;
+
+/// The heights that fit every step of a story, in both languages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FrameHeights {
+    /// In a column of 640 px or more.
+    pub wide: usize,
+    /// In a narrower column, down to 320 px.
+    pub narrow: usize,
+}
+
+/// The layout of a runbook in the narrowest frame of one kind.
+struct Layout {
+    /// The width of the text.
+    width: f64,
+    /// The height of the scene, and of the links if they have a row of their own.
+    fixed_height: usize,
+}
+
+const WIDE: Layout = Layout { width: 616.0, fixed_height: 296 };
+const NARROW: Layout = Layout { width: 296.0, fixed_height: 340 + 38 };
+
+impl FrameHeights {
+    /// The heights of a live cluster, and of a story whose scene fills the frame.
+    pub const USUAL: FrameHeights = FrameHeights { wide: 420, narrow: 760 };
+
+    pub fn from_story(story: &Story) -> FrameHeights {
+        if !story.is_runbook() {
+            return FrameHeights::USUAL;
+        }
+        FrameHeights { wide: WIDE.story_height(story), narrow: NARROW.story_height(story) }
+    }
+}
+
+impl Layout {
+    fn story_height(&self, story: &Story) -> usize {
+        let in_each_language = |moment| Lang::ALL.map(|lang| self.step_height(moment, lang));
+        story.moments.iter().flat_map(in_each_language).max().unwrap_or(0).next_multiple_of(10)
+    }
+
+    fn step_height(&self, moment: &Moment, lang: Lang) -> usize {
+        /// A short procedure still leaves room for the live cluster's bar.
+        const MIN_PROCEDURE: usize = 50;
+
+        let title = 25 * self.row_count(moment.title.get(lang), 21.0, 0.0);
+        let sentence = 20 * self.row_count(&moment.sentence(lang), 15.0, 0.0);
+        let lines = moment.procedure.lines(lang).iter();
+        let procedure: usize = lines.map(|line| self.line_height(line, lang) + LINE_GAP).sum();
+        AROUND_STEP + self.fixed_height + title + sentence + procedure.max(MIN_PROCEDURE)
+    }
+
+    fn line_height(&self, line: &ProcedureLine, lang: Lang) -> usize {
+        // A box has a padding and the button beside its command.
+        let command = |typed: &str| 12 + ROW_HEIGHT * wrap_line(typed, self.characters(78.0)).len();
+        let note = |text: &str| ROW_HEIGHT * self.row_count(text, 13.0, 20.0);
+        match line {
+            ProcedureLine::Command { typed, answer: None } => command(typed),
+            ProcedureLine::Command { typed, answer: Some(answer) } => {
+                // The rows of a table that continues below itself have gaps between them.
+                let rows = answer_rows(answer, self.characters(20.0)).len();
+                command(typed) + 4 + if answer.is_folded() { 24 } else { (ROW_HEIGHT + 1) * rows }
+            }
+            ProcedureLine::Manual(typed) => note(lang.text("story-not-simulated")) + command(typed),
+            ProcedureLine::Wait(sentence) => 5 + ROW_HEIGHT * self.row_count(sentence, 14.0, 31.0),
+            ProcedureLine::Instruction(sentence) => note(sentence),
+        }
+    }
+
+    /// The rows that a text takes beside `margins`. Every text counts as bold, for wide fonts.
+    fn row_count(&self, text: &str, font_size: f64, margins: f64) -> usize {
+        let is_bold = true;
+        wrap(text, 0.95 * (self.width - margins) / font_size, is_bold).len().max(1)
+    }
+
+    /// The monospace characters that fit into a row beside `margins`.
+    fn characters(&self, margins: f64) -> usize {
+        ((self.width - margins) / CHARACTER_WIDTH) as usize
+    }
+}

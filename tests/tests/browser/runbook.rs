@@ -1,0 +1,101 @@
+//! A runbook of one's own: in a page of documentation of the same origin, and as a talk.
+
+use anyhow::{Result, ensure};
+use figure::{FrameHeights, Story};
+use scenario::Scenario;
+use serde_json::json;
+use site::Bundle;
+use tests::{browser::Browser, project, site::Site};
+
+const FRAME: &str = "embed/replace-tiflash.html";
+
+/// The top of the Next button, and how far the step reaches beyond its room.
+const LAYOUT: &str = "const step = document.querySelector('.moments');
+    return [document.querySelector('.steps').getBoundingClientRect().top,
+        step.scrollHeight - step.clientHeight, step.scrollWidth - step.clientWidth];";
+
+fn story() -> Result<Story> {
+    Ok(Story::from_scenario(&Scenario::parse("runbook.scn", include_str!("../../runbook.scn"))?))
+}
+
+/// Publishes the runbook's figure with `body` as the page `host.html` in it, and opens `page`.
+fn visit(browser: &Browser, body: &str, page: &str) -> Result<Site> {
+    let bundle = Bundle::from_site(&project::root().join("dist"))?;
+    let mut files = site::build_for_scenario(&bundle, story()?)?;
+    files.insert("host.html".to_owned(), format!("<!doctype html>{body}").into());
+    let site = Site::start(browser)?;
+    site.publish(files);
+    browser.go(&format!("{}{page}", site.address()))?;
+    Ok(site)
+}
+
+#[test]
+fn each_step_fits_the_frame_that_the_script_makes() -> Result<()> {
+    let FrameHeights { wide, narrow } = FrameHeights::from_story(&story()?);
+    let browser = Browser::blank()?;
+    browser.resize(1000, 1400)?;
+    let body = "<script src=embed.js defer></script><p><a href=incidents/replace-tiflash.html>\
+        <img alt=Runbook src=pictures/replace-tiflash-1.svg width=300></a>";
+    let _site = visit(&browser, body, "host.html")?;
+    browser.find("iframe")?;
+    for (width, height) in [(720, wide), (640, wide), (390, narrow), (320, narrow)] {
+        let resize = "const frame = document.querySelector('iframe');
+            frame.parentElement.style.width = `${arguments[0]}px`;
+            dispatchEvent(new Event('resize'));
+            return frame.clientHeight;";
+        browser.wait_until(format!("a height of {height} px"), || {
+            Ok(browser.execute(resize, &[json!(width)])? == json!(height))
+        })?;
+        browser.within("iframe", || {
+            for step in 0..5 {
+                let open = "document.querySelectorAll('.steps li a')[arguments[0]].click()";
+                browser.run(open, &[json!(step)])?;
+                let layout = browser.execute(LAYOUT, &[])?;
+                ensure!(layout == json!([0, 0, 0]), "{width} px, step {step}: {layout}");
+            }
+            Ok(())
+        })?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_frame_of_an_earlier_height_scrolls_below_its_controls() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.resize(720, 500)?;
+    let _site = visit(&browser, "", &format!("{FRAME}?step=3"))?;
+    browser.find(".live")?;
+    let last_is_seen = "document.querySelector('.moments').scrollTop = 5000;
+        const last = document.querySelector('.now .procedure').lastElementChild;
+        return last.getBoundingClientRect().bottom <= innerHeight";
+    ensure!(browser.execute(last_is_seen, &[])? == true, "the last command cannot be reached");
+    let layout = browser.execute(LAYOUT, &[])?;
+    ensure!(layout[0] == 0 && layout[1] != 0, "the controls have moved: {layout}");
+    Ok(())
+}
+
+#[test]
+fn a_frame_never_scrolls_its_page() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.resize(1000, 700)?;
+    let body = format!(
+        "<script src=embed.js defer></script><div style=height:500px></div>
+        <div style=display:flex><iframe id=written src={FRAME}#step-3 width=800 height=500></iframe>
+        <p><a href=incidents/replace-tiflash.html#step-3>\
+        <img alt=Made src=pictures/replace-tiflash-3.svg width=100></a></div>
+        <div style=height:2000px></div>"
+    );
+    let _site = visit(&browser, &body, "host.html")?;
+    for frame in ["#written", "iframe[title=Made]"] {
+        browser.within(frame, || {
+            browser.find(".live .now #step-3")?;
+            // A click by WebDriver would scroll the page itself.
+            browser.run("document.querySelector('.now .term').click()", &[])?;
+            browser.run("document.querySelector('.steps li a').click()", &[])?;
+            browser.find(".now #step-1").map(drop)
+        })?;
+    }
+    let scrolled = browser.execute("return scrollY", &[])?;
+    ensure!(scrolled == 0, "the page has moved by {scrolled} px");
+    Ok(())
+}
