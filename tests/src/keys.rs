@@ -26,3 +26,6 @@ pub const RIGHT: char = '\u{e014}';
 
 /// The down arrow key.
 pub const DOWN: char = '\u{e015}';
+
+/// The Home key.
+pub const HOME: char = '\u{e011}';

@@ -106,6 +106,9 @@ const begin = () => {
     const causes = document.querySelector("#causes, #cures");
     const isOnStage = () => document.fullscreenElement === story;
     const isEmbedded = document.body.matches(".embedded");
+    // A talk always has a first and a last slide.
+    const isTalk = () => isOnStage() || isNotes || document.getElementById("packed-lab") !== null;
+    const hasEnding = () => causes !== null || isTalk();
     // The causes and cures are one step more, and the search follows. A frame has no room for that.
     const ending = find(".ending");
     const canSearch = () => "search" in story.dataset && !isNotes && (isOnStage() || !isEmbedded);
@@ -115,9 +118,13 @@ const begin = () => {
       copy.querySelector(".solutions")?.replaceWith(copy.querySelector("ol"));
       ending.prepend(copy);
     }
-    // 0 is what came of it all: the last moment under the story's own headline.
-    const first = Number(story.dataset.first);
-    let at = first;
+    // In a comparison, 0 is what came of it all: the last moment under the story's own headline.
+    // In any other talk, it is the title.
+    const isComparison = story.dataset.first === "0";
+    const first = () => (isComparison || isTalk() ? 0 : 1);
+    let at = first();
+    // A remote starts the search once. After that, the last slide is the end.
+    let hasSearched = false;
 
     // On a stage nothing scrolls, so a long procedure is shown in parts, one after the other.
     let parts = [[]];
@@ -128,16 +135,16 @@ const begin = () => {
       const count = find(".step-count");
       const ofParts = parts.length > 1 ? ` (${part + 1}/${parts.length})` : "";
       count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}${ofParts}`;
-      back.disabled = at === first && part === 0;
+      back.disabled = at === first() && part === 0;
       const isLast = at === steps.length && part === parts.length - 1;
       go.textContent = at === 0 ? go.dataset.begin : isLast ? go.dataset.end : go.dataset.next;
-      go.hidden = isLast && !causes && !canSearch();
-      if (isLast && !causes) go.textContent = go.dataset.search;
+      go.hidden = isLast && !hasEnding() && !canSearch();
+      if (isLast && !causes) go.textContent = hasEnding() ? go.dataset.next : go.dataset.search;
     };
     const divideProcedure = () => {
       const lines = all(".now .moment > .procedure > *");
       lines.forEach((line) => (line.hidden = false));
-      const room = isOnStage() ? PROCEDURE_SHARE * story.clientHeight : Infinity;
+      const room = isOnStage() && at > 0 ? PROCEDURE_SHARE * story.clientHeight : Infinity;
       parts = [[]];
       for (const line of lines) {
         const [top] = parts.at(-1);
@@ -158,12 +165,15 @@ const begin = () => {
 
     const show = (to) => {
       const before = at;
-      at = Math.min(Math.max(to, first), steps.length);
-      const shown = steps.at(at - 1);
+      at = Math.min(Math.max(to, first()), steps.length);
+      const isTitle = at === 0 && !isComparison;
+      const shown = isTitle ? steps[0] : steps.at(at - 1);
+      hasSearched = false;
       steps.forEach((step) => step.classList.toggle("now", step === shown));
       story.classList.remove("ended");
-      story.classList.toggle("opening", at === 0);
-      headline.classList.toggle("unseen", at !== 0);
+      story.classList.toggle("titled", isTitle);
+      story.classList.toggle("opening", at === 0 && isComparison);
+      headline.classList.toggle("unseen", at !== 0 || isTitle);
       shown.querySelector("h2").hidden = at === 0;
       dots.forEach((dot, index) => {
         dot.parentNode.classList.toggle("past", index < at - 1);
@@ -182,7 +192,7 @@ const begin = () => {
       const isOver = story.matches(".ended");
       if (!isOver && parts[part + by]) return showPart(part + by);
       if (at === steps.length && (isOver || 0 < by)) {
-        if (0 < by && (isOver || !causes)) return search();
+        if (0 < by && (isOver || !hasEnding())) return hasSearched || search();
         show(at);
         if (0 < by) {
           story.classList.add("ended");
@@ -228,7 +238,7 @@ const begin = () => {
 
     // The reader's release is named beside the side that it behaves like.
     const side = sideOfRelease(story.dataset.releases.split(" "));
-    if (side !== undefined && first === 0) {
+    if (side !== undefined && isComparison) {
       const note = Object.assign(document.createElement("p"), { className: "your-release" });
       const like = story.dataset.sides.split("|")[side];
       note.textContent = document.body.dataset.like.replace("%1", asked.get("release")).replace("%2", like);
@@ -255,6 +265,7 @@ const begin = () => {
     // The search opens in the same way. Its frame is hidden until it has begun, or says why not.
     const search = () => {
       if (!canSearch()) return;
+      hasSearched = true;
       const url = new URL(story.dataset.search, location.href);
       const { lang, dataset } = document.documentElement;
       const parameters = { embed: "1", touch: "search", lang: lang.slice(0, 2), theme: dataset.theme };
@@ -286,10 +297,12 @@ const begin = () => {
         open(`${location.pathname}?notes#step-${at}`, "notes", "width=900,height=800");
         return;
       }
+      // In a frame, Home belongs to the page around it.
+      if (event.key === "Home" && (onStage || !isFramed)) return goTo(0);
       const by = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[event.key];
       // At its ends, a story in a frame leaves the key to the page around it.
-      const hasMore = by < 0 ? first < at || story.matches(".ended") : at < steps.length || (causes && !story.matches(".ended"));
-      if (by && (hasMore || onStage || parent === window)) {
+      const hasMore = by < 0 ? first() < at || story.matches(".ended") : at < steps.length || (hasEnding() && !story.matches(".ended"));
+      if (by && (hasMore || onStage || !isFramed)) {
         event.preventDefault();
         move(by);
       }
@@ -301,13 +314,18 @@ const begin = () => {
     addEventListener("hashchange", followAddress);
     back.onclick = () => move(-1);
     go.onclick = () => {
+      hasSearched = false;
       const isLast = at === steps.length || steps.length === 1;
       if (isLast && causes && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) causes.scrollIntoView();
       else move(1);
     };
     stage.hidden = !document.fullscreenEnabled;
     stage.onclick = () => (document.fullscreenElement ? document.exitFullscreen() : story.requestFullscreen());
-    story.addEventListener("fullscreenchange", () => show(at));
+    story.addEventListener("fullscreenchange", () => {
+      // A talk begins with its title, unless the speaker has already gone to a step.
+      const isAtStart = !isComparison && at === 1 && !location.hash && !askedStep && !asked.has("step");
+      show(isAtStart ? 0 : at);
+    });
     story.classList.add("live");
     show(Number(choice("step", steps.map((_, index) => `${index + 1}`)) ?? 0));
     complain();

@@ -171,9 +171,20 @@ addEventListener("DOMContentLoaded", () => {
   for (const scene of story.querySelectorAll(".scene")) resized.observe(scene);
   story.querySelector(".moments")?.addEventListener("scroll", align);
 
+  /** @param {KeyboardEvent} event Shows the end of the playing step, which the hall has not seen yet. */
+  const complete = (event) => {
+    event.preventDefault();
+    event.stopPropagation();
+    tell("skip");
+    delete story.dataset.detour;
+  };
+
   // The key that returns must not also turn the page, so this listener captures it.
   addEventListener("keydown", (event) => {
-    if (!live && ["ArrowRight", "PageDown"].includes(event.key)) setTimeout(prepare);
+    if (!live && ["ArrowRight", "PageDown"].includes(event.key)) {
+      if (story.dataset.detour === "playing") return complete(event);
+      setTimeout(prepare);
+    }
     if (!live || !["Escape", "PageUp", "PageDown"].includes(event.key)) return;
     event.preventDefault();
     event.stopPropagation();

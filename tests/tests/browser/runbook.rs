@@ -5,6 +5,7 @@ use figure::{FrameHeights, Story};
 use scenario::Scenario;
 use serde_json::json;
 use site::Bundle;
+use tests::keys::{HOME, PAGE_DOWN};
 use tests::{browser::Browser, project, site::Site};
 
 const FRAME: &str = "embed/replace-tiflash.html";
@@ -98,4 +99,29 @@ fn a_frame_never_scrolls_its_page() -> Result<()> {
     let scrolled = browser.execute("return scrollY", &[])?;
     ensure!(scrolled == 0, "the page has moved by {scrolled} px");
     Ok(())
+}
+
+#[test]
+fn a_talk_leads_from_its_title_through_every_line_to_its_outcome() -> Result<()> {
+    let browser = Browser::blank()?;
+    let _site = visit(&browser, "", "index.html")?;
+    browser.find(".live .stage")?.click()?;
+    let title = browser.find(".titled .title-slide")?.text()?;
+    ensure!(title.starts_with("Replace a failed") && title.ends_with("keep running."), "{title}");
+
+    let seen_lines = "return [...document.querySelectorAll('.procedure > *')].flatMap((line, at) =>
+        line.checkVisibility({ visibilityProperty: true })
+            && line.getBoundingClientRect().bottom <= innerHeight ? [at] : [])";
+    let mut seen = Vec::new();
+    for _ in 0..15 {
+        browser.press(PAGE_DOWN)?;
+        seen.extend(serde_json::from_value::<Vec<u64>>(browser.execute(seen_lines, &[])?)?);
+    }
+    let all: Vec<u64> = (0..browser.count(".procedure > *")?).collect();
+    ensure!(seen == all, "the hall has seen the lines {seen:?}");
+    let outcome = browser.find(".ended .outcome")?.text()?;
+    ensure!(outcome.contains("TiKV 8.5.8") && outcome.ends_with("are back."), "{outcome}");
+
+    browser.press(HOME)?;
+    browser.find(".titled").map(drop)
 }

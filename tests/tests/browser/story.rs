@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::library;
 use serde_json::{Value, json};
-use tests::keys::{ENTER, ESCAPE, PAGE_DOWN, PAGE_UP};
+use tests::keys::{ENTER, ESCAPE, HOME, PAGE_DOWN, PAGE_UP};
 use tests::{browser::Browser, project};
 use view::Lang;
 
@@ -241,7 +241,12 @@ fn speaker_continues_live_and_returns_with_a_clickers_key() -> Result<()> {
         })
     })?;
     turn_page(&browser, PAGE_DOWN)?;
-    browser.wait_for_count(OVER_THE_STORY, 0)
+    browser.wait_for_count(OVER_THE_STORY, 0)?;
+
+    browser.press(PAGE_DOWN)?;
+    ensure!(browser.count(OVER_THE_STORY)? == 0, "the talk goes on after its end");
+    browser.press(HOME)?;
+    browser.find(".opening").map(drop)
 }
 
 /// In full screen, starts a store at the third step, comes back, and goes on to the ending.
@@ -333,4 +338,27 @@ fn next_plays_the_change_and_going_live_keeps_the_scene_and_its_size() -> Result
     ensure!(browser.execute("return window.hasPlayed", &[])? == true, "the step is not played");
     browser.wait_for_count("[data-detour]", 0)?;
     browser.find(".now #step-2").map(drop)
+}
+
+#[test]
+fn a_playing_step_keeps_its_title_and_page_down_first_completes_it() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.allow_motion()?;
+    browser.visit(&format!("{STORY}?step=3"))?;
+    browser.find(".live")?;
+    // The first press loads the simulation. The other two come at once, so the step still plays.
+    browser.press(PAGE_DOWN)?;
+    browser.find(".detour-frame")?;
+    browser.wait_for_rest()?;
+    let press_twice = "const story = document.querySelector('.story');
+        return [1, 2].map(() => {
+            const key = { key: 'PageDown', bubbles: true, cancelable: true };
+            document.body.dispatchEvent(new KeyboardEvent('keydown', key));
+            const title = story.querySelector('.now h2');
+            return [title.id, getComputedStyle(title).opacity, story.dataset.detour ?? ''];
+        });";
+    let states = browser.execute(press_twice, &[])?;
+    let expected = json!([["step-5-title", "1", "playing"], ["step-5-title", "1", ""]]);
+    ensure!(states == expected, "{states}");
+    browser.wait_for_rest()
 }

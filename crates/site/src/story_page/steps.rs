@@ -4,10 +4,12 @@
 //! runbook shows the commands of each step.
 
 use explore::Comparison;
-use figure::story::Moment;
+use figure::story::{Moment, ReleasePanel};
 use figure::{FrameHeights, Story, moment};
+use scenario::story::StatedHealth;
 use scenario::{SavedRun, Text};
 use text::{Lang, text};
+use view::guide::{Health, health_text};
 use yew::{Html, classes, html};
 
 use super::procedure;
@@ -74,6 +76,12 @@ pub(super) fn steps(
                     </div>
                 }) }
             </div>
+            if !story.is_comparison() {
+                <div class="title-slide">
+                    <p class="headline">{ title }</p>
+                    <p>{ place.glossary().link_text_with_code(opening) }</p>
+                </div>
+            }
             { last_slide(story, issue, comparison, lang) }
             <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
                 data-loading={lang.text("figure-live-loading")}>
@@ -90,11 +98,12 @@ pub(super) fn steps(
 }
 
 /// The last slide, with the issue and the first release that has its fix. The script puts the
-/// causes and cures before these.
+/// causes and cures before these. A story without any has its outcome there.
 fn last_slide(story: &Story, issue: Option<String>, comparison: &Comparison, lang: Lang) -> Html {
     let fix = comparison.first_fixed(&story.scenario);
     html! {
         <div class="ending" tabindex="0">
+            if story.causes.is_empty() && story.cures.is_empty() { { outcome(story, lang) } }
             if issue.is_some() || fix.is_some() {
                 <p class="last-words">
                     if let Some(issue) = issue { <span>{ issue }</span> }
@@ -103,6 +112,43 @@ fn last_slide(story: &Story, issue: Option<String>, comparison: &Comparison, lan
                     }
                 </p>
             }
+        </div>
+    }
+}
+
+/// The story's title, the state of each cluster after the last step, and that step's sentence.
+fn outcome(story: &Story, lang: Lang) -> Html {
+    let Some(last) = story.moments.last() else { return Html::default() };
+    let result = |panel: &ReleasePanel| {
+        let verdict = &panel.verdict;
+        let (is_whole, mut words) = match panel.stated_outcome() {
+            Some((health, text)) => (health == StatedHealth::Whole, text.get(lang).to_owned()),
+            None => {
+                let health = health_text(verdict.health, lang);
+                let words = format!("{health} · {}", verdict.finding_text(lang));
+                (verdict.health == Health::Healthy, words)
+            }
+        };
+        let losses = verdict.losses_text(lang);
+        if let Some(losses) = &losses {
+            words += &format!(" · {losses}");
+        }
+        let releases: Vec<String> =
+            panel.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
+        html! {
+            <p class="last-words">
+                <span>{ lang.list(&releases) }</span>
+                <b class={if is_whole && losses.is_none() { "whole" } else { "broken" }}>
+                    { words }
+                </b>
+            </p>
+        }
+    };
+    html! {
+        <div class="outcome">
+            <p class="headline">{ story.title.get(lang) }</p>
+            { for last.panels.iter().map(result) }
+            <p>{ last.sentence(lang).replace('`', "") }</p>
         </div>
     }
 }
