@@ -208,6 +208,7 @@ picture-cache-dialing = { $host }, no answer
 picture-where = Where is store { $store }?
 picture-where-short = Where is { $store }?
 picture-not-found = Not found
+picture-was-not-found = Was not found
 picture-no-answer = No answer
 picture-answered-once = { $answer }: { $state }
 picture-answered-times = { $answer }, { $count } times

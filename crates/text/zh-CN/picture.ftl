@@ -193,6 +193,7 @@ picture-cache-dialing = { $host }，无响应
 picture-where = store { $store } 在哪里？
 picture-where-short = { $store } 在哪？
 picture-not-found = 找不到
+picture-was-not-found = 当时找不到
 picture-no-answer = 无响应
 picture-answered-once = { $answer }：{ $state }
 picture-answered-times = { $answer }（已 { $count } 次）

@@ -211,6 +211,43 @@ fn check_half(half: &ReleasePanel, place: &str, faults: &mut Vec<String>) {
 mod slow {
     use super::*;
 
+    fn story(id: &str) -> Story {
+        Story::from_scenario(&library::load(id).expect("it is in the library"))
+    }
+
+    #[test]
+    fn the_label_of_a_snapshot_covers_no_replica() {
+        let story = story("tikv-18872");
+        for format in SceneFormat::ALL {
+            let drawing = story.moments[1].drawing(format.size(), Lang::En);
+            let mut labels = Vec::new();
+            let mut symbols = Vec::new();
+            for item in &drawing.items {
+                match &item.shape {
+                    Shape::Text(text) if text.content == "Snapshot" => labels.push(text.position),
+                    Shape::Glyph(_, center, radius) if *radius > 0.7 * drawing.em => {
+                        symbols.push((*center, *radius));
+                    }
+                    Shape::Text(_) | Shape::Glyph(..) => {}
+                    Shape::Box(..) | Shape::Curve(_) | Shape::Tear(_) => {}
+                }
+            }
+            assert!(labels.len() == 1 && !symbols.is_empty(), "{format:?}: {labels:?}");
+            let (_, label_y) = labels[0];
+            for ((_, y), radius) in symbols {
+                assert!((label_y - y).abs() > radius, "{format:?}: {label_y} is on {y}");
+            }
+        }
+    }
+
+    #[test]
+    fn blacklisted_entries_are_counted_and_an_old_answer_is_in_the_past() {
+        let drawing = story("tikv-19980").moments[2].drawing(SceneFormat::Wide.size(), Lang::En);
+        let texts: Vec<&str> = drawing.texts().collect();
+        assert!(texts.windows(2).any(|pair| pair == ["9", "blacklisted"]), "{texts:?}");
+        assert!(texts.contains(&"Was not found: blacklisted"), "{texts:?}");
+    }
+
     #[test]
     fn each_story_fits_its_run() {
         let mut faults = Vec::new();

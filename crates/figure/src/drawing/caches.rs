@@ -310,10 +310,22 @@ fn label_bounds(path: [Point; 3], other_path: [Point; 3], em: f64) -> (f64, f64,
     (left, right, y)
 }
 
-/// Draws the number of failed lookups as a large figure in the gutter, if there is room.
+/// The number that sums up the caches, and its label. A store asks only once for a store that it
+/// then blacklists, so in that case the blacklisted entries count, and not the lookups.
+fn failure_count(pen: &Pen<'_>, lookup: &ShownLookup) -> (u64, String) {
+    if lookup.final_state != Some(CacheState::Blacklisted) {
+        return (lookup.failures, text!(pen.lang, "measure-lookups", count = lookup.failures));
+    }
+    let columns = pen.panel.columns.iter().filter(|column| column.is_running && !column.is_dimmed);
+    let entries = columns.flat_map(|column| &column.cache);
+    let count = entries.filter(|entry| entry.state == CacheState::Blacklisted).count();
+    (count as u64, pen.lang.text("picture-cache-blacklisted").to_owned())
+}
+
+/// Draws the number of failures as a large figure in the gutter, if there is room.
 fn draw_failure_count(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let Pen { em, layout, .. } = *pen;
-    let count = lookup.failures;
+    let (count, label) = failure_count(pen, lookup);
     if layout.gutter.width == 0.0 || count == 0 || layout.caches.height < 2.5 * em {
         return;
     }
@@ -328,7 +340,6 @@ fn draw_failure_count(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let size = size_by_height.min(max_width / pen.text_width(&figure, font));
     pen.draw_text(("failures", 0, 0), &figure, (left, top + 0.5 * size * em), font.sized(size));
 
-    let label = text!(pen.lang, "measure-lookups", count);
     let label_font = Font::small(Color::Soft).align_left();
     let below = (left, top + (size + 0.6) * em);
     pen.draw_first_fitting(("failures", 0, 1), &[label], below, label_font, max_width);

@@ -640,6 +640,7 @@ pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
 pub(super) fn lookup(lookup: &ShownLookup, with_count: bool, lang: Lang) -> [Vec<String>; 2] {
     let answer = match &lookup.answer {
         Ok(address) => address.clone(),
+        Err(_) if lookup.is_answer_outdated => text!(lang, "picture-was-not-found"),
         Err(GetStoreError::NotFound) => text!(lang, "picture-not-found"),
         Err(GetStoreError::Tombstone) => "Tombstone".to_owned(),
         Err(_) => text!(lang, "picture-no-answer"),

@@ -106,6 +106,12 @@ impl MessagePaths {
         }
     }
 
+    /// Lifts the ends of a curve between two replicas, so that a label on it covers neither.
+    fn above_symbols(&self, curve: [Point; 3]) -> [Point; 3] {
+        let lowest = self.body.symbol_y - self.body.radius - 0.7 * self.em;
+        curve.map(|(x, y)| (x, y.min(lowest)))
+    }
+
     /// The quadratic curve of a route; `None` if the panel does not show both of its ends.
     fn curve(&self, route: DotRoute) -> Option<[Point; 3]> {
         let MessagePaths { layout, body, em, .. } = self;
@@ -152,20 +158,33 @@ pub(super) fn draw(
 ) {
     let (corner_x, corner_y) = paths.corner;
     let mut labels_left = MAX_LABELS;
+    let mut shown_labels: Vec<(DotRoute, String)> = Vec::new();
     for dot in dots {
-        let Some(curve) = paths.curve(dot.route) else { continue };
+        let Some(mut curve) = paths.curve(dot.route) else { continue };
 
         // Only the close view of one Region has log indexes in its labels. At most `MAX_LABELS`
         // messages get a label.
         let is_close_view = matches!(dot.route, DotRoute::Arc(..) | DotRoute::FromApp(_));
-        let label = if labels_left > 0 {
+        let mut label = if labels_left > 0 {
             labels::message_label(dot.content, paths.shows_indexes && is_close_view, lang)
         } else {
             None
         };
         // A message that waits to start is invisible, so its label does not count.
-        if label.is_some() && !dot.is_waiting() {
-            labels_left -= 1;
+        if let Some(text) = &label
+            && !dot.is_waiting()
+        {
+            // The same label twice on one route would overlap, so the second message is a dot.
+            let shown = (dot.route, text.clone());
+            if shown_labels.contains(&shown) {
+                label = None;
+            } else {
+                shown_labels.push(shown);
+                labels_left -= 1;
+            }
+        }
+        if label.is_some() && matches!(dot.route, DotRoute::Arc(..)) {
+            curve = paths.above_symbols(curve);
         }
 
         let shapes = message_shapes(paths, dot, label, is_close_view);

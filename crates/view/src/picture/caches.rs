@@ -15,7 +15,7 @@ use super::columns::running_store_column;
 use crate::ClusterView;
 use crate::scene::{Layer, Scene, SceneSubject};
 use crate::state::cluster_view::{
-    ConnectionState, FailedLookups, LookupState, ResolverTarget, StatusInPd,
+    ConnectionState, FailedLookups, LookupState, ResolverTarget, StatusInPd, StoreView,
 };
 
 /// A successful lookup is shown for this many simulated milliseconds.
@@ -158,6 +158,8 @@ pub struct ShownLookup {
     pub pd_column: usize,
     /// The address, or the error.
     pub answer: Result<String, GetStoreError>,
+    /// Whether PD has a record of the target by now, although its answer was that it has none.
+    pub is_answer_outdated: bool,
     pub failures: u64,
     /// Why the store asks no more: `Blacklisted` or `GivenUp`.
     pub final_state: Option<CacheState>,
@@ -214,12 +216,17 @@ impl ShownLookup {
         };
         let error = last_error(view, failed.from, failed.to).unwrap_or(inferred_error);
 
+        let is_known = |store: &StoreView| store.pd_status != StatusInPd::Unknown;
+        let is_answer_outdated =
+            error == GetStoreError::NotFound && view.matrix.store(failed.to).is_some_and(is_known);
+
         let final_state = final_state(failed, columns);
         Some(ShownLookup {
             column,
             target: failed.to,
             pd_column: pd_column(column, failed.to, columns, scene),
             answer: Err(error),
+            is_answer_outdated,
             failures: failed.count,
             final_state,
             // The warning announces a retry, which is untrue once the store has given up.
@@ -265,6 +272,7 @@ impl ShownLookup {
             target,
             pd_column: pd_column(column, target, columns, scene),
             answer: Ok(address.clone()),
+            is_answer_outdated: false,
             failures: 0,
             final_state: None,
             log: None,
