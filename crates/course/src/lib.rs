@@ -26,4 +26,4 @@ pub use lesson::{Lesson, answer_file, answer_link, learner_key, stable_hash, var
 pub use outline::{CoursePart, OutlineEntry, built_in_parts};
 pub use progress::{LessonProgress, Progress, ProgressStatus};
 pub use scenario::HandIn;
-pub use verdict::{diagnosis_failure, failure_reason, repair_failure, shared_machine_warning};
+pub use verdict::{diagnosis_failure, failure_reason, repair_failure, repair_warning};

@@ -1,11 +1,13 @@
 //! Explains why a learner's run does not solve its exercise, and warns of a danger that a repair
 //! leaves behind. A *harm* is damage that the exercise does not allow.
 
-use scenario::{Run, Text, library};
+use scenario::{Harm, Run, Text, library};
 use sim::health::{Code, Diagnosis};
 use sim::tiup::host_and_port;
 use text::text;
 use view::words::phrases;
+
+use crate::drill::is_drill;
 
 /// The first reason why a run does not pass; `None` if it does.
 pub fn failure_reason(run: &Run) -> Option<Text> {
@@ -64,9 +66,34 @@ pub fn diagnosis_failure(run: &Run) -> Option<Text> {
     }))
 }
 
+/// The dangers of a repair that do not fail the run; `None` if it has none.
+pub fn repair_warning(run: &Run) -> Option<Text> {
+    let warnings: Vec<Text> =
+        given_up_warning(run).into_iter().chain(shared_machine_warning(run)).collect();
+    if warnings.is_empty() {
+        return None;
+    }
+    Some(Text::from_fn(|lang| {
+        warnings.iter().map(|warning| warning.get(lang)).collect::<Vec<_>>().join(" ")
+    }))
+}
+
+/// A warning if the learner has started given-up nodes, in a drill whose rules do not make that a
+/// harm.
+fn given_up_warning(run: &Run) -> Option<Text> {
+    let scenario = run.scenario();
+    let is_harm = scenario.exercise.as_ref()?.rules.keeps_given_up_stopped;
+    let stores = run.started_given_up_stores(0);
+    if is_harm || stores.is_empty() || !is_drill(&scenario.id) {
+        return None;
+    }
+    let harm = Harm::StartedGivenUp(stores);
+    Some(Text::from_fn(|lang| harm.text(lang)))
+}
+
 /// A warning if the learner has added a store on a machine with so many voters that Regions would
 /// lose their majority with that machine. No exercise forbids this, so it does not fail the run.
-pub fn shared_machine_warning(run: &Run) -> Option<Text> {
+fn shared_machine_warning(run: &Run) -> Option<Text> {
     let cluster = &run.clusters()[0].cluster;
     let findings = Diagnosis::from_facts(&cluster.facts()).findings;
     let shared_machine = findings.iter().find(|finding| finding.code == Code::SharedMachine)?;

@@ -72,13 +72,15 @@ pub fn original(scenario: &Scenario) -> Option<Scenario> {
 }
 
 /// The lines of a scenario that a learner's answer depends on: the cluster, the commands and the
-/// goals. Rules and mistakes are left out: an answer is judged by the library's, so that closing a
-/// loophole needs no new revision.
+/// goals. Mistakes and most rules are left out: an answer is judged by the library's, so that
+/// closing a loophole needs no new revision.
 pub fn essential_script(scenario: Scenario) -> String {
     let mut scenario = scenario.without_prose();
     scenario.steps.retain(|step| step.role != StepRole::Mistake);
     if let Some(exercise) = &mut scenario.exercise {
-        exercise.rules = ExerciseRules::default();
+        // This rule fails answers that used to pass, so it tells revisions apart.
+        let keeps_given_up_stopped = exercise.rules.keeps_given_up_stopped;
+        exercise.rules = ExerciseRules { keeps_given_up_stopped, ..ExerciseRules::default() };
     }
     scenario.to_string().lines().collect::<Vec<_>>().join("\n")
 }

@@ -39,6 +39,7 @@ harm-late = The goals were not reached within { $time }
 harm-downtime = Tables were unwritable for more than { $time }
 harm-failures = More writes failed than the { $most } that the task allows
 harm-unwritable = { $table } was writable at the start, and is not now
+harm-given-up = A node that unsafe recovery had given up was started (store { $stores }). Such a node must stay stopped: if it still has its data, its old replicas can conflict with the recovered Regions.
 harm-stopped-writes = Clients have stopped writing
 harm-outage = Commands interrupted clients for more than { $time }
 blame-command = { $harm }. The cause was `{ $command }`.

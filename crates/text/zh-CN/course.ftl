@@ -39,6 +39,7 @@ harm-late = 未能在 { $time } 内达成目标
 harm-downtime = 表不可写的时间超过了 { $time }
 harm-failures = 失败的写入超过了任务允许的 { $most } 次
 harm-unwritable = { $table } 开始时可写，现在不可写
+harm-given-up = 启动了已被 unsafe recovery 放弃的节点（store { $stores }）。这类节点必须保持停止：如果它的数据还在，旧副本可能与恢复后的 Region 冲突。
 harm-stopped-writes = 客户端已停止写入
 harm-outage = 操作导致业务中断超过 { $time }
 blame-command = { $harm }。起因是 `{ $command }`。

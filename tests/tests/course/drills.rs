@@ -336,6 +336,33 @@ fn a_repair_that_puts_a_majority_on_one_machine_passes_with_a_warning() {
 }
 
 #[test]
+fn starting_given_up_nodes_is_a_harm_and_only_a_warning_in_the_earlier_revision() {
+    let start = "tiup cluster start regionscope";
+    let warning = "A node that unsafe recovery had given up was started (store 1,2,6).";
+    let run = played("dead-learners", start);
+    assert!(reason(&run).starts_with(warning), "{}", reason(&run));
+    assert_eq!(DrillReview::new(&run).commands()[0].rating, CommandRating::Harmful);
+    assert_eq!(judged(&saved(&run), &HandIn::default()).result, Assessment::NotSolved);
+
+    let id = "drill-dead-learners";
+    let mut earlier = Run::at_exercise_start(revision::load(id, 3).expect("it is kept"));
+    earlier.perform(RunInput::NameCause(id.to_owned()));
+    enter(&mut earlier, start);
+    let row = judged(&saved(&earlier), &HandIn::default());
+    assert_eq!((row.result, row.harms.len()), (Assessment::Solved, 0));
+    assert!(row.reason.en.starts_with(warning), "{}", row.reason.en);
+}
+
+#[test]
+fn a_start_is_a_harm_only_after_the_learner_has_given_the_store_up() {
+    let start = "tiup cluster start regionscope";
+    let recover = "pd-ctl unsafe remove-failed-stores 1,2 / wait until recovery finished";
+    assert_eq!(reason(&played("disks-lost", &format!("{start} / {recover}"))), "");
+    let reason = reason(&played("disks-lost", &format!("{recover} / {start}")));
+    assert!(reason.contains("had given up was started (store 1,2)"), "{reason}");
+}
+
+#[test]
 fn an_answer_that_cleared_the_disks_keeps_its_result() {
     let id = "drill-disks-full";
     let mut run = Run::at_exercise_start(revision::load(id, 3).expect("it is kept"));

@@ -413,7 +413,7 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
     html! {
         <>
             <strong>{ text!(lang, "exercise-solved", count = attempt.command_count) }</strong>
-            if let Some(warning) = course::shared_machine_warning(run) {
+            if let Some(warning) = course::repair_warning(run) {
                 <p>{ "△ " }{ warning.get(lang) }</p>
             }
             if model.classroom.is_assisted(&model.exercise) {

@@ -16,8 +16,8 @@ use text::{Lang, text};
 
 use crate::course::parse_error_text;
 use crate::replay::{AnswerReplay, ReplayStatus};
-use crate::{drill, failure_reason, shared_machine_warning, variant_for_name};
-pub use chat::find_submissions;
+use crate::{drill, failure_reason, repair_warning, variant_for_name};
+pub use chat::{find_links_in_file, find_submissions};
 pub use export::{COLUMNS, headings};
 pub use original::AcceptedLessons;
 
@@ -330,7 +330,7 @@ impl PendingRow {
 
 /// The remarks on a solved answer: a warning about the repair, and the help that the learner had.
 fn remarks_on_solved(run: &Run, saw_solution: bool) -> Text {
-    let mut remarks: Vec<Text> = shared_machine_warning(run).into_iter().collect();
+    let mut remarks: Vec<Text> = repair_warning(run).into_iter().collect();
     if saw_solution {
         let is_drill = drill::is_drill(&run.scenario().id);
         let key = if is_drill { "class-second-attempt" } else { "class-saw-solution" };

@@ -9,7 +9,7 @@ mod review;
 use scenario::{Attempt, Run, Scenario, Text, library};
 
 use crate::check::play_as_attempt;
-use crate::verdict::{diagnosis_failure, repair_failure, shared_machine_warning};
+use crate::verdict::{diagnosis_failure, repair_failure, repair_warning};
 pub use key::{DrillKey, FINAL_DRILLS};
 pub use review::{CommandRating, DrillReview, ReviewedCommand};
 
@@ -104,7 +104,7 @@ impl Drill {
         Some(Debrief {
             diagnosis_failure: diagnosis_failure(run),
             repair_failure: repair_failure(run),
-            warning: shared_machine_warning(run),
+            warning: repair_warning(run),
             cause: scenario.title.clone(),
             explanation: Text::from_fn(explanation),
             learner_score: learner_attempt.into(),

@@ -86,6 +86,8 @@ pub struct ExerciseRules {
     pub max_outage_ms: Option<u64>,
     /// Whether the learner has to name the cause before changing the cluster.
     pub asks_cause: bool,
+    /// Whether it is a harm to start the node of a store that an unsafe recovery has given up.
+    pub keeps_given_up_stopped: bool,
     /// The maximum number of writes that may fail for clients.
     pub max_failed_writes: Option<u64>,
 }
@@ -166,6 +168,11 @@ impl ExerciseParser {
             "ask" => {
                 words.expect_keywords("cause", "ask cause")?;
                 rules.asks_cause = true;
+                words.expect_end()
+            }
+            "keep" => {
+                words.expect_keywords("given-up stores stopped", "keep given-up stores stopped")?;
+                rules.keeps_given_up_stopped = true;
                 words.expect_end()
             }
             "within" | "hold" | "downtime" | "outage" | "failures" => {
@@ -366,6 +373,9 @@ impl fmt::Display for ExerciseRules {
         }
         if self.asks_cause {
             writeln!(f, "ask cause")?;
+        }
+        if self.keeps_given_up_stopped {
+            writeln!(f, "keep given-up stores stopped")?;
         }
 
         for (ban, reason) in &self.bans {

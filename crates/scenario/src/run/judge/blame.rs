@@ -122,6 +122,7 @@ impl Run {
             Harm::LostWrites => {
                 cause_of(&|kind| matches!(kind, E::EntriesLost { .. } | E::EmptyRegionCreated(_)))
             }
+            Harm::StartedGivenUp(stores) => observed.given_up.request_that_started(stores),
             Harm::StoppedStore(store) => cause_of(&|kind| *kind == E::StoreStopped(*store)),
             Harm::StoppedWrites => cause_of(&|kind| {
                 matches!(kind, E::Commanded(Command::SetLoad { writes_per_minute: 0, .. }))

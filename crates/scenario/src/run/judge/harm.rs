@@ -1,7 +1,7 @@
 //! The reasons, other than an unmet goal, why an exercise is not solved: the learner did damage, or
 //! the run did not start as prescribed.
 
-use commands::words::Span;
+use commands::words::{List, Span};
 use sim::{Release, StoreId};
 use text::{Lang, text};
 
@@ -23,6 +23,8 @@ pub enum Harm {
     Outage(u64),
     /// Clients gave up more writes than this limit.
     Failures(u64),
+    /// One command has started the nodes of these stores, which an unsafe recovery had given up.
+    StartedGivenUp(Vec<StoreId>),
     /// A store that ran at the start is stopped.
     StoppedStore(StoreId),
     /// Clients no longer write to a table.
@@ -49,6 +51,7 @@ impl Harm {
             Harm::Downtime(ms) => text!(lang, "harm-downtime", time = Span(*ms)),
             Harm::Outage(ms) => text!(lang, "harm-outage", time = Span(*ms)),
             Harm::Failures(most) => text!(lang, "harm-failures", most),
+            Harm::StartedGivenUp(stores) => text!(lang, "harm-given-up", stores = List(stores)),
             Harm::StoppedStore(store) => text!(lang, "exercise-stopped", store),
             Harm::StoppedWrites => text!(lang, "harm-stopped-writes"),
             Harm::Unwritable(table) => text!(lang, "harm-unwritable", table),

@@ -9,6 +9,7 @@
 //! the outages that the learner caused, and `blame` finds the command that caused a harm.
 
 mod blame;
+mod given_up;
 mod harm;
 mod outage;
 mod state;
@@ -16,7 +17,7 @@ mod state;
 use commands::Request;
 use sim::file::FileCommand;
 use sim::ids::{MINUTE, SECOND};
-use sim::{Cluster, Command, Millis, Release, TableCommand};
+use sim::{Cluster, Command, Millis, Release, StoreId, TableCommand};
 
 use super::record::{ClusterConfig, RunInput};
 use super::{ConsoleOutcome, IssuedRequest, Run, evaluate_checks, holds};
@@ -119,6 +120,13 @@ impl Run {
             lost_writes: observed.lost_writes(cluster),
             elapsed_ms: met_since.unwrap_or(now).since(observed.started_at),
         })
+    }
+
+    /// The stores whose nodes were started during the exercise, although an unsafe recovery had
+    /// given them up. That is a [`Harm`] only if the exercise's rules say so.
+    pub fn started_given_up_stores(&self, cluster_index: usize) -> Vec<StoreId> {
+        let Some(judge) = &self.judge else { return Vec::new() };
+        judge.observations[cluster_index].given_up.started().collect()
     }
 
     /// Whether one of the requests is a line of a `solution` step.

@@ -13,6 +13,7 @@ use sim::{Cluster, Millis, StoreId, TableId};
 
 use super::Harm;
 use super::blame::CommandLog;
+use super::given_up::GivenUpStores;
 use super::outage::Outages;
 use crate::file::{Ban, ConditionCheck, Exercise};
 use crate::run::{RequestOrigin, Run, evaluate_checks, holds};
@@ -49,6 +50,7 @@ pub(super) struct Observations {
     pub(super) breaches: Vec<Option<Breach>>,
     pub(super) commands: CommandLog,
     pub(super) outages: Outages,
+    pub(super) given_up: GivenUpStores,
     /// The downtime up to the latest sample.
     downtime_ms: u64,
     /// The time of the latest sample, if a table was unwritable in it.
@@ -175,6 +177,7 @@ impl Observations {
             breaches: vec![None; exercise.rules.bans.len()],
             commands: CommandLog::default(),
             outages: Outages::at_start(cluster),
+            given_up: GivenUpStores::at_start(cluster.events()),
             downtime_ms: 0,
             last_down_sample: None,
         }
@@ -192,6 +195,7 @@ impl Observations {
         self.last_down_sample = has_unwritable_table.then_some(now);
         self.outages.sample(cluster, has_unwritable_table, &self.commands);
 
+        self.given_up.sample(cluster.events(), &self.commands);
         self.record_breaches(exercise, cluster);
         self.sample_goals(exercise, cluster);
     }
@@ -267,6 +271,9 @@ impl Observations {
             if breach.is_some() {
                 harms.push(Harm::Banned(ban.clone(), reason.clone()));
             }
+        }
+        if rules.keeps_given_up_stopped {
+            harms.extend(self.given_up.harms());
         }
 
         // The remaining limits apply only if the exercise sets them.
