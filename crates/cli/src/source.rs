@@ -201,6 +201,12 @@ fn read_text(mut input: impl io::Read) -> Result<String> {
     cluster_files::decode(&bytes).context("the encoding is unknown; save the text as UTF-8")
 }
 
+/// Whether `name` stands for an existing file. An incident of that name comes first.
+pub(crate) fn names_file(name: &str) -> bool {
+    let path = Path::new(name);
+    path.exists() && !path.is_dir() && load_from_library(name).is_none()
+}
+
 /// Opens `name` as standard input (`-`), an incident, a link or a file, in that order.
 pub(crate) fn open_without_notices(name: &str) -> Result<OpenedRun> {
     if name == "-" {

@@ -52,7 +52,7 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
     for run in &options.runs {
         match run.as_str() {
             "-" => submissions.extend(find_submissions(&source::read_standard_input()?)),
-            _ => submissions.push(open_submission(run)),
+            _ => submissions.extend(open_submissions(run)),
         }
     }
     ensure!(!submissions.is_empty(), "standard input has no link");
@@ -125,25 +125,35 @@ fn open_lessons(name: &str) -> Result<Vec<Lesson>> {
     }
 }
 
-/// Opens the submission that a command-line argument names: a link, a file, or the ID of a built-in
+/// Opens the submissions that a command-line argument names: links, a file, or the ID of a built-in
 /// scenario. A submission's `line` is its place in a pasted text; an argument has none, and gets 0.
-fn open_submission(name: &str) -> Submission {
-    // Links go through the same parser as those in a pasted text, so both are treated alike.
-    let is_file = Path::new(name).exists();
-    let is_link = !is_file && OpenedRun::from_address(name).is_some();
-    if is_link && let [link] = class::find_submissions(name).as_slice() {
-        return Submission { line: 0, ..link.clone() };
+fn open_submissions(name: &str) -> Vec<Submission> {
+    // An error is kept in the submission, so that the table can show it in that row.
+    let single = |opened: Result<OpenedRun>| {
+        let opened = opened.map_err(|error| Text::from_fn(|_| format!("{error:#}")));
+        let mut submission = Submission { line: 0, sender: String::new(), opened };
+        // The table names each student. If a file does not, its name is shown instead.
+        if Path::new(name).exists() && !submission.is_signed() {
+            name.clone_into(&mut submission.sender);
+        }
+        vec![submission]
+    };
+
+    if source::names_file(name) {
+        let text = match source::read_file_text(name) {
+            Ok(text) => text,
+            Err(error) => return single(Err(error)),
+        };
+        let links = class::find_links_in_file(name, &text);
+        return if links.is_empty() { single(source::parse_file(name, &text)) } else { links };
     }
 
-    // An error is kept in the submission, so that the table can show it in that row.
-    let opened =
-        source::open_without_notices(name).map_err(|error| Text::from_fn(|_| format!("{error:#}")));
-
-    // The table names each student. A run can contain the student's name (`hand_in.learner`). If a
-    // file does not, its file name is given as the `sender`, which the table shows instead.
-    let has_student_name = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
-    let sender = if is_file && !has_student_name { name } else { "" };
-    Submission { line: 0, sender: sender.to_owned(), opened }
+    // Links go through the same parser as those in a pasted text, so both are treated alike.
+    let links = class::find_submissions(name);
+    if links.is_empty() {
+        return single(source::open_without_notices(name));
+    }
+    links.into_iter().map(|link| Submission { line: 0, ..link }).collect()
 }
 
 /// Finds the submissions in a pasted text, such as a chat's history, in the order of their lines. A
@@ -161,8 +171,8 @@ fn find_submissions(text: &str) -> Vec<Submission> {
     let mut chat_text = String::new();
     for (line, line_number) in text.lines().zip(1..) {
         if line.split_whitespace().all(names_run) {
-            for name in line.split_whitespace() {
-                submissions.push(Submission { line: line_number, ..open_submission(name) });
+            for submission in line.split_whitespace().flat_map(open_submissions) {
+                submissions.push(Submission { line: line_number, ..submission });
             }
         } else {
             chat_text += line;

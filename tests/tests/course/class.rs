@@ -179,6 +179,39 @@ mod slow {
     }
 
     #[test]
+    fn every_link_gets_a_row_whatever_stands_between_two() {
+        let run = solved(&lesson(LESSON), "");
+        let learners = |found: Vec<Submission>| -> Vec<String> {
+            let opened = found.into_iter().map(|submission| submission.opened.ok());
+            opened.map(|opened| opened.map(|run| run.hand_in.learner).unwrap_or_default()).collect()
+        };
+        let gaps = ["", "，", "、", ",", ";", "|", "/", "-", "_", "和", "and", "%0A", "\\n", "\n"];
+        for gap in gaps.into_iter().chain(["\",\"", "\"},{\"text\":\""]) {
+            for url in ["", "https://example.org/lab/#"] {
+                let text = format!("{url}{}{gap}{url}{}", link(&run, "Ann"), link(&run, "Bob"));
+                assert_eq!(learners(find_submissions(&text)), ["Ann", "Bob"], "{url} {gap}");
+                assert_eq!(learners(Submission::all_in_file("chat", &text)), ["Ann", "Bob"]);
+            }
+        }
+    }
+
+    #[test]
+    fn links_in_one_word_keep_their_senders_and_a_label_is_no_answer() {
+        let url = format!("https://example.org/lab/#{}", link(&solved(&lesson(LESSON), ""), ""));
+        let short = "https://example.org/lab/?incident=pd-10350";
+        for (text, senders) in [
+            (format!("张三：{url}，{url}；李四：{url}"), &["张三", "张三", "李四"][..]),
+            (format!("Ann:{short},{short}&at=1000,{url}"), &["Ann"; 3]),
+            (format!("Ann: [{url}]({url})"), &["Ann"]),
+            (format!("Ann: [https://example.org/lab/…]({url})"), &["Ann"]),
+        ] {
+            let found = find_submissions(&text);
+            assert!(found.iter().all(|submission| submission.opened.is_ok()), "{text}");
+            assert_eq!(found.iter().map(|found| &found.sender).collect::<Vec<_>>(), senders);
+        }
+    }
+
+    #[test]
     fn names_stay_text_in_csv() {
         let lesson = lesson(LESSON);
         let names = ["=1+1", "@SUM(A1)", "007", "Lee, \"Ann\"", "李明"];

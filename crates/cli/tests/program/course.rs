@@ -103,3 +103,10 @@ mod slow {
         assert_works(library::DRILLS, "--variants 2");
     }
 }
+
+#[test]
+fn verify_reads_a_file_with_links_as_a_chat() {
+    let chat = "../../../tests/compat/c5760fc/solved-links.txt";
+    let (status, text) = outcome(&mut regionscope(CAPS, &format!("verify --csv {chat}"), ""));
+    assert_eq!((status, text.matches("\"solved\"").count()), (Some(0), 3), "{text}");
+}

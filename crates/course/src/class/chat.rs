@@ -1,16 +1,13 @@
 //! Finds learners' answers and their senders in text that was copied from a chat or an e-mail.
-//!
-//! An answer is a *link*, which is a version such as `v2.` followed by a base64url *code*, or a
-//! short address with `?incident=`. *Address* stands for either.
 
 use scenario::{MAX_LINK_CHARS, OpenedRun, Text, file_from_link, normalize_learner_name};
 use text::text;
 
 use super::Submission;
+use super::address::{find_addresses, is_code_char, leading_code};
 
-/// A link without a `#` before it needs a code of this length, to tell it from a release such as
-/// `v8.5.8`.
-const MIN_BARE_CODE_LEN: usize = 12;
+/// The most characters that are taken for text which was written directly after a link's code.
+const MAX_ATTACHED_CHARS: usize = 16;
 
 /// A longer word that has only the characters of a code is a piece of a link, and not a name.
 const MAX_NAME_WORD_LEN: usize = 30;
@@ -19,28 +16,55 @@ const MAX_NAME_WORD_LEN: usize = 30;
 /// again. A truncated link is listed as unreadable, and does not affect the next one.
 pub fn find_submissions(pasted: &str) -> Vec<Submission> {
     let pasted = pasted.trim_start_matches('\u{feff}');
+    let mut submissions = Vec::new();
     if is_run_file(pasted) {
-        return vec![Submission::from_file("", pasted)];
+        let file = Submission::from_file("", pasted);
+        if file.opened.is_ok() {
+            return vec![file];
+        }
+        // The file may be unreadable only because links were pasted with it.
+        submissions.push(file);
     }
+    submissions.extend(find_links(pasted));
+    submissions
+}
 
+/// The answers in a file that has links, such as a chat or the export of a form. Empty if the file
+/// has none, or is a scenario or a run. The file's `name` stands in for an unknown sender.
+pub fn find_links_in_file(name: &str, text: &str) -> Vec<Submission> {
+    let text = text.trim_start_matches('\u{feff}');
+    if OpenedRun::from_file(name, text).is_ok() || find_links(text).is_empty() {
+        return Vec::new();
+    }
+    let mut submissions = find_submissions(text);
+    for submission in &mut submissions {
+        if submission.sender.is_empty() && !submission.is_signed() {
+            name.clone_into(&mut submission.sender);
+        }
+        submission.line = 0;
+    }
+    submissions
+}
+
+/// One answer for each address in the text.
+fn find_links(pasted: &str) -> Vec<Submission> {
     // Old Mac programs end lines with a carriage return alone.
     let pasted = pasted.replace("\r\n", "\n").replace('\r', "\n");
     let words = split_words(&pasted);
 
-    let mut submissions = Vec::new();
+    let mut submissions: Vec<Submission> = Vec::new();
     // The words since the previous address, which may name the sender.
     let mut preceding = Vec::new();
     let mut next_index = 0;
     while let Some(word) = words.get(next_index) {
         next_index += 1;
-        let Some((prefix, address)) = find_address(word.text) else {
+        if !word.is_address {
             preceding.push(*word);
             continue;
-        };
-        let (address, joined_count) = join_wrapped_link(address, &words[next_index..]);
+        }
+        let (address, joined_count) = repair_link(word.text, &words[next_index..]);
         next_index += joined_count;
 
-        preceding.push(ChatWord { text: prefix, ..*word });
         let mut sender = find_sender(&preceding);
         preceding.clear();
 
@@ -49,11 +73,19 @@ pub fn find_submissions(pasted: &str) -> Vec<Submission> {
         let trailing_count =
             words[next_index..].iter().take_while(|next| next.line == last_line).count();
         let trailing = &words[next_index..next_index + trailing_count];
-        if trailing.iter().all(|next| find_address(next.text).is_none()) {
+        if trailing.iter().all(|next| !next.is_address) {
             next_index += trailing_count;
             if sender.is_empty() {
                 sender = extract_name(trailing);
             }
+        }
+
+        // One name before several links is the sender of all.
+        if sender.is_empty()
+            && let Some(previous) = submissions.last()
+            && previous.line == word.line
+        {
+            sender.clone_from(&previous.sender);
         }
 
         // A link to a course is the trainer's own message, and not an answer.
@@ -72,92 +104,71 @@ fn is_run_file(text: &str) -> bool {
         && text.lines().any(|line| line.trim_end() == "run")
 }
 
-/// A word of the pasted text, with its line number.
+/// A word of the pasted text, with its line number. An address is a word of its own.
 #[derive(Clone, Copy)]
 struct ChatWord<'a> {
     line: usize,
     text: &'a str,
+    is_address: bool,
 }
 
-/// Splits the text at white space, and drops the `>` that begins the lines of a quoted e-mail.
+/// Splits the text at white space and around addresses, and drops the `>` that begins the lines of
+/// a quoted e-mail.
 fn split_words(pasted: &str) -> Vec<ChatWord<'_>> {
-    let words = pasted.lines().zip(1..).flat_map(|(text, line)| {
-        text.trim_start_matches(['>', ' '])
-            .split_whitespace()
-            .map(move |text| ChatWord { line, text })
-    });
-    words.collect()
+    let mut words = Vec::new();
+    for (text, line) in pasted.lines().zip(1..) {
+        for text in text.trim_start_matches(['>', ' ']).split_whitespace() {
+            let addresses = find_addresses(text);
+            if addresses.is_empty() {
+                words.push(ChatWord { line, text, is_address: false });
+            }
+            for (before, address) in addresses {
+                if !before.is_empty() {
+                    words.push(ChatWord { line, text: before, is_address: false });
+                }
+                words.push(ChatWord { line, text: address, is_address: true });
+            }
+        }
+    }
+    words
 }
 
-/// Whether `c` can occur in a link's code, including percent escapes and invisible break hints.
-fn is_code_char(c: char) -> bool {
-    c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '%' | '\u{ad}' | '\u{200b}')
-}
-
-/// The longest prefix of `text` that could be part of a link's code.
-fn leading_code(text: &str) -> &str {
-    text.split(|c| !is_code_char(c)).next().unwrap_or_default()
-}
-
-/// Finds a RegionScope address in a word. Returns the text before the URL, and the part of the URL
-/// that holds the run. Chinese has no spaces, so a word can be a whole message.
-fn find_address(word: &str) -> Option<(&str, String)> {
-    let text_before = |start: usize| &word[..word.find("http").unwrap_or(start).min(start)];
-
-    // Take the longest link, because a chat may show a shortened one before the whole one.
-    let links =
-        word.match_indices('v').filter_map(|(start, _)| Some((start, link_at(word, start)?)));
-    if let Some((start, link)) = links.max_by_key(|(_, link)| link.len()) {
-        return Some((text_before(start), link));
+/// Repairs a link that does not decode. Returns the link, and the number of `following` words that
+/// have become part of it. If nothing helps, the link stays as it is.
+fn repair_link(link: &str, following: &[ChatWord<'_>]) -> (String, usize) {
+    if !link.starts_with('v') || file_from_link(link).is_ok() {
+        return (link.to_owned(), 0);
+    }
+    if let Some(joined) = join_wrapped_link(link, following) {
+        return joined;
     }
 
-    // Otherwise look for a short address, or for a URL of one of our pages that has lost its run.
-    let is_our_page = ["/course/", "/lab/"].iter().any(|page| word.contains(page));
-    let start = match word.find('?') {
-        Some(start) if word.contains("incident=") => start,
-        _ if is_our_page => word.find("http")?,
-        _ => return None,
-    };
-    let address = word[start..].split(|c: char| !c.is_ascii() || c == '|').next()?;
-    Some((text_before(start), address.to_owned()))
+    // A separator such as `--` or `%0A` looks like a part of the code. The link's checksum shows
+    // where the code ends.
+    let ends = link.char_indices().rev().take(MAX_ATTACHED_CHARS);
+    let mut shorter = ends.map(|(end, _)| &link[..end]);
+    (shorter.find(|part| file_from_link(part).is_ok()).unwrap_or(link).to_owned(), 0)
 }
 
-/// The link that begins with the `v` at the byte offset `start` of `word`, if there is one.
-fn link_at(word: &str, start: usize) -> Option<String> {
-    let (before, link) = word.split_at(start);
-    let (version, rest) = link.split_at_checked("v2.".len())?;
-    let [_, b'0'..=b'9', b'.'] = version.as_bytes() else { return None };
-
-    let code = leading_code(rest);
-    let is_fragment = before.ends_with('#') || before.ends_with("%23");
-    let is_bare_link = !before.ends_with(is_code_char) && code.len() >= MIN_BARE_CODE_LEN;
-    (is_fragment || is_bare_link).then(|| format!("{version}{code}"))
-}
-
-/// Repairs a link that was wrapped, by appending `following` words until it decodes. Returns the
-/// link and the number of appended words. If nothing helps, the link stays as it is.
-fn join_wrapped_link(link: String, following: &[ChatWord<'_>]) -> (String, usize) {
-    if !link.starts_with('v') || file_from_link(&link).is_ok() {
-        return (link, 0);
-    }
-
-    let mut candidate = link.clone();
+/// Appends `following` words to a wrapped link until it decodes. Returns the link and the number of
+/// appended words.
+fn join_wrapped_link(link: &str, following: &[ChatWord<'_>]) -> Option<(String, usize)> {
+    let mut candidate = link.to_owned();
     for (word, count) in following.iter().zip(1..) {
         let piece = leading_code(word.text);
         candidate.push_str(piece);
-        if piece.is_empty() || candidate.len() > MAX_LINK_CHARS || find_address(word.text).is_some()
-        {
+        if piece.is_empty() || candidate.len() > MAX_LINK_CHARS || word.is_address {
             break;
         }
         if file_from_link(&candidate).is_ok() {
-            return (candidate, count);
+            return Some((candidate, count));
         }
         // The code has ended within this word, so it cannot continue in the next one.
         if piece.len() < word.text.len() {
             break;
         }
     }
-    (link, 0)
+    None
 }
 
 /// The sender of a link, from the words since the previous link; empty if none is found.

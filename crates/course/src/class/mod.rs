@@ -5,6 +5,7 @@
 //! An answer is replayed in the *original* scenario, the trainer's or the library's, and never in
 //! the answer's own copy. That verifies the work, but not who did it.
 
+mod address;
 mod chat;
 mod export;
 mod original;
@@ -43,10 +44,23 @@ impl Submission {
         let opened = OpenedRun::from_address(text).unwrap_or_else(|| {
             OpenedRun::from_file(name, text).map_err(|file| parse_error_text(&file.error))
         });
+        let mut submission = Submission { line: 0, sender: String::new(), opened };
         // The file name stands in for the sender only if the answer names no learner.
-        let is_signed = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
-        let sender = if is_signed { "" } else { name };
-        Submission { line: 0, sender: sender.to_owned(), opened }
+        if !submission.is_signed() {
+            name.clone_into(&mut submission.sender);
+        }
+        submission
+    }
+
+    /// All answers in a file: its run, or one for each of its links.
+    pub fn all_in_file(name: &str, text: &str) -> Vec<Submission> {
+        let links = find_links_in_file(name, text);
+        if links.is_empty() { vec![Submission::from_file(name, text)] } else { links }
+    }
+
+    /// Whether the answer names its learner.
+    pub fn is_signed(&self) -> bool {
+        self.opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty())
     }
 }
 

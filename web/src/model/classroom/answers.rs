@@ -90,13 +90,16 @@ impl CollectedAnswers {
             table.enqueue(answer);
         }
         for (name, text) in &self.files {
-            table.enqueue(match text {
-                Ok(text) => Submission::from_file(name, text),
+            let answers = match text {
+                Ok(text) => Submission::all_in_file(name, text),
+                // A file has no line in the chat, and its name stands for the sender.
                 Err(error) => {
-                    // A file has no line in the chat, and its name stands for the sender.
-                    Submission { line: 0, sender: name.clone(), opened: Err((*error).into()) }
+                    vec![Submission { line: 0, sender: name.clone(), opened: Err((*error).into()) }]
                 }
-            });
+            };
+            for answer in answers {
+                table.enqueue(answer);
+            }
         }
     }
 }

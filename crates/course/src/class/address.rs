@@ -1,0 +1,150 @@
+//! Finds the addresses of runs within one word. Chinese, CSV and JSON need no spaces, so a word can
+//! hold several messages.
+//!
+//! An *address* is a *link*, which is a version such as `v2.` followed by a base64url *code*, or a
+//! short address with `?incident=`.
+
+/// A link without a `#` before it needs a code of this length, to tell it from a release such as
+/// `v8.5.8`.
+const MIN_BARE_CODE_LEN: usize = 12;
+
+/// The beginning of every code that is written today: zlib's header in base64.
+const ZLIB_HEADER: &str = "eN";
+
+/// The markup between a URL and its label, in Markdown, Slack, HTML and plain-text mail.
+const LABEL_MARKUP: [&str; 5] = ["](", "|", "\">", "(", "<"];
+
+/// The place of an address in a word, as byte offsets.
+#[derive(Clone, Copy)]
+struct Place {
+    /// Where its URL begins; the same as `start` if it stands without one.
+    url_start: usize,
+    start: usize,
+    end: usize,
+}
+
+/// The addresses in a word, in order, each after the text that precedes its URL. A URL that is
+/// repeated as its own label counts once.
+pub(super) fn find_addresses(word: &str) -> Vec<(&str, &str)> {
+    let mut found: Vec<(&str, &str)> = Vec::new();
+    let mut previous: Option<Place> = None;
+    for place in places(word) {
+        let address = &word[place.start..place.end];
+        let mut before = &word[previous.map_or(0, |previous| previous.end)..place.url_start];
+        if let Some(previous) = previous.replace(place) {
+            if are_url_and_label(word, previous, place)
+                && let Some((_, kept)) = found.last_mut()
+            {
+                // The label may be shortened, and may come first.
+                if place.end - place.url_start > previous.end - previous.url_start {
+                    *kept = address;
+                }
+                continue;
+            }
+            before = before.trim_start_matches(|c: char| !c.is_alphanumeric());
+        }
+        // Another site's URL is no part of the sender's name.
+        found.push((before.split("http").next().unwrap_or_default(), address));
+    }
+    found
+}
+
+/// Whether two neighboring addresses are one URL and its label, in either order.
+fn are_url_and_label(word: &str, first: Place, second: Place) -> bool {
+    let gap = &word[first.end..second.url_start];
+    let is_shortened = gap.starts_with(['…', '.']);
+    let is_markup = |markup: &&str| gap == *markup || (is_shortened && gap.ends_with(markup));
+
+    let overlap = |first_start: usize, second_start: usize| {
+        let first_text = word[first_start..first.end].trim_end_matches('.');
+        let second_text = word[second_start..second.end].trim_end_matches('.');
+        first_text.starts_with(second_text) || second_text.starts_with(first_text)
+    };
+    LABEL_MARKUP.iter().any(is_markup)
+        && (overlap(first.start, second.start) || overlap(first.url_start, second.url_start))
+}
+
+/// The places of all addresses in a word, in order.
+fn places(word: &str) -> Vec<Place> {
+    // No address reaches into the next URL.
+    let is_url = |at: &usize| ["http://", "https://"].iter().any(|s| word[*at..].starts_with(s));
+    let url_starts = word.match_indices("http").map(|(at, _)| at).filter(is_url);
+
+    let mut places = Vec::new();
+    let mut offset = 0;
+    for end in url_starts.chain([word.len()]) {
+        let part = &word[offset..end];
+        let mut spans = link_spans(part);
+        if spans.is_empty() {
+            spans = query_spans(part);
+        }
+        for (index, (start, end)) in spans.into_iter().enumerate() {
+            let url_start = if index == 0 && part.starts_with("http") { 0 } else { start };
+            let [url_start, start, end] = [url_start, start, end].map(|at| offset + at);
+            places.push(Place { url_start, start, end });
+        }
+        offset = end;
+    }
+    places
+}
+
+/// The start and end of each link in `text`.
+fn link_spans(text: &str) -> Vec<(usize, usize)> {
+    let mut spans: Vec<(usize, usize)> = Vec::new();
+    for (start, _) in text.match_indices('v') {
+        let Some(end) = link_end(text, start) else { continue };
+        // Without a separator, this link's version has been read as part of the previous code.
+        if let Some((_, previous_end)) = spans.last_mut() {
+            *previous_end = start.min(*previous_end);
+        }
+        spans.push((start, end));
+    }
+    spans
+}
+
+/// The end of the link that begins with the `v` at the byte offset `start`, if there is one.
+fn link_end(text: &str, start: usize) -> Option<usize> {
+    let (before, link) = text.split_at(start);
+    let (version, rest) = link.split_at_checked("v2.".len())?;
+    let [_, b'0'..=b'9', b'.'] = version.as_bytes() else { return None };
+
+    let code = leading_code(rest);
+    let is_fragment = before.ends_with('#') || before.ends_with("%23");
+    let is_bare_link = code.len() >= MIN_BARE_CODE_LEN
+        && (!before.ends_with(is_code_char) || code.starts_with(ZLIB_HEADER));
+    (is_fragment || is_bare_link).then_some(start + version.len() + code.len())
+}
+
+/// The start and end of each short address in `text`, or else of a URL of one of our pages that has
+/// lost its run.
+fn query_spans(text: &str) -> Vec<(usize, usize)> {
+    let end_from = |start: usize, limit: usize| {
+        let is_delimiter = |c: char| !c.is_ascii() || "|\"\\<>[]()".contains(c);
+        text[start..limit].find(is_delimiter).map_or(limit, |length| start + length)
+    };
+
+    let mut spans = Vec::new();
+    let mut starts = text.match_indices('?').map(|(start, _)| start).peekable();
+    while let Some(start) = starts.next() {
+        let limit = starts.peek().copied().unwrap_or(text.len());
+        if text[start..limit].contains("incident=") {
+            spans.push((start, end_from(start, limit)));
+        }
+    }
+
+    let is_our_page = ["/course/", "/lab/"].iter().any(|page| text.contains(page));
+    if spans.is_empty() && is_our_page && text.starts_with("http") {
+        spans.push((0, end_from(0, text.len())));
+    }
+    spans
+}
+
+/// Whether `c` can occur in a link's code, including percent escapes and invisible break hints.
+pub(super) fn is_code_char(c: char) -> bool {
+    c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '%' | '\u{ad}' | '\u{200b}')
+}
+
+/// The longest prefix of `text` that could be part of a link's code.
+pub(super) fn leading_code(text: &str) -> &str {
+    text.split(|c| !is_code_char(c)).next().unwrap_or_default()
+}
