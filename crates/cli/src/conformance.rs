@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Result, anyhow};
 use clap::Args;
 use sim_checks::conform::{CaseStatus, conform as run_cases};
 
@@ -21,7 +21,7 @@ pub(crate) struct Options {
 pub(crate) fn conform(options: &Options) -> Result<ExitReason> {
     let mut outcomes = Vec::new();
     for file in &options.files {
-        let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {file}"))?;
+        let text = crate::source::read_file_text(file)?;
         let cases = run_cases(&text);
         outcomes.extend(cases.map_err(|error| anyhow!("{file}:{}: {error}", error.line()))?);
     }

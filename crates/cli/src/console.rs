@@ -28,7 +28,7 @@ use crate::progress::ProgressLine;
 use crate::source::{self, Playback, ScenarioSource};
 use crate::terminal::{self, BAD, BOLD, DIM};
 use crate::transcript::{Transcript, prompt};
-use crate::{ExitReason, help, report};
+use crate::{ExitReason, help, limited, report};
 use editor::{Editor, PromptInput};
 
 /// The cluster, and its moment.
@@ -168,11 +168,11 @@ impl Console {
     }
 
     /// Executes the lines from a file or a pipe, and prints each with its answer.
-    fn run_from_input(&mut self, input: impl BufRead) -> Result<ExitReason> {
+    fn run_from_input(&mut self, mut input: impl BufRead) -> Result<ExitReason> {
         // Stop at the first read error, and report it after the lines before it have run.
         let mut read_result = Ok(());
-        let lines =
-            input.lines().map_while(|line| line.map_err(|error| read_result = Err(error)).ok());
+        let lines = std::iter::from_fn(|| limited::read_line(&mut input).transpose());
+        let lines = lines.map_while(|line| line.map_err(|error| read_result = Err(error)).ok());
         for line in split_pasted(lines) {
             // The input may be endless, so stop without a verdict once nobody reads the output.
             if terminal::is_closed() {

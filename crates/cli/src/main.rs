@@ -17,6 +17,7 @@ mod help;
 mod input;
 mod jq_process;
 mod lesson;
+mod limited;
 mod list;
 #[cfg(test)]
 mod manual_tests;

@@ -138,7 +138,7 @@ fn read_client_cert(cert: &Path, key: &Path, provider: &CryptoProvider) -> Resul
     let chain = read_certificates(cert)?;
     let ureq_chain = to_ureq_certificates(&chain);
     let no_key = || format!("no private key can be read from {}", key.display());
-    let key_pem = fs::read(key).with_context(no_key)?;
+    let key_pem = fs::File::open(key).and_then(crate::limited::read).with_context(no_key)?;
     let key_der = PrivateKeyDer::from_pem_slice(&key_pem).with_context(no_key)?;
 
     // Check the pair here, because ureq would panic on one that rustls rejects.

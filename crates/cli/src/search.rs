@@ -223,7 +223,10 @@ fn load_real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>
 fn write_finding(finding: &SearchFinding, folder: &Path) -> Result<()> {
     let id = &finding.scenario.id;
     let content = format!("# Found by regionscope search\n{}", finding.scenario);
-    let is_same = |path: &Path| std::fs::read_to_string(path).is_ok_and(|old| old == content);
+    let is_same = |path: &Path| {
+        let old = std::fs::File::open(path).and_then(crate::limited::read);
+        old.is_ok_and(|old| old == content.as_bytes())
+    };
 
     let mut path = folder.join(format!("{id}.scn"));
     let mut number = 1;

@@ -19,7 +19,7 @@ use sim::{Millis, Release};
 use view::Lang;
 
 use crate::progress::ProgressLine;
-use crate::{ExitReason, help, terminal};
+use crate::{ExitReason, help, limited, terminal};
 
 /// A longer line of a file is not quoted in an error message.
 const MAX_QUOTED_LINE_BYTES: usize = 200;
@@ -195,9 +195,8 @@ pub(crate) fn read_standard_input() -> Result<String> {
 }
 
 /// Reads UTF-8, GBK, or UTF-16, which Windows PowerShell writes for `>`.
-fn read_text(mut input: impl io::Read) -> Result<String> {
-    let mut bytes = Vec::new();
-    input.read_to_end(&mut bytes)?;
+fn read_text(input: impl io::Read) -> Result<String> {
+    let bytes = limited::read(input)?;
     cluster_files::decode(&bytes).context("the encoding is unknown; save the text as UTF-8")
 }
 

@@ -194,3 +194,17 @@ mod slow {
         assert!(succeeded, "{output}");
     }
 }
+
+#[test]
+fn endless_input_is_refused_at_the_limit() {
+    for command in ["run", "check", "verify", "verify a --exercise", "conform"] {
+        for input in ["/dev/zero", "- < /dev/zero"] {
+            let (status, text) = outcome(&mut regionscope(CAPS, &format!("{command} {input}"), ""));
+            assert_eq!(status, Some(64), "{command} {input}: {text}");
+        }
+    }
+    for arguments in ["run /dev/zero", "console < /dev/zero"] {
+        let (status, text) = outcome(&mut regionscope(CAPS, arguments, ""));
+        assert!(status == Some(64) && text.contains("is larger than 16 MiB"), "{text}");
+    }
+}
