@@ -24,6 +24,7 @@ use view::export::summary::ClusterSummary;
 use view::why::refused::{command_hint, full_width_hint};
 use view::words::clock::Elapsed;
 
+use crate::overwrite::Written;
 use crate::progress::ProgressLine;
 use crate::source::{self, Playback, ScenarioSource};
 use crate::terminal::{self, BAD, BOLD, DIM};
@@ -52,7 +53,10 @@ pub(crate) struct Options {
 pub(crate) const CONSOLE_COMMANDS: [(&str, &str); 4] = [
     ("summary", "Show what was lost and what is missing, as `regionscope run` does at the end"),
     ("step [N]", "List the scenario's steps, or run one"),
-    ("save FILE", "Save the run as a scenario file: `regionscope run` and the page open it"),
+    (
+        "save [--force] FILE",
+        "Save the run as a scenario file: `regionscope run` and the page open it",
+    ),
     ("exit", "Leave; so does Ctrl-D"),
 ];
 
@@ -210,10 +214,11 @@ impl Console {
             ["precheck", table] => self.precheck_table(&mut out, table)?,
             ["step"] => self.list_steps(&mut out)?,
             ["step", number] => self.run_step(&mut out, number)?,
-            ["save", file] => match save::save(&self.run, Path::new(file)) {
-                Ok(()) => writeln!(out, "saved; `regionscope run {file}` runs it again")?,
-                Err(error) => self.print_failure(&mut out, &format!("{error:#}"))?,
-            },
+            ["save", "--force"] => self.print_failure(&mut out, "usage: save [--force] FILE")?,
+            ["save", "--force", file] | ["save", file, "--force"] => {
+                self.save(&mut out, file, true)?;
+            }
+            ["save", file] => self.save(&mut out, file, false)?,
             _ => match parse(line) {
                 Ok(request) => self.issue_request(&mut out, request)?,
                 Err(error) => {
@@ -231,6 +236,16 @@ impl Console {
         }
         out.flush()?;
         Ok(AfterLine::Continue)
+    }
+
+    /// Saves the run in `file`, and says how that went.
+    fn save(&mut self, out: &mut impl Write, file: &str, force: bool) -> io::Result<()> {
+        match save::save(&self.run, Path::new(file), force) {
+            Ok(Written::Created) => {}
+            Ok(Written::Replaced) => writeln!(out, "replaced the earlier run in {file}")?,
+            Err(error) => return self.print_failure(out, &format!("{error:#}")),
+        }
+        writeln!(out, "saved; `regionscope run {file}` runs it again")
     }
 
     /// Prints whether the table's TiFlash replicas can be changed safely. Unlike the same query in

@@ -1,7 +1,6 @@
 //! `regionscope figure`: writes an incident's *figure*, the pages that tell its story step by step,
 //! into a folder or as a single HTML file.
 
-use std::fs;
 use std::io::Write as _;
 use std::path::PathBuf;
 
@@ -10,8 +9,12 @@ use clap::Args;
 use figure::{FrameHeights, Story};
 
 use crate::folder::{self, FolderKind};
+use crate::overwrite::{self, Origin};
 use crate::source::{self, Language};
-use crate::{ExitReason, bundle, output, soundness, terminal, transcript};
+use crate::{ExitReason, bundle, soundness, terminal, transcript};
+
+/// The beginning of a single file's last line, which has the hash of all before it.
+const CHECKSUM_MARK: &str = "<!-- RegionScope checksum ";
 
 /// What to write, and where.
 #[derive(Args)]
@@ -26,6 +29,9 @@ pub(crate) struct Options {
     /// Write one HTML file that needs nothing else, for a talk
     #[arg(long)]
     single_file: bool,
+    /// Replace the single file even if it was edited
+    #[arg(long, requires = "single_file")]
+    force: bool,
     /// The language of the single file
     #[arg(long, value_enum, default_value = "en")]
     lang: Language,
@@ -52,13 +58,9 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         if out.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("html")) {
             out.add_extension("html");
         }
-        let page = site::single_file(&story, options.lang.lang(), &bundle)?;
-        // Overwrite only a file that this command has written before.
-        if fs::read(&out).is_ok_and(|content| site::is_single_file(&content)) {
-            output::replace(&out, |file| file.write_all(page.as_bytes()))?;
-        } else {
-            output::create(&out, |file| file.write_all(page.as_bytes()))?;
-        }
+        let mut page = site::single_file(&story, options.lang.lang(), &bundle)?;
+        page += &checksum_line(page.as_bytes());
+        overwrite::write_with_note(&out, page.as_bytes(), recognize_single_file, options.force)?;
     } else {
         let FrameHeights { wide, narrow } = FrameHeights::from_story(&story);
         folder::write(&out, &site::build_for_scenario(&bundle, story)?, FolderKind::Figure)?;
@@ -74,4 +76,18 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     }
     writeln!(terminal::stdout(), "{}", out.display())?;
     Ok(ExitReason::AsExpected)
+}
+
+fn checksum_line(page: &[u8]) -> String {
+    format!("{CHECKSUM_MARK}{} -->\n", site::digest(page))
+}
+
+fn recognize_single_file(content: &[u8]) -> Origin {
+    if !site::is_single_file(content) {
+        return Origin::Foreign;
+    }
+    // Earlier versions wrote no checksum, so an edit of their files does not show.
+    let Some(start) = overwrite::find_last(content, CHECKSUM_MARK) else { return Origin::Own };
+    let (page, last_line) = content.split_at(start);
+    if last_line == checksum_line(page).as_bytes() { Origin::Own } else { Origin::Edited }
 }

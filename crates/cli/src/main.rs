@@ -22,6 +22,7 @@ mod list;
 #[cfg(test)]
 mod manual_tests;
 mod output;
+mod overwrite;
 mod plan;
 mod precheck;
 mod progress;

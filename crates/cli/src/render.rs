@@ -2,6 +2,7 @@
 //! tools. It renders either the scenario's *story* (a slide for each step), or a single moment.
 
 mod animation;
+mod checksum;
 mod raster;
 
 use std::fs;
@@ -20,9 +21,11 @@ use view::export::shiviz::shiviz;
 use view::words::narration::TableNames;
 use view::{ClusterView, Lang, Projector};
 
-use self::raster::{Painter, WATERMARK};
+use self::checksum::recognize_image;
+use self::raster::Painter;
+use crate::overwrite::{self, Origin};
 use crate::source::{self, FinishedRun, Language, Playback, ScenarioSource};
-use crate::{ExitReason, output, soundness, terminal, transcript};
+use crate::{ExitReason, soundness, terminal, transcript};
 
 /// The width of a PNG: that of a projector.
 const PNG_WIDTH: u32 = 1920;
@@ -39,6 +42,9 @@ pub(crate) struct Options {
     /// standard output]
     #[arg(long, value_name = "PATH")]
     out: Option<PathBuf>,
+    /// Replace an image of RegionScope even if it was edited
+    #[arg(long, requires = "out")]
+    force: bool,
     /// The step for png or svg [default: for png the last, for svg the end of the run]
     #[arg(long, value_name = "NUMBER", conflicts_with = "at")]
     step: Option<usize>,
@@ -75,9 +81,6 @@ enum Format {
 
 /// The time that a sequence diagram covers if `--from` is not given.
 const DEFAULT_SEQUENCE_MS: u64 = 120_000;
-
-/// RegionScope's watermark begins within this many bytes of the start of an image.
-const WATERMARK_SEARCH_BYTES: usize = 1_000;
 
 /// Parses a time, for clap. A bare number is milliseconds, which older scripts rely on.
 fn parse_time_or_ms(text: &str) -> Result<Millis, String> {
@@ -150,7 +153,7 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let out = options.out.as_deref();
     if options.format == Format::Gif {
         let frames = slides::animation_frames(&story, lang);
-        write_output(&animation::encode_gif(&frames, &Painter::new(lang)?)?, out)?;
+        write_output(&animation::encode_gif(&frames, &Painter::new(lang)?)?, out, options.force)?;
         return Ok(ExitReason::AsExpected);
     }
 
@@ -159,7 +162,7 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
         && !has_extension(folder, "png")
         && options.step.is_none()
     {
-        write_all_slides(&story, folder, lang)?;
+        write_all_slides(&story, folder, options.force, lang)?;
         return Ok(ExitReason::AsExpected);
     }
 
@@ -169,21 +172,22 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let moment = number.checked_sub(1).and_then(|index| story.moments.get(index));
     let moment = moment.with_context(|| format!("the steps are 1 to {step_count}"))?;
     if options.format == Format::Svg {
-        write_output(moment::svg_file(&story, moment, lang).as_bytes(), out)?;
+        write_output(moment::svg_file(&story, moment, lang).as_bytes(), out, options.force)?;
     } else {
-        write_step(number, &slides::slides(&story, moment, lang), &Painter::new(lang)?, out)?;
+        let slides = slides::slides(&story, moment, lang);
+        write_step(number, &slides, &Painter::new(lang)?, out, options.force)?;
     }
     Ok(ExitReason::AsExpected)
 }
 
 /// Writes the numbered slides of each step of the story into `folder`.
-fn write_all_slides(story: &Story, folder: &Path, lang: Lang) -> Result<()> {
+fn write_all_slides(story: &Story, folder: &Path, force: bool, lang: Lang) -> Result<()> {
     let painter = Painter::new(lang)?;
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     let slide_path = |number: usize| folder.join(format!("{}-{number}.png", story.id));
     for (moment, number) in story.moments.iter().zip(1..) {
         let slides = slides::slides(story, moment, lang);
-        write_step(number, &slides, &painter, Some(&slide_path(number)))?;
+        write_step(number, &slides, &painter, Some(&slide_path(number)), force)?;
     }
 
     // An earlier version of the story may have had more steps.
@@ -201,9 +205,10 @@ fn write_step(
     slides: &[String],
     painter: &Painter,
     out: Option<&Path>,
+    force: bool,
 ) -> Result<()> {
     let png = |svg: &str| raster::encode_png(&painter.paint(svg, PNG_WIDTH)?);
-    write_output(&png(&slides[0])?, out)?;
+    write_output(&png(&slides[0])?, out, force)?;
     let Some(first) = out else {
         if slides.len() > 1 {
             terminal::print_note(&format!(
@@ -216,7 +221,7 @@ fn write_step(
 
     for (svg, part) in slides[1..].iter().zip(2..) {
         let path = part_path(first, part);
-        write_output(&png(svg)?, Some(&path))?;
+        write_output(&png(svg)?, Some(&path), force)?;
         let name = path.display();
         terminal::print_note(&format!("Step {number} does not fit, and continues in {name}"));
     }
@@ -237,11 +242,11 @@ fn remove_stale_parts(first: &Path, part_count: usize) -> Result<()> {
     paths.take_while(|path| path.exists()).try_for_each(|path| remove_stale_slide(&path))
 }
 
-/// Removes a slide that the story no longer has. If RegionScope did not make the file, this only
-/// prints a warning.
+/// Removes a slide that the story no longer has. If RegionScope did not make the file, or it was
+/// edited, this only prints a warning.
 fn remove_stale_slide(path: &Path) -> Result<()> {
     let name = path.display();
-    if has_watermark(path) {
+    if overwrite::origin(path, recognize_image) == Some(Origin::Own) {
         fs::remove_file(path).with_context(|| format!("cannot remove {name}"))?;
         terminal::print_note(&format!("Removed {name}: the story has no such step"));
     } else {
@@ -254,24 +259,11 @@ fn has_extension(path: &Path, expected: &str) -> bool {
     path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(expected))
 }
 
-/// Whether the file has RegionScope's watermark, which only its PNG and GIF images get.
-fn has_watermark(path: &Path) -> bool {
-    let Ok(content) = fs::read(path) else { return false };
-    content
-        .windows(WATERMARK.len())
-        .take(WATERMARK_SEARCH_BYTES)
-        .any(|bytes| bytes == WATERMARK.as_bytes())
-}
-
 /// Writes `content` to the file `out` and prints its name, or else to standard output. An existing
-/// file is replaced only if it is an image that RegionScope made.
-fn write_output(content: &[u8], out: Option<&Path>) -> Result<()> {
+/// file is replaced only if it is an image that RegionScope made, and an edited one needs `force`.
+fn write_output(content: &[u8], out: Option<&Path>, force: bool) -> Result<()> {
     let Some(path) = out else { return Ok(terminal::print_document(content)?) };
-    if has_watermark(path) {
-        output::replace(path, |file| file.write_all(content))?;
-    } else {
-        output::create(path, |file| file.write_all(content))?;
-    }
+    overwrite::write_with_note(path, content, recognize_image, force)?;
     Ok(writeln!(terminal::stdout(), "{}", path.display())?)
 }
 
@@ -320,6 +312,6 @@ fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
         Format::Itf => itf(&title, views.iter()).into_bytes(),
         Format::Shiviz => shiviz(events, until, &names).into_bytes(),
     };
-    write_output(&content, options.out.as_deref())?;
+    write_output(&content, options.out.as_deref(), options.force)?;
     Ok(cut_short.unwrap_or(ExitReason::AsExpected))
 }

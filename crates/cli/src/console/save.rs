@@ -3,34 +3,66 @@
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Result, ensure};
-use scenario::{Run, SavedRun, revision};
+use anyhow::Result;
+use scenario::{HandIn, OpenedRun, Run, SavedRun, Scenario, library, revision};
 
 use crate::output;
+use crate::overwrite::{self, Origin, Written};
 
-/// Writes the run to a file that is new, empty, or holds a run that was saved earlier.
-pub(super) fn save(run: &Run, path: &Path) -> Result<()> {
-    let has_content = fs::metadata(path).is_ok_and(|file| file.is_file() && file.len() > 0);
-    ensure!(
-        !has_content || fs::read_to_string(path).is_ok_and(|text| is_saved_run(&text)),
-        "cannot write {}: it already exists, and is not a run that RegionScope saved",
-        path.display()
-    );
+/// Separates a saved run's scenario from its record.
+const RUN_LINE: &str = "\nrun\n";
+
+/// Writes the run to a file that is new, empty, or holds a run that was saved earlier. An answer or
+/// an edited run is replaced only with `force`.
+pub(super) fn save(run: &Run, path: &Path, force: bool) -> Result<Written> {
     let saved =
         SavedRun { record: run.record().clone(), ..SavedRun::at_start(run.scenario().clone()) };
-    output::replace(path, |file| file.write_all(saved.to_file().as_bytes()))
+    let content = saved.to_file();
+
+    // An empty file or a pipe has nothing to lose.
+    if fs::metadata(path).is_ok_and(|file| !file.is_file() || file.len() == 0) {
+        output::replace(path, |file| file.write_all(content.as_bytes()))?;
+        return Ok(Written::Created);
+    }
+    overwrite::write(path, content.as_bytes(), recognize_run, force)
 }
 
-/// Whether a text is laid out exactly as [`SavedRun::to_file`] writes it. That it parses is not
-/// enough, because people write files in the same format, and those must not be overwritten.
-fn is_saved_run(text: &str) -> bool {
-    // A saved run is its scenario, followed by a `run` line and the record.
-    let Some((scenario_part, _)) = text.split_once("\nrun\n") else { return false };
-    SavedRun::from_file("", text).is_ok_and(|SavedRun { scenario, .. }| {
-        // A scenario of the library was saved in full (with its title) by some version of
-        // RegionScope, whose wording may differ from today's. So accept it without comparing texts.
-        let is_from_library =
-            revision::original(&scenario).is_some() && scenario_part.contains("\ntitle");
-        is_from_library || scenario_part == scenario.to_string()
-    })
+/// A run is the console's own only if it is laid out as [`SavedRun::to_file`] writes it. That it
+/// parses is not enough, because people write files in the same format.
+fn recognize_run(content: &[u8]) -> Origin {
+    let Ok(text) = str::from_utf8(content) else { return Origin::Foreign };
+    let text_with_line_feeds = text.replace("\r\n", "\n");
+    let Some((scenario_part, record_part)) = text_with_line_feeds.split_once(RUN_LINE) else {
+        return Origin::Foreign;
+    };
+    let Ok(OpenedRun { saved, hand_in, .. }) = OpenedRun::from_file("", text) else {
+        return Origin::Foreign;
+    };
+
+    if hand_in != HandIn::default() {
+        return Origin::Answer;
+    }
+    let has_comment = record_part.lines().any(|line| line.trim_start().starts_with('#'));
+    if text.contains(RUN_LINE) && !has_comment && is_as_saved(&saved.scenario, scenario_part) {
+        Origin::Own
+    } else {
+        Origin::Edited
+    }
+}
+
+/// Whether some version of RegionScope may have written `scenario` as this `text`.
+fn is_as_saved(scenario: &Scenario, text: &str) -> bool {
+    let printed = scenario.to_string();
+    if text == printed {
+        return true;
+    }
+
+    // A scenario of the library is saved as its source file, with the comments and the layout.
+    if let Some(current) = library::load_variant(&scenario.id, scenario.variant)
+        && current.to_string() == printed
+    {
+        return SavedRun::at_start(current).to_file().starts_with(&format!("{text}{RUN_LINE}"));
+    }
+    // Another version's wording differs from today's, so its texts cannot be compared.
+    revision::original(scenario).is_some() && text.contains("\ntitle")
 }

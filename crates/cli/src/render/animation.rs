@@ -61,7 +61,7 @@ pub(super) fn encode_gif(frames: &[SlideFrame], painter: &Painter) -> Result<Vec
             ..gif::Frame::default()
         })?;
     }
-    Ok(encoder.into_inner()?)
+    Ok(super::checksum::add_to_gif(encoder.into_inner()?))
 }
 
 /// The most frequent colors of a story. Its few flat colors stay exact, which a general quantizer

@@ -135,6 +135,7 @@ pub(super) fn encode_png(pixels: &Pixmap) -> Result<Vec<u8>> {
     let mut encoder = png::Encoder::new(&mut file, pixels.width(), pixels.height());
     encoder.set_color(png::ColorType::Rgba);
     encoder.add_text_chunk("Software".to_owned(), WATERMARK.to_owned())?;
+    encoder.add_text_chunk("Comment".to_owned(), super::checksum::checksum_text(pixels.data()))?;
     let mut writer = encoder.write_header()?;
     writer.write_image_data(pixels.data())?;
     writer.finish()?;

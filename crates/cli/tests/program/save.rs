@@ -67,3 +67,30 @@ fn a_saved_library_scenario_is_kept_once_somebody_has_changed_it() -> Result<()>
     assert_eq!(fs::read_to_string(&path)?, edited);
     Ok(())
 }
+
+#[test]
+fn an_answer_or_an_edited_run_is_replaced_only_by_force() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join("out");
+    let console = |input| outcome(regionscope(CAPS, "console", input).current_dir(&folder));
+    assert!(!console("save out").1.contains("replaced"));
+    assert!(console("save out").1.contains("replaced the earlier run in out"));
+
+    let own = fs::read_to_string(&path)?;
+    for (content, reason) in [
+        (format!("{own}    learner Ann\n"), "is a learner's answer"),
+        (format!("{own}# A note\n"), "was edited"),
+        (format!("# A note\n{own}"), "was edited"),
+    ] {
+        fs::write(&path, &content)?;
+        let (status, text) = console("save out");
+        assert!(status == Some(1) && text.contains(reason) && text.contains("--force"), "{text}");
+        assert_eq!(fs::read_to_string(&path)?, content);
+        assert_eq!(console("save --force out").0, Some(0));
+        assert_eq!(fs::read_to_string(&path)?, own);
+    }
+
+    fs::write(&path, "notes")?;
+    assert_eq!(console("save --force out").0, Some(1));
+    Ok(())
+}

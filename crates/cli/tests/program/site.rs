@@ -163,6 +163,22 @@ mod slow {
     }
 
     #[test]
+    fn a_single_file_is_replaced_with_a_note_and_an_edited_one_only_by_force() -> Result<()> {
+        let folder = Folder::new()?;
+        let figure = "figure 10350 --single-file --out talk.html";
+        folder.succeeds(figure)?;
+        let again = folder.command(figure).output()?;
+        assert!(String::from_utf8_lossy(&again.stderr).contains("Replaced talk.html"), "{again:?}");
+
+        let own = fs::read_to_string(folder.path("talk.html"))?;
+        folder.put("talk.html", own.replace("</title>", ", edited</title>"))?;
+        folder.refuses(figure, "talk.html: it already exists, and was edited")?;
+        folder.succeeds(&format!("{figure} --force"))?;
+        assert!(fs::read_to_string(folder.path("talk.html"))? == own);
+        Ok(())
+    }
+
+    #[test]
     fn own_files_are_updated_until_somebody_edits_them() -> Result<()> {
         let folder = Folder::new()?;
         for module in ["first", "second"] {
