@@ -94,7 +94,7 @@ fn answer(request: &Request, state: &Mutex<State>) -> Response {
     });
     let failure = lock(state).failure.clone().filter(|(part, _)| request.target.contains(part));
     match failure.map(|(_, failure)| failure) {
-        Some(Failure::Cut) => response.body.truncate(response.body.len() / 2),
+        Some(Failure::Cut) => response.body = response.body[..response.body.len() / 2].into(),
         Some(Failure::Status(status)) => return Response::text(status, "the host has failed"),
         Some(Failure::Stall) => thread::sleep(STALL),
         None => {}

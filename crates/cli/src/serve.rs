@@ -6,7 +6,7 @@ use std::thread;
 
 use anyhow::{Context, Result};
 use clap::Args;
-use server::Server;
+use server::{Compressor, Server};
 
 use crate::{ExitReason, bundle, terminal};
 
@@ -39,10 +39,11 @@ pub(crate) fn serve(options: &Options) -> Result<ExitReason> {
     let address = listener.local_addr()?;
 
     let site = site::OnDemand::new(bundle)?;
+    let compressor = Compressor::default();
     let server = Server::start(listener, move |request| {
         let response = server::respond(request, |path| site.file(path));
         // Compression is worth its time only over a network.
-        if address.ip().is_loopback() { response } else { response.compressed_for(request) }
+        if address.ip().is_loopback() { response } else { compressor.compress(request, response) }
     })?;
 
     let url = server.url();

@@ -1,5 +1,7 @@
 //! Maps requests to the files of a site, as a static web host does.
 
+use std::sync::Arc;
+
 use crate::http::{Request, Response};
 
 /// Media types by file extension. Browsers refuse modules and WebAssembly under any other type.
@@ -24,7 +26,10 @@ const NOT_FOUND: &str = "404.html";
 
 /// Responds with the requested file, a redirect to a folder, or the site's 404 page. `read` returns
 /// a file's content, and is only given relative paths that stay inside the site.
-pub fn respond(request: &Request, read: impl Fn(&str) -> Option<Vec<u8>>) -> Response {
+pub fn respond<C: Into<Arc<[u8]>>>(
+    request: &Request,
+    read: impl Fn(&str) -> Option<C>,
+) -> Response {
     if let Some(path) = requested_file(&request.target) {
         if let Some(content) = read(&path) {
             return file_response(200, &path, content);
@@ -42,7 +47,7 @@ pub fn respond(request: &Request, read: impl Fn(&str) -> Option<Vec<u8>>) -> Res
     }
 }
 
-fn file_response(status: u16, path: &str, content: Vec<u8>) -> Response {
+fn file_response(status: u16, path: &str, content: impl Into<Arc<[u8]>>) -> Response {
     // The names in this folder carry a content hash.
     let is_immutable = path.starts_with("assets/");
     let caching = if is_immutable { "max-age=31536000, immutable" } else { "no-cache" };
@@ -78,7 +83,7 @@ mod tests {
     fn get(target: &str) -> Response {
         let files = ["lab/index.html", "assets/a.1.js", "404.html"];
         let request = Request { target: target.to_owned(), accepts_gzip: false };
-        respond(&request, |path| files.contains(&path).then(|| path.into()))
+        respond(&request, |path| files.contains(&path).then(|| path.as_bytes().to_vec()))
     }
 
     #[test]

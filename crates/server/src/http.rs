@@ -9,8 +9,6 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
-use flate2::{Compression, write::GzEncoder};
-
 /// The longest request, in bytes. Browsers send the cookies of all other servers on `localhost`.
 const MAX_REQUEST_BYTES: usize = 64 * 1024;
 const MAX_HEADERS: usize = 100;
@@ -34,12 +32,14 @@ pub struct Response {
     pub status: u16,
     /// The headers, including `Content-Length`.
     pub headers: BTreeMap<&'static str, String>,
-    pub body: Vec<u8>,
+    /// Shared, so that slow clients do not each hold a copy of a large file.
+    pub body: Arc<[u8]>,
 }
 
 impl Response {
     /// A response with the headers that every response has.
-    pub fn new(status: u16, media_type: &str, body: Vec<u8>) -> Response {
+    pub fn new(status: u16, media_type: &str, body: impl Into<Arc<[u8]>>) -> Response {
+        let body: Arc<[u8]> = body.into();
         let length = body.len().to_string();
         Response { status, headers: BTreeMap::new(), body }
             .with_header("Connection", "close")
@@ -56,19 +56,6 @@ impl Response {
     pub fn with_header(mut self, header: &'static str, value: &str) -> Response {
         self.headers.insert(header, value.to_owned());
         self
-    }
-
-    /// Compresses the content if the client accepts that.
-    #[must_use]
-    pub fn compressed_for(mut self, request: &Request) -> Response {
-        if request.accepts_gzip {
-            let mut encoder = GzEncoder::new(Vec::new(), Compression::new(3));
-            let written = encoder.write_all(&self.body).and_then(|()| encoder.finish());
-            self.body = written.expect("writing to memory cannot fail");
-            self.headers.insert("Content-Length", self.body.len().to_string());
-            self.headers.insert("Content-Encoding", "gzip".to_owned());
-        }
-        self.with_header("Vary", "Accept-Encoding")
     }
 }
 
@@ -177,7 +164,7 @@ fn dispatch(parsed: &httparse::Request, handler: &impl Fn(&Request) -> Response)
     let request = Request { target: parsed.path.unwrap_or_default().to_owned(), accepts_gzip };
     match parsed.method {
         Some("GET") => handler(&request),
-        Some("HEAD") => Response { body: Vec::new(), ..handler(&request) },
+        Some("HEAD") => Response { body: Arc::default(), ..handler(&request) },
         _ => Response::text(405, "only GET and HEAD").with_header("Allow", "GET, HEAD"),
     }
 }
@@ -188,8 +175,10 @@ mod tests {
 
     fn echo() -> Server {
         let listener = listen("127.0.0.1", [0]).expect("a port is free");
-        let handler =
-            |request: &Request| Response::text(200, &request.target).compressed_for(request);
+        let compressor = crate::Compressor::default();
+        let handler = move |request: &Request| {
+            compressor.compress(request, Response::text(200, &request.target))
+        };
         Server::start(listener, handler).expect("it starts")
     }
 

@@ -1,6 +1,7 @@
 //! The site for a server: each file is generated on its first request, and then cached.
 
-use std::sync::{Mutex, MutexGuard, OnceLock};
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use anyhow::Result;
 use figure::Story;
@@ -10,17 +11,23 @@ use crate::assets::Assets;
 use crate::pages::Pages;
 use crate::{Bundle, Files, manifest, manual};
 
+/// Files by their paths, with contents that all requests share.
+type SharedFiles = BTreeMap<String, Arc<[u8]>>;
+
+/// A file that one request generates while the others wait. `None` if the site does not have it.
+type FileSlot = Arc<OnceLock<Option<Arc<[u8]>>>>;
+
 /// Serves the same files as [`build`](crate::build) with all incidents and no public address.
 pub struct OnDemand {
     bundle: Bundle,
     assets: Assets,
     incidents: Vec<Scenario>,
-    /// The single files generated so far.
-    cache: Mutex<Files>,
+    /// The single files that are generated, or being generated.
+    cache: Mutex<BTreeMap<String, FileSlot>>,
     /// The pages of the manual share their figures, so they are made together.
-    manual: OnceLock<Files>,
+    manual: OnceLock<SharedFiles>,
     /// The complete site. The manifest and the service worker need the hashes of all pages.
-    whole_site: OnceLock<Files>,
+    whole_site: OnceLock<SharedFiles>,
 }
 
 impl OnDemand {
@@ -43,28 +50,30 @@ impl OnDemand {
     }
 
     /// The content of a path, if the site has it. Several threads may call this at once.
-    pub fn file(&self, path: &str) -> Option<Vec<u8>> {
+    pub fn file(&self, path: &str) -> Option<Arc<[u8]>> {
         // These two files require building the whole site, which then serves all requests.
         let needs_whole_site = [manifest::FILE, manifest::WORKER].contains(&path);
         if needs_whole_site || self.whole_site.get().is_some() {
             let build = || {
                 crate::build(&self.bundle, &crate::stories(), None).expect("the bundle was checked")
             };
-            return self.whole_site.get_or_init(build).get(path).cloned();
+            return self.whole_site.get_or_init(|| share(build())).get(path).cloned();
         }
 
         if path.contains(manual::FOLDER) {
             let pages =
                 || manual::pages(&self.bundle, &self.assets, None).expect("the bundle was checked");
-            return self.manual.get_or_init(pages).get(path).cloned();
+            return self.manual.get_or_init(|| share(pages())).get(path).cloned();
         }
 
-        if let Some(content) = self.cache().get(path) {
-            return Some(content.clone());
+        let slot = Arc::clone(self.cache().entry(path.to_owned()).or_default());
+        let generate = || self.generate_page(path).or_else(|| self.asset(path)).map(Arc::from);
+        let content = slot.get_or_init(generate).clone();
+        // Requests for ever new paths must not fill the cache.
+        if content.is_none() {
+            self.cache().remove(path);
         }
-        let content = self.generate_page(path).or_else(|| self.asset(path))?;
-        self.cache().insert(path.to_owned(), content.clone());
-        Some(content)
+        content
     }
 
     /// Generates the page or picture at `path`. Plays only the incidents whose ID is in the path.
@@ -85,7 +94,11 @@ impl OnDemand {
         Some(asset.content.clone())
     }
 
-    fn cache(&self) -> MutexGuard<'_, Files> {
+    fn cache(&self) -> MutexGuard<'_, BTreeMap<String, FileSlot>> {
         self.cache.lock().expect("nothing panics with the lock")
     }
+}
+
+fn share(files: Files) -> SharedFiles {
+    files.into_iter().map(|(path, content)| (path, content.into())).collect()
 }

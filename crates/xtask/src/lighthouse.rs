@@ -38,7 +38,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
         chromium: browsers::chromium_program().context("no Chromium on the PATH")?,
         // Web hosts compress, and the scores depend on it.
         server: page::serve_with(&workspace.dist(), 0, |request, response| {
-            response.compressed_for(request)
+            server::Compressor::default().compress(request, response)
         })?,
     };
 

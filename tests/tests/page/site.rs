@@ -121,6 +121,18 @@ mod slow {
     }
 
     #[test]
+    fn simultaneous_requests_share_one_rendering() -> anyhow::Result<()> {
+        let served = site::OnDemand::new(bundle())?;
+        let request = || served.file("incidents/pd-5044.html").expect("the site has it");
+        let pages = std::thread::scope(|scope| {
+            let requests = [(); 4].map(|()| scope.spawn(request));
+            requests.map(|request| request.join().expect("it does not panic"))
+        });
+        assert!(pages.iter().all(|page| std::sync::Arc::ptr_eq(page, &pages[0])));
+        Ok(())
+    }
+
+    #[test]
     fn every_link_of_the_site_leads_somewhere() {
         assert_links_lead_somewhere(&SITE);
     }
