@@ -27,6 +27,11 @@ use sim_checks::bench_workload::ten_minutes;
 const RUNS: usize = 7;
 
 fn main() {
+    // The argument `stopped-store` selects that benchmark alone.
+    if std::env::args().any(|argument| argument == "stopped-store") {
+        return bench_stopped_store();
+    }
+
     let messages = ten_minutes().delivered_messages();
     let mut simulated = Vec::new();
     let mut bare = Vec::new();
@@ -39,6 +44,7 @@ fn main() {
     println!("incident\t{ratio:.2} x bare raft-rs ({messages} messages)");
     println!("native-ms\t{}", simulated.as_millis());
     bench_large_cluster();
+    bench_stopped_store();
     bench_exploring();
 }
 
@@ -170,7 +176,7 @@ fn bench_large_cluster() {
 
 /// How long two minutes of simulated load take with so many regions.
 fn two_minutes(regions: u64) -> (Duration, Cluster) {
-    let setup = large_setup(100, regions);
+    let setup = large_setup(100, regions, 5);
     let mut cluster =
         Cluster::new(&setup, Release::V8_5_8.behaviors(), 1).expect("the ranges do not overlap");
     cluster.advance(Millis(MINUTE));
@@ -182,8 +188,28 @@ fn two_minutes(regions: u64) -> (Duration, Cluster) {
     (taken, cluster)
 }
 
-/// A cluster whose regions have five voters each, spread evenly over the stores.
-fn large_setup(stores: u64, regions: u64) -> Setup {
+/// Measures how the cost of a store's failure grows from 2,000 to 20,000 regions. It needs a
+/// release build: a debug build checks the invariants of the whole cluster after every message.
+fn bench_stopped_store() {
+    let [small_s, large_s] =
+        [2_000, 20_000].map(|regions| two_minutes_without_a_store(regions).as_secs_f64());
+    println!("stopped-store\t{:.1} x ({large_s:.2} s against {small_s:.2} s)", large_s / small_s);
+}
+
+/// How long two minutes take after one of six stores has stopped, with three voters in a region.
+fn two_minutes_without_a_store(regions: u64) -> Duration {
+    let setup = large_setup(6, regions, 3);
+    let mut cluster =
+        Cluster::new(&setup, Release::V8_5_8.behaviors(), 1).expect("the ranges do not overlap");
+    cluster.advance(Millis(10 * SECOND));
+    cluster.apply(&Command::StopStores(vec![StoreId(1)])).expect("the store runs");
+    time(|| {
+        cluster.advance(cluster.now().after(2 * MINUTE));
+    })
+}
+
+/// A cluster whose regions have so many voters each, spread evenly over the stores.
+fn large_setup(stores: u64, regions: u64, voters: u64) -> Setup {
     let store = |id| StoreSetup {
         meta: StoreMeta {
             id: StoreId(id),
@@ -216,7 +242,7 @@ fn large_setup(stores: u64, regions: u64) -> Setup {
             _ => Key::record(TableId(table), row + 1),
         };
         let epoch = RegionEpoch { version: 5, conf_ver: 5 };
-        let peers: Vec<Peer> = (1..=5).map(peer).collect();
+        let peers: Vec<Peer> = (1..=voters).map(peer).collect();
         RegionSetup {
             leader: Some(peers[0].store),
             region: Region { id: RegionId(id), start, end, epoch, peers },
@@ -230,7 +256,7 @@ fn large_setup(stores: u64, regions: u64) -> Setup {
         stores: (1..=stores).map(store).collect(),
         regions: (0..regions).map(region).collect(),
         tables: vec![table(1, "bench.hot"), table(2, "bench.cold")],
-        max_replicas: 5,
+        max_replicas: voters,
         ..Setup::default()
     }
 }

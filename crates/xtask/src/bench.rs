@@ -29,7 +29,7 @@ struct Budget {
     limit: &'static str,
 }
 
-const BUDGETS: [Budget; 25] = [
+const BUDGETS: [Budget; 26] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1300 KB" },
     Budget { row: "idle", description: "main thread while the front page only runs", limit: "8%" },
@@ -79,6 +79,11 @@ const BUDGETS: [Budget; 25] = [
         row: "growth",
         description: "10 x the regions, the same written to",
         limit: "well below 10 x",
+    },
+    Budget {
+        row: "stopped-store",
+        description: "a stopped store, 20,000 : 2,000 Regions",
+        limit: "about 10 x",
     },
     Budget { row: "plan", description: "diagnosis and plan of a million Regions", limit: "10 s" },
     Budget { row: "plan-memory", description: "memory: the same", limit: "1024 MB" },

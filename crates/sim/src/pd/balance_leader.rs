@@ -5,12 +5,11 @@
 
 use std::cmp::Reverse;
 
+use super::Pd;
 use super::operator::OperatorKind;
 use super::scheduling::OperatorPlan;
 use super::steps::OpStep;
-use super::{Pd, region_tree::RegionInfo};
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId};
-use crate::base::region::{Peer, PeerRole};
 use crate::base::sorted::StableSort;
 use crate::base::store::{Engine, StoreState};
 use crate::proto::event::{EventLog, EventSubject, OperatorName};
@@ -142,11 +141,11 @@ impl Pd {
     /// The first region whose leader can move from `from` to `to`, and which has no operator. The
     /// search goes by id, starts after the region that was moved last, and wraps around.
     fn movable_region(&self, from: StoreId, to: StoreId) -> Option<RegionId> {
-        let leaders = self.regions.leaders_on(from);
+        let leaders = self.regions.transferable(from, to);
         let after = leaders.range(RegionId(self.balance_leader.last_region.0 + 1)..);
         let before = leaders.range(..=self.balance_leader.last_region);
         after.chain(before).copied().find(|id| {
-            let is_movable = |info| can_lead(info, to) && self.may_replace(info, from, to);
+            let is_movable = |info| self.may_replace(info, from, to);
             self.operators.get(*id).is_none() && self.regions.get(*id).is_some_and(is_movable)
         })
     }
@@ -155,11 +154,4 @@ impl Pd {
 /// A scheduler's next pause: minimal after it made an operator, else 1.3 times the last one.
 pub(super) fn next_interval(last: u64, moved: bool) -> u64 {
     if moved { MIN_INTERVAL_MS } else { (last * 13 / 10 + 1).min(MAX_INTERVAL_MS) }
-}
-
-/// Whether the region has a healthy voter on `store`, and is not in a joint state.
-fn can_lead(info: &RegionInfo, store: StoreId) -> bool {
-    let is_healthy = |peer: Peer| !info.is_down(peer.id) && !info.is_pending(peer.id);
-    let voter = info.region.peer_on(store).filter(|peer| peer.role == PeerRole::Voter);
-    !info.region.in_joint_state() && voter.is_some_and(is_healthy)
 }

@@ -6,7 +6,7 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use crate::base::ids::{Millis, PeerId, RegionId, StoreId};
-use crate::base::region::{Key, Peer, Region, RegionEpoch};
+use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use crate::proto::message::{RegionHeartbeat, RegionReplication};
 
 /// A region as its last accepted heartbeat described it.
@@ -92,6 +92,16 @@ impl RegionInfo {
     pub fn is_leader(&self, peer: PeerId) -> bool {
         self.leader.is_some_and(|leader| leader.id == peer)
     }
+
+    /// The possible transfers of its leader, as pairs of the leader's store and the store of a
+    /// healthy voter. A region in a joint state has none.
+    fn leader_transfers(&self) -> impl Iterator<Item = (StoreId, StoreId)> {
+        let leader = if self.region.in_joint_state() { None } else { self.leader };
+        let healthy_voters = self.region.peers.iter().filter(|peer| {
+            peer.role == PeerRole::Voter && !self.is_down(peer.id) && !self.is_pending(peer.id)
+        });
+        healthy_voters.filter_map(move |voter| Some((leader?.store, voter.store)))
+    }
 }
 
 /// Whether unsafe recovery has created this region. Such a region has version 1 and conf_ver 1. So
@@ -138,6 +148,8 @@ pub(super) struct RegionTree {
     by_start: SortedMap<Key, RegionId>,
     totals: SortedMap<StoreId, StoreTotals>,
     leaders_on: SortedMap<StoreId, SortedSet<RegionId>>,
+    /// The regions by each of their [`RegionInfo::leader_transfers`].
+    by_transfer: SortedMap<(StoreId, StoreId), SortedSet<RegionId>>,
 }
 
 impl RegionTree {
@@ -178,6 +190,12 @@ impl RegionTree {
     pub(super) fn leaders_on(&self, store: StoreId) -> &SortedSet<RegionId> {
         const NONE: &SortedSet<RegionId> = &SortedSet::new();
         self.leaders_on.get(&store).unwrap_or(NONE)
+    }
+
+    /// The regions that `from` leads, with a healthy voter on `to` and without a joint state.
+    pub(super) fn transferable(&self, from: StoreId, to: StoreId) -> &SortedSet<RegionId> {
+        const NONE: &SortedSet<RegionId> = &SortedSet::new();
+        self.by_transfer.get(&(from, to)).unwrap_or(NONE)
     }
 
     /// The regions that overlap `start`..`end`, in key order. An empty `end` is unbounded.
@@ -223,7 +241,7 @@ impl RegionTree {
             self.forget(*id);
         }
         change.evicted = overlapped;
-        self.update_leader_index(&info);
+        self.update_leader_indexes(&info);
 
         // The index by range and the stores' totals change only with the metadata or the size.
         let is_resized = |old: &RegionInfo| old.approximate_size_mib != info.approximate_size_mib;
@@ -284,9 +302,7 @@ impl RegionTree {
 
     /// Forgets one region. PD: `RemoveRegionIfExist`.
     pub(super) fn forget(&mut self, id: RegionId) {
-        if let Some(leader) = self.by_id.get(&id).and_then(|info| info.leader) {
-            self.leaders_on.entry(leader.store).or_default().remove(&id);
-        }
+        self.remove_from_leader_indexes(id);
         self.remove(id);
     }
 
@@ -309,14 +325,33 @@ impl RegionTree {
             .collect()
     }
 
-    /// Updates the index of leaders by store.
-    fn update_leader_index(&mut self, info: &RegionInfo) {
+    /// Updates the indexes by the leader's store and by its transfers, for a new report.
+    fn update_leader_indexes(&mut self, info: &RegionInfo) {
         let id = info.id();
-        if let Some(old) = self.by_id.get(&id).and_then(|cached| cached.leader) {
-            self.leaders_on.entry(old.store).or_default().remove(&id);
+        // Most heartbeats change neither.
+        let is_unchanged = self.by_id.get(&id).is_some_and(|cached| {
+            cached.leader == info.leader && cached.leader_transfers().eq(info.leader_transfers())
+        });
+        if is_unchanged {
+            return;
         }
-        if let Some(new) = info.leader {
-            self.leaders_on.entry(new.store).or_default().insert(id);
+
+        self.remove_from_leader_indexes(id);
+        if let Some(leader) = info.leader {
+            self.leaders_on.entry(leader.store).or_default().insert(id);
+        }
+        for transfer in info.leader_transfers() {
+            self.by_transfer.entry(transfer).or_default().insert(id);
+        }
+    }
+
+    fn remove_from_leader_indexes(&mut self, id: RegionId) {
+        let Some(cached) = self.by_id.get(&id) else { return };
+        if let Some(leader) = cached.leader {
+            self.leaders_on.entry(leader.store).or_default().remove(&id);
+        }
+        for transfer in cached.leader_transfers() {
+            self.by_transfer.entry(transfer).or_default().remove(&id);
         }
     }
 
@@ -332,7 +367,7 @@ impl RegionTree {
         self.by_id.insert(info.id(), info);
     }
 
-    /// Undoes `insert`. The index of leaders is left to the caller.
+    /// Undoes `insert`. The indexes of leaders are left to the caller.
     fn remove(&mut self, id: RegionId) {
         let Some(info) = self.by_id.remove(&id) else {
             return;
@@ -385,6 +420,29 @@ mod tests {
 
     fn reported(region: Region, term: u64) -> RegionInfo {
         RegionInfo::reported(heartbeat(&region, term), Millis::ZERO)
+    }
+
+    #[test]
+    fn the_index_of_transfers_follows_leaders_and_health() {
+        let mut tree = RegionTree::default();
+        let mut info = reported(region(1, "a", "b", &[(11, 1), (12, 2), (13, 3), (14, 501)]), 1);
+        let targets = |tree: &RegionTree, from: u64| -> Vec<u64> {
+            let is_target = |to: &u64| !tree.transferable(StoreId(from), StoreId(*to)).is_empty();
+            [1, 2, 3, 501].into_iter().filter(|to| *to != from).filter(is_target).collect()
+        };
+        tree.put(info.clone());
+        assert_eq!(targets(&tree, 1), [2, 3]);
+
+        info.pending_peers.push(info.region.peers[2]);
+        tree.put(info.clone());
+        assert_eq!(targets(&tree, 1), [2]);
+
+        info.leader = Some(info.region.peers[1]);
+        tree.put(info);
+        assert_eq!((targets(&tree, 1), targets(&tree, 2)), (vec![], vec![1]));
+
+        tree.forget(RegionId(1));
+        assert!(targets(&tree, 2).is_empty());
     }
 
     #[test]

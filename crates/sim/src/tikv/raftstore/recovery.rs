@@ -27,7 +27,7 @@ use crate::runtime::event_queue::Scheduled;
 pub(super) struct PlanExecution {
     step: u64,
     phase: PlanPhase,
-    /// Regions whose peers are not done with the phase.
+    /// Regions whose peers may not be done with the phase.
     pending: SortedSet<RegionId>,
     /// When the plan came, or when waiting for apply began.
     since: Millis,
@@ -169,17 +169,18 @@ impl Store {
     /// TiKV: `unsafe_recovery.rs:start_unsafe_recovery_report`.
     pub(super) fn advance_plan(&mut self, ctx: &mut Context) {
         while let Some(execution) = &mut self.plan {
-            // Stop waiting for the peers that have finished the phase, or were destroyed.
+            // Stop waiting for the peers that have finished the phase, or were destroyed. No peer
+            // becomes busy again within a phase, so the search can end at the first busy one.
             let phase = execution.phase;
-            let peers = &self.peers;
-            execution.pending.retain(|region| {
-                peers.get(region).is_some_and(|peer| match phase {
+            while let Some(&region) = execution.pending.last() {
+                let is_busy = self.peers.get(&region).is_some_and(|peer| match phase {
                     PlanPhase::EnterForceLeader => peer.is_entering_force_leader(),
                     PlanPhase::Execute | PlanPhase::WaitApply { .. } => peer.is_busy_with_plan(),
-                })
-            });
-            if !execution.pending.is_empty() {
-                return;
+                });
+                if is_busy {
+                    return;
+                }
+                execution.pending.remove(&region);
             }
             // A plan that has timed out ends without a report.
             if execution.aborted {
