@@ -2,6 +2,7 @@
 // Security Policy allows no inline script.
 import init, * as page from "./regionscope.js";
 import * as crashGuard from "./crash.js";
+import { download } from "./download.js";
 import { startExploring, stopExploring } from "./explore-runner.js";
 import { filterJson } from "./jq-runner.js";
 import { keepOffline } from "./offline.js";
@@ -38,8 +39,8 @@ let library;
  * @returns {Promise<string>}
  */
 const fetchLibrary = () =>
-  (library ??= fetch(new URL("./library.txt", import.meta.url))
-    .then((response) => (response.ok ? response.text() : Promise.reject(new Error(`${response.url}: ${response.status}`))))
+  (library ??= download(new URL("./library.txt", import.meta.url))
+    .then((content) => content.text())
     .catch((error) => {
       library = undefined;
       throw error;
@@ -77,7 +78,11 @@ if (dataset.mode === "playground" && !document.hidden) {
 }
 
 // loading.js reports any error up to the event, and crash.js those after it.
-const loading = init({ module_or_path: new URL("./regionscope_bg.wasm", import.meta.url) });
+const wasm = new URL("./regionscope_bg.wasm", import.meta.url);
+// The module is compiled while it arrives. Only if that fails is the download checked and repeated.
+const loading = init({ module_or_path: wasm }).catch(async () =>
+  init({ module_or_path: await (await download(wasm)).arrayBuffer() }),
+);
 await Promise.all(isFirstVisit() ? [loading] : [loading, fetchLibrary()]);
 // Another tab may have stored a run meanwhile.
 if (!isFirstVisit()) await loadLibrary();
@@ -89,9 +94,8 @@ window.regionscope = page;
 // Then the page can be loaded without a network. Where a browser keeps nothing, it cannot. To
 // fetch and keep everything is work; the first seconds belong to whoever opens the page.
 if (dataset.mode !== "embed") {
-  const playground = `${document.documentElement.lang === "en" ? "" : "zh/"}playground.html`;
-  const pages = ["lab", "index.html", playground, location.href];
+  const pages = ["lab", "index.html", "playground.html", location.href];
   for (const card of document.querySelectorAll("link[rel=prefetch]")) pages.push(card.href);
-  if (dataset.mode === "course") pages.push("course", "zh/course");
+  if (dataset.mode === "course") pages.push("course");
   setTimeout(() => keepOffline(pages).catch(() => {}), 2000);
 }

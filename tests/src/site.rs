@@ -22,6 +22,8 @@ pub enum Failure {
     Cut,
     /// The host answers with this status.
     Status(u16),
+    /// The host answers with a sign-in page and the status 200, which browsers may cache.
+    SignIn,
     /// The host accepts the connection and does not answer.
     Stall,
 }
@@ -96,6 +98,9 @@ fn answer(request: &Request, state: &Mutex<State>) -> Response {
     match failure.map(|(_, failure)| failure) {
         Some(Failure::Cut) => response.body = response.body[..response.body.len() / 2].into(),
         Some(Failure::Status(status)) => return Response::text(status, "the host has failed"),
+        Some(Failure::SignIn) => {
+            response = Response::new(200, "text/html", b"<html>Sign in</html>".to_vec());
+        }
         Some(Failure::Stall) => thread::sleep(STALL),
         None => {}
     }

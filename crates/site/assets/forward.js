@@ -61,6 +61,10 @@
   new MutationObserver(([{ oldValue }]) => {
     const { lang } = document.documentElement;
     if (lang === oldValue) return;
+    // The icons' relative addresses would lead into the other language's folder.
+    for (const icon of document.querySelectorAll("link[rel*=icon]")) {
+      if (icon instanceof HTMLLinkElement) icon.setAttribute("href", icon.href);
+    }
     const path = `${lang === "en" ? "" : "zh/"}${page}${location.search}${location.hash}`;
     history.replaceState(history.state, "", new URL(path, root));
   }).observe(document.documentElement, { attributeFilter: ["lang"], attributeOldValue: true });

@@ -1,17 +1,11 @@
 // Packs the app and a lesson into one HTML file that fetches nothing. `unpack-lab.js` opens it.
+import { download } from "./download.js";
 
 const root = new URL("..", import.meta.url);
 const REFERENCE = /"(?:\.|\.\.\/assets)\/([\w-]+\.[0-9a-f]{12}\.\w+)"/g;
 const POLICY =
   "default-src 'none'; script-src data: 'wasm-unsafe-eval'; style-src data:; img-src data: blob:; " +
   "connect-src data:; worker-src data:; base-uri 'none'; form-action 'none'";
-
-/** @type {(address: URL) => Promise<Blob>} */
-const download = async (address) => {
-  const response = await fetch(address);
-  if (!response.ok) throw new Error(`${address}: ${response.status}`);
-  return response.blob();
-};
 
 /** @type {(content: Blob) => Promise<string>} */
 const base64 = (content) =>
@@ -48,6 +42,7 @@ const packReferences = async (text, files) => {
  */
 const packLesson = async (run, title) => {
   const lab = await (await download(new URL("lab/index.html", root))).text();
+  if (!lab.includes('data-mode="lab"')) throw new Error("lab/index.html: wrong content");
   // The slots hold the poster and the dialogs, which need the site.
   const app = lab.replace(/<!--(\w+)-->.*?<!--\/\1-->/gs, "").replace('data-mode="lab"', 'data-mode="course"');
   /** @type {Map<string, string>} */

@@ -16,8 +16,19 @@ const activated = (worker) =>
   });
 
 /**
- * Keeps pages with all files that they load. Rejects if a download fails, or if the browser offers
- * no service worker.
+ * The addresses of a page in both languages. The worker ignores one that the site does not have.
+ * @param {string} page
+ * @param {URL} root
+ * @returns {string[]}
+ */
+const inBothLanguages = (page, root) => {
+  const path = new URL(page, root).pathname.slice(root.pathname.length).replace(/^zh\//, "");
+  return [path, `zh/${path}`];
+};
+
+/**
+ * Keeps pages in both languages, with all files that they load. Rejects if a download fails, or if
+ * the browser offers no service worker.
  * @param {string[]} [pages] Addresses, relative to the site's root. All pages if left out.
  * @returns {Promise<void>}
  */
@@ -36,7 +47,7 @@ export const keepOffline = async (pages) => {
   if (earlier?.scope === lab) await earlier.unregister();
 
   const { port1, port2 } = new MessageChannel();
-  worker.postMessage({ pages }, [port2]);
+  worker.postMessage({ pages: pages?.flatMap((page) => inBothLanguages(page, root)) }, [port2]);
   return new Promise((resolve, reject) => {
     port1.onmessage = ({ data }) => (data.error ? reject(new Error(data.error)) : resolve());
   });

@@ -1,4 +1,5 @@
 // The page "Check your cluster": takes files, and shows what the worker makes of them.
+import { download } from "./download.js";
 import { keepOffline } from "./offline.js";
 
 const page = document.querySelector(".plan");
@@ -64,11 +65,7 @@ const openRun = (text, address) => {
  * @returns {Promise<void>}
  */
 const showExample = async (files) => {
-  const fetched = Object.entries(files).map(async ([name, address]) => {
-    const response = await fetch(address);
-    if (!response.ok) throw new Error(response.statusText);
-    return new File([await response.blob()], name);
-  });
+  const fetched = Object.entries(files).map(async ([name, address]) => new File([await download(address)], name));
   await Promise.all(fetched).then((all) => add(all, true), () => answer.error(page.dataset.notLoaded));
 };
 const answer = {

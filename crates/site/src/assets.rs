@@ -28,6 +28,7 @@ pub(crate) const FIGURE_JS: &str = concat!(
 
 /// The style sheets and scripts of the static pages.
 const STATIC_ASSETS: &[(&str, &str)] = &[
+    ("download.js", include_str!("../assets/download.js")),
     ("embed-dialog.js", include_str!("../assets/embed-dialog.js")),
     ("figure.css", FIGURE_CSS),
     ("figure.js", FIGURE_JS),

@@ -180,6 +180,7 @@ runs-remove = Remove unreadable runs
 runs-damaged = the text is incomplete or damaged
 runs-crashing = the page stopped working three times in a row
 download-failed = A download failed. Check your network connection. If the site was updated since you opened this tab, reload the page
+download-waiting = Waiting for a download. The page continues as soon as it has arrived
 try-again = Try again
 jq-shortened = … The lab shows at most { $lines } lines or { $characters } characters of a filter’s output.
 runs-of-other-scenarios = Runs of other scenarios

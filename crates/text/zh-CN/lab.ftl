@@ -177,6 +177,7 @@ runs-remove = 删除无法读取的运行
 runs-damaged = 文本不完整或已损坏
 runs-crashing = 页面连续三次停止工作
 download-failed = 下载失败，请检查网络连接。如果网站在此标签页打开后有过更新，请重新加载页面
+download-waiting = 正在等待下载，完成后页面会自动继续
 try-again = 重试
 jq-shortened = ……过滤器的输出最多显示 { $lines } 行或 { $characters } 个字符。
 runs-of-other-scenarios = 其他场景的运行

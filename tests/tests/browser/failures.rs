@@ -16,6 +16,8 @@ fn a_failed_download_offers_to_try_again() -> Result<()> {
     let failures = [
         ("/regionscope_bg", Failure::Cut),
         ("/library", Failure::Status(503)),
+        ("/regionscope_bg", Failure::SignIn),
+        ("/library", Failure::SignIn),
         ("/crash", Failure::Cut),
         ("/style", Failure::Status(503)),
     ];
@@ -35,9 +37,37 @@ fn a_failed_download_offers_to_try_again() -> Result<()> {
 
 #[test]
 fn the_tour_runs_without_the_library_and_chinese_waits_for_it() -> Result<()> {
+    switch_to_chinese_after(Failure::Status(503))
+}
+
+#[test]
+fn a_sign_in_page_is_not_taken_for_the_library() -> Result<()> {
+    switch_to_chinese_after(Failure::SignIn)
+}
+
+#[test]
+fn a_slow_library_shows_that_the_page_waits() -> Result<()> {
     let browser = Browser::blank()?;
     let site = Site::start(&browser)?;
-    site.fail("/library", Failure::Status(503));
+    site.fail("/library", Failure::Stall);
+    browser.go(&site.address())?;
+    browser.find("[data-testid=live] svg.picture")?;
+    // The page does not come to rest during the download, so one script clicks and waits.
+    let click_and_read = "document.querySelector('[data-testid=open-share]').click();
+        return new Promise(function look(resolve) {
+            const text = document.querySelector('[data-testid=waiting]')?.innerText;
+            if (text) resolve(text); else setTimeout(look, 50, resolve);
+        });";
+    let text = browser.without_waiting(|| browser.execute(click_and_read, &[]))?;
+    ensure!(text == view::Lang::En.text("download-waiting"), "{text}");
+    Ok(())
+}
+
+/// Selects Chinese while the library's download fails, and tries again once the host is well.
+fn switch_to_chinese_after(failure: Failure) -> Result<()> {
+    let browser = Browser::blank()?;
+    let site = Site::start(&browser)?;
+    site.fail("/library", failure);
     browser.go(&site.address())?;
     browser.find("[data-testid=live] svg.picture")?;
     tests::playground::skip_to_contrast(&browser)?;

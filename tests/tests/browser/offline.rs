@@ -192,6 +192,26 @@ fn tour_has_its_ending_without_a_network() -> Result<()> {
 }
 
 #[test]
+fn the_front_page_keeps_its_icons_and_opens_offline_after_a_switch_to_chinese() -> Result<()> {
+    with_host(|browser, site, root| {
+        browser.go(root)?;
+        wait_until_kept(browser, &format!("{root}zh/index.html"), 1)?;
+        browser.test_id("other-language")?.click()?;
+        browser.find("html[lang^=zh]")?;
+        let have_icons = "return Promise.all([...document.querySelectorAll('link[rel*=icon]')]
+            .map(icon => fetch(icon.href))).then(all => all.length > 0 && all.every(r => r.ok))";
+        ensure!(browser.execute(have_icons, &[])? == true, "an icon is missing");
+
+        disconnect(browser, site)?;
+        for address in [format!("{root}zh/index.html"), root.to_owned()] {
+            browser.go(&address)?;
+            browser.find("html[lang^=zh] [data-testid=live] svg.picture")?;
+        }
+        Ok(())
+    })
+}
+
+#[test]
 fn one_page_of_the_manual_keeps_the_others_of_its_language() -> Result<()> {
     with_host(|browser, site, root| {
         browser.go(&format!("{root}zh/docs/"))?;

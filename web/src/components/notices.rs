@@ -49,12 +49,20 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
     let status = notice_content(model).map(|(text, button)| {
         banner("notice", "status", text, vec![button, ("close-notice", "close", Msg::CloseNotice)])
     });
+    let waiting = (model.notice == Some(Notice::LibraryLoading)).then(|| {
+        html! {
+            <p class="notice waiting" role="status" data-testid="waiting">
+                { lang.text("download-waiting") }
+            </p>
+        }
+    });
 
     html! {
         <div class="notices">
             { for unsaved }
             { for unreadable }
             { for status }
+            { for waiting }
             { share_notice(model, send) }
         </div>
     }
@@ -76,6 +84,8 @@ fn notice_content(model: &Model) -> Option<(String, NoticeButton)> {
         Notice::Limit(limit) => (limit.text(lang), restart),
         // This notice appears beside the clock instead, so that the page does not shift.
         Notice::PausedWhileQuiet => return None,
+        // This notice has a banner without buttons.
+        Notice::LibraryLoading => return None,
         Notice::ExerciseNeedsRelease(release) => {
             // The exercise is judged in the first cluster.
             let resume = ("resume-exercise", "exercise-resume", Msg::SetRelease(0, release));

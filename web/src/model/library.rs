@@ -88,9 +88,13 @@ impl Model {
     /// Handles the library's download. Once it has arrived, sends the messages that waited for it.
     pub(super) fn handle_library(&mut self, msg: LibraryMsg) -> Update {
         let mut effects = Vec::new();
-        self.notice.take_if(|notice| *notice == Notice::LibraryMissing);
+        self.notice
+            .take_if(|notice| matches!(notice, Notice::LibraryLoading | Notice::LibraryMissing));
         match msg {
-            LibraryMsg::Fetch => effects.push(Effect::FetchLibrary),
+            LibraryMsg::Fetch => {
+                self.notice = Some(Notice::LibraryLoading);
+                effects.push(Effect::FetchLibrary);
+            }
             LibraryMsg::Arrived => {
                 self.incidents =
                     library::incident_titles().chain(library::cluster_titles()).collect();

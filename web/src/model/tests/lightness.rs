@@ -55,6 +55,7 @@ fn each_way_into_the_lab_waits_for_the_library_and_survives_a_failed_download() 
         for _ in 0..2 {
             assert_eq!(model.update(way.clone()).effects, [Effect::FetchLibrary], "{way:?}");
         }
+        assert_eq!(model.notice, Some(Notice::LibraryLoading));
         send(&mut model, Msg::Library(LibraryMsg::Failed));
         assert_eq!(
             (model.mode, &model.notice),
