@@ -959,4 +959,5 @@ invalid-json = invalid JSON: { $error }
 tiup-unused = TiUP has not changed this cluster yet.
 tiup-running = TiUP goes on in the background. `wait until tiup finished` waits for it, and `tiup cluster audit` shows its output.
 tiup-skipped = The simulation leaves out the stores that are stopped or cannot start again: { $stores }. In a real cluster, start them or scale them in first, or the upgrade can fail.
+tiup-left-stopped = TiUP reports only its first error. None of stores { $stores } has started: start each by itself to see its error.
 tiup-nothing-to-prune = No node was destroyed. `prune` removes only nodes that TiUP has scaled in and that are Tombstone.

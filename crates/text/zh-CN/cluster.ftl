@@ -941,4 +941,5 @@ invalid-json = JSON 无效：{ $error }
 tiup-unused = TiUP 尚未变更过此集群。
 tiup-running = TiUP 在后台继续运行。可用 `wait until tiup finished` 等待其完成，用 `tiup cluster audit` 查看输出。
 tiup-skipped = 模拟跳过了已停止或无法再次启动的 store：{ $stores }。在真实集群中，请先启动或缩容这些节点，否则升级可能失败。
+tiup-left-stopped = TiUP 只报告第一个错误。store { $stores } 都没有启动：请逐个启动，查看各自的错误。
 tiup-nothing-to-prune = 没有清理任何节点。`prune` 只清理由 TiUP 缩容且处于 Tombstone 状态的节点。

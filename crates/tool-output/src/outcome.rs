@@ -40,7 +40,14 @@ impl Answer {
         Some(match (outcome, request) {
             (ConsoleOutcome::Refused(refusal), _) => refused(refusal.clone()),
             (_, Request::Command(command)) => {
-                answer::command_output(cluster, command, lang).map_or_else(refused, done)
+                let mut reply =
+                    answer::command_output(cluster, command, lang).map_or_else(refused, done);
+                if matches!(command, sim::Command::Tiup(_))
+                    && let Some(note) = answer::tiup::not_started_note(cluster, lang)
+                {
+                    reply.text = format!("{}\n{note}", reply.text);
+                }
+                reply
             }
             (_, Request::Query(query)) => {
                 answer::query(cluster, query, lang).map_or_else(failed, done)

@@ -110,3 +110,10 @@ fn verify_reads_a_file_with_links_as_a_chat() {
     let (status, text) = outcome(&mut regionscope(CAPS, &format!("verify --csv {chat}"), ""));
     assert_eq!((status, text.matches("\"solved\"").count()), (Some(0), 3), "{text}");
 }
+
+#[test]
+fn a_failed_start_names_every_store_that_has_not_started() {
+    let input = "stop store 1,2\nlose disk of 1\nlose disk of 2\ntiup cluster start regionscope";
+    let (_, text) = outcome(&mut regionscope(CAPS, "console", input));
+    assert!(text.contains("None of stores 1,2 has started"), "{text}");
+}

@@ -20,7 +20,7 @@ mod region;
 mod sql;
 mod store;
 mod tikv_ctl;
-mod tiup;
+pub(crate) mod tiup;
 
 use commands::{LineFilter, Query};
 use sim::command::MachineCommand;

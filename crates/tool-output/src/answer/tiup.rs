@@ -22,6 +22,14 @@ pub(super) fn accepted(cluster: &Cluster, lang: Lang) -> Result<String, Refusal>
     Ok(output(cluster, lang))
 }
 
+/// A note if the latest command has failed to start more stores than its error shows. TiUP returns
+/// the first error of the nodes that it starts together, and skips all later components.
+/// TiUP: `pkg/cluster/operation/action.go:StartComponent`.
+pub(crate) fn not_started_note(cluster: &Cluster, lang: Lang) -> Option<String> {
+    let stores = &cluster.tiup().latest_job()?.left_stopped;
+    (stores.len() > 1).then(|| text!(lang, "tiup-left-stopped", stores = List(stores)))
+}
+
 /// `tiup cluster audit`: what the latest command has printed so far.
 pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
     let Some(job) = cluster.tiup().latest_job() else { return lang.text("tiup-unused").to_owned() };
@@ -38,6 +46,7 @@ pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
         }
         (Some(Ok(())), action) => commands::reply(&action.clone().on(NodeSelector::All)).to_owned(),
     });
+    lines.extend(not_started_note(cluster, lang));
     lines.join("\n")
 }
 

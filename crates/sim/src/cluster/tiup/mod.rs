@@ -46,6 +46,8 @@ pub struct TiupJob {
     pub output: Vec<String>,
     /// Stores that an upgrade leaves out, although TiUP itself would fail at them.
     pub skipped: Vec<StoreId>,
+    /// The stores that it should have started, but that are stopped after a failed start.
+    pub left_stopped: Vec<StoreId>,
     /// How it ended; `None` while it runs.
     pub result: Option<Result<(), Refusal>>,
     /// The event of its command.
@@ -137,6 +139,7 @@ impl Cluster {
             action: command.action.clone(),
             output: Vec::new(),
             skipped: plan.skipped,
+            left_stopped: Vec::new(),
             result: None,
             cause,
             steps: plan.steps.into(),
@@ -191,10 +194,26 @@ impl Cluster {
                 Err(error) if job.action.is_forced() && step != TiupStep::RemoveTombstone => {
                     job.output.push(format!("Ignored: {error}"));
                 }
-                Err(error) => return Err(error),
+                Err(error) => {
+                    if matches!(step, TiupStep::Start(_)) {
+                        job.left_stopped = self.not_started([&step].into_iter().chain(&job.steps));
+                    }
+                    return Err(error);
+                }
             }
             job.step_started = self.ctx.now;
         }
         Ok(StepStatus::Done)
+    }
+
+    /// The stores that these steps start, and that have no process.
+    fn not_started<'a>(&self, steps: impl Iterator<Item = &'a TiupStep>) -> Vec<StoreId> {
+        let mut stopped = Vec::new();
+        for step in steps {
+            let TiupStep::Start(ids) = step else { continue };
+            let stores = ids.iter().map(|id| self.current_store(*id));
+            stopped.extend(stores.filter(|store| !store.has_process()).map(Store::id));
+        }
+        stopped
     }
 }
