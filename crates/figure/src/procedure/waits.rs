@@ -96,7 +96,7 @@ mod tests {
             ("running 2", "store 2 runs"),
             ("down 2,3", "PD shows stores 2, 3 as Down"),
             ("leaders on 2 at most 0", "the leader count of store 2 is 0"),
-            ("available a.b", "the TiFlash replicas of a.b are complete"),
+            ("available a.b", "the TiFlash replicas of a.b are available according to TiDB"),
         ] {
             let Ok(Request::Wait(Wait::Until { condition, .. })) =
                 scenario::parse(&format!("wait until {condition}"))
