@@ -2,6 +2,42 @@
 // script, the link below a figure opens the same moment in the lab.
 import { keepOffline } from "./offline.js";
 
+// Sections of earlier versions, each with the section that has its subject now.
+const MOVED_SECTIONS = new Map([
+  ["compatibility#the-front-page", "compatibility.html#promises"],
+  ["compatibility#formats", "compatibility.html#promises"],
+  ["compatibility#earlier-words", "compatibility.html#promises"],
+  ["compatibility#releases-that-were-simulated-as-others", "compatibility.html#promises"],
+  ["compatibility#changing-a-library-scenario", "contributing.html#change-a-library-scenario"],
+  ["compatibility#changing-a-format", "contributing.html#change-a-saved-format"],
+  ["console#help", "console.html#commands"],
+  ["console#keys-in-a-terminal", "command-line.html#console"],
+  ["diagnose#verdicts", "diagnosis-rules.html#verdicts"],
+  ["diagnose#json", "diagnosis-rules.html#json-of-diagnose"],
+  ["embed-a-figure#actions", "embed-a-figure.html#parameters"],
+  ["embed-a-figure#releases", "embed-a-figure.html#parameters"],
+  ["plan-a-recovery#in-the-browser", "diagnose.html#in-the-browser"],
+  ["plan-a-recovery#when-advice-is-withheld", "diagnosis-rules.html#when-a-plan-withholds-advice"],
+  ["plan-a-recovery#exit-statuses", "command-line.html#plan"],
+  ["plan-a-recovery#json-fields", "diagnosis-rules.html#json-of-plan"],
+  ["playground#read-the-verdict", "playground.html#read-the-picture"],
+  ["playground#act-and-wait", "playground.html#act-and-go-back"],
+  ["playground#go-back-in-time", "playground.html#act-and-go-back"],
+  ["playground#share-and-present", "teach-and-present.html#on-a-stage"],
+  ["playground#keys", "playground.html#use-the-lab"],
+  ["saved-runs#own-lessons-and-courses", "teach-and-present.html#make-your-own-course"],
+  ["saved-runs#limits", "limits.html#files-links-and-saved-runs"],
+  ["saved-runs#storage-keys", "saved-runs.html#files"],
+  ["scenario-format#in-the-console", "command-line.html#console"],
+  ["troubleshooting#links-and-saved-runs", "troubleshooting.html#in-the-browser"],
+  ["write-a-lesson#add-it-to-the-built-in-course", "architecture.html#add-a-lesson-or-a-drill"],
+]);
+
+// Some hosts leave out `.html`.
+const pageName = location.pathname.split("/").at(-1)?.replace(/\.html$/, "");
+const movedTo = MOVED_SECTIONS.get(`${pageName}${location.hash}`);
+if (movedTo) location.replace(movedTo);
+
 /**
  * Replaces the link below a figure by a button that swaps the picture for the live cluster and back.
  * @param {HTMLAnchorElement} link

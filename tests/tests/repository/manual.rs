@@ -82,6 +82,19 @@ fn every_link_and_picture_works_on_the_site() {
 }
 
 #[test]
+fn each_moved_section_of_the_manual_leads_to_one_that_exists() {
+    let script = include_str!("../../../crates/site/assets/manual.js");
+    let targets: Vec<_> = script.split('"').filter_map(|text| text.split_once(".html#")).collect();
+    assert!(!targets.is_empty());
+    for (page, anchor) in targets {
+        for folder in ["docs", "zh/docs"] {
+            let html = String::from_utf8_lossy(&SITE[&format!("{folder}/{page}.html")]);
+            assert!(html.contains(&format!("id=\"{anchor}\"")), "{folder}/{page}#{anchor}");
+        }
+    }
+}
+
+#[test]
 fn every_page_is_in_the_table_of_contents() {
     let mut faults = Vec::new();
     for path in SITE.keys().filter(|path| path.contains("docs/")) {
