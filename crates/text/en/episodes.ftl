@@ -132,14 +132,14 @@ episode-election = { $count ->
 episode-election-takes-time = The failure has cost the leader its role. A voter asks for votes only when its timer runs out, after 10 to 20 seconds.
 episode-leader-not-applying = { $store } still leads, but applies nothing from its log, so no write completes.
 episode-recovery-goes-on = { $done }, and the recovery goes on
-episode-pd-silent = { $done }: TiDB can neither read nor write
+episode-pd-silent = { $done }: your app can neither read nor write
 episode-pd-still-silent = { $done }. Without PD, writes still fail
 episode-pd-starting = PD is back, and is electing its leader
 episode-pd-rebuilding = PD lost its records, and is starting afresh
 episode-restarted-to-register = the stores restarted, to register with the rebuilt PD
 episode-restart-costs-leaders = That fills the list that PD had lost. But the restart cost the Regions their leaders, so writes wait for elections.
 episode-pd-electing = { $done }, and PD is electing a leader
-episode-pd-election = Only PD's leader gives TiDB the timestamps that each read and write needs. Until there is one, they fail.
+episode-pd-election = Each read and write needs a timestamp, which only PD's leader gives out. Until there is one, they fail.
 
 ## A store is absent
 
@@ -257,7 +257,7 @@ episode-takes-writes-again = With room on its disk, a store accepts writes again
 ## PD
 
 episode-pd-new-leader = { $leader } leads PD now, and writes go on
-episode-pd-serves = PD has a leader, { $leader }, so TiDB gets its timestamps. { $running } of PD's { $total } members are running.
+episode-pd-serves = PD has a leader, { $leader }, so reads and writes get their timestamps. { $running } of PD's { $total } members are running.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
 episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
 episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
@@ -269,6 +269,7 @@ episode-erased-not-found = From now on, PD answers “not found” if a store as
 
 episode-recovery-pending = unsafe recovery waits for PD to notice the failure
 episode-recovery-needs-silence = PD gives up a store only after it has had no heartbeat from it for 20 seconds.
+episode-recovery-not-needed = No Region has lost its majority, so no leader has to be forced. PD only gives up the failed stores, for good.
 episode-recovery-failed = unsafe recovery has failed
 episode-recover-again = It did not reach its end. Run it again with every failed store, or restore a backup.
 episode-recovered-empty = { $count ->
@@ -297,6 +298,11 @@ episode-tiflash-asked = { $count ->
     [one] you asked for one TiFlash replica of { $tables }
    *[other] you asked for { $count } TiFlash replicas of { $tables }
 }
+episode-tiflash-lowered = { $count ->
+    [0] you asked for no TiFlash replica of { $tables }
+    [one] you asked for only one TiFlash replica of { $tables }
+   *[other] you asked for only { $count } TiFlash replicas of { $tables }
+}
 episode-pd-checks-list = PD compares that with its list of each Region's members, and adds or removes learners.
 episode-tiflash-held = the change for { $tables } is held back
 episode-dead-learner-stays = a dead learner of { $tables } stays listed
@@ -319,17 +325,22 @@ episode-tiflash-building = { $count ->
    *[other] PD is building { $count } TiFlash replicas of { $tables }
 }
 episode-learner-per-region = It adds a learner on TiFlash to each Region with rows of the table. A Region of indexes gets none.
-episode-tiflash-copied = TiFlash has copied { $tables }, and TiDB has yet to check
-episode-progress-lags = The percentage lags behind, because TiDB asks for the progress only from time to time.
+episode-tiflash-copied = TiFlash has copied { $tables }, and is almost ready
+episode-progress-lags = Analytics start once TiDB, the SQL server, has noticed that. It asks for the progress only from time to time.
 episode-tiflash-silent = a TiFlash replica of { $tables } is on a stopped store
 episode-waits-for-down = PD still counts the learner on { $store }, and replaces it only when that store is Down.
 episode-tiflash-none = TiFlash no longer has a replica of { $tables }
+episode-tiflash-left = { $count ->
+    [one] one TiFlash replica of { $tables } is left
+   *[other] { $count } TiFlash replicas of { $tables } are left
+}
+episode-surplus-learner-gone = PD has removed the learner on { $store }, as you asked for fewer. Analytics read from what is left.
 episode-rows-stay-in-tikv = No row is lost: they are all in TiKV. Only the copies for analytics are gone.
 episode-tiflash-ready = { $count ->
     [one] the TiFlash replica of { $tables } is ready
    *[other] { $count } TiFlash replicas of { $tables } are ready
 }
-episode-analytics-read = Analytics read from TiFlash. Only the table's rows are copied there, so a Region of indexes has no learner.
+episode-analytics-read = Analytics read from TiFlash, which copies each write to the table's rows. It does not copy the table's indexes.
 episode-ready-but-few-stores = Analytics work again. The cluster still has only { $left } of the { $wanted } TiKV stores that its replicas need.
 
 ## One Region
@@ -339,7 +350,7 @@ episode-row-committed = your row is committed in Region { $region }
 episode-commit-rule = A write is committed as soon as a majority of the voters has it in its log.
 episode-split-in-log = PD asks the leader, and the leader tells the other replicas through its log, like a write.
 episode-split-forming = Region { $region } split, and the new Region { $new } is forming
-episode-split-spreads = Each store splits its own replica when that entry of the log reaches it. The new half also elects a leader.
+episode-split-spreads = Each store splits its own replica. The new half takes no writes for a moment, until it has elected a leader.
 episode-split-done = Region { $region } split, and Region { $new } took half of it
 episode-split-halves = No data moves: both halves have replicas on the same stores. Each is now a Raft group of its own.
 episode-split-undone = Region { $region } split, but Region { $new } was merged away

@@ -78,7 +78,7 @@ state-no-leader = { $count ->
    *[other] { $count } Regions need a new leader
 }
 state-recovery-failed = unsafe recovery has failed, and writes still stop
-state-pd-silent = without PD, TiDB can neither read nor write
+state-pd-silent = without PD, your app can neither read nor write
 state-blocked = { $count ->
     [one] the TiFlash replica of { $tables } never comes back
    *[other] the TiFlash replicas of { $tables } never come back
@@ -101,6 +101,7 @@ state-merged = Region { $region } was merged into Region { $target }
 state-recreated = Region { $region } is lost, and an empty one took its place
 state-healthy = the cluster is healthy
 guide-store = store { $store }
+guide-table = table { $name }
 guide-pair = { $first } and { $second }
 guide-stores = { $count ->
     [one] { $count } store
@@ -146,8 +147,8 @@ now-committed = { $learners ->
 now-election = A follower that hears from no leader for long enough asks for votes.
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
-now-pd-silent = Without PD, Raft goes on. But TiDB gets no timestamps, so it can neither read nor write, and nothing is repaired.
-now-pd-silent-too = Without PD, TiDB gets no timestamps, so it can neither read nor write, and nothing is repaired.
+now-pd-silent = Raft goes on without PD. But each read and write needs a timestamp from PD, and only PD repairs Regions.
+now-pd-silent-too = Each read and write needs a timestamp from PD, and only PD repairs Regions.
 now-collect = PD marks the failed stores as Tombstone (removed for good), and asks the others which replicas they have.
 now-destroy = Some TiFlash learners have a newer log than any voter that is left. They cannot lead, so recovery destroys them.
 now-force = In each Region without a majority, PD forces the survivor with the newest log to lead.
@@ -292,7 +293,7 @@ verdict-no-space = { $count ->
 verdict-disk-full = the disk of store { $store } is full
 verdict-low-space = PD counts store { $store } as low on disk space
 now-no-space = A write needs a majority of voters with disk space. Too few are left, so TiKV refuses writes.
-now-disk-full = { $store } cannot store new writes, so it falls behind and leads only idle Regions. The other voters are a majority.
+now-disk-full = { $store } cannot store new writes, so it falls behind. The other voters are a majority, and that is enough.
 now-low-space = The heartbeats of { $store } have reported little free space. Past low-space-ratio, PD places no new replica there.
 choice-fill-disk = Fill the disk
 choice-free-disk = Free the disk

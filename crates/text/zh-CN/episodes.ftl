@@ -117,14 +117,14 @@ episode-election = { $count ->
 episode-election-takes-time = 故障已让原来的 Leader 退位。Voter 要等计时器到期（10 到 20 秒）才会请求投票。
 episode-leader-not-applying = { $store } 仍是 Leader，但不再应用日志，所以写入无法完成。
 episode-recovery-goes-on = { $done }，恢复仍在进行
-episode-pd-silent = { $done }：TiDB 无法读写
+episode-pd-silent = { $done }：应用无法读写
 episode-pd-still-silent = { $done }。没有 PD，写入仍然失败
 episode-pd-starting = PD 已恢复运行，正在选举 Leader
 episode-pd-rebuilding = PD 丢失了记录，正在重新启动
 episode-restarted-to-register = 各个 store 已重启，以便向重建的 PD 注册
 episode-restart-costs-leaders = 这样 PD 就补回了丢失的列表。但重启让各个 Region 失去了 Leader，写入要等选举结束。
 episode-pd-electing = { $done }，PD 正在选举 Leader
-episode-pd-election = 每次读写都需要时间戳，而只有 PD 的 Leader 能分配。选出 Leader 之前，读写都会失败。
+episode-pd-election = 每次读写都需要时间戳，而只有 PD 的 Leader 才能分配。选出 Leader 之前，读写都会失败。
 
 ## A store is absent
 
@@ -222,7 +222,7 @@ episode-takes-writes-again = 磁盘有了空间，store 就重新接受写入，
 ## PD
 
 episode-pd-new-leader = { $leader } 接任 PD 的 Leader，写入继续
-episode-pd-serves = PD 的 Leader 是 { $leader }，TiDB 可以取得时间戳。PD 的 { $total } 个成员中有 { $running } 个在运行。
+episode-pd-serves = PD 的 Leader 是 { $leader }，读写可以取得时间戳。PD 的 { $total } 个成员中有 { $running } 个在运行。
 episode-stores-register = PD 已被重建，没有任何 store 的记录。每个 store 都要重启才能重新注册。
 episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已重新注册
 episode-registered = 每个 store 都已重启并重新注册。数据没有丢失：数据存放在 store 上，而不在 PD 里。
@@ -234,6 +234,7 @@ episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会�
 
 episode-recovery-pending = unsafe recovery 正在等待 PD 发现故障
 episode-recovery-needs-silence = PD 连续 20 秒收不到某个 store 的心跳之后，才允许放弃它。
+episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。PD 只会永久放弃故障的 store。
 episode-recovery-failed = unsafe recovery 失败
 episode-recover-again = 恢复没有完成。请指定所有故障 store 再执行一次，或从备份恢复。
 episode-recovered-empty = 写入已恢复，但 { $count } 个 Region 的数据已丢失
@@ -258,6 +259,10 @@ episode-tiflash-asked = { $count ->
     [0] { $tables } 不再需要 TiFlash 副本
    *[other] { $tables } 现在需要 { $count } 个 TiFlash 副本
 }
+episode-tiflash-lowered = { $count ->
+    [0] { $tables } 不再需要 TiFlash 副本
+   *[other] { $tables } 的 TiFlash 副本减少到 { $count } 个
+}
 episode-pd-checks-list = PD 把这个数目与每个 Region 的成员列表相比较，再添加或移除 Learner。
 episode-tiflash-held = { $tables } 的变更被暂缓
 episode-dead-learner-stays = { $tables } 残留的 Learner 仍在列表中
@@ -272,14 +277,16 @@ episode-tiflash-few-stores = { $stores ->
 }
 episode-tiflash-building = PD 正在为 { $tables } 创建 { $count } 个 TiFlash 副本
 episode-learner-per-region = PD 为表中每个存放数据行的 Region 在 TiFlash 上添加 Learner。只存放索引的 Region 不需要。
-episode-tiflash-copied = TiFlash 已复制完 { $tables }，等待 TiDB 确认
-episode-progress-lags = 进度百分比会滞后，因为 TiDB 只是定期查询进度。
+episode-tiflash-copied = TiFlash 已复制完 { $tables }，即将就绪
+episode-progress-lags = SQL 服务器 TiDB 得知后，分析查询才会使用它。TiDB 只是定期查询进度。
 episode-tiflash-silent = { $tables } 的一个 TiFlash 副本在已停止的 store 上
 episode-waits-for-down = PD 仍把 { $store } 上的 Learner 算作副本，等这个 store 变为 Down 才会替换它。
 episode-tiflash-none = TiFlash 上已没有 { $tables } 的副本
+episode-tiflash-left = { $tables } 还剩 { $count } 个 TiFlash 副本
+episode-surplus-learner-gone = 你减少了副本数，所以 PD 移除了 { $store } 上的 Learner。分析查询读取剩下的副本。
 episode-rows-stay-in-tikv = 数据没有丢失，全都还在 TiKV 中。移除的只是供分析查询使用的副本。
 episode-tiflash-ready = { $tables } 的 { $count } 个 TiFlash 副本已就绪
-episode-analytics-read = 分析查询从 TiFlash 读取。只有表的数据行会复制到那里，所以存放索引的 Region 没有 Learner。
+episode-analytics-read = 分析查询从 TiFlash 读取。TiFlash 复制对表中各行的每次写入，但不复制表的索引。
 episode-ready-but-few-stores = 分析查询已恢复。但副本需要 { $wanted } 个 TiKV store，集群目前只有 { $left } 个。
 
 ## One Region
@@ -289,7 +296,7 @@ episode-row-committed = 你写入的数据已在 Region { $region } 提交
 episode-commit-rule = 多数 Voter 把一次写入记入日志后，这次写入就提交了。
 episode-split-in-log = PD 通知 Leader，Leader 再像处理写入一样，通过日志通知其他副本。
 episode-split-forming = Region { $region } 已分裂，新的 Region { $new } 正在形成
-episode-split-spreads = 每个 store 收到这条日志后，各自分裂自己的副本。新的一半还要选出 Leader。
+episode-split-spreads = 每个 store 各自分裂自己的副本。新的一半在选出 Leader 之前，会短暂地无法写入。
 episode-split-done = Region { $region } 已分裂，一半数据归 Region { $new }
 episode-split-halves = 数据不需要迁移：两半的副本都在原来的 store 上，各自成为独立的 Raft 组。
 episode-split-undone = Region { $region } 分裂过，但 Region { $new } 已被合并

@@ -45,7 +45,7 @@ state-no-leader = { $count ->
    *[other] { $count } 个 Region 需要新的 Leader
 }
 state-recovery-failed = unsafe recovery 失败，写入仍然中断
-state-pd-silent = PD 无响应，TiDB 无法读写
+state-pd-silent = PD 无响应，应用无法读写
 state-blocked = { $count ->
    *[other] { $tables } 的 TiFlash 副本一直无法补齐
 }
@@ -64,6 +64,7 @@ state-merged = Region { $region } 已合并到 Region { $target }
 state-recreated = Region { $region } 已丢失，由空 Region 取代
 state-healthy = 集群状态正常
 guide-store = store { $store }
+guide-table = 表 { $name }
 guide-pair = { $first } 和 { $second }
 guide-stores = { $count } 个 store
 
@@ -100,8 +101,8 @@ now-committed = { $learners ->
 now-election = follower 长时间收不到 leader 的消息，就会发起选举。
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
-now-pd-silent = 没有 PD 时 Raft 照常工作，但 TiDB 取不到时间戳，无法读写，副本也不会被修复。
-now-pd-silent-too = 没有 PD 时，TiDB 取不到时间戳，无法读写，副本也不会被修复。
+now-pd-silent = 没有 PD 时 Raft 照常工作。但每次读写都需要 PD 的时间戳，修复 Region 也要靠 PD。
+now-pd-silent-too = 每次读写都需要 PD 的时间戳，修复 Region 也要靠 PD。
 now-collect = PD 把故障的 store 标记为 Tombstone（永久下线），并询问其余 store 有哪些副本。
 now-destroy = 一些 TiFlash learner 的日志比幸存的 voter 都新，却无法成为 leader，因此恢复流程将其销毁。
 now-force = 在失去多数派的 Region 中，PD 强制日志最新的幸存副本担任 leader。
@@ -228,7 +229,7 @@ verdict-no-space = 磁盘已满，{ $count } 个 Region 无法写入
 verdict-disk-full = store { $store } 的磁盘已满
 verdict-low-space = PD 认为 store { $store } 磁盘空间不足
 now-no-space = 写入需要多数 voter 有磁盘空间。目前数量不够，TiKV 因此拒绝写入。
-now-disk-full = { $store } 无法保存新的写入，会逐渐落后，只在没有写入的 Region 中继续担任 Leader。其余 Voter 仍是多数派。
+now-disk-full = { $store } 无法保存新的写入，会逐渐落后。其余 Voter 仍是多数派，这就足够了。
 now-low-space = { $store } 的心跳报告剩余空间不足。超过 low-space-ratio 后，PD 不会在它上面放置新副本。
 choice-fill-disk = 写满磁盘
 choice-free-disk = 清理磁盘

@@ -191,7 +191,7 @@ impl Visit {
 }
 
 const HEALTHY: &str = "healthy: every Region has all its replicas";
-const BLOCKED: &str = "degraded: dead learners block TiFlash for stock";
+const BLOCKED: &str = "degraded: dead learners block TiFlash for table stock";
 const ONE_COPY: &str = "degraded: only 1 of 3 TiKV replicas left";
 
 #[test]
@@ -291,7 +291,7 @@ fn the_headline_blames_an_action_only_if_it_caused_the_state() {
         assert_eq!(visit.headline(), format!("{name} stopped. Writes still fail."));
     }
     visit.enter("stop pd");
-    assert_eq!(visit.headline(), "PD stopped: TiDB can neither read nor write.");
+    assert_eq!(visit.headline(), "PD stopped: your app can neither read nor write.");
 }
 
 #[test]

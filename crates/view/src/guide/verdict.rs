@@ -260,10 +260,10 @@ fn is_hopeless(view: &ClusterView) -> bool {
     stores.all(|store| store.is_stopped() && (store.has_lost_disk || !store.can_return()))
 }
 
-/// Lists one or two tables by name. More tables are only counted.
+/// Names one table as `table stock`, and two as `orders and stock`. More tables are only counted.
 pub(super) fn table_names(tables: &[Rc<str>], lang: Lang) -> String {
     match tables {
-        [only] => short_table_name(only).to_owned(),
+        [only] => text!(lang, "guide-table", name = short_table_name(only)),
         [first, second] => {
             let [first, second] = [first, second].map(|name| short_table_name(name));
             text!(lang, "guide-pair", first, second)

@@ -58,7 +58,7 @@ fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
     for stage in ["as Tombstone", "destroys them", "forces the survivor", "take the vote"] {
         assert!(seen.iter().filter(|it| it.contains(stage)).count() >= 20, "{stage}");
     }
-    let headline = "In 8.5.2, the TiFlash replica of stock never comes back.";
+    let headline = "In 8.5.2, the TiFlash replica of table stock never comes back.";
     assert_eq!(model.guide.headline, headline);
 }
 

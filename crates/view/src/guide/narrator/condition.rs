@@ -5,7 +5,7 @@ use sim::{Event, EventId, EventKind};
 use text::text;
 
 use super::sentence::{NarratorSentence, blocks_new_tiflash_replica, leaderless_region_to_name};
-use super::{Mechanism, NarratedCluster, Rank, Statement};
+use super::{Mechanism, NarratedCluster, Statement, Urgency};
 use crate::guide::names::store_name;
 use crate::guide::verdict::{Health, LeadingFinding, table_names};
 use crate::state::cluster_view::{LookupState, StatusInPd};
@@ -15,16 +15,16 @@ use crate::{ClusterView, Lang};
 /// States the most serious condition of a cluster.
 pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
     let NarratedCluster { view, verdict, events, open_region, .. } = *cluster;
-    let (rank, clause) = serious_condition(cluster, lang)
-        .or_else(|| Some((Rank::Lookups, endless_lookup_clause(view, lang)?)))
+    let (urgency, clause) = serious_condition(cluster, lang)
+        .or_else(|| Some((Urgency::Lookups, endless_lookup_clause(view, lang)?)))
         .unwrap_or_else(|| mild_condition(cluster, lang));
     let sentence = NarratorSentence::new(view, verdict, events, open_region, lang);
-    let mechanism = if rank == Rank::Lookups {
+    let mechanism = if urgency == Urgency::Lookups {
         Mechanism::AddressLookup
     } else {
         Mechanism::for_finding(&verdict.leading)
     };
-    Statement { clause, sentence: sentence.text, mechanism, question: sentence.why, rank }
+    Statement { clause, sentence: sentence.text, mechanism, question: sentence.why, urgency }
 }
 
 /// Says that the enlarged Region has ceased to exist, which makes the picture zoom out. `None` if
@@ -55,43 +55,43 @@ pub(super) fn vanished_region(cluster: &NarratedCluster<'_>, lang: Lang) -> Opti
         sentence: text!(lang, "now-vanished"),
         mechanism: if is_merged { Mechanism::SplitAndMerge } else { Mechanism::UnsafeRecovery },
         question: Some(Question::Event(EventId(index as u64))),
-        rank: Rank::Degraded,
+        urgency: Urgency::Degraded,
     })
 }
 
 /// The cluster's condition if its leading finding (the one that the screen reports) is an outage, a
 /// recovery or a blocked TiFlash replica. `None` for milder findings.
-fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<(Rank, String)> {
+fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<(Urgency, String)> {
     let NarratedCluster { view, verdict, open_region, .. } = *cluster;
     Some(match verdict.leading {
-        LeadingFinding::Hopeless => (Rank::Hopeless, verdict.finding_text(lang)),
-        LeadingFinding::Recovering => (Rank::Recovering, verdict.finding_text(lang)),
+        LeadingFinding::Hopeless => (Urgency::Hopeless, verdict.finding_text(lang)),
+        LeadingFinding::Recovering => (Urgency::Recovering, verdict.finding_text(lang)),
         LeadingFinding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
-            (Rank::NoMajority, text!(lang, "state-recovery-failed"))
+            (Urgency::NoMajority, text!(lang, "state-recovery-failed"))
         }
         LeadingFinding::NoMajority { count, .. } => {
-            (Rank::NoMajority, text!(lang, "state-no-majority", count))
+            (Urgency::NoMajority, text!(lang, "state-no-majority", count))
         }
         LeadingFinding::NoLeader { count, region } => {
             let clause = match leaderless_region_to_name(view, region, open_region) {
                 Some(region) => text!(lang, "state-no-leader", count, region),
                 None => text!(lang, "state-no-leader-elsewhere", count),
             };
-            (Rank::Electing, clause)
+            (Urgency::Electing, clause)
         }
-        LeadingFinding::PdUnavailable => (Rank::Outage, text!(lang, "state-pd-silent")),
+        LeadingFinding::PdUnavailable => (Urgency::Outage, text!(lang, "state-pd-silent")),
         LeadingFinding::Unregistered(store) => {
             let store = store_name(view, store, lang);
-            (Rank::Outage, text!(lang, "state-unregistered", store))
+            (Urgency::Outage, text!(lang, "state-unregistered", store))
         }
         LeadingFinding::DeadLearners { ref tables, .. }
             if blocks_new_tiflash_replica(view, &verdict.leading) =>
         {
             let count = tables.len();
             let tables = table_names(tables, lang);
-            (Rank::Stuck, text!(lang, "state-blocked", tables, count))
+            (Urgency::Stuck, text!(lang, "state-blocked", tables, count))
         }
-        _ if verdict.health == Health::Unavailable => (Rank::Outage, verdict.finding_text(lang)),
+        _ if verdict.health == Health::Unavailable => (Urgency::Outage, verdict.finding_text(lang)),
         _ => return None,
     })
 }
@@ -110,12 +110,12 @@ pub(super) fn endless_lookup_clause(view: &ClusterView, lang: Lang) -> Option<St
 }
 
 /// The condition of a cluster that is healthy, or degraded but still serving.
-fn mild_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> (Rank, String) {
+fn mild_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> (Urgency, String) {
     let name = |store| store_name(cluster.view, store, lang);
     let clause = match cluster.verdict.leading {
-        LeadingFinding::None => return (Rank::Healthy, text!(lang, "state-healthy")),
+        LeadingFinding::None => return (Urgency::Healthy, text!(lang, "state-healthy")),
         LeadingFinding::DeadLearners { .. } => {
-            return (Rank::DeadLearners, text!(lang, "state-dead-learners"));
+            return (Urgency::DeadLearners, text!(lang, "state-dead-learners"));
         }
         LeadingFinding::FewReplicas { count, wanted, .. } => {
             text!(lang, "state-few-replicas", count, wanted)
@@ -129,5 +129,5 @@ fn mild_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> (Rank, String) {
         LeadingFinding::LowSpace(store) => text!(lang, "state-low-space", store = name(store)),
         _ => cluster.verdict.finding_text(lang),
     };
-    (Rank::Degraded, clause)
+    (Urgency::Degraded, clause)
 }

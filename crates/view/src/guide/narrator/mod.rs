@@ -72,12 +72,12 @@ struct Statement {
     sentence: String,
     mechanism: Mechanism,
     question: Option<Question>,
-    rank: Rank,
+    urgency: Urgency,
 }
 
 /// Orders the statements about compared clusters. The narrator makes the first one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
+enum Urgency {
     Hopeless,
     Recovering,
     NoMajority,
@@ -93,10 +93,10 @@ enum Rank {
     Healthy,
 }
 
-impl Rank {
+impl Urgency {
     /// Whether the state passes by itself.
     fn is_transient(self) -> bool {
-        matches!(self, Rank::Recovering | Rank::Electing | Rank::UnderWay)
+        matches!(self, Urgency::Recovering | Urgency::Electing | Urgency::UnderWay)
     }
 }
 
@@ -107,7 +107,7 @@ impl Narration {
         let statements: Vec<Statement> =
             clusters.iter().map(|cluster| statement(cluster, lang)).collect();
         let cluster_index = (0..clusters.len())
-            .min_by_key(|&index| (clusters[index].action.is_none(), statements[index].rank))
+            .min_by_key(|&index| (clusters[index].action.is_none(), statements[index].urgency))
             .expect("the screen shows a cluster");
         let cluster = &clusters[cluster_index];
         let chosen = &statements[cluster_index];
@@ -115,7 +115,7 @@ impl Narration {
         // The headline names the release if the clusters differ. In a passing state it does not:
         // which cluster finishes first is chance, and says nothing about the release.
         let is_same_everywhere = statements.iter().all(|other| other.clause == chosen.clause);
-        let headline = if is_same_everywhere || chosen.rank.is_transient() {
+        let headline = if is_same_everywhere || chosen.urgency.is_transient() {
             text!(lang, "headline", clause = capitalized(&chosen.clause, cluster.view))
         } else {
             text!(lang, "headline-in", release = cluster.release, clause = chosen.clause)
@@ -134,7 +134,7 @@ impl Narration {
             cluster_index,
             mechanism: chosen.mechanism,
             question,
-            is_under_way: cluster.action.is_some() && chosen.rank.is_transient(),
+            is_under_way: cluster.action.is_some() && chosen.urgency.is_transient(),
         }
     }
 }

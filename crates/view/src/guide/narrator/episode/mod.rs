@@ -24,7 +24,7 @@ use std::rc::Rc;
 use sim::ids::SECOND;
 use sim::{Command, Event, EventId, EventKind, PdCommand, RegionId, StoreId};
 
-use super::{LastAction, Mechanism, NarratedCluster, Rank, Statement, condition};
+use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency, condition};
 use crate::guide::names::{listed_stores, store_name};
 use crate::state::cluster_view::{RegionRow, StoreView};
 use crate::why::Question;
@@ -154,18 +154,18 @@ impl<'a> Episode<'a> {
     /// no stages of its own.
     fn plain_stage(&self) -> Statement {
         let condition = condition::worst_finding(self.cluster, self.lang);
-        let sentence = match (&self.action, condition.rank) {
+        let sentence = match (&self.action, condition.urgency) {
             // The health rules do not see these faults, so their all-clear would say nothing.
             (
                 Action::Other(Command::Delay { .. } | Command::SetMessageFaults { .. }),
-                Rank::Healthy,
+                Urgency::Healthy,
             ) => self.lang.text("episode-raft-resends").to_owned(),
-            (_, Rank::Healthy) => self.lang.text("episode-unharmed").to_owned(),
+            (_, Urgency::Healthy) => self.lang.text("episode-unharmed").to_owned(),
             _ => condition.sentence,
         };
         let is_running = matches!(self.action, Action::Tiup { state: TiupState::Running, .. });
-        let rank = if is_running { Rank::UnderWay } else { Rank::Degraded };
-        Statement { clause: self.action_clause.clone(), sentence, rank, ..condition }
+        let urgency = if is_running { Urgency::UnderWay } else { Urgency::Degraded };
+        Statement { clause: self.action_clause.clone(), sentence, urgency, ..condition }
     }
 
     /// The event of the action's first command.
@@ -211,24 +211,24 @@ impl<'a> Episode<'a> {
 impl Statement {
     /// A stage that passes by itself.
     fn under_way(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
-        Statement { clause, sentence, mechanism, question: None, rank: Rank::UnderWay }
+        Statement { clause, sentence, mechanism, question: None, urgency: Urgency::UnderWay }
     }
 
     /// The outcome of an action that has done its job, or has done no harm.
     fn outcome(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
-        Statement { clause, sentence, mechanism, question: None, rank: Rank::Healthy }
+        Statement { clause, sentence, mechanism, question: None, urgency: Urgency::Healthy }
     }
 
     /// An outcome that is not the wanted one, and stays until the user acts.
     fn stuck(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
-        Statement { clause, sentence, mechanism, question: None, rank: Rank::Stuck }
+        Statement { clause, sentence, mechanism, question: None, urgency: Urgency::Stuck }
     }
 
     fn with_question(self, question: Question) -> Statement {
         Statement { question: Some(question), ..self }
     }
 
-    fn with_rank(self, rank: Rank) -> Statement {
-        Statement { rank, ..self }
+    fn with_urgency(self, urgency: Urgency) -> Statement {
+        Statement { urgency, ..self }
     }
 }

@@ -10,7 +10,7 @@ use text::text;
 
 use super::action::Action;
 use super::replicas::{VoterCount, member_stores};
-use super::{Episode, Mechanism, Rank, Statement, recovery};
+use super::{Episode, Mechanism, Statement, Urgency, recovery};
 use crate::guide::narrator::sentence::{
     explain_no_majority, explain_pd_outage, stalled_leader, stopped_voter_questions,
 };
@@ -56,12 +56,12 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
                 _ => unexplained_clause(episode),
             };
             let sentence = explain_full_disks(episode, failing.first);
-            Statement::stuck(clause, sentence, Mechanism::DiskSpace).with_rank(Rank::Outage)
+            Statement::stuck(clause, sentence, Mechanism::DiskSpace).with_urgency(Urgency::Outage)
         }
         code => {
             let sentence = diagnosis::words::code_meaning(code, lang).to_owned();
             Statement::stuck(unexplained_clause(episode), sentence, Mechanism::Majority)
-                .with_rank(Rank::Outage)
+                .with_urgency(Urgency::Outage)
         }
     })
 }
@@ -141,7 +141,7 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
             _ => text!(lang, "episode-pd-electing", done = action_clause),
         };
         Statement::under_way(clause, text!(lang, "episode-pd-election"), Mechanism::Timestamps)
-            .with_rank(Rank::Electing)
+            .with_urgency(Urgency::Electing)
     } else {
         let clause = match episode.action {
             Action::StopPd | Action::PdMembers { are_started: false, .. } => {
@@ -150,7 +150,7 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
             _ => text!(lang, "episode-pd-still-silent", done = action_clause),
         };
         Statement::stuck(clause, explain_pd_outage(view, lang), Mechanism::Timestamps)
-            .with_rank(Rank::Outage)
+            .with_urgency(Urgency::Outage)
     };
     stage.with_question(Question::Pd)
 }
@@ -178,7 +178,7 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
         sentence: sentence.text,
         mechanism: Mechanism::Majority,
         question: sentence.why,
-        rank: Rank::NoMajority,
+        urgency: Urgency::NoMajority,
     }
 }
 
@@ -189,7 +189,7 @@ fn stalled_leader_stage(episode: &Episode<'_>) -> Option<Statement> {
     let store = episode.store_name(leader.id);
     let sentence = text!(episode.lang, "episode-leader-not-applying", store);
     let stage = Statement::stuck(unexplained_clause(episode), sentence, Mechanism::Election);
-    Some(stage.with_rank(Rank::Outage))
+    Some(stage.with_urgency(Urgency::Outage))
 }
 
 fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement {
@@ -203,7 +203,7 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
             text!(lang, "episode-restart-costs-leaders"),
             Mechanism::StoreRecords,
         );
-        return stage.with_rank(Rank::Electing).with_question(question);
+        return stage.with_urgency(Urgency::Electing).with_question(question);
     }
 
     let leader = episode.view.matrix.row(region).and_then(|row| row.leader);
@@ -222,7 +222,7 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
         (text!(lang, "episode-election", done = action_clause, region, count), sentence.to_owned())
     };
     Statement::under_way(clause, sentence, Mechanism::Election)
-        .with_rank(Rank::Electing)
+        .with_urgency(Urgency::Electing)
         .with_question(question)
 }
 

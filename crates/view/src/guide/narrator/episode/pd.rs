@@ -4,7 +4,7 @@ use sim::EventKind;
 use text::text;
 
 use super::action::Action;
-use super::{Episode, Mechanism, Rank, Statement};
+use super::{Episode, Mechanism, Statement, Urgency};
 use crate::guide::narrator::condition::endless_lookup_clause;
 use crate::guide::narrator::sentence::explain_lookup;
 use crate::state::cluster_view::{MemberRole, StatusInPd};
@@ -40,7 +40,7 @@ pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
         let sentence = explain_lookup(view, episode.events, lang)?;
         let stage = Statement::stuck(clause, sentence, Mechanism::AddressLookup);
         let question = Question::Resolve(lookup.from, lookup.to);
-        return Some(stage.with_rank(Rank::Lookups).with_question(question));
+        return Some(stage.with_urgency(Urgency::Lookups).with_question(question));
     }
     if matches!(episode.action, Action::EraseTombstones) {
         let sentence = text!(lang, "episode-erased-not-found");

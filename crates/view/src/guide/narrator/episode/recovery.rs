@@ -7,7 +7,7 @@ use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::replicas::{VoterCount, is_working};
-use super::{Episode, Mechanism, Rank, Statement};
+use super::{Episode, Mechanism, Statement, Urgency};
 use crate::Lang;
 use crate::guide::narrator::sentence::describe_recovery_stage;
 use crate::guide::verdict::dead_learners;
@@ -24,12 +24,28 @@ pub(super) fn pending_stage(lang: Lang) -> Statement {
 }
 
 pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
+    let Episode { view, lang, .. } = *episode;
+    let is_first_stage = view.pd.recovery.stage == RecoveryStage::CollectReport;
+    let has_forced_leader =
+        episode.event_kinds().any(|kind| matches!(kind, EventKind::ForceLeaderEntered { .. }));
+    let has_majorities = view.matrix.rows.iter().all(|row| view.matrix.can_elect(row));
+    let waits_for_stopped_store =
+        view.pd.recovery.stores.iter().any(|participant| {
+            view.matrix.store(participant.store).is_some_and(StoreView::is_stopped)
+        });
+
+    let is_needless = is_first_stage && has_majorities && !has_forced_leader;
+    let sentence = if is_needless && !waits_for_stopped_store {
+        text!(lang, "episode-recovery-not-needed")
+    } else {
+        describe_recovery_stage(view, lang)
+    };
     Statement {
-        clause: text!(episode.lang, "verdict-recovering"),
-        sentence: describe_recovery_stage(episode.view, episode.lang),
+        clause: text!(lang, "verdict-recovering"),
+        sentence,
         mechanism: Mechanism::UnsafeRecovery,
         question: Some(Question::Recovery),
-        rank: Rank::Recovering,
+        urgency: Urgency::Recovering,
     }
 }
 
@@ -46,7 +62,7 @@ pub(super) fn stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<
         };
         let sentence = text!(lang, "episode-recover-again");
         let stage = Statement::stuck(clause, sentence, Mechanism::UnsafeRecovery);
-        return Some(stage.with_rank(Rank::NoMajority).with_question(Question::Recovery));
+        return Some(stage.with_urgency(Urgency::NoMajority).with_question(Question::Recovery));
     }
 
     let stage = outage
@@ -81,7 +97,11 @@ fn dead_learner_stage(episode: &Episode<'_>) -> Option<Statement> {
         text!(lang, "episode-learner-left-listed", store = episode.store_name(store)),
         Mechanism::DeadLearner,
     );
-    Some(stage.with_rank(Rank::DeadLearners).with_question(Question::Member(row.region, store)))
+    Some(
+        stage
+            .with_urgency(Urgency::DeadLearners)
+            .with_question(Question::Member(row.region, store)),
+    )
 }
 
 /// The outcome of a recovery that has left no dead learner.

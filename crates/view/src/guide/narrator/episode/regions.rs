@@ -6,7 +6,7 @@ use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::replicas::has_data;
-use super::{Episode, LastAction, Mechanism, Rank, Statement};
+use super::{Episode, LastAction, Mechanism, Statement, Urgency};
 use crate::guide::write::WriteProgress;
 use crate::state::flags::StoreFault;
 use crate::why::Question;
@@ -152,7 +152,7 @@ pub(super) fn transfer_stage(
     let store = episode.store_name(target);
     // The new leader holds a short election, which is part of the transfer.
     if let Some(outage) = outage {
-        if outage.rank != Rank::Electing || episode.elapsed_ms() > LONGEST_TRANSFER_MS {
+        if outage.urgency != Urgency::Electing || episode.elapsed_ms() > LONGEST_TRANSFER_MS {
             return Some(outage);
         }
         let sentence = text!(lang, "episode-asks-for-votes", store);

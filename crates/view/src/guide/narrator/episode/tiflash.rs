@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use sim::store::Engine;
-use sim::{StoreId, TableId};
+use sim::{RegionId, StoreId, TableId};
 use text::text;
 
 use super::action::Action;
@@ -49,11 +49,7 @@ pub(super) fn stage(episode: &Episode<'_>, ids: &[TableId]) -> Option<Statement>
             Mechanism::TiflashReplica,
         )
     } else if episode.has_just_begun() && matches!(episode.action, Action::SetTiflashReplicas(_)) {
-        Statement::under_way(
-            text!(lang, "episode-tiflash-asked", tables = changed.names, count = changed.count),
-            text!(lang, "episode-pd-checks-list"),
-            Mechanism::TiflashReplica,
-        )
+        asked_stage(episode, &changed)
     } else {
         blocked_stage(episode, &changed)
             .or_else(|| removing_stage(episode, &changed))
@@ -62,6 +58,23 @@ pub(super) fn stage(episode: &Episode<'_>, ids: &[TableId]) -> Option<Statement>
     };
     let question = stage.question.unwrap_or(Question::Table(first.id));
     Some(stage.with_question(question))
+}
+
+/// The first stage, which says what the user has asked for.
+fn asked_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statement {
+    let lang = episode.lang;
+    let ChangedTables { names: tables, count, .. } = changed;
+    let is_lowered =
+        surplus_learners(episode, changed) > 0 || dropped_learner_store(episode, changed).is_some();
+    let (clause, sentence) = if is_lowered {
+        (
+            text!(lang, "episode-tiflash-lowered", tables, count),
+            text!(lang, "episode-tiflash-surplus", count),
+        )
+    } else {
+        (text!(lang, "episode-tiflash-asked", tables, count), text!(lang, "episode-pd-checks-list"))
+    };
+    Statement::under_way(clause, sentence, Mechanism::TiflashReplica)
 }
 
 /// The outcome in which dead learners are in the way. `None` if the tables have none.
@@ -89,12 +102,8 @@ fn blocked_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<S
 
 /// The stage in which a Region has more learners on stores in service than its table asks for.
 fn removing_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<Statement> {
-    let Episode { view, lang, .. } = *episode;
-    let learner_count = |row: &&RegionRow| {
-        let stores = member_stores(row, Engine::TiFlash, view);
-        episode.stores(&stores).iter().filter(|store| !store.is_gone()).count() as u64
-    };
-    let surplus = changed.rows.iter().map(learner_count).max()?.checked_sub(changed.count)?;
+    let lang = episode.lang;
+    let surplus = surplus_learners(episode, changed);
     if surplus == 0 {
         return None;
     }
@@ -103,6 +112,31 @@ fn removing_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<
         text!(lang, "episode-tiflash-surplus", count = changed.count),
         Mechanism::TiflashReplica,
     ))
+}
+
+/// The most learners on stores in service that a Region has beyond the wanted number.
+fn surplus_learners(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> u64 {
+    let learner_count = |row: &&RegionRow| {
+        let stores = member_stores(row, Engine::TiFlash, episode.view);
+        episode.stores(&stores).iter().filter(|store| !store.is_gone()).count() as u64
+    };
+    changed.rows.iter().map(learner_count).max().unwrap_or(0).saturating_sub(changed.count)
+}
+
+/// A TiFlash store in service that has lost a learner of the tables, if PD has added none since
+/// the action. The action has then lowered the number of replicas.
+fn dropped_learner_store(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<StoreId> {
+    let is_learner_of_tables = |(region, store): &(RegionId, StoreId)| {
+        let store = episode.view.matrix.store(*store);
+        changed.rows.iter().any(|row| row.region == *region)
+            && store.is_some_and(|store| store.engine == Engine::TiFlash && !store.is_gone())
+    };
+    let episode = episode.about_all_regions();
+    if episode.added_replicas().iter().any(is_learner_of_tables) {
+        return None;
+    }
+    let (_, store) = episode.removed_replicas().into_iter().find(is_learner_of_tables)?;
+    Some(store)
 }
 
 /// The stage in which the replicas are not ready yet. `None` if they are, or if none is wanted.
@@ -150,6 +184,13 @@ fn settled_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statemen
     let ChangedTables { names: tables, count, .. } = changed;
     let (clause, sentence) = if *count == 0 {
         (text!(lang, "episode-tiflash-none", tables), text!(lang, "episode-rows-stay-in-tikv"))
+    } else if matches!(episode.action, Action::SetTiflashReplicas(_))
+        && let Some(store) = dropped_learner_store(episode, changed)
+    {
+        (
+            text!(lang, "episode-tiflash-left", tables, count),
+            text!(lang, "episode-surplus-learner-gone", store = episode.store_name(store)),
+        )
     } else {
         (text!(lang, "episode-tiflash-ready", tables, count), ready_sentence(episode))
     };
