@@ -122,7 +122,8 @@ picture-state-of = { $stores }: { $state }
 picture-stores-of = { $zone }'s stores
 picture-stores = { $count } stores
 picture-all-up = All stores are Up
-picture-still-thinks = Still thinks: { $belief }
+picture-still-thinks = PD still thinks: { $belief }
+picture-still-thinks-short = PD thinks: { $belief }
 picture-down-peer = replica down
 picture-pending-peer = replica pending
 picture-owes-report = Waits for its report
@@ -170,20 +171,31 @@ picture-link-slow-short = slow
 picture-tables = { $count } tables
 picture-no-table = other data
 picture-writes = Writes
+picture-writes-to = Writes to { $table }
 picture-writes-fail = Writes fail
 picture-some-fail = Some fail
 picture-tiflash-share = { $percent }% on TiFlash
+picture-tiflash-copies = { $count } of { $wanted } TiFlash copies
+picture-tiflash-copies-short = TiFlash: { $count } of { $wanted }
 picture-tiflash-fails = TiFlash fails
+picture-index-not-copied = index: not copied
+picture-index = index
 picture-lost = { $count ->
     [one] { $count } write lost
    *[other] { $count } writes lost
 }
 picture-lost-short = { $count } lost
 picture-regions = { $count } Regions
+picture-of-table = of table { $table }
+picture-of-table-short = of { $table }
 picture-verdict-cluster = Cluster
 picture-verdict-regions = { $count ->
     [one] { $count } Region
    *[other] { $count } Regions
+}
+picture-verdict-unavailable = { $count ->
+    [one] { $count } Region unavailable
+   *[other] { $count } Regions unavailable
 }
 picture-rest = { $count ->
     [one] { $count } more Region

@@ -230,15 +230,67 @@ fn the_bar_of_pd_says_what_it_still_thinks_after_a_failure_and_after_a_repair() 
         let mut play = Play::after(&lines);
         for zoom in BOTH_DISTANCES {
             let texts = play.texts(zoom);
-            assert!(texts.contains(&format!("2: Still thinks: {belief}")), "{lines}: {texts}");
+            assert!(texts.contains(&format!("PD still thinks: {belief}")), "{lines}: {texts}");
             assert!(!texts.contains("All stores are Up"), "{lines}: {texts}");
             assert!(!texts.contains("in PD") && !texts.contains("| low space"), "{lines}: {texts}");
         }
         play.wait(2 * MINUTE);
         for zoom in BOTH_DISTANCES {
-            assert!(!play.texts(zoom).contains("Still thinks"), "{lines}: {}", play.texts(zoom));
+            assert!(!play.texts(zoom).contains("thinks"), "{lines}: {}", play.texts(zoom));
         }
     }
+}
+
+#[test]
+fn a_table_with_one_of_two_tiflash_copies_counts_them() {
+    let play = Play::after("stop store 503; wait 32m");
+    for zoom in BOTH_DISTANCES {
+        let texts = play.texts(zoom);
+        assert!(texts.contains("1 of 2") && !texts.contains("50%"), "{texts}");
+    }
+}
+
+#[test]
+fn the_picture_says_which_table_a_region_belongs_to_and_which_rows_are_indexes() {
+    let play = Play::after("");
+    assert!(play.texts(CLOSE).contains("Region 60 | of table stock"), "{}", play.texts(CLOSE));
+    // The table `orders` has an index too, but no TiFlash replica.
+    let texts = play.texts(ZoomLevel::Cluster);
+    assert_eq!(texts.matches("index: not copied").count(), 1, "{texts}");
+}
+
+#[test]
+fn a_store_that_is_cut_off_has_no_further_badge_for_its_links() {
+    let play = Play::after("cut 5 1,2,502,503,pd; wait 1m");
+    for zoom in BOTH_DISTANCES {
+        let texts = play.texts(zoom);
+        assert!(texts.contains("cut off") && !texts.contains("off +"), "{texts}");
+    }
+}
+
+#[test]
+fn the_legend_explains_hollow_blocks_steadily_while_commits_need_the_slow_link() {
+    let mut play = Play::after("stop store 2; wait 30s");
+    for _ in 0..10 {
+        play.wait(170);
+        assert!(play.texts(CLOSE).contains("committed yet"), "{}", play.texts(CLOSE));
+    }
+    assert!(Play::after("").texts(CLOSE).contains("is one write"));
+}
+
+#[test]
+fn a_stack_keeps_its_blocks_while_the_clock_outruns_their_dots() {
+    let play = Play::after("");
+    let scene = Scene::with_zoom(CLOSE);
+    let mut detail = RaftDetail::from_cluster(play.cluster(), &play.view, &scene);
+    detail.hide_entries_in_flight(STOCK, &[(StoreId(2), 7)]);
+    let input = PanelInput { cluster: 0, view: &play.view, detail: &detail, heading: None };
+    let picture = compose(&[input], &scene, &PictureFocus::default(), DESKTOP);
+    let mut members = picture.panels[0].rows().flat_map(|row| &row.members);
+    let follower = members.find(|member| member.store == StoreId(2)).expect("it has a replica");
+    let log = follower.log.expect("it runs");
+    assert!(log.last_index > 20);
+    assert_eq!(log.drawn_index, log.last_index - 2);
 }
 
 #[test]
@@ -249,7 +301,7 @@ fn a_replica_that_answers_again_is_not_down() {
     assert!(!in_pd.down_peers.is_empty(), "PD has heard of it already, so this tests nothing");
     assert!(!play.states().contains(&ReplicaState::Down));
     let texts = play.texts(ZoomLevel::Cluster);
-    assert!(texts.contains("store 502: Still thinks: replica down"), "{texts}");
+    assert!(texts.contains("PD still thinks: replica down"), "{texts}");
 }
 
 #[test]

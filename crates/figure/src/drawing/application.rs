@@ -165,6 +165,15 @@ fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: Replic
     let mut lines = Vec::new();
     if !pen.picture.scene.shows_both_pd_lists() {
         lines.push((Font::small(Color::Soft), vec![labels::region_name(&detail.row, lang)]));
+        // The narrator speaks of the table by its name. An author's text introduces it itself.
+        if detail.table.tables.len() == 1 && !pen.picture.scene.is_authored {
+            let table = labels::table_name(&detail.table, lang);
+            let wordings = vec![
+                text!(lang, "picture-of-table", table),
+                text!(lang, "picture-of-table-short", table),
+            ];
+            lines.push((Font::small(Color::Soft), wordings));
+        }
         // Lost writes are listed here only if no replica's card shows them.
         let shows_losses = region_detail::lost_writes_member(pen, detail, body).is_none();
         // Skip the first status, about writes, which is in the box.
@@ -177,7 +186,8 @@ fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: Replic
 
     // Stop above the address caches, whose label is in the gutter too.
     let next_band = if layout.caches.height > 0.0 { layout.caches } else { layout.names };
-    let max_width = area.span.width + em;
+    // A note may be a little wider than the box, but must not leave the picture on the left.
+    let max_width = (area.span.width + em).min(2.0 * area.span.middle());
     for (index, (font, wordings)) in lines.iter().enumerate() {
         let y = area.band.bottom() + (0.85 + index as f64 * PanelLayout::LINE_HEIGHT) * em;
         if y < next_band.top - 0.8 * em {

@@ -277,7 +277,7 @@ pub(super) fn store_status(
     Some((color, vec![status_name(state, lang).to_owned()]))
 }
 
-/// The wordings of something that PD still believes: "Still thinks: Up", and "Up?".
+/// The wordings of something that PD still believes, from "PD still thinks: Up" to "Up?".
 fn pd_belief(belief: PdBelief, lang: Lang) -> Vec<String> {
     let belief = match belief {
         PdBelief::Status(status) => status.name(),
@@ -285,25 +285,23 @@ fn pd_belief(belief: PdBelief, lang: Lang) -> Vec<String> {
         PdBelief::DownPeer => lang.text("picture-down-peer"),
         PdBelief::PendingPeer => lang.text("picture-pending-peer"),
     };
-    vec![text!(lang, "picture-still-thinks", belief), format!("{belief}?")]
+    vec![
+        text!(lang, "picture-still-thinks", belief),
+        text!(lang, "picture-still-thinks-short", belief),
+        format!("{belief}?"),
+    ]
 }
 
 /// The wordings of a store's entry in PD's list of a Region's members, if PD has an outdated belief
 /// about the store or misses its heartbeats.
 pub(super) fn member_status(column: &Column, lang: Lang) -> Option<Vec<String>> {
     let [store] = column.stores[..] else { return None };
-    let states = match (column.pd_belief, column.pd_status) {
-        (Some(belief), _) => pd_belief(belief, lang),
-        (None, Some(status)) if status.is_silent() => vec![status.name().to_owned()],
-        (None, _) => return None,
-    };
-    let named = |state: &String| text!(lang, "picture-state-of", stores = store, state);
-    let mut wordings: Vec<_> = states.iter().map(named).collect();
-    // The entry stands above its card, so a belief in full matters more than the store's ID.
-    if column.pd_belief.is_some() {
-        wordings.insert(1, states[0].clone());
+    // After the store's ID, a belief would read as the store's own. The entry is above its card.
+    if let Some(belief) = column.pd_belief {
+        return Some(pd_belief(belief, lang));
     }
-    Some(wordings)
+    let status = column.pd_status.filter(|status| status.is_silent())?;
+    Some(vec![text!(lang, "picture-state-of", stores = store, state = status.name())])
 }
 
 /// A long and a short wording of `state` that also name the stores of `columns`, which have it.
@@ -555,6 +553,16 @@ fn tiflash_status(block: &TableBlock, lang: Lang) -> Option<StatusLine> {
     // calling the replica "available" would mislead, and the line is left out.
     if is_available && !block.accepts_writes {
         return None;
+    }
+
+    // TiDB's progress counts all wanted copies, so 50% would be read as half of the rows.
+    if !is_available && let Some((count, wanted)) = block.partial_tiflash_copies {
+        let wordings = vec![
+            text!(lang, "picture-tiflash-copies", count, wanted),
+            text!(lang, "picture-tiflash-copies-short", count, wanted),
+            format!("TiFlash {count}/{wanted}"),
+        ];
+        return Some(StatusLine { grade: Grade::AtRisk, wordings });
     }
 
     // A replica that is not available is broken at 0% of progress, and otherwise only at risk.

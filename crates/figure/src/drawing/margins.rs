@@ -203,14 +203,28 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
     if let Some(verdict) = &pen.panel.verdict {
         let color = Color::from(Grade::from(verdict.health));
         let mut text = labels::verdict(verdict.health, lang);
+        // Leave room for the number of hidden Regions on the right.
+        let reserved = if pen.panel.hidden_regions.is_some() { 6.0 * em } else { 0.0 };
+        let max_width = layout.content.width - reserved;
+
+        // A bare "Unavailable" would seem to be about every Region, also those that take writes.
+        if !pen.is_contrast()
+            && let Some(count) = verdict.unavailable_region_count()
+        {
+            let regions = text!(lang, "picture-verdict-unavailable", count);
+            let counted = format!("{} {regions}", labels::grade_sign(Grade::Broken));
+            let font = Font::small_label(color);
+            let release_width =
+                single_panel_release(pen).map_or(0.0, |release| pen.text_width(release, font) + em);
+            if release_width + pen.text_width(&counted, font) <= max_width {
+                text = counted;
+            }
+        }
         // In a contrast, the large value above may look fine while the cluster is "Degraded" for
         // another reason. That would seem a contradiction, so the finding is named instead.
         if pen.is_contrast() && verdict.health == Health::Degraded {
             let finding =
                 format!("{} {}", labels::grade_sign(Grade::AtRisk), verdict.finding_text(lang));
-            // Leave room for the number of hidden Regions on the right.
-            let reserved = if pen.panel.hidden_regions.is_some() { 6.0 * em } else { 0.0 };
-            let max_width = layout.content.width - reserved;
             text = pen.ellipsized(&finding, Font::small(color).bold(), max_width);
         }
         notes.push(("verdict", color, text));

@@ -117,8 +117,10 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         let Some((color, mut wordings)) = state(column) else { continue };
 
         // A highlighted label has a line to its card. Any other label has to name its stores, or a
-        // reader would take "Down" in PD's bar for the state of PD itself.
-        if !is_highlighted(pen, column) && !column.is_report_overdue {
+        // reader would take "Down" in PD's bar for the state of PD itself. A belief is worded as
+        // PD's opinion, and after a store's name it would read as that store's.
+        let is_plain_state = !column.is_report_overdue && column.pd_belief.is_none();
+        if is_plain_state && !is_highlighted(pen, column) {
             let named =
                 labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
             // The bare state is the last resort, except for a removed store in a side-by-side view.

@@ -654,11 +654,12 @@ fn draw_block_legend(
     }
 
     // Each write is hollow for a moment. Only a queue of them, as behind a slow link, needs words.
+    // The queue's length changes with every write, so the link decides: else the legend flickers.
     let uncommitted = logs.top_index.saturating_sub(logs.committed);
     let has_hollow_block = first.log.is_some_and(|log| log.drawn_index > logs.committed);
-    let (lines, level) = if uncommitted > 1 && has_hollow_block {
+    let (lines, level) = if has_hollow_block && commits_over_slow_link(detail) {
         // Point at the lowest hollow block. The higher ones may still be on their way.
-        let level = blocks.saturating_sub(uncommitted) + 1;
+        let level = (blocks.saturating_sub(uncommitted) + 1).min(blocks);
         ([lang.text("picture-hollow"), lang.text("picture-hollow-means")], level)
     } else {
         // Point at the third block from the bottom, or at the top one of a lower stack.
@@ -666,6 +667,17 @@ fn draw_block_legend(
     };
     let block_y = body.logs.bottom() - 0.1 * em - (level as f64 - 0.5) * pitch;
     draw_legend_in_gutter(pen, lines, block_y);
+}
+
+/// Whether the voters that the leader reaches without delay are too few for a majority.
+fn commits_over_slow_link(detail: &RegionDetail) -> bool {
+    let members = detail.row.members.iter();
+    let voters: Vec<&RowMember> = members
+        .filter(|member| !member.is_learner && member.state != ReplicaState::Stray)
+        .collect();
+    let is_prompt =
+        |voter: &RowMember| !voter.state.is_unresponsive() && voter.link_fault.is_none();
+    2 * voters.iter().filter(|voter| is_prompt(voter)).count() <= voters.len()
 }
 
 /// Draws the blocks' legend on the right of the footer, unless the number of hidden Regions is

@@ -6,6 +6,7 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::sorted::StableSort;
+use sim::store::Engine;
 use text::text;
 use view::EntityRef;
 use view::picture::{
@@ -118,6 +119,9 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
             draw_row_id(pen, row, band, id_width);
             draw_row_line(pen, row, band, is_dimmed);
             draw_replicas(pen, row, band, is_dimmed, &mut used_labels);
+            if row.is_index && block.tiflash.is_some() {
+                draw_index_note(pen, row, band);
+            }
         }
     }
 }
@@ -323,6 +327,31 @@ fn draw_replicas(
     }
 
     mark_replicas_to_fix(pen, row, band, row_radius);
+}
+
+/// Says in the first running TiFlash card why a row of indexes has no learner there, although its
+/// table has a TiFlash replica. An authored scene leaves that to its text.
+fn draw_index_note(pen: &mut Pen<'_>, row: &Row, band: Band) {
+    let mut columns = pen.panel.columns.iter();
+    let Some(column) =
+        columns.position(|column| column.engine == Some(Engine::TiFlash) && column.is_running)
+    else {
+        return;
+    };
+    if pen.picture.scene.is_authored || row.members.iter().any(|member| member.column == column) {
+        return;
+    }
+
+    let font = Font::small(Color::Soft);
+    let card = pen.layout.cards[column];
+    let wordings = [text!(pen.lang, "picture-index-not-copied"), text!(pen.lang, "picture-index")];
+    let Some(text) = pen.first_fitting(&wordings, font, card.width - 0.5 * pen.em) else { return };
+    // A background hides the row's line behind the text.
+    let region = row.regions[0].0;
+    let center = (card.middle(), band.middle());
+    let area = Area::centered_at(center, pen.text_width(text, font) + 0.3 * pen.em, pen.em);
+    pen.draw_rect(("index-ground", region, 0), Depth::Mark, area, 0.0, Paint::fill(Color::Card));
+    pen.draw_text(("index-note", region, 0), text, center, font);
 }
 
 /// Makes a replica's symbol clickable. The area grows to a finger's size, as far as `slot_width`,

@@ -65,6 +65,18 @@ impl FaultBadge {
             FaultBadge::WouldHelp => Grade::Good,
         }
     }
+
+    /// Whether it is a fault of the store's links, or follows from one.
+    fn is_about_links(self) -> bool {
+        match self {
+            FaultBadge::NoPd
+            | FaultBadge::NoAddress(_)
+            | FaultBadge::Unreliable
+            | FaultBadge::SlowLink(_) => true,
+            FaultBadge::PdStatus(status) => status.is_silent(),
+            _ => false,
+        }
+    }
 }
 
 /// The faults that one store's card shows.
@@ -90,9 +102,9 @@ pub(super) fn store_faults(view: &ClusterView, scene: &Scene) -> Vec<StoreFaults
     add_link_badges(&mut faults, matrix, scene);
 
     for StoreFaults { badges, .. } in &mut faults {
-        // A store that is cut off needs no second badge for its link to PD.
+        // A store that is cut off needs no second badge for the state of its links.
         if badges.contains(&FaultBadge::CutOff) {
-            badges.retain(|badge| *badge != FaultBadge::NoPd);
+            badges.retain(|badge| !badge.is_about_links());
         }
         badges.stable_sort();
         badges.dedup();

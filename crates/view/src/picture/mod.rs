@@ -51,6 +51,9 @@ pub use rows::{HiddenRegions, Row, RowMember, TableBlock};
 pub use target::ClickTarget;
 pub use traffic::{Dot, DotMotion, DotRoute, Traffic};
 
+/// The most entries at the top of a replica's log that wait for their message's dot.
+const MAX_HIDDEN_ENTRIES: u64 = 2;
+
 /// A cluster with more Regions shows Raft logs only in a close-up.
 const MAX_REGIONS_WITH_LOGS: usize = 64;
 
@@ -191,7 +194,10 @@ impl RaftDetail {
     pub fn hide_entries_in_flight(&mut self, region: RegionId, in_flight: &[(StoreId, u64)]) {
         for log in self.logs.get_mut(&region).into_iter().flatten() {
             for (_, index) in in_flight.iter().filter(|(store, _)| *store == log.store) {
-                log.drawn_index = log.drawn_index.min(index.saturating_sub(1));
+                // While the clock runs fast, many entries arrive during one flight. Hiding them all
+                // would empty the stack.
+                let lowest = log.last_index.saturating_sub(MAX_HIDDEN_ENTRIES);
+                log.drawn_index = log.drawn_index.min(index.saturating_sub(1)).max(lowest);
             }
         }
     }

@@ -12,6 +12,7 @@ use sim::sorted::{SortedSet, StableSort};
 use sim::store::Engine;
 use sim::{Cluster, RegionId, StoreId};
 
+use super::replica_state::working_tiflash_learners;
 use super::rows::RowSource;
 use super::{ReplicaState, Row, TableBlock};
 use crate::ClusterView;
@@ -179,14 +180,9 @@ fn serves_analytics(row: &RegionRow, view: &ClusterView) -> Option<bool> {
     if !table.wants_tiflash() || row.is_index {
         return None;
     }
-    let replicas = || ReplicaState::all_in_row(row, &view.matrix);
-    let has_learner = replicas().any(|(index, state)| {
-        let store = &view.matrix.stores[index];
-        state == ReplicaState::Learner
-            && store.engine == Engine::TiFlash
-            && !view.matrix.is_out_of_reach(row, store)
-    });
-    let has_leader = replicas().any(|(_, state)| state == ReplicaState::Leader);
+    let has_learner = working_tiflash_learners(row, &view.matrix) > 0;
+    let has_leader =
+        ReplicaState::all_in_row(row, &view.matrix).any(|(_, state)| state == ReplicaState::Leader);
     Some(table.available && has_learner && has_leader && view.pd.gives_timestamps)
 }
 

@@ -145,6 +145,17 @@ pub fn region_health(row: &RegionRow, matrix: &ReplicaMatrix) -> RegionHealth {
     }
 }
 
+/// The number of a Region's learners on TiFlash that have its data and follow its leader.
+pub(super) fn working_tiflash_learners(row: &RegionRow, matrix: &ReplicaMatrix) -> u64 {
+    let working = ReplicaState::all_in_row(row, matrix).filter(|&(index, state)| {
+        let store = &matrix.stores[index];
+        state == ReplicaState::Learner
+            && store.engine == Engine::TiFlash
+            && !matrix.is_out_of_reach(row, store)
+    });
+    working.count() as u64
+}
+
 /// Whether a Region has members on TiFlash, and none of them answers its leader.
 pub(super) fn is_tiflash_unresponsive(row: &RegionRow, matrix: &ReplicaMatrix) -> bool {
     let is_tiflash_member = |&(index, state): &(usize, ReplicaState)| {

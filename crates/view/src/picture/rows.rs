@@ -12,9 +12,9 @@ use sim::{RegionId, StoreId, TableId};
 use super::columns::PanelColumns;
 use super::files::Caption;
 use super::groups::RegionGroup;
-use super::replica_state::is_tiflash_unresponsive;
+use super::replica_state::{is_tiflash_unresponsive, working_tiflash_learners};
 use super::{PictureFocus, RaftDetail, RegionHealth, ReplicaLog, ReplicaState, region_health};
-use crate::state::cluster_view::RegionRow;
+use crate::state::cluster_view::{RegionRow, TableView};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef};
 
@@ -29,6 +29,9 @@ pub struct TableBlock {
     pub accepts_some_writes: bool,
     /// The lowest TiFlash progress in percent, and whether all replicas are available.
     pub tiflash: Option<(u64, bool)>,
+    /// The working and the wanted TiFlash copies of a single table, if it has at least one whole
+    /// copy and wants more.
+    pub partial_tiflash_copies: Option<(u64, u64)>,
     /// Whether a Region has TiFlash learners, none of which answers. The progress can stay at 100%.
     pub is_tiflash_unresponsive: bool,
     pub lost_writes: u64,
@@ -129,6 +132,10 @@ impl RowSource<'_> {
 
         TableBlock {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
+            partial_tiflash_copies: match tables().collect::<Vec<_>>()[..] {
+                [table] => self.partial_tiflash_copies(table),
+                _ => None,
+            },
             is_tiflash_unresponsive: regions().any(|row| is_tiflash_unresponsive(row, matrix)),
             accepts_some_writes,
             accepts_writes: accepts_some_writes && regions().all(|row| matrix.accepts_writes(row)),
@@ -140,6 +147,18 @@ impl RowSource<'_> {
             caption: None,
             rows: Vec::new(),
         }
+    }
+
+    /// See [`TableBlock::partial_tiflash_copies`]. A copy is whole if each Region with rows of the
+    /// table has a working learner for it.
+    fn partial_tiflash_copies(&self, table: &TableView) -> Option<(u64, u64)> {
+        if table.replica_count < 2 || table.is_tiflash_ready() {
+            return None;
+        }
+        let matrix = &self.view.matrix;
+        let rows = matrix.rows.iter().filter(|row| row.table_id == Some(table.id) && !row.is_index);
+        let copies = rows.map(|row| working_tiflash_learners(row, matrix)).min()?;
+        (1..table.replica_count).contains(&copies).then_some((copies, table.replica_count))
     }
 
     /// The row of Regions that look alike. It is empty if this panel's cluster lacks them.

@@ -199,6 +199,39 @@ fn an_election_can_be_followed_and_watching_it_changes_nothing() {
 }
 
 #[test]
+fn in_the_whole_cluster_no_vote_flies_in_a_region_that_has_its_leader() {
+    let (mut cluster, scene) = (started(&two_tables()), Scene::default());
+    let mut traffic = Traffic::default();
+    stop(&mut cluster, &[1]);
+    let mut votes_seen = 0;
+    while cluster.now() < Millis(45_000) {
+        cluster.advance(cluster.now().after(1));
+        let is_election_message = |content| {
+            matches!(content, TrafficContent::RequestPreVote | TrafficContent::RequestVote)
+        };
+        // Only the moments of an election are drawn, which keeps the test quick.
+        let now = cluster.now();
+        let mut recent = cluster.traffic().since(0).filter(|sent| now <= sent.sent_at.after(50));
+        if !recent.any(|message| is_election_message(message.content)) {
+            continue;
+        }
+
+        let panel = panel(&cluster, &scene, PAGE);
+        traffic.advance(&cluster, 1.0, &panel, scene.layers);
+        for dot in traffic.dots(&panel, scene.layers) {
+            if let DotRoute::Row(_, _, index) = dot.route
+                && is_election_message(dot.content)
+            {
+                votes_seen += 1;
+                let row = panel.rows().nth(index).expect("a dot has a row");
+                assert!(!row.accepts_writes, "at {now:?}: {dot:?}");
+            }
+        }
+    }
+    assert!(votes_seen > 0);
+}
+
+#[test]
 fn a_write_travels_from_the_application_and_lands_when_its_block_arrives() {
     let (mut cluster, scene) = (started(&two_tables()), close_to(10));
     let (mut traffic, shown) = (Traffic::default(), panel(&cluster, &scene, PAGE));

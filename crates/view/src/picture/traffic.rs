@@ -12,7 +12,7 @@ use sim::traffic::{TrafficContent, TrafficMessage};
 use sim::{Cluster, Millis, StoreId};
 
 use super::columns::running_store_column;
-use super::{Panel, PdActivity};
+use super::{Panel, PdActivity, Row};
 use crate::scene::{Layer, Layers};
 use crate::state::links::LinkFault;
 
@@ -163,6 +163,12 @@ impl Traffic {
                 self.flights.push(Flight { is_from_app: true, ..flight });
             }
             self.launch_if_room(message, is_close_up, layers);
+        }
+
+        // The dots of an election are slower than the election. For a close-up the page pauses at
+        // each vote. Elsewhere the dots would go on flying past the new leader.
+        if panel.region_detail.is_none() {
+            self.flights.retain(|flight| !is_of_finished_election(&flight.message, now, panel));
         }
 
         // Keep the slow dots in step with the simulated clock, whose speed may have changed.
@@ -403,6 +409,17 @@ fn edge(message: &TrafficMessage) -> (Option<sim::RegionId>, Node, Node) {
 
 fn is_recent(message: &TrafficMessage, now: Millis) -> bool {
     now <= message.arrives_at.after(RECENT_MS)
+}
+
+/// Whether a message is a vote or a request for one that has arrived, in a Region that the panel
+/// shows as accepting writes.
+fn is_of_finished_election(message: &TrafficMessage, now: Millis, panel: &Panel) -> bool {
+    use TrafficContent::{Granted, Rejected, RequestPreVote, RequestVote};
+    let is_vote = matches!(message.content, RequestPreVote | RequestVote | Granted | Rejected);
+    let is_in_row = |row: &Row| row.regions.first() == message.region.as_ref();
+    is_vote
+        && now >= message.arrives_at
+        && panel.rows().any(|row| is_in_row(row) && row.accepts_writes)
 }
 
 fn is_answer(content: TrafficContent) -> bool {
