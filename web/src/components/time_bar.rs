@@ -15,7 +15,7 @@ pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
         <div class="time-bar">
             <div class="transport">
                 { play_button_and_clock(model, send) }
-                <span class="writes-name">{ model.lang.text("picture-writes") }</span>
+                <span class="writes-name">{ model.timeline_label() }</span>
                 { timeline_slider(model, send) }
                 <div class="pace" data-testid="pace">{ pace_status(model, send) }</div>
             </div>

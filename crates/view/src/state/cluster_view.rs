@@ -513,6 +513,8 @@ pub struct TableView {
     pub held_replica_count: Option<u64>,
     /// Whether it has had a TiFlash replica at any time of the run.
     pub has_had_tiflash: bool,
+    /// Whether clients are writing to it.
+    pub is_written: bool,
     pub available: bool,
     /// PROGRESS in 1/10000.
     pub progress_bp: u64,

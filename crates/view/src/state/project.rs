@@ -25,7 +25,7 @@ use crate::state::affected::AffectedTable;
 use crate::state::cluster_view::{ClusterTotals, ClusterView, RegionRow, ReplicaMatrix, TableView};
 use crate::state::findings::{self, Findings};
 use crate::state::flags::RegionFlag;
-use crate::state::requests::{RequestCounts, has_hanging_writes};
+use crate::state::requests::{RequestCounts, has_hanging_writes, is_written};
 
 /// Turns one cluster into views, moment by moment.
 #[derive(Clone, Debug, Default)]
@@ -234,6 +234,7 @@ fn table_views(
         .tidb()
         .tables()
         .map(|table| TableView {
+            is_written: is_written(cluster, table.id),
             id: table.id,
             name: names.get(&table.id).cloned().unwrap_or_else(|| table.name.as_str().into()),
             replica_count: table.replica_count,

@@ -52,6 +52,19 @@ impl Model {
         });
     }
 
+    /// The name of the timeline's bars. If clients write to one table only, it names that table,
+    /// because the bars stay green while another table takes no writes.
+    pub(crate) fn timeline_label(&self) -> String {
+        let tables = &self.cluster_view(0).tables;
+        let written: Vec<_> = tables.iter().filter(|table| table.is_written).collect();
+        match written[..] {
+            [only] if tables.len() > 1 => {
+                text!(self.lang, "picture-writes-to", table = only.short_name())
+            }
+            _ => text!(self.lang, "picture-writes"),
+        }
+    }
+
     /// Replaces the narrator's `headline` and `sentence` with the current step's texts, if any.
     fn apply_step_texts(
         &self,

@@ -24,6 +24,9 @@ const POSTER_SIZES: [(u32, u32); 2] = [(616, 330), (296, 560)];
 /// The size for which the dialog's picture is laid out. It has room for two releases.
 const PREVIEW_SIZE: Size = Size::new(680, 330);
 
+/// The same on a phone, where the wide picture would shrink until its text cannot be read.
+const NARROW_PREVIEW_SIZE: Size = Size::new(360, 420);
+
 impl Model {
     /// Passes a message to the share dialog, and carries out its request.
     pub(super) fn handle_share(&mut self, msg: ShareMsg) -> Update {
@@ -44,7 +47,9 @@ impl Model {
                 // The dialog offers static pictures of the scene, without a heading or a caption.
                 let sizes = POSTER_SIZES.map(|(width, height)| Size::new(width, height));
                 self.share.posters = sizes.map(|size| svg_file("", "", &self.still_drawing(size)));
-                self.share.preview = Rc::new(self.still_drawing(PREVIEW_SIZE));
+                let is_narrow = self.screen.scene_size().is_some_and(|size| size.width < 480);
+                let size = if is_narrow { NARROW_PREVIEW_SIZE } else { PREVIEW_SIZE };
+                self.share.preview = Rc::new(self.still_drawing(size));
                 vec![Effect::ShowDialog(SHARE_DIALOG_ID)]
             }
             ShareRequest::Resume(mode) => {

@@ -45,7 +45,7 @@ fn a_shared_link_shows_the_episode_of_its_moment() {
     send(&mut receiver, Msg::Share(ShareMsg::Input(sender.share.link.clone())));
     send(&mut receiver, Msg::Share(ShareMsg::OpenPasted));
     replay(&mut receiver);
-    assert_eq!(receiver.guide.headline, "TiFlash 503 stopped: analytics on stock fail.");
+    assert_eq!(receiver.guide.headline, "TiFlash 503 stopped: analytics on table stock fail.");
 }
 
 #[test]
@@ -70,6 +70,11 @@ fn writes_hang_only_where_a_table_that_is_written_to_has_no_leader() {
         assert!(!view.matrix.outages.is_empty(), "TiKV {store} led Regions");
         assert_eq!(view.has_hanging_writes, hangs, "TiKV {store}");
     }
+}
+
+#[test]
+fn the_timeline_names_the_one_table_that_is_written_to() {
+    assert_eq!(after(&[]).model.timeline_label(), "Writes to stock");
 }
 
 #[test]
