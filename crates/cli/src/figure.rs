@@ -13,7 +13,7 @@ use crate::overwrite::{self, Origin};
 use crate::source::{self, Language};
 use crate::{ExitReason, bundle, soundness, terminal, transcript};
 
-/// The beginning of a single file's last line, which has the hash of all before it.
+/// Begins the last line of a single file. That line holds the checksum of the rest of the file.
 const CHECKSUM_MARK: &str = "<!-- RegionScope checksum ";
 
 /// What to write, and where.

@@ -4,19 +4,19 @@ use std::io::{self, BufRead, Read};
 
 use scenario::MAX_FILE_BYTES;
 
-/// The most bytes of a text that are read. The largest scenario takes that many in UTF-16.
+/// The limit for a text. It is twice that of a scenario, because the text may be in UTF-16.
 const MAX_TEXT_BYTES: usize = 2 * MAX_FILE_BYTES;
 
-/// One character more than the limit, which shows that the input goes on.
-const READ_BYTES: u64 = MAX_TEXT_BYTES as u64 + 4;
+/// The limit, a byte order mark and one more character, which shows that the input is too long.
+const MAX_READ_BYTES: u64 = MAX_TEXT_BYTES as u64 + 4;
 
 /// The length of a byte order mark in UTF-16, which does not count towards the limit.
-const MARK_BYTES: usize = 2;
+const BOM_BYTES: usize = 2;
 
 /// Reads `input` to its end, or fails at the limit.
 pub(crate) fn read(input: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    input.take(READ_BYTES).read_to_end(&mut bytes)?;
+    input.take(MAX_READ_BYTES).read_to_end(&mut bytes)?;
     check_length(bytes.len(), "it")?;
     Ok(bytes)
 }
@@ -24,13 +24,13 @@ pub(crate) fn read(input: impl Read) -> io::Result<Vec<u8>> {
 /// The next line without its line break; `None` at the end of `input`. Fails at the limit.
 pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<String>> {
     let mut bytes = Vec::new();
-    input.take(READ_BYTES).read_until(b'\n', &mut bytes)?;
+    input.take(MAX_READ_BYTES).read_until(b'\n', &mut bytes)?;
     check_length(bytes.len(), "a line")?;
     bytes.as_slice().lines().next().transpose()
 }
 
 fn check_length(length: usize, subject: &str) -> io::Result<()> {
-    if length <= MAX_TEXT_BYTES + MARK_BYTES {
+    if length <= MAX_TEXT_BYTES + BOM_BYTES {
         return Ok(());
     }
     Err(io::Error::other(format!("{subject} is larger than {} MiB", MAX_TEXT_BYTES >> 20)))

@@ -1,5 +1,5 @@
-//! Decides whether a command may replace an existing file: only its own kind of output, and without
-//! `--force` only if nobody's work is in it.
+//! Decides whether a command may replace an existing file. A command replaces only its own kind of
+//! output. If that was edited or is a learner's answer, the command also needs `--force`.
 
 use std::fs;
 use std::path::Path;
@@ -42,7 +42,7 @@ pub(crate) fn origin(path: &Path, recognize: Recognizer) -> Option<Origin> {
     Some(fs::read(path).map_or(Origin::Foreign, |content| recognize(&content)))
 }
 
-/// Writes `content` to `path`, unless a file there has to be kept.
+/// Writes `content` to `path`. Fails if the [`Origin`] of a file there forbids replacing it.
 pub(crate) fn write(
     path: &Path,
     content: &[u8],

@@ -199,7 +199,7 @@ fn write_all_slides(story: &Story, folder: &Path, force: bool, lang: Lang) -> Re
     Ok(())
 }
 
-/// Writes the first of a step's `slides` as PNG to `out`, and those that continue it beside it.
+/// Writes a step's first slide as PNG to `out`, and any further slides to files beside `out`.
 fn write_step(
     number: usize,
     slides: &[String],
@@ -228,7 +228,7 @@ fn write_step(
     remove_stale_parts(first, slides.len())
 }
 
-/// The name of a slide that continues the one in `first`. It sorts directly after that.
+/// The path of a step's further slide, such as `NAME_part2.png`, which sorts after `NAME.png`.
 fn part_path(first: &Path, part: usize) -> PathBuf {
     let stem = if has_extension(first, "png") { first.file_stem() } else { first.file_name() };
     let mut name = stem.unwrap_or_default().to_owned();
@@ -248,7 +248,7 @@ fn remove_stale_slide(path: &Path) -> Result<()> {
     let name = path.display();
     if overwrite::origin(path, recognize_image) == Some(Origin::Own) {
         fs::remove_file(path).with_context(|| format!("cannot remove {name}"))?;
-        terminal::print_note(&format!("Removed {name}: the story has no such step"));
+        terminal::print_note(&format!("Removed {name}: the story no longer has this slide"));
     } else {
         terminal::print_note(&format!("warning: {name} is no step of the story"));
     }

@@ -58,7 +58,8 @@ impl Transcript {
             // Show TiUP commands with the name that the scenario gives its cluster.
             exchange.command = scenario.with_cluster_name(&exchange.command);
 
-            // A `look` needs the ID of a new store, which only `add store` lets the author choose.
+            // An author needs the ID of a new store for `look` lines. `add store` names the ID
+            // itself, but after any other command PD assigns it, so it is printed.
             let mut new_stores = store_ids(&clusters[0].cluster);
             new_stores.retain(|store| !known_stores.contains(store));
             known_stores.extend(&new_stores);

@@ -129,10 +129,10 @@ fn open_lessons(name: &str) -> Result<Vec<Lesson>> {
 /// scenario. A submission's `line` is its place in a pasted text; an argument has none, and gets 0.
 fn open_submissions(name: &str) -> Vec<Submission> {
     // An error is kept in the submission, so that the table can show it in that row.
-    let single = |opened: Result<OpenedRun>| {
+    let one_submission = |opened: Result<OpenedRun>| {
         let opened = opened.map_err(|error| Text::from_fn(|_| format!("{error:#}")));
         let mut submission = Submission { line: 0, sender: String::new(), opened };
-        // The table names each student. If a file does not, its name is shown instead.
+        // If a file does not name its learner, the table shows the file's name instead.
         if Path::new(name).exists() && !submission.is_signed() {
             name.clone_into(&mut submission.sender);
         }
@@ -142,16 +142,19 @@ fn open_submissions(name: &str) -> Vec<Submission> {
     if source::names_file(name) {
         let text = match source::read_file_text(name) {
             Ok(text) => text,
-            Err(error) => return single(Err(error)),
+            Err(error) => return one_submission(Err(error)),
         };
         let links = class::find_links_in_file(name, &text);
-        return if links.is_empty() { single(source::parse_file(name, &text)) } else { links };
+        if links.is_empty() {
+            return one_submission(source::parse_file(name, &text));
+        }
+        return links;
     }
 
     // Links go through the same parser as those in a pasted text, so both are treated alike.
     let links = class::find_submissions(name);
     if links.is_empty() {
-        return single(source::open_without_notices(name));
+        return one_submission(source::open_without_notices(name));
     }
     links.into_iter().map(|link| Submission { line: 0, ..link }).collect()
 }

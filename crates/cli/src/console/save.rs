@@ -43,7 +43,9 @@ fn recognize_run(content: &[u8]) -> Origin {
         return Origin::Answer;
     }
     let has_comment = record_part.lines().any(|line| line.trim_start().starts_with('#'));
-    if text.contains(RUN_LINE) && !has_comment && is_as_saved(&saved.scenario, scenario_part) {
+    // The console never writes CRLF, so a file with it was saved by an editor.
+    let has_line_feeds = text.contains(RUN_LINE);
+    if has_line_feeds && !has_comment && is_unedited(&saved.scenario, scenario_part) {
         Origin::Own
     } else {
         Origin::Edited
@@ -51,7 +53,7 @@ fn recognize_run(content: &[u8]) -> Origin {
 }
 
 /// Whether some version of RegionScope may have written `scenario` as this `text`.
-fn is_as_saved(scenario: &Scenario, text: &str) -> bool {
+fn is_unedited(scenario: &Scenario, text: &str) -> bool {
     let printed = scenario.to_string();
     if text == printed {
         return true;
@@ -63,6 +65,7 @@ fn is_as_saved(scenario: &Scenario, text: &str) -> bool {
     {
         return SavedRun::at_start(current).to_file().starts_with(&format!("{text}{RUN_LINE}"));
     }
-    // Another version's wording differs from today's, so its texts cannot be compared.
+    // Another version may have saved a library scenario in other words, so the texts cannot be
+    // compared. It is enough that the scenario was saved in full, with its title.
     revision::original(scenario).is_some() && text.contains("\ntitle")
 }

@@ -20,7 +20,7 @@ pub(super) fn checksum_text(content: &[u8]) -> String {
     format!("{CHECKSUM_MARK}{}", site::digest(content))
 }
 
-/// Ends a complete GIF with a comment that has the hash of all before it.
+/// Inserts a comment with the checksum of a complete GIF before its trailer.
 pub(super) fn add_to_gif(mut gif: Vec<u8>) -> Vec<u8> {
     assert_eq!(gif.pop(), Some(GIF_TRAILER), "the GIF is complete");
     let ending = gif_ending(&gif);
@@ -28,6 +28,7 @@ pub(super) fn add_to_gif(mut gif: Vec<u8>) -> Vec<u8> {
     gif
 }
 
+/// The comment with the checksum of `frames`, and the trailer. Its length is always the same.
 fn gif_ending(frames: &[u8]) -> Vec<u8> {
     let text = checksum_text(frames);
     [&GIF_COMMENT[..], &[text.len() as u8], text.as_bytes(), &[0, GIF_TRAILER]].concat()
@@ -44,8 +45,8 @@ pub(super) fn recognize_image(content: &[u8]) -> Origin {
     }
 
     let is_intact = if content.starts_with(b"GIF") {
-        let (frames, ending) =
-            content.split_at(content.len().saturating_sub(gif_ending(&[]).len()));
+        let ending_len = gif_ending(&[]).len();
+        let (frames, ending) = content.split_at(content.len().saturating_sub(ending_len));
         ending == gif_ending(frames)
     } else {
         png_pixels(content).is_some_and(|pixels| find_last(head, &checksum_text(&pixels)).is_some())
