@@ -78,7 +78,7 @@ pub fn essential_script(scenario: Scenario) -> String {
     let mut scenario = scenario.without_prose();
     scenario.steps.retain(|step| step.role != StepRole::Mistake);
     if let Some(exercise) = &mut scenario.exercise {
-        // This rule fails answers that used to pass, so it tells revisions apart.
+        // This rule is kept: it fails answers that used to pass, so adding it needs a new revision.
         let keeps_given_up_stopped = exercise.rules.keeps_given_up_stopped;
         exercise.rules = ExerciseRules { keeps_given_up_stopped, ..ExerciseRules::default() };
     }

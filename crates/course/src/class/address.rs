@@ -17,14 +17,14 @@ const LABEL_MARKUP: [&str; 5] = ["](", "|", "\">", "(", "<"];
 /// The place of an address in a word, as byte offsets.
 #[derive(Clone, Copy)]
 struct Place {
-    /// Where its URL begins; the same as `start` if it stands without one.
+    /// Where its URL begins; the same as `start` if the address is not part of a URL.
     url_start: usize,
     start: usize,
     end: usize,
 }
 
-/// The addresses in a word, in order, each after the text that precedes its URL. A URL that is
-/// repeated as its own label counts once.
+/// The addresses in a word, in order, as pairs of the text before the URL and the address. That
+/// text may name the sender. A URL that is repeated as its own label counts once.
 pub(super) fn find_addresses(word: &str) -> Vec<(&str, &str)> {
     let mut found: Vec<(&str, &str)> = Vec::new();
     let mut previous: Option<Place> = None;
@@ -35,7 +35,7 @@ pub(super) fn find_addresses(word: &str) -> Vec<(&str, &str)> {
             if are_url_and_label(word, previous, place)
                 && let Some((_, kept)) = found.last_mut()
             {
-                // The label may be shortened, and may come first.
+                // Keep the longer one: the label may be shortened, and may come first.
                 if place.end - place.url_start > previous.end - previous.url_start {
                     *kept = address;
                 }
@@ -55,25 +55,26 @@ fn are_url_and_label(word: &str, first: Place, second: Place) -> bool {
     let is_shortened = gap.starts_with(['…', '.']);
     let is_markup = |markup: &&str| gap == *markup || (is_shortened && gap.ends_with(markup));
 
-    let overlap = |first_start: usize, second_start: usize| {
+    // A shortened label is a prefix of the URL, or of the address in it.
+    let is_prefix = |first_start: usize, second_start: usize| {
         let first_text = word[first_start..first.end].trim_end_matches('.');
         let second_text = word[second_start..second.end].trim_end_matches('.');
         first_text.starts_with(second_text) || second_text.starts_with(first_text)
     };
     LABEL_MARKUP.iter().any(is_markup)
-        && (overlap(first.start, second.start) || overlap(first.url_start, second.url_start))
+        && (is_prefix(first.start, second.start) || is_prefix(first.url_start, second.url_start))
 }
 
 /// The places of all addresses in a word, in order.
 fn places(word: &str) -> Vec<Place> {
-    // No address reaches into the next URL.
+    // Split the word before each URL, so that no address reaches into the next one.
     let is_url = |at: &usize| ["http://", "https://"].iter().any(|s| word[*at..].starts_with(s));
     let url_starts = word.match_indices("http").map(|(at, _)| at).filter(is_url);
 
     let mut places = Vec::new();
     let mut offset = 0;
-    for end in url_starts.chain([word.len()]) {
-        let part = &word[offset..end];
+    for part_end in url_starts.chain([word.len()]) {
+        let part = &word[offset..part_end];
         let mut spans = link_spans(part);
         if spans.is_empty() {
             spans = query_spans(part);
@@ -83,7 +84,7 @@ fn places(word: &str) -> Vec<Place> {
             let [url_start, start, end] = [url_start, start, end].map(|at| offset + at);
             places.push(Place { url_start, start, end });
         }
-        offset = end;
+        offset = part_end;
     }
     places
 }
@@ -115,8 +116,8 @@ fn link_end(text: &str, start: usize) -> Option<usize> {
     (is_fragment || is_bare_link).then_some(start + version.len() + code.len())
 }
 
-/// The start and end of each short address in `text`, or else of a URL of one of our pages that has
-/// lost its run.
+/// The start and end of each short address in `text`. Without any, a URL of the lab or the course
+/// counts as an address, so that an answer whose code was cut off is listed as unreadable.
 fn query_spans(text: &str) -> Vec<(usize, usize)> {
     let end_from = |start: usize, limit: usize| {
         let is_delimiter = |c: char| !c.is_ascii() || "|\"\\<>[]()".contains(c);

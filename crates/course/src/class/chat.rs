@@ -6,7 +6,7 @@ use text::text;
 use super::Submission;
 use super::address::{find_addresses, is_code_char, leading_code};
 
-/// The most characters that are taken for text which was written directly after a link's code.
+/// The most characters that are cut from a link's end, in case other text is attached to its code.
 const MAX_ATTACHED_CHARS: usize = 16;
 
 /// A longer word that has only the characters of a code is a piece of a link, and not a name.
@@ -146,8 +146,9 @@ fn repair_link(link: &str, following: &[ChatWord<'_>]) -> (String, usize) {
     // A separator such as `--` or `%0A` looks like a part of the code. The link's checksum shows
     // where the code ends.
     let ends = link.char_indices().rev().take(MAX_ATTACHED_CHARS);
-    let mut shorter = ends.map(|(end, _)| &link[..end]);
-    (shorter.find(|part| file_from_link(part).is_ok()).unwrap_or(link).to_owned(), 0)
+    let mut prefixes = ends.map(|(end, _)| &link[..end]);
+    let trimmed = prefixes.find(|prefix| file_from_link(prefix).is_ok());
+    (trimmed.unwrap_or(link).to_owned(), 0)
 }
 
 /// Appends `following` words to a wrapped link until it decodes. Returns the link and the number of

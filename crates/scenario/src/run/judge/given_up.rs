@@ -8,6 +8,7 @@ use super::blame::CommandLog;
 /// The given-up stores of one cluster, and the starts of their nodes since the exercise began.
 #[derive(Default)]
 pub(super) struct GivenUpStores {
+    /// The given-up stores that have not been started since.
     stores: Vec<StoreId>,
     /// The number of the cluster's events that have been examined.
     seen_events: usize,
@@ -22,7 +23,7 @@ struct Start {
 }
 
 impl GivenUpStores {
-    /// Finds the stores that the story has given up. Its starts are not the learner's.
+    /// Finds the stores that were given up before the exercise. Earlier starts do not count.
     pub(super) fn at_start(events: &[Event]) -> GivenUpStores {
         let mut given_up = GivenUpStores::default();
         given_up.sample(events, &CommandLog::default());
