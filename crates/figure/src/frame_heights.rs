@@ -29,7 +29,7 @@ pub struct FrameHeights {
     pub narrow: usize,
 }
 
-/// The layout of a runbook in the narrowest frame of one kind.
+/// The layout of a runbook at the smallest width of a wide or a narrow frame.
 struct Layout {
     /// The width of the text.
     width: f64,
@@ -70,15 +70,16 @@ impl Layout {
     }
 
     fn line_height(&self, line: &ProcedureLine, lang: Lang) -> usize {
-        // A box has a padding and the button beside its command.
+        // A command's box has 12 px of vertical padding. Its sides and the Copy button take 78 px.
         let command = |typed: &str| 12 + ROW_HEIGHT * wrap_line(typed, self.characters(78.0)).len();
         let note = |text: &str| ROW_HEIGHT * self.row_count(text, 13.0, 20.0);
         match line {
             ProcedureLine::Command { typed, answer: None } => command(typed),
             ProcedureLine::Command { typed, answer: Some(answer) } => {
-                // The rows of a table that continues below itself have gaps between them.
+                // One more pixel for each row covers the gaps between a table's wrapped columns.
                 let rows = answer_rows(answer, self.characters(20.0)).len();
-                command(typed) + 4 + if answer.is_folded() { 24 } else { (ROW_HEIGHT + 1) * rows }
+                let answer_height = if answer.is_folded() { 24 } else { (ROW_HEIGHT + 1) * rows };
+                command(typed) + 4 + answer_height
             }
             ProcedureLine::Manual(typed) => note(lang.text("story-not-simulated")) + command(typed),
             ProcedureLine::Wait(sentence) => 5 + ROW_HEIGHT * self.row_count(sentence, 14.0, 31.0),
@@ -86,7 +87,7 @@ impl Layout {
         }
     }
 
-    /// The rows that a text takes beside `margins`. Every text counts as bold, for wide fonts.
+    /// The rows that a text takes beside `margins`. It is measured as bold to allow for wide fonts.
     fn row_count(&self, text: &str, font_size: f64, margins: f64) -> usize {
         let is_bold = true;
         wrap(text, 0.95 * (self.width - margins) / font_size, is_bold).len().max(1)

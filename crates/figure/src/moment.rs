@@ -43,7 +43,7 @@ impl SceneFormat {
 
     /// The size for a step of a runbook, whose procedure needs room too.
     fn size_in_runbook(self, moment: &Moment, lang: Lang) -> Size {
-        /// On a stage: the height of a row of text, of the space around a line, and of all lines.
+        /// Heights in full screen: of a row, of the space around a line, and of a whole procedure.
         const ROW_HEIGHT: usize = 27;
         const LINE_SPACING: usize = 14;
         const MAX_HEIGHT: usize = 200;

@@ -16,10 +16,10 @@ use crate::story::Moment;
 /// The time between two frames of a movement, in milliseconds. GIF needs a multiple of 10.
 const FRAME_MS: u32 = 50;
 
-/// The most rows of a procedure on a slide.
+/// The most rows of a procedure on a slide, unless a single command needs more.
 const MAX_ROWS: usize = 7;
 
-/// The most rows on the slides of a story with a command that alone needs more than `MAX_ROWS`.
+/// The most rows that a slide gives to a single command. A longer one continues on the next slide.
 const MAX_ROWS_OF_COMMAND: usize = 13;
 
 /// A finished step is shown for `MIN_STILL_MS` plus the time to read it, up to `MAX_STILL_MS`.
@@ -69,7 +69,7 @@ impl<'a> StepSlides<'a> {
         }
     }
 
-    /// One slide as an SVG file. The title of a step with several says which one it is.
+    /// One slide as an SVG file. If the step has several, the title ends with a count like "(2/3)".
     fn file(&self, part: usize, drawing: &Drawing) -> String {
         let title = match self.parts.len() {
             1 => self.title.to_owned(),
@@ -87,12 +87,14 @@ pub(crate) fn rows_by_line(story: &Story, moment: &Moment, lang: Lang) -> Vec<Ve
     moment.procedure.lines(lang).iter().map(|line| line_rows(line, ROW_WIDTH, lang)).collect()
 }
 
-/// The number of rows for which each slide of a story has room, so that the scene keeps its size.
+/// The rows to reserve below the scene. All slides of a story reserve the same number, so that the
+/// scene keeps its size.
 fn reserved_rows(story: &Story, lang: Lang) -> usize {
     let mut reserved = 0;
     for moment in &story.moments {
         let lines = rows_by_line(story, moment, lang);
         reserved = reserved.max(lines.concat().len().min(MAX_ROWS));
+        // A command stays on one slide, but its answer may continue on the next.
         for rows in &lines {
             let command_end = rows.iter().rposition(|row| row.kind == RowKind::Command);
             reserved = reserved.max(command_end.map_or(0, |last| last + 1));

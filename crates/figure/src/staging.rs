@@ -60,8 +60,8 @@ pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
     })
 }
 
-/// The words in the real commands of a scenario's story, among which are the hosts that it uses.
-/// Lessons and incidents get none: they have an exercise, and their texts name stores by ID.
+/// The words in a story's real commands. A store's card shows its host if that is one of them.
+/// Empty for lessons and incidents, which have an exercise, because their texts name stores by ID.
 pub(crate) fn command_words(scenario: &Scenario) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     if scenario.exercise.is_some() {

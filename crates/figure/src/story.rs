@@ -135,6 +135,7 @@ impl Story {
     fn play(scenario: &Scenario, jq: Option<JqFilter>) -> Story {
         let (mut moments, addresses) = play_steps(scenario, jq);
         clear_redundant_causes(&mut moments);
+        // The answers come from the first release, so they would mislead if the releases differ.
         if moments.iter().any(|moment| moment.panels.len() > 1) {
             for moment in &mut moments {
                 moment.procedure.remove_answers();

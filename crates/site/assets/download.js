@@ -11,7 +11,7 @@ const isIntact = async (address, content) => {
   // A single file has its assets inside, and pages have no hash.
   const expected = address.protocol === "data:" ? undefined : address.pathname.match(/\.([0-9a-f]{12})\.\w+$/)?.[1];
   if (!expected) return true;
-  // Browsers compute no hashes for a plain HTTP address in a local network. No asset is a page.
+  // Plain HTTP has no `crypto.subtle`. Then only an empty download or an HTML page is rejected.
   if (!crypto.subtle) return content.size > 0 && !(await content.slice(0, 100).text()).trimStart().startsWith("<");
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", await content.arrayBuffer()));
   return Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("").startsWith(expected);

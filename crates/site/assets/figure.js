@@ -5,8 +5,8 @@ document.documentElement.classList.add("script");
 const early = new URLSearchParams(location.search).get("theme");
 if (["light", "dark"].includes(early)) document.documentElement.dataset.theme = early;
 const root = new URL("..", document.currentScript?.src || location);
-// Whatever scrolls a frame's content into view also scrolls the page around it. A browser does that
-// for a fragment, so in a frame the step leaves the address before the browser has found it.
+// Scrolling a frame's element into view also scrolls the host page. Browsers do that for a
+// fragment, so a frame removes `#step-N` from its address before the browser finds the element.
 const isFramed = parent !== window;
 const askedStep = isFramed && /^#step-\d+$/.test(location.hash) ? location.hash : "";
 if (askedStep) history.replaceState(null, "", location.pathname + location.search);
@@ -118,12 +118,12 @@ const begin = () => {
       copy.querySelector(".solutions")?.replaceWith(copy.querySelector("ol"));
       ending.prepend(copy);
     }
-    // In a comparison, 0 is what came of it all: the last moment under the story's own headline.
-    // In any other talk, it is the title.
+    // In a comparison, step 0 shows the outcome: the last moment under the story's own headline.
+    // In any other talk, step 0 is the title slide.
     const isComparison = story.dataset.first === "0";
     const first = () => (isComparison || isTalk() ? 0 : 1);
     let at = first();
-    // A remote starts the search once. After that, the last slide is the end.
+    // Page Down on the last slide starts the search only once, so that the talk has an end.
     let hasSearched = false;
 
     // On a stage nothing scrolls, so a long procedure is shown in parts, one after the other.

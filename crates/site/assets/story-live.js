@@ -51,7 +51,7 @@ addEventListener("DOMContentLoaded", () => {
     const [own, whole] = [scene, story].map((it) => it.getBoundingClientRect());
     const top = own.top - whole.top - story.clientTop;
     let below = Math.round(story.clientHeight - top - own.height);
-    // A runbook has its procedure below the scene, which is higher than a bar.
+    // In a runbook the procedure is below the scene. The frame covers only a bar's height of it.
     if (story.matches(".runbook")) below = Math.min(below, scene.matches(".for-narrow") ? NARROW_BAR_PX : controls.clientHeight);
     frame.style.top = `${top}px`;
     frame.style.height = `${own.height + below}px`;
@@ -171,7 +171,10 @@ addEventListener("DOMContentLoaded", () => {
   for (const scene of story.querySelectorAll(".scene")) resized.observe(scene);
   story.querySelector(".moments")?.addEventListener("scroll", align);
 
-  /** @param {KeyboardEvent} event Shows the end of the playing step, which the hall has not seen yet. */
+  /**
+   * Skips to the end of the playing step, and keeps the key from also turning the page.
+   * @param {KeyboardEvent} event
+   */
   const complete = (event) => {
     event.preventDefault();
     event.stopPropagation();

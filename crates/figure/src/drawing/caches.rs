@@ -310,8 +310,8 @@ fn label_bounds(path: [Point; 3], other_path: [Point; 3], em: f64) -> (f64, f64,
     (left, right, y)
 }
 
-/// The number that sums up the caches, and its label. A store asks only once for a store that it
-/// then blacklists, so in that case the blacklisted entries count, and not the lookups.
+/// The number of failed lookups, with its label. A store that blacklists its target asks PD only
+/// once, so in that case this is the number of blacklisted cache entries.
 fn failure_count(pen: &Pen<'_>, lookup: &ShownLookup) -> (u64, String) {
     if lookup.final_state != Some(CacheState::Blacklisted) {
         return (lookup.failures, text!(pen.lang, "measure-lookups", count = lookup.failures));

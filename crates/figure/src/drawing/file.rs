@@ -101,7 +101,7 @@ pub fn slide_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
     slide_file_with_rows(headline, sentence, &[], 0, drawing)
 }
 
-/// Like [`slide_file`], with the `rows` of a procedure in the room for `reserved_rows`.
+/// Like [`slide_file`], with a procedure's `rows` below a scene that leaves `reserved_rows` free.
 pub(crate) fn slide_file_with_rows(
     headline: &str,
     sentence: &str,

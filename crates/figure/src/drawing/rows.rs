@@ -75,11 +75,11 @@ fn row_height_and_text_lines(blocks: &[TableBlock], available: f64) -> (f64, f64
         row_height -= 0.05;
     }
 
-    // Where the texts decide the height of every block, the rows can grow without taking any room.
-    let free_height = |block: &TableBlock| {
+    // If every block's text is higher than its rows, the rows can grow while the blocks do not.
+    let max_row_height = |block: &TableBlock| {
         0.7 * block_height(block, row_height, text_lines) / block.rows.len().max(1) as f64
     };
-    let grown = blocks.iter().map(free_height).fold(MAX_ROW_HEIGHT, f64::min);
+    let grown = blocks.iter().map(max_row_height).fold(MAX_ROW_HEIGHT, f64::min);
     (row_height.max(grown), text_lines)
 }
 

@@ -1,5 +1,5 @@
-//! The answers that a procedure shows. A table is split into its columns, so that it can continue
-//! below itself where it is too wide, and need neither scroll nor break within a row.
+//! The answers that a procedure shows. A table is split into its columns. Those that do not fit
+//! move below the others, so a wide table needs no scrolling, and no row is broken.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -16,7 +16,7 @@ const MAX_OPEN_LINES: usize = 8;
 /// Passes an answer through the `--jq` filter of its request. The error is jq's message.
 pub type JqFilter = fn(&Request, String) -> Result<String, String>;
 
-/// The output of a tool, without the rules of its tables.
+/// The output of a tool, without the horizontal borders of its tables.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShownAnswer {
     pub blocks: Vec<AnswerBlock>,
@@ -31,7 +31,7 @@ pub struct AnswerBlock {
 
 impl ShownAnswer {
     fn parse(output: &str) -> ShownAnswer {
-        let lines: Vec<&str> = output.lines().filter(|line| !is_rule(line)).collect();
+        let lines: Vec<&str> = output.lines().filter(|line| !is_blank_or_border(line)).collect();
         let chunks = lines.chunk_by(|upper, lower| cells(upper).len() == cells(lower).len());
         ShownAnswer { blocks: chunks.map(AnswerBlock::from_lines).collect() }
     }
@@ -40,7 +40,7 @@ impl ShownAnswer {
         self.blocks.iter().map(|block| block.columns[0].len()).sum()
     }
 
-    /// Whether the answer is too long to be shown unasked.
+    /// Whether the answer is so long that a page collapses it, and a slide shows only its start.
     pub fn is_folded(&self) -> bool {
         self.line_count() > MAX_OPEN_LINES
     }
@@ -62,10 +62,9 @@ impl AnswerBlock {
     }
 }
 
-/// Whether a line is empty, or only the rule of a table.
-fn is_rule(line: &str) -> bool {
-    let is_drawn = line.contains("--") && line.chars().all(|c| matches!(c, '+' | '-' | ' '));
-    is_drawn || line.trim().is_empty()
+fn is_blank_or_border(line: &str) -> bool {
+    let is_border = line.contains("--") && line.chars().all(|c| matches!(c, '+' | '-' | ' '));
+    is_border || line.trim().is_empty()
 }
 
 /// The cells of a table's row, as the SQL client or TiUP prints it. Any other line is one cell.
@@ -104,7 +103,8 @@ impl RecordedAnswers {
     }
 }
 
-/// The output of a query or of a failed command. `None` if it needs `jq`, and there is none.
+/// The output of a real query or of a failed real command. `None` for any other request, and for
+/// a query with `--jq` if `jq` is `None`.
 fn shown_output(
     issued: &IssuedRequest,
     cluster: &Cluster,

@@ -38,8 +38,8 @@ pub enum ProcedureLine {
 
 impl Procedure {
     /// The real commands of a step as its author wrote them, and its waits. The lines that inject
-    /// the failure are left out, because nobody should copy them. A wait names the host of
-    /// a store that is among `named_stores`.
+    /// the failure are left out, because nobody should copy them. A wait for one of `named_stores`
+    /// also names that store's host.
     pub(crate) fn from_step(
         step: &Step,
         scenario: &Scenario,
@@ -50,9 +50,11 @@ impl Procedure {
         Procedure::from_lines(step, |line, lang| {
             let StepLine { written, request, line_number, .. } = line;
             if let Request::Wait(wait) = request {
-                let sentence =
-                    waits::with_hosts(waits::instruction(wait, lang), named_stores, lang);
-                return (!set_up.contains(line_number)).then_some(ProcedureLine::Wait(sentence));
+                if set_up.contains(line_number) {
+                    return None;
+                }
+                let sentence = waits::instruction(wait, lang);
+                return Some(ProcedureLine::Wait(waits::with_host(sentence, named_stores, lang)));
             }
             // A line that is not real as written may still have a real equivalent.
             let typed = if is_real(written) {
@@ -114,7 +116,8 @@ impl Procedure {
     }
 }
 
-/// The numbers of the lines at a scenario's start that only let the new cluster come to life.
+/// The line numbers of the `load` and timed `wait` lines that a scenario begins with. They warm up
+/// the simulated cluster, and are no part of the procedure.
 fn set_up_lines(scenario: &Scenario) -> Vec<usize> {
     let mut numbers = Vec::new();
     for step in &scenario.steps {
@@ -142,7 +145,7 @@ fn cure_line(line: &StepLine, scenario: &Scenario, lang: Lang) -> ProcedureLine 
     if line.written.starts_with("tiup cluster upgrade ") {
         return ProcedureLine::Command { typed: line.written.clone(), answer: None };
     }
-    ProcedureLine::Instruction(match &line.request {
+    let instruction = match &line.request {
         Request::Wait(wait) => return ProcedureLine::Wait(waits::instruction(wait, lang)),
         Request::Command(Command::SetLoad { writes_per_minute: 0, .. }) => {
             lang.text("cure-load-off").to_owned()
@@ -161,5 +164,6 @@ fn cure_line(line: &StepLine, scenario: &Scenario, lang: Lang) -> ProcedureLine 
             }
             request.to_string()
         }
-    })
+    };
+    ProcedureLine::Instruction(instruction)
 }

@@ -11,7 +11,7 @@ const INDENT: &str = "    ";
 /// The space between two columns of a table.
 const COLUMN_GAP: usize = 2;
 
-/// The number of rows that stand for a folded answer.
+/// The number of rows that are shown of a folded answer.
 const FOLDED_ROWS: usize = 3;
 
 /// One row of text.
@@ -96,7 +96,8 @@ pub(crate) fn wrap_line(line: &str, width: usize) -> Vec<String> {
     let mut row = String::new();
     for word in line.split_inclusive(' ') {
         let word_width = text_width(word.trim_end());
-        if text_width(&row) + word_width > width && INDENT.len() + word_width <= width {
+        let fits_next_row = INDENT.len() + word_width <= width;
+        if text_width(&row) + word_width > width && fits_next_row {
             rows.push(std::mem::replace(&mut row, INDENT.to_owned()));
         }
         for character in word.chars() {

@@ -18,8 +18,8 @@ pub(super) fn instruction(wait: &Wait, lang: Lang) -> String {
     }
 }
 
-/// Adds the host to a store that a sentence names, as in "tikv-4 (store 4)".
-pub(super) fn with_hosts(sentence: String, stores: &[&StoreView], lang: Lang) -> String {
+/// Adds the host to the first of `stores` that the sentence names, as in "tikv-4 (store 4)".
+pub(super) fn with_host(sentence: String, stores: &[&StoreView], lang: Lang) -> String {
     for (store, host) in stores.iter().map(|store| (store.id, store.host())) {
         let Some((before, after)) = sentence.split_once(&format!("store {store}")) else {
             continue;

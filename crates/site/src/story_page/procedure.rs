@@ -1,5 +1,5 @@
-//! The procedure of a step or a cure as HTML. Each command has a box and a button for `copy.js` of
-//! its own, so that no command is copied together with one that has to come first.
+//! The procedure of a step or a cure as HTML. Each command has its own box and Copy button (see
+//! `copy.js`), so that a reader cannot copy several commands and skip the wait between them.
 
 use figure::procedure::{AnswerBlock, Procedure, ProcedureLine, ShownAnswer};
 use text::{Lang, text};
@@ -38,7 +38,7 @@ fn command_box(typed: &str, lang: Lang) -> Html {
     }
 }
 
-/// An answer. Each column of a table is an element, so that a wide table continues below itself.
+/// An answer. Each column of a table is an element, so that those that do not fit wrap.
 fn answer_box(answer: &ShownAnswer, lang: Lang) -> Html {
     let block = |block: &AnswerBlock| {
         let columns = block.columns.iter().map(|cells| html! { <pre>{ cells.join("\n") }</pre> });

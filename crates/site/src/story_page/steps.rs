@@ -98,7 +98,7 @@ pub(super) fn steps(
 }
 
 /// The last slide, with the issue and the first release that has its fix. The script puts the
-/// causes and cures before these. A story without any has its outcome there.
+/// causes and cures before these. A story without any shows its outcome instead.
 fn last_slide(story: &Story, issue: Option<String>, comparison: &Comparison, lang: Lang) -> Html {
     let fix = comparison.first_fixed(&story.scenario);
     html! {

@@ -158,7 +158,7 @@ pub struct ShownLookup {
     pub pd_column: usize,
     /// The address, or the error.
     pub answer: Result<String, GetStoreError>,
-    /// Whether PD has a record of the target by now, although its answer was that it has none.
+    /// Whether PD answered "not found", but has a record of the target by now.
     pub is_answer_outdated: bool,
     pub failures: u64,
     /// Why the store asks no more: `Blacklisted` or `GivenUp`.
