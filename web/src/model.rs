@@ -433,7 +433,7 @@ pub(crate) enum Notice {
     /// The exercise is suspended, because the first cluster no longer has this release.
     ExerciseNeedsRelease(Release),
     JqMissing,
-    /// A message waits for the library's download.
+    /// The user's action waits for the library's download.
     LibraryLoading,
     LibraryMissing,
 }

@@ -7,7 +7,7 @@ use flate2::{Compression, write::GzEncoder};
 
 use crate::http::{Request, Response};
 
-/// Keeps the compressed form of each body for as long as the body itself is kept.
+/// A cache of compressed bodies. An entry is dropped once nobody holds its original body.
 #[derive(Debug, Default)]
 pub struct Compressor {
     entries: Mutex<Vec<Entry>>,
@@ -32,7 +32,7 @@ impl Compressor {
         response.with_header("Vary", "Accept-Encoding")
     }
 
-    /// The place for the compressed form of `body`, which is identified by its address.
+    /// The cache slot for the compressed form of `body`. Bodies are compared by their pointers.
     fn slot(&self, body: &Arc<[u8]>) -> Arc<OnceLock<Arc<[u8]>>> {
         let mut entries = self.entries.lock().expect("nothing panics with the lock");
         entries.retain(|entry| entry.original.strong_count() > 0);

@@ -208,7 +208,7 @@ fn two_minutes_without_a_store(regions: u64) -> Duration {
     })
 }
 
-/// A cluster whose regions have so many voters each, spread evenly over the stores.
+/// A cluster whose regions have `voters` voters each, spread evenly over the stores.
 fn large_setup(stores: u64, regions: u64, voters: u64) -> Setup {
     let store = |id| StoreSetup {
         meta: StoreMeta {

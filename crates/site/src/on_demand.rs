@@ -69,7 +69,7 @@ impl OnDemand {
         let slot = Arc::clone(self.cache().entry(path.to_owned()).or_default());
         let generate = || self.generate_page(path).or_else(|| self.asset(path)).map(Arc::from);
         let content = slot.get_or_init(generate).clone();
-        // Requests for ever new paths must not fill the cache.
+        // Requests for missing files must not fill the cache.
         if content.is_none() {
             self.cache().remove(path);
         }

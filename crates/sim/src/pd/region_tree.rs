@@ -148,7 +148,8 @@ pub(super) struct RegionTree {
     by_start: SortedMap<Key, RegionId>,
     totals: SortedMap<StoreId, StoreTotals>,
     leaders_on: SortedMap<StoreId, SortedSet<RegionId>>,
-    /// The regions by each of their [`RegionInfo::leader_transfers`].
+    /// The regions whose leader can move between a pair of stores, so that leader balancing need
+    /// not scan all leaders. See [`RegionInfo::leader_transfers`].
     by_transfer: SortedMap<(StoreId, StoreId), SortedSet<RegionId>>,
 }
 
@@ -325,7 +326,7 @@ impl RegionTree {
             .collect()
     }
 
-    /// Updates the indexes by the leader's store and by its transfers, for a new report.
+    /// Updates `leaders_on` and `by_transfer` for a new report, before it replaces the cached one.
     fn update_leader_indexes(&mut self, info: &RegionInfo) {
         let id = info.id();
         // Most heartbeats change neither.

@@ -46,7 +46,7 @@ pub struct TiupJob {
     pub output: Vec<String>,
     /// Stores that an upgrade leaves out, although TiUP itself would fail at them.
     pub skipped: Vec<StoreId>,
-    /// The stores that it should have started, but that are stopped after a failed start.
+    /// After a failed start, the stores that the job should have started and that are stopped.
     pub left_stopped: Vec<StoreId>,
     /// How it ended; `None` while it runs.
     pub result: Option<Result<(), Refusal>>,
@@ -196,7 +196,8 @@ impl Cluster {
                 }
                 Err(error) => {
                     if matches!(step, TiupStep::Start(_)) {
-                        job.left_stopped = self.not_started([&step].into_iter().chain(&job.steps));
+                        let unfinished_steps = [&step].into_iter().chain(&job.steps);
+                        job.left_stopped = self.stores_left_stopped(unfinished_steps);
                     }
                     return Err(error);
                 }
@@ -206,8 +207,8 @@ impl Cluster {
         Ok(StepStatus::Done)
     }
 
-    /// The stores that these steps start, and that have no process.
-    fn not_started<'a>(&self, steps: impl Iterator<Item = &'a TiupStep>) -> Vec<StoreId> {
+    /// The stores that these steps should start, but that have no process.
+    fn stores_left_stopped<'a>(&self, steps: impl Iterator<Item = &'a TiupStep>) -> Vec<StoreId> {
         let mut stopped = Vec::new();
         for step in steps {
             let TiupStep::Start(ids) = step else { continue };
