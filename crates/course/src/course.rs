@@ -119,7 +119,7 @@ impl Course {
         }
     }
 
-    /// The lesson that has this key, or had it [in version 0.1.0](Lesson::with_former_releases).
+    /// The lesson that has this key, or had it [in build 89ff3086](Lesson::with_former_releases).
     pub fn lesson(&self, key: &str) -> Option<&Lesson> {
         let had_key = |lesson: &&Lesson| {
             lesson.with_former_releases().is_some_and(|former| former.key() == key)
@@ -128,7 +128,7 @@ impl Course {
         lessons.clone().find(|lesson| lesson.key() == key).or_else(|| lessons.find(had_key))
     }
 
-    /// Migrates results that version 0.1.0 recorded under other lesson keys. Returns those that
+    /// Migrates results that build 89ff3086 recorded under other lesson keys. Returns those that
     /// beat the result under the current key, as progress to merge.
     pub fn migrate_progress(&self, progress: &Progress) -> Progress {
         let mut migrated = Progress::new(&progress.learner);

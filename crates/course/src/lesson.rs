@@ -84,8 +84,8 @@ impl Lesson {
         format!("{}-{:08x}", self.id, stable_hash(&script) as u32)
     }
 
-    /// This custom lesson with the releases that version 0.1.0 simulated for it; `None` if they are
-    /// the same. Answers, progress and addresses saved by that version refer to this form.
+    /// This custom lesson with the releases that build 89ff3086 simulated for it; `None` if they
+    /// are the same. Answers, progress and addresses saved by that build refer to this form.
     pub fn with_former_releases(&self) -> Option<Lesson> {
         if self.is_built_in() {
             return None;

@@ -111,7 +111,7 @@ fn a_full_or_denied_storage_warns_the_author_and_offers_the_lesson() -> Result<(
 #[test]
 fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer() -> Result<()> {
     let trainer = Browser::blank()?;
-    // The three share their ID, as lessons from the form of version 0.1.0 do.
+    // The three share their ID, as lessons from the form of build 89ff3086 do.
     let texts = [1, 2, 3].map(|number| {
         let text = LESSON.replace("Two stores stop", &format!("Part {number} <img src=x>"));
         text.replace("wait 10s", &format!("wait 1{number}s"))

@@ -70,7 +70,7 @@ mod slow {
         );
     }
 
-    /// A saved run names the release that was simulated. Version 0.1.0 had none of the first
+    /// A saved run names the release that was simulated. Build 89ff3086 had none of the first
     /// column.
     #[test]
     fn an_answer_keeps_its_lesson_when_its_release_gets_an_entry_of_its_own() {

@@ -67,7 +67,7 @@ fn a_reworded_lesson_keeps_its_place_and_another_of_the_same_id_gets_its_own() {
     assert_ne!(entries[2].id, key);
 }
 
-/// The key of a lesson covers its simulated release, which for 7.0.0 was 7.1.0 in version 0.1.0.
+/// The key of a lesson covers its simulated release, which for 7.0.0 was 7.1.0 in build 89ff3086.
 #[test]
 fn progress_and_addresses_with_a_former_key_find_their_lesson() {
     let [own, former] =

@@ -399,7 +399,7 @@ impl Classroom {
         self.parts = vec![course.to_part()];
         self.is_own_course = true;
 
-        // Carry over the results that version 0.1.0 recorded under other lesson keys.
+        // Carry over the results that build 89ff3086 recorded under other lesson keys.
         let migrated = course.migrate_progress(self.learners.progress());
         if !migrated.is_empty() {
             self.learners.update_progress(|progress| progress.merge(migrated));

@@ -221,7 +221,7 @@ impl ShareDialog {
     }
 
     /// The lab's address. Short addresses use it, because the front page would read their query in
-    /// the format of version 0.1.0. `root` is the path to the site's root. Without a site, as in a
+    /// the format of build 55eb78a. `root` is the path to the site's root. Without a site, as in a
     /// single HTML file, this is the page's own address.
     pub(super) fn lab_address(&self, root: Option<&str>) -> String {
         // The third slash of `https://host/path` ends the origin.

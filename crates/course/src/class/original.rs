@@ -33,7 +33,7 @@ impl AcceptedLessons {
             AcceptedLessons::WithLibrary(lessons) => (lessons, true),
         };
 
-        // The lessons with this ID, then their forms in version 0.1.0, then the built-in one.
+        // The lessons with this ID, then their forms in build 89ff3086, then the built-in one.
         let mut candidates: Vec<Lesson> =
             lessons.iter().filter(|lesson| lesson.id() == answered.id).cloned().collect();
         let former: Vec<Lesson> =

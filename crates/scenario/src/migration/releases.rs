@@ -1,11 +1,11 @@
-//! Releases that version 0.1.0 simulated as another release.
+//! Releases that build 89ff3086 simulated as another release.
 //!
 //! A saved run names the release that was simulated, while a user's own lesson names the release
 //! that its author wrote. So an answer to a lesson for 6.4.0 says 6.5.0 if that version saved it.
 
 use sim::Release;
 
-/// Each release that is simulated in its own right now, with its stand-in in version 0.1.0.
+/// Each release that is simulated in its own right now, with its stand-in in build 89ff3086.
 const FORMER_STAND_INS: [(Release, Release); 16] = [
     (Release::V5_2_4, Release::V5_4_3),
     (Release::V6_0_0, Release::V5_4_3),
@@ -25,7 +25,7 @@ const FORMER_STAND_INS: [(Release, Release); 16] = [
     (Release::V8_3_0, Release::V8_1_1),
 ];
 
-/// Replaces each release in a scenario file by its stand-in in version 0.1.0. `None` if that
+/// Replaces each release in a scenario file by its stand-in in build 89ff3086. `None` if that
 /// changes nothing.
 pub fn with_former_releases(file: &str) -> Option<String> {
     let is_separator = |c: char| c.is_whitespace() || c == ',';

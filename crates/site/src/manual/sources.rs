@@ -28,7 +28,7 @@ pub(super) struct ManualSources {
 
 impl ManualSources {
     /// Reads the manual from a bundle. `None` for a bundle that was recovered from a site of
-    /// version 0.1.0, which had no manual.
+    /// build 89ff3086, which had no manual.
     pub(super) fn from_bundle(bundle: &Bundle) -> Result<Option<ManualSources>> {
         let Some(json) = bundle.0.get(FILE) else { return Ok(None) };
         let sources = ManualSources { by_path: serde_json::from_slice(json)? };

@@ -20,7 +20,7 @@ const PROGRESS_KEY_PREFIX: &str = "regionscope.progress.";
 /// The storage key of the attempts' owners. Each line has an attempt's ID, and `=` with a learner's
 /// key. An attempt from before a reset has only its ID.
 const OWNERS_KEY: &str = "regionscope.attempts";
-/// The storage key of the single progress that version 0.1.0 kept.
+/// The storage key of the single progress that build 89ff3086 kept.
 const LEGACY_KEY: &str = "regionscope.course";
 
 /// A change that the browser has not stored yet. Learners are given by their keys.
@@ -210,8 +210,8 @@ impl Learners {
         self.reload_own_progress();
     }
 
-    /// Reads the records of all learners from browser storage, including the progress that version
-    /// 0.1.0 kept.
+    /// Reads the records of all learners from browser storage, including the progress that build
+    /// 89ff3086 kept.
     fn read_storage(&mut self, area: &impl StorageArea) -> StoredRecords {
         let mut stored = StoredRecords::default();
         let records = &mut stored.records;
@@ -235,7 +235,7 @@ impl Learners {
                 Some(learner) if learner_key(&progress.learner) != learner => {
                     progress.learner = learner.to_owned();
                 }
-                // The progress of version 0.1.0 names the current learner, if none was selected.
+                // The progress of build 89ff3086 names the current learner, if none was selected.
                 None if records.current.is_none() => {
                     records.current = Some(progress.learner.clone());
                 }

@@ -1,5 +1,5 @@
 //! The own lessons and courses in browser storage, each an *item*. The *open* item is the one that
-//! the page edits. *Legacy* drafts are those of version 0.1.0, which become items.
+//! the page edits. *Legacy* drafts are those of build 89ff3086, which become items.
 //!
 //! Each has a key of its own in `localStorage`, so tabs that work on different ones never meet. A
 //! tab overwrites only the value that it has read. If another tab has changed that meanwhile, the
@@ -24,7 +24,7 @@ use crate::model::storage::StorageArea;
 const KEY_PREFIX: &str = "regionscope.own.";
 const HEADER: &str = "regionscope own";
 const VERSION: &str = "1";
-/// The keys of the two drafts that version 0.1.0 kept, the older first.
+/// The keys of the two drafts that build 89ff3086 kept, the older first.
 const LEGACY_KEYS: [&str; 2] = ["regionscope.lesson-draft-before", "regionscope.lesson-draft"];
 
 /// A lesson, which may be an unfinished draft, or a course.
@@ -269,7 +269,7 @@ impl OwnLessons {
         }
     }
 
-    /// Turns the drafts of version 0.1.0 into items. A draft's old key is removed only once its
+    /// Turns the drafts of build 89ff3086 into items. A draft's old key is removed only once its
     /// item is stored.
     fn read_legacy(&mut self, area: &impl StorageArea) {
         for key in LEGACY_KEYS {

@@ -15,7 +15,7 @@ use crate::model::classroom::trainer::{HandoutChoice, TrainerMsg, newer_text};
 use crate::model::storage::StorageArea;
 
 const WRITE: &str = "?page=write";
-/// Two lessons that the form of version 0.1.0 made, both with the ID `my-lesson`.
+/// Two lessons that the form of build 89ff3086 made, both with the ID `my-lesson`.
 const MOVE_ZONE: &str = include_str!("../../../../tests/inputs/own-course/move-zone.scn");
 const OTHER: &str = include_str!("../../../../tests/inputs/own-course/lesson-3.scn");
 /// Three answers to the first of them, and one to a third lesson.
