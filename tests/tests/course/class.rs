@@ -202,6 +202,7 @@ mod slow {
         for (text, senders) in [
             (format!("张三：{url}，{url}；李四：{url}"), &["张三", "张三", "李四"][..]),
             (format!("Ann:{short},{short}&at=1000,{url}"), &["Ann"; 3]),
+            (format!("Ann:{short}，{}", url.split_once('#').expect("a link").1), &["Ann"; 2]),
             (format!("Ann: [{url}]({url})"), &["Ann"]),
             (format!("Ann: [https://example.org/lab/…]({url})"), &["Ann"]),
         ] {

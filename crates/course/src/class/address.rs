@@ -75,11 +75,7 @@ fn places(word: &str) -> Vec<Place> {
     let mut offset = 0;
     for part_end in url_starts.chain([word.len()]) {
         let part = &word[offset..part_end];
-        let mut spans = link_spans(part);
-        if spans.is_empty() {
-            spans = query_spans(part);
-        }
-        for (index, (start, end)) in spans.into_iter().enumerate() {
+        for (index, (start, end)) in address_spans(part).into_iter().enumerate() {
             let url_start = if index == 0 && part.starts_with("http") { 0 } else { start };
             let [url_start, start, end] = [url_start, start, end].map(|at| offset + at);
             places.push(Place { url_start, start, end });
@@ -87,6 +83,23 @@ fn places(word: &str) -> Vec<Place> {
         offset = part_end;
     }
     places
+}
+
+/// The start and end of each link and short address in `text`, in order. A query that runs into a
+/// link belongs to that link's URL.
+fn address_spans(text: &str) -> Vec<(usize, usize)> {
+    let links = link_spans(text);
+    let mut spans = links.clone();
+    for (start, end) in query_spans(text) {
+        let overlaps = |(link_start, link_end): &(usize, usize)| {
+            *link_start < end && start < *link_end
+        };
+        if !links.iter().any(overlaps) {
+            spans.push((start, end));
+        }
+    }
+    spans.sort_unstable();
+    spans
 }
 
 /// The start and end of each link in `text`.
