@@ -5,8 +5,9 @@
 //! *legacy* folder was written by a version of RegionScope that kept no record.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::io::{self, Read};
 use std::path::Path;
-use std::{fs, io};
 
 use anyhow::{Context, Result, ensure};
 use serde::{Deserialize, Serialize};
@@ -128,8 +129,13 @@ fn is_legacy_file(name: &str, content: &[u8]) -> bool {
     String::from_utf8_lossy(content).contains(signature)
 }
 
+/// The content of a file, if it exists. A file that is larger than any of RegionScope's is cut off,
+/// which is enough to tell that it is none of them.
 fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>> {
-    match fs::read(path) {
+    let mut content = Vec::new();
+    let read = fs::File::open(path)
+        .and_then(|file| file.take(crate::overwrite::MAX_OUTPUT_BYTES).read_to_end(&mut content));
+    match read.map(|_| content) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         result => result.map(Some).with_context(|| format!("cannot write {}", path.display())),
     }

@@ -9,7 +9,7 @@ use anyhow::{Result, bail};
 use crate::{output, terminal};
 
 /// No output of RegionScope is larger, so a larger file is not read.
-const MAX_OUTPUT_BYTES: u64 = 64 << 20;
+pub(crate) const MAX_OUTPUT_BYTES: u64 = 64 << 20;
 
 /// The origin of an existing file, as far as its content shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -158,7 +158,8 @@ fn read_client_cert(cert: &Path, key: &Path, provider: &CryptoProvider) -> Resul
 /// Reads the certificates in a PEM file, which has to contain at least one.
 fn read_certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>> {
     let message = || format!("no certificate can be read from {}", path.display());
-    let certificates = CertificateDer::pem_file_iter(path).with_context(message)?;
+    let pem = fs::File::open(path).and_then(crate::limited::read).with_context(message)?;
+    let certificates = CertificateDer::pem_slice_iter(&pem);
     let certificates = certificates.collect::<Result<Vec<_>, _>>().with_context(message)?;
     ensure!(!certificates.is_empty(), message());
     Ok(certificates)
