@@ -129,9 +129,13 @@ const begin = () => {
     // On a stage nothing scrolls, so a long procedure is shown in parts, one after the other.
     let parts = [[]];
     let part = 0;
+    // The notes show a whole procedure at once, but have to lead the stage through its parts.
+    let stagePart = 0;
+    let stagePartCount = 1;
     const showPart = (to) => {
       part = to;
       parts.forEach((lines, index) => lines.forEach((line) => (line.hidden = index !== part)));
+      if (isOnStage()) channel.postMessage({ partsOf: story.dataset.story, part, partCount: parts.length });
       const count = find(".step-count");
       const ofParts = parts.length > 1 ? ` (${part + 1}/${parts.length})` : "";
       count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}${ofParts}`;
@@ -169,6 +173,7 @@ const begin = () => {
       const isTitle = at === 0 && !isComparison;
       const shown = isTitle ? steps[0] : steps.at(at - 1);
       hasSearched = false;
+      [stagePart, stagePartCount] = [0, 1];
       steps.forEach((step) => step.classList.toggle("now", step === shown));
       story.classList.remove("ended");
       story.classList.toggle("titled", isTitle);
@@ -191,6 +196,10 @@ const begin = () => {
     const move = (by) => {
       const isOver = story.matches(".ended");
       if (!isOver && parts[part + by]) return showPart(part + by);
+      if (isNotes && !isOver && stagePart + by >= 0 && stagePart + by < stagePartCount) {
+        stagePart += by;
+        return channel.postMessage({ partsOf: story.dataset.story, wantedPart: stagePart });
+      }
       if (at === steps.length && (isOver || 0 < by)) {
         if (0 < by && (isOver || !hasEnding())) return hasSearched || search();
         show(at);
@@ -209,6 +218,8 @@ const begin = () => {
       show(to);
       if (story.getBoundingClientRect().top < 0) bringIntoView(story);
       channel.postMessage({ id: story.dataset.story, at, isNotes });
+      // The notes forget the stage's parts when their step changes, so these have to follow.
+      showPart(part);
       history.replaceState(null, "", at === 0 ? location.pathname + location.search : `#step-${at}`);
     };
     for (const [index, dot] of isFramed ? dots.entries() : []) {
@@ -309,6 +320,9 @@ const begin = () => {
     });
     channel.addEventListener("message", ({ data }) => {
       if (data.id === story.dataset.story && data.isNotes !== isNotes) show(data.at);
+      if (data.partsOf !== story.dataset.story) return;
+      if (isNotes && data.partCount) [stagePart, stagePartCount] = [data.part, data.partCount];
+      if (isOnStage() && parts[data.wantedPart]) showPart(data.wantedPart);
     });
     if (isNotes) all("details").forEach((details) => (details.open = true));
     addEventListener("hashchange", followAddress);

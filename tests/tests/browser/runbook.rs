@@ -125,3 +125,34 @@ fn a_talk_leads_from_its_title_through_every_line_to_its_outcome() -> Result<()>
     browser.press(HOME)?;
     browser.find(".titled").map(drop)
 }
+
+#[test]
+fn the_notes_lead_the_stage_through_each_part_of_a_long_step() -> Result<()> {
+    let browser = Browser::blank()?;
+    let _site = visit(&browser, "", "index.html#step-2")?;
+    // A frame stands in for the notes' window. It counts the stage's reports after the notes do.
+    let open_notes = "const notes = document.createElement('iframe');
+        notes.id = 'notes';
+        notes.src = '?notes#step-2';
+        notes.onload = () => {
+            new notes.contentWindow.BroadcastChannel('regionscope').onmessage = ({ data }) => {
+                if (data.partCount > 1) notes.dataset.part = data.part;
+            };
+            notes.className = 'loaded';
+        };
+        document.body.append(notes)";
+    browser.run(open_notes, &[])?;
+    browser.find("#notes.loaded")?;
+    browser.find(".live .stage")?.click()?;
+
+    let page_down = "document.querySelector('#notes').contentDocument.body
+        .dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }))";
+    for part in 0..2 {
+        browser.run(page_down, &[])?;
+        let is_reported = format!("return document.querySelector('#notes').dataset.part == '{part}'");
+        browser.wait_until("the stage's report", || Ok(browser.execute(&is_reported, &[])? == true))?;
+    }
+    let count = browser.find(".step-count")?.text()?;
+    ensure!(count.starts_with("3 / ") && count.contains("(2/"), "{count}");
+    Ok(())
+}
