@@ -5,8 +5,10 @@ use std::fs;
 use std::sync::LazyLock;
 
 use site::Files;
-use site::manual::{self, headings, links, resolve_link, translation_path};
+use site::manual::{self, TERMS_MARK, headings, links, resolve_link, translation_path};
 use tests::project;
+use view::Lang;
+use view::words::glossary;
 
 use crate::page::site::{assert_links_lead_somewhere, bundle};
 
@@ -106,6 +108,26 @@ fn every_page_is_in_the_table_of_contents() {
 }
 
 #[test]
+fn the_glossary_in_the_repository_has_the_meanings_of_the_tooltips() {
+    for (lang, path) in [(Lang::En, "docs/glossary.md"), (Lang::Zh, "docs/zh/glossary.md")] {
+        let (introduction, _) = SOURCES[path].split_once(TERMS_MARK).expect("it has the mark");
+        let mut page = format!("{introduction}{TERMS_MARK}\n\n");
+        for entry in glossary::alphabetical(true) {
+            let term = figure::terms::term_label(entry, lang);
+            page += &format!("- **{term}** — {}\n", entry.meaning(lang));
+        }
+        expect_test::expect_file![project::root().join(path)].assert_eq(&page);
+    }
+}
+
+#[test]
+fn the_site_lists_each_term_of_the_glossary_once() {
+    let meaning = glossary::find("fingerprint").expect("it is a term").meaning(Lang::En);
+    assert!(SOURCES["docs/glossary.md"].contains(meaning));
+    assert_eq!(on_site("docs/glossary.html").matches(meaning).count(), 1);
+}
+
+#[test]
 fn a_link_to_a_source_file_becomes_its_path() {
     let path = "MAX_STORES <small class=\"manual-path\">(crates/sim/src/base/limits.rs)</small>";
     assert!(on_site("docs/limits.html").contains(path));
@@ -136,7 +158,9 @@ fn no_emphasis_is_left_as_stars() {
 
 /// The checksum of what a translation has to follow. Line breaks do not count. Neither does the
 /// README's paragraph of measurements, which changes often: its translation only links to them.
+/// The glossary's terms are generated in both languages, so they are left out too.
 fn checksum(path: &str, text: &str) -> String {
+    let text = text.split_once(TERMS_MARK).map_or(text, |(introduction, _)| introduction);
     let mut words = Vec::new();
     for paragraph in text.split("\n\n") {
         let is_measured = !paragraph.starts_with('|') && paragraph.contains("docs/measurements.md");

@@ -31,6 +31,7 @@ pub(super) fn manual_page(
     let lang = place.lang;
     let name = page_name(original);
     let (path, text) = sources.in_language(original, lang);
+    let text = text.split_once(super::TERMS_MARK).map_or(text, |(introduction, _)| introduction);
     let text_lang = if path == original { Lang::En } else { lang };
     let headings = headings(text);
     let ids = sources.heading_ids(original);
