@@ -8,9 +8,18 @@ use view::Lang;
 const INTRODUCTION: &str = "\
 # Finding codes
 
-Each finding of [`diagnose`](diagnose.md) has one of these codes. A code never changes its meaning,
-and later releases may add codes. The most severe finding gives the verdict; a note leaves the
-cluster healthy. The report explains each finding, and gives the cure for its cause and release.
+A *finding* is one fault or remark in the report of [`diagnose`](diagnose.md). The report explains
+each finding, and gives the steps that repair it in your cluster's release.
+
+Each finding has one of the codes below. The report shows the code in brackets, as in
+`[store-down]`, and the flags `--mute` and `--script` take it as their argument. A code never
+changes its meaning, but later releases of RegionScope may add codes.
+
+The most severe finding decides the [verdict](diagnosis-rules.md#verdicts). The severities are:
+
+- `unavailable`: some keys cannot be read or written.
+- `degraded`: something needs attention.
+- `note`: a remark that is not a fault. A cluster that has only notes can still be `healthy`.
 
 | Code | Severity | Finding |
 |---|---|---|
