@@ -133,6 +133,7 @@ impl ReleaseChart<'_> {
     fn details(&self, question: &QuestionView) -> Html {
         let lang = self.lang;
         let semicolon = if lang == Lang::Zh { "；" } else { "; " };
+        let space = if lang == Lang::Zh { "" } else { " " };
         let groups = question.releases_by_answer.iter().map(|(answer, releases)| {
             let controls = releases.iter().map(|&release| {
                 self.release_control(release, answer.kind, html! { release.range() })
@@ -146,7 +147,7 @@ impl ReleaseChart<'_> {
         let changes = question.changes.iter().map(|change| {
             html! {
                 <p>
-                    <b>{ change.title.as_str() }</b>{ " " }{ change.effects.join(semicolon) }
+                    <b>{ change.title.as_str() }</b>{ " " }{ change.effects.join(space) }
                     <br />
                     { change.behaviors_heading }{ " " }{ change.behaviors.join(semicolon) }
                 </p>

@@ -2,7 +2,7 @@
 
 input-tables = tables
 input-rules = placement rules
-input-archive-damaged = { $file } is cut or damaged, and could not be unpacked to its end. Copy it again
+input-archive-damaged = { $file } is cut off or damaged, and could not be unpacked to its end. Copy it again
 input-archive-unsupported = { $file } is encrypted, or compressed with another method than Deflate. Unpack it first
 input-archive-too-large = { $file } unpacks to more than { $gib } GiB, and the rest is not read. Unpack it first
 input-zip-too-large = { $file } is or contains a zip file of more than { $mib } MiB. Unpack it first, or use .tar.gz
@@ -13,9 +13,9 @@ input-curly-quotes = { $place }: the quotes are curly, as a word processor makes
 input-exponent = { $place }: an ID or key has an exponent, as a spreadsheet writes it, and may have lost digits. Use the original export
 input-garbled = { $place }: the name of a table has an unknown encoding or a control character, so no command names that table. Save the result as UTF-8
 input-export-empty = { $file } is empty, so its command has probably failed. Save it again, or leave it out
-input-export-cut = { $file } is cut. Save it again
-input-export-error = { $file } has an error in place of an answer. Save it again, or leave it out
-input-export-other-form = { $file } is named like an export, but nothing in it can be read. Save the command’s output as plain text with `>`, and an SQL result with its header, or leave the file out
+input-export-cut = { $file } is cut off. Save it again
+input-export-error = { $file } contains an error message instead of the command’s output. Save it again, or leave it out
+input-export-other-form = { $file } has the name of a known export, but nothing in it can be read. Save the command’s output as plain text with `>`, and include the header of an SQL result. Or leave the file out
 input-scale-in-ended = The scale-in of these stores ended while the files were saved: { $stores }. They count as Offline here, since the list of Regions is older. Save the files again
 input-kind-office = a workbook or another office document. Save each sheet as CSV, and other output as plain text
 input-no-marks = { $count ->
@@ -23,22 +23,22 @@ input-no-marks = { $count ->
    *[other] { $count } Regions were given in a form that does not show their leaders, or their down and pending peers. Use the whole output of `pd-ctl region`
 }
 input-missing-rows = { $count ->
-    [one] The stores have one peer more than `tikv_region_peers` has rows. The result is cut or filtered, or the cluster changed between the queries. Run them again
-   *[other] The stores have { $count } peers more than `tikv_region_peers` has rows. The result is cut or filtered, or the cluster changed between the queries. Run them again
+    [one] The stores have one peer more than `tikv_region_peers` has rows. The result is cut off or filtered, or the cluster changed between the queries. Run both queries again
+   *[other] The stores have { $count } peers more than `tikv_region_peers` has rows. The result is cut off or filtered, or the cluster changed between the queries. Run both queries again
 }
 input-unchecked-rows = The stores were given without `REGION_COUNT`, so nothing shows whether `tikv_region_peers` has all its rows. Select all columns of `tikv_store_status`
 input-regions-differ = These Regions were described more than once, with different peers: { $regions }. Only one description is used
 input-keyspaces = { $count ->
-    [one] One Region belongs to a keyspace, and other tables do not. Table IDs repeat across keyspaces, so its table is shown by keyspace and ID
+    [one] One Region belongs to a keyspace, and other tables belong to none. Table IDs repeat across keyspaces, so its table is shown by keyspace and ID
    *[other] { $count } Regions belong to keyspaces. Table IDs repeat across keyspaces, so their tables are shown by keyspace and ID
 }
 input-kind-tikv-log = a TiKV log whose lines are cut, or older than the unified log format
 input-kind-pd-log = a PD log or TiDB log whose lines are cut, or older than the unified log format
 input-kind-log = a log in which no known message was found
 input-kind-compressed = compressed with another method than gzip or zip. Decompress it first
-input-kind-empty-answer = an empty answer that does not say to which question. Keep the command above it, or name the file after it, such as tiflash_replica.txt or operators.json
+input-kind-empty-answer = an empty result, and nothing shows which command printed it. Keep the command’s line above the result, or name the file after the command, such as tiflash_replica.txt or operators.json
 input-kind-stamped = JSON with a time before each line, as some terminals record it. Save the output with `>`
 input-kind-store-limits = the output of `pd-ctl store limit`, which no check needs
 input-kind-newer-format = a masked file of a later release of RegionScope. Upgrade to read it
 plan-new-leader = PD seems to have a new leader, which has not heard from every store and Region yet. Save the files again in two minutes
-plan-dropped = Part of { $file } was not used: it has more than 1,000 stores, Regions or tables in one kind of message. Give a shorter, whole part of it
+plan-dropped = Part of { $file } was not used: one kind of message in it names more than 1,000 stores, Regions or tables. Give a shorter, unfiltered section of the log

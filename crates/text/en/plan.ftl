@@ -3,7 +3,7 @@
 ## The plan's page
 
 report-cannot-know = CANNOT KNOW
-report-log-positions = How far the log of each replica is: `pd-ctl` does not show it. It decides which of the last writes a recovery loses
+report-log-positions = The Raft log position of each replica, which `pd-ctl` does not show. These positions decide which of the latest writes a recovery loses
 report-read = READ
 report-read-stores = { $count ->
     [one] { $count } store
@@ -30,23 +30,23 @@ report-read-logs = { $count ->
     [one] log positions of { $count } store
    *[other] log positions of { $count } stores
 }
-report-next = What this prints would help most: { $command }
+report-next = The most useful addition would be the output of: { $command }
 report-store = store { $id }
 report-table = table { $id }
 report-problems = PROBLEMS
-report-bring-back-one = DO NOT RECOVER YET. Bring back one store that gives all these Regions their majority again
+report-bring-back-one = DO NOT RECOVER YET. One store is enough: bring back a store below that restores the majority of all affected Regions
 report-bring-back-group = DO NOT RECOVER YET. Bring back one of these groups of stores, and every Region has its majority again
-report-alone = Each alone gives a majority to:
-report-bring-back-some = DO NOT RECOVER YET. Bring back what you can, the first store first
-report-bring-back-unlisted = DO NOT RECOVER YET. Bring back the stores that still have their data, but none that an earlier recovery has removed
+report-alone = Regions that regain their majority if only this store comes back:
+report-bring-back-some = DO NOT RECOVER YET. Bring back as many of these stores as you can, starting at the top
+report-bring-back-unlisted = DO NOT RECOVER YET. Bring back the stores that still have their data. Do not start a store that an earlier recovery has removed
 report-bring-back-none = NO FAILED STORE CAN GIVE A REGION ITS MAJORITY AGAIN BY ITSELF
 report-what-if = What if these stores stopped: { $stores }
-report-what-if-alive = PD hears from them now. { $count ->
+report-what-if-alive = These stores are sending heartbeats now. { $count ->
     [0] Every Region would keep its majority
     [one] One Region would lose its majority
    *[other] { $count } Regions would lose their majority
 }
-report-what-if-scope = This is about stopping them, not about scaling in. To ask whether a restart or a scale-in is safe now, run `regionscope diagnose FILE… --before 'COMMAND'`
+report-what-if-scope = This plan assumes that the stores stop, not that they are scaled in. To ask whether a restart or a scale-in is safe now, run `regionscope diagnose FILE… --before 'COMMAND'`
 report-regained = { $count } of { $all } Regions
 report-recovery = ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD: { $command }
 report-recovery-again = THE NEXT RECOVERY: { $command }
@@ -57,8 +57,8 @@ report-kept = { $count ->
    *[other] { $count } Regions have their majority. They lose nothing
 }
 report-forced = { $count ->
-    [one] One Region gets a leader by force. Writes that only failed stores have are lost
-   *[other] { $count } Regions get a leader by force. Writes that only failed stores have are lost
+    [one] One Region gets a leader by force. Writes that exist only on the failed stores are lost
+   *[other] { $count } Regions get a leader by force. Writes that exist only on the failed stores are lost
 }
 report-emptied = { $count ->
     [one] One Region has no replica left that can lead. An empty Region replaces it: all its data is lost
@@ -77,19 +77,19 @@ report-column-tiflash = TIFLASH ON { $release }
 report-tiflash-back = come back
 report-tiflash-reset = reset
 report-tiflash-wait = reset and wait
-report-tiflash-stuck = may stay away
+report-tiflash-stuck = may not come back
 report-tiflash-rules = not simulated
-report-tiflash-reset-means = reset: the replicas come back after you set their number to 0, and then set it again
-report-tiflash-wait-means = reset and wait: in the worst case, the replicas come back only after you set their number to 0, wait until no Region of the table has a learner on a TiFlash store, and set it again
-report-tiflash-stuck-means = may stay away: depending on the logs, it does not help to set their number again
-report-tiflash-depends = Which of these is needed depends on the log of { $stores }: the worst case happens if it is ahead of all running TiKV stores. To find out, add what `{ $command }` prints, and the same for each running TiKV store
-report-tiflash-assumed = The simulation does not cover the TiFlash replicas of these tables: { $tables }. In the worst case, as on 8.5.2 (tikv#18440), they come back only after a reset. After a recovery, set their number to 0, wait until no Region of the table has a learner on a TiFlash store, and set it again
-report-tiflash-add-numbers = These files do not say how many TiFlash replicas each table had. To get the commands with the right numbers, add what this prints: SELECT * FROM information_schema.tiflash_replica
+report-tiflash-reset-means = reset: the replicas come back after you set the table’s TiFlash replica count to 0, and then restore the count
+report-tiflash-wait-means = reset and wait: in the worst case, the replicas come back only after three steps. Set the table’s TiFlash replica count to 0, wait until no Region of the table has a learner on a TiFlash store, and then restore the count
+report-tiflash-stuck-means = may not come back: depending on the replicas’ Raft logs, even resetting the TiFlash replica count may not bring the replicas back
+report-tiflash-depends = Which repair is needed depends on the Raft log of { $stores }. The worst case happens if that log is ahead of all running TiKV stores. To find out, add the output of `{ $command }`, and the same output for each running TiKV store
+report-tiflash-assumed = The simulation does not cover the TiFlash replicas of these tables: { $tables }. In the worst case, as on 8.5.2 (tikv#18440), the replicas come back only after a reset. After a recovery, set each table’s TiFlash replica count to 0, wait until no Region of the table has a learner on a TiFlash store, and then restore the count
+report-tiflash-add-numbers = These files do not say how many TiFlash replicas each table had. To get the commands with the right numbers, add the output of this query: SELECT * FROM information_schema.tiflash_replica
 report-tiflash-rules-means = not simulated: these tables have placement rules of their own, which decide whether the replicas come back
-report-tiflash-add-rules = Placement rules of single tables can keep TiFlash replicas from coming back. To have them taken into account, add what `pd-ctl config placement-rules show` prints
+report-tiflash-add-rules = A table’s own placement rules can keep its TiFlash replicas from coming back. To include such rules in the plan, add the output of `pd-ctl config placement-rules show`
 report-finishes = Simulated on TiKV { $release }: the recovery finishes after { $seconds } s
-report-may-fail = Simulated on TiKV { $release }: the recovery fails or finishes, which depends on the logs
-report-may-fail-by-tiflash = Simulated on TiKV { $release }: the recovery fails if the log on one of these TiFlash stores is ahead: { $stores } (tikv#18197). Then upgrade to { $fixed }, and run it again
+report-may-fail = Simulated on TiKV { $release }: the recovery may fail or finish, depending on the replicas’ Raft logs
+report-may-fail-by-tiflash = Simulated on TiKV { $release }: the recovery fails if the Raft log on one of these TiFlash stores is ahead of TiKV’s: { $stores } (tikv#18197). If it fails, upgrade to { $fixed }, and run the recovery again
 report-fails = Simulated on TiKV { $release }: the recovery fails after { $seconds } s. Regions can stay without a leader
 report-of = { $count } of { $all } Regions
 report-more = … and { $more } more
@@ -102,12 +102,12 @@ report-tiflash-left = { $left ->
    *[other] { $left } TiFlash stores are left
 }. These tables want more replicas than that: { $tables }
 report-afterwards = After a recovery
-report-check = PD names these tables as affected. Compare their rows and indexes with `ADMIN CHECK TABLE`: { $tables }
-report-check-all = Compare the rows and the indexes of each table that was hit: `ADMIN CHECK TABLE`
+report-check = PD names these tables as affected: { $tables }. Run `ADMIN CHECK TABLE` on each, to check that its rows match its indexes
+report-check-all = Run `ADMIN CHECK TABLE` on each affected table, to check that its rows match its indexes
 report-remove-tombstone = Wait some minutes before `store remove-tombstone`. Right after a recovery, PD does not know all Regions yet, and deletes the records of stores that still have members
-report-restart = If PD restarts later and a range of keys has no leader, search PD’s log for `region is stale`. A dead Region from PD’s storage may be in the way of a recovered one. Make sure that no store has a replica of it, and delete it
-report-delete-from-storage = From PD 7.3 on, this deletes such a Region
-report-delete-from-cache = Before 7.3, PD can delete such a Region only from its cache. Repeat this after each restart of PD
+report-restart = If PD restarts later and a range of keys has no leader, search PD’s log for `region is stale`. A dead Region from PD’s storage may be hiding a recovered Region. Make sure that no store has a replica of the dead Region, and then delete it from PD
+report-delete-from-storage = In PD 7.3 and later, this command deletes such a Region
+report-delete-from-cache = Before 7.3, PD can delete such a Region only from its cache. Repeat this command after each restart of PD
 report-commands = COMMANDS
 report-commands-if-lost = COMMANDS, ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD
 report-no-loss = EVERY REGION HAS ITS MAJORITY. Do not run `unsafe remove-failed-stores`
@@ -126,105 +126,105 @@ report-not-simulated = Not simulated on TiKV { $release }: { $count ->
     [one] one Region
    *[other] { $count } Regions
 } with unusual peers, such as a voter on TiFlash: { $regions }
-report-tolerance = If more fails
-report-down-voters = These Regions have a voter that is down although its store is alive: { $regions }. It counts as dead here
-report-pending-voters = These Regions have a pending voter: { $regions }. It counts as alive here, but if another voter fails, writes may have to wait until it has caught up
+report-tolerance = If more stores fail
+report-down-voters = These Regions have a voter that is down although its store is alive: { $regions }. The figures below count that voter as dead
+report-pending-voters = These Regions have a pending voter: { $regions }. The figures below count that voter as alive. But if another voter fails, writes may have to wait until the pending voter has caught up
 report-one-store = store
 report-machine = machine
-report-any-one = { $label }: any one of { $count } can fail, and every Region keeps its majority
-report-would-lose = { $label } { $groups }: { $regions ->
+report-any-one = If any one { $label } of { $count } fails, every Region keeps its majority
+report-would-lose = Without { $label } { $groups }, { $regions ->
     [one] one Region would lose its majority
    *[other] { $regions } Regions would lose their majority
 }{ $tables }
-report-worst-two = Two at once: { $pairs ->
-    [one] one pair would cost majorities
-   *[other] { $pairs } pairs would cost majorities
-} beyond what each costs alone. The worst is { $worst }
+report-worst-two = Two failures at once: { $pairs ->
+    [one] one pair would take the majority
+   *[other] { $pairs } pairs would take the majority
+} from Regions that survive either failure alone. The worst pair: { $worst }
 report-labels = Labels
-report-label-missing = These stores have no label `{ $label }`, others have: { $stores }
-report-one-machine = Stores { $stores } run on { $machine }, but differ by the label `{ $label }`. PD may put several replicas of a Region on this machine
-warn-not-named = PD does not hear from stores that were not named: { $stores }. This plan assumes that they run again before a recovery. Otherwise the recovery waits for them, and cannot finish
-warn-still-up = PD hears from these stores, and refuses to remove them: { $stores }
-warn-offline-named = These stores are being taken offline, and may be alive: { $stores }. PD would not refuse to remove them, but mark them as Tombstone at once. Name only stores that are dead
+report-label-missing = These stores lack the label `{ $label }`, which other stores have: { $stores }
+report-one-machine = Stores { $stores } run on { $machine }, but have different values of the label `{ $label }`. PD may put several replicas of a Region on this machine
+warn-not-named = These stores send no heartbeats, but you did not name them as failed: { $stores }. This plan assumes that they are running again before a recovery starts. Otherwise the recovery waits for them, and cannot finish
+warn-still-up = These stores still send heartbeats, so PD refuses to remove them: { $stores }
+warn-offline-named = These stores are being taken offline, and may be alive: { $stores }. PD would accept a recovery that names them, and would mark them as Tombstone at once. Name only stores that are dead
 warn-no-record = PD has no record of these stores, and refuses a command that names them: { $stores }
 warn-stores-in-doubt = No recovery is advised: the files do not show which stores are alive, or which of them vote, so the losses may be greater. Use the whole output of `pd-ctl store` and `pd-ctl region` instead
 warn-unlisted-leaders = No recovery is advised: these stores lead Regions, but are not in the list of stores: { $stores }. The list may be filtered. Add the whole output of `pd-ctl store` and `pd-ctl store check Tombstone`
 warn-may-return = If PD was restored with `pd-recover` and these stores still have their data, start them, and they register again: { $stores }. Do not start a store that an earlier recovery has removed
-warn-restart-after-return = TiKV 8.5.7 takes a store without a record for a Tombstone (tikv#19980). On that release, restart the other stores once the missing ones have registered
+warn-restart-after-return = TiKV 8.5.7 treats a store that PD has no record of as a Tombstone (tikv#19980). On that release, restart the other stores once the missing stores have registered
 warn-tombstones = Regions have members on stores that are Tombstone: { $stores }. These members are dead
 warn-silent-offline = These Offline stores count as failed, because they send no heartbeats or are marked as physically destroyed: { $stores }. Check that they are dead
 warn-offline-in-doubt = Nothing shows that these Offline stores are alive: { $stores }. If they are dead, { $lost ->
     [0] no Region is
     [one] one Region is
    *[other] { $lost } Regions are
-} without a majority. No recovery is advised until that is settled: add the whole output of `pd-ctl store`, and start the dead ones or count them as failed
+} without a majority. No recovery is advised until you know whether these stores are alive. Add the whole output of `pd-ctl store`. If a store is dead, start it or count it as failed
 warn-offline = These stores are being taken offline: { $stores }. After a recovery, PD may mark them as Tombstone although they have the last replicas of Regions
 warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store, or restore a backup
-warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experiment of that name. The surviving stores have to be repaired offline with tikv-ctl (https://docs.pingcap.com/tidb/stable/tikv-control). What a plan forecasts for a recovery applies to later releases
+warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experimental command of that name. The surviving stores have to be repaired offline with tikv-ctl (https://docs.pingcap.com/tidb/stable/tikv-control). The plan’s forecast of a recovery applies only to later releases
 warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores
-warn-with-witness = These Regions have lost their majority, and a witness is among their living replicas: { $regions }. PD may choose it as the leader. Then `unsafe remove-failed-stores` cannot finish. It was not simulated
+warn-with-witness = These Regions have lost their majority, and a witness is among their living replicas: { $regions }. If PD chooses the witness as the leader, `unsafe remove-failed-stores` cannot finish. This case was not simulated
 warn-majority-in-doubt = PD shows peers of these Regions as down although their stores are alive: { $regions }. Save the files again after a minute. If these peers are still down, the Regions have no majority, and `unsafe remove-failed-stores` does not help: it gives up stores, not single peers
 warn-no-leader = The files show no leader for { $count ->
     [one] one Region
    *[other] { $count } Regions
-} with a majority on living stores: { $regions }. After a restart, PD learns the leaders from heartbeats: save the whole of `pd-ctl region` again in two minutes. If they are still missing, check in TiKV’s logs whether the stores reach each other and PD
-warn-data-in-doubt = All living TiKV replicas of these Regions are down or pending: { $regions }. They can lack more than the last writes, or have no data at all. What a recovery does to them was not simulated
+} with a majority on living stores: { $regions }. After a restart, PD learns the leaders from heartbeats. Save the whole output of `pd-ctl region` again in two minutes. If the leaders are still missing, check in TiKV’s logs whether the stores reach each other and PD
+warn-data-in-doubt = All living TiKV replicas of these Regions are down or pending: { $regions }. These replicas may lack more than the latest writes, or have no data at all. What a recovery does to these Regions was not simulated
 warn-beyond-return = { $regions ->
     [one] One Region stays without a majority even if every failed store comes back
    *[other] { $regions } Regions stay without a majority even if every failed store comes back
 }
-warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: TiDB kept the definitions of all tables there. Start failed stores again, or restore a backup
+warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: those stores hold TiDB’s definitions of all tables. Start failed stores again, or restore a backup
 warn-outside-emptied = If the failed stores are gone for good, all data of { $count ->
     [one] one Region
    *[other] { $count } Regions
-} outside the tables is lost. TiDB may keep the definitions of all tables there
+} outside the tables is lost. That data may include TiDB’s definitions of all tables
 warn-search-stopped = There are too many combinations of failed stores to find the smallest set to bring back
-warn-unnamed = These table IDs are hit and have no name, so no command checks them or repairs their TiFlash replicas: { $ids }. They may be partitions. Add the output of `{ $partitions }` and `{ $tables }`
+warn-unnamed = The files have no names for these affected table IDs: { $ids }. Without names, no command can be given to check them or to repair their TiFlash replicas. They may be partitions. Add the output of `{ $partitions }` and `{ $tables }`
 
 ## The plan: what a recovery would do to a real cluster
 
 plan-stores = stores
 plan-regions = Regions
 plan-and-more = { $first } and { $more } more
-plan-no-stores = No stores were found. Add what `pd-ctl store` prints
-plan-no-regions = No Regions were found. Add what `pd-ctl region` prints
-plan-count-too-high = { $place }: this list says that it has { $count } { $list }. It has { $read }
+plan-no-stores = No stores were found. Add the output of `pd-ctl store`
+plan-no-regions = No Regions were found. Add the output of `pd-ctl region`
+plan-count-too-high = { $place }: this list says that it has { $count } { $list }, but it contains { $read }
 plan-cut = { $place }: this list of { $list } is not complete
 plan-unreadable = { $place }: { $count ->
-    [one] one entry in the list of { $list } is cut or damaged. It is not used
-   *[other] { $count } entries in the list of { $list } are cut or damaged, the first of them here. They are not used
+    [one] one entry in the list of { $list } is cut off or damaged. It is not used
+   *[other] { $count } entries in the list of { $list } are cut off or damaged, the first of them at this position. They are not used
 }
 plan-gaps = { $count ->
-    [one] One range of keys belongs to none of the Regions. More Regions exist than were given. If you gave all that PD prints, a leader has yet to report, so save them again in a few minutes
-   *[other] { $count } ranges of keys belong to none of the Regions. More Regions exist than were given. If you gave all that PD prints, a leader has yet to report, so save them again in a few minutes
+    [one] One range of keys belongs to none of the Regions. More Regions exist than the files list. If the files have PD’s whole output, a leader has not reported yet, so save the Regions again in a few minutes
+   *[other] { $count } ranges of keys belong to none of the Regions. More Regions exist than the files list. If the files have PD’s whole output, a leader has not reported yet, so save the Regions again in a few minutes
 }
 plan-no-ranges = { $count ->
-    [one] One Region was given without its keys. Its table is not known, nor whether more Regions are missing
-   *[other] { $count } Regions were given without their keys. Their tables are not known, nor whether more Regions are missing
+    [one] One Region was given without its keys. It is unknown which table it belongs to, and whether other Regions are missing
+   *[other] { $count } Regions were given without their keys. It is unknown which tables they belong to, and whether other Regions are missing
 }
 plan-no-roles = { $count ->
-    [one] One Region lists its stores, but not which of them vote. Those that are not TiFlash are taken for voters
-   *[other] { $count } Regions list their stores, but not which of them vote. Those that are not TiFlash are taken for voters
+    [one] One Region lists its stores, but not which of them vote. Peers that are not on TiFlash are assumed to be voters
+   *[other] { $count } Regions list their stores, but not which of them vote. Peers that are not on TiFlash are assumed to be voters
 }
 plan-unknown-stores = Regions have peers on stores that are not in the list of stores: { $stores }. They count as dead. Either they are Tombstone, which `pd-ctl store` leaves out, or their records were erased, as by `pd-recover`
 plan-erased-stores = Regions have peers on stores that PD has no record of: { $stores }. They count as dead. Either `pd-recover` erased their records, or they were Tombstone and have been removed
-plan-unknown-states = The states of these stores were not given: { $stores }. The list of stores may be cut or filtered. Use the whole output of `pd-ctl store`
-plan-unknown-engines = These stores were given without their labels, and have only learners: { $stores }. They are taken for TiFlash, whose replicas do not save a Region’s data
-plan-stores-differ = These stores were described more than once, with different states or addresses: { $stores }. The latest is used
-plan-states-conflict = PD and `tiup cluster display` disagree on whether these stores are Up: { $stores }. Save both again
-plan-two-moments = { $older } and { $newer } are of different moments: { $regions ->
+plan-unknown-states = The states of these stores were not given: { $stores }. The list of stores may be cut off or filtered. Use the whole output of `pd-ctl store`
+plan-unknown-engines = These stores were given without their labels, and have only learners: { $stores }. They are assumed to be TiFlash stores, whose replicas cannot restore a Region’s data
+plan-stores-differ = These stores were described more than once, with different states or addresses: { $stores }. The latest description is used
+plan-states-conflict = PD and `tiup cluster display` disagree on whether these stores are Up: { $stores }. Save both outputs again
+plan-two-moments = { $older } and { $newer } were saved at different times: { $regions ->
     [one] one Region has changed
    *[other] { $regions } Regions have changed
-} in between. The newer ones are used. Leave out the file that is not meant
-plan-too-old = Not simulated on TiKV { $release }: before 6.1 there is no `unsafe remove-failed-stores`, or only an experiment of that name. Name a later release with `--tikv`, or leave the option out
+} in between. The newer descriptions are used. Leave out the file that you did not mean to include
+plan-too-old = Not simulated on TiKV { $release }: before 6.1 there is no `unsafe remove-failed-stores`, or only an experimental command of that name. Name a later release with `--tikv`, or leave the option out
 plan-reported-down = PD calls these stores Up, but many Regions report their peers there as down: { $stores }. The list of stores is probably older than their failure. Save both files again
-plan-other-counts = These stores have other numbers of Regions than the list of Regions shows: { $stores }. The files are of different clusters or moments. Save both again
+plan-other-counts = For these stores, the Region count in the list of stores does not match the list of Regions: { $stores }. The files come from different clusters, or were saved at different times. Save both again
 plan-outdated = { $count ->
-    [one] One outdated Region is left out, since newer ones have its keys: { $regions }
-   *[other] { $count } outdated Regions are left out, since newer ones have their keys: { $regions }
+    [one] One outdated Region is left out, since newer Regions have its keys: { $regions }
+   *[other] { $count } outdated Regions are left out, since newer Regions have their keys: { $regions }
 }
-plan-masked = Addresses, names and keys are masked. Replace `HOST_OF_STORE_4` by the host of store 4, and `db.table_45` by the name of table 45. IDs, releases and the names of labels are real
-plan-start-again = Where TiUP has deployed the cluster, this starts stores again. `tiup cluster list` shows `CLUSTER_NAME`, and `tiup cluster display CLUSTER_NAME` shows the addresses. Or run `systemctl start tikv-20160` on the machine of the store, with the port of its address. If only the machine is broken, another one can take its disks and its address
+plan-masked = Addresses, names and keys are masked. Replace `HOST_OF_STORE_4` with the host of store 4, and `db.table_45` with the name of table 45. IDs, releases and the names of labels are real
+plan-start-again = If TiUP has deployed the cluster, the commands below start the stores again. `tiup cluster list` shows `CLUSTER_NAME`, and `tiup cluster display CLUSTER_NAME` shows the addresses. You can also run `systemctl start tikv-20160` on the store’s machine, with the store’s port in place of 20160. If only the machine is broken, move its disks and its address to another machine
 plan-which-store = { $file }: tikv-ctl does not print which store this is. It may be any of { $stores }. Put the store’s ID into the file’s name, such as store-4.json
 plan-short-dump = The log positions of store { $store } cover only { $read } of its { $count } Regions. From 6.5 on, tikv-ctl prints at most 16 unless you add `--limit 0`
 plan-not-used = { $count ->
@@ -249,15 +249,15 @@ progress-exit = All Regions have leaders. They are returning to normal operation
 progress-stopping = The recovery is being stopped: { $error }
 progress-finished = The recovery has finished
 progress-failed = The recovery has failed: { $error }
-progress-meta = PD names these Regions outside the tables as affected: { $regions }. TiDB may keep the definitions of tables there
-progress-save-again = The files are from before it. To see what is left to do, save them again
+progress-meta = PD names these Regions outside the tables as affected: { $regions }. TiDB may keep the definitions of tables in these Regions
+progress-save-again = The other files were saved before the recovery. To see what is left to do, save them again
 progress-waits = PD is waiting for these stores: { $stores }. A stage usually takes 10 to 30 seconds
-progress-tiflash-ahead = In these Regions, a TiFlash replica was ahead of TiKV and has been removed: { $regions }. Check whether it comes back
-progress-overlooked = PD is waiting for stores that are dead: { $stores }. The recovery cannot finish without them. If it has not failed two minutes after its timeout, end it with `pd-ctl member leader resign`. If PD has only one member, restart it instead. Then run the recovery again, and name them, too
-progress-hangs = PD is waiting for stores that are dead: { $stores }. On this release, the recovery never times out (pd#6107). End it with `pd-ctl member leader resign`. If PD has only one member, restart it instead. Then run the recovery again, and name them, too
+progress-tiflash-ahead = In these Regions, a TiFlash replica was ahead of TiKV and has been removed: { $regions }. Check whether the TiFlash replica comes back
+progress-overlooked = PD is waiting for stores that are dead: { $stores }. The recovery cannot finish without them. If it has not failed two minutes after its timeout, end it with `pd-ctl member leader resign`. If PD has only one member, restart that member instead. Then run the recovery again, and name these stores, too
+progress-hangs = PD is waiting for stores that are dead: { $stores }. On this release, the recovery never times out (pd#6107). End it with `pd-ctl member leader resign`. If PD has only one member, restart that member instead. Then run the recovery again, and name these stores, too
 progress-slow = These stores are taking longer than usual: { $stores }. Check whether they are running and can reach PD
 progress-unexpected = Regions got a leader by force although they had a majority when the files were saved: { $regions }
-progress-not-led = These Regions have no majority and did not get a leader: { $regions }. Run the recovery again when it has finished
+progress-not-led = These Regions have no majority and did not get a leader: { $regions }. When this recovery has finished, run it again
 
 ## The plan's page
 
@@ -273,7 +273,7 @@ plan-page-private = Nothing leaves this page. The files are read in your browser
 plan-page-working = Reading …
 plan-page-copied = Copied
 plan-page-no-live = The lab cannot show this cluster: it needs a TiKV store, and Regions with their ranges.
-plan-page-next = What this prints would help most: `{ $command }`
+plan-page-next = The most useful addition would be the output of `{ $command }`
 plan-page-add-names = Add table names
 plan-page-how-to-add-names = Drop here what this prints: `{ $command }`
 plan-page-add-logs = Add log positions
@@ -294,7 +294,7 @@ plan-page-what-if = { $count ->
 }
 plan-page-next-step = Next step
 plan-page-see-steps = See the steps
-plan-page-add-output = Add what this prints: `{ $command }`
+plan-page-add-output = Add the output of `{ $command }`
 plan-page-findings = Findings
 plan-page-recovery-plan = Recovery plan
 plan-page-see-recovery = If their data is lost for good, follow the recovery plan
@@ -317,7 +317,7 @@ plan-page-stores = { $count ->
 }
 plan-page-start = Start { $stores }, and nothing is lost
 plan-page-start-all = Start stores { $stores }, and nothing is lost
-plan-page-start-any-first = Start any { $count } of stores { $stores }, store { $first } first, and nothing is lost
+plan-page-start-any-first = Start any { $count } of stores { $stores }, beginning with store { $first }, and nothing is lost
 plan-page-start-any = Start any { $count } of stores { $stores }, and nothing is lost
 plan-page-running = The recovery that PD shows
 plan-page-now = Now
@@ -368,7 +368,7 @@ plan-page-in-total = { $number } in total
 plan-page-live = Open in the lab
 plan-page-good-to-know = Good to know
 plan-page-ticket = Copy for a ticket
-plan-page-cannot-tell = A recovery loses the writes that only failed stores have. These files cannot tell how many
+plan-page-cannot-tell = A recovery loses the writes that exist only on the failed stores. These files do not show how many such writes there are
 plan-page-to-check = To check after the recovery
 plan-page-tiup-ctl = Where TiUP has deployed the cluster, type `tiup ctl:v{ $version } pd -u http://PD_ADDRESS:2379` in place of `pd-ctl`.
 plan-page-start-again = First, try to start the stores again

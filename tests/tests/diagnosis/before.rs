@@ -20,8 +20,8 @@ fn pd_rows(states: &[&str]) -> String {
 #[test]
 fn a_store_that_only_pd_does_not_hear_may_still_be_needed() {
     let mut cut = Situation::after(FIVE, "cut 1,2,6,7 pd; wait 90s");
-    cut.answers("stop store 1,2", Unknown, "may serve all the same")
-        .answers("stop store 6,7", Unknown, "may serve all the same")
+    cut.answers("stop store 1,2", Unknown, "may still be serving")
+        .answers("stop store 6,7", Unknown, "may still be serving")
         .answers("tiup cluster scale-in prod -N tikv-1:20160 --force", Unsafe, "Offline");
     let writable = Condition::Writable("shop.orders".to_owned());
     assert!(holds(&writable, cluster(&cut.run)));
@@ -72,7 +72,7 @@ fn pd_has_to_keep_the_majority_of_its_members() {
 fn a_voter_counts_unless_a_finding_about_it_can_do_harm() {
     let three = "store 1,2,3 tikv\ntable db.t regions 2";
     for (fault, safety, words) in [
-        ("slow disk of 3 by 30s", Unsafe, "TiKV 3 (tikv-3:20160) is not counted on"),
+        ("slow disk of 3 by 30s", Unsafe, "TiKV 3 (tikv-3:20160) does not count as healthy"),
         ("fill disk of 3", Unsafe, "a disk is full"),
         ("fill disk of 3 to 85%", Safe, "keeps a majority"),
         ("pd-ctl scheduler add evict-leader-scheduler 3", Safe, "keeps a majority"),
@@ -92,9 +92,9 @@ fn usual_spellings_get_an_answer() {
         ("tiup cluster restart prod -R tikv,tidb", Unsafe, "no majority"),
         ("tiup cluster reload prod -R tikv,tidb", Safe, "TiDB servers are not checked"),
         ("tiup cluster reload prod -R tidb", Unknown, "TiDB servers are not checked"),
-        ("tiup cluster patch prod tikv.tar.gz -R tikv --overwrite", Safe, "one of these is away"),
+        ("tiup cluster patch prod tikv.tar.gz -R tikv --overwrite", Safe, "one at a time"),
         ("tiup cluster upgrade prod v6.5.0", Unsafe, "refuses an older release"),
-        ("tiup cluster reload test -R tikv", Unknown, "of the cluster prod"),
+        ("tiup cluster reload test -R tikv", Unknown, "from the cluster prod"),
         ("ssh root@tikv-1 sudo reboot", Safe, "TiKV 1"),
     ] {
         named.answers(command, safety, words);
@@ -192,7 +192,7 @@ fn a_prompt_before_the_command_is_ignored() {
     named
         .answers("[tidb@host ~]$ pd-ctl store delete 4", Safe, "finds a place")
         .answers("sh-4.2# restart host tikv-1", Safe, "keeps a majority")
-        .answers("/ # tiup cluster reload test -R tikv", Unknown, "of the cluster prod")
+        .answers("/ # tiup cluster reload test -R tikv", Unknown, "from the cluster prod")
         .answers("MySQL [(none)]> ALTER TABLE shop.items SET TIFLASH REPLICA 1;", Safe, "healthy");
 }
 

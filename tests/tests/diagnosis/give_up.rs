@@ -209,7 +209,7 @@ fn an_interrupted_offline_repair_is_continued() {
 
 #[test]
 fn a_start_warns_if_an_offline_repair_may_have_given_up_the_store() {
-    let warning = "Never start a store that `tikv-ctl unsafe-recover` has given up";
+    let warning = "`tikv-ctl unsafe-recover` may have given it up. Never start a store";
     let mut run = after(THREE, Release::V5_4_3, "stop store 1,2; wait 40s");
     assert!(!diagnosis_text(&mut run).contains(warning));
 
@@ -294,7 +294,7 @@ fn the_wait_for_a_tombstone_ends_for_an_erased_store_and_has_a_next_step() {
     assert_eq!(type_line(&mut run, &wait.command()).trim(), "true");
 
     let instruction = wait.instruction(Lang::En);
-    assert!(instruction.contains("If it takes over 24 hours, or if the store"), "{instruction}");
+    assert!(instruction.contains("the wait takes over 24 hours, or if the store"), "{instruction}");
 }
 
 #[test]

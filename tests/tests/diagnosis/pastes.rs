@@ -222,7 +222,7 @@ fn a_file_that_may_be_an_unreadable_export_allows_no_all_clear() {
     let xml = "<resultset>\n<row><field name='AVAILABLE'>0</field></row>\n</resultset>\n";
     for (name, content, advice) in [
         ("tiflash_replica.xml", xml, "as plain text"),
-        ("replicas.txt", "shop\torders\t45\t2\t\t0\t0\n", "with its header"),
+        ("replicas.txt", "shop\torders\t45\t2\t\t0\t0\n", "include the header"),
         ("stores.png", "PNG\0\0", "as plain text"),
         ("all.bz2", "BZh91AY", "Decompress it"),
     ] {

@@ -377,7 +377,7 @@ fn each_pod_is_named_with_its_namespace_and_no_command_changes_one() {
 
 #[test]
 fn sql_after_a_recovery_waits_for_all_regions_and_says_when_tiflash_is_gone() {
-    for (lost, words) in [("1,2", "Compare the rows"), ("1,2,4", "Raise the number again")] {
+    for (lost, words) in [("1,2", "the rows match"), ("1,2,4", "Raise the number again")] {
         let mut run = after(SMALL, Release::V8_5_8, &[&format!("stop store {lost}"), "wait 40s"]);
         let input = operator::read(&operator::files(&mut run));
         let report = Report::new(&input, &ReportOptions::default());
@@ -401,7 +401,10 @@ fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
     };
     for text in printed(&mut run) {
         let (before, _) = text.rsplit_once("remove-failed-stores 1,2").expect("it is offered");
-        assert!(before.contains("is ahead: 4 (tikv#18197). Then upgrade to 7.5.8"), "{text}");
+        assert!(
+            before.contains("of TiKV’s: 4 (tikv#18197). If it fails, upgrade to 7.5.8"),
+            "{text}"
+        );
     }
 
     type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");

@@ -166,7 +166,7 @@ fn steps_keep_sql_apart_from_the_shell_and_set_apart_what_gives_up_stores() {
 fn living_stores_get_a_what_if_and_machines_are_told_apart() {
     let snapshot = case("restart-or-scale-in", &[]);
     let page = html(&snapshot, None);
-    assert!(page.contains("machine 10.0.1.1: 5 Regions would lose their majority"), "{page}");
+    assert!(page.contains("machine 10.0.1.1, 5 Regions would lose their majority"), "{page}");
     let page = html(&snapshot, Some(&BTreeSet::from([1, 2].map(StoreId))));
     assert!(
         page.contains(">5 Regions would lose their majority without stores 1, 2</h1>"),
@@ -219,7 +219,7 @@ fn store_that_would_help_comes_with_the_command_that_starts_it() {
 #[test]
 fn long_list_can_be_unfolded() {
     let text = html(&cluster("06-8.5.7"), Some(&BTreeSet::from([StoreId(1)])));
-    let (_, text) = text.split_once("If more fails").expect("no majority is lost");
+    let (_, text) = text.split_once("If more stores fail").expect("no majority is lost");
     let (_, rest) = text.split_once("<summary>… and ").expect("more stores could fail");
     let (count, rest) = rest.split_once(" more</summary>").expect("it says how many");
     let (rest, _) = rest.split_once("</details>").expect("they follow");

@@ -73,16 +73,16 @@ fn each_case_has_its_verdict_and_its_cause_first() {
 #[test]
 fn each_case_says_what_helps_and_nothing_that_misleads() {
     for (name, said, unsaid) in [
-        ("tiflash-cut-off", "the store lags, a link to it is cut", "REPLICA 0"),
+        ("tiflash-cut-off", "store lags, a network link to it is cut", "REPLICA 0"),
         ("recovery-emptied", "ADMIN CHECK TABLE", "remove-failed-stores 1"),
         ("operator-pod-down", "kubectl describe pod -n db basic-tikv-2", "tiup"),
         ("pd-member-down", "tiup cluster start prod -N", "CLUSTER_NAME"),
-        ("erased-store-8.5.8", "tikv#17875 is fixed in no release", "fixed in 8.5.8"),
+        ("erased-store-8.5.8", "tikv#17875 is not fixed in any release", "fixed in 8.5.8"),
         ("pd-5753", "6.5.0 has the fix", "It ends by itself"),
         ("leftover-rule", "config/rule/tiflash/table-101-r", "scale-out"),
         ("stale-region", "raft region -r", "remove-failed-stores 1"),
         ("slow-voter", "scheduler add evict-leader-scheduler 3", "Do not run `unsafe"),
-        ("store-cut-off", "Check that the other stores reach", "Save both files again"),
+        ("store-cut-off", "the other stores can reach each other", "Save both files again"),
         ("lost-zone", "Degraded: zone z1 is down", "Degraded: a member"),
         ("failed-recovery", "Next", "stay Offline"),
         ("forced-scale-in", "remove-failed-stores 4,5", "cluster start CLUSTER_NAME"),
@@ -235,7 +235,7 @@ fn what_is_not_checked_is_not_safe() {
     use Safety::{Safe, Unknown, Unsafe};
     for (name, command, safety, reasons) in [
         ("second-scale-in", "pd-ctl store delete 4", Unsafe, "have to move"),
-        ("leader-rule", "tiup cluster reload prod -R tikv", Unsafe, "let only TiKV 1"),
+        ("leader-rule", "tiup cluster reload prod -R tikv", Unsafe, "allow only TiKV 1"),
         ("routine-split", "tiup cluster reload prod -R tikv --force", Unsafe, "moves no leaders"),
         ("busy-store", "restart store 1", Unknown, "busy"),
         ("compute-node", "stop store 9", Unknown, "compute node"),
@@ -258,7 +258,7 @@ fn what_is_not_checked_is_not_safe() {
             "location-labels",
             r#"ALTER TABLE shop.orders SET TIFLASH REPLICA 0 LOCATION LABELS "zone""#,
             Safe,
-            "Queries",
+            "queries on TiFlash fail",
         ),
     ] {
         let input = case(name);

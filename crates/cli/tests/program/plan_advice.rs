@@ -115,7 +115,7 @@ fn tiflash_is_reset_where_the_release_is_unknown() {
 fn only_tables_with_dead_tiflash_replicas_are_named() {
     let files = "store.json region.json tiflash_replica.txt show.json";
     let healthy = Case::new("healthy-tiflash").plan(files, 0);
-    healthy.omits("lack TiFlash").says("any one of 3 can fail");
+    healthy.omits("lack TiFlash").says("If any one store of 3 fails");
     assert_eq!(healthy.json["tiflash_missing"], json!([]));
     assert_eq!(healthy.json["verdict"], "no-majority-lost");
     let dead = Case::new("dead-tiflash").plan(files, 0);
@@ -138,7 +138,7 @@ fn a_replica_on_tiflash_saves_no_data_however_the_stores_are_listed() {
         assert_eq!(plan.json["emptied"], json!([120]), "{stores}");
         plan.omits("leader by force").omits("not complete");
         for said in [plan.text, plan.masked.to_string()] {
-            assert_eq!(said.contains("taken for TiFlash"), is_assumed, "{said}");
+            assert_eq!(said.contains("assumed to be TiFlash"), is_assumed, "{said}");
         }
     }
 }
@@ -152,7 +152,7 @@ fn labels_are_read_with_a_spreadsheets_quoting() {
         .edit(file, ":20160", ":20160\tnull")
         .edit(file, ":3930", &format!(":3930\t{label}"));
     let plan = case.plan(&format!("{file} region.json"), 1);
-    assert_eq!(plan.omits("taken for TiFlash").json["emptied"], json!([120]));
+    assert_eq!(plan.omits("assumed to be TiFlash").json["emptied"], json!([120]));
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn silent_offline_stores_count_as_failed() {
 fn offline_stores_get_an_all_clear_only_with_recent_heartbeats() {
     let case = Case::new("dead-offline-stores");
     let plan = case.plan("stores-jq.json region.json", 2);
-    plan.says("If they are dead, 4 Regions are without").omits("can fail").omits("tolerance");
+    plan.says("If they are dead, 4 Regions are without").omits("If any one").omits("tolerance");
     let case = case.edit("sql_store.txt", "10:01:0", "10:42:0");
     case.plan("sql_store.txt region.json", 0);
     case.edit("sql_store.txt", "10:42:02", "10:42").plan("sql_store.txt region.json", 2);
@@ -196,8 +196,8 @@ fn a_recovery_names_a_dead_offline_store_or_is_withheld() {
 fn a_down_voter_counts_when_more_fails() {
     let case = Case::new("down-peer");
     let plan = case.plan(BOTH, 0);
-    plan.omits("any one of").says("its store is alive: 1012");
-    plan.says("store 1: one Region would lose").says("store 2: one Region would lose");
+    plan.omits("If any one").says("its store is alive: 1012");
+    plan.says("store 1, one Region would lose").says("store 2, one Region would lose");
     assert_eq!(plan.json["tolerance"][0]["one"].as_array().map(Vec::len), Some(2));
     assert_eq!(plan.json["with_down_voter"], json!([1012]));
     let case = case.edit("region.json", "down_peers", "pending_peers");
@@ -207,13 +207,13 @@ fn a_down_voter_counts_when_more_fails() {
 #[test]
 fn an_unreadable_down_peer_is_not_taken_for_healthy() {
     let case = Case::new("down-peer").edit("region.json", r#""peer":"#, r#""pe er":"#);
-    case.plan(BOTH, 2).says("cut or damaged").omits("any one of");
+    case.plan(BOTH, 2).says("cut off or damaged").omits("If any one");
 }
 
 #[test]
 fn regions_without_a_leader_get_no_all_clear() {
     let plan = Case::new("no-leaders").plan(BOTH, 2);
-    plan.says("no leader for 8 Regions").omits("EVERY REGION").omits("can fail");
+    plan.says("no leader for 8 Regions").omits("EVERY REGION").omits("If any one");
     assert_eq!(plan.json["without_leader"].as_array().map(Vec::len), Some(8));
     assert_eq!(plan.json["verdict"], "not-enough-data");
 }
@@ -250,8 +250,11 @@ fn a_partial_list_of_stores_is_not_enough_data() {
     let case = Case::new("cut-store-list");
     for files in [BOTH, "stores-cut.txt region.json", "disconnected.json region-one-down.json"] {
         let plan = case.plan(files, 2);
-        plan.says("NOT ENOUGH DATA").says("help most: pd-ctl store\n");
-        plan.omits("remove-failed-stores").omits("backup").omits("no label").omits("tolerance");
+        plan.says("NOT ENOUGH DATA").says("the output of: pd-ctl store\n");
+        plan.omits("remove-failed-stores")
+            .omits("backup")
+            .omits("lack the label")
+            .omits("tolerance");
     }
     assert!(case.plan(BOTH, 2).masked.to_string().contains("this list says that it has 8"));
     let case = case.edit("stores-cut.txt", "| Up ", "| Down ");
@@ -261,7 +264,7 @@ fn a_partial_list_of_stores_is_not_enough_data() {
 #[test]
 fn an_unreadable_store_is_not_taken_for_erased() {
     let case = Case::new("down-peer").edit("store.json", r#""id": 3,"#, r#""id": 3e0,"#);
-    case.plan(BOTH, 2).says("in the list of stores is cut or damaged");
+    case.plan(BOTH, 2).says("in the list of stores is cut off or damaged");
 }
 
 #[test]
@@ -302,7 +305,7 @@ fn a_stale_region_is_deleted_by_a_route_that_the_release_has() {
 fn a_recovery_that_never_times_out_has_to_be_ended() {
     let case = Case::new("hanging-recovery");
     let plan = case.plan(".", 1);
-    plan.omits("will fail").says("never times out").says("only one member, restart it");
+    plan.omits("will fail").says("never times out").says("only one member, restart that");
     plan.omits("usually takes");
     assert_eq!(plan.json["bring_back"], json!([]), "PD has given these stores up");
     case.edit("store.json", "6.5.0", "6.5.2").plan(".", 1).says("after its timeout");
@@ -311,7 +314,7 @@ fn a_recovery_that_never_times_out_has_to_be_ended() {
 #[test]
 fn partitions_are_asked_for_and_reset() {
     let plan = Case::new("unnamed-partition").plan(".", 1);
-    plan.says("information_schema.partitions").says("each table that was hit");
+    plan.says("information_schema.partitions").says("each affected table");
     let alter = "ALTER TABLE shop.orders SET TIFLASH REPLICA";
     for files in [".", "store.json region.json tiflash_replica.tsv tables.tsv"] {
         let plan = Case::new("partitioned-table").plan(files, 1);
@@ -323,7 +326,7 @@ fn partitions_are_asked_for_and_reset() {
 fn removed_stores_are_not_said_to_be_locked_out() {
     for name in ["down-and-offline", "after-pd-recover"] {
         let plan = Case::new(name).plan(BOTH, 1);
-        plan.omits("never come back").says("Never start them again with their old data");
+        plan.omits("never come back").says("Never start those stores again with their old data");
     }
 }
 

@@ -32,7 +32,7 @@ fn saved_forms_give_what_the_clean_files_give() {
     assert_eq!(saved("tiflash_replica.csv").tiflash_replicas, [(TableId(101), 2)].into());
     let shown = saved("store.json region.json display.txt");
     assert!(shown.problems.is_empty() && shown.stores.values().all(|store| store.node.is_some()));
-    assert!(summary(&saved("empty-set.txt")).contains("an empty answer that does not say"));
+    assert!(summary(&saved("empty-set.txt")).contains("an empty result, and nothing shows"));
 }
 
 #[test]
@@ -73,7 +73,9 @@ fn odd_names_are_quoted_for_sql() {
     let ambiguous = text("plans/odd-addresses/names.txt").replace("a|b", "a | b");
     let said = summary(&read(&[("it", ambiguous.as_bytes())]));
     assert!(
-        said.ends_with("it:8: one entry in the list of tables is cut or damaged. It is not used"),
+        said.ends_with(
+            "it:8: one entry in the list of tables is cut off or damaged. It is not used"
+        ),
         "{said}"
     );
 }

@@ -120,7 +120,7 @@ fn outdated_regions_that_overlap_newer_ones_are_dropped() {
     ];
     let snapshot = read(&[("it", regions.join("\n").as_bytes())]);
     assert_eq!(ids(&snapshot), [1, 3]);
-    let outdated = "! 2 outdated Regions are left out, since newer ones have their keys: 2, 4";
+    let outdated = "! 2 outdated Regions are left out, since newer Regions have their keys: 2, 4";
     assert!(summary(&snapshot).ends_with(outdated), "{}", summary(&snapshot));
 }
 
@@ -179,10 +179,10 @@ fn lines_of_jq_give_members_without_ranges() {
     let expected = "\
 region 10: 2
 region 12: 1 2 70L
-! 2 Regions were given without their keys. Their tables are not known, nor whether more Regions \
-are missing
-! 2 Regions list their stores, but not which of them vote. Those that are not TiFlash are taken \
-for voters";
+! 2 Regions were given without their keys. It is unknown which tables they belong to, and whether \
+other Regions are missing
+! 2 Regions list their stores, but not which of them vote. Peers that are not on TiFlash are \
+assumed to be voters";
     let snapshot = read(&[("jq", lines.as_bytes()), ("store", STORES.as_bytes())]);
     let text = summary(&snapshot);
     assert!(text.ends_with(expected), "{text}");

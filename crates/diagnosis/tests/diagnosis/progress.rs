@@ -17,7 +17,8 @@ fn recorded_recoveries_went_as_planned() {
         let progress = RecoveryProgress::from_snapshot(&pasted(&files)).expect("it was shown");
         assert_eq!(progress.stage, RecoveryStage::Finished, "{folder}");
         assert_eq!(progress.deviations, [], "{folder}");
-        let save_again = "The files are from before it. To see what is left to do, save them again";
+        let save_again = "The other files were saved before the recovery. \
+                          To see what is left to do, save them again";
         let lines = progress.lines(Lang::En);
         assert_eq!(lines, ["The recovery has finished", save_again], "{folder}");
     }

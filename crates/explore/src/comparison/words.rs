@@ -188,19 +188,21 @@ impl HarmQuestion<'_> {
         Some(text!(lang, "releases-common-several", facts, last))
     }
 
-    /// Clauses for the facts that end at a boundary between two releases, and those that begin.
+    /// Sentences for the facts that end at a boundary between two releases, and those that begin.
     pub fn describe_change(&self, boundary: &Boundary, lang: Lang) -> Vec<String> {
         let is_in_newer_release = |fact: &&OutcomeFact| {
             self.comparison.group(boundary.to).is_some_and(|group| group.outcome.has(fact))
         };
         let (new, ended): (Vec<&OutcomeFact>, Vec<&OutcomeFact>) =
             boundary.facts.iter().partition(is_in_newer_release);
+        let older = boundary.from.last_patch();
+        let newer = boundary.to;
         let ended = OutcomeFact::clauses(ended, lang)
             .into_iter()
-            .map(|fact| text!(lang, "releases-ends", fact));
+            .map(|fact| text!(lang, "releases-ends", fact, older, newer));
         let new = OutcomeFact::clauses(new, lang)
             .into_iter()
-            .map(|fact| text!(lang, "releases-begins", fact));
+            .map(|fact| text!(lang, "releases-begins", fact, older, newer));
         ended.chain(new).collect()
     }
 }
