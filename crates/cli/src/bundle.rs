@@ -13,7 +13,8 @@ static BUILT_IN: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bundle.r
 /// The source of the lab and the planner.
 #[derive(Args)]
 pub(crate) struct BundleSource {
-    /// Take the lab from this built site [default: the lab inside the program, or else dist]
+    /// Take the lab's compiled files from the built site in this folder [default: the files
+    /// embedded in the program, or the folder `dist` if none are embedded]
     #[arg(long, value_name = "FOLDER")]
     site: Option<PathBuf>,
 }

@@ -35,13 +35,16 @@ use editor::{Editor, PromptInput};
 /// The cluster, and its moment.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// The incident or scenario file whose cluster to use, as in `regionscope run`
+    /// The scenario whose cluster to open, given as for `regionscope run`. The default is a small,
+    /// healthy cluster
     #[arg(default_value = "own-cluster", add = ArgValueCompleter::new(help::complete_scenario))]
     scenario: String,
-    /// The release of TiKV and PD [default: the faulty release of the scenario]
+    /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
+    /// incident has the bug]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     tikv: Option<Release>,
-    /// When to begin, in simulated time, such as 90s or 1h30m [default: the start of the scenario]
+    /// First play the scenario up to this simulated time, such as 90s or 1h30m [default: the start
+    /// of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     at: Option<Millis>,
     /// The seed of the simulation [default: the seed of the scenario]

@@ -26,13 +26,15 @@ use crate::terminal::{self, BOLD};
 pub(crate) struct Options {
     #[command(flatten)]
     source: ScenarioSource,
-    /// The first release [default: the faulty release of the scenario]
+    /// The first release to compare [default: the scenario's first release, which in an incident
+    /// has the bug]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     a: Option<Release>,
-    /// The second release [default: the fixed release of the scenario]
+    /// The second release to compare [default: the scenario's second release, which in an incident
+    /// has the fix]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     b: Option<Release>,
-    /// When to stop, in simulated time, such as 90s or 1h30m [default: the end of the scenario]
+    /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     until: Option<Millis>,
     /// Print the result as JSON

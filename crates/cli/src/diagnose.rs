@@ -30,36 +30,38 @@ const MIN_TEXT_WIDTH: usize = 20;
 #[derive(Args)]
 #[command(group(ArgGroup::new("cluster").required(true).multiple(true).args(["files", "pd"])))]
 pub(crate) struct Options {
-    /// The output of pd-ctl and SQL, and logs: files in any order, folders, archives, or `-` for
-    /// standard input
+    /// Files with the output of pd-ctl, the results of SQL queries, or logs, in any order. Folders
+    /// and archives work too, and `-` reads standard input
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
     #[command(flatten)]
     connection: PdConnection,
-    /// Say whether this command is safe to run now. It is never run
+    /// Report whether this command is safe to run now. The command is not run
     #[arg(long, value_name = "COMMAND")]
     before: Option<String>,
-    /// With --before: accept that queries on TiFlash fail while an upgrade or a reload restarts
-    /// their only replica
+    /// With --before: accept that queries on TiFlash fail while an upgrade or a reload restarts a
+    /// table's only TiFlash replica
     #[arg(long, requires = "before")]
     accept_tiflash_pause: bool,
-    /// With --pd: ask again after so many seconds, and say what is moving and what is stuck
+    /// With --pd: read PD a second time after this many seconds, and report what is moving and what
+    /// is stuck
     #[arg(long, value_name = "SECONDS", requires = "pd", conflicts_with = "earlier")]
     #[arg(value_parser = clap::value_parser!(u64).range(1..=3_600))]
     again: Option<u64>,
-    /// An earlier snapshot of the cluster, to compare with in the same way. Repeat it for several
-    /// files
+    /// Compare with an earlier snapshot of the cluster, and report what is moving and what is
+    /// stuck. Repeat the flag for several files
     #[arg(long, value_name = "FILE")]
     earlier: Vec<PathBuf>,
-    /// Codes of findings that do not count for the exit status. They stay listed, and --before
-    /// ignores this
+    /// Do not count the findings with these codes for the exit status. The report still lists them.
+    /// Has no effect on --before
     #[arg(long, value_name = "CODE,…", value_delimiter = ',', value_parser = parse_code)]
     mute: Vec<Code>,
-    /// Print a cure as a Bash script: the first one of this finding, or the one of this number
+    /// Print the commands that cure the finding CODE as a Bash script. NUMBER selects one of the
+    /// finding's cures, and defaults to 1
     #[arg(long, value_name = "CODE[:NUMBER]", value_parser = parse_cure)]
     #[arg(conflicts_with_all = ["before", "json"])]
     script: Option<(Code, usize)>,
-    /// The language of the texts
+    /// The language of the output
     #[arg(long, value_enum, default_value = "en")]
     lang: Language,
     /// Print the report as JSON

@@ -19,20 +19,22 @@ const CHECKSUM_MARK: &str = "<!-- RegionScope checksum ";
 /// What to write, and where.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// The ID or number of an incident, the address of its issue, or a scenario file
+    /// The scenario to show: the ID or number of an incident, the URL of its issue, or a scenario
+    /// file
     scenario: String,
-    /// The folder to write to [default: the ID of the scenario]
+    /// The folder to write to, or with --single-file the name of the file [default: the ID of the
+    /// scenario]
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     #[command(flatten)]
     source: bundle::BundleSource,
-    /// Write one HTML file that needs nothing else, for a talk
+    /// Write one self-contained HTML file instead of a folder, for example for a talk
     #[arg(long)]
     single_file: bool,
-    /// Replace the single file even if it was edited
+    /// With --single-file: replace the file even if it was edited
     #[arg(long, requires = "single_file")]
     force: bool,
-    /// The language of the single file
+    /// With --single-file: the language of the file
     #[arg(long, value_enum, default_value = "en")]
     lang: Language,
 }

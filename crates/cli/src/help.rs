@@ -18,93 +18,120 @@ use crate::{Arguments, ExitReason};
 pub(crate) type Examples = &'static [(&'static str, &'static str)];
 
 pub(crate) const ALL: Examples = &[
-    ("regionscope list", "which incidents there are"),
-    ("regionscope run tikv-18440", "an incident, as it happened"),
-    ("regionscope contrast tikv-18440", "the same incident before and after its fix"),
-    ("regionscope console", "a cluster of your own, to type commands into"),
+    ("regionscope list", "List the built-in incidents"),
+    ("regionscope run tikv-18440", "Replay an incident in the release with the bug"),
+    ("regionscope contrast tikv-18440", "Compare the incident before and after its fix"),
+    ("regionscope console", "Type commands into a simulated cluster"),
 ];
 pub(crate) const RUN: Examples = &[
-    ("regionscope run 18440", "an incident by its number, or by its issue's address"),
-    ("regionscope run 18440 --until 1h30m --log-level warn", "and the log, without INFO"),
-    ("regionscope run mine.scn --tikv 8.5.8", "a scenario of your own"),
-    ("regionscope run - --json", "from standard input, for another program"),
+    ("regionscope run 18440", "Run an incident, given by its number"),
+    (
+        "regionscope run 18440 --until 1h30m --log-level warn",
+        "Stop after 90 minutes, and print the warnings and errors in the logs",
+    ),
+    ("regionscope run mine.scn --tikv 8.5.8", "Run your own scenario file in 8.5.8"),
+    ("regionscope run - --json", "Read the scenario from standard input, and print JSON"),
 ];
 pub(crate) const CONTRAST: Examples = &[
-    ("regionscope contrast 18440", "the release with the fault, and the one with the fix"),
-    ("regionscope contrast mine.scn --a 7.5.0 --b 8.5.8", "two releases of your choice"),
+    ("regionscope contrast 18440", "Compare the releases before and after the fix"),
+    ("regionscope contrast mine.scn --a 7.5.0 --b 8.5.8", "Compare two releases of your choice"),
 ];
 pub(crate) const RELEASES: Examples = &[
-    ("regionscope releases 18440", "which releases have this bug, and which behavior fixes it"),
-    ("regionscope releases mine.scn --tikv 7.5.2", "and which upgrade from your release helps"),
+    ("regionscope releases 18440", "Show which releases have this bug, and what fixed it"),
+    ("regionscope releases mine.scn --tikv 7.5.2", "Show which upgrade from 7.5.2 helps"),
 ];
 pub(crate) const SEARCH: Examples = &[
-    ("regionscope search playground --a 8.5.2 --b 8.5.8 --time 10s", "differences between two"),
-    ("regionscope search cluster --a 7.5.2", "the fewest failures that harm a real cluster"),
-    ("regionscope search mine.scn --tries 500 --seed 7 --json", "the same findings each time"),
+    (
+        "regionscope search playground --a 8.5.2 --b 8.5.8 --time 10s",
+        "Search for ten seconds for differences between two releases",
+    ),
+    ("regionscope search cluster --a 7.5.2", "Find the fewest failures that harm a real cluster"),
+    (
+        "regionscope search mine.scn --tries 500 --seed 7 --json",
+        "Get the same findings on every call",
+    ),
 ];
 pub(crate) const PRECHECK: Examples = &[
-    ("regionscope precheck 18440 tpcc.stock", "at the end of the incident"),
-    ("regionscope precheck 18440 tpcc.stock --at 3m --tikv 8.5.8", "in the midst of it"),
+    ("regionscope precheck 18440 tpcc.stock", "Check the table at the end of the incident"),
+    (
+        "regionscope precheck 18440 tpcc.stock --at 3m --tikv 8.5.8",
+        "Check the table three minutes into the incident, in 8.5.8",
+    ),
 ];
 pub(crate) const DIAGNOSE: Examples = &[
-    ("regionscope diagnose store.json region.json tikv.log", "the output of pd-ctl, and a log"),
-    ("regionscope diagnose --pd http://10.0.1.10:2379 --json", "asks PD, for another program"),
-    ("regionscope diagnose cluster --before 'restart host 10.0.1.4'", "as a gate in a script"),
+    ("regionscope diagnose store.json region.json tikv.log", "Read pd-ctl's output and a log"),
+    ("regionscope diagnose --pd http://10.0.1.10:2379 --json", "Read from PD, and print JSON"),
+    (
+        "regionscope diagnose cluster --before 'restart host 10.0.1.4'",
+        "Check whether a host can be restarted safely",
+    ),
 ];
 pub(crate) const PLAN: Examples = &[
-    ("regionscope plan store.json region.json", "what `pd-ctl store` and `pd-ctl region` printed"),
-    ("regionscope plan cluster --failed 4,7", "a folder, if exactly stores 4 and 7 had failed"),
-    ("regionscope plan cluster --tikv 8.5.2,8.5.8", "before and after an upgrade"),
-    ("regionscope plan - --json < region.json", "from standard input, for another program"),
+    (
+        "regionscope plan store.json region.json",
+        "Read the output of `pd-ctl store` and `pd-ctl region`",
+    ),
+    ("regionscope plan cluster --failed 4,7", "Read a folder, and treat stores 4 and 7 as failed"),
+    ("regionscope plan cluster --tikv 8.5.2,8.5.8", "Compare the recovery in two releases"),
+    ("regionscope plan - --json < region.json", "Read standard input, and print JSON"),
 ];
 pub(crate) const SNAPSHOT: Examples = &[
-    ("regionscope snapshot --pd http://10.0.1.10:2379 cluster", "into a new folder"),
-    ("regionscope plan cluster", "then, also without a network"),
+    ("regionscope snapshot --pd http://10.0.1.10:2379 cluster", "Save into the folder `cluster`"),
+    ("regionscope plan cluster", "Plan from the saved files, without access to PD"),
     (
         "regionscope snapshot --pd https://10.0.1.10:2379 --cacert ca.pem --cert client.pem \
          --key client-key.pem cluster",
-        "with TLS",
+        "Connect with TLS",
     ),
 ];
 pub(crate) const CONSOLE: Examples = &[
-    ("regionscope console", "a small, healthy cluster"),
-    ("regionscope console 18440 --at 3m", "three minutes into an incident"),
-    ("regionscope console < commands.txt", "commands from a file, one a line"),
+    ("regionscope console", "Open a small, healthy cluster"),
+    ("regionscope console 18440 --at 3m", "Start three minutes into an incident"),
+    ("regionscope console < commands.txt", "Run the commands in a file, one per line"),
 ];
 pub(crate) const RENDER: Examples = &[
-    ("regionscope render 18440 --format svg --at 3m > picture.svg", "who has a peer where"),
-    ("regionscope render 18440 --format mermaid --lang zh", "who did what, in Chinese"),
+    (
+        "regionscope render 18440 --format svg --at 3m > picture.svg",
+        "Draw the cluster after three minutes",
+    ),
+    ("regionscope render 18440 --format mermaid --lang zh", "Print a sequence diagram in Chinese"),
 ];
 pub(crate) const SERVE: Examples = &[
-    ("regionscope serve --open", "on this machine"),
-    ("regionscope serve --host 0.0.0.0", "for everybody in the room"),
+    ("regionscope serve --open", "Serve this machine only, and open a browser"),
+    ("regionscope serve --host 0.0.0.0", "Let other machines on the network connect"),
 ];
-pub(crate) const SITE: Examples = &[("regionscope site --out public", "a folder for any web host")];
+pub(crate) const SITE: Examples =
+    &[("regionscope site --out public", "Write the site into the folder `public`")];
 pub(crate) const FIGURE: Examples = &[
-    ("regionscope figure 18440 --out docs/figure", "a folder for any web host"),
-    ("regionscope figure 18440 --single-file", "one file, to be opened without a network"),
+    ("regionscope figure 18440 --out docs/figure", "Write the pages into a folder for a web host"),
+    ("regionscope figure 18440 --single-file", "Write one HTML file that works offline"),
 ];
-pub(crate) const LIST: Examples =
-    &[("regionscope list", "to read"), ("regionscope list --json", "for another program")];
+pub(crate) const LIST: Examples = &[
+    ("regionscope list", "Print the list as text"),
+    ("regionscope list --json", "Print the list as JSON"),
+];
 pub(crate) const CONFORM: Examples =
-    &[("regionscope conform tests/cases/recovery_rules.json", "every case of a file")];
+    &[("regionscope conform tests/cases/recovery_rules.json", "Run every case in a file")];
 pub(crate) const VERIFY: Examples = &[
-    ("regionscope verify answer.scn", "a run that was saved as a file"),
-    ("regionscope verify - < links.txt", "the links of a whole class, as a chat shows them"),
-    ("regionscope verify --exercise mine.scn --csv - < chat.txt", "answers to your own exercise"),
+    ("regionscope verify answer.scn", "Check one answer that was saved as a file"),
+    ("regionscope verify - < links.txt", "Check every link in a text copied from a chat"),
+    (
+        "regionscope verify --exercise mine.scn --csv - < chat.txt",
+        "Check answers to your own exercise, and print CSV",
+    ),
 ];
 pub(crate) const CHECK: Examples = &[
-    ("regionscope check mine.scn", "your own lesson"),
-    ("regionscope check --tickets 100", "a hundred drills"),
+    ("regionscope check mine.scn", "Check your own lesson"),
+    ("regionscope check --tickets 100", "Check the first 100 drills"),
 ];
 pub(crate) const COMPLETIONS: Examples = &[
-    ("source <(regionscope completions bash)", "in ~/.bashrc"),
-    ("source <(regionscope completions zsh)", "in ~/.zshrc"),
-    ("regionscope completions fish | source", "in ~/.config/fish/config.fish"),
+    ("source <(regionscope completions bash)", "Add this line to ~/.bashrc"),
+    ("source <(regionscope completions zsh)", "Add this line to ~/.zshrc"),
+    ("regionscope completions fish | source", "Add this line to ~/.config/fish/config.fish"),
 ];
 pub(crate) const MAN: Examples = &[
-    ("regionscope man | man -l -", "to read"),
-    ("regionscope man run > regionscope-run.1", "to install"),
+    ("regionscope man | man -l -", "Read the manual page"),
+    ("regionscope man run > regionscope-run.1", "Save the page of `run`, to install it"),
 ];
 
 /// The examples as `--help` shows them.
@@ -114,26 +141,34 @@ pub(crate) fn examples(examples: Examples) -> StyledStr {
 
 /// The examples of `search`, and its exit codes.
 pub(crate) fn search_epilog() -> StyledStr {
-    format_epilog(SEARCH, "0   nothing was found\n  1   something was found\n  64  wrong usage")
+    let codes = "0   the search found nothing\n  1   the search found something\n  \
+                 64  wrong usage, or a file cannot be read or written";
+    format_epilog(SEARCH, codes)
 }
 
 /// The examples and the exit codes of a command that checks whether a result is as expected.
 pub(crate) fn examples_and_exit_codes(examples: Examples) -> StyledStr {
-    let codes = "0   as expected\n  1   not as expected\n  64  wrong usage, or a file with errors";
+    let codes = "0   all checks passed\n  1   a check failed, or the outcome is not as expected\n  \
+                 2   in some commands: data is missing, or a limit stopped the run\n  \
+                 64  wrong usage, an invalid input file, or output that cannot be written";
     format_epilog(examples, codes)
 }
 
 /// The examples of `diagnose`, and its exit codes.
 pub(crate) fn diagnose_epilog() -> StyledStr {
-    let codes = "0   healthy; with --before, safe\n  1   degraded or unavailable; with --before, \
-                 unsafe\n  2   unknown\n  64  wrong usage";
+    let codes = "0   the cluster is healthy; with --before, the command is safe\n  \
+                 1   the cluster is degraded or unavailable; with --before, the command is \
+                 unsafe\n  2   there is not enough data to tell\n  \
+                 64  wrong usage, or output that cannot be written";
     format_epilog(DIAGNOSE, codes)
 }
 
 /// The examples of `plan`, and its exit codes.
 pub(crate) fn plan_epilog() -> StyledStr {
     let codes = "0   every Region has its majority\n  1   a Region has lost its majority\n  \
-                 2   not enough data, or dead stores are not among the failed\n  64  wrong usage";
+                 2   there is not enough data, or a store without heartbeats is not treated \
+                 as failed\n  \
+                 64  wrong usage, or output that cannot be written";
     format_epilog(PLAN, codes)
 }
 
@@ -150,7 +185,7 @@ fn format_examples(examples: Examples) -> String {
 /// For which shell.
 #[derive(Args)]
 pub(crate) struct Completions {
-    /// The shell
+    /// The shell for which to print the script
     shell: Shell,
 }
 
@@ -175,7 +210,7 @@ impl Completions {
 /// Of what.
 #[derive(Args)]
 pub(crate) struct Man {
-    /// The command whose page to print; regionscope's own if absent
+    /// The command whose manual page to print [default: the page of regionscope itself]
     command: Option<String>,
 }
 

@@ -20,21 +20,21 @@ use crate::{ExitReason, run, source};
 /// The lessons to check.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Files or links of lessons and courses, or IDs of lessons [default: all lessons and drills
-    /// of the course]
+    /// The lessons to check, as files, links or IDs. A course's file or link stands for all of its
+    /// lessons [default: all built-in lessons and drills]
     lessons: Vec<String>,
-    /// How many variants to check, from variant 0 on
+    /// Check the variants 0 to N-1 of each lesson
     #[arg(long, value_name = "N", default_value_t = 3)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=10_000))]
     variants: u32,
-    /// Check only this variant
+    /// Check only this variant of each lesson
     #[arg(long, value_name = "NUMBER", conflicts_with = "variants")]
     variant: Option<u32>,
-    /// Check the drills of the links `?drill=1` to `?drill=N` instead
+    /// Instead of lessons, check the drills that the older links `?drill=1` to `?drill=N` open
     #[arg(long, value_name = "N", conflicts_with_all = ["lessons", "variants", "variant"])]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=100_000))]
     drills: Option<u32>,
-    /// Check the drills of the links `?ticket=1` to `?ticket=N` instead
+    /// Instead of lessons, check the drills that the links `?ticket=1` to `?ticket=N` open
     #[arg(long, value_name = "N", conflicts_with_all = ["lessons", "variants", "variant"])]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=100_000))]
     tickets: Option<u32>,

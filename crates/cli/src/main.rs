@@ -60,58 +60,63 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum CliCommand {
-    /// Serve the site with the lab, the incidents and the planner. Needs no internet
+    /// Serve the site with the lab, the incidents and the planner. Needs no internet access
     #[command(after_help = help::examples(help::SERVE))]
     Serve(serve::Options),
-    /// Write the site into a folder, for any static web host
+    /// Write the site into a folder, as static files for any web host
     #[command(after_help = help::examples(help::SITE))]
     Site(site::Options),
-    /// Run a scenario in one release, and print each command with its answer, and the outcome
+    /// Run a scenario in one release, and print its commands, their answers and the outcome
     #[command(after_help = help::examples_and_exit_codes(help::RUN))]
     Run(run::Options),
     /// Run a scenario in two releases, and print both outcomes and the first difference
     #[command(after_help = help::examples_and_exit_codes(help::CONTRAST))]
     Contrast(contrast::Options),
-    /// Run a scenario in every release, and group the releases by how it ends
+    /// Run a scenario in every release, and report which releases are affected
     #[command(after_help = help::examples(help::RELEASES))]
     Releases(releases::Options),
-    /// Search for steps after which two releases end differently, or one loses data or availability
+    /// Try random failures, to find a difference between two releases or a way to harm one release
     #[command(after_help = help::search_epilog())]
     Search(search::Options),
     /// Check whether the TiFlash replicas of a table can be changed safely
     #[command(after_help = help::examples_and_exit_codes(help::PRECHECK))]
     Precheck(precheck::Options),
-    /// Say what is wrong with a real cluster, why, and what to type. Changes nothing
+    /// Report a real cluster's faults, their causes and the commands that repair them. Does not
+    /// change the cluster
     #[command(after_help = help::diagnose_epilog())]
     Diagnose(diagnose::Options),
-    /// Say what `unsafe remove-failed-stores` would do to a real cluster, and what to do instead
+    /// Report what `unsafe remove-failed-stores` would do to a real cluster, and what the
+    /// alternatives are. Does not change the cluster
     #[command(after_help = help::plan_epilog())]
     Plan(plan::Options),
-    /// Save what PD knows of a real cluster, to make a plan of it. Changes nothing
+    /// Save a real cluster's state from PD, for `diagnose` and `plan`. Does not change the cluster
+    ///
+    /// The exit status is 2 if PD does not answer, if its list of Regions is incomplete, or if one
+    /// of the files exists already or cannot be written.
     #[command(after_help = help::examples(help::SNAPSHOT))]
     Snapshot(snapshot::Options),
-    /// Type commands into a simulated cluster: pd-ctl, SQL and faults
+    /// Open a console on a simulated cluster, to run pd-ctl, TiUP and SQL and to inject faults
     #[command(after_help = help::examples(help::CONSOLE))]
     Console(console::Options),
-    /// Write the figure that tells an incident, for documentation or a talk
+    /// Write web pages that show a scenario step by step, for documentation or a talk
     #[command(after_help = help::examples(help::FIGURE))]
     Figure(figure::Options),
     /// Export a run as an image, a sequence diagram, a trace or a log
     #[command(after_help = help::examples(help::RENDER))]
     Render(render::Options),
-    /// List the incidents, the clusters and the releases
+    /// List the built-in incidents and clusters, and the simulated releases
     #[command(after_help = help::examples(help::LIST))]
     List(list::Options),
-    /// Run test cases of PD's unsafe recovery against the simulation
+    /// Run test cases of unsafe recovery against the simulated PD
     #[command(after_help = help::examples_and_exit_codes(help::CONFORM))]
     Conform(conformance::Options),
-    /// Check that lessons and drills work: yours, or those of the course
+    /// Test your own lessons, or the built-in lessons and drills, by playing them
     #[command(after_help = help::examples_and_exit_codes(help::CHECK))]
     Check(lesson::Options),
-    /// Check whether runs solve their exercise, and print a table of the results
+    /// Replay learners' answers, and print a table that says which answers solve their exercise
     #[command(after_help = help::examples_and_exit_codes(help::VERIFY))]
     Verify(verify::Options),
-    /// Print a script with which your shell completes commands and incidents
+    /// Print a shell completion script for commands, flags and incidents
     #[command(after_help = help::examples(help::COMPLETIONS))]
     Completions(help::Completions),
     /// Print the manual page of regionscope or of one of its commands

@@ -52,18 +52,18 @@ impl RetryPolicy {
 /// How to reach PD.
 #[derive(Args)]
 pub(crate) struct PdConnection {
-    /// The address of PD, such as http://10.0.1.10:2379; with TLS, such as https://10.0.1.10:2379.
-    /// Of several, with commas between them, the first that answers is used. Proxy variables are
-    /// ignored
+    /// The address of PD, such as http://10.0.1.10:2379, or https://10.0.1.10:2379 with TLS.
+    /// Separate several addresses with commas: the first that answers is used. Proxy environment
+    /// variables are ignored
     #[arg(long, value_name = "URL")]
     pub(crate) pd: Option<String>,
-    /// With https: the file with the cluster's CA certificate, as for pd-ctl
+    /// With https: the cluster's CA certificate, as for pd-ctl
     #[arg(long, value_name = "FILE", requires = "pd")]
     cacert: Option<PathBuf>,
-    /// With https: the file with the certificate of this client, as for pd-ctl
+    /// With https: the client certificate, as for pd-ctl
     #[arg(long, value_name = "FILE", requires = "key", requires = "cacert")]
     cert: Option<PathBuf>,
-    /// With https: the file with the private key of this client, as for pd-ctl
+    /// With https: the private key of the client certificate, as for pd-ctl
     #[arg(long, value_name = "FILE", requires = "cert")]
     key: Option<PathBuf>,
 }

@@ -20,17 +20,18 @@ use crate::{ExitReason, diagnose, input, output, terminal};
 #[derive(Args)]
 #[command(group(ArgGroup::new("cluster").required(true).multiple(true).args(["files", "pd"])))]
 pub(crate) struct Options {
-    /// What `pd-ctl store` and `pd-ctl region` print, and anything else there is: files in any
-    /// order, folders, or `-` for standard input
+    /// Files with the output of `pd-ctl store` and `pd-ctl region`, and any other files that
+    /// `diagnose` reads, in any order. Folders work too, and `-` reads standard input
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
     #[command(flatten)]
     connection: PdConnection,
-    /// The IDs of the failed stores [default: those that PD does not hear from]
+    /// Treat exactly the stores with these IDs as failed [default: the stores that no longer send
+    /// heartbeats to PD]
     #[arg(long, value_name = "STORE,…", value_delimiter = ',', value_parser = parse_store_id)]
     failed: Option<Vec<StoreId>>,
-    /// The releases of TiKV and PD to simulate the recovery on [default: that of the stores, and
-    /// the latest]
+    /// The releases of TiKV and PD in which to simulate the recovery [default: the release that the
+    /// stores run, and the latest release]
     #[arg(
         long,
         value_name = "RELEASE,…",
@@ -38,10 +39,11 @@ pub(crate) struct Options {
         value_parser = source::parse_release
     )]
     tikv: Vec<Release>,
-    /// The language of the texts
+    /// The language of the output
     #[arg(long, value_enum, default_value = "en")]
     lang: Language,
-    /// Save what was read in a new file, for a ticket: addresses, keys and names are masked
+    /// Save the input in a new file with its addresses, keys and names masked, for example for a
+    /// support ticket
     #[arg(long, value_name = "FILE")]
     save_masked: Option<PathBuf>,
     /// Print the plan as JSON

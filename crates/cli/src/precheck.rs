@@ -19,12 +19,14 @@ use crate::terminal;
 pub(crate) struct Options {
     #[command(flatten)]
     source: ScenarioSource,
-    /// The table with its database, such as tpcc.stock
+    /// The table to check, as DATABASE.TABLE, such as tpcc.stock
     table: String,
-    /// The release of TiKV and PD [default: the faulty release of the scenario]
+    /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
+    /// incident has the bug]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     tikv: Option<Release>,
-    /// When to check, in simulated time, such as 90s or 1h30m [default: the end of the scenario]
+    /// Check the table at this simulated time, such as 90s or 1h30m [default: the end of the
+    /// scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     at: Option<Millis>,
     /// Print the result as JSON

@@ -36,7 +36,8 @@ const MIN_TEXT_WIDTH: usize = 40;
 pub(crate) struct Options {
     #[command(flatten)]
     source: ScenarioSource,
-    /// The release that you run, for advice on upgrades [default: the first of the scenario]
+    /// The release that you run. The report says which upgrade from this release helps [default:
+    /// the scenario's first release]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     tikv: Option<Release>,
     /// Print the result as JSON

@@ -35,41 +35,43 @@ const PNG_WIDTH: u32 = 1920;
 pub(crate) struct Options {
     #[command(flatten)]
     source: ScenarioSource,
-    /// The format
+    /// The format of the output
     #[arg(long, value_enum)]
     format: Format,
-    /// The file to write. For png, a name without .png is a folder that gets every step [default:
-    /// standard output]
+    /// The file to write. With png, a path that does not end in .png is a folder, which gets a
+    /// slide for every step [default: standard output]
     #[arg(long, value_name = "PATH")]
     out: Option<PathBuf>,
-    /// Replace an image of RegionScope even if it was edited
+    /// Replace an image that RegionScope wrote, even if the image was edited since
     #[arg(long, requires = "out")]
     force: bool,
-    /// The step for png or svg [default: for png the last, for svg the end of the run]
+    /// With png or svg: the step to export [default: the last step for png, and the end of the run
+    /// for svg]
     #[arg(long, value_name = "NUMBER", conflicts_with = "at")]
     step: Option<usize>,
-    /// The time to export, such as 90s or 1h30m [default: the end of the run]
+    /// Export the run at this simulated time, such as 90s or 1h30m [default: the end of the run]
     #[arg(long, value_name = "TIME", value_parser = parse_time_or_ms)]
     at: Option<Millis>,
-    /// Where the sequence diagram begins [default: two minutes before its last event]
+    /// With mermaid: the simulated time at which the diagram begins [default: two minutes before
+    /// the diagram's last event]
     #[arg(long, value_name = "TIME", value_parser = parse_time_or_ms)]
     from: Option<Millis>,
-    /// The release of TiKV and PD [default: the faulty release of the scenario; both releases for
-    /// the steps of a story]
+    /// The release of TiKV and PD to show [default: the scenario's first release; the steps of a
+    /// story show both of its releases]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     tikv: Option<Release>,
-    /// The language of the texts
+    /// The language of the output
     #[arg(long, value_enum, default_value = "en")]
     lang: Language,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// SVG image of the Regions by store
+    /// SVG picture of the stores and their Regions
     Svg,
-    /// Slide of 16:9 with the title of a step
+    /// PNG slide of one step with its title, 1920×1080 pixels
     Png,
-    /// Animation of all steps
+    /// GIF animation of all steps
     Gif,
     /// Mermaid sequence diagram
     Mermaid,

@@ -23,26 +23,27 @@ use crate::{ExitReason, checks};
 pub(crate) struct Options {
     #[command(flatten)]
     source: ScenarioSource,
-    /// The release of TiKV and PD [default: the faulty release of the scenario]
+    /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
+    /// incident has the bug]
     #[arg(long, value_name = "RELEASE", value_parser = parse_named_release)]
     tikv: Option<(Release, String)>,
-    /// When to stop, in simulated time, such as 90s or 1h30m [default: the end of the scenario]
+    /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     until: Option<Millis>,
-    /// Also fail on an unexpected refusal, a `wait until` that was not reached, a broken
-    /// invariant, or a release that is not known here
+    /// Also exit with 1 if a command is refused unexpectedly, a `wait until` times out, an
+    /// invariant is broken, or RegionScope does not know the release
     #[arg(long)]
     strict: bool,
-    /// Print the logs of TiKV, PD and TiDB, too
+    /// Also print the logs of TiKV, PD and TiDB
     #[arg(long)]
     log: bool,
-    /// Print only the logs of these store IDs, `pd` or `tidb`
+    /// Also print the logs, but only those of these nodes: store IDs, `pd` or `tidb`
     #[arg(long, value_name = "STORE,…", value_delimiter = ',', value_parser = parse_log_file)]
     log_of: Vec<LogFile>,
-    /// Print only log lines of this level and above
+    /// Also print the logs, but only the lines of this level and above
     #[arg(long, value_name = "LEVEL")]
     log_level: Option<Level>,
-    /// Print the metrics of the stores, too, in the format of Prometheus
+    /// Also print the stores' metrics, in the text format of Prometheus
     #[arg(long, conflicts_with = "json")]
     metrics: bool,
     /// Print the result as JSON
@@ -53,13 +54,13 @@ pub(crate) struct Options {
 /// A level of log lines.
 #[derive(Clone, Copy, ValueEnum)]
 enum Level {
-    /// Everything
+    /// All log lines
     Info,
-    /// What is unusual, and what failed
+    /// Warnings, errors and fatal errors
     Warn,
-    /// What failed
+    /// Errors and fatal errors
     Error,
-    /// Why a process ended
+    /// Only the errors that ended a process
     Fatal,
 }
 

@@ -31,31 +31,32 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 /// The cluster, the releases and the limits.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// An incident, a scenario file or a link, of which the cluster counts; or the files of a real
-    /// cluster, as for `diagnose`
+    /// The cluster to search. Give an incident, a scenario file or a link to use its cluster, or
+    /// give the files of a real cluster, as for `diagnose`
     #[arg(
         required = true,
         value_name = "SCENARIO",
         add = ArgValueCompleter::new(help::complete_scenario)
     )]
     cluster: Vec<String>,
-    /// The first release. Without --b, search for the fewest failures that harm it [default: the
-    /// releases of the scenario, or that of the real cluster]
+    /// The first release to compare. Without --b, search for the fewest failures that harm this
+    /// release [default: the releases of the scenario, or the release of the real cluster]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     a: Option<Release>,
-    /// The release to compare it with
+    /// The second release to compare
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     b: Option<Release>,
-    /// Stop after this time, such as 10s or 5m [default: 30s, unless --tries is given]
+    /// Stop after this much real time, such as 10s or 5m [default: 30s, or no limit with --tries]
     #[arg(long, value_name = "TIME", value_parser = parse_time_limit)]
     time: Option<Millis>,
-    /// Stop after so many tries
+    /// Stop after this number of tries. Each try plays one random sequence of failures
     #[arg(long, value_name = "N", value_parser = parse_tries)]
     tries: Option<u64>,
-    /// The seed. The same seed and --tries give the same findings
+    /// The seed of the search. The same seed and the same --tries give the same findings
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// The folder for the scenario of each finding [default: the current one; none with --json]
+    /// Save each finding as a scenario file in this folder [default: the current folder; with
+    /// --json, no files are saved]
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Print the result as JSON

@@ -16,10 +16,11 @@ const DEFAULT_PORTS: RangeInclusive<u16> = 8080..=8089;
 /// The options of `serve`.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// The address to listen on; 0.0.0.0 lets other machines connect
+    /// The address to listen on. 0.0.0.0 lets other machines connect
     #[arg(long, default_value = "127.0.0.1")]
     host: String,
-    /// The port to listen on; 0 takes any free one [default: 8080, or the next free one]
+    /// The port to listen on. 0 takes any free port [default: the first free port from 8080 to
+    /// 8089]
     #[arg(long)]
     port: Option<u16>,
     /// Open the site in the browser

@@ -15,7 +15,8 @@ pub(crate) struct Options {
     /// The folder to write to
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
-    /// The public address of the site, for embed codes, the 404 page and search engines
+    /// The URL at which you will publish the site. Embed codes, the 404 page and search engines
+    /// need this URL
     #[arg(long, value_name = "URL", value_parser = parse_address)]
     address: Option<String>,
     #[command(flatten)]

@@ -61,7 +61,7 @@ const REGIONS: PdEndpoint = ("region.json", "/pd/api/v1/regions/key?limit=1000&k
 pub(crate) struct Options {
     #[command(flatten)]
     connection: PdConnection,
-    /// The folder to save the answers in
+    /// The folder in which to save PD's responses. Existing files are never replaced
     folder: PathBuf,
 }
 

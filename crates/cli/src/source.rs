@@ -27,8 +27,8 @@ const MAX_QUOTED_LINE_BYTES: usize = 200;
 /// What to run, and how long.
 #[derive(Args)]
 pub(crate) struct ScenarioSource {
-    /// The ID or number of an incident (see `regionscope list`), the address of its issue, a
-    /// scenario file, a link, or `-` for standard input
+    /// The scenario to run: the ID or number of an incident (see `regionscope list`), the URL of
+    /// its issue, a scenario or run file, a link from the lab, or `-` for standard input
     #[arg(add = ArgValueCompleter::new(help::complete_scenario))]
     pub(crate) scenario: String,
     /// The seed of the simulation [default: the seed of the scenario]

@@ -22,20 +22,21 @@ const COLUMN_GAP: usize = 2;
 /// The runs to check.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Links or files of runs; `-` reads standard input, which may be copied from a chat
+    /// The learners' answers, as links or files. `-` reads standard input, which may be text with
+    /// links that was copied from a chat
     #[arg(required = true)]
     runs: Vec<String>,
-    /// The file, link or ID of a lesson or course that was handed out; can be repeated [default:
-    /// any lesson that is built in]
+    /// The lesson or course that you handed out, as a file, link or ID. Answers to other lessons
+    /// are not checked. Can be repeated [default: any built-in lesson]
     #[arg(long, value_name = "FILE")]
     exercise: Vec<String>,
     /// Replay each answer to its end, however long that takes
     #[arg(long)]
     no_budget: bool,
-    /// Print CSV, which also has the commands and a link to each replay
+    /// Print the table as CSV, and add each answer's commands and a link to its replay
     #[arg(long)]
     csv: bool,
-    /// The address of the page that opens the replays
+    /// With --csv: the address of the lab that the replay links point to
     #[arg(long, value_name = "ADDRESS", requires = "csv")]
     #[arg(default_value = "http://127.0.0.1:8080/lab/")]
     page: String,
