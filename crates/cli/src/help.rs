@@ -269,6 +269,12 @@ mod tests {
             CONFORM,
             COMPLETIONS,
             MAN,
+            RELEASES,
+            SEARCH,
+            DIAGNOSE,
+            FIGURE,
+            VERIFY,
+            CHECK,
         ];
         for (example, _) in all.into_iter().flatten() {
             let command = example.trim_start_matches("source <(").split([')', '|', '>', '<']);

@@ -42,7 +42,7 @@ pub(crate) struct Options {
     /// slide for every step [default: standard output]
     #[arg(long, value_name = "PATH")]
     out: Option<PathBuf>,
-    /// Replace an image that RegionScope wrote, even if the image was edited since
+    /// Replace a PNG or GIF that RegionScope wrote, even if the image was edited since
     #[arg(long, requires = "out")]
     force: bool,
     /// With png or svg: the step to export [default: the last step for png, and the end of the run

@@ -149,8 +149,10 @@ fn the_notes_lead_the_stage_through_each_part_of_a_long_step() -> Result<()> {
         .dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }))";
     for part in 0..2 {
         browser.run(page_down, &[])?;
-        let is_reported = format!("return document.querySelector('#notes').dataset.part == '{part}'");
-        browser.wait_until("the stage's report", || Ok(browser.execute(&is_reported, &[])? == true))?;
+        let is_reported =
+            format!("return document.querySelector('#notes').dataset.part == '{part}'");
+        browser
+            .wait_until("the stage's report", || Ok(browser.execute(&is_reported, &[])? == true))?;
     }
     let count = browser.find(".step-count")?.text()?;
     ensure!(count.starts_with("3 / ") && count.contains("(2/"), "{count}");

@@ -91,9 +91,8 @@ fn address_spans(text: &str) -> Vec<(usize, usize)> {
     let links = link_spans(text);
     let mut spans = links.clone();
     for (start, end) in query_spans(text) {
-        let overlaps = |(link_start, link_end): &(usize, usize)| {
-            *link_start < end && start < *link_end
-        };
+        let overlaps =
+            |(link_start, link_end): &(usize, usize)| *link_start < end && start < *link_end;
         if !links.iter().any(overlaps) {
             spans.push((start, end));
         }
