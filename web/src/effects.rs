@@ -26,11 +26,13 @@ pub(crate) mod busy;
 pub(crate) mod share;
 pub(crate) mod storage;
 pub(crate) mod screen;
+mod scrolling;
 
 pub(crate) use overlays::{
     Gesture, GestureListeners, SavedFocus, has_command_key, on_gesture, position_popup,
-    scroll_into_view, select_range,
+    select_range,
 };
+pub(crate) use scrolling::scroll_into_view;
 
 use crate::model::Theme;
 use crate::model::keys::Keystroke;
@@ -187,7 +189,7 @@ fn close_open_details() -> bool {
         let had_focus = details.matches(":focus-within").unwrap_or(false);
         let _ = details.remove_attribute("open");
         if had_focus && let Some(summary) = details.first_element_child() {
-            let _ = summary.unchecked_ref::<HtmlElement>().focus();
+            scrolling::focus_element(&summary);
         }
     }
     was_open
@@ -286,9 +288,7 @@ pub(crate) fn focus(id: &str) {
     // "sheet" is the ID of the inspector, and not of the modal dialog.
     for id in [id, "sheet", "screen"] {
         let Some(element) = element_by_id(id) else { continue };
-        if let Some(element) = element.dyn_ref::<HtmlElement>() {
-            let _ = element.focus();
-        }
+        scrolling::focus_element(&element);
         let active = document().and_then(|document| document.active_element());
         if active.is_some_and(|active| active == element) {
             return;

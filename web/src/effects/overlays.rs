@@ -14,6 +14,7 @@ use web_sys::{Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent, M
 use web_sys::{PointerEvent, js_sys};
 
 use super::screen::{center_of_target, enclosing_part, query_selector};
+use super::scrolling::focus_element;
 use super::{document, element_by_id};
 
 /// A gesture that opens the menu or the palette.
@@ -289,7 +290,7 @@ impl SavedFocus {
         let Some(element) = part.or_else(|| self.element.clone()) else { return };
         // Focusing an element that has the focus would scroll to it.
         if element.is_connected() && SavedFocus::current().element.as_ref() != Some(&element) {
-            let _ = focusable(&element).focus();
+            focus_element(&element);
         }
     }
 
@@ -313,11 +314,6 @@ impl SavedFocus {
     }
 }
 
-/// Casts any element to one with `focus()`. SVG elements have that method, too.
-fn focusable(element: &Element) -> &HtmlElement {
-    element.unchecked_ref()
-}
-
 /// Selects the byte range `range` of the text in the input field `id`.
 pub(crate) fn select_range(id: &str, range: std::ops::Range<usize>) {
     let Some(input) = element_by_id(id).and_then(|field| field.dyn_into::<HtmlInputElement>().ok())
@@ -328,19 +324,6 @@ pub(crate) fn select_range(id: &str, range: std::ops::Range<usize>) {
     let utf16_offset =
         |byte: usize| text.get(..byte).map_or(0, |text| text.encode_utf16().count() as u32);
     let _ = input.set_selection_range(utf16_offset(range.start), utf16_offset(range.end));
-}
-
-/// Scrolls the element `id` into view, by as little as possible.
-pub(crate) fn scroll_into_view(id: &str) {
-    let Some(element) = element_by_id(id) else { return };
-    // `block: nearest` moves nothing that is in view already.
-    let scroll = js_sys::Reflect::get(&element, &"scrollIntoView".into());
-    let options = js_sys::Object::new();
-    let _ = js_sys::Reflect::set(&options, &"block".into(), &"nearest".into());
-    if let Some(scroll) = scroll.ok().and_then(|scroll| scroll.dyn_into::<js_sys::Function>().ok())
-    {
-        let _ = scroll.call1(&element, &options);
-    }
 }
 
 /// Whether this is an Apple device, whose command key is ⌘.

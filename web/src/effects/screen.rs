@@ -7,6 +7,7 @@ use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlElement, ResizeObserver};
 
+use super::scrolling::focus_element;
 use super::{document, element_by_id};
 use crate::model::keys::{Point, next_point};
 
@@ -112,8 +113,11 @@ pub(crate) fn set_bar_height(height: u32) {
 /// Scrolls an element into view, and gives it the focus.
 pub(crate) fn scroll_to(id: &str) {
     if let Some(target) = element_by_id(id) {
-        let _ = target.unchecked_ref::<HtmlElement>().focus();
-        target.scroll_into_view();
+        focus_element(&target);
+        // In a frame, this call would also scroll the page around it.
+        if !is_framed() {
+            target.scroll_into_view();
+        }
     }
 }
 
@@ -189,7 +193,7 @@ pub(crate) fn move_focus(from: Point, direction: Point) {
     }
     let points: Vec<Point> = parts.iter().map(center_of_part).collect();
     if let Some(next) = next_point(&points, from, direction) {
-        let _ = parts[next].unchecked_ref::<HtmlElement>().focus();
+        focus_element(&parts[next]);
     }
 }
 
@@ -207,7 +211,7 @@ fn collect_parts(parent: &Element, parts: &mut Vec<Element>) {
 /// Moves the focus to the first part of the first picture.
 pub(crate) fn focus_picture() {
     if let Some(part) = query_selector(".picture-box [tabindex='0']") {
-        let _ = part.unchecked_ref::<HtmlElement>().focus();
+        focus_element(&part);
     }
 }
 
@@ -227,7 +231,7 @@ pub(crate) fn scroll_to_top() {
 pub(crate) fn focus_part(target: &ClickTarget, cluster: usize) -> Option<Point> {
     let part = query_selector(&format!("[data-world='{cluster}'] [data-target='{target}']"))?;
     if super::SavedFocus::in_picture().is_none() {
-        let _ = part.unchecked_ref::<HtmlElement>().focus();
+        focus_element(&part);
     }
     Some(center_of_part(&part))
 }

@@ -70,7 +70,7 @@ fn select_link_field() {
         let field =
             element_by_id("share-link").and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
         if let Some(field) = field {
-            let _ = field.focus();
+            super::scrolling::focus_element(&field);
             field.select();
         }
     });
