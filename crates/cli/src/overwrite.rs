@@ -42,31 +42,39 @@ pub(crate) fn origin(path: &Path, recognize: Recognizer) -> Option<Origin> {
     Some(fs::read(path).map_or(Origin::Foreign, |content| recognize(&content)))
 }
 
-/// Writes `content` to `path`. Fails if the [`Origin`] of a file there forbids replacing it.
+/// Says what writing to `path` would do. Fails if the [`Origin`] of a file there forbids it.
+pub(crate) fn check(path: &Path, recognize: Recognizer, force: bool) -> Result<Written> {
+    let name = path.display();
+    let refusal = match origin(path, recognize) {
+        None => return Ok(Written::Created),
+        Some(Origin::Foreign) => bail!(
+            "cannot write {name}: it already exists, and is not a file that this command replaces. \
+             Move it away, or choose another name"
+        ),
+        Some(Origin::Edited) if !force => "was edited since RegionScope wrote it",
+        Some(Origin::Answer) if !force => "is a learner's answer",
+        Some(Origin::Own | Origin::Edited | Origin::Answer) => return Ok(Written::Replaced),
+    };
+    bail!(
+        "cannot write {name}: it already exists, and {refusal}. Choose another name, or add --force \
+         to replace it"
+    )
+}
+
+/// Writes `content` to `path`, unless [`check`] forbids it.
 pub(crate) fn write(
     path: &Path,
     content: &[u8],
     recognize: Recognizer,
     force: bool,
 ) -> Result<Written> {
-    let refusal = match origin(path, recognize) {
-        None | Some(Origin::Foreign) => {
-            // This fails if anything exists at the path.
-            output::create(path, |file| file.write_all(content))?;
-            return Ok(Written::Created);
-        }
-        Some(Origin::Edited) if !force => "was edited since RegionScope wrote it",
-        Some(Origin::Answer) if !force => "is a learner's answer",
-        Some(Origin::Own | Origin::Edited | Origin::Answer) => {
-            output::replace(path, |file| file.write_all(content))?;
-            return Ok(Written::Replaced);
-        }
-    };
-    bail!(
-        "cannot write {}: it already exists, and {refusal}. Choose another name, or add --force to \
-         replace it",
-        path.display()
-    )
+    let written = check(path, recognize, force)?;
+    match written {
+        // This fails if anything exists at the path by now.
+        Written::Created => output::create(path, |file| file.write_all(content))?,
+        Written::Replaced => output::replace(path, |file| file.write_all(content))?,
+    }
+    Ok(written)
 }
 
 /// Like [`write()`], and says on standard error if a file was replaced.

@@ -187,9 +187,15 @@ fn write_all_slides(story: &Story, folder: &Path, force: bool, lang: Lang) -> Re
     let painter = Painter::new(lang)?;
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     let slide_path = |number: usize| folder.join(format!("{}-{number}.png", story.id));
-    for (moment, number) in story.moments.iter().zip(1..) {
-        let slides = slides::slides(story, moment, lang);
-        write_step(number, &slides, &painter, Some(&slide_path(number)), force)?;
+    let steps: Vec<Vec<String>> =
+        story.moments.iter().map(|moment| slides::slides(story, moment, lang)).collect();
+
+    // Check all files first, so that a refusal leaves no mix of old and new slides.
+    for (slides, number) in steps.iter().zip(1..) {
+        check_step_files(&slide_path(number), slides.len(), force)?;
+    }
+    for (slides, number) in steps.iter().zip(1..) {
+        write_step(number, slides, &painter, Some(&slide_path(number)), force)?;
     }
 
     // An earlier version of the story may have had more steps.
@@ -197,6 +203,16 @@ fn write_all_slides(story: &Story, folder: &Path, force: bool, lang: Lang) -> Re
     for path in (step_count + 1..).map(slide_path).take_while(|path| path.exists()) {
         remove_stale_slide(&path)?;
         remove_stale_parts(&path, 1)?;
+    }
+    Ok(())
+}
+
+/// Fails if a file is in the way of one of a step's `part_count` slides, the first of which is to
+/// be written to `first`.
+fn check_step_files(first: &Path, part_count: usize, force: bool) -> Result<()> {
+    overwrite::check(first, recognize_image, force)?;
+    for part in 2..=part_count {
+        overwrite::check(&part_path(first, part), recognize_image, force)?;
     }
     Ok(())
 }
@@ -210,6 +226,9 @@ fn write_step(
     force: bool,
 ) -> Result<()> {
     let png = |svg: &str| raster::encode_png(&painter.paint(svg, PNG_WIDTH)?);
+    if let Some(first) = out {
+        check_step_files(first, slides.len(), force)?;
+    }
     write_output(&png(&slides[0])?, out, force)?;
     let Some(first) = out else {
         if slides.len() > 1 {

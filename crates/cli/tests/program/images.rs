@@ -66,6 +66,17 @@ mod slow {
     }
 
     #[test]
+    fn no_slide_is_written_if_a_file_is_in_the_way_of_a_later_one() {
+        let folder = folder_with(STORY);
+        fs::create_dir(folder.path().join("slides")).expect("a folder can be made");
+        fs::write(folder.path().join("slides/two-2.png"), "theirs").expect("a file can be written");
+        let output = call(folder.path(), "render two.scn --format png --out slides");
+        assert_eq!(output.status.code(), Some(64));
+        assert!(String::from_utf8_lossy(&output.stderr).contains("Move it away"), "{output:?}");
+        assert!(!folder.path().join("slides/two-1.png").exists());
+    }
+
+    #[test]
     fn an_animation_moves_between_the_steps_and_rests_on_each() {
         let folder = folder_with(STORY);
         let output = call(folder.path(), "render two.scn --format gif");
