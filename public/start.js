@@ -17,16 +17,18 @@ addEventListener("click", ({ target }) => {
 });
 
 // A frame named "stage" lies over a story. A presentation remote leads back, also from a menu or the
-// console. In a search, Page Down leads on instead, once there is a result.
+// console. In a search, Page Down leads on instead, once there is a result, and Home leads to
+// the talk's start.
 if (window.name === "stage") {
   const leave = (event) => {
-    if (!["PageDown", "PageUp"].includes(event.key)) return;
+    const isSearching = document.getElementById("hunt")?.open ?? dataset.touch === "search";
+    const isHome = isSearching && event.key === "Home";
+    if (!isHome && !["PageDown", "PageUp"].includes(event.key)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    const isSearching = document.getElementById("hunt")?.open ?? dataset.touch === "search";
     if (event.repeat) return;
     if (isSearching && event.key === "PageDown") document.getElementById("hunt-next")?.click();
-    else parent.postMessage("back", "*");
+    else parent.postMessage(isHome ? "home" : "back", "*");
   };
   addEventListener("keydown", leave, true);
 }

@@ -155,11 +155,23 @@ const begin = () => {
         if (top && line.offsetTop + line.offsetHeight - top.offsetTop > room) parts.push([]);
         parts.at(-1).push(line);
       }
-      // All parts take the same room, so that the scene stays in place.
+      // All parts take the same room, so that the scene stays in place. Only a part with one very
+      // long answer takes more.
       const heights = parts.map((own) => own.at(-1)?.getBoundingClientRect().bottom - own[0]?.getBoundingClientRect().top);
       const style = find(".now .moment > .procedure")?.style;
       style?.setProperty("box-sizing", parts.length > 1 ? "content-box" : "");
-      style?.setProperty("height", parts.length > 1 ? `${Math.max(...heights)}px` : "");
+      style?.setProperty("min-height", parts.length > 1 ? `${Math.min(Math.max(...heights), room)}px` : "");
+    };
+    // Off the stage, a long procedure reaches below the window or the frame. Page Down scrolls
+    // through it before the next step. Returns whether there was more to see.
+    const scrollThroughProcedure = () => {
+      const procedure = find(".now .moment > .procedure");
+      if (!procedure || isOnStage() || isNotes || story.matches(".ended, .titled")) return false;
+      const scroller = isEmbedded ? find(".moments") : document.scrollingElement;
+      const unseen = procedure.getBoundingClientRect().bottom - innerHeight;
+      const before = scroller.scrollTop;
+      if (unseen > 1) scroller.scrollBy({ top: Math.min(unseen + 12, 0.7 * innerHeight), behavior: "instant" });
+      return scroller.scrollTop > before;
     };
     addEventListener("resize", () => {
       if (story.matches(".ended")) return;
@@ -205,6 +217,8 @@ const begin = () => {
         show(at);
         if (0 < by) {
           story.classList.add("ended");
+          find(".step-count").textContent = `${at} / ${at}`;
+          if (story.getBoundingClientRect().top < 0) bringIntoView(story);
           go.textContent = go.dataset.search;
           go.hidden = !canSearch();
           back.disabled = false;
@@ -287,7 +301,8 @@ const begin = () => {
     lab.onclose = () => lab.firstChild.remove();
     addEventListener("message", ({ data, source }) => {
       if (source !== lab.firstChild.contentWindow) return;
-      if (data === "back") lab.close();
+      if (data === "back" || data === "home") lab.close();
+      if (data === "home") goTo(0);
       if (["searching", "failed"].includes(data)) lab.classList.remove("loading");
     });
 
@@ -310,6 +325,7 @@ const begin = () => {
       }
       // In a frame, Home belongs to the page around it.
       if (event.key === "Home" && (onStage || !isFramed)) return goTo(0);
+      if (event.key === "PageDown" && scrollThroughProcedure()) return event.preventDefault();
       const by = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[event.key];
       // At its ends, a story in a frame leaves the key to the page around it.
       const hasMore = by < 0 ? first() < at || story.matches(".ended") : at < steps.length || (hasEnding() && !story.matches(".ended"));

@@ -102,6 +102,29 @@ fn a_frame_never_scrolls_its_page() -> Result<()> {
 }
 
 #[test]
+fn a_live_frame_never_scrolls_its_page() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.resize(1000, 700)?;
+    // Only the frame's top is in sight, so its picture and menus lie below the window's edge.
+    let body = "<div style=height:620px></div>
+        <iframe src='lab/?embed=1&incident=playground' width=800 height=600></iframe>
+        <div style=height:2000px></div>";
+    let _site = visit(&browser, body, "host.html")?;
+    browser.within("iframe", || {
+        let card = "[data-testid=live] [data-target='store:2']";
+        browser.find(card)?;
+        // A click by WebDriver would scroll the page itself.
+        let click = "document.querySelector(arguments[0])
+            .dispatchEvent(new MouseEvent('click', { bubbles: true }))";
+        browser.run(click, &[json!(card)])?;
+        browser.find("#menu:focus").map(drop)
+    })?;
+    let scrolled = browser.execute("return scrollY", &[])?;
+    ensure!(scrolled == 0, "the page has moved by {scrolled} px");
+    Ok(())
+}
+
+#[test]
 fn a_talk_leads_from_its_title_through_every_line_to_its_outcome() -> Result<()> {
     let browser = Browser::blank()?;
     let _site = visit(&browser, "", "index.html")?;
@@ -124,6 +147,24 @@ fn a_talk_leads_from_its_title_through_every_line_to_its_outcome() -> Result<()>
 
     browser.press(HOME)?;
     browser.find(".titled").map(drop)
+}
+
+#[test]
+fn in_a_low_window_page_down_shows_the_rest_of_a_step_before_the_next() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.resize(1280, 600)?;
+    let _site = visit(&browser, "", "index.html#step-3")?;
+    browser.find(".live .now #step-3")?;
+    let is_end_seen = "return document.querySelector('.now .procedure').lastElementChild
+        .getBoundingClientRect().bottom <= innerHeight";
+    ensure!(browser.execute(is_end_seen, &[])? == false, "the step fits, so this tests nothing");
+
+    while browser.execute(is_end_seen, &[])? == false {
+        browser.press(PAGE_DOWN)?;
+        ensure!(browser.count(".now #step-3")? == 1, "the step's last commands were skipped");
+    }
+    browser.press(PAGE_DOWN)?;
+    browser.find(".now #step-4").map(drop)
 }
 
 #[test]

@@ -27,9 +27,17 @@ pub(super) fn list(procedure: &Procedure, lang: Lang) -> Html {
 }
 
 fn command_box(typed: &str, lang: Lang) -> Html {
+    // A browser would break a line after the first hyphen of `--force`.
+    let word = |word: &str| {
+        if word.starts_with('-') {
+            html! { <span class="flag">{ word }</span> }
+        } else {
+            html! { { word } }
+        }
+    };
     html! {
         <div class="commands">
-            <pre>{ typed }</pre>
+            <pre>{ for typed.split_inclusive(' ').map(word) }</pre>
             <button type="button" data-copied={lang.text("plan-page-copied")}
                 data-failed={lang.text("site-not-copied")}>
                 { lang.text("plan-page-copy") }
