@@ -56,8 +56,8 @@ pub(crate) fn check(path: &Path, recognize: Recognizer, force: bool) -> Result<W
         Some(Origin::Own | Origin::Edited | Origin::Answer) => return Ok(Written::Replaced),
     };
     bail!(
-        "cannot write {name}: it already exists, and {refusal}. Choose another name, or add --force \
-         to replace it"
+        "cannot write {name}: it already exists, and {refusal}. Choose another name, or add \
+         --force to replace it"
     )
 }
 

@@ -45,6 +45,7 @@ done-remove = { $count ->
     [one] PD is asked to remove a replica
    *[other] PD is asked to remove { $count } replicas
 }
+done-removed = the replica on { $store } is removed
 done-change = PD is adding a replica to Region { $region }
 done-delay = { $ms ->
     [0] the messages of { $nodes } are no longer delayed
@@ -53,6 +54,7 @@ done-delay = { $ms ->
 done-share-some = some
 done-share-all = all
 done-messages-dropped = { $share } messages of { $nodes } get lost
+done-region-messages-dropped = the replica on { $nodes } loses all messages
 done-messages-duplicated = { $share } messages of { $nodes } arrive twice
 done-messages-reordered = { $share } messages of { $nodes } arrive out of order
 done-messages-pass = those messages of { $nodes } get through again
@@ -87,6 +89,9 @@ done-pd-lease-lost = PD's leader lost its lease
 done-pd-resigned = PD's leader has handed over
 done-pd-member-deleted = a member was deleted from PD
 done-pd-recover = `pd-recover` ran, and takes effect when PD restarts
+done-recovery-aborted = the recovery was aborted
+done-pd-new-cluster = PD was started from one member
+done-pd-disks-lost = PD's disks are lost
 done-merge = Region { $source } is being merged into Region { $target }
 done-setting = PD now has `{ $setting }`
 done-tiup-running = TiUP is running `{ $action }`
@@ -97,6 +102,21 @@ done-database-created = database { $name } was created
 done-command = the command has run
 episode-unharmed = Each Region has a leader and all its replicas.
 episode-raft-resends = Raft sends again what gets no answer, so such a fault costs time. It loses no committed write.
+episode-rules-added = { $count ->
+    [one] PD has added one replica, because the rules now ask for it.
+   *[other] PD has added { $count } replicas, because the rules now ask for them.
+}
+episode-rules-removed = { $count ->
+    [one] PD has removed one replica, because no rule asks for it any more.
+   *[other] PD has removed { $count } replicas, because no rule asks for them any more.
+}
+episode-cut-but-led = No message passes a cut link. But { $store } leads Region { $region } and reaches a majority, so its writes go on.
+episode-cut-from-pd = Raft does not need PD, so writes go on. But PD gets no heartbeats over a cut link, and will count the store as failed.
+episode-table-split = No data moves: the new Regions have their replicas on the same stores. Each elects a leader of its own.
+episode-gets-no-messages = A replica that gets no messages falls behind. Writes go on, because they need only a majority of the voters.
+episode-slow-disk = A write that has to wait for this disk takes longer. No write is lost.
+episode-applies-nothing = It still stores new entries and votes, but no write takes effect there. Only the Regions that it leads stop.
+episode-region-works = Region { $region }, which the picture shows, has a working leader, so its writes go on.
 episode-but-writes-go-on = { $done }, but writes go on
 episode-and-writes-work = { $done }, and writes work
 
@@ -108,7 +128,7 @@ episode-disks-full = { $count ->
    *[other] the disks of { $stores } are full, so writes stop
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = Writes stop: { $store } leads and has room, but they need a majority with room. A full store gets earlier writes at most.
+episode-leader-has-room = { $store } leads and has room, but a write needs a majority with room. The full stores only catch up on old writes.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
@@ -130,10 +150,15 @@ episode-election = { $count ->
    *[other] { $done }, and { $count } Regions are electing leaders
 }
 episode-election-takes-time = The failure has cost the leader its role. A voter asks for votes only when its timer runs out, after 10 to 20 seconds.
-episode-leader-not-applying = { $store } still leads, but applies nothing from its log, so no write completes.
+episode-leader-not-applying = { $store } leads, but applies nothing from its log, so no write completes.
+episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes stop
 episode-recovery-goes-on = { $done }, and the recovery goes on
 episode-pd-silent = { $done }: your app can neither read nor write
 episode-pd-still-silent = { $done }. Without PD, writes still fail
+episode-pd-new-identity = PD started from empty disks, with a new cluster ID. `pd-recover`, under More in PD's menu, gives it the old one back.
+episode-pd-foreign = PD runs, but no longer knows this cluster, so writes fail
+episode-needs-pd-to-start = A store serves nothing until it has registered with PD. Writes need PD too, so they still fail.
+episode-cannot-start = { $stores } cannot finish starting without PD
 episode-pd-starting = PD is back, and is electing its leader
 episode-pd-rebuilding = PD lost its records, and is starting afresh
 episode-restarted-to-register = the stores restarted, to register with the rebuilt PD
@@ -215,6 +240,8 @@ episode-joined-empty = { $count ->
 episode-gets-replicas-when = PD gives a store replicas when a Region lacks one, or when other stores hold much more data.
 episode-gets-learners-when = PD gives a TiFlash store replicas when a table asks for more, or when other TiFlash stores hold much more.
 episode-moving-to = PD is moving replicas to { $stores }
+episode-scale-in-finished = { $store } is empty now, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
+episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
 episode-only-balances = For now PD only evens out the running stores. It replaces the replicas of { $store } once it marks that store Down.
 episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
 episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
@@ -250,6 +277,7 @@ episode-keeps-replicas = The scale-in is cancelled. The store keeps the replicas
 ## Disks
 
 episode-no-new-replicas = PD places no new replica on { $store } while it is short of disk space.
+episode-full-handed-over = { $store } cannot store new writes, so it has handed the lead to { $leader }. The other voters are a majority.
 episode-other-disk-full = The disk of { $store } is still full, but the voters with room are a majority.
 episode-pd-learns-later = PD still thinks that the disk is full. The store's next heartbeats correct that.
 episode-takes-writes-again = With room on its disk, a store accepts writes again, and PD may place replicas there.
@@ -258,6 +286,7 @@ episode-takes-writes-again = With room on its disk, a store accepts writes again
 
 episode-pd-new-leader = { $leader } leads PD now, and writes go on
 episode-pd-serves = PD has a leader, { $leader }, so reads and writes get their timestamps. { $running } of PD's { $total } members are running.
+episode-pd-awaits-reports = { $leader } leads PD, and gives out timestamps. The cluster counts as degraded until each Region has reported to it.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
 episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
 episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
@@ -269,7 +298,7 @@ episode-erased-not-found = From now on, PD answers “not found” if a store as
 
 episode-recovery-pending = unsafe recovery waits for PD to notice the failure
 episode-recovery-needs-silence = PD gives up a store only after it has had no heartbeat from it for 20 seconds.
-episode-recovery-not-needed = No Region has lost its majority, so no leader has to be forced. PD only gives up the failed stores, for good.
+episode-recovery-not-needed = No Region has lost its majority, so no leader has to be forced. Any failed store is still given up for good.
 episode-recovery-failed = unsafe recovery has failed
 episode-recover-again = It did not reach its end. Run it again with every failed store, or restore a backup.
 episode-recovered-empty = { $count ->
@@ -341,7 +370,7 @@ episode-tiflash-ready = { $count ->
    *[other] { $count } TiFlash replicas of { $tables } are ready
 }
 episode-analytics-read = Analytics read from TiFlash, which copies each write to the table's rows. It does not copy the table's indexes.
-episode-ready-but-few-stores = Analytics work again. The cluster still has only { $left } of the { $wanted } TiKV stores that its replicas need.
+episode-ready-but-few-stores = Analytics can read it. But the cluster has only { $left } of the { $wanted } TiKV stores that its replicas need.
 
 ## One Region
 
@@ -429,3 +458,5 @@ mechanism-address-lookup = A Region lists its members by store ID, and a store a
 mechanism-split-and-merge = A Region is a range of rows, and a split or a merge changes the borders between such ranges. A split moves no data, and before a merge PD brings both Regions onto the same stores.
 mechanism-leader-transfer = A leader can hand over to a follower that has its whole log, by telling it to start an election at once. PD uses the same means to spread the leaders over the stores.
 mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stores and the Regions' leaders send at intervals. So its view can lag behind what is so.
+mechanism-cluster-id = A cluster has an ID, which PD keeps on its disks and checks in every request. A PD that starts with empty disks invents a new ID, so it and the old stores refuse each other.
+mechanism-apply = A store first appends a write to its Raft log, and then applies it to its data. A leader answers a client only after that, so a leader that applies nothing stops its Region's writes.

@@ -193,6 +193,7 @@ choice-tiflash-for = { $count ->
    *[other] Set { $count } TiFlash replicas for { $tables }
 }
 choice-tiflash-again = Set TiFlash replicas of { $tables } again
+choice-tiflash-fewer = Reset TiFlash replicas of { $tables } to { $count }
 choice-add = { $count ->
     [one] Add a { $engine } store
    *[other] Add { $count } { $engine } stores

@@ -7,6 +7,7 @@ picture-leader-means = takes the writes
 picture-stranded = Stranded leader
 picture-stranded-short = Stranded
 picture-stranded-means = has no majority
+picture-not-applying = applies nothing
 picture-force-leader = Force leader
 picture-force-leader-short = Forced
 picture-force-leader-means = needs no majority

@@ -38,6 +38,7 @@ done-write = 已向 Region { $region } 发送一行数据
 done-split = 已要求 Region { $region } 分裂
 done-transfer = 已要求 { $store } 接任 Leader
 done-remove = 已要求 PD 移除 { $count } 个副本
+done-removed = { $store } 上的副本已移除
 done-change = PD 正在为 Region { $region } 添加副本
 done-delay = { $ms ->
     [0] { $nodes } 的消息不再延迟
@@ -46,6 +47,7 @@ done-delay = { $ms ->
 done-share-some = 部分
 done-share-all = 全部
 done-messages-dropped = { $nodes } 的{ $share }消息会丢失
+done-region-messages-dropped = { $nodes } 上的副本的消息全部丢失
 done-messages-duplicated = { $nodes } 的{ $share }消息会重复到达
 done-messages-reordered = { $nodes } 的{ $share }消息会乱序到达
 done-messages-pass = { $nodes } 的这些消息已恢复正常
@@ -77,6 +79,9 @@ done-pd-lease-lost = PD 的 Leader 失去了租约
 done-pd-resigned = PD 的 Leader 已交接
 done-pd-member-deleted = PD 的一个成员已被删除
 done-pd-recover = `pd-recover` 已执行，PD 重启后生效
+done-recovery-aborted = 恢复已中止
+done-pd-new-cluster = PD 已从单个成员启动
+done-pd-disks-lost = PD 的磁盘已丢失
 done-merge = Region { $source } 正在合并到 Region { $target }
 done-setting = PD 的配置已改为 `{ $setting }`
 done-tiup-running = TiUP 正在执行 `{ $action }`
@@ -87,6 +92,15 @@ done-database-created = 已创建数据库 { $name }
 done-command = 命令已执行
 episode-unharmed = 每个 Region 都有 Leader，副本也齐全。
 episode-raft-resends = 没有得到回应的消息，Raft 会重发，所以这类故障只会耗费时间，不会丢失已提交的写入。
+episode-rules-added = PD 按新的规则添加了 { $count } 个副本。
+episode-rules-removed = PD 移除了 { $count } 个副本，因为已没有规则需要它们。
+episode-cut-but-led = 被切断的链路无法传递消息。但 Region { $region } 的 Leader { $store } 仍能连通多数派，写入仍可继续。
+episode-cut-from-pd = Raft 不依赖 PD，写入仍可继续。但 PD 收不到心跳，会认为该 store 已发生故障。
+episode-table-split = 数据不会迁移：新 Region 的副本仍在原来的 store 上，每个 Region 各自选出 Leader。
+episode-gets-no-messages = 收不到消息的副本会逐渐落后。写入只需要多数 Voter，因此仍可继续。
+episode-slow-disk = 需要等待这块磁盘的写入会变慢，但不会丢失。
+episode-applies-nothing = 它仍会保存新的日志并参与投票，但写入不会在它上面生效。只有由它担任 Leader 的 Region 会中断。
+episode-region-works = 图中的 Region { $region } 有正常工作的 Leader，写入不受影响。
 episode-but-writes-go-on = { $done }，但仍可写入
 episode-and-writes-work = { $done }，写入正常
 
@@ -97,7 +111,7 @@ episode-disks-full = { $count ->
    *[other] { $stores } 的磁盘已满，写入因此中断
 }
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
-episode-leader-has-room = 写入中断：{ $store } 是 Leader，也还有空间，但写入需要多数 Voter 都有空间。磁盘已满的 store 最多只能补上先前的写入。
+episode-leader-has-room = { $store } 是 Leader，也还有空间，但写入需要多数 Voter 都有空间。磁盘已满的 store 只会补齐先前的写入。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
@@ -115,10 +129,15 @@ episode-election = { $count ->
    *[other] { $done }，{ $count } 个 Region 正在选举 Leader
 }
 episode-election-takes-time = 故障已让原来的 Leader 退位。Voter 要等计时器到期（10 到 20 秒）才会请求投票。
-episode-leader-not-applying = { $store } 仍是 Leader，但不再应用日志，所以写入无法完成。
+episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因此写入无法完成。
+episode-leads-but-stalled = { $store } 成为 Leader，却不应用日志，写入中断
 episode-recovery-goes-on = { $done }，恢复仍在进行
 episode-pd-silent = { $done }：应用无法读写
 episode-pd-still-silent = { $done }。没有 PD，写入仍然失败
+episode-pd-new-identity = PD 从空磁盘启动，生成了新的集群 ID。PD 菜单“更多”中的 `pd-recover` 可以恢复原来的 ID。
+episode-pd-foreign = PD 在运行，却不再认识这个集群，写入失败
+episode-needs-pd-to-start = store 向 PD 注册之后才能提供服务。写入同样需要 PD，因此仍会失败。
+episode-cannot-start = 没有 PD，{ $stores } 无法完成启动
 episode-pd-starting = PD 已恢复运行，正在选举 Leader
 episode-pd-rebuilding = PD 丢失了记录，正在重新启动
 episode-restarted-to-register = 各个 store 已重启，以便向重建的 PD 注册
@@ -191,6 +210,8 @@ episode-joined-empty = { $count ->
 episode-gets-replicas-when = 当某个 Region 缺少副本，或其他 store 的数据多出很多时，PD 才会给它分配副本。
 episode-gets-learners-when = 当某张表需要更多副本，或其他 TiFlash store 的数据多出很多时，PD 才会给它分配副本。
 episode-moving-to = PD 正在向 { $stores } 迁移副本
+episode-scale-in-finished = { $store } 已经清空，缩容完成。PD 把永久下线的 store 标记为 Tombstone。
+episode-moving-others-to = PD 正在把其他 Region 的副本迁移到 { $stores }
 episode-only-balances = 目前 PD 只是在运行中的 store 之间做均衡。等它把 { $store } 标记为 Down，才会替换那里的副本。
 episode-takes-from-lost = 新增的空间用来接收原先在 { $store } 上的副本，PD 从各个 Region 的 Leader 重建它们。
 episode-takes-from-leaving = 新增的空间用来接收 { $store } 的副本。它正在缩容（Offline），清空之前仍会提供服务。
@@ -215,6 +236,7 @@ episode-keeps-replicas = 缩容已取消。PD 尚未迁走的副本仍留在这�
 ## Disks
 
 episode-no-new-replicas = { $store } 磁盘空间不足期间，PD 不会在它上面放置新副本。
+episode-full-handed-over = { $store } 无法保存新的写入，已把 Leader 交给 { $leader }。其余 Voter 仍是多数派。
 episode-other-disk-full = { $store } 的磁盘仍然是满的，但有空间的 Voter 已是多数派。
 episode-pd-learns-later = PD 仍认为磁盘已满，它会从这个 store 之后的心跳得知新情况。
 episode-takes-writes-again = 磁盘有了空间，store 就重新接受写入，PD 也可以在它上面放置副本。
@@ -223,6 +245,7 @@ episode-takes-writes-again = 磁盘有了空间，store 就重新接受写入，
 
 episode-pd-new-leader = { $leader } 接任 PD 的 Leader，写入继续
 episode-pd-serves = PD 的 Leader 是 { $leader }，读写可以取得时间戳。PD 的 { $total } 个成员中有 { $running } 个在运行。
+episode-pd-awaits-reports = { $leader } 是 PD 的 Leader，可以分配时间戳。在所有 Region 向它上报之前，集群仍算作部分异常。
 episode-stores-register = PD 已被重建，没有任何 store 的记录。每个 store 都要重启才能重新注册。
 episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已重新注册
 episode-registered = 每个 store 都已重启并重新注册。数据没有丢失：数据存放在 store 上，而不在 PD 里。
@@ -234,7 +257,7 @@ episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会�
 
 episode-recovery-pending = unsafe recovery 正在等待 PD 发现故障
 episode-recovery-needs-silence = PD 连续 20 秒收不到某个 store 的心跳之后，才允许放弃它。
-episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。PD 只会永久放弃故障的 store。
+episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。故障的 store 仍会被永久放弃。
 episode-recovery-failed = unsafe recovery 失败
 episode-recover-again = 恢复没有完成。请指定所有故障 store 再执行一次，或从备份恢复。
 episode-recovered-empty = 写入已恢复，但 { $count } 个 Region 的数据已丢失
@@ -287,7 +310,7 @@ episode-surplus-learner-gone = 你减少了副本数，所以 PD 移除了 { $st
 episode-rows-stay-in-tikv = 数据没有丢失，全都还在 TiKV 中。移除的只是供分析查询使用的副本。
 episode-tiflash-ready = { $tables } 的 { $count } 个 TiFlash 副本已就绪
 episode-analytics-read = 分析查询从 TiFlash 读取。TiFlash 复制对表中各行的每次写入，但不复制表的索引。
-episode-ready-but-few-stores = 分析查询已恢复。但副本需要 { $wanted } 个 TiKV store，集群目前只有 { $left } 个。
+episode-ready-but-few-stores = 分析查询可以读取它。但集群的副本需要 { $wanted } 个 TiKV store，目前只有 { $left } 个。
 
 ## One Region
 
@@ -363,3 +386,5 @@ mechanism-address-lookup = Region 按 store ID 记录成员，store 要向 PD �
 mechanism-split-and-merge = Region 是一段连续的数据，分裂和合并改变的是这些范围的边界。分裂不迁移数据；合并之前，PD 会先把两个 Region 放到相同的 store 上。
 mechanism-leader-transfer = Leader 可以让一个日志完整的 Follower 立即发起选举，从而把 Leader 角色交给它。PD 也用同样的办法把 Leader 分散到各个 store 上。
 mechanism-heartbeats = PD 只能通过心跳了解集群，心跳由各个 store 和 Region 的 Leader 定期发送。所以它看到的情况可能落后于实际。
+mechanism-cluster-id = 每个集群都有一个 ID，由 PD 保存在磁盘上，并在每个请求中校验。用空磁盘启动的 PD 会生成新的 ID，因此它与原来的 store 无法通信。
+mechanism-apply = store 先把写入追加到 Raft 日志，再应用到数据中。Leader 应用之后才会答复客户端，所以 Leader 不应用日志时，该 Region 的写入就会中断。

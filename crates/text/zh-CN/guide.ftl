@@ -144,6 +144,7 @@ choice-stop-pd-member = 停止 { $member }
 choice-recover = 执行 unsafe recovery
 choice-tiflash-for = 将 { $tables } 的 TiFlash 副本数设为 { $count }
 choice-tiflash-again = 重新设置 { $tables } 的 TiFlash 副本
+choice-tiflash-fewer = 把 { $tables } 的 TiFlash 副本重置为 { $count } 个
 choice-add = 扩容 { $count } 个 { $engine } store
 choice-lose-records = 让 PD 丢失记录
 choice-remove-learners = 移除残留的 Learner

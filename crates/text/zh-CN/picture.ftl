@@ -7,6 +7,7 @@ picture-leader-means = 接收写入
 picture-stranded = 孤立的 Leader
 picture-stranded-short = 孤立
 picture-stranded-means = 联系不到多数派
+picture-not-applying = 不应用日志
 picture-force-leader = Force Leader
 picture-force-leader-short = 强制
 picture-force-leader-means = 无需多数派

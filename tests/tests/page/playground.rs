@@ -200,7 +200,7 @@ fn three_suggestions_show_the_bug_beside_the_fix_at_any_pace() {
         let mut visit = Visit::of(library::PLAYGROUND);
         assert_eq!(visit.verdicts(), [HEALTHY; 2]);
         for label in
-            ["Fail zone dc1", "Run unsafe recovery", "Set TiFlash replicas of orders, stock again"]
+            ["Fail zone dc1", "Run unsafe recovery", "Reset TiFlash replicas of orders, stock to 1"]
         {
             visit.suggestion();
             visit.wait(pause);

@@ -10,8 +10,9 @@ use gloo::timers::callback::Timeout;
 use view::EntityRef;
 use view::picture::ClickTarget;
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent, MouseEvent};
-use web_sys::{PointerEvent, js_sys};
+use web_sys::{
+    Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent, MouseEvent, PointerEvent,
+};
 
 use super::screen::{center_of_target, enclosing_part, query_selector};
 use super::scrolling::focus_element;

@@ -33,7 +33,7 @@ pub(super) fn focus_element(element: &Element) {
 
 /// Scrolls each ancestor within this document up or down, just far enough to show `element`.
 fn scroll_ancestors(element: &Element) {
-    let ancestors = std::iter::successors(element.parent_element(), Element::parent_element);
+    let ancestors = std::iter::successors(element.parent_element(), |node| node.parent_element());
     for ancestor in ancestors {
         // The root's visible part is the viewport, while its box moves as it scrolls.
         let is_root = ancestor.parent_element().is_none();

@@ -123,7 +123,7 @@ mod slow {
         assert!(front.contains(&format!("title=\"Preview\" height=\"{wide}\"")));
 
         for shown in [
-            ">tiup cluster scale-in prod -N tikv-4:20160 -y<",
+            r#">tiup cluster scale-in prod <span class="flag">-N </span>tikv-4:20160 <span"#,
             ">tiup cluster display prod<",
             ">Wait until tikv-4 (store 4) is removed from the cluster (Tombstone)<",
         ] {

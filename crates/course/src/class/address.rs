@@ -4,6 +4,8 @@
 //! An *address* is a *link*, which is a version such as `v2.` followed by a base64url *code*, or a
 //! short address with `?incident=`.
 
+use sim::sorted::StableSort;
+
 /// A link without a `#` before it needs a code of this length, to tell it from a release such as
 /// `v8.5.8`.
 const MIN_BARE_CODE_LEN: usize = 12;
@@ -97,7 +99,7 @@ fn address_spans(text: &str) -> Vec<(usize, usize)> {
             spans.push((start, end));
         }
     }
-    spans.sort_unstable();
+    spans.stable_sort();
     spans
 }
 

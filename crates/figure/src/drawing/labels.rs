@@ -469,16 +469,22 @@ pub(super) fn role_note(
     Some((is_warning, texts(keys, lang)))
 }
 
-/// The text key of the note for a member that a working leader does not reach.
+/// The text key of the note for a member that a working leader does not reach, or that has fallen
+/// behind on a lossy link.
 fn out_of_reach_note(row: &Row, member: &RowMember) -> Option<&'static str> {
     let is_working_member = !member.state.is_unresponsive() && member.state != ReplicaState::Stray;
-    if !member.is_out_of_reach || !is_working_member {
+    let is_on_lossy_link = member.link_fault == Some(LinkFault::Unreliable);
+    if !(member.is_out_of_reach || is_on_lossy_link) || !is_working_member {
         return None;
     }
     let leader = row.members.iter().find(|other| other.state == ReplicaState::Leader)?;
     let last_index = member.log.map_or(0, |log| log.last_index);
     let is_behind = leader.log.is_some_and(|log| log.commit_index > last_index);
-    Some(if is_behind { "picture-falling-behind" } else { "picture-no-entries" })
+    if is_behind {
+        Some("picture-falling-behind")
+    } else {
+        member.is_out_of_reach.then_some("picture-no-entries")
+    }
 }
 
 /// The wordings of a replica's Raft term. `None` if it has no term yet, or does not respond.

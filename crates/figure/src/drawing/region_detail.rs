@@ -10,17 +10,19 @@
 use text::text;
 use view::EntityRef;
 use view::picture::{
-    Band, ClickTarget, Column, PanelLayout, RegionDetail, ReplicaLog, ReplicaState, RowMember,
+    Band, ClickTarget, Column, FaultBadge, PanelLayout, RegionDetail, ReplicaLog, ReplicaState,
+    RowMember,
 };
 use view::scene::{Grade, Layer};
 use view::state::cluster_view::SpaceState;
+use view::state::flags::StoreFault;
 use view::state::links::LinkFault;
 
 use super::item::{
     Area, Color, ControlRole, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke,
 };
 use super::pen::{Font, Pen, straight_curve};
-use super::{labels, log_window, replica_symbols};
+use super::{application, labels, log_window, replica_symbols};
 
 /// The height of a line of a note, in ems.
 const NOTE_LINE_HEIGHT: f64 = 1.1;
@@ -358,7 +360,14 @@ fn draw_note(
 ) {
     let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
     let note = labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang);
-    let Some((is_warning, wordings)) = note else { return };
+    let Some((is_warning, mut wordings)) = note else { return };
+    // Such a leader has its majority, so the usual note of a stranded one would be wrong.
+    let is_stalled = pen.panel.columns[member.column]
+        .badges
+        .contains(&FaultBadge::Machine(StoreFault::HeldApplier));
+    if is_stalled && member.state == ReplicaState::StrandedLeader && !shows_terms {
+        wordings = vec![text!(pen.lang, "picture-not-applying")];
+    }
 
     // A contrast omits the explanations of roles. So does a store with a full disk, where it would
     // be wrong to say that the follower copies the writes, and a leader to which no client can
@@ -656,8 +665,7 @@ fn draw_block_legend(
     // Each write is hollow for a moment. Only a queue of them, as behind a slow link, needs words.
     // The queue's length changes with every write, so the link decides: else the legend flickers.
     let uncommitted = logs.top_index.saturating_sub(logs.committed);
-    let has_hollow_block = first.log.is_some_and(|log| log.drawn_index > logs.committed);
-    let (lines, level) = if has_hollow_block && commits_over_slow_link(detail) {
+    let (lines, level) = if commits_over_slow_link(detail) {
         // Point at the lowest hollow block. The higher ones may still be on their way.
         let level = (blocks.saturating_sub(uncommitted) + 1).min(blocks);
         ([lang.text("picture-hollow"), lang.text("picture-hollow-means")], level)
@@ -666,7 +674,7 @@ fn draw_block_legend(
         ([lang.text("picture-block"), block_meaning], blocks.min(3))
     };
     let block_y = body.logs.bottom() - 0.1 * em - (level as f64 - 0.5) * pitch;
-    draw_legend_in_gutter(pen, lines, block_y);
+    draw_legend_in_gutter(pen, body, lines, block_y);
 }
 
 /// Whether the voters that the leader reaches without delay are too few for a majority.
@@ -695,15 +703,23 @@ fn draw_legend_in_footer(pen: &mut Pen<'_>, block_meaning: &str) {
 }
 
 /// Draws the blocks' legend as two lines in the gutter, with a line to the block at `block_y`.
-fn draw_legend_in_gutter(pen: &mut Pen<'_>, lines: [&str; 2], block_y: f64) {
+fn draw_legend_in_gutter(pen: &mut Pen<'_>, body: ReplicaLayout, lines: [&str; 2], block_y: f64) {
     let Pen { em, layout, .. } = *pen;
     let font = Font::small(Color::Soft).align_right();
     let right = layout.gutter.right() - 0.8 * em;
-    let y = block_y.min(layout.body.bottom() - 1.2 * em);
+    // The legend must not cover the Region's name and table below the application's box.
+    let app_bottom = application::box_area(pen, body).map_or(0.0, |area| area.band.bottom());
+    let notes_ems = if pen.picture.scene.is_authored { 2.6 } else { 3.9 };
+    let y = block_y.max(app_bottom + notes_ems * em).min(layout.body.bottom() - 1.2 * em);
     pen.draw_text(("block-note", 0, 0), lines[0], (right, y - 0.55 * em), font);
     pen.draw_text(("block-note", 1, 0), lines[1], (right, y + 0.55 * em), font);
 
     let block_left = pen.column_x(0) - (0.31 * layout.cards[0].width).min(3.0 * em);
     let paint = Paint::outline(Color::Dim, Stroke::Thin);
-    pen.draw_line(("block-note", 2, 0), (right + 0.25 * em, y), (block_left - 0.3 * em, y), paint);
+    pen.draw_line(
+        ("block-note", 2, 0),
+        (right + 0.25 * em, y),
+        (block_left - 0.3 * em, block_y),
+        paint,
+    );
 }

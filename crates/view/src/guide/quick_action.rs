@@ -341,7 +341,12 @@ pub(super) fn reset_tiflash(view: &ClusterView, lang: Lang) -> Option<QuickActio
     for table in &tables {
         requests.push(set_tiflash_request(table, table.replica_count.min(store_count)));
     }
-    let label = text!(lang, "choice-tiflash-again", tables = tables_name(view, &tables, lang));
+    let names = tables_name(view, &tables, lang);
+    let label = if tables.iter().all(|table| table.replica_count > store_count) {
+        text!(lang, "choice-tiflash-fewer", tables = names, count = store_count)
+    } else {
+        text!(lang, "choice-tiflash-again", tables = names)
+    };
     Some(QuickAction::new(label, ActionKind::Tiflash, requests))
 }
 

@@ -180,7 +180,7 @@ fn serves_analytics(row: &RegionRow, view: &ClusterView) -> Option<bool> {
     if !table.wants_tiflash() || row.is_index {
         return None;
     }
-    let has_learner = working_tiflash_learners(row, &view.matrix) > 0;
+    let has_learner = working_tiflash_learners(row, &view.matrix).next().is_some();
     let has_leader =
         ReplicaState::all_in_row(row, &view.matrix).any(|(_, state)| state == ReplicaState::Leader);
     Some(table.available && has_learner && has_leader && view.pd.gives_timestamps)

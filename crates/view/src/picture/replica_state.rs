@@ -3,7 +3,9 @@
 use sim::health::Code;
 use sim::store::Engine;
 
-use crate::state::cluster_view::{self, Cell, CellRole, PeerOnDisk, RegionRow, ReplicaMatrix};
+use crate::state::cluster_view::{
+    self, Cell, CellRole, PeerOnDisk, RegionRow, ReplicaMatrix, StoreView,
+};
 
 /// The role and state of a peer. Each is drawn with its own shape, not only its own colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -145,15 +147,15 @@ pub fn region_health(row: &RegionRow, matrix: &ReplicaMatrix) -> RegionHealth {
     }
 }
 
-/// The number of a Region's learners on TiFlash that have its data and follow its leader.
-pub(super) fn working_tiflash_learners(row: &RegionRow, matrix: &ReplicaMatrix) -> u64 {
-    let working = ReplicaState::all_in_row(row, matrix).filter(|&(index, state)| {
-        let store = &matrix.stores[index];
-        state == ReplicaState::Learner
-            && store.engine == Engine::TiFlash
-            && !matrix.is_out_of_reach(row, store)
-    });
-    working.count() as u64
+/// The stores of a Region's learners on TiFlash that have its data and follow its leader.
+pub(super) fn working_tiflash_learners<'a>(
+    row: &'a RegionRow,
+    matrix: &'a ReplicaMatrix,
+) -> impl Iterator<Item = &'a StoreView> {
+    let replicas = ReplicaState::all_in_row(row, matrix);
+    let learners = replicas.filter(|(_, state)| *state == ReplicaState::Learner);
+    let stores = learners.map(|(index, _)| &matrix.stores[index]);
+    stores.filter(|store| store.engine == Engine::TiFlash && !matrix.is_out_of_reach(row, store))
 }
 
 /// Whether a Region has members on TiFlash, and none of them answers its leader.

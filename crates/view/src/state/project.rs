@@ -2,6 +2,7 @@
 //! each `Rc` whose content is unchanged, which saves memory and makes comparisons cheap.
 
 mod conditions;
+mod dropped_messages;
 mod startup;
 mod pd;
 mod range_changes;
@@ -105,6 +106,7 @@ fn diagnose(
 
     let mut facts = startup::facts(cluster);
     range_changes::correct_facts(cluster, &mut facts);
+    dropped_messages::correct_facts(cluster, &mut facts);
     let diagnosis = Diagnosis::from_facts(&facts);
     let outages = findings::outages(&diagnosis);
     // Replace the outages only if they differ, because `make_mut` copies a matrix that is shared.

@@ -36,6 +36,10 @@ pub enum Mechanism {
     LeaderTransfer,
     /// PD knows the cluster only from heartbeats.
     Heartbeats,
+    /// A write takes effect only when the leader has applied it.
+    Apply,
+    /// A PD with empty disks belongs to another cluster.
+    ClusterId,
 }
 
 impl Mechanism {
@@ -61,6 +65,8 @@ impl Mechanism {
             Mechanism::SplitAndMerge => "mechanism-split-and-merge",
             Mechanism::LeaderTransfer => "mechanism-leader-transfer",
             Mechanism::Heartbeats => "mechanism-heartbeats",
+            Mechanism::Apply => "mechanism-apply",
+            Mechanism::ClusterId => "mechanism-cluster-id",
         })
     }
 

@@ -84,6 +84,33 @@ fn a_stop_beside_a_full_disk_is_blamed_for_the_failing_writes() {
 }
 
 #[test]
+fn the_headline_names_what_a_second_action_has_done_to_the_writes() {
+    for (lines, headline) in [
+        (
+            ["switch 2", "replica 5 > Remove this"],
+            "The replica on TiKV 5 is removed: 1 of 2 voters is left, so writes stop.",
+        ),
+        (
+            ["store 2 > More > Pause applying", "replica 2 > Make it the leader"],
+            "TiKV 2 leads now, but applies nothing, so writes stop.",
+        ),
+        (["PD > Stop PD", "store 1 > Restart"], "TiKV 1 cannot finish starting without PD."),
+    ] {
+        let visitor = after(&lines);
+        assert_eq!(visitor.model.guide.headline, headline);
+        let button = visitor.model.suggested_button().expect("there is a repair").label;
+        assert!(!button.contains("unsafe recovery"), "{headline} [{button}]");
+    }
+}
+
+#[test]
+fn a_pd_that_starts_from_empty_disks_is_not_called_missing() {
+    let visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
+    let headline = &visitor.model.guide.headline;
+    assert_eq!(headline, "PD runs, but no longer knows this cluster, so writes fail.");
+}
+
+#[test]
 fn a_region_that_is_merged_away_is_told_and_the_picture_zooms_out() {
     let mut visitor = after(&[]);
     visitor.model.open_region(RegionId(30));

@@ -1,7 +1,7 @@
 //! The episodes of a disk that was filled or freed, while writes go on.
 
-use sim::StoreId;
 use sim::health::Code;
+use sim::{EventKind, StoreId};
 use text::text;
 
 use super::{Episode, Mechanism, Statement};
@@ -12,12 +12,32 @@ pub(super) fn filled_stage(episode: &Episode<'_>, id: StoreId) -> Option<Stateme
     let lang = episode.lang;
     let store = episode.store_name(id);
     let sentence = match episode.view.matrix.store(id)?.disk_space {
-        SpaceState::Full => text!(lang, "now-disk-full", store),
+        SpaceState::Full => match successor(episode, id) {
+            Some(leader) => {
+                let leader = episode.store_name(leader);
+                text!(lang, "episode-full-handed-over", store, leader)
+            }
+            None => text!(lang, "now-disk-full", store),
+        },
         SpaceState::Low => text!(lang, "episode-no-new-replicas", store),
         SpaceState::Enough => return None,
     };
     let clause = text!(lang, "episode-but-writes-go-on", done = episode.action_clause);
     Some(Statement::outcome(clause, sentence, Mechanism::DiskSpace))
+}
+
+/// The store that leads the enlarged Region now, if the store `full` has led it at the time of the
+/// action.
+fn successor(episode: &Episode<'_>, full: StoreId) -> Option<StoreId> {
+    let row = episode.open_row?;
+    let earlier_leader =
+        episode.earlier_events.iter().rev().find_map(|event| match event.kind {
+            EventKind::BecameLeader { region, peer, .. } if region == row.region => {
+                Some(peer.store)
+            }
+            _ => None,
+        })?;
+    row.leader.filter(|leader| earlier_leader == full && *leader != full)
 }
 
 /// The outcome for the `stores` whose disks were freed.

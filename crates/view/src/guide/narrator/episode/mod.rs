@@ -13,6 +13,7 @@ mod members;
 mod other_commands;
 mod outage;
 mod pd;
+mod plain;
 mod recovery;
 mod regions;
 mod replicas;
@@ -24,12 +25,12 @@ use std::rc::Rc;
 use sim::ids::SECOND;
 use sim::{Command, Event, EventId, EventKind, PdCommand, RegionId, StoreId};
 
-use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency, condition};
+use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
 use crate::guide::names::{listed_stores, store_name};
 use crate::state::cluster_view::{RegionRow, StoreView};
 use crate::why::Question;
 use crate::{ClusterView, Lang};
-use action::{Action, TiupState};
+use action::Action;
 
 /// How long the first stage lasts, in which the headline only says what was done.
 const FIRST_STAGE_MS: u64 = SECOND;
@@ -147,25 +148,7 @@ impl<'a> Episode<'a> {
             | Action::Tiup { .. }
             | Action::Other(_) => None,
         };
-        Some(stage.unwrap_or_else(|| self.plain_stage()))
-    }
-
-    /// Says what was done, and below it the cluster's condition. This serves where the action has
-    /// no stages of its own.
-    fn plain_stage(&self) -> Statement {
-        let condition = condition::worst_finding(self.cluster, self.lang);
-        let sentence = match (&self.action, condition.urgency) {
-            // The health rules do not see these faults, so their all-clear would say nothing.
-            (
-                Action::Other(Command::Delay { .. } | Command::SetMessageFaults { .. }),
-                Urgency::Healthy,
-            ) => self.lang.text("episode-raft-resends").to_owned(),
-            (_, Urgency::Healthy) => self.lang.text("episode-unharmed").to_owned(),
-            _ => condition.sentence,
-        };
-        let is_running = matches!(self.action, Action::Tiup { state: TiupState::Running, .. });
-        let urgency = if is_running { Urgency::UnderWay } else { Urgency::Degraded };
-        Statement { clause: self.action_clause.clone(), sentence, urgency, ..condition }
+        Some(stage.unwrap_or_else(|| plain::stage(self)))
     }
 
     /// The event of the action's first command.

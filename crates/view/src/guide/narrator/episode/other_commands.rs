@@ -1,5 +1,5 @@
 //! The clauses for commands that have no episode of their own, such as a setting of PD or a slow
-//! disk. The sentence below such a headline tells the cluster's condition.
+//! disk. `plain.rs` adds the sentence below such a headline.
 
 use commands::Request;
 use sim::command::{Halt, MachineCommand, Scheduler, TableCommand};
@@ -106,6 +106,12 @@ fn message_fault_clause(
     if percent == 0 {
         return text!(lang, "done-messages-pass", nodes);
     }
+    let is_total_loss =
+        faults.message_fault == MessageFault::Drop && percent == 100 && faults.kind.is_none();
+    if is_total_loss && faults.region.is_some() {
+        return text!(lang, "done-region-messages-dropped", nodes);
+    }
+
     // A fault for one Region or one type of message hits only a part of the traffic.
     let is_partial = percent < 100 || faults.region.is_some() || faults.kind.is_some();
     let share = lang.text(if is_partial { "done-share-some" } else { "done-share-all" });
@@ -147,6 +153,9 @@ fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<Stri
         PdCommand::LosePdLeader => text!(lang, "done-pd-lease-lost"),
         PdCommand::ResignPdLeader => text!(lang, "done-pd-resigned"),
         PdCommand::DeleteMember(_) => text!(lang, "done-pd-member-deleted"),
+        PdCommand::LosePdDisks => text!(lang, "done-pd-disks-lost"),
+        PdCommand::ForceNewPdCluster => text!(lang, "done-pd-new-cluster"),
+        PdCommand::AbortRecovery => text!(lang, "done-recovery-aborted"),
         PdCommand::RecoverPd | PdCommand::RebuildPd { .. } => text!(lang, "done-pd-recover"),
         _ => return None,
     })

@@ -5,7 +5,7 @@ use sim::fault::{Links, Node};
 use sim::health::Code;
 use sim::sorted::SortedSet;
 use sim::store::Engine;
-use sim::{Event, EventId, EventKind, RegionId, StoreId};
+use sim::{Command, Event, EventId, EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
@@ -15,6 +15,7 @@ use crate::guide::narrator::sentence::{
     explain_no_majority, explain_pd_outage, stalled_leader, stopped_voter_questions,
 };
 use crate::state::cluster_view::{MemberRole, SpaceState};
+use crate::state::flags::StoreFault;
 use crate::why::Question;
 
 /// How long the headline says that a leader was lost, before it speaks of the election.
@@ -79,8 +80,17 @@ fn failing_regions(episode: &Episode<'_>) -> Option<FailingRegions> {
 fn unexplained_clause(episode: &Episode<'_>) -> String {
     let Episode { lang, ref action_clause, .. } = *episode;
     match episode.action {
-        // Nothing is known about these, so the failure may be older or newer than the action.
-        Action::Tiup { .. } | Action::Other(_) => {
+        // The failure may be older than these actions, or may be their result.
+        Action::Tiup { .. }
+        | Action::Other(_)
+        | Action::TransferLeader(..)
+        | Action::RemoveReplicas(_)
+        | Action::ChangeMembers(_)
+        | Action::Split(_)
+        | Action::Merge { .. }
+        | Action::ScaleIn(_)
+        | Action::Restart(_)
+        | Action::Reload(_) => {
             text!(lang, "episode-writes-fail", done = action_clause)
         }
         _ => text!(lang, "episode-writes-still-fail", done = action_clause),
@@ -134,7 +144,16 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
     let has_majority = 2 * view.pd.running_members().count() > view.pd.members.len();
     let has_leader = view.pd.members.iter().any(|member| member.role == MemberRole::Leader);
 
-    let stage = if has_majority && !has_leader {
+    let stage = if has_leader {
+        // A leader of PD that gives no timestamps has the ID of another cluster.
+        let sentence = text!(lang, "episode-pd-new-identity");
+        Statement::stuck(text!(lang, "episode-pd-foreign"), sentence, Mechanism::ClusterId)
+            .with_urgency(Urgency::Outage)
+    } else if !has_majority && let Some(stores) = stores_waiting_for_pd(episode) {
+        let clause = text!(lang, "episode-cannot-start", stores = episode.store_names(stores));
+        Statement::stuck(clause, text!(lang, "episode-needs-pd-to-start"), Mechanism::StoreRecords)
+            .with_urgency(Urgency::Outage)
+    } else if has_majority {
         let clause = match episode.action {
             Action::StartPd => text!(lang, "episode-pd-starting"),
             Action::LosePdRecords => text!(lang, "episode-pd-rebuilding"),
@@ -155,10 +174,30 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
     stage.with_question(Question::Pd)
 }
 
+/// The stores that the action has started, if one of them waits for PD.
+fn stores_waiting_for_pd<'a>(episode: &'a Episode<'_>) -> Option<&'a [StoreId]> {
+    let (Action::Start(ids) | Action::Restart(ids)) = &episode.action else { return None };
+    let stores = episode.stores(ids);
+    stores.iter().any(|store| store.faults.contains(&StoreFault::WaitsForPd)).then_some(&ids[..])
+}
+
+/// Says that the action's replica is removed, if it belonged to `region` and PD has removed it.
+/// That needed a majority, so the Region has lost its majority since.
+fn removal_clause(episode: &Episode<'_>, region: RegionId) -> Option<String> {
+    let Action::RemoveReplicas(replicas) = &episode.action else { return None };
+    let removed = episode.removed_replicas();
+    let (_, store) =
+        replicas.iter().find(|replica| replica.0 == region && removed.contains(replica))?;
+    Some(text!(episode.lang, "done-removed", store = episode.store_name(*store)))
+}
+
 fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement {
-    let Episode { view, lang, ref action_clause, .. } = *episode;
+    let Episode { view, lang, .. } = *episode;
     let is_cut = view.matrix.has_cut_link();
-    let is_caused = has_lost_majority_by_reach(episode, failing.first)
+    let removal = removal_clause(episode, failing.first);
+    let action_clause = removal.as_ref().unwrap_or(&episode.action_clause);
+    let is_caused = removal.is_some()
+        || has_lost_majority_by_reach(episode, failing.first)
         || is_caused_by_action(episode, &stopped_voter_questions(view, failing.first));
 
     let clause = match episode.open_row {
@@ -188,7 +227,13 @@ fn stalled_leader_stage(episode: &Episode<'_>) -> Option<Statement> {
     let leader = episode.subject_rows().iter().find_map(|row| stalled_leader(row, episode.view))?;
     let store = episode.store_name(leader.id);
     let sentence = text!(episode.lang, "episode-leader-not-applying", store);
-    let stage = Statement::stuck(unexplained_clause(episode), sentence, Mechanism::Election);
+    let clause = match episode.action {
+        Action::TransferLeader(_, target) if target == leader.id => {
+            text!(episode.lang, "episode-leads-but-stalled", store)
+        }
+        _ => unexplained_clause(episode),
+    };
+    let stage = Statement::stuck(clause, sentence, Mechanism::Apply);
     Some(stage.with_urgency(Urgency::Outage))
 }
 
@@ -226,7 +271,7 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
         .with_question(question)
 }
 
-/// Whether the action has frozen a store, or has cut a link between it and another store. No event
+/// Whether the action has frozen a store, or has cut it off from another store. No event
 /// records what follows from that, so the recorded causes do not lead back to such an action.
 fn is_put_out_of_reach(action: &Action, store: StoreId) -> bool {
     match action {
@@ -236,6 +281,9 @@ fn is_put_out_of_reach(action: &Action, store: StoreId) -> bool {
             let is_store = |node: &Node| *node != Node::Pd;
             let is_between_stores = from.iter().any(is_store) && to.iter().any(is_store);
             is_between_stores && from.iter().chain(to).any(|node| *node == Node::Store(store))
+        }
+        Action::Other(Command::SetMessageFaults { links, percent: 100, .. }) => {
+            links.from.contains(&Node::Store(store))
         }
         _ => false,
     }

@@ -7,6 +7,7 @@ use super::action::Action;
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::guide::narrator::condition::endless_lookup_clause;
 use crate::guide::narrator::sentence::explain_lookup;
+use crate::guide::verdict::LeadingFinding;
 use crate::state::cluster_view::{MemberRole, StatusInPd};
 use crate::why::Question;
 
@@ -27,7 +28,11 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
         }
         _ => text!(lang, "episode-and-writes-work", done = action_clause),
     };
-    let sentence = text!(lang, "episode-pd-serves", leader, running, total);
+    let sentence = if matches!(episode.cluster.verdict.leading, LeadingFinding::Unreported { .. }) {
+        text!(lang, "episode-pd-awaits-reports", leader)
+    } else {
+        text!(lang, "episode-pd-serves", leader, running, total)
+    };
     Some(Statement::outcome(clause, sentence, Mechanism::Timestamps).with_question(Question::Pd))
 }
 

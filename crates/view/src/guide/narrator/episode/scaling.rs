@@ -1,8 +1,8 @@
 //! The episodes of a scale-out and of a scale-in: PD moves replicas to or from the stores.
 
-use sim::StoreId;
 use sim::ids::SECOND;
 use sim::store::{Engine, StoreStatus};
+use sim::{EventKind, StoreId};
 use text::text;
 
 use super::replicas::{
@@ -50,7 +50,13 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
             Statement::outcome(clause, sentence, Mechanism::Balance)
         }
     } else if is_receiving {
-        let clause = text!(lang, "episode-moving-to", stores = names);
+        let is_elsewhere = !replicas.is_empty()
+            && episode.open_row.is_some_and(|row| !has_member_on(row, stores, view));
+        let clause = if is_elsewhere {
+            text!(lang, "episode-moving-others-to", stores = names)
+        } else {
+            text!(lang, "episode-moving-to", stores = names)
+        };
         let sentence = explain_source(episode, engine).unwrap_or_else(|| match episode.open_row {
             Some(row) if !has_member_on(row, stores, view) => {
                 text!(lang, "episode-other-regions-first", region = row.region)
@@ -67,17 +73,30 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
         } else {
             text!(lang, "episode-holds", stores = names, replicas = replicas.len())
         };
-        let sentence = match episode.open_row {
-            Some(row) if !has_member_on(row, stores, view) => {
-                text!(lang, "episode-region-not-there", region = row.region)
-            }
-            _ if view.findings.health == Health::Healthy => text!(lang, "episode-all-replicas"),
-            _ => explain_source(episode, engine)
-                .unwrap_or_else(|| text!(lang, "episode-copied-from-leaders")),
-        };
+        let sentence = explain_outcome(episode, stores, engine);
         Statement::outcome(clause, sentence, Mechanism::Balance)
     };
     Some(stage.with_question(Question::Record(stores[0])))
+}
+
+/// The sentence below the outcome of a scale-out to the new `stores`.
+fn explain_outcome(episode: &Episode<'_>, stores: &[StoreId], engine: Engine) -> String {
+    let Episode { view, lang, .. } = *episode;
+    let departed = episode.event_kinds().find_map(|kind| match kind {
+        EventKind::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => Some(*store),
+        _ => None,
+    });
+    if let Some(store) = departed {
+        return text!(lang, "episode-scale-in-finished", store = episode.store_name(store));
+    }
+    match episode.open_row {
+        Some(row) if !has_member_on(row, stores, view) => {
+            text!(lang, "episode-region-not-there", region = row.region)
+        }
+        _ if view.findings.health == Health::Healthy => text!(lang, "episode-all-replicas"),
+        _ => explain_source(episode, engine)
+            .unwrap_or_else(|| text!(lang, "episode-copied-from-leaders")),
+    }
 }
 
 /// Says whether a new store gets the replicas of a store that is leaving or silent, which is what

@@ -1,0 +1,106 @@
+//! The only stage of an action that has none of its own, such as a setting of PD or a lossy link.
+//! The headline says what was done, and the sentence what follows from it.
+
+use std::cmp::Ordering;
+
+use sim::command::{MachineCommand, TableCommand};
+use sim::fault::{Links, MessageFault, Node};
+use sim::{Command, PdCommand};
+use text::text;
+
+use super::action::{Action, TiupState};
+use super::{Episode, Mechanism, Statement, Urgency};
+use crate::guide::narrator::condition;
+
+/// The stage of an action whose subject takes writes.
+pub(super) fn stage(episode: &Episode<'_>) -> Statement {
+    let condition = condition::worst_finding(episode.cluster, episode.lang);
+    let (sentence, mechanism) = match explain_effect(episode) {
+        Some(effect) => effect,
+        None => (explain_condition(episode, &condition), condition.mechanism),
+    };
+    let is_running = matches!(episode.action, Action::Tiup { state: TiupState::Running, .. });
+    let urgency = if is_running { Urgency::UnderWay } else { Urgency::Degraded };
+    let clause = episode.action_clause.clone();
+    Statement { clause, sentence, mechanism, urgency, question: condition.question }
+}
+
+/// Describes the cluster's `condition`, as far as it concerns the subject.
+fn explain_condition(episode: &Episode<'_>, condition: &Statement) -> String {
+    let lang = episode.lang;
+    match episode.open_row {
+        // The outage is that of another Region, and has a line of its own.
+        Some(row) if condition.urgency <= Urgency::Outage => {
+            text!(lang, "episode-region-works", region = row.region)
+        }
+        _ if condition.urgency == Urgency::Healthy => text!(lang, "episode-unharmed"),
+        _ => condition.sentence.clone(),
+    }
+}
+
+/// Says what the action does to the cluster. `None` if the cluster's condition says that better.
+fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
+    let lang = episode.lang;
+    let command = match &episode.action {
+        Action::CutLinks(links) => return Some(explain_cut(episode, links)),
+        Action::Other(command) => command,
+        _ => return None,
+    };
+    Some(match command {
+        Command::Machine(MachineCommand::PauseApply(_)) => {
+            (text!(lang, "episode-applies-nothing"), Mechanism::Apply)
+        }
+        Command::Machine(MachineCommand::SlowDisk { by_ms: 1.., .. }) => {
+            (text!(lang, "episode-slow-disk"), Mechanism::Majority)
+        }
+        Command::SetMessageFaults { message_faults, percent: 100, .. }
+            if message_faults.message_fault == MessageFault::Drop
+                && message_faults.kind.is_none() =>
+        {
+            (text!(lang, "episode-gets-no-messages"), Mechanism::Majority)
+        }
+        Command::Delay { by_ms: 1.., .. } | Command::SetMessageFaults { percent: 1.., .. } => {
+            (text!(lang, "episode-raft-resends"), Mechanism::CatchUp)
+        }
+        Command::Table(TableCommand::Split { .. }) => {
+            (text!(lang, "episode-table-split"), Mechanism::SplitAndMerge)
+        }
+        Command::Pd(PdCommand::Rules(_) | PdCommand::SetMaxReplicas(_)) => {
+            (explain_changed_replicas(episode)?, Mechanism::ReplicaCount)
+        }
+        _ => return None,
+    })
+}
+
+/// Says why writes go on although `links` are cut.
+fn explain_cut(episode: &Episode<'_>, links: &Links) -> (String, Mechanism) {
+    let lang = episode.lang;
+    let is_only_pd = |nodes: &[Node]| nodes == [Node::Pd];
+    if is_only_pd(&links.from) || is_only_pd(&links.to) {
+        return (text!(lang, "episode-cut-from-pd"), Mechanism::Heartbeats);
+    }
+    let sentence = match episode.open_row.and_then(|row| Some((row.region, row.leader?))) {
+        Some((region, leader)) => {
+            text!(lang, "episode-cut-but-led", region, store = episode.store_name(leader))
+        }
+        None => text!(lang, "now-cut"),
+    };
+    (sentence, Mechanism::Majority)
+}
+
+/// Says how many replicas PD has removed or added since its rules changed. `None` if it has changed
+/// none, or has only moved some.
+fn explain_changed_replicas(episode: &Episode<'_>) -> Option<String> {
+    let episode = episode.about_all_regions();
+    let added = episode.added_replicas().len();
+    let removed = episode.removed_replicas().len();
+    match added.cmp(&removed) {
+        Ordering::Less => {
+            Some(text!(episode.lang, "episode-rules-removed", count = removed - added))
+        }
+        Ordering::Greater => {
+            Some(text!(episode.lang, "episode-rules-added", count = added - removed))
+        }
+        Ordering::Equal => None,
+    }
+}

@@ -1,0 +1,40 @@
+//! Recognizes a leader whose messages are all dropped.
+//!
+//! The health rules know cut links, but no faults of single messages. If every message of a Region
+//! is lost, its leader can commit as little as behind a cut link.
+
+use sim::fault::{Fault, MessageFault, Node};
+use sim::health::{Facts, LeaderState};
+use sim::region::PeerRole;
+use sim::{Cluster, RegionId, StoreId};
+
+/// Corrects the input of the health rules: a leader that reaches no majority counts as none.
+pub(super) fn correct_facts(cluster: &Cluster, facts: &mut Facts<'_>) {
+    let faults = cluster.faults();
+    if !faults.iter().any(|fault| matches!(fault, Fault::MessageFaults(..))) {
+        return;
+    }
+
+    for listed in &mut facts.regions {
+        let LeaderState::Elected(leader) = listed.leader else { continue };
+        let voters = listed.region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+        let reached = voters.clone().filter(|voter| {
+            !faults.iter().any(|fault| drops_all(fault, listed.region.id, leader, voter.store))
+        });
+        if 2 * reached.count() <= voters.count() {
+            listed.leader = LeaderState::None;
+        }
+    }
+}
+
+/// Whether `fault` drops all messages of `region` between two stores, in at least one direction.
+fn drops_all(fault: &Fault, region: RegionId, a: StoreId, b: StoreId) -> bool {
+    let Fault::MessageFaults(links, messages, 100) = fault else { return false };
+    let (a, b) = (Node::Store(a), Node::Store(b));
+    let leads_from_to = |from, to| links.from.contains(from) && links.to.contains(to);
+    messages.message_fault == MessageFault::Drop
+        && messages.kind.is_none()
+        && messages.region.is_none_or(|only| only == region)
+        && a != b
+        && (leads_from_to(&a, &b) || leads_from_to(&b, &a))
+}
