@@ -101,6 +101,7 @@ instead-only-voters-command = To see its peers, run `pd-ctl region …`.
 instead-list-schedulers = To list the running schedulers, run `pd-ctl scheduler show`.
 instead-quorum = Only a majority of the voters can elect a leader.
 instead-quorum-command = To see the voters and their stores, run `pd-ctl region …`.
+instead-no-known-leader = PD knows no leader of this Region. Either it has none, or its leader has not reported since PD's own leader changed.
 instead-at-least-one = The minimum is 1.
 instead-location-label = The isolation level is one of the location labels.
 instead-location-label-command = To list them, run `pd-ctl config show replication`.

@@ -4,6 +4,10 @@
 ## What was done. Each is a clause, and may begin a longer headline
 
 done-stopped = { $stores } stopped
+done-down = { $count ->
+    [one] { $stores } is Down
+   *[other] { $stores } are Down
+}
 done-zone-failed = zone { $zone } failed
 done-lost-disk = { $store } lost its disk
 done-isolated = { $store } is cut off
@@ -150,7 +154,7 @@ episode-election = { $count ->
    *[other] { $done }, and { $count } Regions are electing leaders
 }
 episode-election-takes-time = The failure has cost the leader its role. A voter asks for votes only when its timer runs out, after 10 to 20 seconds.
-episode-leader-not-applying = { $store } leads, but applies nothing from its log, so no write completes.
+episode-leader-not-applying = { $store } leads, but applies nothing, so no write completes. It still sends heartbeats, so nobody replaces it.
 episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes stop
 episode-recovery-goes-on = { $done }, and the recovery goes on
 episode-pd-silent = { $done }: your app can neither read nor write
@@ -286,7 +290,8 @@ episode-takes-writes-again = With room on its disk, a store accepts writes again
 
 episode-pd-new-leader = { $leader } leads PD now, and writes go on
 episode-pd-serves = PD has a leader, { $leader }, so reads and writes get their timestamps. { $running } of PD's { $total } members are running.
-episode-pd-awaits-reports = { $leader } leads PD, and gives out timestamps. The cluster counts as degraded until each Region has reported to it.
+episode-pd-awaits-reports = { $leader } leads PD, and gives out timestamps. Its view of the cluster is incomplete until each Region has reported.
+episode-pd-new-view = { $leader } leads PD now. A new leader learns about the stores and the Regions from their next heartbeats.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
 episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
 episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
@@ -356,6 +361,8 @@ episode-tiflash-building = { $count ->
 episode-learner-per-region = It adds a learner on TiFlash to each Region with rows of the table. A Region of indexes gets none.
 episode-tiflash-copied = TiFlash has copied { $tables }, and is almost ready
 episode-progress-lags = Analytics start once TiDB, the SQL server, has noticed that. It asks for the progress only from time to time.
+episode-tiflash-unconfirmed = TiFlash has copied { $tables }, but it cannot be used yet
+episode-progress-unanswered = TiDB, the SQL server, asks every TiFlash store for the progress. It gives up while { $store } does not answer.
 episode-tiflash-silent = a TiFlash replica of { $tables } is on a stopped store
 episode-waits-for-down = PD still counts the learner on { $store }, and replaces it only when that store is Down.
 episode-tiflash-none = TiFlash no longer has a replica of { $tables }
@@ -392,6 +399,7 @@ episode-needs-whole-log = The old leader hands over as soon as { $store } has it
 episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. Writes wait until it has them.
 episode-leads-now = { $store } leads Region { $region } now
 episode-handed-over = The old leader handed over directly. Writes paused only until the new one had its votes.
+episode-leads-over-slow-link = The old leader handed over directly. Each write now has to cross the slow link, so it takes much longer.
 episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
 episode-removing = PD is removing the replica of Region { $region } on { $store }
@@ -458,5 +466,6 @@ mechanism-address-lookup = A Region lists its members by store ID, and a store a
 mechanism-split-and-merge = A Region is a range of rows, and a split or a merge changes the borders between such ranges. A split moves no data, and before a merge PD brings both Regions onto the same stores.
 mechanism-leader-transfer = A leader can hand over to a follower that has its whole log, by telling it to start an election at once. PD uses the same means to spread the leaders over the stores.
 mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stores and the Regions' leaders send at intervals. So its view can lag behind what is so.
+mechanism-progress = TiDB uses a TiFlash replica only after it has counted the learners, by asking the TiFlash stores at intervals. If a store that should be alive does not answer, TiDB keeps its old count.
 mechanism-cluster-id = A cluster has an ID, which PD keeps on its disks and checks in every request. A PD that starts with empty disks invents a new ID, so it and the old stores refuse each other.
 mechanism-apply = A store first appends a write to its Raft log, and then applies it to its data. A leader answers a client only after that, so a leader that applies nothing stops its Region's writes.

@@ -101,6 +101,7 @@ instead-only-voters-command = 执行 `pd-ctl region …` 可查看其 peer。
 instead-list-schedulers = 执行 `pd-ctl scheduler show` 可列出正在运行的 scheduler。
 instead-quorum = 只有多数 voter 才能选出 leader。
 instead-quorum-command = 执行 `pd-ctl region …` 可查看各 voter 及其所在的 store。
+instead-no-known-leader = PD 不知道这个 Region 的 Leader：要么它没有 Leader，要么在 PD 更换 Leader 之后它还没有上报。
 instead-at-least-one = 最小值为 1。
 instead-location-label = 隔离级别须是位置标签之一。
 instead-location-label-command = 执行 `pd-ctl config show replication` 可列出位置标签。

@@ -4,6 +4,7 @@
 ## What was done. Each is a clause, and may begin a longer headline
 
 done-stopped = { $stores } 已停止
+done-down = { $stores } 已是 Down 状态
 done-zone-failed = 可用区 { $zone } 发生故障
 done-lost-disk = { $store } 的磁盘已丢失
 done-isolated = { $store } 已被隔离
@@ -129,7 +130,7 @@ episode-election = { $count ->
    *[other] { $done }，{ $count } 个 Region 正在选举 Leader
 }
 episode-election-takes-time = 故障已让原来的 Leader 退位。Voter 要等计时器到期（10 到 20 秒）才会请求投票。
-episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因此写入无法完成。
+episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因此写入无法完成。它仍在发送心跳，所以不会被替换。
 episode-leads-but-stalled = { $store } 成为 Leader，却不应用日志，写入中断
 episode-recovery-goes-on = { $done }，恢复仍在进行
 episode-pd-silent = { $done }：应用无法读写
@@ -245,7 +246,8 @@ episode-takes-writes-again = 磁盘有了空间，store 就重新接受写入，
 
 episode-pd-new-leader = { $leader } 接任 PD 的 Leader，写入继续
 episode-pd-serves = PD 的 Leader 是 { $leader }，读写可以取得时间戳。PD 的 { $total } 个成员中有 { $running } 个在运行。
-episode-pd-awaits-reports = { $leader } 是 PD 的 Leader，可以分配时间戳。在所有 Region 向它上报之前，集群仍算作部分异常。
+episode-pd-awaits-reports = { $leader } 是 PD 的 Leader，可以分配时间戳。在所有 Region 上报之前，它掌握的集群状态还不完整。
+episode-pd-new-view = 现在 { $leader } 是 PD 的 Leader。新的 Leader 要通过后续的心跳了解各个 store 和 Region。
 episode-stores-register = PD 已被重建，没有任何 store 的记录。每个 store 都要重启才能重新注册。
 episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已重新注册
 episode-registered = 每个 store 都已重启并重新注册。数据没有丢失：数据存放在 store 上，而不在 PD 里。
@@ -302,6 +304,8 @@ episode-tiflash-building = PD 正在为 { $tables } 创建 { $count } 个 TiFlas
 episode-learner-per-region = PD 为表中每个存放数据行的 Region 在 TiFlash 上添加 Learner。只存放索引的 Region 不需要。
 episode-tiflash-copied = TiFlash 已复制完 { $tables }，即将就绪
 episode-progress-lags = SQL 服务器 TiDB 得知后，分析查询才会使用它。TiDB 只是定期查询进度。
+episode-tiflash-unconfirmed = TiFlash 已复制完 { $tables }，但还不能使用
+episode-progress-unanswered = SQL 服务器 TiDB 会向每个 TiFlash store 查询进度。只要 { $store } 没有响应，查询就会失败。
 episode-tiflash-silent = { $tables } 的一个 TiFlash 副本在已停止的 store 上
 episode-waits-for-down = PD 仍把 { $store } 上的 Learner 算作副本，等这个 store 变为 Down 才会替换它。
 episode-tiflash-none = TiFlash 上已没有 { $tables } 的副本
@@ -332,6 +336,7 @@ episode-needs-whole-log = { $store } 拥有完整的日志之后，原 Leader �
 episode-asks-for-votes = 原 Leader 已通知 { $store } 立即请求投票。在它得到多数票之前，写入需要等待。
 episode-leads-now = { $store } 现在是 Region { $region } 的 Leader
 episode-handed-over = 原 Leader 直接交接，写入只在新 Leader 得到多数票之前短暂停顿。
+episode-leads-over-slow-link = 原 Leader 直接完成了交接。现在每次写入都要经过慢速链路，因此会慢很多。
 episode-lead-moved-on = { $store } 接任过 Leader，但现在是 { $leader }
 episode-pd-moves-leaders = 转移不会固定 Leader。PD 自己也会迁移 Leader，让它们均匀分布在各个 store 上。
 episode-removing = PD 正在移除 Region { $region } 在 { $store } 上的副本
@@ -386,5 +391,6 @@ mechanism-address-lookup = Region 按 store ID 记录成员，store 要向 PD �
 mechanism-split-and-merge = Region 是一段连续的数据，分裂和合并改变的是这些范围的边界。分裂不迁移数据；合并之前，PD 会先把两个 Region 放到相同的 store 上。
 mechanism-leader-transfer = Leader 可以让一个日志完整的 Follower 立即发起选举，从而把 Leader 角色交给它。PD 也用同样的办法把 Leader 分散到各个 store 上。
 mechanism-heartbeats = PD 只能通过心跳了解集群，心跳由各个 store 和 Region 的 Leader 定期发送。所以它看到的情况可能落后于实际。
+mechanism-progress = TiDB 定期向各个 TiFlash store 查询并统计 Learner，之后才会使用 TiFlash 副本。如果某个本应存活的 store 没有响应，TiDB 就会保留原来的统计结果。
 mechanism-cluster-id = 每个集群都有一个 ID，由 PD 保存在磁盘上，并在每个请求中校验。用空磁盘启动的 PD 会生成新的 ID，因此它与原来的 store 无法通信。
 mechanism-apply = store 先把写入追加到 Raft 日志，再应用到数据中。Leader 应用之后才会答复客户端，所以 Leader 不应用日志时，该 Region 的写入就会中断。

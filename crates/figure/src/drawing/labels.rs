@@ -392,6 +392,9 @@ pub(super) fn link_fault(fault: LinkFault, lang: Lang) -> Vec<String> {
 pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<String> {
     let keys: &[&'static str] = match member.state {
         ReplicaState::Leader => &["picture-leader"],
+        ReplicaState::StrandedLeader if member.is_stalled => {
+            &["picture-stalled", "picture-stalled-short"]
+        }
         ReplicaState::StrandedLeader => &["picture-stranded", "picture-stranded-short"],
         ReplicaState::ForceLeader => &["picture-force-leader", "picture-force-leader-short"],
         ReplicaState::Follower | ReplicaState::Leaderless if member.is_candidate => {
@@ -442,6 +445,7 @@ pub(super) fn role_note(
         (Some(LogOffset::Behind), _) => &["picture-behind", "picture-behind-short"],
         (None, ReplicaState::Leader) if !row.accepts_writes => return None,
         (None, ReplicaState::Leader) => &["picture-leader-means"],
+        (None, ReplicaState::StrandedLeader) if member.is_stalled => &["picture-not-applying"],
         (None, ReplicaState::StrandedLeader) => &["picture-stranded-means"],
         (None, ReplicaState::ForceLeader) => &["picture-force-leader-means"],
         (None, ReplicaState::Follower | ReplicaState::Leaderless) if member.is_candidate => {
@@ -567,6 +571,7 @@ fn tiflash_status(block: &TableBlock, lang: Lang) -> Option<StatusLine> {
             text!(lang, "picture-tiflash-copies", count, wanted),
             text!(lang, "picture-tiflash-copies-short", count, wanted),
             format!("TiFlash {count}/{wanted}"),
+            format!("{} TiFlash", grade_sign(Grade::AtRisk)),
         ];
         return Some(StatusLine { grade: Grade::AtRisk, wordings });
     }

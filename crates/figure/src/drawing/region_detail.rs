@@ -10,12 +10,10 @@
 use text::text;
 use view::EntityRef;
 use view::picture::{
-    Band, ClickTarget, Column, FaultBadge, PanelLayout, RegionDetail, ReplicaLog, ReplicaState,
-    RowMember,
+    Band, ClickTarget, Column, PanelLayout, RegionDetail, ReplicaLog, ReplicaState, RowMember,
 };
 use view::scene::{Grade, Layer};
 use view::state::cluster_view::SpaceState;
-use view::state::flags::StoreFault;
 use view::state::links::LinkFault;
 
 use super::item::{
@@ -360,20 +358,14 @@ fn draw_note(
 ) {
     let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
     let note = labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang);
-    let Some((is_warning, mut wordings)) = note else { return };
-    // Such a leader has its majority, so the usual note of a stranded one would be wrong.
-    let is_stalled = pen.panel.columns[member.column]
-        .badges
-        .contains(&FaultBadge::Machine(StoreFault::HeldApplier));
-    if is_stalled && member.state == ReplicaState::StrandedLeader && !shows_terms {
-        wordings = vec![text!(pen.lang, "picture-not-applying")];
-    }
+    let Some((is_warning, wordings)) = note else { return };
 
     // A contrast omits the explanations of roles. So does a store with a full disk, where it would
     // be wrong to say that the follower copies the writes, and a leader to which no client can
     // write for lack of timestamps.
     let is_explanation = !is_warning && !shows_terms;
-    let is_disk_full = pen.panel.columns[member.column].disk_space == SpaceState::Full;
+    let is_disk_full = pen.panel.columns[member.column].disk_space == SpaceState::Full
+        && member.state != ReplicaState::Pending;
     let is_idle_leader = member.state == ReplicaState::Leader && !pen.panel.has_timestamps;
     if is_explanation && (pen.is_contrast() || is_disk_full || is_idle_leader) {
         return;

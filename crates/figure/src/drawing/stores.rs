@@ -320,14 +320,14 @@ fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Sp
     );
 }
 
-/// Draws a badge with a store's worst fault, followed by "+2" if it has two more.
+/// Draws a badge with a store's worst fault, and the number of its others if there is room.
 fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let Some((worst, others)) = column.badges.split_first() else { return };
     let mut wordings = labels::fault_badge(*worst, pen.lang);
     if !others.is_empty() {
-        // Try every wording with the count first. The last resort is the shortest one without it.
-        let with_count = wordings.iter().map(|text| format!("{text} +{}", others.len()));
-        wordings = with_count.chain(wordings.last().cloned()).collect();
+        let counted =
+            text!(pen.lang, "picture-more-faults", fault = wordings[0], count = others.len());
+        wordings.insert(0, counted);
     }
 
     let em = pen.em;

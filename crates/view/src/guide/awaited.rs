@@ -7,7 +7,7 @@ use sim::health::Code;
 use sim::message::GetStoreError;
 use sim::pd::leader::PdState;
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
-use sim::{Cluster, EventKind, Millis, StoreId};
+use sim::{Cluster, EventKind, Millis, RegionId, StoreId};
 use text::text;
 
 use super::quick_action::usable_store_count;
@@ -43,9 +43,9 @@ impl Awaited {
     /// state.
     pub fn all(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> Vec<Awaited> {
         let mut awaited = Vec::new();
-        if verdict.is_electing()
-            || (!view.pd.is_serving && view.findings.get(Code::NoLeader).is_some())
-        {
+        let lacks_leader = verdict.is_electing()
+            || (!view.pd.is_serving && view.findings.get(Code::NoLeader).is_some());
+        if lacks_leader && !are_only_leaders_stalled(view) {
             awaited.push(Awaited::Election);
         }
         if let PdState::Electing(elected_at) = cluster.pd().state() {
@@ -112,6 +112,15 @@ impl Awaited {
             Awaited::Down(due, store) => text!(lang, "awaited-down", store, time = time_until(due)),
         }
     }
+}
+
+/// Whether each Region that takes no writes has a leader that applies nothing. Such a leader still
+/// sends heartbeats, so there will be no election.
+fn are_only_leaders_stalled(view: &ClusterView) -> bool {
+    let is_stalled = |region: &RegionId| {
+        view.matrix.row(*region).is_some_and(|row| view.matrix.stalled_leader(row).is_some())
+    };
+    !view.matrix.outages.is_empty() && view.matrix.outages.keys().all(is_stalled)
 }
 
 /// The next status change that PD will make for a store whose heartbeats do not arrive: from Up to

@@ -148,7 +148,9 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
     }
 
     match main_command(cure) {
-        Command::Pd(PdCommand::StartPd) => (text!(lang, "choice-start-pd"), ActionKind::Pd),
+        Command::Pd(PdCommand::StartPd) => {
+            (quick_action::start_pd_label(view, lang), ActionKind::Pd)
+        }
         Command::StartStores(ids) => {
             (text!(lang, "choice-start", stores = name(ids)), ActionKind::Switch)
         }

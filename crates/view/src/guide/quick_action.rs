@@ -219,17 +219,19 @@ pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Qu
 /// The action that restores all cut links, or `None` if none is cut. Links that are only slow stay
 /// slow.
 pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    // Consecutive links from the same node share one command.
+    if !view.matrix.has_cut_link() {
+        return None;
+    }
+
+    // Consecutive links from the same node share one command. The links of stopped stores are
+    // restored too, or they would still be cut when those stores return.
     let mut groups: Vec<Links> = Vec::new();
-    for link in view.matrix.live_links().filter(|link| link.fault == LinkFault::Cut) {
+    for link in view.matrix.faulty_links.iter().filter(|link| link.fault == LinkFault::Cut) {
         let (from, to) = link.ends;
         match groups.last_mut() {
             Some(group) if group.from == [from] => group.to.push(to),
             _ => groups.push(Links { from: vec![from], to: vec![to], both_ways: true }),
         }
-    }
-    if groups.is_empty() {
-        return None;
     }
     let requests =
         groups.into_iter().map(|links| command_request(Command::Heal(Some(links)))).collect();
@@ -241,11 +243,17 @@ pub(super) fn toggle_pd(view: &ClusterView, lang: Lang) -> QuickAction {
     if view.pd.are_all_members_running() {
         QuickAction::from_command(text!(lang, "choice-stop-pd"), ActionKind::Pd, PdCommand::StopPd)
     } else {
-        QuickAction::from_command(
-            text!(lang, "choice-start-pd"),
-            ActionKind::Pd,
-            PdCommand::StartPd,
-        )
+        QuickAction::from_command(start_pd_label(view, lang), ActionKind::Pd, PdCommand::StartPd)
+    }
+}
+
+/// "Start PD", or the name of its only stopped member.
+pub(super) fn start_pd_label(view: &ClusterView, lang: Lang) -> String {
+    let members = view.pd.members.iter();
+    let stopped: Vec<_> = members.filter(|member| member.role == MemberRole::Stopped).collect();
+    match stopped[..] {
+        [only] if view.pd.members.len() > 1 => text!(lang, "choice-start", stores = only.id.name()),
+        _ => text!(lang, "choice-start-pd"),
     }
 }
 

@@ -145,6 +145,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
             is_destroyed: false,
             leader_count: 0,
             is_candidate: false,
+            is_stalled: false,
             link_fault: None,
             is_out_of_reach: false,
             is_harmful: costs_majority || is_dead_on_live_store,

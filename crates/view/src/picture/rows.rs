@@ -74,6 +74,8 @@ pub struct RowMember {
     pub leader_count: usize,
     /// Whether it asks for votes, and can get enough of them.
     pub is_candidate: bool,
+    /// Whether it leads, but applies no entries.
+    pub is_stalled: bool,
     /// The fault of the link from the leader.
     pub link_fault: Option<LinkFault>,
     /// Whether a cut link or a paused process keeps the leader's entries from it.
@@ -252,6 +254,9 @@ impl RowSource<'_> {
                 is_candidate: log.is_some_and(|log| log.is_candidate)
                     && !accepts_writes
                     && matrix.can_elect(first),
+                is_stalled: matrix
+                    .stalled_leader(first)
+                    .is_some_and(|leader| leader.id == store.id),
                 // `None` sorts first, so a fault is shown only if all of the Regions have one.
                 link_fault: regions.iter().map(|row| fault_from_leader(row)).min().flatten(),
                 is_out_of_reach: regions.iter().all(|row| matrix.is_out_of_reach(row, store)),

@@ -168,7 +168,7 @@ impl Traffic {
         // The dots of an election are slower than the election. For a close-up the page pauses at
         // each vote. Elsewhere the dots would go on flying past the new leader.
         if panel.region_detail.is_none() {
-            self.flights.retain(|flight| !is_of_finished_election(&flight.message, now, panel));
+            self.flights.retain(|flight| !is_vote_without_effect(&flight.message, panel));
         }
 
         // Keep the slow dots in step with the simulated clock, whose speed may have changed.
@@ -411,15 +411,13 @@ fn is_recent(message: &TrafficMessage, now: Millis) -> bool {
     now <= message.arrives_at.after(RECENT_MS)
 }
 
-/// Whether a message is a vote or a request for one that has arrived, in a Region that the panel
-/// shows as accepting writes.
-fn is_of_finished_election(message: &TrafficMessage, now: Millis, panel: &Panel) -> bool {
+/// Whether a message is a vote or a request for one, in a Region that the panel shows as accepting
+/// writes.
+fn is_vote_without_effect(message: &TrafficMessage, panel: &Panel) -> bool {
     use TrafficContent::{Granted, Rejected, RequestPreVote, RequestVote};
     let is_vote = matches!(message.content, RequestPreVote | RequestVote | Granted | Rejected);
     let is_in_row = |row: &Row| row.regions.first() == message.region.as_ref();
-    is_vote
-        && now >= message.arrives_at
-        && panel.rows().any(|row| is_in_row(row) && row.accepts_writes)
+    is_vote && panel.rows().any(|row| is_in_row(row) && row.accepts_writes)
 }
 
 fn is_answer(content: TrafficContent) -> bool {

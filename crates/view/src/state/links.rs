@@ -5,6 +5,7 @@ use sim::health::Code;
 use sim::sorted::StableSort;
 
 use crate::state::cluster_view::{RegionRow, ReplicaMatrix, StoreView};
+use crate::state::flags::StoreFault;
 
 /// A link with a fault in at least one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -85,6 +86,11 @@ impl ReplicaMatrix {
     /// committing.
     pub fn accepts_writes(&self, row: &RegionRow) -> bool {
         row.leader.is_some() && !self.outages.contains_key(&row.region)
+    }
+
+    /// The store of a Region's leader, if that store applies no entries.
+    pub fn stalled_leader(&self, row: &RegionRow) -> Option<&StoreView> {
+        self.store(row.leader?).filter(|store| store.faults.contains(&StoreFault::HeldApplier))
     }
 
     /// Whether some running voter of the Region reaches a majority, and so could lead it.

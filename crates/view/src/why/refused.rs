@@ -214,7 +214,7 @@ pub fn refusal_hint(refusal: &Refusal) -> RefusalHint {
         }
         R::CannotBuild { fault, .. } => match fault {
             OperatorBuildError::NoLeader => {
-                fact_and_command("instead-quorum", "instead-quorum-command")
+                fact_and_command("instead-no-known-leader", "instead-quorum-command")
             }
             OperatorBuildError::InJointState => {
                 fact_and_command("instead-await-change", "instead-await-change-command")

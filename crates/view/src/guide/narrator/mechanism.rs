@@ -40,6 +40,8 @@ pub enum Mechanism {
     Apply,
     /// A PD with empty disks belongs to another cluster.
     ClusterId,
+    /// TiDB polls the TiFlash stores for a replica's progress.
+    Progress,
 }
 
 impl Mechanism {
@@ -67,6 +69,7 @@ impl Mechanism {
             Mechanism::Heartbeats => "mechanism-heartbeats",
             Mechanism::Apply => "mechanism-apply",
             Mechanism::ClusterId => "mechanism-cluster-id",
+            Mechanism::Progress => "mechanism-progress",
         })
     }
 

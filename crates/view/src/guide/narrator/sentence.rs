@@ -13,10 +13,7 @@ use text::text;
 use crate::guide::names::store_name;
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::{Health, LeadingFinding, Verdict, table_names};
-use crate::state::cluster_view::{
-    FailedLookups, LookupState, PlanProgress, RegionRow, StatusInPd, StoreView,
-};
-use crate::state::flags::StoreFault;
+use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd};
 use crate::why::Question;
 use crate::words::narration::{TableNames, describe};
 use crate::{ClusterView, Lang};
@@ -213,7 +210,8 @@ fn explain_finding(
             explain_no_majority(view, *region, events, lang)
         }
         LeadingFinding::NoLeader { region, .. } => {
-            if let Some(leader) = view.matrix.row(*region).and_then(|row| stalled_leader(row, view))
+            if let Some(leader) =
+                view.matrix.row(*region).and_then(|row| view.matrix.stalled_leader(row))
             {
                 let store = name(&leader.id);
                 return without_question(text!(lang, "episode-leader-not-applying", store));
@@ -313,11 +311,6 @@ pub(super) fn explain_no_majority(
     // question's answer is the ID of an event, and later events have higher IDs.
     let why = voter_questions.into_iter().max_by_key(|question| question.answer(events));
     NarratorSentence { text, why: why.or(Some(Question::Leader(region))) }
-}
-
-/// The store of a Region's leader, if that store applies no entries.
-pub(super) fn stalled_leader<'a>(row: &RegionRow, view: &'a ClusterView) -> Option<&'a StoreView> {
-    view.matrix.store(row.leader?).filter(|store| store.faults.contains(&StoreFault::HeldApplier))
 }
 
 /// The question "Why is this store stopped?" for each stopped TiKV store with a member of `region`.

@@ -104,6 +104,28 @@ fn the_headline_names_what_a_second_action_has_done_to_the_writes() {
 }
 
 #[test]
+fn restoring_the_links_also_restores_those_of_a_stopped_store() {
+    let visitor =
+        after(&["store 1 > Isolate", "switch 2", "store 1 > Restore the cut links", "switch 2"]);
+    assert!(!visitor.model.cluster_view(0).matrix.has_cut_link());
+}
+
+#[test]
+fn no_election_is_awaited_under_a_leader_that_applies_nothing() {
+    let visitor = after(&["store 1 > More > Pause applying"]);
+    assert!(!visitor.model.cluster_view(0).matrix.outages.is_empty());
+    assert_eq!(visitor.model.guide.pace.awaited, None);
+}
+
+#[test]
+fn a_replica_is_not_almost_ready_while_a_tiflash_store_does_not_answer() {
+    let visitor = after(&["table shop.stock > Set 0", "switch 502", "table shop.stock > Set 1"]);
+    let guide = &visitor.model.guide;
+    assert_eq!(guide.headline, "TiFlash has copied table stock, but it cannot be used yet.");
+    assert!(guide.sentence.contains("TiFlash 502 does not answer"), "{}", guide.sentence);
+}
+
+#[test]
 fn a_pd_that_starts_from_empty_disks_is_not_called_missing() {
     let visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
     let headline = &visitor.model.guide.headline;

@@ -13,7 +13,7 @@ use super::replicas::{VoterCount, has_member_on, has_spare_store, is_being_chang
 use super::{Episode, Mechanism, Statement};
 use crate::guide::narrator::capitalized;
 use crate::guide::verdict::table_names;
-use crate::state::cluster_view::{RegionRow, StatusInPd};
+use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::why::Question;
 
 /// The stage for the absent `stores`. `None` if they have come back without an action of the user.
@@ -27,7 +27,9 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         rows.filter(|row| has_member_on(row, stores, episode.view)).collect();
 
     if affected.is_empty() {
-        return Some(replaced_stage(episode, stores).unwrap_or_else(|| unaffected_stage(episode)));
+        return Some(
+            replaced_stage(episode, stores).unwrap_or_else(|| unaffected_stage(episode, stores)),
+        );
     }
 
     // The latest stage comes first.
@@ -38,8 +40,14 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
 }
 
 /// The outcome for a subject that has no replica on the absent stores.
-fn unaffected_stage(episode: &Episode<'_>) -> Statement {
-    let Episode { lang, ref action_clause, .. } = *episode;
+fn unaffected_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statement {
+    let lang = episode.lang;
+    let is_down = |store: &&StoreView| store.pd_status == StatusInPd::Known(StoreStatus::Down);
+    let action_clause = if episode.stores(stores).iter().all(is_down) {
+        text!(lang, "done-down", stores = episode.store_names(stores), count = stores.len())
+    } else {
+        episode.action_clause.clone()
+    };
     let clause = match episode.open_row {
         Some(row) => {
             text!(lang, "episode-no-replica-there", done = action_clause, region = row.region)

@@ -12,7 +12,7 @@ use super::action::Action;
 use super::replicas::{VoterCount, member_stores};
 use super::{Episode, Mechanism, Statement, Urgency, recovery};
 use crate::guide::narrator::sentence::{
-    explain_no_majority, explain_pd_outage, stalled_leader, stopped_voter_questions,
+    explain_no_majority, explain_pd_outage, stopped_voter_questions,
 };
 use crate::state::cluster_view::{MemberRole, SpaceState};
 use crate::state::flags::StoreFault;
@@ -224,7 +224,8 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
 /// The stage in which a Region's leader applies no entries. It still sends heartbeats, so there is
 /// no election. `None` if the subject has no such leader.
 fn stalled_leader_stage(episode: &Episode<'_>) -> Option<Statement> {
-    let leader = episode.subject_rows().iter().find_map(|row| stalled_leader(row, episode.view))?;
+    let leader =
+        episode.subject_rows().iter().find_map(|row| episode.view.matrix.stalled_leader(row))?;
     let store = episode.store_name(leader.id);
     let sentence = text!(episode.lang, "episode-leader-not-applying", store);
     let clause = match episode.action {

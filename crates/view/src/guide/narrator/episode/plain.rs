@@ -11,6 +11,7 @@ use text::text;
 use super::action::{Action, TiupState};
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::guide::narrator::condition;
+use crate::state::cluster_view::MemberRole;
 
 /// The stage of an action whose subject takes writes.
 pub(super) fn stage(episode: &Episode<'_>) -> Statement {
@@ -61,6 +62,11 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
         }
         Command::Delay { by_ms: 1.., .. } | Command::SetMessageFaults { percent: 1.., .. } => {
             (text!(lang, "episode-raft-resends"), Mechanism::CatchUp)
+        }
+        Command::Pd(PdCommand::ResignPdLeader | PdCommand::LosePdLeader) => {
+            let mut members = episode.view.pd.members.iter();
+            let leader = members.find(|member| member.role == MemberRole::Leader)?.id.name();
+            (text!(lang, "episode-pd-new-view", leader), Mechanism::Heartbeats)
         }
         Command::Table(TableCommand::Split { .. }) => {
             (text!(lang, "episode-table-split"), Mechanism::SplitAndMerge)

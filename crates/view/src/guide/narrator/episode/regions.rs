@@ -2,13 +2,15 @@
 
 use sim::event::{OperatorEnd, OperatorName};
 use sim::ids::SECOND;
+use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
-use super::replicas::has_data;
+use super::replicas::{has_data, member_stores};
 use super::{Episode, LastAction, Mechanism, Statement, Urgency};
 use crate::guide::write::WriteProgress;
 use crate::state::flags::StoreFault;
+use crate::state::links::LinkFault;
 use crate::why::Question;
 
 /// An election that comes later than this after the request is not part of a transfer.
@@ -171,7 +173,12 @@ pub(super) fn transfer_stage(
 
     let stage = if leader == target {
         let clause = text!(lang, "episode-leads-now", store, region);
-        Statement::outcome(clause, text!(lang, "episode-handed-over"), Mechanism::LeaderTransfer)
+        let sentence = if has_only_slow_followers(episode, region, leader) {
+            text!(lang, "episode-leads-over-slow-link")
+        } else {
+            text!(lang, "episode-handed-over")
+        };
+        Statement::outcome(clause, sentence, Mechanism::LeaderTransfer)
     } else if has_led {
         let clause =
             text!(lang, "episode-lead-moved-on", store, leader = episode.store_name(leader));
@@ -187,4 +194,15 @@ pub(super) fn transfer_stage(
         Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::LeaderTransfer)
     };
     Some(stage.with_question(Question::Leader(region)))
+}
+
+/// Whether the `leader` of a Region has followers, and reaches each of them over a slow link.
+fn has_only_slow_followers(episode: &Episode<'_>, region: RegionId, leader: StoreId) -> bool {
+    let matrix = &episode.view.matrix;
+    let Some(row) = matrix.row(region) else { return false };
+    let mut followers = member_stores(row, Engine::TiKv, episode.view);
+    followers.retain(|store| *store != leader);
+    let is_slow =
+        |store: &StoreId| matches!(matrix.link_fault(leader, *store), Some(LinkFault::Slow(_)));
+    !followers.is_empty() && followers.iter().all(is_slow)
 }
