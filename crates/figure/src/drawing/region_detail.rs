@@ -636,8 +636,11 @@ fn draw_block_legend(
 
     // The legend needs a tall enough stack in the first card to point at.
     let Some(first) = detail.row.members.first() else { return };
-    let has_stack =
-        first.column == 0 && !first.state.is_unresponsive() && first.log.is_some() && blocks > 0;
+    // A replica that gets no messages has only the dashed places of blocks.
+    let gets_entries = !first.state.is_unresponsive()
+        && !first.is_out_of_reach
+        && first.link_fault != Some(LinkFault::Unreliable);
+    let has_stack = first.column == 0 && gets_entries && first.log.is_some() && blocks > 0;
     let shows_losses = true;
     let status = labels::table_status(&detail.table, shows_losses, lang);
     let is_healthy = status.iter().all(|line| line.grade == Grade::Good);

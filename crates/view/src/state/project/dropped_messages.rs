@@ -5,7 +5,8 @@
 
 use sim::fault::{Fault, MessageFault, Node};
 use sim::health::{Facts, LeaderState};
-use sim::region::PeerRole;
+use sim::raftstore::Store;
+use sim::region::{Peer, PeerRole};
 use sim::{Cluster, RegionId, StoreId};
 
 /// Corrects the input of the health rules: a leader that reaches no majority counts as none.
@@ -18,10 +19,14 @@ pub(super) fn correct_facts(cluster: &Cluster, facts: &mut Facts<'_>) {
     for listed in &mut facts.regions {
         let LeaderState::Elected(leader) = listed.leader else { continue };
         let voters = listed.region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
-        let reached = voters.clone().filter(|voter| {
-            !faults.iter().any(|fault| drops_all(fault, listed.region.id, leader, voter.store))
-        });
-        if 2 * reached.count() <= voters.count() {
+        let is_dropped = |voter: &Peer| {
+            faults.iter().any(|fault| drops_all(fault, listed.region.id, leader, voter.store))
+        };
+        let is_running = |voter: &Peer| cluster.store(voter.store).is_some_and(Store::is_running);
+
+        // Without dropped messages, the rules judge the leader themselves.
+        let reached = voters.clone().filter(|voter| is_running(voter) && !is_dropped(voter));
+        if voters.clone().any(is_dropped) && 2 * reached.count() <= voters.count() {
             listed.leader = LeaderState::None;
         }
     }

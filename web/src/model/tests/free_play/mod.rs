@@ -126,6 +126,17 @@ fn a_replica_is_not_almost_ready_while_a_tiflash_store_does_not_answer() {
 }
 
 #[test]
+fn a_voter_whose_messages_are_all_dropped_does_not_count_towards_the_majority() {
+    let mut visitor = after(&["replica 2 > More > Drop messages of this peer"]);
+    let accepts_writes = |visitor: &Visitor| {
+        !visitor.model.cluster_view(0).matrix.outages.contains_key(&RegionId(60))
+    };
+    assert!(accepts_writes(&visitor));
+    visitor.click("switch 5");
+    assert!(!accepts_writes(&visitor), "{}", visitor.model.guide.headline);
+}
+
+#[test]
 fn a_pd_that_starts_from_empty_disks_is_not_called_missing() {
     let visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
     let headline = &visitor.model.guide.headline;

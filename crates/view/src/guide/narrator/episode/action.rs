@@ -256,7 +256,9 @@ impl Action {
             Action::Write(region) => text!(lang, "done-write", region),
             Action::Split(region) => text!(lang, "done-split", region),
             Action::Merge { source, target } => text!(lang, "done-merge", source, target),
-            Action::TransferLeader(_, id) => text!(lang, "done-transfer", store = name(id)),
+            Action::TransferLeader(region, id) => {
+                text!(lang, "done-transfer", store = name(id), region)
+            }
             Action::RemoveReplicas(replicas) => text!(lang, "done-remove", count = replicas.len()),
             Action::ChangeMembers(region) => text!(lang, "done-change", region),
             Action::Tiup { verb, state: TiupState::Running } => {

@@ -68,6 +68,9 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
             let leader = members.find(|member| member.role == MemberRole::Leader)?.id.name();
             (text!(lang, "episode-pd-new-view", leader), Mechanism::Heartbeats)
         }
+        Command::SetLoad { writes_per_minute: 0, .. } if is_idle_and_writable(episode) => {
+            (text!(lang, "episode-clients-idle"), Mechanism::Majority)
+        }
         Command::Table(TableCommand::Split { .. }) => {
             (text!(lang, "episode-table-split"), Mechanism::SplitAndMerge)
         }
@@ -76,6 +79,12 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
         }
         _ => return None,
     })
+}
+
+/// Whether clients write to no table, although every Region would take writes.
+fn is_idle_and_writable(episode: &Episode<'_>) -> bool {
+    let view = episode.view;
+    view.matrix.outages.is_empty() && !view.tables.iter().any(|table| table.is_written)
 }
 
 /// Says why writes go on although `links` are cut.

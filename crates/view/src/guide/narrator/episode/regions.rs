@@ -190,7 +190,12 @@ pub(super) fn transfer_stage(
     } else if let Some(abandoned) = abandoned_stage(episode, region) {
         return Some(abandoned);
     } else {
-        let sentence = text!(lang, "episode-needs-whole-log", store);
+        let matrix = &episode.view.matrix;
+        let sentence = if matrix.is_out_of_reach(matrix.row(region)?, matrix.store(target)?) {
+            text!(lang, "episode-successor-out-of-reach", store)
+        } else {
+            text!(lang, "episode-needs-whole-log", store)
+        };
         Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::LeaderTransfer)
     };
     Some(stage.with_question(Question::Leader(region)))
