@@ -1,5 +1,5 @@
 //! Decides whether a command may replace an existing file. A command replaces only its own kind of
-//! output. If that was edited or is a learner's answer, the command also needs `--force`.
+//! output. If that was edited, or is an answer to an exercise, the command also needs `--force`.
 
 use std::fs;
 use std::path::Path;

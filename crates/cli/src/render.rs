@@ -207,8 +207,8 @@ fn write_all_slides(story: &Story, folder: &Path, force: bool, lang: Lang) -> Re
     Ok(())
 }
 
-/// Fails if a file is in the way of one of a step's `part_count` slides, the first of which is to
-/// be written to `first`.
+/// Fails if an existing file is in the way of any of a step's `part_count` slides. `first` is the
+/// path of the first slide.
 fn check_step_files(first: &Path, part_count: usize, force: bool) -> Result<()> {
     overwrite::check(first, recognize_image, force)?;
     for part in 2..=part_count {

@@ -129,7 +129,8 @@ const begin = () => {
     // On a stage nothing scrolls, so a long procedure is shown in parts, one after the other.
     let parts = [[]];
     let part = 0;
-    // The notes show a whole procedure at once, but have to lead the stage through its parts.
+    // The speaker's notes show a whole procedure at once. They track which part the stage shows, so
+    // that a key pressed in the notes can move the stage to its next part.
     let stagePart = 0;
     let stagePartCount = 1;
     const showPart = (to) => {
@@ -232,7 +233,7 @@ const begin = () => {
       show(to);
       if (story.getBoundingClientRect().top < 0) bringIntoView(story);
       channel.postMessage({ id: story.dataset.story, at, isNotes });
-      // The notes forget the stage's parts when their step changes, so these have to follow.
+      // The message above makes the notes reset `stagePart`, so send them the stage's parts again.
       showPart(part);
       history.replaceState(null, "", at === 0 ? location.pathname + location.search : `#step-${at}`);
     };

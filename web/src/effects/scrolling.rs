@@ -35,12 +35,13 @@ pub(super) fn focus_element(element: &Element) {
 fn scroll_ancestors(element: &Element) {
     let ancestors = std::iter::successors(element.parent_element(), |node| node.parent_element());
     for ancestor in ancestors {
-        // The root's visible part is the viewport, while its box moves as it scrolls.
+        // The root's bounding box moves as the page scrolls, so use the top of the viewport.
         let is_root = ancestor.parent_element().is_none();
         let top = if is_root { 0.0 } else { ancestor.get_bounding_client_rect().top() };
         let bottom = top + f64::from(ancestor.client_height());
 
-        // An element that is taller than the visible part stays where it is, or shows its top.
+        // Scroll like `block: nearest`: to the nearer edge, and not at all if the element is in
+        // view or covers the whole visible part.
         let rect = element.get_bounding_client_rect();
         let (top_offset, bottom_offset) = (rect.top() - top, rect.bottom() - bottom);
         let distance = if top_offset < 0.0 && bottom_offset < 0.0 {

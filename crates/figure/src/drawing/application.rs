@@ -165,7 +165,7 @@ fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: Replic
     let mut lines = Vec::new();
     if !pen.picture.scene.shows_both_pd_lists() {
         lines.push((Font::small(Color::Soft), vec![labels::region_name(&detail.row, lang)]));
-        // The narrator speaks of the table by its name. An author's text introduces it itself.
+        // Name the table, because the narrator refers to it. An authored scene's text does that.
         if detail.table.tables.len() == 1 && !pen.picture.scene.is_authored {
             let table = labels::table_name(&detail.table, lang);
             let wordings = vec![

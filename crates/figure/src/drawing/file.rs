@@ -101,7 +101,8 @@ pub fn slide_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
     slide_file_with_rows(headline, sentence, &[], 0, drawing)
 }
 
-/// Like [`slide_file`], with a procedure's `rows` below a scene that leaves `reserved_rows` free.
+/// Like [`slide_file`], with a procedure's `rows` of text below the scene. The scene is made
+/// smaller, to leave room for `reserved_rows` rows.
 pub(crate) fn slide_file_with_rows(
     headline: &str,
     sentence: &str,

@@ -296,7 +296,8 @@ fn pd_belief(belief: PdBelief, lang: Lang) -> Vec<String> {
 /// about the store or misses its heartbeats.
 pub(super) fn member_status(column: &Column, lang: Lang) -> Option<Vec<String>> {
     let [store] = column.stores[..] else { return None };
-    // After the store's ID, a belief would read as the store's own. The entry is above its card.
+    // A belief omits the store's ID, or it would read as the store's belief and not as PD's. The
+    // entry stands above the store's card, so the ID is not needed.
     if let Some(belief) = column.pd_belief {
         return Some(pd_belief(belief, lang));
     }

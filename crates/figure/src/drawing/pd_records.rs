@@ -117,8 +117,8 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         let Some((color, mut wordings)) = state(column) else { continue };
 
         // A highlighted label has a line to its card. Any other label has to name its stores, or a
-        // reader would take "Down" in PD's bar for the state of PD itself. A belief is worded as
-        // PD's opinion, and after a store's name it would read as that store's.
+        // reader would take "Down" in PD's bar for the state of PD itself. A belief names no
+        // store, or it would read as that store's belief and not as PD's.
         let is_plain_state = !column.is_report_overdue && column.pd_belief.is_none();
         if is_plain_state && !is_highlighted(pen, column) {
             let named =

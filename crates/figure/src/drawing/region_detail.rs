@@ -636,7 +636,7 @@ fn draw_block_legend(
 
     // The legend needs a tall enough stack in the first card to point at.
     let Some(first) = detail.row.members.first() else { return };
-    // A replica that gets no messages has only the dashed places of blocks.
+    // A replica that gets no messages has only dashed outlines, and no block to point at.
     let gets_entries = !first.state.is_unresponsive()
         && !first.is_out_of_reach
         && first.link_fault != Some(LinkFault::Unreliable);
@@ -658,7 +658,7 @@ fn draw_block_legend(
     }
 
     // Each write is hollow for a moment. Only a queue of them, as behind a slow link, needs words.
-    // The queue's length changes with every write, so the link decides: else the legend flickers.
+    // Test for the slow link, because the queue's changing length would make the legend flicker.
     let uncommitted = logs.top_index.saturating_sub(logs.committed);
     let (lines, level) = if commits_over_slow_link(detail) {
         // Point at the lowest hollow block. The higher ones may still be on their way.

@@ -329,8 +329,8 @@ fn draw_replicas(
     mark_replicas_to_fix(pen, row, band, row_radius);
 }
 
-/// Says in the first running TiFlash card why a row of indexes has no learner there, although its
-/// table has a TiFlash replica. An authored scene leaves that to its text.
+/// Draws "index: not copied" where a row of indexes crosses the first running TiFlash card. That
+/// explains why the row has no learner there. An authored scene leaves this to its text.
 fn draw_index_note(pen: &mut Pen<'_>, row: &Row, band: Band) {
     let mut columns = pen.panel.columns.iter();
     let Some(column) =

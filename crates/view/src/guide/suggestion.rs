@@ -191,7 +191,8 @@ fn lost_zone_recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction
         stores.filter(|store| store.engine == Engine::TiKv && store.is_stopped()).collect();
     let spans_zones = stopped.windows(2).any(|pair| pair[0].zone != pair[1].zone);
     let has_lost_disk = stopped.iter().any(|store| store.has_lost_disk);
-    // If fewer have stopped, it was a change of members that cost the Region its majority.
+    // If the stopped stores are too few to hold a majority of the replicas, the Region has lost its
+    // majority through a membership change.
     let are_most = 2 * stopped.len() as u64 > view.matrix.max_replicas;
     if !are_most || has_lost_disk || (spans_zones && view.matrix.zones().len() == 2) {
         return None;

@@ -78,8 +78,9 @@ pub struct Column {
 }
 
 impl Column {
-    /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several. If the commands
-    /// use a store's host, `tikv-5` for store 5, and `tikv-6 (2001)` for store 2001.
+    /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several. If commands name the
+    /// store by its host, this is the host: `tikv-5`. The store's ID follows unless the host ends
+    /// with it: `tikv-6 (2001)`.
     pub fn name(&self) -> String {
         if let Some(host) = &self.host {
             let id = self.id_label();

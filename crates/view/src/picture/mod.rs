@@ -51,7 +51,7 @@ pub use rows::{HiddenRegions, Row, RowMember, TableBlock};
 pub use target::ClickTarget;
 pub use traffic::{Dot, DotMotion, DotRoute, Traffic};
 
-/// The most entries at the top of a replica's log that wait for their message's dot.
+/// How many of a replica's newest log entries may be hidden until their messages' dots arrive.
 const MAX_HIDDEN_ENTRIES: u64 = 2;
 
 /// A cluster with more Regions shows Raft logs only in a close-up.

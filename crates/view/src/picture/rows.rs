@@ -29,8 +29,8 @@ pub struct TableBlock {
     pub accepts_some_writes: bool,
     /// The lowest TiFlash progress in percent, and whether all replicas are available.
     pub tiflash: Option<(u64, bool)>,
-    /// The working and the wanted TiFlash copies of a single table, if it has at least one whole
-    /// copy and wants more.
+    /// The numbers of whole and of wanted TiFlash copies. `None` unless the block has a single
+    /// table, which has at least one whole copy and wants more.
     pub partial_tiflash_copies: Option<(u64, u64)>,
     /// Whether a Region has TiFlash learners, none of which answers. The progress can stay at 100%.
     pub is_tiflash_unresponsive: bool,

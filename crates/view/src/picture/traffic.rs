@@ -165,8 +165,8 @@ impl Traffic {
             self.launch_if_room(message, is_close_up, layers);
         }
 
-        // The dots of an election are slower than the election. For a close-up the page pauses at
-        // each vote. Elsewhere the dots would go on flying past the new leader.
+        // An election is over before its dots arrive, so drop them once the Region accepts writes.
+        // A close-up keeps them, because there the page pauses at each vote.
         if panel.region_detail.is_none() {
             self.flights.retain(|flight| !is_vote_without_effect(&flight.message, panel));
         }

@@ -75,7 +75,8 @@ struct Statement {
     urgency: Urgency,
 }
 
-/// Orders the statements about compared clusters. The narrator makes the first one.
+/// How urgent a statement is, with the most urgent first. Of the statements about compared
+/// clusters, the narrator shows the most urgent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Urgency {
     Hopeless,

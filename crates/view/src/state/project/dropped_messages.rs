@@ -1,7 +1,7 @@
 //! Recognizes a leader whose messages are all dropped.
 //!
-//! The health rules know cut links, but no faults of single messages. If every message of a Region
-//! is lost, its leader can commit as little as behind a cut link.
+//! The health rules know about cut links, but not about dropped messages. Yet dropping all of a
+//! Region's messages on a link has the same effect on that Region as cutting the link.
 
 use sim::fault::{Fault, MessageFault, Node};
 use sim::health::{Facts, LeaderState};
@@ -9,7 +9,7 @@ use sim::raftstore::Store;
 use sim::region::{Peer, PeerRole};
 use sim::{Cluster, RegionId, StoreId};
 
-/// Corrects the input of the health rules: a leader that reaches no majority counts as none.
+/// Corrects the input of the health rules: a Region whose leader reaches no majority has no leader.
 pub(super) fn correct_facts(cluster: &Cluster, facts: &mut Facts<'_>) {
     let faults = cluster.faults();
     if !faults.iter().any(|fault| matches!(fault, Fault::MessageFaults(..))) {
@@ -24,7 +24,7 @@ pub(super) fn correct_facts(cluster: &Cluster, facts: &mut Facts<'_>) {
         };
         let is_running = |voter: &Peer| cluster.store(voter.store).is_some_and(Store::is_running);
 
-        // Without dropped messages, the rules judge the leader themselves.
+        // If no voter's messages are dropped, leave the Region to the health rules.
         let reached = voters.clone().filter(|voter| is_running(voter) && !is_dropped(voter));
         if voters.clone().any(is_dropped) && 2 * reached.count() <= voters.count() {
             listed.leader = LeaderState::None;

@@ -26,8 +26,8 @@ pub(super) fn filled_stage(episode: &Episode<'_>, id: StoreId) -> Option<Stateme
     Some(Statement::outcome(clause, sentence, Mechanism::DiskSpace))
 }
 
-/// The store that leads the enlarged Region now, if the store `full` has led it at the time of the
-/// action.
+/// The store that has taken over the enlarged Region from the store `full`. `None` if `full` was
+/// not the leader at the time of the action, or still is.
 fn successor(episode: &Episode<'_>, full: StoreId) -> Option<StoreId> {
     let row = episode.open_row?;
     let earlier_leader =

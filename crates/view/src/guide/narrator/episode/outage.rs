@@ -145,7 +145,7 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
     let has_leader = view.pd.members.iter().any(|member| member.role == MemberRole::Leader);
 
     let stage = if has_leader {
-        // A leader of PD that gives no timestamps has the ID of another cluster.
+        // If PD has a leader and still gives no timestamps, its cluster ID is wrong.
         let sentence = text!(lang, "episode-pd-new-identity");
         Statement::stuck(text!(lang, "episode-pd-foreign"), sentence, Mechanism::ClusterId)
             .with_urgency(Urgency::Outage)
@@ -181,8 +181,8 @@ fn stores_waiting_for_pd<'a>(episode: &'a Episode<'_>) -> Option<&'a [StoreId]> 
     stores.iter().any(|store| store.faults.contains(&StoreFault::WaitsForPd)).then_some(&ids[..])
 }
 
-/// Says that the action's replica is removed, if it belonged to `region` and PD has removed it.
-/// That needed a majority, so the Region has lost its majority since.
+/// Says that a replica of `region` is removed, if the action asked for that and PD has done it.
+/// The removal needed a majority, so the Region cannot have lost its majority before the action.
 fn removal_clause(episode: &Episode<'_>, region: RegionId) -> Option<String> {
     let Action::RemoveReplicas(replicas) = &episode.action else { return None };
     let removed = episode.removed_replicas();

@@ -1,5 +1,5 @@
-//! The only stage of an action that has none of its own, such as a setting of PD or a lossy link.
-//! The headline says what was done, and the sentence what follows from it.
+//! The fallback for an action without stages of its own, such as a setting of PD or a lossy link.
+//! The headline says what was done, and the sentence below it says what follows from that.
 
 use std::cmp::Ordering;
 
@@ -13,7 +13,7 @@ use super::{Episode, Mechanism, Statement, Urgency};
 use crate::guide::narrator::condition;
 use crate::state::cluster_view::MemberRole;
 
-/// The stage of an action whose subject takes writes.
+/// The fallback stage. The subject's writes work here, because `outage.rs` tells of failing ones.
 pub(super) fn stage(episode: &Episode<'_>) -> Statement {
     let condition = condition::worst_finding(episode.cluster, episode.lang);
     let (sentence, mechanism) = match explain_effect(episode) {
@@ -30,7 +30,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
 fn explain_condition(episode: &Episode<'_>, condition: &Statement) -> String {
     let lang = episode.lang;
     match episode.open_row {
-        // The outage is that of another Region, and has a line of its own.
+        // The outage is in another Region, which a separate line below the headline reports.
         Some(row) if condition.urgency <= Urgency::Outage => {
             text!(lang, "episode-region-works", region = row.region)
         }

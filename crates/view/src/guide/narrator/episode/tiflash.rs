@@ -114,7 +114,8 @@ fn removing_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<
     ))
 }
 
-/// The most learners on stores in service that a Region has beyond the wanted number.
+/// How many learners too many the tables have, in the Region that has the most. Only learners on
+/// stores in service count.
 fn surplus_learners(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> u64 {
     let learner_count = |row: &&RegionRow| {
         let stores = member_stores(row, Engine::TiFlash, episode.view);
@@ -123,8 +124,9 @@ fn surplus_learners(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> u64 {
     changed.rows.iter().map(learner_count).max().unwrap_or(0).saturating_sub(changed.count)
 }
 
-/// A TiFlash store in service that has lost a learner of the tables, if PD has added none since
-/// the action. The action has then lowered the number of replicas.
+/// A TiFlash store in service from which PD has removed a learner of the tables since the action.
+/// That shows that the action lowered the number of replicas. `None` if PD has also added a
+/// learner, because it may only have moved one.
 fn dropped_learner_store(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<StoreId> {
     let is_learner_of_tables = |(region, store): &(RegionId, StoreId)| {
         let store = episode.view.matrix.store(*store);
@@ -225,8 +227,7 @@ fn working_learners(episode: &Episode<'_>, row: &RegionRow) -> u64 {
     working.count() as u64
 }
 
-/// A TiFlash store that PD has not given up, and that does not answer TiDB's question for the
-/// progress.
+/// A TiFlash store that PD has not given up, and that does not answer when TiDB polls the progress.
 fn unanswering_store(episode: &Episode<'_>) -> Option<StoreId> {
     let mut stores = episode.view.matrix.stores.iter();
     let silent = stores.find(|store| {
