@@ -193,8 +193,8 @@ fn lost_zone_recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction
     let has_lost_disk = stopped.iter().any(|store| store.has_lost_disk);
     // If the stopped stores are too few to hold a majority of the replicas, the Region has lost its
     // majority through a membership change.
-    let are_most = 2 * stopped.len() as u64 > view.matrix.max_replicas;
-    if !are_most || has_lost_disk || (spans_zones && view.matrix.zones().len() == 2) {
+    let are_at_least_half = 2 * stopped.len() as u64 >= view.matrix.max_replicas;
+    if !are_at_least_half || has_lost_disk || (spans_zones && view.matrix.zones().len() == 2) {
         return None;
     }
     recovery_step(view, lang)

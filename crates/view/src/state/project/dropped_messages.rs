@@ -23,9 +23,15 @@ pub(super) fn correct_facts(cluster: &Cluster, facts: &mut Facts<'_>) {
             faults.iter().any(|fault| drops_all(fault, listed.region.id, leader, voter.store))
         };
         let is_running = |voter: &Peer| cluster.store(voter.store).is_some_and(Store::is_running);
+        let is_cut = |voter: &Peer| {
+            let ends = (leader.min(voter.store).into(), leader.max(voter.store).into());
+            facts.cut_links.contains(&ends)
+        };
 
         // If no voter's messages are dropped, leave the Region to the health rules.
-        let reached = voters.clone().filter(|voter| is_running(voter) && !is_dropped(voter));
+        let reached = voters
+            .clone()
+            .filter(|voter| is_running(voter) && !is_cut(voter) && !is_dropped(voter));
         if voters.clone().any(is_dropped) && 2 * reached.count() <= voters.count() {
             listed.leader = LeaderState::None;
         }

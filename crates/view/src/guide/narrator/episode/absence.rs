@@ -44,7 +44,7 @@ fn unaffected_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statement {
     let lang = episode.lang;
     let is_down = |store: &&StoreView| store.pd_status == StatusInPd::Known(StoreStatus::Down);
     let action_clause = if episode.stores(stores).iter().all(is_down) {
-        text!(lang, "done-down", stores = episode.store_names(stores), count = stores.len())
+        text!(lang, "done-down", stores = episode.store_names(stores))
     } else {
         episode.action_clause.clone()
     };

@@ -95,6 +95,16 @@ fn machine_clause(command: &MachineCommand, view: &ClusterView, lang: Lang) -> O
     })
 }
 
+/// Whether a fault drops every type of message, in both directions, between one node and several
+/// others. It may still be limited to one Region.
+pub(super) fn drops_all_messages(links: &Links, faults: MessageFaults, percent: u64) -> bool {
+    let is_around_one_node = links.both_ways && links.from.len() == 1 && links.to.len() > 1;
+    is_around_one_node
+        && faults.message_fault == MessageFault::Drop
+        && faults.kind.is_none()
+        && percent == 100
+}
+
 fn message_fault_clause(
     links: &Links,
     faults: MessageFaults,
@@ -106,9 +116,7 @@ fn message_fault_clause(
     if percent == 0 {
         return text!(lang, "done-messages-pass", nodes);
     }
-    let is_total_loss =
-        faults.message_fault == MessageFault::Drop && percent == 100 && faults.kind.is_none();
-    if is_total_loss && faults.region.is_some() {
+    if faults.region.is_some() && drops_all_messages(links, faults, percent) {
         return text!(lang, "done-region-messages-dropped", nodes);
     }
 

@@ -9,6 +9,7 @@ use sim::{Command, Event, EventId, EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
+use super::other_commands::drops_all_messages;
 use super::replicas::{VoterCount, member_stores};
 use super::{Episode, Mechanism, Statement, Urgency, recovery};
 use crate::guide::narrator::sentence::{
@@ -283,8 +284,9 @@ fn is_put_out_of_reach(action: &Action, store: StoreId) -> bool {
             let is_between_stores = from.iter().any(is_store) && to.iter().any(is_store);
             is_between_stores && from.iter().chain(to).any(|node| *node == Node::Store(store))
         }
-        Action::Other(Command::SetMessageFaults { links, percent: 100, .. }) => {
-            links.from.contains(&Node::Store(store))
+        Action::Other(Command::SetMessageFaults { links, message_faults, percent }) => {
+            drops_all_messages(links, *message_faults, *percent)
+                && links.from.contains(&Node::Store(store))
         }
         _ => false,
     }

@@ -4,11 +4,12 @@
 use std::cmp::Ordering;
 
 use sim::command::{MachineCommand, TableCommand};
-use sim::fault::{Links, MessageFault, Node};
+use sim::fault::{Links, Node};
 use sim::{Command, PdCommand};
 use text::text;
 
 use super::action::{Action, TiupState};
+use super::other_commands::drops_all_messages;
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::guide::narrator::condition;
 use crate::state::cluster_view::MemberRole;
@@ -54,9 +55,8 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
         Command::Machine(MachineCommand::SlowDisk { by_ms: 1.., .. }) => {
             (text!(lang, "episode-slow-disk"), Mechanism::Majority)
         }
-        Command::SetMessageFaults { message_faults, percent: 100, .. }
-            if message_faults.message_fault == MessageFault::Drop
-                && message_faults.kind.is_none() =>
+        Command::SetMessageFaults { links, message_faults, percent }
+            if drops_all_messages(links, *message_faults, *percent) =>
         {
             (text!(lang, "episode-gets-no-messages"), Mechanism::Majority)
         }
