@@ -34,8 +34,7 @@ pub(crate) const INDEX: &str = "docs/index.html";
 
 /// The line in the glossary's Markdown below which the terms are listed for readers of the
 /// repository. The site leaves that part out, and lists the terms itself, each with an anchor.
-pub const TERMS_MARK: &str =
-    "<!-- The terms below are generated: UPDATE_EXPECT=1 cargo xtask quick -- manual -->";
+pub const TERMS_MARK: &str = "<!-- generated-terms -->";
 
 /// Checks the bundle's manual without rendering it. Fails exactly if [`pages`] would.
 pub(crate) fn check(bundle: &Bundle) -> Result<()> {

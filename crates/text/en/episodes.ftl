@@ -4,10 +4,7 @@
 ## What was done. Each is a clause, and may begin a longer headline
 
 done-stopped = { $stores } stopped
-done-down = { $count ->
-    [one] { $stores } is Down
-   *[other] { $stores } are Down
-}
+done-down = PD has marked { $stores } as Down
 done-zone-failed = zone { $zone } failed
 done-lost-disk = { $store } lost its disk
 done-isolated = { $store } is cut off
@@ -160,7 +157,7 @@ episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes
 episode-recovery-goes-on = { $done }, and the recovery goes on
 episode-pd-silent = { $done }: your app can neither read nor write
 episode-pd-still-silent = { $done }. Without PD, writes still fail
-episode-pd-new-identity = PD started from empty disks, with a new cluster ID. `pd-recover`, under More in PD's menu, gives it the old one back.
+episode-pd-new-identity = PD started empty, with a new cluster ID. In its menu, choose More, and “Recover a PD that has lost all its disks”.
 episode-pd-foreign = PD runs, but no longer knows this cluster, so writes fail
 episode-needs-pd-to-start = A store serves nothing until it has registered with PD. Writes need PD too, so they still fail.
 episode-cannot-start = { $stores } cannot finish starting without PD
@@ -467,7 +464,7 @@ mechanism-store-records = PD keeps the list of all stores and their addresses, a
 mechanism-address-lookup = A Region lists its members by store ID, and a store asks PD for the address behind each ID. If PD has no record of that store, the lookup fails, and most releases keep repeating it.
 mechanism-split-and-merge = A Region is a range of rows, and a split or a merge changes the borders between such ranges. A split moves no data, and before a merge PD brings both Regions onto the same stores.
 mechanism-leader-transfer = A leader can hand over to a follower that has its whole log, by telling it to start an election at once. PD uses the same means to spread the leaders over the stores.
-mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stores and the Regions' leaders send at intervals. So its view can lag behind what is so.
+mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stores and the Regions' leaders send at intervals. So its view can lag behind the true state.
 mechanism-progress = TiDB uses a TiFlash replica only after it has counted the learners, by asking the TiFlash stores at intervals. If a store that should be alive does not answer, TiDB keeps its old count.
 mechanism-cluster-id = A cluster has an ID, which PD keeps on its disks and checks in every request. A PD that starts with empty disks invents a new ID, so it and the old stores refuse each other.
 mechanism-apply = A store first appends a write to its Raft log, and then applies it to its data. A leader answers a client only after that, so a leader that applies nothing stops its Region's writes.

@@ -64,7 +64,7 @@ state-merged = Region { $region } 已合并到 Region { $target }
 state-recreated = Region { $region } 已丢失，由空 Region 取代
 state-healthy = 集群状态正常
 guide-store = store { $store }
-guide-table = 表 { $name }
+guide-table = { $name }
 guide-pair = { $first } 和 { $second }
 guide-stores = { $count } 个 store
 

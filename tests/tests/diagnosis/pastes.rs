@@ -103,7 +103,7 @@ fn a_failed_export_allows_no_all_clear_and_an_unrelated_file_does() {
         cluster = cluster.with(name, text);
         assert_eq!(cluster.health(), health, "{name}: {text}");
         if health == Health::Unknown {
-            cluster.answers("stop store 1", Safety::Unknown, "is empty or cut");
+            cluster.answers("stop store 1", Safety::Unknown, "empty or cut off");
         }
         if health == Health::Unknown && name != "display.txt" {
             cluster.answers("restart host pd-1", Safety::Unknown, "pd-ctl health");
@@ -143,7 +143,11 @@ fn a_tombstone_in_the_topology_is_named_before_tiup_connects_to_it() {
 #[test]
 fn a_silent_store_is_named_before_tiup_connects_to_it() {
     let cluster = Situation::after(FIVE, "stop store 5; wait 50m");
-    cluster.answers("tiup cluster reload prod -R tikv", Safety::Safe, "the command fails there");
+    cluster.answers(
+        "tiup cluster reload prod -R tikv",
+        Safety::Safe,
+        "the command fails at that machine",
+    );
 }
 
 #[test]
