@@ -346,7 +346,7 @@ const begin = () => {
     back.onclick = () => move(-1);
     go.onclick = () => {
       hasSearched = false;
-      const isLast = at === steps.length || steps.length === 1;
+      const isLast = at === steps.length || (steps.length === 1 && !story.matches(".titled"));
       if (isLast && causes && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) causes.scrollIntoView();
       else move(1);
     };

@@ -59,6 +59,8 @@ fn own_scenario_opens_in_the_lab_from_a_folder_and_from_a_single_file() -> Resul
     plan_the_example(&browser)?;
 
     browser.go(&format!("file://{}", file.display()))?;
+    // A single file is a talk, and begins with its title slide.
+    browser.find(".live.titled .go")?.click()?;
     browser.find(".live .now .to-lab")?.click()?;
     browser.within(".lab iframe", || {
         is_own_scenario_at_its_moment(&browser)?;
