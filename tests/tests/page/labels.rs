@@ -6,7 +6,8 @@ use sim::ids::{MINUTE, SECOND};
 use sim::{Cluster, RegionId, StoreId};
 use view::guide::{AllowedActions, BarButton, QuickAction, top_actions};
 use view::picture::{
-    ClickTarget, PanelInput, Picture, PictureFocus, RaftDetail, ReplicaState, Size, compose,
+    ClickTarget, FaultBadge, PanelInput, Picture, PictureFocus, RaftDetail, ReplicaState, Size,
+    compose,
 };
 use view::scene::{Layer, Scene, ZoomLevel};
 use view::{ClusterView, EntityRef, Lang, Projector};
@@ -263,8 +264,10 @@ fn the_picture_says_which_table_a_region_belongs_to_and_which_rows_are_indexes()
 fn a_store_that_is_cut_off_has_no_further_badge_for_its_links() {
     let play = Play::after("cut 5 1,2,502,503,pd; wait 1m");
     for zoom in BOTH_DISTANCES {
-        let texts = play.texts(zoom);
-        assert!(texts.contains("cut off") && !texts.contains("off +"), "{texts}");
+        let picture = play.picture(&Scene::with_zoom(zoom), DESKTOP);
+        let mut cards = picture.panels[0].columns.iter();
+        let card = cards.find(|card| card.stores == [StoreId(5)]).expect("it has a card");
+        assert_eq!(card.badges, [FaultBadge::CutOff]);
     }
 }
 
