@@ -114,10 +114,14 @@ fn a_live_frame_never_scrolls_its_page() -> Result<()> {
         let card = "[data-testid=live] [data-target='store:2']";
         browser.find(card)?;
         // A click by WebDriver would scroll the page itself.
-        let click = "document.querySelector(arguments[0])
-            .dispatchEvent(new MouseEvent('click', { bubbles: true }))";
+        let click = "const element = document.querySelector(arguments[0]);
+            element.focus({ preventScroll: true });
+            element.dispatchEvent(new MouseEvent('click', { bubbles: true }))";
         browser.run(click, &[json!(card)])?;
-        browser.find("#menu:focus").map(drop)
+        browser.find("#menu:focus")?;
+        // Closing the menu gives the focus back to the card.
+        browser.run(click, &[json!(".menu-name button")])?;
+        browser.find(&format!("{card}:focus")).map(drop)
     })?;
     let scrolled = browser.execute("return scrollY", &[])?;
     ensure!(scrolled == 0, "the page has moved by {scrolled} px");
