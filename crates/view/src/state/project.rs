@@ -26,7 +26,7 @@ use crate::state::affected::AffectedTable;
 use crate::state::cluster_view::{ClusterTotals, ClusterView, RegionRow, ReplicaMatrix, TableView};
 use crate::state::findings::{self, Findings};
 use crate::state::flags::RegionFlag;
-use crate::state::requests::{RequestCounts, has_hanging_writes, is_written};
+use crate::state::requests::{RequestCounts, has_hanging_writes, written_tables};
 
 /// Turns one cluster into views, moment by moment.
 #[derive(Clone, Debug, Default)]
@@ -227,6 +227,7 @@ fn table_views(
     counts: &EventCounts,
     previous: Option<&Rc<[TableView]>>,
 ) -> Rc<[TableView]> {
+    let written = written_tables(cluster);
     let mut names: SortedMap<TableId, Rc<str>> = SortedMap::new();
     // Fill the map with `extend`. `collect` would add a sorting routine to the wasm download.
     let previous_tables = previous.into_iter().flat_map(|tables| tables.iter());
@@ -236,7 +237,7 @@ fn table_views(
         .tidb()
         .tables()
         .map(|table| TableView {
-            is_written: is_written(cluster, table.id),
+            is_written: written.contains(&table.id),
             id: table.id,
             name: names.get(&table.id).cloned().unwrap_or_else(|| table.name.as_str().into()),
             replica_count: table.replica_count,

@@ -1,6 +1,7 @@
 //! The totals of clients' requests at a recorded moment, from which the time bar draws its bars.
 
 use sim::clients::{RequestKind, RequestOutcome};
+use sim::sorted::SortedSet;
 use sim::{ClientStats, Cluster, TableId};
 
 use crate::state::cluster_view::ReplicaMatrix;
@@ -33,12 +34,17 @@ impl RequestCounts {
 /// Whether clients write to a table of which a Region takes no writes. Such a write may hang for a
 /// long time before it counts as refused.
 pub(super) fn has_hanging_writes(cluster: &Cluster, matrix: &ReplicaMatrix) -> bool {
+    let written = written_tables(cluster);
     let mut unavailable = matrix.rows.iter().filter(|row| matrix.outages.contains_key(&row.region));
-    unavailable.any(|row| row.table_id.is_some_and(|table| is_written(cluster, table)))
+    unavailable.any(|row| row.table_id.is_some_and(|table| written.contains(&table)))
 }
 
-/// Whether clients are writing to a table.
-pub(super) fn is_written(cluster: &Cluster, table: TableId) -> bool {
-    let mut rates = cluster.clients().rates();
-    rates.any(|(kind, id, rate)| kind == RequestKind::Write && id == table && rate > 0)
+/// The tables that clients are writing to.
+pub(super) fn written_tables(cluster: &Cluster) -> SortedSet<TableId> {
+    let rates = cluster.clients().rates();
+    let writes = rates.filter(|(kind, _, rate)| *kind == RequestKind::Write && *rate > 0);
+    // `collect` would add a sorting routine to the wasm download.
+    let mut tables = SortedSet::new();
+    tables.extend(writes.map(|(_, table, _)| table));
+    tables
 }
