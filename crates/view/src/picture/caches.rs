@@ -112,7 +112,8 @@ impl CacheState {
 
 /// An address without its port.
 fn host(address: &str) -> &str {
-    address.rsplit_once(':').map_or(address, |(host, _)| host)
+    let (host, _port) = sim::tiup::host_and_port(address);
+    host
 }
 
 /// Classifies one entry of `owner`'s cache, by its connection and the target's real state.

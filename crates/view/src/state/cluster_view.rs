@@ -134,7 +134,8 @@ impl ClusterView {
 impl StoreView {
     /// Its address without the port.
     pub fn host(&self) -> &str {
-        self.address.rsplit_once(':').map_or(self.address.as_str(), |(host, _)| host)
+        let (host, _port) = sim::tiup::host_and_port(&self.address);
+        host
     }
 
     /// Whether the store is a Tombstone in PD, or PD has no record of it.
