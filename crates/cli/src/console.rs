@@ -24,7 +24,7 @@ use view::export::summary::ClusterSummary;
 use view::why::refused::{command_hint, full_width_hint};
 use view::words::clock::Elapsed;
 
-use crate::overwrite::Written;
+use crate::overwrite::WriteOutcome;
 use crate::progress::ProgressLine;
 use crate::source::{self, Playback, ScenarioSource};
 use crate::terminal::{self, BAD, BOLD, DIM};
@@ -244,8 +244,8 @@ impl Console {
     /// Saves the run in `file`, and says how that went.
     fn save(&mut self, out: &mut impl Write, file: &str, force: bool) -> io::Result<()> {
         match save::save(&self.run, Path::new(file), force) {
-            Ok(Written::Created) => {}
-            Ok(Written::Replaced) => writeln!(out, "replaced the earlier run in {file}")?,
+            Ok(WriteOutcome::Created) => {}
+            Ok(WriteOutcome::Replaced) => writeln!(out, "replaced the earlier run in {file}")?,
             Err(error) => return self.print_failure(out, &format!("{error:#}")),
         }
         writeln!(out, "saved; `regionscope run {file}` runs it again")

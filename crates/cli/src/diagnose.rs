@@ -53,7 +53,7 @@ pub(crate) struct Options {
     #[arg(long, value_name = "FILE")]
     earlier: Vec<PathBuf>,
     /// Do not count the findings with these codes for the exit status. The report still lists them.
-    /// Has no effect on --before
+    /// Muting does not change the answer of --before
     #[arg(long, value_name = "CODE,…", value_delimiter = ',', value_parser = parse_code)]
     mute: Vec<Code>,
     /// Print the commands that cure the finding CODE as a Bash script. NUMBER selects one of the

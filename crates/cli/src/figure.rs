@@ -9,7 +9,7 @@ use clap::Args;
 use figure::{FrameHeights, Story};
 
 use crate::folder::{self, FolderKind};
-use crate::overwrite::{self, Origin};
+use crate::overwrite::{self, FileOrigin};
 use crate::source::{self, Language};
 use crate::{ExitReason, bundle, soundness, terminal, transcript};
 
@@ -84,12 +84,12 @@ fn checksum_line(page: &[u8]) -> String {
     format!("{CHECKSUM_MARK}{} -->\n", site::digest(page))
 }
 
-fn recognize_single_file(content: &[u8]) -> Origin {
+fn recognize_single_file(content: &[u8]) -> FileOrigin {
     if !site::is_single_file(content) {
-        return Origin::Foreign;
+        return FileOrigin::Foreign;
     }
     // Earlier versions wrote no checksum, so an edit of their files does not show.
-    let Some(start) = overwrite::find_last(content, CHECKSUM_MARK) else { return Origin::Own };
+    let Some(start) = overwrite::find_last(content, CHECKSUM_MARK) else { return FileOrigin::Own };
     let (page, last_line) = content.split_at(start);
-    if last_line == checksum_line(page).as_bytes() { Origin::Own } else { Origin::Edited }
+    if last_line == checksum_line(page).as_bytes() { FileOrigin::Own } else { FileOrigin::Edited }
 }

@@ -13,7 +13,7 @@ pub(crate) const MAX_OUTPUT_BYTES: u64 = 64 << 20;
 
 /// The origin of an existing file, as far as its content shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Origin {
+pub(crate) enum FileOrigin {
     /// The command's own output, with no sign of a change.
     Own,
     /// The command's kind of output, changed since.
@@ -25,35 +25,37 @@ pub(crate) enum Origin {
 }
 
 /// Tells a file's origin from its content.
-pub(crate) type Recognizer = fn(&[u8]) -> Origin;
+pub(crate) type Recognizer = fn(&[u8]) -> FileOrigin;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Written {
+pub(crate) enum WriteOutcome {
     Created,
     Replaced,
 }
 
 /// The origin of the regular file at `path`; `None` if there is none.
-pub(crate) fn origin(path: &Path, recognize: Recognizer) -> Option<Origin> {
+pub(crate) fn origin(path: &Path, recognize: Recognizer) -> Option<FileOrigin> {
     let metadata = fs::metadata(path).ok().filter(fs::Metadata::is_file)?;
     if metadata.len() > MAX_OUTPUT_BYTES {
-        return Some(Origin::Foreign);
+        return Some(FileOrigin::Foreign);
     }
-    Some(fs::read(path).map_or(Origin::Foreign, |content| recognize(&content)))
+    Some(fs::read(path).map_or(FileOrigin::Foreign, |content| recognize(&content)))
 }
 
-/// Says what writing to `path` would do. Fails if the [`Origin`] of a file there forbids it.
-pub(crate) fn check(path: &Path, recognize: Recognizer, force: bool) -> Result<Written> {
+/// Says what writing to `path` would do. Fails if the [`FileOrigin`] of a file there forbids it.
+pub(crate) fn check(path: &Path, recognize: Recognizer, force: bool) -> Result<WriteOutcome> {
     let name = path.display();
     let refusal = match origin(path, recognize) {
-        None => return Ok(Written::Created),
-        Some(Origin::Foreign) => bail!(
+        None => return Ok(WriteOutcome::Created),
+        Some(FileOrigin::Foreign) => bail!(
             "cannot write {name}: it already exists, and is not a file that this command replaces. \
              Move it away, or choose another name"
         ),
-        Some(Origin::Edited) if !force => "was edited since RegionScope wrote it",
-        Some(Origin::Answer) if !force => "is a learner's answer",
-        Some(Origin::Own | Origin::Edited | Origin::Answer) => return Ok(Written::Replaced),
+        Some(FileOrigin::Edited) if !force => "was edited since RegionScope wrote it",
+        Some(FileOrigin::Answer) if !force => "is a learner's answer",
+        Some(FileOrigin::Own | FileOrigin::Edited | FileOrigin::Answer) => {
+            return Ok(WriteOutcome::Replaced);
+        }
     };
     bail!(
         "cannot write {name}: it already exists, and {refusal}. Choose another name, or add \
@@ -67,12 +69,12 @@ pub(crate) fn write(
     content: &[u8],
     recognize: Recognizer,
     force: bool,
-) -> Result<Written> {
+) -> Result<WriteOutcome> {
     let written = check(path, recognize, force)?;
     match written {
         // This fails if anything exists at the path by now.
-        Written::Created => output::create(path, |file| file.write_all(content))?,
-        Written::Replaced => output::replace(path, |file| file.write_all(content))?,
+        WriteOutcome::Created => output::create(path, |file| file.write_all(content))?,
+        WriteOutcome::Replaced => output::replace(path, |file| file.write_all(content))?,
     }
     Ok(written)
 }
@@ -84,7 +86,7 @@ pub(crate) fn write_with_note(
     recognize: Recognizer,
     force: bool,
 ) -> Result<()> {
-    if write(path, content, recognize, force)? == Written::Replaced {
+    if write(path, content, recognize, force)? == WriteOutcome::Replaced {
         terminal::print_note(&format!("Replaced {}", path.display()));
     }
     Ok(())

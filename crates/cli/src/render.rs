@@ -23,7 +23,7 @@ use view::{ClusterView, Lang, Projector};
 
 use self::checksum::recognize_image;
 use self::raster::Painter;
-use crate::overwrite::{self, Origin};
+use crate::overwrite::{self, FileOrigin};
 use crate::source::{self, FinishedRun, Language, Playback, ScenarioSource};
 use crate::{ExitReason, soundness, terminal, transcript};
 
@@ -177,7 +177,11 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
         write_output(moment::svg_file(&story, moment, lang).as_bytes(), out, options.force)?;
     } else {
         let slides = slides::slides(&story, moment, lang);
-        write_step(number, &slides, &Painter::new(lang)?, out, options.force)?;
+        let painter = Painter::new(lang)?;
+        if let Some(first) = out {
+            check_step_files(first, slides.len(), options.force)?;
+        }
+        write_step(number, &slides, &painter, out, options.force)?;
     }
     Ok(ExitReason::AsExpected)
 }
@@ -226,9 +230,6 @@ fn write_step(
     force: bool,
 ) -> Result<()> {
     let png = |svg: &str| raster::encode_png(&painter.paint(svg, PNG_WIDTH)?);
-    if let Some(first) = out {
-        check_step_files(first, slides.len(), force)?;
-    }
     write_output(&png(&slides[0])?, out, force)?;
     let Some(first) = out else {
         if slides.len() > 1 {
@@ -267,7 +268,7 @@ fn remove_stale_parts(first: &Path, part_count: usize) -> Result<()> {
 /// edited, this only prints a warning.
 fn remove_stale_slide(path: &Path) -> Result<()> {
     let name = path.display();
-    if overwrite::origin(path, recognize_image) == Some(Origin::Own) {
+    if overwrite::origin(path, recognize_image) == Some(FileOrigin::Own) {
         fs::remove_file(path).with_context(|| format!("cannot remove {name}"))?;
         terminal::print_note(&format!("Removed {name}: the story no longer has this slide"));
     } else {

@@ -30,15 +30,15 @@ pub struct FrameHeights {
 }
 
 /// The layout of a runbook at the smallest width of a wide or a narrow frame.
-struct Layout {
+struct RunbookLayout {
     /// The width of the text.
     width: f64,
     /// The height of the scene, and of the links if they have a row of their own.
     fixed_height: usize,
 }
 
-const WIDE: Layout = Layout { width: 616.0, fixed_height: 296 };
-const NARROW: Layout = Layout { width: 296.0, fixed_height: 340 + 38 };
+const WIDE: RunbookLayout = RunbookLayout { width: 616.0, fixed_height: 296 };
+const NARROW: RunbookLayout = RunbookLayout { width: 296.0, fixed_height: 340 + 38 };
 
 impl FrameHeights {
     /// The heights of a live cluster, and of a story whose scene fills the frame.
@@ -52,7 +52,7 @@ impl FrameHeights {
     }
 }
 
-impl Layout {
+impl RunbookLayout {
     fn story_height(&self, story: &Story) -> usize {
         let in_each_language = |moment| Lang::ALL.map(|lang| self.step_height(moment, lang));
         story.moments.iter().flat_map(in_each_language).max().unwrap_or(0).next_multiple_of(10)

@@ -10,11 +10,11 @@ use crate::http::{Request, Response};
 /// A cache of compressed bodies. An entry is dropped once nobody holds its original body.
 #[derive(Debug, Default)]
 pub struct Compressor {
-    entries: Mutex<Vec<Entry>>,
+    entries: Mutex<Vec<CompressedBody>>,
 }
 
 #[derive(Debug)]
-struct Entry {
+struct CompressedBody {
     original: Weak<[u8]>,
     compressed: Arc<OnceLock<Arc<[u8]>>>,
 }
@@ -42,7 +42,7 @@ impl Compressor {
             return Arc::clone(&entry.compressed);
         }
         let compressed = Arc::default();
-        entries.push(Entry { original, compressed: Arc::clone(&compressed) });
+        entries.push(CompressedBody { original, compressed: Arc::clone(&compressed) });
         compressed
     }
 }

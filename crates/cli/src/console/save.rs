@@ -7,14 +7,14 @@ use anyhow::Result;
 use scenario::{HandIn, OpenedRun, Run, SavedRun, Scenario, library, revision};
 
 use crate::output;
-use crate::overwrite::{self, Origin, Written};
+use crate::overwrite::{self, FileOrigin, WriteOutcome};
 
 /// Separates a saved run's scenario from its record.
 const RUN_LINE: &str = "\nrun\n";
 
 /// Writes the run to a file that is new, empty, or holds a run that was saved earlier. An answer or
 /// an edited run is replaced only with `force`.
-pub(super) fn save(run: &Run, path: &Path, force: bool) -> Result<Written> {
+pub(super) fn save(run: &Run, path: &Path, force: bool) -> Result<WriteOutcome> {
     let saved =
         SavedRun { record: run.record().clone(), ..SavedRun::at_start(run.scenario().clone()) };
     let content = saved.to_file();
@@ -22,33 +22,33 @@ pub(super) fn save(run: &Run, path: &Path, force: bool) -> Result<Written> {
     // An empty file or a pipe has nothing to lose.
     if fs::metadata(path).is_ok_and(|file| !file.is_file() || file.len() == 0) {
         output::replace(path, |file| file.write_all(content.as_bytes()))?;
-        return Ok(Written::Created);
+        return Ok(WriteOutcome::Created);
     }
     overwrite::write(path, content.as_bytes(), recognize_run, force)
 }
 
 /// A run is the console's own only if it is laid out as [`SavedRun::to_file`] writes it. That it
 /// parses is not enough, because people write files in the same format.
-fn recognize_run(content: &[u8]) -> Origin {
-    let Ok(text) = str::from_utf8(content) else { return Origin::Foreign };
+fn recognize_run(content: &[u8]) -> FileOrigin {
+    let Ok(text) = str::from_utf8(content) else { return FileOrigin::Foreign };
     let text_with_line_feeds = text.replace("\r\n", "\n");
     let Some((scenario_part, record_part)) = text_with_line_feeds.split_once(RUN_LINE) else {
-        return Origin::Foreign;
+        return FileOrigin::Foreign;
     };
     let Ok(OpenedRun { saved, hand_in, .. }) = OpenedRun::from_file("", text) else {
-        return Origin::Foreign;
+        return FileOrigin::Foreign;
     };
 
     if hand_in != HandIn::default() {
-        return Origin::Answer;
+        return FileOrigin::Answer;
     }
     let has_comment = record_part.lines().any(|line| line.trim_start().starts_with('#'));
     // The console never writes CRLF, so a file with it was saved by an editor.
     let has_line_feeds = text.contains(RUN_LINE);
     if has_line_feeds && !has_comment && is_unedited(&saved.scenario, scenario_part) {
-        Origin::Own
+        FileOrigin::Own
     } else {
-        Origin::Edited
+        FileOrigin::Edited
     }
 }
 

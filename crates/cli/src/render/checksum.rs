@@ -4,7 +4,7 @@
 use std::io::Cursor;
 
 use super::raster::WATERMARK;
-use crate::overwrite::{Origin, find_last};
+use crate::overwrite::{FileOrigin, find_last};
 
 /// RegionScope's watermark begins within this many bytes of the start of an image.
 const WATERMARK_SEARCH_BYTES: usize = 1_000;
@@ -34,14 +34,14 @@ fn gif_ending(frames: &[u8]) -> Vec<u8> {
     [&GIF_COMMENT[..], &[text.len() as u8], text.as_bytes(), &[0, GIF_TRAILER]].concat()
 }
 
-pub(super) fn recognize_image(content: &[u8]) -> Origin {
+pub(super) fn recognize_image(content: &[u8]) -> FileOrigin {
     let head = &content[..content.len().min(WATERMARK_SEARCH_BYTES + WATERMARK.len())];
     if find_last(head, WATERMARK).is_none() {
-        return Origin::Foreign;
+        return FileOrigin::Foreign;
     }
     // Earlier versions wrote no checksum, so an edit of their images does not show.
     if find_last(content, CHECKSUM_MARK).is_none() {
-        return Origin::Own;
+        return FileOrigin::Own;
     }
 
     let is_intact = if content.starts_with(b"GIF") {
@@ -51,7 +51,7 @@ pub(super) fn recognize_image(content: &[u8]) -> Origin {
     } else {
         png_pixels(content).is_some_and(|pixels| find_last(head, &checksum_text(&pixels)).is_some())
     };
-    if is_intact { Origin::Own } else { Origin::Edited }
+    if is_intact { FileOrigin::Own } else { FileOrigin::Edited }
 }
 
 /// The pixels of a PNG; `None` if it is damaged, or larger than a slide can be.
@@ -87,18 +87,18 @@ mod tests {
     #[test]
     fn a_png_with_other_pixels_was_edited() -> anyhow::Result<()> {
         let slide = encode_png(&Pixmap::new(1, 1).expect("it has an area"))?;
-        assert_eq!(recognize_image(&slide), Origin::Own);
-        assert_eq!(recognize_image(&png_with(checksum_text(&[0; 4]), [9; 4])?), Origin::Edited);
-        assert_eq!(recognize_image(&png_with("earlier".to_owned(), [9; 4])?), Origin::Own);
+        assert_eq!(recognize_image(&slide), FileOrigin::Own);
+        assert_eq!(recognize_image(&png_with(checksum_text(&[0; 4]), [9; 4])?), FileOrigin::Edited);
+        assert_eq!(recognize_image(&png_with("earlier".to_owned(), [9; 4])?), FileOrigin::Own);
         Ok(())
     }
 
     #[test]
     fn a_gif_with_other_frames_was_edited() {
         let mut gif = add_to_gif(format!("GIF89a{WATERMARK};").into_bytes());
-        assert_eq!(recognize_image(&gif), Origin::Own);
+        assert_eq!(recognize_image(&gif), FileOrigin::Own);
         gif.insert(6, 0);
-        assert_eq!(recognize_image(&gif), Origin::Edited);
-        assert_eq!(recognize_image(b"GIF89a;"), Origin::Foreign);
+        assert_eq!(recognize_image(&gif), FileOrigin::Edited);
+        assert_eq!(recognize_image(b"GIF89a;"), FileOrigin::Foreign);
     }
 }

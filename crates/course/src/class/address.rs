@@ -18,7 +18,7 @@ const LABEL_MARKUP: [&str; 5] = ["](", "|", "\">", "(", "<"];
 
 /// The place of an address in a word, as byte offsets.
 #[derive(Clone, Copy)]
-struct Place {
+struct AddressSpan {
     /// Where its URL begins; the same as `start` if the address is not part of a URL.
     url_start: usize,
     start: usize,
@@ -29,7 +29,7 @@ struct Place {
 /// text may name the sender. A URL that is repeated as its own label counts once.
 pub(super) fn find_addresses(word: &str) -> Vec<(&str, &str)> {
     let mut found: Vec<(&str, &str)> = Vec::new();
-    let mut previous: Option<Place> = None;
+    let mut previous: Option<AddressSpan> = None;
     for place in places(word) {
         let address = &word[place.start..place.end];
         let mut before = &word[previous.map_or(0, |previous| previous.end)..place.url_start];
@@ -52,7 +52,7 @@ pub(super) fn find_addresses(word: &str) -> Vec<(&str, &str)> {
 }
 
 /// Whether two neighboring addresses are one URL and its label, in either order.
-fn are_url_and_label(word: &str, first: Place, second: Place) -> bool {
+fn are_url_and_label(word: &str, first: AddressSpan, second: AddressSpan) -> bool {
     let gap = &word[first.end..second.url_start];
     let is_shortened = gap.starts_with(['…', '.']);
     let is_markup = |markup: &&str| gap == *markup || (is_shortened && gap.ends_with(markup));
@@ -68,7 +68,7 @@ fn are_url_and_label(word: &str, first: Place, second: Place) -> bool {
 }
 
 /// The places of all addresses in a word, in order.
-fn places(word: &str) -> Vec<Place> {
+fn places(word: &str) -> Vec<AddressSpan> {
     // Split the word before each URL, so that no address reaches into the next one.
     let is_url = |at: &usize| ["http://", "https://"].iter().any(|s| word[*at..].starts_with(s));
     let url_starts = word.match_indices("http").map(|(at, _)| at).filter(is_url);
@@ -80,7 +80,7 @@ fn places(word: &str) -> Vec<Place> {
         for (index, (start, end)) in address_spans(part).into_iter().enumerate() {
             let url_start = if index == 0 && part.starts_with("http") { 0 } else { start };
             let [url_start, start, end] = [url_start, start, end].map(|at| offset + at);
-            places.push(Place { url_start, start, end });
+            places.push(AddressSpan { url_start, start, end });
         }
         offset = part_end;
     }

@@ -12,11 +12,11 @@ pub(super) struct GivenUpStores {
     stores: Vec<StoreId>,
     /// The number of the cluster's events that have been examined.
     seen_events: usize,
-    starts: Vec<Start>,
+    starts: Vec<StartedStores>,
 }
 
 /// The given-up stores that one command has started.
-struct Start {
+struct StartedStores {
     /// The command's index in [`Run::issued`](crate::Run::issued), if it is the learner's.
     request_index: Option<usize>,
     stores: Vec<StoreId>,
@@ -56,7 +56,7 @@ impl GivenUpStores {
         self.stores.retain(|other| *other != store);
         match self.starts.iter_mut().find(|start| start.request_index == request_index) {
             Some(start) => start.stores.push(store),
-            None => self.starts.push(Start { request_index, stores: vec![store] }),
+            None => self.starts.push(StartedStores { request_index, stores: vec![store] }),
         }
     }
 
