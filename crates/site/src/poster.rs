@@ -216,6 +216,7 @@ impl Poster {
             release: "",
             open_region: scene.region(),
             action: None,
+            view_before_action: None,
         };
         let sentence = Narration::new(&[narrated], lang).sentence;
         if scenario.warm_up_end().is_none() {

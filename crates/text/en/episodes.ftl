@@ -8,6 +8,8 @@ done-down = PD has marked { $stores } as Down
 done-zone-failed = zone { $zone } failed
 done-lost-disk = { $store } lost its disk
 done-isolated = { $store } is cut off
+done-muted = no store hears { $store } any more
+done-deafened = { $store } hears no other store
 done-cut = { $from } can no longer reach { $to }
 done-paused = { $stores } froze
 done-forced-out = { $count ->
@@ -20,6 +22,7 @@ done-started = { $count ->
 }
 done-restarted = { $stores } restarted
 done-reconnected = { $store }'s links work again
+done-links-cleared = the links of { $store } are fast and reliable again
 done-healed = the links work again
 done-added = { $stores } joined
 done-scale-in = { $count ->
@@ -35,7 +38,11 @@ done-disk-freed = { $count ->
     [one] { $stores } has disk space again
    *[other] { $stores } have disk space again
 }
+done-disk-was-free = the disk of { $stores } had no other files
+done-links-were-fine = the links of { $store } had no fault
+done-none-were-dropped = no messages of { $store } were being dropped
 done-records-lost = PD lost its records
+done-pd-rebuilt = PD has the old cluster ID again
 done-tombstones-erased = PD erased its records of the Tombstone stores
 done-recovered = recovery has finished
 done-tiflash = the TiFlash request is accepted
@@ -70,9 +77,12 @@ done-clock = { $ms ->
    *[other] the clock of { $store } is wrong now
 }
 done-disk-resized = the disk of { $store } has a new capacity
+done-unmounted = the disk of { $store } is unmounted
+done-mounted = the data of { $stores } is mounted again
 done-table-created = table { $table } was created
 done-table-dropped = table { $table } was dropped
-done-table-split = table { $table } was split into more Regions
+done-table-split = table { $table } is asked to split
+done-table-has-split = table { $table } was split into more Regions
 done-max-replicas = { $count ->
     [one] PD now wants one replica of each Region
    *[other] PD now wants { $count } replicas of each Region
@@ -102,7 +112,13 @@ done-policies = the placement policies have changed
 done-database-created = database { $name } was created
 done-command = the command has run
 episode-unharmed = Each Region has a leader and all its replicas.
+episode-works-but = Writes go on. Still to be put right: { $finding }.
+episode-nothing-to-repair = So the command has changed nothing.
+episode-matters-after-start = { $store } is stopped, so this has no effect until you start it.
 episode-raft-resends = Raft sends again what gets no answer, so such a fault costs time. It loses no committed write.
+episode-arrive-late = They arrive late, but none is lost. A write is slower only if its majority needs this store.
+episode-raft-sorts = Raft numbers the entries of its log, so each still takes effect once, and in order. Writes go on.
+episode-weights = When PD balances the stores, it gives more leaders or replicas to one with a higher weight.
 episode-rules-added = { $count ->
     [one] PD has added one replica, because the rules now ask for it.
    *[other] PD has added { $count } replicas, because the rules now ask for them.
@@ -111,13 +127,19 @@ episode-rules-removed = { $count ->
     [one] PD has removed one replica, because no rule asks for it any more.
    *[other] PD has removed { $count } replicas, because no rule asks for them any more.
 }
+episode-rules-removed-wanted = { $count ->
+    [one] PD has removed one replica. Table { $table } still wants its TiFlash replicas, but PD follows only its rules.
+   *[other] PD has removed { $count } replicas. Table { $table } still wants its TiFlash replicas, but PD follows only its rules.
+}
 episode-cut-but-led = No message passes a cut link. But { $store } leads Region { $region } and reaches a majority, so its writes go on.
 episode-cut-from-pd = Raft does not need PD, so writes go on. But PD gets no heartbeats over a cut link, and will count the store as failed.
 episode-table-split = No data moves: the new Regions have their replicas on the same stores. Each elects a leader of its own.
 episode-gets-no-messages = A replica that gets no messages falls behind. Writes go on, because they need only a majority of the voters.
 episode-slow-disk = A write that has to wait for this disk takes longer. No write is lost.
+episode-clock-unused = Raft counts ticks and does not read that clock, so writes go on. Here, only the times in its log are wrong.
 episode-clients-idle = No write is sent now, but the Regions could take one at any time.
 episode-applies-nothing = It still stores new entries and votes, but no write takes effect there. Only the Regions that it leads stop.
+episode-learner-applies-nothing = It still stores new entries, but its copy of the rows no longer changes. Writes do not wait for it.
 episode-region-works = Region { $region }, which the picture shows, has a working leader, so its writes go on.
 episode-but-writes-go-on = { $done }, but writes go on
 episode-and-writes-work = { $done }, and writes work
@@ -142,6 +164,7 @@ episode-no-majority = { $count ->
     [one] { $done }, and one Region lost its majority
    *[other] { $done }, and { $count } Regions lost their majority
 }
+episode-no-majority-to-rebuild = PD would rebuild the lost replicas now. But a change of members needs a majority, just like a write.
 episode-leader-lost = { $count ->
     [one] { $done }, and Region { $region } lost its leader
    *[other] { $done }, and { $count } Regions lost their leaders
@@ -151,13 +174,17 @@ episode-election = { $count ->
     [one] { $done }, and Region { $region } is electing a leader
    *[other] { $done }, and { $count } Regions are electing leaders
 }
+episode-election-goes-on = { $count ->
+    [one] { $done }. Region { $region } is still electing a leader
+   *[other] { $done }. { $count } Regions are still electing leaders
+}
 episode-election-takes-time = The failure has cost the leader its role. A voter asks for votes only when its timer runs out, after 10 to 20 seconds.
 episode-leader-not-applying = { $store } leads, but applies nothing, so no write completes. It still sends heartbeats, so nobody replaces it.
 episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes stop
 episode-recovery-goes-on = { $done }, and the recovery goes on
 episode-pd-silent = { $done }: your app can neither read nor write
 episode-pd-still-silent = { $done }. Without PD, writes still fail
-episode-pd-new-identity = PD started empty, with a new cluster ID. In its menu, choose More, and “Recover a PD that has lost all its disks”.
+episode-pd-new-identity = PD started with empty disks and made up a new cluster ID. The stores have the old one, so PD refuses them.
 episode-pd-foreign = PD runs, but no longer knows this cluster, so writes fail
 episode-needs-pd-to-start = A store serves nothing until it has registered with PD. Writes need PD too, so they still fail.
 episode-cannot-start = { $stores } cannot finish starting without PD
@@ -184,7 +211,8 @@ episode-elected = { $done }, but { $working } of { $total } voters are a majorit
 episode-analytics-go-on = { $done }, but analytics and writes go on
 episode-other-tiflash = Analytics read the other copy, on { $store }. TiFlash replicas are learners: they have no vote.
 episode-analytics-fail = { $done }: analytics on { $tables } fail
-episode-no-tiflash = Analytics read from TiFlash, where these rows have no other copy. Writes go on: they need only the voters, on TiKV.
+episode-analytics-still-fail = { $done }. Analytics still fail
+episode-no-tiflash = Analytics read from TiFlash, where no copy of these rows works. Writes go on: they need only the voters, on TiKV.
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
 episode-skipping = Fast-forwarding to the moment at which PD stops waiting for { $store }, and marks it Down…
 episode-rebuild-steps = A new replica starts empty. The Region's leader sends it a snapshot of the data, and then its log.
@@ -209,6 +237,10 @@ episode-caught-up = { $count ->
    *[other] { $stores } have caught up: { $working } of { $total } voters are up
 }
 episode-voters-are-up = { $working } of { $total } voters are up, and writes go on.
+episode-restarted-and-back = { $count ->
+    [one] { $stores } restarted, and is back at work
+   *[other] { $stores } restarted, and are back at work
+}
 episode-back-and-leads = { $store } is back, and leads Region { $region }
 episode-got-missed-writes = Any missed writes have arrived, so the replicas there count towards the majority again.
 episode-pd-has-older-news = Any missed writes have arrived. PD does not know that yet, and will learn it from the next heartbeats.
@@ -217,6 +249,7 @@ episode-votes-again = { $count ->
    *[other] { $stores } are back: { $working } of { $total } voters are up
 }
 episode-behind-slow-link = Any missed writes have arrived. Across the slow link, new ones arrive a little late.
+episode-links-clear = Messages on them arrive on time, so the replicas at both ends keep up with their leaders.
 episode-serves-analytics = { $count ->
     [one] { $stores } has caught up, and serves analytics
    *[other] { $stores } have caught up, and serve analytics
@@ -232,6 +265,11 @@ episode-waits-for-pd = { $count ->
    *[other] { $stores } started, and wait for PD
 }
 episode-registers = A store registers with PD when it starts, and serves nothing before that.
+episode-registers-but-cut = A store has to register with PD when it starts, and its link to PD is cut. Until then it serves nothing.
+episode-still-out-of-reach = { $count ->
+    [one] { $stores } runs, but is still out of reach
+   *[other] { $stores } run, but are still out of reach
+}
 
 ## Scale-out and scale-in
 
@@ -295,6 +333,7 @@ episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
 episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
 episode-pd-knows-some = PD was rebuilt, and knows only { $known } of { $total } stores
 episode-stopped-unknown = A store registers when it starts. So PD has no record of a stopped store, and cannot give out its address.
+episode-not-registered-again = PD lost its records, and { $store } has not registered again. So each lookup of its address ends in “not found”.
 episode-erased-not-found = From now on, PD answers “not found” if a store asks for the address of one of them.
 
 ## Unsafe recovery
@@ -314,7 +353,7 @@ episode-learner-left-listed = The learner on { $store } was ahead of the new lea
 episode-recovered-clean = writes work again, and no dead learner is listed
 episode-learner-unlisted = The recovery destroyed the learner on { $store }, which was ahead of the new leader, and took it off the list.
 episode-bug-did-not-strike = writes work again, and the bug did not strike
-episode-no-learner-ahead = tikv#18440 needs a TiFlash learner that is ahead of the last voter. None was, so the recovery destroyed none.
+episode-no-learner-ahead = The bug tikv#18440 needs a TiFlash learner that is ahead of the last voter. None was, so recovery destroyed none.
 episode-recovered = writes work again, with { $working } of { $wanted } replicas
 episode-survivors-lead = The failed stores are given up for good, and the surviving voters are a majority by themselves.
 episode-recovery-idle = recovery has finished, and found nothing to do
@@ -342,6 +381,9 @@ episode-tiflash-removing = { $count ->
     [one] PD is removing a TiFlash replica of { $tables }
    *[other] PD is removing { $count } TiFlash replicas of { $tables }
 }
+episode-tiflash-kept = PD keeps an extra TiFlash replica of { $tables } for now
+episode-kept-while-unhealthy = The replica on { $store } does not answer. Until it does, PD does not remove the last spare copy of that Region.
+episode-kept-while-short = That Region lacks a replica on TiKV. Until it has all of those, PD does not remove its last spare copy.
 episode-tiflash-surplus = { $count ->
     [0] No TiFlash replica is wanted any more, so PD takes the learners off its list.
     [one] Only one TiFlash replica is wanted now, so PD takes the other learners off its list.
@@ -361,7 +403,7 @@ episode-tiflash-copied = TiFlash has copied { $tables }, and is almost ready
 episode-progress-lags = Analytics start once TiDB, the SQL server, has noticed that. It asks for the progress only from time to time.
 episode-tiflash-unconfirmed = TiFlash has copied { $tables }, but it cannot be used yet
 episode-progress-unanswered = TiDB, the SQL server, asks every TiFlash store for the progress. It gives up while { $store } does not answer.
-episode-tiflash-silent = a TiFlash replica of { $tables } is on a stopped store
+episode-tiflash-silent = a TiFlash replica of { $tables } does not answer
 episode-waits-for-down = PD still counts the learner on { $store }, and replaces it only when that store is Down.
 episode-tiflash-none = TiFlash no longer has a replica of { $tables }
 episode-tiflash-left = { $count ->
@@ -380,6 +422,7 @@ episode-ready-but-few-stores = Analytics can read it. But the cluster has only {
 ## One Region
 
 episode-row-on-its-way = Region { $region } is copying your row
+episode-appended-slow = The leader on { $store } added the row to its log as entry { $index }. Its majority needs a voter behind the slow link.
 episode-row-committed = your row is committed in Region { $region }
 episode-commit-rule = A write is committed as soon as a majority of the voters has it in its log.
 episode-split-in-log = PD asks the leader, and the leader tells the other replicas through its log, like a write.
@@ -402,7 +445,10 @@ episode-leads-over-slow-link = The old leader handed over directly. Each write n
 episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
 episode-removing = PD is removing the replica of Region { $region } on { $store }
+episode-leader-hands-over-first = A leader cannot remove itself, so it first hands the lead to another voter. Writes pause for that.
 episode-change-in-log = A change of members goes through the leader's log, and needs a majority like a write.
+episode-replica-stays = TiKV refuses to remove the replica on { $store }
+episode-keeps-quorum = Another voter is out of action. Without this one, too few would be left for a majority.
 episode-removed = the replica of Region { $region } on { $store } is removed
 episode-will-add = { $wanted ->
     [one] PD wants one such replica, so it will add a new one.

@@ -63,6 +63,7 @@ verdict-tables = { $count } tables
 ## The headline
 
 guide-intro = A simulated TiKV cluster. Break it, and see why.
+guide-undone = Undone: “{ $done }”.
 headline = { $clause }.
 headline-in = In { $release }, { $clause }.
 state-no-majority = { $count ->
@@ -116,6 +117,7 @@ now-hopeless = Unsafe recovery needs a survivor. Only a backup helps now; here, 
 now-no-majority = A write needs most of the voters. Start the stores again; if they are lost for good, run unsafe recovery.
 now-stopped-and-cut = Some voters are stopped and others are cut off, and a write needs most of them. Start the stores, or restore the links.
 now-partitioned = No side of the partition has most of the voters. Restore the links: no data is lost.
+now-voter-waits-for-pd = A write needs most of the voters. { $store } has started, but does not vote until it has reached PD.
 now-voters-silent = A write needs most of the voters, and too few of them answer.
 now-voters-lost = Most voters are lost for good. Only unsafe recovery or a backup is left, and both can lose writes.
 now-recovery-failed = Regions still have no majority. Run it again with every failed store, or restore a backup.
@@ -144,7 +146,7 @@ now-committed = { $learners ->
     [0] A majority of the voters has entry { $index }, so the write is committed.
    *[other] A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
 }
-now-election = A follower that hears from no leader for long enough asks for votes.
+now-election = Writes wait for a new leader. A follower asks for votes once it has heard from no leader for 10 to 20 seconds.
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
 now-pd-silent = Raft goes on without PD. But each read and write needs a timestamp from PD, and only PD repairs Regions.
@@ -199,6 +201,7 @@ choice-add = { $count ->
    *[other] Add { $count } { $engine } stores
 }
 choice-lose-records = Make PD lose its records
+choice-rebuild-pd = Rebuild PD with the old cluster ID
 choice-remove-learners = Remove the dead learners
 choice-write = Write a row
 choice-isolate = Isolate from the network

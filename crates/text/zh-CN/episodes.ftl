@@ -8,6 +8,8 @@ done-down = PD 已把 { $stores } 标记为 Down
 done-zone-failed = 可用区 { $zone } 发生故障
 done-lost-disk = { $store } 的磁盘已丢失
 done-isolated = { $store } 已被隔离
+done-muted = 其他 store 都收不到 { $store } 的消息了
+done-deafened = { $store } 收不到其他 store 的消息了
 done-cut = { $from } 已无法连接 { $to }
 done-paused = { $stores } 的进程已卡住
 done-forced-out = { $count ->
@@ -18,6 +20,7 @@ done-started = { $count ->
 }
 done-restarted = { $stores } 已重启
 done-reconnected = { $store } 的链路已恢复
+done-links-cleared = { $store } 的链路已恢复正常
 done-healed = 链路已恢复
 done-added = { $stores } 已加入集群
 done-scale-in = { $count ->
@@ -31,7 +34,11 @@ done-disk-filled = { $percent ->
 done-disk-freed = { $count ->
    *[other] { $stores } 的磁盘又有空间了
 }
+done-disk-was-free = { $stores } 的磁盘上本来就没有其他文件
+done-links-were-fine = { $store } 的链路本来就没有故障
+done-none-were-dropped = { $store } 的消息本来就没有被丢弃
 done-records-lost = PD 丢失了记录
+done-pd-rebuilt = PD 已恢复原来的集群 ID
 done-tombstones-erased = PD 已清除 Tombstone store 的记录
 done-recovered = 恢复已完成
 done-tiflash = 设置 TiFlash 副本的请求已被接受
@@ -63,9 +70,12 @@ done-clock = { $ms ->
    *[other] { $store } 的时钟已出现偏差
 }
 done-disk-resized = { $store } 的磁盘容量已变更
+done-unmounted = { $store } 的磁盘已卸载
+done-mounted = { $stores } 的磁盘已重新挂载
 done-table-created = 已创建表 { $table }
 done-table-dropped = 已删除表 { $table }
-done-table-split = 表 { $table } 已分裂为更多 Region
+done-table-split = 已要求表 { $table } 分裂
+done-table-has-split = 表 { $table } 已分裂为更多 Region
 done-max-replicas = PD 现在要求每个 Region 有 { $count } 个副本
 done-halted = PD 已暂停全部调度
 done-resumed-scheduling = PD 已恢复调度
@@ -92,16 +102,25 @@ done-policies = 放置策略已变更
 done-database-created = 已创建数据库 { $name }
 done-command = 命令已执行
 episode-unharmed = 每个 Region 都有 Leader，副本也齐全。
+episode-works-but = 写入仍可继续。尚待解决：{ $finding }。
+episode-nothing-to-repair = 所以这条命令没有改变任何东西。
+episode-matters-after-start = { $store } 已停止，所以在启动它之前，这不会产生任何影响。
 episode-raft-resends = 没有得到回应的消息，Raft 会重发，所以这类故障只会耗费时间，不会丢失已提交的写入。
+episode-arrive-late = 消息会晚到，但不会丢失。只有多数派需要这个 store 时，写入才会变慢。
+episode-raft-sorts = Raft 给每条日志编号，所以每条仍然只生效一次，顺序也不变。写入不受影响。
+episode-weights = PD 做均衡时，会把更多 Leader 或副本分给权重更高的 store。
 episode-rules-added = PD 按新的规则添加了 { $count } 个副本。
 episode-rules-removed = PD 移除了 { $count } 个副本，因为已没有规则需要它们。
+episode-rules-removed-wanted = PD 移除了 { $count } 个副本。表 { $table } 仍然需要 TiFlash 副本，但 PD 只按规则行事。
 episode-cut-but-led = 被切断的链路无法传递消息。但 Region { $region } 的 Leader { $store } 仍能连通多数派，写入仍可继续。
 episode-cut-from-pd = Raft 不依赖 PD，写入仍可继续。但 PD 收不到心跳，会认为该 store 已发生故障。
 episode-table-split = 数据不会迁移：新 Region 的副本仍在原来的 store 上，每个 Region 各自选出 Leader。
 episode-gets-no-messages = 收不到消息的副本会逐渐落后。写入只需要多数 Voter，因此仍可继续。
 episode-slow-disk = 需要等待这块磁盘的写入会变慢，但不会丢失。
+episode-clock-unused = Raft 按 tick 计时，不读这个时钟，所以写入不受影响。在这里，只有它日志里的时间是错的。
 episode-clients-idle = 现在没有写入请求，但各 Region 随时可以接受写入。
 episode-applies-nothing = 它仍会保存新的日志并参与投票，但写入不会在它上面生效。只有由它担任 Leader 的 Region 会中断写入。
+episode-learner-applies-nothing = 它仍会保存新的日志，但它的数据副本不再更新。写入不会等它。
 episode-region-works = 图中的 Region { $region } 有正常工作的 Leader，写入不受影响。
 episode-but-writes-go-on = { $done }，但仍可写入
 episode-and-writes-work = { $done }，写入正常
@@ -121,6 +140,7 @@ episode-voters-left = { $working ->
 }
 episode-no-side-has-majority = { $done }：已凑不齐多数派，写入中断
 episode-no-majority = { $done }，{ $count } 个 Region 失去多数派
+episode-no-majority-to-rebuild = PD 本该现在重建丢失的副本。但成员变更和写入一样，也需要多数派。
 episode-leader-lost = { $count ->
     [one] { $done }，Region { $region } 失去了 Leader
    *[other] { $done }，{ $count } 个 Region 失去了 Leader
@@ -130,13 +150,17 @@ episode-election = { $count ->
     [one] { $done }，Region { $region } 正在选举 Leader
    *[other] { $done }，{ $count } 个 Region 正在选举 Leader
 }
+episode-election-goes-on = { $count ->
+    [one] { $done }。Region { $region } 仍在选举 Leader
+   *[other] { $done }。{ $count } 个 Region 仍在选举 Leader
+}
 episode-election-takes-time = 故障已让原来的 Leader 退位。Voter 要等计时器到期（10 到 20 秒）才会请求投票。
 episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因此写入无法完成。它仍在发送心跳，所以不会被替换。
 episode-leads-but-stalled = { $store } 成为 Leader，却不应用日志，写入中断
 episode-recovery-goes-on = { $done }，恢复仍在进行
 episode-pd-silent = { $done }：应用无法读写
 episode-pd-still-silent = { $done }。没有 PD，写入仍然失败
-episode-pd-new-identity = PD 从空磁盘启动，生成了新的集群 ID。请在它的菜单中选择“更多”，再选择“恢复丢失全部磁盘的 PD”。
+episode-pd-new-identity = PD 用空磁盘启动，生成了新的集群 ID。各个 store 用的仍是旧 ID，所以被 PD 拒绝。
 episode-pd-foreign = PD 在运行，却不再认识这个集群，写入失败
 episode-needs-pd-to-start = store 向 PD 注册之后才能提供服务。写入同样需要 PD，因此仍会失败。
 episode-cannot-start = 没有 PD，{ $stores } 无法完成启动
@@ -163,7 +187,8 @@ episode-elected = { $done }，但 { $total } 个 Voter 中的 { $working } 个�
 episode-analytics-go-on = { $done }，但分析查询和写入仍可进行
 episode-other-tiflash = 分析查询改读 { $store } 上的另一份副本。TiFlash 副本是 Learner，不参与投票。
 episode-analytics-fail = { $done }：{ $tables } 的分析查询失败
-episode-no-tiflash = 分析查询从 TiFlash 读取，而这些数据在那里已没有其他副本。写入只需要 TiKV 上的 Voter，所以不受影响。
+episode-analytics-still-fail = { $done }，分析查询仍然失败
+episode-no-tiflash = 分析查询从 TiFlash 读取，而这些数据在那里已没有可用的副本。写入只需要 TiKV 上的 Voter，所以不受影响。
 episode-rebuilding = { $store } 已变为 Down，PD 正在重建它的副本
 episode-skipping = 正在快进，直到 PD 不再等待 { $store }、把它标记为 Down……
 episode-rebuild-steps = 新副本起初是空的。Region 的 Leader 先向它发送数据快照，再发送日志。
@@ -183,6 +208,9 @@ episode-caught-up = { $count ->
    *[other] { $stores } 已追平日志：{ $total } 个 Voter 中有 { $working } 个正常
 }
 episode-voters-are-up = { $total } 个 Voter 中有 { $working } 个正常，写入继续。
+episode-restarted-and-back = { $count ->
+   *[other] { $stores } 已重启，并恢复工作
+}
 episode-back-and-leads = { $store } 已恢复，并担任 Region { $region } 的 Leader
 episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
 episode-pd-has-older-news = 错过的写入已经补齐。PD 还不知道，它会从之后的心跳得知。
@@ -190,6 +218,7 @@ episode-votes-again = { $count ->
    *[other] { $stores } 已恢复：{ $total } 个 Voter 中有 { $working } 个正常
 }
 episode-behind-slow-link = 错过的写入已经补齐。经过慢速链路的新写入会稍晚到达。
+episode-links-clear = 这些链路上的消息能按时送达，两端的副本都能跟上各自的 Leader。
 episode-serves-analytics = { $count ->
    *[other] { $stores } 已追平日志，可以处理分析查询
 }
@@ -203,6 +232,10 @@ episode-waits-for-pd = { $count ->
    *[other] { $stores } 已启动，正在等待 PD
 }
 episode-registers = store 启动时要先向 PD 注册，在此之前不提供服务。
+episode-registers-but-cut = store 启动时必须向 PD 注册，而它到 PD 的链路已被切断。注册之前它不提供任何服务。
+episode-still-out-of-reach = { $count ->
+   *[other] { $stores } 在运行，但仍然无法连通
+}
 
 ## Scale-out and scale-in
 
@@ -254,6 +287,7 @@ episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已重新注册
 episode-registered = 每个 store 都已重启并重新注册。数据没有丢失：数据存放在 store 上，而不在 PD 里。
 episode-pd-knows-some = PD 已重建，{ $total } 个 store 中只有 { $known } 个重新注册
 episode-stopped-unknown = store 在启动时注册。所以 PD 没有已停止的 store 的记录，也无法提供它的地址。
+episode-not-registered-again = PD 丢失了记录，而 { $store } 还没有重新注册。所以每次查询它的地址，得到的都是“未找到”。
 episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会回答“not found”。
 
 ## Unsafe recovery
@@ -293,6 +327,9 @@ episode-pd-checks-list = PD 把这个数目与每个 Region 的成员列表相�
 episode-tiflash-held = { $tables } 的变更被暂缓
 episode-dead-learner-stays = { $tables } 残留的 Learner 仍在列表中
 episode-tiflash-removing = PD 正在移除 { $tables } 的 { $count } 个 TiFlash 副本
+episode-tiflash-kept = PD 暂时保留 { $tables } 的一个多余的 TiFlash 副本
+episode-kept-while-unhealthy = { $store } 上的副本没有响应。在它恢复之前，PD 不会移除这个 Region 最后一个多余的副本。
+episode-kept-while-short = 这个 Region 还缺少 TiKV 副本。补齐之前，PD 不会移除它最后一个多余的副本。
 episode-tiflash-surplus = { $count ->
     [0] 已不再需要 TiFlash 副本，所以 PD 把这些 Learner 移出列表。
    *[other] 现在只需要 { $count } 个 TiFlash 副本，所以 PD 把多余的 Learner 移出列表。
@@ -307,7 +344,7 @@ episode-tiflash-copied = TiFlash 已复制完 { $tables }，即将就绪
 episode-progress-lags = TiDB（SQL 层）定期查询进度，得知复制完成后，分析查询才会使用该副本。
 episode-tiflash-unconfirmed = TiFlash 已复制完 { $tables }，但还不能使用
 episode-progress-unanswered = TiDB（SQL 层）会向每个 TiFlash store 查询进度。只要 { $store } 没有响应，查询就会失败。
-episode-tiflash-silent = { $tables } 的一个 TiFlash 副本在已停止的 store 上
+episode-tiflash-silent = { $tables } 的一个 TiFlash 副本没有响应
 episode-waits-for-down = PD 仍把 { $store } 上的 Learner 算作副本，等这个 store 变为 Down 才会替换它。
 episode-tiflash-none = TiFlash 上已没有 { $tables } 的副本
 episode-tiflash-left = { $tables } 还剩 { $count } 个 TiFlash 副本
@@ -320,6 +357,7 @@ episode-ready-but-few-stores = 分析查询可以读取它。但集群的副本�
 ## One Region
 
 episode-row-on-its-way = Region { $region } 正在复制你写入的数据
+episode-appended-slow = { $store } 上的 Leader 已把这一行追加为日志 { $index }。要凑成多数派，得等慢链路另一端的 Voter。
 episode-row-committed = 你写入的数据已在 Region { $region } 提交
 episode-commit-rule = 多数 Voter 把一次写入记入日志后，这次写入就提交了。
 episode-split-in-log = PD 通知 Leader，Leader 再像处理写入一样，通过日志通知其他副本。
@@ -342,7 +380,10 @@ episode-leads-over-slow-link = 原 Leader 直接完成了交接。现在每次�
 episode-lead-moved-on = { $store } 接任过 Leader，但现在是 { $leader }
 episode-pd-moves-leaders = 转移不会固定 Leader。PD 自己也会迁移 Leader，让它们均匀分布在各个 store 上。
 episode-removing = PD 正在移除 Region { $region } 在 { $store } 上的副本
+episode-leader-hands-over-first = Leader 不能移除自己，所以它先把 Leader 交给另一个 Voter。写入会因此暂停片刻。
 episode-change-in-log = 成员变更要经过 Leader 的日志，和写入一样需要多数派。
+episode-replica-stays = TiKV 拒绝移除 { $store } 上的副本
+episode-keeps-quorum = 另一个 Voter 已无法工作。再去掉这一个，剩下的就凑不成多数派了。
 episode-removed = Region { $region } 在 { $store } 上的副本已移除
 episode-will-add = PD 要求有 { $wanted } 个这样的副本，所以它会补一个新的。
 episode-enough-left = 这个 Region 的副本数仍满足 PD 的要求，所以 PD 不会再补。

@@ -36,6 +36,7 @@ verdict-tables = { $count } 张表
 ## The headline
 
 guide-intro = 一个模拟的 TiKV 集群：弄坏它，看看为什么
+guide-undone = 已撤销：“{ $done }”。
 headline = { $clause }
 headline-in = 在 { $release } 中，{ $clause }
 state-no-majority = { $count } 个 Region 失去多数派，写入中断
@@ -76,6 +77,7 @@ now-hopeless = unsafe recovery 至少需要一个幸存的 store。现在只能�
 now-no-majority = 写入需要多数 Voter。请重新启动这些 store；如果它们已永久丢失，则执行 unsafe recovery。
 now-stopped-and-cut = 有的 Voter 已停止，有的被隔离，而写入需要多数 Voter。请启动这些 store，或恢复链路。
 now-partitioned = 网络分区的任何一侧都没有多数 Voter。恢复网络即可，数据不会丢失。
+now-voter-waits-for-pd = 写入需要多数 Voter。{ $store } 已经启动，但连上 PD 之前不会参与投票。
 now-voters-silent = 写入需要多数 Voter，但有响应的 Voter 太少。
 now-voters-lost = 多数 Voter 已永久丢失。只能执行 unsafe recovery 或从备份恢复，两者都可能丢失写入。
 now-recovery-failed = Region 仍然没有多数派。请指定所有故障 store 再执行一次，或从备份恢复。
@@ -98,7 +100,7 @@ now-committed = { $learners ->
     [0] 多数 voter 已有第 { $index } 条日志，写入已提交。
    *[other] 多数 voter 已有第 { $index } 条日志，写入已提交。learner 不计入多数派。
 }
-now-election = follower 长时间收不到 leader 的消息，就会发起选举。
+now-election = 写入在等待新的 Leader。Follower 连续 10 到 20 秒收不到 Leader 的消息，就会请求投票。
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
 now-pd-silent = 没有 PD 时 Raft 照常工作。但每次读写都需要 PD 的时间戳，修复 Region 也要靠 PD。
@@ -147,6 +149,7 @@ choice-tiflash-again = 重新设置 { $tables } 的 TiFlash 副本
 choice-tiflash-fewer = 把 { $tables } 的 TiFlash 副本重置为 { $count } 个
 choice-add = 扩容 { $count } 个 { $engine } store
 choice-lose-records = 让 PD 丢失记录
+choice-rebuild-pd = 用原来的集群 ID 重建 PD
 choice-remove-learners = 移除残留的 Learner
 choice-write = 写入一行
 choice-isolate = 隔离网络

@@ -33,6 +33,7 @@ struct Visit {
     views: Vec<ClusterView>,
     /// For each cluster, the last action if it has gone there.
     actions: Vec<Option<LastAction>>,
+    views_before_action: Vec<ClusterView>,
 }
 
 impl Visit {
@@ -44,7 +45,13 @@ impl Visit {
         let saved = SavedRun::at_start(scenario);
         let run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
         let projectors = vec![Projector::default(); 2];
-        let mut visit = Visit { run, projectors, views: Vec::new(), actions: vec![None; 2] };
+        let mut visit = Visit {
+            run,
+            projectors,
+            views: Vec::new(),
+            actions: vec![None; 2],
+            views_before_action: Vec::new(),
+        };
         visit.wait(0);
         visit
     }
@@ -72,6 +79,7 @@ impl Visit {
     /// Returns whether every command was accepted.
     fn choose(&mut self, choice: &QuickAction) -> bool {
         let before = self.run.issued().len();
+        let views_before = self.views.clone();
         let events: Vec<_> = self.views.iter().map(|view| view.event_count).collect();
         for request in &choice.requests {
             assert_eq!(parse(&request.to_string()).as_ref(), Ok(request), "links hold the text");
@@ -91,6 +99,7 @@ impl Visit {
         let actions: Vec<_> = events.iter().enumerate().map(first_command).collect();
         if actions.iter().any(Option::is_some) {
             self.actions = actions;
+            self.views_before_action = views_before;
         }
         let mut outcomes = self.run.issued()[before..].iter().flat_map(|it| &it.outcomes);
         !outcomes.any(|outcome| matches!(outcome, Some(ConsoleOutcome::Refused(_))))
@@ -148,7 +157,15 @@ impl Visit {
     ) -> Narration {
         let (view, events) = (&self.views[world], self.cluster(world).events());
         let verdict = &Verdict::from_view(view);
-        let cluster = NarratedCluster { view, verdict, events, release: "it", open_region, action };
+        let cluster = NarratedCluster {
+            view,
+            verdict,
+            events,
+            release: "it",
+            open_region,
+            action,
+            view_before_action: self.views_before_action.get(world),
+        };
         let narration = Narration::new(&[cluster], Lang::En);
         let is_answered = narration.question.is_none_or(|why| why.answer(events).is_some());
         assert!(is_answered, "no answer to {:?} after {}", narration.question, self.lines());
@@ -381,7 +398,7 @@ fn a_close_view_and_the_narrator_speak_of_the_same_election() {
     let said = |shown| visit.narrate(0, shown, None).sentence;
     assert!(said(None).starts_with("Region 30 has no"), "{}", said(None));
     assert!(said(Some(RegionId(60))).starts_with("Region 60 has no"));
-    assert!(said(Some(RegionId(70))).starts_with("A follower that"), "Region 70 has its leader");
+    assert!(said(Some(RegionId(70))).starts_with("Writes wait for"), "Region 70 has its leader");
 }
 
 #[test]
@@ -404,7 +421,8 @@ fn a_bubble_ends_with_its_reason() {
             visit.wait(SECOND);
             is_kept |= visit.views[0].pd.blocked_repairs.iter().any(|it| it.reason == reason);
             let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
-            assert_ne!(picture.panels[0].pd_activity, Some(PdActivity::Blocked(reason)));
+            let activity = picture.panels[0].pd_activity;
+            assert!(!matches!(activity, Some(PdActivity::Blocked(shown, _)) if shown == reason));
         }
         assert!(is_kept, "PD itself no longer keeps {reason:?}, so this case tests nothing");
     }
@@ -531,7 +549,7 @@ fn check_named_region(visit: &Visit, worlds: &[usize], shown: Option<RegionId>, 
 /// in the way only while there is a dead one.
 fn check_bubble(panel: &Panel, cluster: &Cluster, context: &str) {
     match panel.pd_activity {
-        Some(PdActivity::Blocked(BlockedReason::PeerDownStoreUp)) => {
+        Some(PdActivity::Blocked(BlockedReason::PeerDownStoreUp, _)) => {
             let is_up = |it: &Column| it.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
             let is_well = cluster.dead_peers().is_empty() && panel.columns.iter().all(is_up);
             assert!(!is_well, "PD waits for nothing: {context}");
@@ -646,6 +664,8 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
         && machine.peers().any(|peer| {
             peer.is_initialized() && peer.region_id() != id && peer.region().contains(&region.start)
         });
+    let is_cut_off = leader.is_some_and(|leader| is_cut(cluster, leader.store(), store))
+        && has_majority(cluster, id, |_| true);
     Some(match (dead_reason, member.role) {
         (Some(DeadReason::StoreStopped), _) => ReplicaState::Stopped,
         (Some(DeadReason::NoPeerOnStore), _) if is_unsplit => ReplicaState::Pending,
@@ -655,6 +675,7 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
         }
         _ if is_down && has_data != Some(false) => ReplicaState::Down,
         _ if has_data != Some(true) || is_pending => ReplicaState::Pending,
+        _ if is_cut_off => ReplicaState::Pending,
         (_, PeerRole::Learner) => ReplicaState::Learner,
         _ if leader.is_none() => ReplicaState::Leaderless,
         (_, PeerRole::Voter) => ReplicaState::Follower,
@@ -702,23 +723,26 @@ fn has_majority(cluster: &Cluster, id: RegionId, counts: impl Fn(StoreId) -> boo
     let Some(leader) = cluster.leader_of(id).filter(|it| it.force_leader().is_none()) else {
         return false;
     };
-    let is_cut = |a: Node, b: Node| {
-        cluster.faults().iter().any(|fault| {
-            matches!(fault, Fault::Cut(links) if links.from.contains(&a) && links.to.contains(&b))
-        })
-    };
     let answers = |peer: &&Peer| {
-        let (a, b) = (leader.store().into(), peer.store.into());
         cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some())
             && counts(peer.store)
-            && !is_cut(a, b)
-            && !is_cut(b, a)
+            && !is_cut(cluster, leader.store(), peer.store)
     };
     [PeerRole::IncomingVoter, PeerRole::DemotingVoter].into_iter().all(|joint| {
         let peers = leader.region().peers.iter();
         let voters = peers.filter(|peer| [PeerRole::Voter, joint].contains(&peer.role));
         voters.clone().count() < 2 * voters.filter(answers).count()
     })
+}
+
+/// Whether the link between two stores is cut in at least one direction.
+fn is_cut(cluster: &Cluster, a: StoreId, b: StoreId) -> bool {
+    let is_cut_from = |from: Node, to: Node| {
+        cluster.faults().iter().any(|fault| {
+            matches!(fault, Fault::Cut(cut) if cut.from.contains(&from) && cut.to.contains(&to))
+        })
+    };
+    is_cut_from(a.into(), b.into()) || is_cut_from(b.into(), a.into())
 }
 
 fn check_verdict(verdict: &Verdict, cluster: &Cluster, context: &str) {

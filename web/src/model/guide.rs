@@ -47,6 +47,8 @@ pub(crate) struct Guide {
     pub(crate) headline: String,
     pub(crate) sentence: String,
     pub(crate) elsewhere: Option<TroubleElsewhere>,
+    /// Says what Undo has taken back, until the next action.
+    pub(crate) undo_note: Option<String>,
     pub(crate) why: Option<NarratorWhy>,
     /// Whether the headline tells a stage that passes by itself.
     is_episode_under_way: bool,
@@ -77,6 +79,7 @@ impl Guide {
     /// Drops what belonged to the previous run. The texts stay until the next refresh.
     pub(super) fn forget_run(&mut self) {
         (self.history, self.pace, self.current_action, self.cures) = Default::default();
+        self.undo_note = None;
     }
 }
 

@@ -164,13 +164,17 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
             (Color::Whole, &["picture-pd-added", "picture-pd-added-short"])
         }
         PdActivity::Operators(name, _) => (Color::Soft, &[operator_key(name)]),
-        PdActivity::Blocked(BlockedReason::PeerDownStoreUp) => {
+        PdActivity::Blocked(
+            BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd,
+            engine,
+        ) => {
+            let long = text!(lang, "picture-pd-no-engine", engine = engine.name());
+            return (Color::Warn, vec![long, text!(lang, "picture-pd-no-store")]);
+        }
+        PdActivity::Blocked(BlockedReason::PeerDownStoreUp, _) => {
             (Color::Warn, &["picture-pd-store-up"])
         }
-        PdActivity::Blocked(BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd) => {
-            (Color::Warn, &["picture-pd-no-store"])
-        }
-        PdActivity::Blocked(BlockedReason::OrphanKeptWhileUnhealthy) => {
+        PdActivity::Blocked(BlockedReason::OrphanKeptWhileUnhealthy, _) => {
             (Color::Warn, &["picture-pd-orphan-kept"])
         }
     };
@@ -368,6 +372,7 @@ pub(super) fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
             texts(&["store-mark-unmounted", "picture-unmounted-short"], lang)
         }
         FaultBadge::Machine(fault) => vec![store_fault_name(fault, lang)],
+        FaultBadge::DropsAll(region) => link_fault(LinkFault::DropsAll(region), lang),
         FaultBadge::Unreliable => link_fault(LinkFault::Unreliable, lang),
         FaultBadge::SlowLink(ms) => link_fault(LinkFault::Slow(ms), lang),
         FaultBadge::WouldHelp => texts(&["picture-would-help", "picture-would-help-short"], lang),
@@ -378,7 +383,16 @@ pub(super) fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
 pub(super) fn link_fault(fault: LinkFault, lang: Lang) -> Vec<String> {
     match fault {
         LinkFault::Cut => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
-        LinkFault::Unreliable => texts(&["picture-link-unreliable", "picture-link-lossy"], lang),
+        LinkFault::DropsAll(None) => texts(&["picture-link-drops", "picture-cut-off-short"], lang),
+        LinkFault::DropsAll(Some(region)) => vec![
+            text!(lang, "picture-link-drops-region", region),
+            text!(lang, "picture-link-drops-region-short", region),
+            text!(lang, "picture-cut-off-short"),
+        ],
+        LinkFault::Unreliable => texts(
+            &["picture-link-unreliable", "picture-link-faulty", "picture-link-faulty-short"],
+            lang,
+        ),
         LinkFault::Slow(ms) => {
             let delay =
                 if ms % 1_000 == 0 { format!("{} s", ms / 1_000) } else { format!("{ms} ms") };
@@ -474,21 +488,22 @@ pub(super) fn role_note(
     Some((is_warning, texts(keys, lang)))
 }
 
-/// The text key of the note for a member that a working leader does not reach, or that has fallen
-/// behind on a lossy link.
+/// The text key of the note for a member that a working leader does not reach, or that is behind
+/// on an unreliable link.
 fn out_of_reach_note(row: &Row, member: &RowMember) -> Option<&'static str> {
     let is_working_member = !member.state.is_unresponsive() && member.state != ReplicaState::Stray;
-    let is_on_lossy_link = member.link_fault == Some(LinkFault::Unreliable);
-    if !(member.is_out_of_reach || is_on_lossy_link) || !is_working_member {
+    let is_on_faulty_link = member.link_fault == Some(LinkFault::Unreliable);
+    if !(member.is_out_of_reach || is_on_faulty_link) || !is_working_member {
         return None;
     }
     let leader = row.members.iter().find(|other| other.state == ReplicaState::Leader)?;
     let last_index = member.log.map_or(0, |log| log.last_index);
     let is_behind = leader.log.is_some_and(|log| log.commit_index > last_index);
-    if is_behind {
-        Some("picture-falling-behind")
-    } else {
-        member.is_out_of_reach.then_some("picture-no-entries")
+    match (member.is_out_of_reach, is_behind) {
+        (true, true) => Some("picture-falling-behind"),
+        (true, false) => Some("picture-no-entries"),
+        (false, true) => Some("picture-behind-short"),
+        (false, false) => None,
     }
 }
 
@@ -564,6 +579,14 @@ fn tiflash_status(block: &TableBlock, lang: Lang) -> Option<StatusLine> {
     // calling the replica "available" would mislead, and the line is left out.
     if is_available && !block.accepts_writes {
         return None;
+    }
+
+    // TiDB does not count a copy on a store that is being scaled in, although it still works.
+    if !is_available && block.has_leaving_tiflash_copy {
+        let mut wordings =
+            texts(&["picture-tiflash-leaving", "picture-tiflash-leaving-short"], lang);
+        wordings.push(format!("{} TiFlash", grade_sign(Grade::AtRisk)));
+        return Some(StatusLine { grade: Grade::AtRisk, wordings });
     }
 
     // TiDB's progress counts all wanted copies, so 50% would be read as half of the rows.

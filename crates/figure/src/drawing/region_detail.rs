@@ -564,7 +564,7 @@ fn draw_leader_link(
     }
 
     let paint = match member.link_fault {
-        Some(LinkFault::Cut) => return,
+        Some(LinkFault::Cut | LinkFault::DropsAll(_)) => return,
         Some(LinkFault::Slow(_) | LinkFault::Unreliable) => {
             Paint::outline(Color::Warn, Stroke::Dotted)
         }

@@ -16,9 +16,9 @@ use view::picture::{
 use view::scene::{Grade, Layer};
 use view::state::links::LinkFault;
 
-use super::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Point, Stroke};
+use super::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke};
 use super::labels;
-use super::pen::{Font, MIN_CONTROL_PX, Pen};
+use super::pen::{Font, MIN_CONTROL_PX, Pen, straight_curve};
 use super::replica_symbols::{self, DIMMED_OPACITY};
 
 /// The maximum height of a row, in ems.
@@ -245,8 +245,8 @@ fn draw_row_id(pen: &mut Pen<'_>, row: &Row, band: Band, width: f64) {
     );
 }
 
-/// Joins a row's neighboring replicas with lines, except across a network partition. A line is red
-/// and dotted if the Region takes no writes, a replica is dead, or the link is cut.
+/// Joins each of a row's replicas with the previous one of its network partition. A line is red and
+/// dotted if the Region takes no writes, a replica is dead, or the link is cut.
 fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
     let y = band.middle();
     let columns = &pen.panel.columns;
@@ -261,8 +261,11 @@ fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
     // Dead here means that the store runs, but its replica does not answer and harms the Region.
     let is_dead = |member: &RowMember| member.is_harmful && columns[member.column].is_running;
 
-    for (left, right) in row.members.iter().zip(row.members.iter().skip(1)) {
-        if left.column == right.column || columns[left.column].is_cut_from(&columns[right.column]) {
+    for (index, right) in row.members.iter().enumerate() {
+        let is_reachable =
+            |left: &&RowMember| !columns[left.column].is_cut_from(&columns[right.column]);
+        let Some(left) = row.members[..index].iter().rfind(is_reachable) else { continue };
+        if left.column == right.column {
             continue;
         }
         // A cut link is marked only within the largest network partition, which has the index 0.
@@ -275,13 +278,13 @@ fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
             Paint::outline(Color::Dim, Stroke::Thin)
         };
         let name = ("row-line", row.regions[0].0, right.store.0);
-        let line = pen.draw_line(
-            name,
-            (pen.column_x(left.column), y),
-            (pen.column_x(right.column), y),
-            paint,
-        );
-        line.opacity = opacity;
+        let (from, to) = ((pen.column_x(left.column), y), (pen.column_x(right.column), y));
+        let mut curve = straight_curve(from, to);
+        // The line arches over the replicas of another partition, so that it does not join them.
+        if row.members[index - 1].column != left.column {
+            curve[1].1 -= band.height;
+        }
+        pen.add_shape(name, Depth::Line, Shape::Curve(curve), paint).opacity = opacity;
     }
 }
 
@@ -485,7 +488,10 @@ fn draw_symbol_label(
     let card = pen.layout.cards[member.column];
     let name = |part| (part, row.regions[0].0, member.store.0);
 
-    let width_beside = card.width / 2.0 - radius - 0.45 * em;
+    // The bold label of an unusual state may reach into the gap beside its card.
+    let free_width = pen.layout.content.right() - card.right();
+    let overhang = if font.is_bold { free_width.min(0.85 * em) } else { 0.0 };
+    let width_beside = card.width / 2.0 - radius - 0.45 * em + overhang;
     if let Some(text) = pen.first_fitting(wordings, font, width_beside) {
         // A background hides the row's line behind the text.
         let left = card.middle() + radius + 0.3 * em;

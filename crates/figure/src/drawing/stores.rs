@@ -11,6 +11,7 @@ use view::EntityRef;
 use view::picture::{Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Span};
 use view::scene::Layer;
 use view::state::cluster_view::SpaceState;
+use view::state::flags::StoreFault;
 
 use super::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke};
 use super::labels;
@@ -283,9 +284,12 @@ fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Sp
     let width = (2.1 * em).min(0.86 * click_span.width);
     let height = 1.1 * em;
 
-    // The knob is on the right of its track while the store runs, and on the left otherwise.
+    // The knob is on the right of its track once the store has been started, even if it still waits
+    // for PD.
+    let is_on =
+        column.is_running || column.badges.contains(&FaultBadge::Machine(StoreFault::WaitsForPd));
     let travel = (width - height) / 2.0;
-    let (track_paint, knob_color, knob_x) = if column.is_running {
+    let (track_paint, knob_color, knob_x) = if is_on {
         (Paint::fill(Color::Soft), Color::Card, x + travel)
     } else {
         (
@@ -312,12 +316,7 @@ fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Sp
     };
     let band = Band { top: y - 0.65 * em, height: (1.5 * em).max(MIN_CONTROL_PX) };
     let target = ClickTarget::Switch(column.stores.clone());
-    pen.add_control(
-        ControlRole::Switch(column.is_running),
-        target,
-        label,
-        Area::new(click_span, band),
-    );
+    pen.add_control(ControlRole::Switch(is_on), target, label, Area::new(click_span, band));
 }
 
 /// Draws a badge with a store's worst fault, and the number of its others if there is room.

@@ -70,6 +70,8 @@ impl Cluster {
             scheduling: self.scheduling_facts(),
             recovery: Some(self.recovery_facts()),
             cut_links: self.cut_link_ends(),
+            // Only the view adds these. The waits and goals of saved runs are judged without them.
+            dropping_links: SortedSet::new(),
             failed_lookups: self.stores.values().flat_map(failed_lookups).collect(),
 
             // All lists are complete, and no evidence has to come from logs.

@@ -71,6 +71,9 @@ pub struct Facts<'a> {
     pub recovery: Option<RecoveryFacts>,
     /// The links that are cut in at least one direction, each with its smaller end first.
     pub cut_links: SortedSet<(Node, Node)>,
+    /// The links that drop all messages of one Region in at least one direction, each with its
+    /// smaller end first.
+    pub dropping_links: SortedSet<(RegionId, StoreId, StoreId)>,
     /// The address lookups that are known to fail now.
     pub failed_lookups: Vec<FailedLookup>,
     /// Messages in logs and errors of tools; `None` if neither was read.
@@ -435,8 +438,10 @@ impl<'a> Facts<'a> {
         self.recovery.as_ref().is_some_and(|recovery| recovery.stage.is_running())
     }
 
-    /// Whether the link between two stores is known to be cut.
-    pub fn is_cut(&self, a: StoreId, b: StoreId) -> bool {
-        self.cut_links.contains(&(Node::Store(a.min(b)), Node::Store(a.max(b))))
+    /// Whether the link between two stores is known to pass no message of a Region.
+    pub fn is_cut(&self, region: RegionId, a: StoreId, b: StoreId) -> bool {
+        let (first, second) = (a.min(b), a.max(b));
+        self.cut_links.contains(&(Node::Store(first), Node::Store(second)))
+            || self.dropping_links.contains(&(region, first, second))
     }
 }

@@ -6,6 +6,7 @@ use sim::store::Engine;
 use super::allowed::{ActionKind, AllowedActions};
 use super::quick_action::{self, QuickAction, matching_stores, usable_store_count};
 use super::suggestion::Suggestion;
+use crate::state::cluster_view::StoreView;
 use crate::{ClusterView, Lang};
 
 /// The most zones, and the most TiFlash replicas, that a menu of the bar lists.
@@ -116,7 +117,7 @@ fn failure_menu(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     // Rebuilding PD loses its store records.
     actions.extend(quick_action::lose_store_records(view, lang));
 
-    if let Some(ids) = matching_stores(view, |store| store.is_stopped() && !store.is_gone()) {
+    if let Some(ids) = matching_stores(view, StoreView::can_start_with_data) {
         actions.push(as_failure(quick_action::start_stores(view, ids, lang)));
     }
     actions.extend(quick_action::reconnect(view, lang));

@@ -13,7 +13,7 @@ use super::quick_action::{
     self, QuickAction, command_request, matching_stores, usable_store_count,
 };
 use crate::state::cluster_view::{CellRole, StatusInPd, StoreView};
-use crate::state::flags::StoreFault;
+use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef, Lang};
 
 /// The most actions that a menu shows first.
@@ -84,6 +84,7 @@ fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     if has_failed_store && view.pd.is_serving && !view.is_recovering() {
         actions.extend(quick_action::unsafe_recovery(view, lang));
     }
+    actions.extend(quick_action::rebuild_pd(view, lang));
     actions.push(quick_action::toggle_pd(view, lang));
     actions.extend(quick_action::stop_pd_member(view, lang));
     actions.extend(quick_action::lose_store_records(view, lang));
@@ -102,7 +103,7 @@ fn store_actions(view: &ClusterView, id: StoreId, lang: Lang) -> Vec<QuickAction
     if is_running {
         actions.push(quick_action::restart_store(view, id, lang));
     }
-    if store.faults.contains(&StoreFault::Cut) {
+    if view.matrix.link_faults_of(id).any(LinkFault::is_blocking) {
         actions.extend(quick_action::reconnect(view, lang));
     }
     if is_running {

@@ -7,6 +7,7 @@ use commands::{ClusterMeasure, Condition, Request, Wait};
 use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
 use sim::ids::{MINUTE, SECOND};
+use sim::pd::identity::CLUSTER_ID;
 use sim::pd::leader::LEASE_MS;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{AddOperator, ClientRequest, Command, PdCommand, RegionId, StoreId, TableId, TikvTest};
@@ -21,6 +22,9 @@ use crate::{ClusterView, Lang};
 
 /// The most tables that a label lists by name.
 const MAX_NAMED_TABLES: usize = 3;
+
+/// The `--alloc-id` for `pd-recover`, which has to be above every ID in the cluster.
+const SAFE_ALLOC_ID: u64 = 100_000_000;
 
 /// An action that takes one click.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,8 +100,8 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
     use Command::{Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores};
     use MachineCommand::{FillDisk, ResizeDisk};
     use PdCommand::{
-        CancelDeleteStore, DeleteStore, RecoverPd, RemoveFailedStores, RemoveTombstone, StartPd,
-        StopMembers, StopPd,
+        CancelDeleteStore, DeleteStore, RebuildPd, RecoverPd, RemoveFailedStores, RemoveTombstone,
+        StartPd, StopMembers, StopPd,
     };
     let removes_peer = |command: &Command| {
         matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
@@ -109,7 +113,7 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
     let is_next_step = matches!(
         (before, next),
         (StopStores(_), LoseDisk(_) | Pd(StopMembers(_)))
-            | (Pd(RecoverPd), Pd(StopPd))
+            | (Pd(RecoverPd | RebuildPd { .. }), Pd(StopPd))
             | (Pd(StopPd), Pd(StartPd))
             | (Pd(RemoveTombstone), StartStores(_))
             | (Pd(CancelDeleteStore(_)), Pd(RemoveFailedStores { .. }))
@@ -164,7 +168,8 @@ pub(super) fn start_stores(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) ->
 /// stops them otherwise. The stores of one card are all in the same state.
 pub fn toggle_stores(view: &ClusterView, ids: &[StoreId], lang: Lang) -> Option<QuickAction> {
     let first = view.matrix.store(*ids.first()?)?;
-    let build_action = if first.is_stopped() { start_stores } else { stop_stores };
+    let build_action =
+        if first.is_stopped() && !first.waits_for_pd() { start_stores } else { stop_stores };
     Some(build_action(view, ids.to_vec(), lang))
 }
 
@@ -219,19 +224,18 @@ pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Qu
 /// The action that restores all cut links, or `None` if none is cut. Links that are only slow stay
 /// slow.
 pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    if !view.matrix.has_cut_link() {
-        return None;
-    }
-
     // Consecutive links from the same node share one command. The links of stopped stores are
     // restored too, or they would still be cut when those stores return.
     let mut groups: Vec<Links> = Vec::new();
-    for link in view.matrix.faulty_links.iter().filter(|link| link.fault == LinkFault::Cut) {
+    for link in view.matrix.faulty_links.iter().filter(|link| link.fault.is_blocking()) {
         let (from, to) = link.ends;
         match groups.last_mut() {
             Some(group) if group.from == [from] => group.to.push(to),
             _ => groups.push(Links { from: vec![from], to: vec![to], both_ways: true }),
         }
+    }
+    if groups.is_empty() {
+        return None;
     }
     let requests =
         groups.into_iter().map(|links| command_request(Command::Heal(Some(links)))).collect();
@@ -389,17 +393,33 @@ pub(super) fn lose_store_records(view: &ClusterView, lang: Lang) -> Option<Quick
     if !view.pd.is_serving {
         return None;
     }
+    let requests = pd_recover_requests(view, PdCommand::RecoverPd)?;
+    Some(QuickAction::new(text!(lang, "choice-lose-records"), ActionKind::Pd, requests))
+}
+
+/// The action that gives a PD that has started with empty disks the cluster's ID back. `None` for
+/// any other PD.
+pub(super) fn rebuild_pd(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    if !view.pd.has_wrong_cluster_id() {
+        return None;
+    }
+    let command = PdCommand::RebuildPd { cluster_id: CLUSTER_ID, alloc_id: SAFE_ALLOC_ID };
+    let requests = pd_recover_requests(view, command)?;
+    Some(QuickAction::new(text!(lang, "choice-rebuild-pd"), ActionKind::Pd, requests))
+}
+
+/// A command of `pd-recover`, and the restarts that have to follow it. `None` if no store runs.
+fn pd_recover_requests(view: &ClusterView, command: PdCommand) -> Option<Vec<Request>> {
     let running = matching_stores(view, |store| !store.is_stopped())?;
-    let requests = vec![
+    Some(vec![
         // As on a real cluster, PD has to be restarted after `pd-recover`.
-        command_request(PdCommand::RecoverPd),
+        command_request(command),
         command_request(PdCommand::StopPd),
         command_request(PdCommand::StartPd),
         // Give PD time to elect a leader.
         Request::Wait(Wait::For(LEASE_MS + SECOND)),
         command_request(Command::Machine(MachineCommand::Restart(running))),
-    ];
-    Some(QuickAction::new(text!(lang, "choice-lose-records"), ActionKind::Pd, requests))
+    ])
 }
 
 /// The action that removes the destroyed learners of `table`, or of all tables, from their Regions.

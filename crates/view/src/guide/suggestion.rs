@@ -51,7 +51,18 @@ impl Suggestion {
 
         // Restore service first. Starting stopped stores comes later, because it may undo the
         // failure that leads to the bug.
-        if let Some(action) = candidates.first_cure(|cure| cure.restores() && !starts_stores(cure))
+        // While most voters of a Region are stopped, neither links nor disk space bring it back.
+        let restoring = if views.iter().any(|view| has_most_voters_stopped(view)) {
+            candidates.first_cure(|cure| {
+                cure.restores() && !starts_stores(cure) && !repairs_links_or_disks(cure)
+            })
+        } else {
+            candidates
+                .first_cure(|cure| cure.restores() && !starts_stores(cure))
+                .or_else(|| candidates.first_step(&[reconnect_step]))
+        };
+        if let Some(action) =
+            restoring.or_else(|| candidates.first_step(&[quick_action::rebuild_pd]))
         {
             return Suggestion::Do(action);
         }
@@ -62,9 +73,10 @@ impl Suggestion {
 
         let urgent_action = candidates
             .first_step(&[lost_zone_recovery_step])
-            .or_else(|| candidates.first_cure(PlayableCure::restores))
+            .or_else(|| candidates.first_cure(|cure| cure.restores() && starts_stores(cure)))
             .or_else(|| {
-                candidates.first_step(&[start_stores_step, recovery_step, reset_tiflash_step])
+                let steps = [start_stores_step, reconnect_step, recovery_step, reset_tiflash_step];
+                candidates.first_step(&steps)
             });
         if let Some(action) = urgent_action {
             return Suggestion::Do(action);
@@ -113,7 +125,7 @@ impl Candidates<'_> {
     fn is_futile(&self, request: &Request) -> bool {
         let can_start = |id: &StoreId| {
             let mut stores = self.views.iter().filter_map(|view| view.matrix.store(*id));
-            stores.any(|store| store.is_stopped() && !store.has_lost_disk)
+            stores.any(|store| store.is_stopped() && !store.has_lost_disk && !store.waits_for_pd())
         };
         let is_needless = match request {
             Request::Command(Command::StartStores(ids)) => !ids.iter().all(can_start),
@@ -164,6 +176,20 @@ fn starts_stores(cure: &PlayableCure) -> bool {
     matches!(cure.code, Code::NoMajority | Code::StoreDown) && !cure.steps.is_empty()
 }
 
+fn repairs_links_or_disks(cure: &PlayableCure) -> bool {
+    matches!(cure.code, Code::NetworkFault | Code::DiskFull | Code::LowSpace)
+}
+
+/// Whether at least half of the voters of some Region are on stores that nobody has started.
+fn has_most_voters_stopped(view: &ClusterView) -> bool {
+    view.matrix.rows.iter().filter(|row| !view.matrix.can_elect(row)).any(|row| {
+        let members = view.matrix.members(row).map(|(_, store)| store);
+        let voters: Vec<_> = members.filter(|store| store.engine == Engine::TiKv).collect();
+        let stopped = voters.iter().filter(|store| store.is_stopped() && !store.waits_for_pd());
+        2 * stopped.count() >= voters.len()
+    })
+}
+
 /// Whether every Region has a majority of its voters.
 fn has_majorities(view: &ClusterView) -> bool {
     view.matrix.rows.iter().all(|row| view.matrix.can_elect(row))
@@ -189,6 +215,9 @@ fn lost_zone_recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction
     let stores = view.matrix.stores.iter();
     let stopped: Vec<_> =
         stores.filter(|store| store.engine == Engine::TiKv && store.is_stopped()).collect();
+    if stopped.iter().any(|store| store.waits_for_pd()) {
+        return None;
+    }
     let spans_zones = stopped.windows(2).any(|pair| pair[0].zone != pair[1].zone);
     let has_lost_disk = stopped.iter().any(|store| store.has_lost_disk);
     // If the stopped stores are too few to hold a majority of the replicas, the Region has lost its
@@ -226,10 +255,14 @@ fn stop_majority_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 /// Starts the stopped stores that can come back with their data. Unlike the diagnosis's cure, this
 /// needs only a view, so it also serves at an earlier moment.
 fn start_stores_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    let stores = matching_stores(view, |store| {
-        store.is_stopped() && !store.is_gone() && !store.has_lost_disk
-    })?;
+    let stores = matching_stores(view, |store| store.can_start_with_data() && !store.is_gone())?;
     Some(quick_action::start_stores(view, stores, lang))
+}
+
+/// Restores the cut links of started stores. The diagnosis's cure knows neither of links that drop
+/// all messages, nor of those that keep a starting store from PD.
+fn reconnect_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    quick_action::reconnect(view, lang).filter(|_| view.matrix.has_cut_link())
 }
 
 /// Adds a store if a scale-in has too few stores left for its replicas. The diagnosis would rather

@@ -4,10 +4,10 @@
 use std::cmp::Reverse;
 
 use petgraph::unionfind::UnionFind;
-use sim::StoreId;
 use sim::fault::Node;
 use sim::sorted::StableSort;
 use sim::store::StoreStatus;
+use sim::{RegionId, StoreId};
 
 use crate::ClusterView;
 use crate::scene::{Grade, Layer, Scene};
@@ -35,6 +35,8 @@ pub enum FaultBadge {
     NoAddress(StoreId),
     /// PD places no more replicas on its disk.
     LowSpace,
+    /// Some of its links drop all messages of this Region, or else of every Region.
+    DropsAll(Option<RegionId>),
     /// Messages on some of its links are dropped, duplicated or reordered.
     Unreliable,
     /// Messages on some of its links take this many milliseconds longer.
@@ -56,7 +58,8 @@ impl FaultBadge {
             | FaultBadge::NoLink(_)
             | FaultBadge::NoPd
             | FaultBadge::PdStatus(StatusInPd::Unknown)
-            | FaultBadge::NoAddress(_) => Grade::Broken,
+            | FaultBadge::NoAddress(_)
+            | FaultBadge::DropsAll(_) => Grade::Broken,
             FaultBadge::Machine(_)
             | FaultBadge::PdStatus(_)
             | FaultBadge::LowSpace
@@ -71,6 +74,7 @@ impl FaultBadge {
         match self {
             FaultBadge::NoPd
             | FaultBadge::NoAddress(_)
+            | FaultBadge::DropsAll(_)
             | FaultBadge::Unreliable
             | FaultBadge::SlowLink(_) => true,
             FaultBadge::PdStatus(status) => status.is_silent(),
@@ -148,7 +152,14 @@ fn add_link_badges(faults: &mut [StoreFaults], matrix: &ReplicaMatrix, scene: &S
             {
                 continue;
             }
+            // A store that waits for PD does not talk to other stores yet.
+            (_, Some(other))
+                if [blamed, other].iter().any(|end| matrix.stores[*end].is_stopped()) =>
+            {
+                continue;
+            }
             (LinkFault::Cut, Some(other)) => FaultBadge::NoLink(matrix.stores[other].id),
+            (LinkFault::DropsAll(region), _) => FaultBadge::DropsAll(region),
             // The label of the arc already shows this fault.
             (LinkFault::Unreliable | LinkFault::Slow(_), _) if has_arc => continue,
             (LinkFault::Unreliable, _) => FaultBadge::Unreliable,

@@ -30,8 +30,8 @@ pub enum PdActivity {
     LearnerAdded(StoreId),
     /// It runs this operator, and this many in all.
     Operators(OperatorName, usize),
-    /// It finds no way to repair a Region.
-    Blocked(BlockedReason),
+    /// It finds no way to repair a Region's replicas on stores of this engine.
+    Blocked(BlockedReason, Engine),
 }
 
 impl PdActivity {
@@ -107,8 +107,22 @@ impl PdActivity {
             .blocked_repairs
             .iter()
             .find(|repair| is_shown(repair.region) && is_reason_current(repair, view))?;
-        Some(PdActivity::Blocked(blocked.reason))
+        Some(PdActivity::Blocked(blocked.reason, blocked_engine(blocked, view)))
     }
+}
+
+/// The engine of the replica that a blocked repair would change or add.
+fn blocked_engine(blocked: &BlockedRepair, view: &ClusterView) -> Engine {
+    let matrix = &view.matrix;
+    if blocked.reason != BlockedReason::NoStoreToAdd
+        && let Some(store) = matrix.store(blocked.peer.store)
+    {
+        return store.engine;
+    }
+    let members = matrix.row(blocked.region).into_iter().flat_map(|row| matrix.members(row));
+    let on_tikv = members.filter(|(_, store)| store.engine == Engine::TiKv).count() as u64;
+    let lacks_tiflash = matrix.row(blocked.region).is_some_and(|row| row.lacks_tiflash_replica);
+    if lacks_tiflash && on_tikv >= matrix.max_replicas { Engine::TiFlash } else { Engine::TiKv }
 }
 
 /// A store that has a member of the close-up's Region, but of which PD has no record. A TiFlash

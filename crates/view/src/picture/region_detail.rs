@@ -80,7 +80,7 @@ pub struct ReplicaLog {
     /// Bit `n` is set if the entry at `last_index - n` is known not to be a client's write.
     internal_entries: u32,
     pub is_candidate: bool,
-    /// Whether it hibernates, which stops its timers.
+    /// Whether it hibernates, and has no leader that is awake.
     pub is_hibernated: bool,
     /// The ticks of its election timer, and its timeout. Leaders and learners start no election.
     pub election_timer: Option<(usize, usize)>,
@@ -208,7 +208,16 @@ impl ReplicaLog {
     }
 
     pub(super) fn for_region(cluster: &Cluster, region: RegionId) -> Vec<ReplicaLog> {
-        cluster.stores().filter_map(|store| ReplicaLog::from_store(store, region)).collect()
+        let mut logs: Vec<ReplicaLog> =
+            cluster.stores().filter_map(|store| ReplicaLog::from_store(store, region)).collect();
+        // A follower's timers also stop between two messages of a leader that is awake. That is no
+        // hibernation of the Region.
+        if cluster.leader_of(region).is_some_and(|leader| !leader.is_hibernated()) {
+            for log in &mut logs {
+                log.is_hibernated = false;
+            }
+        }
+        logs
     }
 
     /// The Raft state of the Region's peer on a store. If the peer does not run, it is read from

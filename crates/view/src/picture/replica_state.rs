@@ -3,9 +3,7 @@
 use sim::health::Code;
 use sim::store::Engine;
 
-use crate::state::cluster_view::{
-    self, Cell, CellRole, PeerOnDisk, RegionRow, ReplicaMatrix, StoreView,
-};
+use crate::state::cluster_view::{self, CellRole, PeerOnDisk, RegionRow, ReplicaMatrix, StoreView};
 
 /// The role and state of a peer. Each is drawn with its own shape, not only its own colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,7 +19,8 @@ pub enum ReplicaState {
     Learner,
     /// A voter in only one half of a joint configuration.
     Joint,
-    /// A member that has no data yet, or is so far behind that it needs a snapshot.
+    /// A member that has no data yet, is so far behind that it needs a snapshot, or is cut off from
+    /// a working leader.
     Pending,
     /// A voter of a Region without a leader.
     Leaderless,
@@ -36,13 +35,19 @@ pub enum ReplicaState {
 }
 
 impl ReplicaState {
-    /// The state of the Region's peer on one store; `None` if there is no peer. The first arm that
-    /// applies wins.
-    fn from_cell(row: &RegionRow, cell: &Cell, matrix: &ReplicaMatrix) -> Option<ReplicaState> {
+    /// The state of the Region's peer on the store with this index in the matrix; `None` if there
+    /// is no peer. The first arm that applies wins.
+    fn on_store(row: &RegionRow, index: usize, matrix: &ReplicaMatrix) -> Option<ReplicaState> {
         use cluster_view::PeerCondition::{Down, OnStoppedStore, Pending};
+        let cell = &row.cells[index];
         // A leader is stranded if the diagnosis finds that its Region cannot commit.
         let is_stranded =
             || matches!(matrix.outages.get(&row.region), Some(Code::NoMajority | Code::NoLeader));
+        let is_cut_off = || {
+            let store = matrix.stores[index].id;
+            !is_stranded()
+                && row.leader.is_some_and(|leader| matrix.is_cut(row.region, leader, store))
+        };
         Some(match (cell.role, cell.live_condition) {
             (CellRole::Empty | CellRole::Tombstone, _) => return None,
             (CellRole::Stray, _) => ReplicaState::Stray,
@@ -56,6 +61,7 @@ impl ReplicaState {
             _ if cell.live_condition == Pending || !matches!(cell.disk, PeerOnDisk::Peer(_)) => {
                 ReplicaState::Pending
             }
+            _ if is_cut_off() => ReplicaState::Pending,
             (CellRole::Learner, _) => ReplicaState::Learner,
             _ if row.leader.is_none() => ReplicaState::Leaderless,
             (CellRole::Incoming | CellRole::Demoting, _) => ReplicaState::Joint,
@@ -68,9 +74,9 @@ impl ReplicaState {
         row: &RegionRow,
         matrix: &ReplicaMatrix,
     ) -> impl Iterator<Item = (usize, ReplicaState)> {
-        row.occupied_cells.iter().filter_map(|index| {
-            Some((*index, ReplicaState::from_cell(row, &row.cells[*index], matrix)?))
-        })
+        row.occupied_cells
+            .iter()
+            .filter_map(|index| Some((*index, ReplicaState::on_store(row, *index, matrix)?)))
     }
 
     /// Turns a leader into a follower, to compare Regions regardless of which voter leads.
@@ -155,10 +161,10 @@ pub(super) fn working_tiflash_learners<'a>(
     let replicas = ReplicaState::all_in_row(row, matrix);
     let learners = replicas.filter(|(_, state)| *state == ReplicaState::Learner);
     let stores = learners.map(|(index, _)| &matrix.stores[index]);
-    stores.filter(|store| store.engine == Engine::TiFlash && !matrix.is_out_of_reach(row, store))
+    stores.filter(|store| store.engine == Engine::TiFlash && matrix.takes_new_writes(row, store))
 }
 
-/// Whether a Region has members on TiFlash, and none of them answers its leader.
+/// Whether a Region has members on TiFlash, and none of them gets its new writes.
 pub(super) fn is_tiflash_unresponsive(row: &RegionRow, matrix: &ReplicaMatrix) -> bool {
     let is_tiflash_member = |&(index, state): &(usize, ReplicaState)| {
         matrix.stores[index].engine == Engine::TiFlash && state != ReplicaState::Stray
@@ -166,6 +172,6 @@ pub(super) fn is_tiflash_unresponsive(row: &RegionRow, matrix: &ReplicaMatrix) -
     let mut members = ReplicaState::all_in_row(row, matrix).filter(is_tiflash_member).peekable();
     members.peek().is_some()
         && members.all(|(index, state)| {
-            state.is_unresponsive() || matrix.is_out_of_reach(row, &matrix.stores[index])
+            state.is_unresponsive() || !matrix.takes_new_writes(row, &matrix.stores[index])
         })
 }

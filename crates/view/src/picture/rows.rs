@@ -14,7 +14,7 @@ use super::files::Caption;
 use super::groups::RegionGroup;
 use super::replica_state::{is_tiflash_unresponsive, working_tiflash_learners};
 use super::{PictureFocus, RaftDetail, RegionHealth, ReplicaLog, ReplicaState, region_health};
-use crate::state::cluster_view::{RegionRow, TableView};
+use crate::state::cluster_view::{RegionRow, StoreView, TableView};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef};
 
@@ -32,6 +32,9 @@ pub struct TableBlock {
     /// The numbers of whole and of wanted TiFlash copies. `None` unless the block has a single
     /// table, which has at least one whole copy and wants more.
     pub partial_tiflash_copies: Option<(u64, u64)>,
+    /// Whether the block's only table has all its TiFlash copies, but one of them on a store that
+    /// is being scaled in.
+    pub has_leaving_tiflash_copy: bool,
     /// Whether a Region has TiFlash learners, none of which answers. The progress can stay at 100%.
     pub is_tiflash_unresponsive: bool,
     pub lost_writes: u64,
@@ -138,6 +141,10 @@ impl RowSource<'_> {
                 [table] => self.partial_tiflash_copies(table),
                 _ => None,
             },
+            has_leaving_tiflash_copy: match tables().collect::<Vec<_>>()[..] {
+                [table] => self.has_leaving_tiflash_copy(table),
+                _ => false,
+            },
             is_tiflash_unresponsive: regions().any(|row| is_tiflash_unresponsive(row, matrix)),
             accepts_some_writes,
             accepts_writes: accepts_some_writes && regions().all(|row| matrix.accepts_writes(row)),
@@ -166,6 +173,19 @@ impl RowSource<'_> {
         };
         let copies = rows.map(|row| count_copies(row)).min()?;
         (1..table.replica_count).contains(&copies).then_some((copies, table.replica_count))
+    }
+
+    /// See [`TableBlock::has_leaving_tiflash_copy`].
+    fn has_leaving_tiflash_copy(&self, table: &TableView) -> bool {
+        let matrix = &self.view.matrix;
+        let mut rows =
+            matrix.rows.iter().filter(|row| row.table_id == Some(table.id) && !row.is_index);
+        let has_all_copies = |row: &RegionRow| {
+            working_tiflash_learners(row, matrix).count() as u64 >= table.replica_count
+        };
+        rows.clone().all(|row| has_all_copies(row))
+            && rows
+                .any(|row| working_tiflash_learners(row, matrix).any(StoreView::is_being_emptied))
     }
 
     /// The row of Regions that look alike. It is empty if this panel's cluster lacks them.
@@ -242,7 +262,13 @@ impl RowSource<'_> {
             // A stopped voter does no harm as long as the Region accepts writes.
             let is_tolerated = accepts_writes && store.is_stopped() && store.engine == Engine::TiKv;
             let log = logs.iter().find(|log| log.store == store.id).copied();
-            let fault_from_leader = |row: &RegionRow| matrix.link_fault(row.leader?, store.id);
+            // For a single Region, dropping all its messages is a cut, and those of others nothing.
+            let fault_from_leader =
+                |row: &RegionRow| match matrix.link_fault(row.leader?, store.id)? {
+                    fault if fault.blocks(row.region) => Some(LinkFault::Cut),
+                    LinkFault::DropsAll(_) => None,
+                    fault => Some(fault),
+                };
             members.push(RowMember {
                 column,
                 store: store.id,

@@ -162,6 +162,17 @@ impl StoreView {
         self.faults.contains(&StoreFault::Paused)
     }
 
+    /// Whether it was started, and serves nothing because it has not reached PD yet. Until then it
+    /// counts as stopped.
+    pub fn waits_for_pd(&self) -> bool {
+        self.faults.contains(&StoreFault::WaitsForPd)
+    }
+
+    /// Whether starting the store brings its replicas back.
+    pub fn can_start_with_data(&self) -> bool {
+        self.can_return() && !self.has_lost_disk && !self.waits_for_pd()
+    }
+
     /// Whether it runs, and PD sees it as Up.
     pub fn is_up(&self) -> bool {
         !self.is_stopped() && self.pd_status == StatusInPd::Known(StoreStatus::Up)
@@ -397,6 +408,12 @@ impl PdView {
 
     pub fn are_all_members_running(&self) -> bool {
         self.running_members().count() == self.members.len()
+    }
+
+    /// Whether PD has started with empty disks, and so has a leader that gives no timestamps.
+    pub fn has_wrong_cluster_id(&self) -> bool {
+        !self.gives_timestamps
+            && self.members.iter().any(|member| member.role == MemberRole::Leader)
     }
 
     /// Whether a member is down, or clients lack timestamps.

@@ -106,7 +106,7 @@ fn diagnose(
 
     let mut facts = startup::facts(cluster);
     range_changes::correct_facts(cluster, &mut facts);
-    dropped_messages::correct_facts(cluster, &mut facts);
+    dropped_messages::add_to_facts(cluster, &mut facts);
     let diagnosis = Diagnosis::from_facts(&facts);
     let outages = findings::outages(&diagnosis);
     // Replace the outages only if they differ, because `make_mut` copies a matrix that is shared.

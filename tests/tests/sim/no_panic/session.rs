@@ -138,6 +138,7 @@ impl Session {
             release: "it",
             open_region: None,
             action: None,
+            view_before_action: None,
         };
         view::guide::Narration::new(&[narrated], lang);
         // Any command can be the last action of a visitor.

@@ -2,6 +2,7 @@
 //! (`view::guide::Narration`), unless the scenario's step has texts of its own.
 
 use figure::staging;
+use sim::Millis;
 use text::text;
 use view::guide::{Awaited, LastAction, NarratedCluster, Narration, zone_or_store_names};
 
@@ -18,7 +19,9 @@ impl Model {
         let Narration { mut headline, mut sentence, mechanism, question, .. } = narration;
 
         // Half an hour can take a slow machine seconds, in which the cluster looks the same.
-        if let Some(Awaited::Down(_, store)) = self.guide.pace.skipped_wait() {
+        if let Some(Awaited::Down(due, store)) = self.guide.pace.skipped_wait()
+            && self.frame.at < due
+        {
             let store = zone_or_store_names(self.cluster_view(cluster), &[store], lang);
             sentence = text!(lang, "episode-skipping", store);
         }
@@ -122,19 +125,42 @@ impl Model {
             shown_clusters.iter().map(|cluster| self.cluster_name(*cluster)).collect();
         let mut narrated = Vec::new();
         for (&cluster, name) in shown_clusters.iter().zip(&names) {
-            narrated.push(NarratedCluster {
-                view: self.cluster_view(cluster),
-                verdict: self.guide.verdict(cluster),
-                events: self.runs.on_screen().events(cluster),
-                release: name,
-                open_region: self.viewing.chosen_region,
-                action: self.narrated_action(cluster),
-            });
+            narrated.push(self.narrated_cluster(cluster, name));
         }
 
         // The narration numbers only the shown clusters, so its index has to be mapped back.
         let narration = Narration::new(&narrated, self.lang);
         (shown_clusters[narration.cluster_index], narration)
+    }
+
+    /// The narrator's input for a cluster, which it calls `release`.
+    fn narrated_cluster<'a>(&'a self, cluster: usize, release: &'a str) -> NarratedCluster<'a> {
+        let session = self.runs.on_screen();
+        let frame_before_action =
+            self.guide.last_action.as_ref().and_then(|action| {
+                session.timeline().frame_at(Millis(action.at.0.checked_sub(1)?))
+            });
+        NarratedCluster {
+            view: self.cluster_view(cluster),
+            verdict: self.guide.verdict(cluster),
+            events: session.events(cluster),
+            release,
+            open_region: self.viewing.chosen_region,
+            action: self.narrated_action(cluster),
+            view_before_action: frame_before_action.map(|frame| &frame.clusters[cluster]),
+        }
+    }
+
+    /// The note that says what Undo takes back. `None` if the narrator has no words for it.
+    pub(crate) fn undo_note(&self) -> Option<String> {
+        // At an earlier moment, the narrator tells another action than the last.
+        if !self.is_live() {
+            return None;
+        }
+        let mut clusters = 0..self.frame.clusters.len();
+        let done = clusters
+            .find_map(|cluster| self.narrated_cluster(cluster, "").action_clause(self.lang))?;
+        Some(text!(self.lang, "guide-undone", done))
     }
 
     /// The action whose episode the narrator tells for a cluster: the visitor's last one, unless a

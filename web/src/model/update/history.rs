@@ -36,6 +36,7 @@ impl Model {
 
     /// Handles Undo and Redo, and the switch to or the deletion of a saved branch.
     pub(crate) fn handle_branch(&mut self, msg: BranchMsg) -> Update {
+        let mut undo_note = None;
         let target = match (msg, self.notice) {
             // Right after a cluster was removed, Undo brings it back.
             (BranchMsg::Switch(number), _)
@@ -43,7 +44,10 @@ impl Model {
                 self.notice = None;
                 Some(UndoTarget::Saved(number))
             }
-            (BranchMsg::Undo, _) => self.branch_history().undo(),
+            (BranchMsg::Undo, _) => {
+                undo_note = self.undo_note();
+                self.branch_history().undo()
+            }
             (BranchMsg::Redo, _) => self.branch_history().redo(),
             (BranchMsg::Delete(number), _) => return self.delete_branch(number),
         };
@@ -56,6 +60,8 @@ impl Model {
             Some(UndoTarget::Stay) => {}
             None => return Update::nothing(),
         }
+
+        self.guide.undo_note = undo_note;
 
         // Pages that play by themselves go on in the new branch; the others wait for Play.
         if self.plays_automatically() {

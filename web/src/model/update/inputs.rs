@@ -341,6 +341,7 @@ impl Model {
         let has_highlight = new_events.any(|event| Highlight::from_event(&event.kind).is_some());
         let should_pause = has_highlight && !self.is_presenting_step();
         self.guide.pace.begin_action(writes, should_pause);
+        self.guide.undo_note = None;
         self.playback.clock.align_to_millisecond();
 
         // `count_answer` returns the place of the click if this input belongs to a clicked action.

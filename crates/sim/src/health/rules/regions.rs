@@ -32,7 +32,7 @@ pub(super) fn check_availability<'a>(
     // There is no working leader. Can any voter collect a majority?
     let can_elect = voters(region).any(|candidate| {
         answers(cluster, candidate)
-            && has_majority(region, |peer| is_reachable(cluster, candidate.store, peer))
+            && has_majority(region, |peer| is_reachable(cluster, region, candidate.store, peer))
     });
     // The input does not name a leader, and there may well be one.
     if can_elect && facts.leader == LeaderState::Unknown {
@@ -76,7 +76,7 @@ fn check_full_disks<'a>(
     let is_full = |peer: Peer| {
         cluster.stores.get(&peer.store).is_some_and(|store| store.space == Some(SpaceState::Full))
     };
-    let accepts_writes = |peer: Peer| is_reachable(cluster, leader, peer) && !is_full(peer);
+    let accepts_writes = |peer: Peer| is_reachable(cluster, region, leader, peer) && !is_full(peer);
     if !voters(region).any(is_full) || has_majority(region, accepts_writes) {
         return;
     }
@@ -89,12 +89,12 @@ fn check_full_disks<'a>(
 fn can_lead(cluster: &Facts<'_>, region: &Region, leader: StoreId) -> bool {
     cluster.is_running(leader) != Some(false)
         && matches!(process_state(cluster, leader), None | Some(ProcessState::Running))
-        && has_majority(region, |peer| is_reachable(cluster, leader, peer))
+        && has_majority(region, |peer| is_reachable(cluster, region, leader, peer))
 }
 
-/// Whether a peer answers the messages of the store `from`, as far as is known.
-fn is_reachable(cluster: &Facts<'_>, from: StoreId, peer: Peer) -> bool {
-    answers(cluster, peer) && !cluster.is_cut(from, peer.store)
+/// Whether a peer of `region` answers the messages of the store `from`, as far as is known.
+fn is_reachable(cluster: &Facts<'_>, region: &Region, from: StoreId, peer: Peer) -> bool {
+    answers(cluster, peer) && !cluster.is_cut(region.id, from, peer.store)
 }
 
 /// Whether a peer answers messages now, as far as is known. One in a paused process does not.

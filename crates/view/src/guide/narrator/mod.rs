@@ -34,6 +34,8 @@ pub struct NarratedCluster<'a> {
     pub open_region: Option<RegionId>,
     /// The user's last action, if it has gone to this cluster.
     pub action: Option<LastAction>,
+    /// The cluster shortly before that action, which tells old trouble from new.
+    pub view_before_action: Option<&'a ClusterView>,
 }
 
 /// The user's last action in one cluster.
@@ -137,6 +139,13 @@ impl Narration {
             question,
             is_under_way: cluster.action.is_some() && chosen.urgency.is_transient(),
         }
+    }
+}
+
+impl NarratedCluster<'_> {
+    /// Says what the last action did, such as `TiKV 1 stopped`. `None` without an action.
+    pub fn action_clause(&self, lang: Lang) -> Option<String> {
+        Some(capitalized(&episode::action_clause(self, lang)?, self.view))
     }
 }
 

@@ -293,13 +293,19 @@ pub(super) fn explain_no_majority(
     let voter_questions = stopped_voter_questions(view, region);
     let can_start_voter = view.matrix.stores.iter().any(|store| {
         let is_stopped_voter = voter_questions.contains(&Question::Process(store.id));
-        is_stopped_voter && store.can_return() && !store.has_lost_disk
+        is_stopped_voter && store.can_start_with_data()
     });
-    let text = if can_start_voter && view.matrix.has_cut_link() {
+    let waiting_voter = view.matrix.stores.iter().find(|store| {
+        voter_questions.contains(&Question::Process(store.id)) && store.waits_for_pd()
+    });
+    let is_cut = view.matrix.row(region).is_some_and(|row| view.matrix.has_cut_between_voters(row));
+    let text = if let Some(store) = waiting_voter {
+        text!(lang, "now-voter-waits-for-pd", store = store_name(view, store.id, lang))
+    } else if can_start_voter && is_cut {
         text!(lang, "now-stopped-and-cut")
     } else if can_start_voter {
         text!(lang, "now-no-majority")
-    } else if view.matrix.has_cut_link() {
+    } else if is_cut {
         text!(lang, "now-partitioned")
     } else if voter_questions.is_empty() {
         text!(lang, "now-voters-silent")

@@ -2,6 +2,7 @@
 //! on (trouble elsewhere), large value and [filled button]. After `UPDATE_EXPECT=1`, read their
 //! changes as prose: each headline has to be true, and a sentence that a person would say.
 
+mod second_actions;
 mod visitor;
 
 use view::guide::Mechanism;
@@ -134,13 +135,6 @@ fn a_voter_whose_messages_are_all_dropped_does_not_count_towards_the_majority() 
     assert!(accepts_writes(&visitor));
     visitor.click("switch 5");
     assert!(!accepts_writes(&visitor), "{}", visitor.model.guide.headline);
-}
-
-#[test]
-fn a_pd_that_starts_from_empty_disks_is_not_called_missing() {
-    let visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
-    let headline = &visitor.model.guide.headline;
-    assert_eq!(headline, "PD runs, but no longer knows this cluster, so writes fail.");
 }
 
 #[test]

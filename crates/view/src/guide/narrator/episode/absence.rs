@@ -1,53 +1,42 @@
 //! The episode of stores that were stopped, frozen, cut off or destroyed, while writes go on: new
 //! leaders take over, and much later PD replaces the replicas.
 
-use std::rc::Rc;
-
 use sim::sorted::SortedSet;
-use sim::store::{Engine, StoreStatus};
+use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::{VoterCount, has_member_on, has_spare_store, is_being_changed, is_working};
-use super::{Episode, Mechanism, Statement};
+use super::replicas::{VoterCount, has_member_on, has_spare_store, is_being_changed};
+use super::{Episode, Mechanism, Statement, analytics};
 use crate::guide::narrator::capitalized;
-use crate::guide::verdict::table_names;
-use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
+use crate::state::cluster_view::{RegionRow, StoreView};
 use crate::why::Question;
 
 /// The stage for the absent `stores`. `None` if they have come back without an action of the user.
 pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
-    let is_out_of_reach = matches!(episode.action, Action::Isolate(_) | Action::Pause(_));
+    let is_out_of_reach = matches!(episode.action, Action::Isolate(..) | Action::Pause(_));
     if !is_out_of_reach && !episode.stores(stores).iter().all(|store| store.is_stopped()) {
         return None;
     }
-    let rows = episode.subject_rows().iter().map(|row| &**row);
-    let affected: Vec<&RegionRow> =
-        rows.filter(|row| has_member_on(row, stores, episode.view)).collect();
-
+    let affected = affected_rows(episode, stores);
     if affected.is_empty() {
-        return Some(
-            replaced_stage(episode, stores).unwrap_or_else(|| unaffected_stage(episode, stores)),
-        );
+        return Some(replaced_stage(episode, stores).unwrap_or_else(|| unaffected_stage(episode)));
     }
-
-    // The latest stage comes first.
-    down_stage(episode, stores, &affected)
-        .or_else(|| new_leader_stage(episode, stores, &affected))
+    new_leader_stage(episode, stores, &affected)
         .or_else(|| analytics_stage(episode, stores, &affected))
         .or_else(|| fewer_voters_stage(episode, &affected))
 }
 
+/// The Regions of the subject that have a member on one of the `stores`.
+fn affected_rows<'a>(episode: &Episode<'a>, stores: &[StoreId]) -> Vec<&'a RegionRow> {
+    let rows = episode.subject_rows().iter().map(|row| &**row);
+    rows.filter(|row| has_member_on(row, stores, episode.view)).collect()
+}
+
 /// The outcome for a subject that has no replica on the absent stores.
-fn unaffected_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statement {
-    let lang = episode.lang;
-    let is_down = |store: &&StoreView| store.pd_status == StatusInPd::Known(StoreStatus::Down);
-    let action_clause = if episode.stores(stores).iter().all(is_down) {
-        text!(lang, "done-down", stores = episode.store_names(stores))
-    } else {
-        episode.action_clause.clone()
-    };
+fn unaffected_stage(episode: &Episode<'_>) -> Statement {
+    let Episode { lang, ref action_clause, .. } = *episode;
     let clause = match episode.open_row {
         Some(row) => {
             text!(lang, "episode-no-replica-there", done = action_clause, region = row.region)
@@ -82,19 +71,16 @@ fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement
     Some(stage.with_question(Question::PeerCreated(region, new_store)))
 }
 
-/// The stage after PD has marked an absent store as Down: it rebuilds the replicas, or has no store
-/// for them. `None` before that.
-fn down_stage(
-    episode: &Episode<'_>,
-    stores: &[StoreId],
-    affected: &[&RegionRow],
-) -> Option<Statement> {
+/// The stage after PD has marked the `stores` as Down: it rebuilds their replicas, has rebuilt
+/// them, or has no store for them.
+pub(super) fn down_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statement {
     let Episode { view, lang, .. } = *episode;
-    let absent = episode.stores(stores);
-    let down = absent.iter().find(|store| {
-        store.pd_status == StatusInPd::Known(StoreStatus::Down)
-            && affected.iter().any(|row| has_member_on(row, &[store.id], view))
-    })?;
+    let affected = affected_rows(episode, stores);
+    let has_replicas =
+        |store: &&StoreView| affected.iter().any(|row| has_member_on(row, &[store.id], view));
+    let Some(down) = episode.stores(stores).into_iter().find(has_replicas) else {
+        return replaced_stage(episode, stores).unwrap_or_else(|| unaffected_stage(episode));
+    };
     let store = episode.store_name(down.id);
 
     let can_rebuild = affected
@@ -115,7 +101,7 @@ fn down_stage(
             Mechanism::Replacement,
         )
     };
-    Some(stage.with_question(Question::Record(down.id)))
+    stage.with_question(Question::Record(down.id))
 }
 
 /// The outcome in which other stores have taken the lead from the absent `stores`. `None` if these
@@ -169,40 +155,10 @@ fn analytics_stage(
     stores: &[StoreId],
     affected: &[&RegionRow],
 ) -> Option<Statement> {
-    let Episode { view, lang, ref action_clause, .. } = *episode;
     if episode.stores(stores).iter().any(|store| store.engine == Engine::TiKv) {
         return None;
     }
-
-    // For each Region, a TiFlash store that still serves it.
-    let serving_store = |row: &&RegionRow| {
-        let mut members = view.matrix.members(row);
-        let (_, store) = members.find(|(cell, store)| {
-            store.engine == Engine::TiFlash && is_working(row, cell, store, view)
-        })?;
-        Some(store.id)
-    };
-    let mut unserved_tables: Vec<Rc<str>> = affected
-        .iter()
-        .filter(|row| serving_store(row).is_none())
-        .filter_map(|row| row.table.clone())
-        .collect();
-    unserved_tables.dedup();
-
-    if unserved_tables.is_empty() {
-        let other = affected.iter().find_map(serving_store)?;
-        return Some(Statement::outcome(
-            text!(lang, "episode-analytics-go-on", done = action_clause),
-            text!(lang, "episode-other-tiflash", store = episode.store_name(other)),
-            Mechanism::TiflashLearners,
-        ));
-    }
-    let tables = table_names(&unserved_tables, lang);
-    Some(Statement::stuck(
-        text!(lang, "episode-analytics-fail", done = action_clause, tables),
-        text!(lang, "episode-no-tiflash"),
-        Mechanism::TiflashLearners,
-    ))
+    analytics::failed_stage(episode).or_else(|| analytics::served_stage(episode, affected))
 }
 
 /// The outcome in which the leaders stay, and have fewer followers.
@@ -222,7 +178,7 @@ fn fewer_voters_stage(episode: &Episode<'_>, affected: &[&RegionRow]) -> Option<
     };
     let sentence = match episode.action {
         Action::LoseDisk(_) | Action::ScaleInByForce(_) => text!(lang, "episode-data-gone"),
-        Action::Isolate(_) | Action::Pause(_) => text!(lang, "episode-falls-behind"),
+        Action::Isolate(..) | Action::Pause(_) => text!(lang, "episode-falls-behind"),
         _ => text!(lang, "episode-majority-left"),
     };
     Some(Statement::outcome(clause, sentence, Mechanism::Majority))

@@ -19,12 +19,14 @@ use crate::{ClusterView, Lang};
 pub(super) enum Action {
     Stop(Vec<StoreId>),
     LoseDisk(StoreId),
-    /// Cuts the links between one store and all other nodes.
-    Isolate(StoreId),
+    /// Cuts the links between one store and all other stores.
+    Isolate(StoreId, CutDirection),
     CutLinks(Links),
     /// Freezes the processes of stores.
     Pause(Vec<StoreId>),
     ScaleInByForce(Vec<StoreId>),
+    /// PD has stopped waiting for silent stores. This is the only action that is not the user's.
+    MarkDown(Vec<StoreId>),
     /// Starts or resumes the processes of stores.
     Start(Vec<StoreId>),
     Restart(Vec<StoreId>),
@@ -47,6 +49,8 @@ pub(super) enum Action {
         are_started: bool,
     },
     LosePdRecords,
+    /// Gives a PD with empty disks the cluster's ID, and restarts PD and the stores.
+    RebuildPd,
     EraseTombstones,
     Recover,
     SetTiflashReplicas(Vec<TableId>),
@@ -66,6 +70,14 @@ pub(super) enum Action {
         state: TiupState,
     },
     Other(Command),
+}
+
+/// Which messages of an isolated store are lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum CutDirection {
+    Both,
+    Outgoing,
+    Incoming,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,6 +113,7 @@ impl Action {
         // Most procedures are named by their last command. These are named by their first.
         Some(match commands.first()? {
             Command::Pd(PdCommand::RecoverPd) if commands.len() > 1 => Action::LosePdRecords,
+            Command::Pd(PdCommand::RebuildPd { .. }) if commands.len() > 1 => Action::RebuildPd,
             Command::StopStores(stores) if !matches!(commands.last()?, Command::LoseDisk(_)) => {
                 Action::Stop(stores.clone())
             }
@@ -131,9 +144,10 @@ impl Action {
             Command::AddStores(stores) => {
                 Action::AddStores(stores.iter().map(|store| store.id).collect())
             }
-            Command::Cut(links) => {
-                isolated_store(links, view).map_or(Action::CutLinks(links.clone()), Action::Isolate)
-            }
+            Command::Cut(links) => match isolated_store(links, view) {
+                Some((store, direction)) => Action::Isolate(store, direction),
+                None => Action::CutLinks(links.clone()),
+            },
             Command::Heal(_) => Action::RestoreLinks(store_on_all_healed_links(commands)),
             Command::Machine(MachineCommand::FillDisk { percent: 0, .. }) => {
                 Action::FreeDisk(commands.iter().filter_map(|other| freed_store(other)).collect())
@@ -214,7 +228,16 @@ impl Action {
                 None => text!(lang, "done-stopped", stores = names(ids)),
             },
             Action::LoseDisk(id) => text!(lang, "done-lost-disk", store = name(id)),
-            Action::Isolate(id) => text!(lang, "done-isolated", store = name(id)),
+            Action::Isolate(id, CutDirection::Both) => {
+                text!(lang, "done-isolated", store = name(id))
+            }
+            Action::Isolate(id, CutDirection::Outgoing) => {
+                text!(lang, "done-muted", store = name(id))
+            }
+            Action::Isolate(id, CutDirection::Incoming) => {
+                text!(lang, "done-deafened", store = name(id))
+            }
+            Action::MarkDown(ids) => text!(lang, "done-down", stores = names(ids)),
             Action::CutLinks(links) => other_commands::cut_clause(links, view, lang),
             Action::Pause(ids) => text!(lang, "done-paused", stores = names(ids)),
             Action::ScaleInByForce(ids) => {
@@ -250,6 +273,7 @@ impl Action {
                 }
             }
             Action::LosePdRecords => text!(lang, "done-records-lost"),
+            Action::RebuildPd => text!(lang, "done-pd-rebuilt"),
             Action::EraseTombstones => text!(lang, "done-tombstones-erased"),
             Action::Recover => text!(lang, "done-recovered"),
             Action::SetTiflashReplicas(_) => text!(lang, "done-tiflash"),
@@ -285,12 +309,17 @@ fn failed_zone<'a>(ids: &[StoreId], view: &'a ClusterView) -> Option<&'a str> {
 }
 
 /// The store that `links` separate from all other running stores, if there is one.
-fn isolated_store(links: &Links, view: &ClusterView) -> Option<StoreId> {
-    let [Node::Store(isolated)] = links.from[..] else { return None };
+fn isolated_store(links: &Links, view: &ClusterView) -> Option<(StoreId, CutDirection)> {
+    let (isolated, other_ends, one_way) = match (&links.from[..], &links.to[..]) {
+        ([Node::Store(store)], to) => (*store, to, CutDirection::Outgoing),
+        (from, [Node::Store(store)]) => (*store, from, CutDirection::Incoming),
+        _ => return None,
+    };
     let mut others = view.matrix.stores.iter().filter(|store| store.id != isolated);
     let is_cut_from_all =
-        others.all(|store| store.is_stopped() || links.to.contains(&Node::Store(store.id)));
-    (links.both_ways && is_cut_from_all).then_some(isolated)
+        others.all(|store| store.is_stopped() || other_ends.contains(&Node::Store(store.id)));
+    let direction = if links.both_ways { CutDirection::Both } else { one_way };
+    is_cut_from_all.then_some((isolated, direction))
 }
 
 /// The only store that is an end of each link that the `commands` heal.

@@ -2,15 +2,15 @@
 //! the leaders.
 
 use sim::StoreId;
+use sim::fault::Node;
 use sim::store::Engine;
 use text::text;
 
-use super::action::TiupState;
+use super::action::{Action, TiupState};
 use super::replicas::{VoterCount, has_member_on, is_working};
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
 use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow};
-use crate::state::flags::StoreFault;
 use crate::state::links::LinkFault;
 
 /// A leader finds out with its next heartbeat, at most 2 s later, that a follower answers again.
@@ -21,18 +21,20 @@ const CATCH_UP_MS: u64 = 3_000;
 pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
     let Episode { view, lang, ref action_clause, .. } = *episode;
     let returned = episode.stores(stores);
-    if returned.iter().any(|store| store.is_stopped()) {
-        return None;
-    }
     let names = episode.store_names(stores);
     let count = stores.len();
-    if returned.iter().any(|store| store.faults.contains(&StoreFault::WaitsForPd)) {
+    if returned.iter().any(|store| store.waits_for_pd()) {
         let clause = text!(lang, "episode-waits-for-pd", stores = names, count);
-        return Some(Statement::stuck(
-            clause,
-            text!(lang, "episode-registers"),
-            Mechanism::StoreRecords,
-        ));
+        let is_cut = |id: &StoreId| view.matrix.link_fault(*id, Node::Pd) == Some(LinkFault::Cut);
+        let sentence = if stores.iter().any(is_cut) {
+            text!(lang, "episode-registers-but-cut")
+        } else {
+            text!(lang, "episode-registers")
+        };
+        return Some(Statement::stuck(clause, sentence, Mechanism::StoreRecords));
+    }
+    if returned.iter().any(|store| store.is_stopped()) {
+        return None;
     }
 
     let rows = episode.subject_rows().iter().map(|row| &**row);
@@ -51,7 +53,15 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
             .flat_map(|row| view.matrix.members(row).map(move |(cell, store)| (*row, cell, store)));
         members.filter(|(_, _, store)| stores.contains(&store.id))
     };
-    // A member that is destroyed or still cut off does not catch up at all.
+    if members().any(|(row, _, store)| view.matrix.is_out_of_reach(row, store)) {
+        let clause = text!(lang, "episode-still-out-of-reach", stores = names, count);
+        return Some(Statement::stuck(
+            clause,
+            text!(lang, "episode-falls-behind"),
+            Mechanism::Majority,
+        ));
+    }
+    // A destroyed member does not catch up at all.
     if members().any(|(row, cell, store)| !is_working(row, cell, store, view)) {
         return None;
     }
@@ -72,6 +82,20 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         ));
     }
     caught_up_stage(episode, stores, &affected)
+}
+
+/// The stage for a store whose links were restored. If they were only slow or unreliable, it has
+/// never been away.
+pub(super) fn reconnected_stage(episode: &Episode<'_>, store: StoreId) -> Option<Statement> {
+    let was_reachable = episode.cluster.view_before_action.is_some_and(|before| {
+        let mut faults = before.matrix.link_faults_of(store).peekable();
+        faults.peek().is_some() && faults.all(|fault| !fault.is_blocking())
+    });
+    if !was_reachable {
+        return stage(episode, &[store]);
+    }
+    let clause = text!(episode.lang, "done-links-cleared", store = episode.store_name(store));
+    Some(Statement::outcome(clause, text!(episode.lang, "episode-links-clear"), Mechanism::CatchUp))
 }
 
 /// The stage for the `stores` that TiUP restarts one at a time.
@@ -125,6 +149,13 @@ fn caught_up_stage(
         let clause = text!(lang, "episode-back-and-leads", store, region = row.region);
         let sentence = text!(lang, "episode-voters-are-up", working, total);
         return Some(Statement::outcome(clause, sentence, Mechanism::Election));
+    }
+
+    // A restart is over within a second, so the outcome has to name it.
+    if matches!(episode.action, Action::Restart(_) | Action::Reload(_)) {
+        let clause = text!(lang, "episode-restarted-and-back", stores = names, count);
+        let sentence = text!(lang, "episode-voters-are-up", working, total);
+        return Some(Statement::outcome(clause, sentence, Mechanism::CatchUp));
     }
 
     // Behind a slow link, a follower always lacks the newest writes.

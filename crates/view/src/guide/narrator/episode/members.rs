@@ -2,23 +2,34 @@
 //! of replicas, so it often undoes such a change.
 
 use sim::event::DestroyReason;
+use sim::ids::SECOND;
+use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId, TableId};
 use text::text;
 
 use super::regions::abandoned_stage;
 use super::replicas::{
-    has_member_on, has_spare_store, is_being_changed, member_stores, wanted_replicas,
+    VoterCount, has_member_on, has_spare_store, is_being_changed, is_working, member_stores,
+    wanted_replicas,
 };
-use super::{Episode, Mechanism, Statement, tiflash};
+use super::{Episode, Mechanism, Statement, Urgency, tiflash};
+use crate::state::cluster_view::RegionRow;
 use crate::why::Question;
 
+/// A voter that is still a member this long after the request is one that TiKV refuses to remove.
+const LONGEST_REMOVAL_MS: u64 = 20 * SECOND;
+
 /// The stage of the removal of `replicas`. Several at once are dead learners, or else the first
-/// stands for all.
+/// stands for all. `outage` tells why writes fail, if they do.
 pub(super) fn removal_stage(
     episode: &Episode<'_>,
     replicas: &[(RegionId, StoreId)],
+    outage: Option<Statement>,
 ) -> Option<Statement> {
     let (region, store) = *replicas.first()?;
+    if let Some(outage) = outage {
+        return Some(handover_stage(episode, region, store, &outage).unwrap_or(outage));
+    }
     if was_destroyed_by_recovery(episode, region, store) {
         return repair_stage(episode, replicas);
     }
@@ -32,7 +43,8 @@ pub(super) fn removal_stage(
         let clause = text!(lang, "episode-removing", store = name, region);
         let sentence = text!(lang, "episode-change-in-log");
         let removing = Statement::under_way(clause, sentence, Mechanism::ReplicaCount);
-        return abandoned_stage(episode, region).or(Some(removing));
+        let refused = refused_stage(episode, row, store);
+        return refused.or_else(|| abandoned_stage(episode, region)).or(Some(removing));
     }
 
     let added = episode.added_replicas();
@@ -65,6 +77,39 @@ pub(super) fn removal_stage(
         }
     };
     Some(stage)
+}
+
+/// The stage in which the leader on `store` hands over, so that its replica can be removed. `None`
+/// if the `outage` has another reason.
+fn handover_stage(
+    episode: &Episode<'_>,
+    region: RegionId,
+    store: StoreId,
+    outage: &Statement,
+) -> Option<Statement> {
+    let has_led = episode.cluster.view_before_action?.matrix.row(region)?.leader == Some(store);
+    if !has_led || outage.urgency != Urgency::Electing || !is_being_changed(region, episode.view) {
+        return None;
+    }
+    let clause = text!(episode.lang, "episode-removing", store = episode.store_name(store), region);
+    let sentence = text!(episode.lang, "episode-leader-hands-over-first");
+    Some(Statement::under_way(clause, sentence, Mechanism::LeaderTransfer))
+}
+
+/// The outcome in which the voter on `store` stays, because the others would be no majority without
+/// it. `None` if they would, or if it is too early to tell.
+fn refused_stage(episode: &Episode<'_>, row: &RegionRow, store: StoreId) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let (cell, voter) = view.matrix.members(row).find(|(_, other)| other.id == store)?;
+    let VoterCount { working, total } = VoterCount::in_row(row, view);
+    let is_needed = voter.engine == Engine::TiKv
+        && is_working(row, cell, voter, view)
+        && 2 * working.saturating_sub(1) < total;
+    if !is_needed || episode.elapsed_ms() < LONGEST_REMOVAL_MS {
+        return None;
+    }
+    let clause = text!(lang, "episode-replica-stays", store = episode.store_name(store));
+    Some(Statement::stuck(clause, text!(lang, "episode-keeps-quorum"), Mechanism::Majority))
 }
 
 /// Whether the last thing that happened to a Region's peer on a store, before the action, was that

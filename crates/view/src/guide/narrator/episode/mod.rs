@@ -7,9 +7,11 @@
 
 mod absence;
 mod action;
+mod analytics;
 mod comeback;
 mod disks;
 mod members;
+mod no_effect;
 mod other_commands;
 mod outage;
 mod pd;
@@ -22,18 +24,22 @@ mod tiflash;
 
 use std::rc::Rc;
 
-use sim::ids::SECOND;
+use sim::health::Code;
+use sim::ids::{MINUTE, SECOND};
+use sim::store::StoreStatus;
 use sim::{Command, Event, EventId, EventKind, PdCommand, RegionId, StoreId};
 
 use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
 use crate::guide::names::{listed_stores, store_name};
-use crate::state::cluster_view::{RegionRow, StoreView};
+use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::why::Question;
 use crate::{ClusterView, Lang};
 use action::Action;
 
 /// How long the first stage lasts, in which the headline only says what was done.
 const FIRST_STAGE_MS: u64 = SECOND;
+/// After this long, an action's episode gives way to that of a store that PD marks as Down.
+const OLD_ACTION_MS: u64 = MINUTE;
 
 /// The present stage of the last action's episode. `None` without an action.
 pub(super) fn stage(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Statement> {
@@ -41,6 +47,12 @@ pub(super) fn stage(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Stateme
         return Some(recovery::pending_stage(lang));
     }
     Episode::new(cluster, lang)?.stage()
+}
+
+/// Says what the user's last action did. `None` without an action.
+pub(super) fn action_clause(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<String> {
+    let action = Action::from_events(events_since_action(cluster)?, cluster.view)?;
+    Some(action.clause(cluster.view, lang))
 }
 
 /// Whether the last action is an unsafe recovery whose command is still to come at the time of the
@@ -72,6 +84,20 @@ fn events_since_action<'a>(cluster: &NarratedCluster<'a>) -> Option<&'a [Event]>
     cluster.events.get(start..cluster.view.event_count).filter(|events| !events.is_empty())
 }
 
+/// The stores that are Down, and were not at the end of the `earlier_events`.
+fn stores_newly_down(view: &ClusterView, earlier_events: &[Event]) -> Vec<StoreId> {
+    let earlier_status = |id: StoreId| {
+        earlier_events.iter().rev().find_map(|event| match event.kind {
+            EventKind::StoreStatusChanged { store, to, .. } if store == id => Some(to),
+            _ => None,
+        })
+    };
+    let stores = view.matrix.stores.iter();
+    let down = stores.filter(|store| store.pd_status == StatusInPd::Known(StoreStatus::Down));
+    let ids = down.map(|store| store.id);
+    ids.filter(|id| earlier_status(*id) != Some(StoreStatus::Down)).collect()
+}
+
 /// An action, and all that is known about the cluster since.
 #[derive(Clone)]
 struct Episode<'a> {
@@ -93,7 +119,16 @@ impl<'a> Episode<'a> {
         let view = cluster.view;
         let events = events_since_action(cluster)?;
         let earlier_events = &cluster.events[..view.event_count - events.len()];
-        let action = Action::from_events(events, view)?;
+
+        // A store is Down only after a long wait, which the user has usually skipped. The end of
+        // that wait is news, whatever the last action was.
+        let newly_down = stores_newly_down(view, earlier_events);
+        let is_action_old = view.at.since(events[0].at) >= OLD_ACTION_MS;
+        let action = if is_action_old && !newly_down.is_empty() {
+            Action::MarkDown(newly_down)
+        } else {
+            Action::from_events(events, view)?
+        };
         let action_clause = action.clause(view, lang);
         let open_row = cluster.open_region.and_then(|region| view.matrix.row(region));
         Some(Episode {
@@ -115,6 +150,7 @@ impl<'a> Episode<'a> {
             return None;
         }
         let outage = outage::stage(self);
+        let no_effect = no_effect::stage(self);
         let stage = match &self.action {
             // An outage is a normal stage of these, so they decide when to tell it.
             Action::Recover => recovery::stage(self, outage),
@@ -122,26 +158,30 @@ impl<'a> Episode<'a> {
             Action::TransferLeader(region, store) => {
                 regions::transfer_stage(self, *region, *store, outage)
             }
+            Action::RemoveReplicas(replicas) => members::removal_stage(self, replicas, outage),
             _ if outage.is_some() => outage,
+            _ if no_effect.is_some() => no_effect,
 
+            Action::MarkDown(stores) => Some(absence::down_stage(self, stores)),
             Action::Stop(stores) | Action::Pause(stores) | Action::ScaleInByForce(stores) => {
                 absence::stage(self, stores)
             }
-            Action::LoseDisk(store) | Action::Isolate(store) => absence::stage(self, &[*store]),
+            Action::LoseDisk(store) | Action::Isolate(store, _) => absence::stage(self, &[*store]),
             Action::Start(stores) | Action::Restart(stores) => comeback::stage(self, stores),
             Action::Reload(stores) => comeback::reload_stage(self, stores),
-            Action::RestoreLinks(Some(store)) => comeback::stage(self, &[*store]),
+            Action::RestoreLinks(Some(store)) => comeback::reconnected_stage(self, *store),
             Action::AddStores(stores) => scaling::scale_out_stage(self, stores),
             Action::ScaleIn(stores) => scaling::scale_in_stage(self, stores),
             Action::CancelScaleIn(_) => Some(scaling::cancelled_stage(self)),
             Action::FillDisk { store, .. } => disks::filled_stage(self, *store),
             Action::FreeDisk(stores) => Some(disks::freed_stage(self, stores)),
             Action::StopPd | Action::StartPd | Action::PdMembers { .. } => pd::members_stage(self),
-            Action::LosePdRecords | Action::EraseTombstones => pd::records_stage(self),
+            Action::LosePdRecords | Action::RebuildPd | Action::EraseTombstones => {
+                pd::records_stage(self)
+            }
             Action::SetTiflashReplicas(tables) => tiflash::stage(self, tables),
             Action::Write(region) => regions::write_stage(self, *region),
             Action::Merge { source, target } => Some(regions::merge_stage(self, *source, *target)),
-            Action::RemoveReplicas(replicas) => members::removal_stage(self, replicas),
             Action::ChangeMembers(region) => members::change_stage(self, *region),
             Action::CutLinks(_)
             | Action::RestoreLinks(None)
@@ -149,6 +189,12 @@ impl<'a> Episode<'a> {
             | Action::Other(_) => None,
         };
         Some(stage.unwrap_or_else(|| plain::stage(self)))
+    }
+
+    /// The reason why a Region took no writes even before the action, if it is known to have had
+    /// one.
+    fn earlier_outage(&self, region: RegionId) -> Option<Code> {
+        self.cluster.view_before_action?.matrix.outages.get(&region).copied()
     }
 
     /// The event of the action's first command.

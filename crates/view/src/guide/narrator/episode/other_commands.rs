@@ -88,6 +88,10 @@ fn machine_clause(command: &MachineCommand, view: &ClusterView, lang: Lang) -> O
         MachineCommand::SkewClock { store, by_ms } => {
             text!(lang, "done-clock", store = name(store), ms = by_ms)
         }
+        MachineCommand::UnmountDisk(store) => text!(lang, "done-unmounted", store = name(store)),
+        MachineCommand::MountDisks(stores) => {
+            text!(lang, "done-mounted", stores = listed_stores(view, stores, lang))
+        }
         MachineCommand::ResizeDisk { store, .. } => {
             text!(lang, "done-disk-resized", store = name(store))
         }

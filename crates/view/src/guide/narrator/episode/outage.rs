@@ -15,8 +15,7 @@ use super::{Episode, Mechanism, Statement, Urgency, recovery};
 use crate::guide::narrator::sentence::{
     explain_no_majority, explain_pd_outage, stopped_voter_questions,
 };
-use crate::state::cluster_view::{MemberRole, SpaceState};
-use crate::state::flags::StoreFault;
+use crate::state::cluster_view::SpaceState;
 use crate::why::Question;
 
 /// How long the headline says that a leader was lost, before it speaks of the election.
@@ -51,6 +50,9 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
         }
         Code::WritesRefused => {
             let clause = match episode.action {
+                _ if episode.earlier_outage(failing.first) == Some(Code::WritesRefused) => {
+                    unexplained_clause(episode)
+                }
                 Action::FillDisk { .. } => full_disks_clause(episode),
                 _ if has_taken_voter_with_room(episode, failing.first) => {
                     text!(lang, "episode-too-few-have-room", done = action_clause)
@@ -80,21 +82,13 @@ fn failing_regions(episode: &Episode<'_>) -> Option<FailingRegions> {
 /// Says what was done, and that writes fail, without blaming the one for the other.
 fn unexplained_clause(episode: &Episode<'_>) -> String {
     let Episode { lang, ref action_clause, .. } = *episode;
-    match episode.action {
-        // The failure may be older than these actions, or may be their result.
-        Action::Tiup { .. }
-        | Action::Other(_)
-        | Action::TransferLeader(..)
-        | Action::RemoveReplicas(_)
-        | Action::ChangeMembers(_)
-        | Action::Split(_)
-        | Action::Merge { .. }
-        | Action::ScaleIn(_)
-        | Action::Restart(_)
-        | Action::Reload(_) => {
-            text!(lang, "episode-writes-fail", done = action_clause)
-        }
-        _ => text!(lang, "episode-writes-still-fail", done = action_clause),
+    let mut regions = episode.subject_rows().iter().map(|row| row.region);
+    let has_failed_before = matches!(episode.action, Action::MarkDown(_))
+        || regions.any(|region| episode.earlier_outage(region).is_some());
+    if has_failed_before {
+        text!(lang, "episode-writes-still-fail", done = action_clause)
+    } else {
+        text!(lang, "episode-writes-fail", done = action_clause)
     }
 }
 
@@ -143,10 +137,8 @@ fn explain_full_disks(episode: &Episode<'_>, region: RegionId) -> String {
 fn pd_stage(episode: &Episode<'_>) -> Statement {
     let Episode { view, lang, ref action_clause, .. } = *episode;
     let has_majority = 2 * view.pd.running_members().count() > view.pd.members.len();
-    let has_leader = view.pd.members.iter().any(|member| member.role == MemberRole::Leader);
 
-    let stage = if has_leader {
-        // If PD has a leader and still gives no timestamps, its cluster ID is wrong.
+    let stage = if view.pd.has_wrong_cluster_id() {
         let sentence = text!(lang, "episode-pd-new-identity");
         Statement::stuck(text!(lang, "episode-pd-foreign"), sentence, Mechanism::ClusterId)
             .with_urgency(Urgency::Outage)
@@ -158,6 +150,7 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
         let clause = match episode.action {
             Action::StartPd => text!(lang, "episode-pd-starting"),
             Action::LosePdRecords => text!(lang, "episode-pd-rebuilding"),
+            Action::RebuildPd => action_clause.clone(),
             _ => text!(lang, "episode-pd-electing", done = action_clause),
         };
         Statement::under_way(clause, text!(lang, "episode-pd-election"), Mechanism::Timestamps)
@@ -177,9 +170,12 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
 
 /// The stores that the action has started, if one of them waits for PD.
 fn stores_waiting_for_pd<'a>(episode: &'a Episode<'_>) -> Option<&'a [StoreId]> {
-    let (Action::Start(ids) | Action::Restart(ids)) = &episode.action else { return None };
+    let (Action::Start(ids) | Action::Restart(ids) | Action::AddStores(ids)) = &episode.action
+    else {
+        return None;
+    };
     let stores = episode.stores(ids);
-    stores.iter().any(|store| store.faults.contains(&StoreFault::WaitsForPd)).then_some(&ids[..])
+    stores.iter().any(|store| store.waits_for_pd()).then_some(&ids[..])
 }
 
 /// Says that a replica of `region` is removed, if the action asked for that and PD has done it.
@@ -194,12 +190,16 @@ fn removal_clause(episode: &Episode<'_>, region: RegionId) -> Option<String> {
 
 fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement {
     let Episode { view, lang, .. } = *episode;
-    let is_cut = view.matrix.has_cut_link();
+    let is_cut =
+        view.matrix.row(failing.first).is_some_and(|row| view.matrix.has_cut_between_voters(row));
     let removal = removal_clause(episode, failing.first);
     let action_clause = removal.as_ref().unwrap_or(&episode.action_clause);
-    let is_caused = removal.is_some()
+    let had_majority = episode.earlier_outage(failing.first) != Some(Code::NoMajority);
+    let has_taken_voter = removal.is_some()
         || has_lost_majority_by_reach(episode, failing.first)
         || is_caused_by_action(episode, &stopped_voter_questions(view, failing.first));
+    let is_marked_down = matches!(episode.action, Action::MarkDown(_));
+    let is_caused = had_majority && has_taken_voter && !is_marked_down;
 
     let clause = match episode.open_row {
         _ if !is_caused => unexplained_clause(episode),
@@ -212,7 +212,10 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
         None => text!(lang, "episode-no-majority", done = action_clause, count = failing.count),
     };
     let events = &episode.cluster.events[..view.event_count];
-    let sentence = explain_no_majority(view, failing.first, events, lang);
+    let mut sentence = explain_no_majority(view, failing.first, events, lang);
+    if is_marked_down {
+        sentence.text = text!(lang, "episode-no-majority-to-rebuild");
+    }
     Statement {
         clause,
         sentence: sentence.text,
@@ -243,7 +246,7 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
     let Episode { lang, ref action_clause, .. } = *episode;
     let FailingRegions { first: region, count, .. } = *failing;
     let question = Question::Leader(region);
-    if matches!(episode.action, Action::LosePdRecords) {
+    if matches!(episode.action, Action::LosePdRecords | Action::RebuildPd) {
         let clause = text!(lang, "episode-restarted-to-register");
         let stage = Statement::under_way(
             clause,
@@ -263,6 +266,11 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
             text!(lang, "episode-leader-lost", done = action_clause, region, count),
             text!(lang, "episode-writes-wait"),
         )
+    } else if episode.earlier_outage(region) == Some(Code::NoLeader) && !is_caused && !is_repair {
+        (
+            text!(lang, "episode-election-goes-on", done = action_clause, region, count),
+            text!(lang, "now-election"),
+        )
     } else {
         let sentence =
             lang.text(if is_repair { "episode-election-takes-time" } else { "now-election" });
@@ -277,7 +285,7 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
 /// records what follows from that, so the recorded causes do not lead back to such an action.
 fn is_put_out_of_reach(action: &Action, store: StoreId) -> bool {
     match action {
-        Action::Isolate(isolated) => *isolated == store,
+        Action::Isolate(isolated, _) => *isolated == store,
         Action::Pause(stores) => stores.contains(&store),
         Action::CutLinks(Links { from, to, .. }) => {
             let is_store = |node: &Node| *node != Node::Pd;

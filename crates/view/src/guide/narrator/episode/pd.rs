@@ -42,7 +42,10 @@ pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
     if let Some(clause) = endless_lookup_clause(view, lang) {
         let lookup = view.matrix.main_failing_lookup()?;
-        let sentence = explain_lookup(view, episode.events, lang)?;
+        let sentence = match episode.action {
+            Action::EraseTombstones => explain_lookup(view, episode.events, lang)?,
+            _ => text!(lang, "episode-not-registered-again", store = episode.store_name(lookup.to)),
+        };
         let stage = Statement::stuck(clause, sentence, Mechanism::AddressLookup);
         let question = Question::Resolve(lookup.from, lookup.to);
         return Some(stage.with_urgency(Urgency::Lookups).with_question(question));

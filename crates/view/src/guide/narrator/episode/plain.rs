@@ -4,18 +4,25 @@
 use std::cmp::Ordering;
 
 use sim::command::{MachineCommand, TableCommand};
-use sim::fault::{Links, Node};
-use sim::{Command, PdCommand};
+use sim::fault::{Links, MessageFault, Node};
+use sim::store::Engine;
+use sim::{Command, EventKind, PdCommand};
 use text::text;
 
 use super::action::{Action, TiupState};
 use super::other_commands::drops_all_messages;
-use super::{Episode, Mechanism, Statement, Urgency};
+use super::{Episode, Mechanism, Statement, Urgency, analytics};
 use crate::guide::narrator::condition;
-use crate::state::cluster_view::MemberRole;
+use crate::guide::verdict::Verdict;
+use crate::state::cluster_view::{MemberRole, short_table_name};
 
 /// The fallback stage. The subject's writes work here, because `outage.rs` tells of failing ones.
 pub(super) fn stage(episode: &Episode<'_>) -> Statement {
+    if may_starve_learners(&episode.action)
+        && let Some(stage) = analytics::failed_stage(episode)
+    {
+        return stage;
+    }
     let condition = condition::worst_finding(episode.cluster, episode.lang);
     let (sentence, mechanism) = match explain_effect(episode) {
         Some(effect) => effect,
@@ -23,8 +30,29 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
     };
     let is_running = matches!(episode.action, Action::Tiup { state: TiupState::Running, .. });
     let urgency = if is_running { Urgency::UnderWay } else { Urgency::Degraded };
-    let clause = episode.action_clause.clone();
+    let clause = finished_split_clause(episode).unwrap_or_else(|| episode.action_clause.clone());
     Statement { clause, sentence, mechanism, urgency, question: condition.question }
+}
+
+/// Says that a table has split, if the action has asked for that and it has happened.
+fn finished_split_clause(episode: &Episode<'_>) -> Option<String> {
+    let Action::Other(Command::Table(TableCommand::Split { table, .. })) = &episode.action else {
+        return None;
+    };
+    let has_split = episode.event_kinds().any(|kind| matches!(kind, EventKind::RegionSplit { .. }));
+    has_split.then(|| text!(episode.lang, "done-table-has-split", table = short_table_name(table)))
+}
+
+/// Whether the action can keep new writes from taking effect on a TiFlash replica.
+fn may_starve_learners(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::CutLinks(_)
+            | Action::Other(
+                Command::Machine(MachineCommand::PauseApply(_))
+                    | Command::SetMessageFaults { percent: 100, .. }
+            )
+    )
 }
 
 /// Describes the cluster's `condition`, as far as it concerns the subject.
@@ -36,8 +64,18 @@ fn explain_condition(episode: &Episode<'_>, condition: &Statement) -> String {
             text!(lang, "episode-region-works", region = row.region)
         }
         _ if condition.urgency == Urgency::Healthy => text!(lang, "episode-unharmed"),
+        // Older trouble is only named. Its explanation would read as that of the headline.
+        _ if is_condition_old(episode) => {
+            text!(lang, "episode-works-but", finding = episode.cluster.verdict.finding_text(lang))
+        }
         _ => condition.sentence.clone(),
     }
+}
+
+/// Whether the cluster's leading finding was there before the action.
+fn is_condition_old(episode: &Episode<'_>) -> bool {
+    let earlier = episode.cluster.view_before_action.map(Verdict::from_view);
+    earlier.is_some_and(|earlier| earlier.has_same_kind_of_finding(episode.cluster.verdict))
 }
 
 /// Says what the action does to the cluster. `None` if the cluster's condition says that better.
@@ -49,8 +87,15 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
         _ => return None,
     };
     Some(match command {
-        Command::Machine(MachineCommand::PauseApply(_)) => {
-            (text!(lang, "episode-applies-nothing"), Mechanism::Apply)
+        Command::Machine(MachineCommand::PauseApply(store)) => {
+            let sentence = match episode.view.matrix.store(*store)?.engine {
+                Engine::TiKv => text!(lang, "episode-applies-nothing"),
+                Engine::TiFlash => text!(lang, "episode-learner-applies-nothing"),
+            };
+            (sentence, Mechanism::Apply)
+        }
+        Command::Machine(MachineCommand::SkewClock { by_ms, .. }) if *by_ms != 0 => {
+            (text!(lang, "episode-clock-unused"), Mechanism::Election)
         }
         Command::Machine(MachineCommand::SlowDisk { by_ms: 1.., .. }) => {
             (text!(lang, "episode-slow-disk"), Mechanism::Majority)
@@ -60,8 +105,20 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
         {
             (text!(lang, "episode-gets-no-messages"), Mechanism::Majority)
         }
-        Command::Delay { by_ms: 1.., .. } | Command::SetMessageFaults { percent: 1.., .. } => {
-            (text!(lang, "episode-raft-resends"), Mechanism::CatchUp)
+        Command::Delay { by_ms: 1.., .. } => {
+            (text!(lang, "episode-arrive-late"), Mechanism::Majority)
+        }
+        Command::SetMessageFaults { message_faults, percent: 1.., .. } => {
+            let sentence = match message_faults.message_fault {
+                MessageFault::Drop => text!(lang, "episode-raft-resends"),
+                MessageFault::Duplicate | MessageFault::Reorder => {
+                    text!(lang, "episode-raft-sorts")
+                }
+            };
+            (sentence, Mechanism::CatchUp)
+        }
+        Command::Pd(PdCommand::SetStoreWeight { .. }) => {
+            (text!(lang, "episode-weights"), Mechanism::Balance)
         }
         Command::Pd(PdCommand::ResignPdLeader | PdCommand::LosePdLeader) => {
             let mut members = episode.view.pd.members.iter();
@@ -111,7 +168,19 @@ fn explain_changed_replicas(episode: &Episode<'_>) -> Option<String> {
     let removed = episode.removed_replicas().len();
     match added.cmp(&removed) {
         Ordering::Less => {
-            Some(text!(episode.lang, "episode-rules-removed", count = removed - added))
+            let count = removed - added;
+            let mut tables = episode.view.tables.iter();
+            Some(match tables.find(|table| table.wants_tiflash() && !table.is_tiflash_ready()) {
+                Some(table) => {
+                    text!(
+                        episode.lang,
+                        "episode-rules-removed-wanted",
+                        count,
+                        table = table.short_name()
+                    )
+                }
+                None => text!(episode.lang, "episode-rules-removed", count),
+            })
         }
         Ordering::Greater => {
             Some(text!(episode.lang, "episode-rules-added", count = added - removed))

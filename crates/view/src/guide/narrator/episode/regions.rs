@@ -6,7 +6,7 @@ use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
-use super::replicas::{has_data, member_stores};
+use super::replicas::{has_data, is_working};
 use super::{Episode, LastAction, Mechanism, Statement, Urgency};
 use crate::guide::write::WriteProgress;
 use crate::state::flags::StoreFault;
@@ -29,11 +29,16 @@ pub(super) fn write_stage(episode: &Episode<'_>, region: RegionId) -> Option<Sta
         ));
     };
     Some(match progress {
-        WriteProgress::Appended { index, leader } => Statement::under_way(
-            text!(lang, "episode-row-on-its-way", region),
-            text!(lang, "now-appended", index, store = episode.store_name(leader)),
-            Mechanism::Majority,
-        ),
+        WriteProgress::Appended { index, leader } => {
+            let store = episode.store_name(leader);
+            let sentence = if has_only_slow_followers(episode, region, leader) {
+                text!(lang, "episode-appended-slow", index, store)
+            } else {
+                text!(lang, "now-appended", index, store)
+            };
+            let clause = text!(lang, "episode-row-on-its-way", region);
+            Statement::under_way(clause, sentence, Mechanism::Majority)
+        }
         WriteProgress::Committed { index, learners } => Statement::outcome(
             text!(lang, "episode-row-committed", region),
             text!(lang, "now-committed", index, learners),
@@ -201,12 +206,16 @@ pub(super) fn transfer_stage(
     Some(stage.with_question(Question::Leader(region)))
 }
 
-/// Whether the `leader` of a Region has followers, and reaches each of them over a slow link.
+/// Whether the `leader` of a Region has working followers, all behind a slow link.
 fn has_only_slow_followers(episode: &Episode<'_>, region: RegionId, leader: StoreId) -> bool {
     let matrix = &episode.view.matrix;
     let Some(row) = matrix.row(region) else { return false };
-    let mut followers = member_stores(row, Engine::TiKv, episode.view);
-    followers.retain(|store| *store != leader);
+    let working = matrix.members(row).filter(|(cell, store)| {
+        store.engine == Engine::TiKv
+            && store.id != leader
+            && is_working(row, cell, store, episode.view)
+    });
+    let followers: Vec<StoreId> = working.map(|(_, store)| store.id).collect();
     let is_slow =
         |store: &StoreId| matches!(matrix.link_fault(leader, *store), Some(LinkFault::Slow(_)));
     !followers.is_empty() && followers.iter().all(is_slow)

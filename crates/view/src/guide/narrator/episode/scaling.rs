@@ -90,9 +90,8 @@ fn explain_outcome(episode: &Episode<'_>, stores: &[StoreId], engine: Engine) ->
         return text!(lang, "episode-scale-in-finished", store = episode.store_name(store));
     }
     match episode.open_row {
-        Some(row) if !has_member_on(row, stores, view) => {
-            text!(lang, "episode-region-not-there", region = row.region)
-        }
+        Some(row) if !has_member_on(row, stores, view) => explain_source(episode, engine)
+            .unwrap_or_else(|| text!(lang, "episode-region-not-there", region = row.region)),
         _ if view.findings.health == Health::Healthy => text!(lang, "episode-all-replicas"),
         _ => explain_source(episode, engine)
             .unwrap_or_else(|| text!(lang, "episode-copied-from-leaders")),

@@ -8,7 +8,7 @@ use sim::{RegionId, StoreId, TableId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::{has_data, is_working, member_stores};
+use super::replicas::{has_data, is_being_changed, is_working, member_stores};
 use super::{Episode, Mechanism, Statement};
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::{dead_learners, table_names};
@@ -107,11 +107,41 @@ fn removing_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<
     if surplus == 0 {
         return None;
     }
+    if let Some(sentence) = explain_kept_learner(episode, changed) {
+        return Some(Statement::stuck(
+            text!(lang, "episode-tiflash-kept", tables = changed.names),
+            sentence,
+            Mechanism::TiflashReplica,
+        ));
+    }
     Some(Statement::under_way(
         text!(lang, "episode-tiflash-removing", tables = changed.names, count = surplus),
         text!(lang, "episode-tiflash-surplus", count = changed.count),
         Mechanism::TiflashReplica,
     ))
+}
+
+/// Says why PD keeps a surplus learner of the tables: its Region is not healthy. `None` if PD keeps
+/// none, or will remove it at its next patrol.
+fn explain_kept_learner(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<String> {
+    let Episode { view, lang, .. } = *episode;
+    let is_blocked =
+        |region: RegionId| view.pd.blocked_repairs.iter().any(|repair| repair.region == region);
+    let mut rows = changed.rows.iter();
+    let row = rows.find(|row| is_blocked(row.region) && !is_being_changed(row.region, view))?;
+
+    let mut members = view.matrix.members(row);
+    let silent = members
+        .find(|(cell, store)| store.pd_status.is_silent() || !is_working(row, cell, store, view));
+    if let Some((_, store)) = silent {
+        return Some(text!(
+            lang,
+            "episode-kept-while-unhealthy",
+            store = episode.store_name(store.id)
+        ));
+    }
+    let voters = member_stores(row, Engine::TiKv, view).len() as u64;
+    (voters < view.matrix.max_replicas).then(|| text!(lang, "episode-kept-while-short"))
 }
 
 /// How many learners too many the tables have, in the Region that has the most. Only learners on
@@ -238,12 +268,16 @@ fn unanswering_store(episode: &Episode<'_>) -> Option<StoreId> {
     Some(silent.id)
 }
 
-/// A stopped store whose learner PD still counts as a replica of the tables.
+/// A store that is stopped or out of reach, and whose learner PD still counts as a replica of the
+/// tables.
 fn silent_learner_store(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<StoreId> {
-    let members = changed.rows.iter().flat_map(|row| episode.view.matrix.members(row));
-    let mut stores = members.map(|(_, store)| store);
-    let silent = stores.find(|store| {
-        store.engine == Engine::TiFlash && store.is_stopped() && !store.is_being_emptied()
-    })?;
-    Some(silent.id)
+    let matrix = &episode.view.matrix;
+    changed.rows.iter().find_map(|row| {
+        let (_, silent) = matrix.members(row).find(|(_, store)| {
+            store.engine == Engine::TiFlash
+                && (store.is_stopped() || matrix.is_out_of_reach(row, store))
+                && !store.is_being_emptied()
+        })?;
+        Some(silent.id)
+    })
 }

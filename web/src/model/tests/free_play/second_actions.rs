@@ -1,0 +1,136 @@
+//! What the page says about an action on top of an earlier one.
+
+use super::*;
+
+fn button(visitor: &Visitor) -> String {
+    visitor.model.suggested_button().expect("there is a filled button").label
+}
+
+/// Asserts the headline after each list of lines.
+fn assert_headlines(cases: &[(&[&str], &str)]) {
+    for (lines, headline) in cases {
+        assert_eq!(after(lines).model.guide.headline, *headline, "{lines:?}");
+    }
+}
+
+#[test]
+fn skip_ends_with_the_store_that_pd_has_marked_down() {
+    assert_headlines(&[
+        (
+            &["switch 2", "store 1 > More > Skew the clock", "Skip"],
+            "TiKV 2 is Down, and no store can take its replicas.",
+        ),
+        (&["switch 5", "switch 1", "Skip"], "PD has marked TiKV 5 as Down. Writes still fail."),
+    ]);
+}
+
+#[test]
+fn a_store_that_is_down_does_not_hide_the_next_action() {
+    assert_headlines(&[(
+        &["switch 5", "Skip", "store 5 > Lose the disk"],
+        "TiKV 5 lost its disk: Region 60 still has 2 of 3 voters.",
+    )]);
+}
+
+#[test]
+fn trouble_that_is_older_than_the_action_is_not_blamed_on_it() {
+    assert_headlines(&[
+        (&["switch 1", "switch 2", "switch 5"], "TiKV 5 stopped. Writes still fail."),
+        (
+            &["store 1 > More > Pause applying", "store 503 > Restart"],
+            "TiFlash 503 restarted. Writes still fail.",
+        ),
+        (
+            &["switch 502", "switch 503", "store 502 > Lose the disk"],
+            "TiFlash 502 lost its disk. Analytics still fail.",
+        ),
+    ]);
+}
+
+#[test]
+fn an_action_without_effect_says_so() {
+    assert_headlines(&[(
+        &["store 2 > More > Delete the other files"],
+        "The disk of TiKV 2 had no other files.",
+    )]);
+    let visitor = after(&["switch 2", "store 2 > More > Fill the disk"]);
+    assert!(visitor.model.guide.sentence.ends_with("no effect until you start it."));
+}
+
+#[test]
+fn a_change_that_pd_or_tikv_holds_back_is_not_told_as_progress() {
+    let fewer = "table shop.stock > Set 1";
+    let kept = "PD keeps an extra TiFlash replica of table stock for now.";
+    assert_headlines(&[
+        (&["switch 2", fewer], kept),
+        (&["switch 2", "Unsafe recovery", fewer], kept),
+        (&["switch 2", "replica 1 > Remove this"], "TiKV refuses to remove the replica on TiKV 1."),
+        (
+            &["store 503 > Isolate", "TiFlash replicas > Set TiFlash replicas of stock again"],
+            "A TiFlash replica of table stock does not answer.",
+        ),
+    ]);
+}
+
+#[test]
+fn analytics_fail_when_the_last_tiflash_replica_gets_no_writes() {
+    assert_headlines(&[(
+        &["switch 502", "store 503 > More > Pause applying"],
+        "TiFlash 503 stopped applying its logs: analytics on table stock fail.",
+    )]);
+}
+
+#[test]
+fn no_election_is_awaited_while_the_last_follower_loses_all_messages() {
+    let mut visitor = after(&["replica 2 > More > Drop messages of this peer", "switch 1"]);
+    let headline = "TiKV 1 stopped: no majority is left, so writes stop.";
+    assert_eq!(visitor.model.guide.headline, headline);
+    assert_eq!(button(&visitor), "Restore the cut links");
+    visitor.act("suggestion");
+    assert!(visitor.model.cluster_view(0).matrix.outages.is_empty());
+}
+
+#[test]
+fn a_cut_off_learner_is_neither_the_cause_nor_the_cure_of_a_lost_majority() {
+    let visitor = after(&["store 503 > Isolate", "switch 5", "switch 2"]);
+    let sentence = &visitor.model.guide.sentence;
+    assert!(sentence.starts_with("A write needs most of the voters."), "{sentence}");
+    assert_eq!(button(&visitor), "Start TiKV 2 and 5");
+}
+
+#[test]
+fn a_store_that_restarts_while_it_is_cut_off_can_be_brought_back() {
+    let mut visitor = after(&["store 2 > Isolate", "store 2 > Restart"]);
+    assert_eq!(visitor.model.guide.headline, "TiKV 2 started, and waits for PD.");
+    assert_eq!(button(&visitor), "Restore the cut links");
+    visitor.act("suggestion");
+    assert!(visitor.model.cluster_view(0).matrix.stores.iter().all(|store| store.is_up()));
+}
+
+#[test]
+fn the_switch_stops_a_store_that_waits_for_pd() {
+    assert_headlines(&[(
+        &["PD > Stop PD", "store 2 > Restart", "switch 2"],
+        "TiKV 2 stopped. Without PD, writes still fail.",
+    )]);
+}
+
+#[test]
+fn the_filled_button_rebuilds_a_pd_that_has_started_from_empty_disks() {
+    let mut visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
+    let headline = "PD runs, but no longer knows this cluster, so writes fail.";
+    assert_eq!(visitor.model.guide.headline, headline);
+    assert_eq!(button(&visitor), "Rebuild PD with the old cluster ID");
+    visitor.act("suggestion");
+    assert_eq!(visitor.model.guide.headline, "PD was rebuilt, and knows all 5 stores again.");
+}
+
+#[test]
+fn undo_says_what_it_has_taken_back_until_the_next_action() {
+    let mut visitor = after(&["switch 502", "switch 2"]);
+    send(&mut visitor.model, Msg::Branch(BranchMsg::Undo));
+    replay(&mut visitor.model);
+    assert_eq!(visitor.model.guide.undo_note.as_deref(), Some("Undone: “TiKV 2 stopped”."));
+    visitor.click("switch 503");
+    assert_eq!(visitor.model.guide.undo_note, None);
+}
