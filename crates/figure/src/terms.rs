@@ -111,6 +111,33 @@ pub fn with_code(text: &str) -> Html {
     render_with_code(text, |part| html! { { part.to_owned() } })
 }
 
+/// Renders a headline like [`with_code`]. No line breaks within a name such as `Region 60`.
+pub fn headline(text: &str) -> Html {
+    render_with_code(text, |part| {
+        let mut pieces = Vec::new();
+        let mut rest = part;
+        while let Some(name) = first_numbered_name(rest) {
+            let (before, name, after) =
+                (&rest[..name.start], &rest[name.clone()], &rest[name.end..]);
+            pieces.push(html! { <>{ before }<span class="unbroken">{ name }</span></> });
+            rest = after;
+        }
+        html! { <>{ for pieces }{ rest }</> }
+    })
+}
+
+/// The position of the first name of a Region or a store in `text`.
+fn first_numbered_name(text: &str) -> Option<std::ops::Range<usize>> {
+    let starts =
+        ["Region ", "TiKV ", "TiFlash "].into_iter().flat_map(|word| text.match_indices(word));
+    let names = starts.filter_map(|(start, word)| {
+        let number = start + word.len();
+        let digits = text[number..].bytes().take_while(u8::is_ascii_digit).count();
+        (digits > 0).then_some(start..number + digits)
+    });
+    names.min_by_key(|name| name.start)
+}
+
 /// Renders the parts of `text` in backquotes as code, and the other parts with `render_plain`.
 fn render_with_code(text: &str, mut render_plain: impl FnMut(&str) -> Html) -> Html {
     let parts = text.split('`').enumerate().map(|(index, part)| {
@@ -163,6 +190,14 @@ mod tests {
     #[test]
     fn each_explained_term_is_in_the_glossary() {
         assert_eq!(linked_terms().count(), LINKED_TERMS.len());
+    }
+
+    #[test]
+    fn a_name_has_a_number() {
+        let first = |text| first_numbered_name(text).map(|name| &text[name]);
+        assert_eq!(first("A TiFlash replica of Region 60 is on TiKV 2."), Some("Region 60"));
+        assert_eq!(first("由 TiFlash 502 提供"), Some("TiFlash 502"));
+        assert_eq!(first("Every Region has a leader."), None);
     }
 
     #[test]

@@ -13,7 +13,7 @@ use crate::model::side_panel::{NARRATOR_WHY_ID, SidePanelMsg};
 use crate::model::{Model, Msg};
 
 pub(crate) fn headline(model: &Model) -> Html {
-    html! { <h1 data-testid="headline">{ terms::with_code(&model.guide.headline) }</h1> }
+    html! { <h1 data-testid="headline">{ terms::headline(&model.guide.headline) }</h1> }
 }
 
 /// The narrator's sentence, between the note on an undone action and the line on trouble in another
