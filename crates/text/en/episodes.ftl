@@ -93,6 +93,7 @@ done-evict = PD keeps all leaders off { $store }
 done-scheduler-runs = PD runs `{ $scheduler }` now
 done-scheduler-stopped = PD has stopped `{ $scheduler }`
 done-rules = the placement rules have changed
+done-tiflash-rule-deleted = PD's TiFlash rule for table { $table } is deleted
 done-labels = { $store } has new labels
 done-weights = { $store } has new weights
 done-store-limit = PD has a new limit for moving replicas
@@ -123,6 +124,7 @@ episode-rules-added = { $count ->
     [one] PD has added one replica, because the rules now ask for it.
    *[other] PD has added { $count } replicas, because the rules now ask for them.
 }
+episode-rules-checked = PD checks each Region against its rules. It adds, moves or removes replicas to fit them, where it can.
 episode-rules-removed = { $count ->
     [one] PD has removed one replica, because no rule asks for it any more.
    *[other] PD has removed { $count } replicas, because no rule asks for them any more.
@@ -152,7 +154,7 @@ episode-disks-full = { $count ->
    *[other] the disks of { $stores } are full, so writes stop
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = { $store } leads and has room, but a write needs a majority with room. The full stores only catch up on old writes.
+episode-leader-has-room = { $store } leads, but a write needs a majority with room. A full store uses its reserve only to catch up on old writes.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
@@ -282,13 +284,17 @@ episode-gets-learners-when = PD gives a TiFlash store replicas when a table asks
 episode-moving-to = PD is moving replicas to { $stores }
 episode-scale-in-finished = { $store } is empty now, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
 episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
-episode-only-balances = For now PD only evens out the running stores. It replaces the replicas of { $store } once it marks that store Down.
+episode-only-balances = So far PD moves only a few replicas, to even out the stores. It replaces all those on { $store } once that store is Down.
 episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
 episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
 episode-other-regions-first = It moves a few Regions at a time, and has not come to Region { $region }, which the picture shows.
 episode-holds = { $replicas ->
     [one] PD has put one replica on { $stores }
    *[other] PD has put { $replicas } replicas on { $stores }
+}
+episode-holds-others = { $replicas ->
+    [one] { $stores } got a replica of another Region
+   *[other] { $stores } got { $replicas } replicas of other Regions
 }
 episode-has-moved = { $replicas ->
     [one] PD has moved one replica to { $stores }
@@ -327,7 +333,7 @@ episode-takes-writes-again = With room on its disk, a store accepts writes again
 episode-pd-new-leader = { $leader } leads PD now, and writes go on
 episode-pd-serves = PD has a leader, { $leader }, so reads and writes get their timestamps. { $running } of PD's { $total } members are running.
 episode-pd-awaits-reports = { $leader } leads PD, and gives out timestamps. Its view of the cluster is incomplete until each Region has reported.
-episode-pd-new-view = { $leader } leads PD now. A new leader learns about the stores and the Regions from their next heartbeats.
+episode-pd-new-view = { $leader } leads PD now. It may list a running store as Disconnected until that store's next heartbeat.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
 episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
 episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
@@ -438,14 +444,14 @@ episode-change-abandoned = PD has given up the change of Region { $region }
 episode-operator-ended = PD drops a change that takes too long, that no longer fits the Region, or that a more urgent one replaces.
 episode-needs-whole-log = The old leader hands over as soon as { $store } has its whole log.
 episode-successor-out-of-reach = That cannot happen for now: a new leader needs the whole log, and the old leader does not reach { $store }.
-episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. Writes wait until it has them.
+episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. No write succeeds until it has them.
 episode-leads-now = { $store } leads Region { $region } now
 episode-handed-over = The old leader handed over directly. Writes paused only until the new one had its votes.
-episode-leads-over-slow-link = The old leader handed over directly. Each write now has to cross the slow link, so it takes much longer.
+episode-leads-over-slow-link = Writes paused while its votes crossed the slow link. Now they work, but each has to cross that link too.
 episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
 episode-removing = PD is removing the replica of Region { $region } on { $store }
-episode-leader-hands-over-first = A leader cannot remove itself, so it first hands the lead to another voter. Writes pause for that.
+episode-leader-hands-over-first = That replica was the leader, which cannot remove itself. So the lead first goes to another voter.
 episode-change-in-log = A change of members goes through the leader's log, and needs a majority like a write.
 episode-replica-stays = TiKV refuses to remove the replica on { $store }
 episode-keeps-quorum = Another voter is out of action. Without this one, too few would be left for a majority.
@@ -495,8 +501,9 @@ elsewhere-show = Show Region { $region }
 mechanism-majority = A Region keeps several copies of its data, and a write counts only once most of the voting copies have it. So it works while more than half of its voters do, and stops otherwise.
 mechanism-election = Each Region has one leader, which takes all writes and keeps telling its followers that it is there. When it falls silent, a follower asks for votes, and leads if a majority agrees.
 mechanism-catch-up = The leader keeps recent writes in a log, and knows how far each replica has got. A replica that was away gets the missing part of that log, or a whole snapshot if it has missed too much.
-mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each of its replicas on a store that has none of that Region.
+mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each replica on another store of the same kind that has none of that Region.
 mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
+mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so it removes any replica that no rule asks for.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, and to even out stores that differ clearly in size.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.
 mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own copies of a table, and they need one such copy that runs. These copies are learners: they receive each write but have no vote, so writes never wait for them.
@@ -507,6 +514,7 @@ mechanism-learner-ahead = Unsafe recovery wants the replica with the newest log 
 mechanism-disk-space = A TiKV store with a full disk refuses new writes, so that it does not crash. A Region takes writes as long as a majority of its voters has room.
 mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD's leader gives them out. PD's members elect that leader, so more than half of them have to run.
 mechanism-store-records = PD keeps the list of all stores and their addresses, and a store enters it by registering when it starts. So after PD has lost that list, each store has to restart, or the others cannot find it.
+mechanism-registration = A starting store first tells PD its address, and checks that it still belongs to the cluster. It serves nothing until PD has answered, however intact its data is.
 mechanism-address-lookup = A Region lists its members by store ID, and a store asks PD for the address behind each ID. If PD has no record of that store, the lookup fails, and most releases keep repeating it.
 mechanism-split-and-merge = A Region is a range of rows, and a split or a merge changes the borders between such ranges. A split moves no data, and before a merge PD brings both Regions onto the same stores.
 mechanism-leader-transfer = A leader can hand over to a follower that has its whole log, by telling it to start an election at once. PD uses the same means to spread the leaders over the stores.

@@ -146,7 +146,7 @@ now-committed = { $learners ->
     [0] A majority of the voters has entry { $index }, so the write is committed.
    *[other] A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
 }
-now-election = Writes wait for a new leader. A follower asks for votes once it has heard from no leader for 10 to 20 seconds.
+now-election = No write succeeds without a leader. A follower asks for votes once it has heard from none for 10 to 20 seconds.
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
 now-pd-silent = Raft goes on without PD. But each read and write needs a timestamp from PD, and only PD repairs Regions.

@@ -100,7 +100,7 @@ now-committed = { $learners ->
     [0] 多数 voter 已有第 { $index } 条日志，写入已提交。
    *[other] 多数 voter 已有第 { $index } 条日志，写入已提交。learner 不计入多数派。
 }
-now-election = 写入在等待新的 Leader。Follower 连续 10 到 20 秒收不到 Leader 的消息，就会请求投票。
+now-election = 没有 Leader，写入就不会成功。Follower 连续 10 到 20 秒收不到 Leader 的消息，就会请求投票。
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
 now-pd-silent = 没有 PD 时 Raft 照常工作。但每次读写都需要 PD 的时间戳，修复 Region 也要靠 PD。

@@ -438,3 +438,39 @@ fn a_failed_store_is_darker_than_a_running_one_and_readable_in_every_theme() {
         }));
     }
 }
+
+const ISOLATE_2: &str = "cut 2 1,5,502,503,pd";
+
+#[test]
+fn each_replica_of_an_isolated_store_is_cut_off_even_after_its_successor_has_failed() {
+    let mut play = Play::after(ISOLATE_2);
+    play.wait(MINUTE);
+    for line in ["", "stop store 1; wait 30s"] {
+        play.enter(line);
+        let picture = play.picture(&Scene::default(), Size::new(1_345, 1_200));
+        let members = picture.panels[0].rows().flat_map(|row| &row.members);
+        let on_isolated = members.filter(|member| member.store == StoreId(2));
+        let states: Vec<_> = on_isolated.map(|member| member.state).collect();
+        assert!(!states.is_empty());
+        assert!(states.iter().all(|state| *state == ReplicaState::Pending), "{line}: {states:?}");
+    }
+}
+
+#[test]
+fn a_phone_explains_an_unusual_symbol_in_its_footer() {
+    let mut play = Play::after(ISOLATE_2);
+    play.wait(MINUTE);
+    let phone = Size::new(366, 500);
+    let drawing = Drawing::from_picture(&play.picture(&Scene::default(), phone), Lang::En);
+    assert_eq!(tests::drawing::faults(&drawing, phone), [""; 0]);
+    assert!(drawing.texts().any(|text| text == "Cut off"));
+}
+
+#[test]
+fn a_tiflash_copy_that_is_being_scaled_in_is_not_counted_as_missing() {
+    let mut play = Play::after("pd-ctl store delete 502");
+    play.wait(2 * MINUTE);
+    let texts = play.texts(CLOSE);
+    assert!(texts.contains("leaving") && !texts.contains("1 of 2"), "{texts}");
+    assert!(texts.contains("No TiFlash store can take a replica"), "{texts}");
+}

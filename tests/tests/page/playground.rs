@@ -398,7 +398,7 @@ fn a_close_view_and_the_narrator_speak_of_the_same_election() {
     let said = |shown| visit.narrate(0, shown, None).sentence;
     assert!(said(None).starts_with("Region 30 has no"), "{}", said(None));
     assert!(said(Some(RegionId(60))).starts_with("Region 60 has no"));
-    assert!(said(Some(RegionId(70))).starts_with("Writes wait for"), "Region 70 has its leader");
+    assert!(said(Some(RegionId(70))).starts_with("No write succeeds"), "Region 70 has its leader");
 }
 
 #[test]
@@ -641,9 +641,14 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
         return machine.peer(id).map(|_| ReplicaState::Stray);
     };
     let leader = cluster.leader_of(id);
+    let others: Vec<_> =
+        cluster.stores().filter(|it| it.id() != store && it.is_running()).collect();
+    let is_isolated = others.len() > 1 && others.iter().all(|it| is_cut(cluster, store, it.id()));
+    let is_replaced = info.and_then(|it| it.leader).is_some_and(|leader| leader.store != store);
     if let Some(leader) = leader.filter(|leader| leader.store() == store) {
         return Some(match leader.force_leader() {
             Some(_) => ReplicaState::ForceLeader,
+            None if is_isolated && is_replaced => ReplicaState::Pending,
             None if has_majority(cluster, id, |_| true) => ReplicaState::Leader,
             None => ReplicaState::StrandedLeader,
         });
@@ -675,7 +680,7 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
         }
         _ if is_down && has_data != Some(false) => ReplicaState::Down,
         _ if has_data != Some(true) || is_pending => ReplicaState::Pending,
-        _ if is_cut_off => ReplicaState::Pending,
+        _ if is_cut_off || is_isolated => ReplicaState::Pending,
         (_, PeerRole::Learner) => ReplicaState::Learner,
         _ if leader.is_none() => ReplicaState::Leaderless,
         (_, PeerRole::Voter) => ReplicaState::Follower,

@@ -93,7 +93,7 @@ fn service_states(pen: &Pen<'_>, detail: &RegionDetail) -> Vec<(Color, String)> 
 }
 
 /// The application's name with its first failure, for a panel without a gutter.
-fn one_line_label(pen: &Pen<'_>, detail: &RegionDetail) -> (Color, String) {
+pub(super) fn one_line_label(pen: &Pen<'_>, detail: &RegionDetail) -> (Color, String) {
     match service_states(pen, detail).into_iter().find(|(color, _)| *color == Color::Broken) {
         Some((color, state)) => (color, text!(pen.lang, "picture-app-state", state)),
         None => (Color::Whole, format!("{} ✓", pen.lang.text("picture-app"))),

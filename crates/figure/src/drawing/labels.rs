@@ -137,6 +137,7 @@ pub(super) fn hidden_regions_problem(hidden: HiddenRegions, lang: Lang) -> Optio
 pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>) {
     let (color, keys): (Color, &[&'static str]) = match activity {
         PdActivity::Unavailable => (Color::Broken, &["picture-pd-silent"]),
+        PdActivity::WrongClusterId => (Color::Broken, &["picture-pd-wrong-id"]),
         PdActivity::Recovery(stage) => {
             let stage = lang.text(stage_key(stage));
             return (
@@ -163,7 +164,7 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
         PdActivity::LearnerAdded(_) => {
             (Color::Whole, &["picture-pd-added", "picture-pd-added-short"])
         }
-        PdActivity::Operators(name, _) => (Color::Soft, &[operator_key(name)]),
+        PdActivity::Operator(name, _) => (Color::Soft, &[operator_key(name)]),
         PdActivity::Blocked(
             BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd,
             engine,

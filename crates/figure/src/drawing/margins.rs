@@ -12,8 +12,8 @@ use view::picture::{Band, ClickTarget, HiddenRegions, PanelLayout, Span};
 use view::scene::{Grade, Measurement};
 
 use super::item::{Area, Color, ControlRole, Depth, Paint};
-use super::labels;
 use super::pen::{Font, Pen};
+use super::{application, labels};
 
 /// Draws the header if the panel has a value, and the other texts in the footer or the gutter.
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -238,6 +238,11 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
             notes.push(("writes", Color::Broken, lang.text("picture-writes-fail").to_owned()));
         } else if notes.is_empty() {
             notes.push(("region", Color::Soft, labels::region_name(&detail.row, lang)));
+            // PD's remark has taken the place of the application's box.
+            if !pen.is_contrast() && pen.panel.pd_activity.is_some() {
+                let (color, label) = application::one_line_label(pen, detail);
+                notes.push(("app-state", color, label));
+            }
         }
     }
     notes

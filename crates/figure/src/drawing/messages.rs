@@ -5,7 +5,7 @@
 
 use sim::traffic::TrafficContent;
 use view::Lang;
-use view::picture::{Dot, DotMotion, DotRoute, PanelLayout};
+use view::picture::{Band, Dot, DotMotion, DotRoute, PanelLayout};
 use view::scene::Layer;
 
 use super::item::{
@@ -80,8 +80,10 @@ pub(super) struct MessagePaths {
     layout: PanelLayout,
     body: ReplicaLayout,
     app: Option<Area>,
-    /// The y of each Region's row.
-    row_ys: Vec<f64>,
+    /// The band of each Region's row.
+    row_bands: Vec<Band>,
+    /// The network partition of each card.
+    partitions: Vec<usize>,
     /// The column whose address lookup is drawn, with the curves of its request and response.
     lookup_paths: Option<(usize, [[Point; 3]; 2])>,
     shows_indexes: bool,
@@ -100,7 +102,8 @@ impl MessagePaths {
             layout: pen.layout.clone(),
             body,
             app: application::box_area(pen, body),
-            row_ys: rows.map(|band| band.middle()).collect(),
+            row_bands: rows.collect(),
+            partitions: pen.panel.columns.iter().map(|column| column.partition).collect(),
             lookup_paths: lookup.map(|lookup| (lookup.column, caches::lookup_paths(pen, lookup))),
             shows_indexes: pen.picture.scene.layers.has(Layer::Raft),
         }
@@ -125,8 +128,9 @@ impl MessagePaths {
             (DotRoute::Arc(from, to), _) => has_column(from.max(to))
                 .then(|| region_detail::replica_path(layout, *body, *em, from, to)),
             (DotRoute::Row(from, to, row), _) => {
-                let y = *self.row_ys.get(row)?;
-                Some(straight_curve((column_x(from)?, y), (column_x(to)?, y)))
+                let band = *self.row_bands.get(row)?;
+                has_column(from.max(to))
+                    .then(|| rows::row_path(layout, &self.partitions, band, from, to))
             }
 
             // If this store's address lookup is drawn as arrows, its messages follow the arrows.

@@ -24,7 +24,7 @@ const NAME_WIDTH: f64 = 2.3;
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let Pen { layout, lang, .. } = *pen;
     let scene = &pen.picture.scene;
-    let is_unavailable = pen.panel.pd_activity == Some(PdActivity::Unavailable);
+    let is_unavailable = pen.panel.pd_activity.is_some_and(PdActivity::is_outage);
 
     // With two lists, the bar extends over the gutter to make room for their names.
     let left =
@@ -381,6 +381,7 @@ fn draw_remark(pen: &mut Pen<'_>) {
     let subject_column = match activity {
         PdActivity::LearnerInTheWay(store)
         | PdActivity::LearnerAdded(store)
+        | PdActivity::Operator(_, Some(store))
         | PdActivity::ChangeHeld { unknown: Some(store), .. } => {
             pen.panel.columns.iter().position(|column| column.stores.contains(&store))
         }
@@ -391,7 +392,9 @@ fn draw_remark(pen: &mut Pen<'_>) {
     // In the close view of a Region, a line may point from PD's bar at that replica. The bubble
     // moves to the left of the line, so as not to cover it.
     let width = pen.text_width(&text, font) + 1.4 * em;
-    let has_pointer_line = subject_column.is_some() && pen.panel.region_detail.is_some();
+    let has_pointer_line = subject_column.is_some()
+        && pen.panel.region_detail.is_some()
+        && !matches!(activity, PdActivity::Operator(..));
     let has_room_on_left = x - width >= left;
     if has_pointer_line && has_room_on_left {
         x -= width / 2.0;

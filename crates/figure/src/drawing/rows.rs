@@ -124,6 +124,36 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
             }
         }
     }
+    draw_legend(pen, &used_labels);
+}
+
+/// Explains one unusual symbol in the footer, if the cards were too narrow for its label.
+fn draw_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
+    let Pen { em, layout, panel, .. } = *pen;
+    // The right end of the footer is free only if no Regions are hidden.
+    if layout.footer.height == 0.0 || panel.hidden_regions.is_some() || pen.is_contrast() {
+        return;
+    }
+    let is_unexplained = |member: &&RowMember| {
+        !is_ordinary(member)
+            && panel.columns[member.column].is_running
+            && !used_labels.contains(&label_kind(&symbol_wordings(pen, member)))
+    };
+    let rows = panel.blocks.iter().flat_map(|block| &block.rows);
+    let unexplained = rows.flat_map(|row| &row.members).filter(is_unexplained);
+    // Leaders sort first.
+    let Some(member) = unexplained.min_by_key(|member| member.state) else { return };
+
+    let font = Font::small(replica_symbols::color(pen, member)).bold().align_right();
+    let wordings = symbol_wordings(pen, member);
+    let Some(text) = pen.first_fitting(&wordings, font, 0.33 * layout.content.width) else {
+        return;
+    };
+    let (right, y) = (layout.content.right(), layout.footer.bottom() - 0.5 * em);
+    let center = (right - pen.text_width(text, font) - 0.8 * em, y);
+    pen.draw_text(("legend", 0, 0), text, (right, y), font);
+    // No Region has the ID 0, so the symbol's keys are its own.
+    replica_symbols::draw(pen, 0, member, center, 0.5 * em, 1.0);
 }
 
 /// The width that the Regions' IDs take in the gutter, or 0 if they are left out: a narrow gutter
@@ -248,8 +278,8 @@ fn draw_row_id(pen: &mut Pen<'_>, row: &Row, band: Band, width: f64) {
 /// Joins each of a row's replicas with the previous one of its network partition. A line is red and
 /// dotted if the Region takes no writes, a replica is dead, or the link is cut.
 fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
-    let y = band.middle();
     let columns = &pen.panel.columns;
+    let partitions: Vec<usize> = columns.iter().map(|column| column.partition).collect();
     // Only the line of a broken Region is at full strength.
     let opacity = if is_dimmed {
         0.25
@@ -278,14 +308,27 @@ fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
             Paint::outline(Color::Dim, Stroke::Thin)
         };
         let name = ("row-line", row.regions[0].0, right.store.0);
-        let (from, to) = ((pen.column_x(left.column), y), (pen.column_x(right.column), y));
-        let mut curve = straight_curve(from, to);
-        // The line arches over the replicas of another partition, so that it does not join them.
-        if row.members[index - 1].column != left.column {
-            curve[1].1 -= band.height;
-        }
+        let curve = row_path(pen.layout, &partitions, band, left.column, right.column);
         pen.add_shape(name, Depth::Line, Shape::Curve(curve), paint).opacity = opacity;
     }
+}
+
+/// The curve along a row between the cards `from` and `to`. It arches over the cards of another
+/// network partition, so that it does not seem to reach them. `partitions` has that of each card.
+pub(super) fn row_path(
+    layout: &PanelLayout,
+    partitions: &[usize],
+    band: Band,
+    from: usize,
+    to: usize,
+) -> [Point; 3] {
+    let end = |column: usize| (layout.cards[column].middle(), band.middle());
+    let mut curve = straight_curve(end(from), end(to));
+    let between = &partitions[from.min(to)..from.max(to)];
+    if between.iter().any(|partition| *partition != partitions[from]) {
+        curve[1].1 -= band.height;
+    }
+    curve
 }
 
 /// Draws the symbols of a row's replicas. `used_labels` collects the kinds of symbol that have been
@@ -434,19 +477,10 @@ fn label_once(
     radius: f64,
     used_labels: &mut Vec<String>,
 ) {
-    // An ordinary replica works normally. Its label is gray, and any other is colored.
-    let is_ordinary = matches!(
-        member.state,
-        ReplicaState::Leader
-            | ReplicaState::Follower
-            | ReplicaState::Leaderless
-            | ReplicaState::Learner
-    ) && !member.is_candidate;
-    let wordings = symbol_wordings(pen, member, is_ordinary);
-
-    // Labels that differ only in a number, such as "leads 2" and "leads 3", explain the same
-    // symbol. A contrast leaves the ordinary roles unlabeled.
-    let kind = wordings[0].replace(char::is_numeric, "");
+    let is_ordinary = is_ordinary(member);
+    let wordings = symbol_wordings(pen, member);
+    let kind = label_kind(&wordings);
+    // A contrast leaves the ordinary roles unlabeled.
     if used_labels.contains(&kind) || (is_ordinary && pen.is_contrast()) {
         return;
     }
@@ -457,11 +491,22 @@ fn label_once(
     }
 }
 
-/// The alternative texts for the label of a replica's symbol, longest first. `is_ordinary` says
-/// that the replica is a plain leader, follower or learner.
-fn symbol_wordings(pen: &Pen<'_>, member: &RowMember, is_ordinary: bool) -> Vec<String> {
+/// Whether a replica is a plain leader, follower or learner. Its label is gray, and any other is
+/// colored.
+fn is_ordinary(member: &RowMember) -> bool {
+    use ReplicaState::{Follower, Leader, Leaderless, Learner};
+    matches!(member.state, Leader | Follower | Leaderless | Learner) && !member.is_candidate
+}
+
+/// A label without its numbers: "leads 2" and "leads 3" explain the same symbol.
+fn label_kind(wordings: &[String]) -> String {
+    wordings[0].replace(char::is_numeric, "")
+}
+
+/// The alternative texts for the label of a replica's symbol, longest first.
+fn symbol_wordings(pen: &Pen<'_>, member: &RowMember) -> Vec<String> {
     let lang = pen.lang;
-    if is_ordinary && pen.picture.is_from_files && !member.is_learner {
+    if is_ordinary(member) && pen.picture.is_from_files && !member.is_learner {
         // A real cluster's files do not tell which voter leads now.
         vec![lang.text("picture-voter").to_owned()]
     } else if member.state == ReplicaState::Follower && member.leader_count > 0 {

@@ -527,7 +527,7 @@ impl Pd {
     }
 
     /// The rules with the ranges in which they apply.
-    pub(crate) fn rule_set(&self) -> &RuleSet {
+    pub fn rule_set(&self) -> &RuleSet {
         &self.rules
     }
 

@@ -6,6 +6,7 @@ use sim::fault::Node;
 use sim::health::Code;
 use sim::message::GetStoreError;
 use sim::pd::leader::PdState;
+use sim::region::Key;
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Cluster, EventKind, Millis, RegionId, StoreId};
 use text::text;
@@ -77,7 +78,7 @@ impl Awaited {
         if has_unreported_region || has_outdated_reports(view) || !cluster.pd().is_prepared() {
             awaited.push(Awaited::Reports);
         }
-        if is_placing_replicas(view, verdict) {
+        if is_placing_replicas(cluster, view, verdict) {
             awaited.push(Awaited::Replicas);
         }
         awaited
@@ -165,10 +166,10 @@ fn has_outdated_reports(view: &ClusterView) -> bool {
 }
 
 /// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
-fn is_placing_replicas(view: &ClusterView, verdict: &Verdict) -> bool {
+fn is_placing_replicas(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> bool {
     let operators = &view.pd.operators;
     operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader)
-        || can_add_tiflash_replica(view, verdict)
+        || can_add_tiflash_replica(cluster, view, verdict)
         || can_replace_tikv_replica(view)
         || is_about_to_bury_store(view)
 }
@@ -184,18 +185,22 @@ fn is_about_to_bury_store(view: &ClusterView) -> bool {
     })
 }
 
-/// Whether a table lacks a TiFlash replica that PD can add: there are enough TiFlash stores, and no
-/// dead learner is in the way.
-fn can_add_tiflash_replica(view: &ClusterView, verdict: &Verdict) -> bool {
+/// Whether a table lacks a TiFlash replica that PD can add: PD has a rule for it, there are enough
+/// TiFlash stores, and no dead learner is in the way.
+fn can_add_tiflash_replica(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> bool {
     let is_blocked = |table: &TableView| {
         let LeadingFinding::DeadLearners { tables, .. } = &verdict.leading else { return false };
         tables.contains(&table.name)
+    };
+    let has_rule = |table: &TableView| {
+        let rules = cluster.pd().rule_set().at(&Key::record_prefix(table.id));
+        rules.iter().any(|rule| rule.engine() == Engine::TiFlash)
     };
     let tiflash_stores = usable_store_count(view, Engine::TiFlash);
     view.tables.iter().any(|table| {
         // The table wants at least one replica, and each replica needs a store of its own.
         let has_enough_stores = (1..=tiflash_stores).contains(&table.replica_count);
-        has_enough_stores && !table.is_tiflash_ready() && !is_blocked(table)
+        has_enough_stores && !table.is_tiflash_ready() && !is_blocked(table) && has_rule(table)
     })
 }
 

@@ -15,6 +15,8 @@ use crate::state::cluster_view::{BlockedRepair, RegionRow, StatusInPd};
 pub enum PdActivity {
     /// It does not answer.
     Unavailable,
+    /// It has started with empty disks, and refuses the stores for their cluster ID.
+    WrongClusterId,
     Recovery(RecoveryStage),
     /// Unsafe recovery has failed, and Regions are not repaired yet.
     RecoveryFailed,
@@ -28,13 +30,18 @@ pub enum PdActivity {
     LearnerInTheWay(StoreId),
     /// It has added a learner on this store, where another compared cluster still lists a dead one.
     LearnerAdded(StoreId),
-    /// It runs this operator, and this many in all.
-    Operators(OperatorName, usize),
+    /// It runs this operator, which adds or removes a replica on this store, if on any.
+    Operator(OperatorName, Option<StoreId>),
     /// It finds no way to repair a Region's replicas on stores of this engine.
     Blocked(BlockedReason, Engine),
 }
 
 impl PdActivity {
+    /// Whether PD serves neither the stores nor the clients.
+    pub fn is_outage(self) -> bool {
+        matches!(self, PdActivity::Unavailable | PdActivity::WrongClusterId)
+    }
+
     /// The most important remark on the Regions that a scene is about, if there is any.
     pub(super) fn for_scene(
         view: &ClusterView,
@@ -43,6 +50,9 @@ impl PdActivity {
         is_side_by_side: bool,
     ) -> Option<PdActivity> {
         let pd = &view.pd;
+        if pd.has_wrong_cluster_id() {
+            return Some(PdActivity::WrongClusterId);
+        }
         if !pd.is_serving {
             return Some(PdActivity::Unavailable);
         }
@@ -95,7 +105,7 @@ impl PdActivity {
             return Some(PdActivity::LearnerAdded(store));
         }
         if let Some(first) = operators.first() {
-            return Some(PdActivity::Operators(first.name, operators.len()));
+            return Some(PdActivity::Operator(first.name, first.store));
         }
         // Under "100%", a remark about other replicas would read as if this one were still missing.
         let is_tiflash_contrast =

@@ -19,8 +19,8 @@ pub enum ReplicaState {
     Learner,
     /// A voter in only one half of a joint configuration.
     Joint,
-    /// A member that has no data yet, is so far behind that it needs a snapshot, or is cut off from
-    /// a working leader.
+    /// A member that has no data yet, is so far behind that it needs a snapshot, or is cut off:
+    /// from a working leader, or from all other stores.
     Pending,
     /// A voter of a Region without a leader.
     Leaderless,
@@ -43,14 +43,17 @@ impl ReplicaState {
         // A leader is stranded if the diagnosis finds that its Region cannot commit.
         let is_stranded =
             || matches!(matrix.outages.get(&row.region), Some(Code::NoMajority | Code::NoLeader));
-        let is_cut_off = || {
-            let store = matrix.stores[index].id;
-            !is_stranded()
-                && row.leader.is_some_and(|leader| matrix.is_cut(row.region, leader, store))
-        };
+        let store = matrix.stores[index].id;
+        let is_cut_from_leader =
+            || row.leader.is_some_and(|leader| matrix.is_cut(row.region, leader, store));
+        let is_cut_off = || matrix.is_isolated(store) || (!is_stranded() && is_cut_from_leader());
+        // An isolated leader does not hear of its successor. If that one fails, it would seem to
+        // have been elected again.
+        let is_replaced = || row.pd_leader.is_some_and(|leader| leader != store);
         Some(match (cell.role, cell.live_condition) {
             (CellRole::Empty | CellRole::Tombstone, _) => return None,
             (CellRole::Stray, _) => ReplicaState::Stray,
+            (CellRole::Leader, _) if is_replaced() && is_cut_off() => ReplicaState::Pending,
             (CellRole::Leader, _) if is_stranded() => ReplicaState::StrandedLeader,
             (CellRole::Leader, _) => ReplicaState::Leader,
             (CellRole::ForceLeader, _) => ReplicaState::ForceLeader,

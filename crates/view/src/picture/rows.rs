@@ -284,7 +284,11 @@ impl RowSource<'_> {
                     .stalled_leader(first)
                     .is_some_and(|leader| leader.id == store.id),
                 // `None` sorts first, so a fault is shown only if all of the Regions have one.
-                link_fault: regions.iter().map(|row| fault_from_leader(row)).min().flatten(),
+                link_fault: if state == ReplicaState::Pending && matrix.is_isolated(store.id) {
+                    Some(LinkFault::Cut)
+                } else {
+                    regions.iter().map(|row| fault_from_leader(row)).min().flatten()
+                },
                 is_out_of_reach: regions.iter().all(|row| matrix.is_out_of_reach(row, store)),
                 is_harmful: state.is_unresponsive() && is_broken && !is_tolerated,
                 log,

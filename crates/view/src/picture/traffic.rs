@@ -459,7 +459,7 @@ fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotR
     let (from, to) = match (message.from, message.to) {
         (Node::Store(from), Node::Store(to)) => (from, to),
         // All remaining arms are messages to or from PD, which get no dot while PD is down.
-        _ if panel.pd_activity == Some(PdActivity::Unavailable) => return None,
+        _ if panel.pd_activity.is_some_and(PdActivity::is_outage) => return None,
         (Node::Store(from), Node::Pd) => return column(from).map(DotRoute::ToPd),
         (Node::Pd, Node::Store(to)) => return column(to).map(DotRoute::FromPd),
         (Node::Pd, Node::Pd) => return None,

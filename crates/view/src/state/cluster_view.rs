@@ -465,6 +465,8 @@ pub struct StoreProgress {
 pub struct OperatorView {
     pub region: RegionId,
     pub name: OperatorName,
+    /// The store on which it adds a replica, or else the one from which it removes one.
+    pub store: Option<StoreId>,
     /// Its steps in PD's words.
     pub steps: Rc<[String]>,
     pub since: Millis,

@@ -113,6 +113,13 @@ impl ReplicaMatrix {
         self.link_fault(a, b).is_some_and(|fault| fault.blocks(region))
     }
 
+    /// Whether a store is cut off from all other running stores, of which there are several.
+    pub fn is_isolated(&self, id: StoreId) -> bool {
+        let mut others = self.stores.iter().filter(|other| other.id != id && !other.is_stopped());
+        others.clone().all(|other| self.link_fault(id, other.id) == Some(LinkFault::Cut))
+            && others.nth(1).is_some()
+    }
+
     /// Whether a fault keeps the Region's leader from reaching a store: their link is cut, or the
     /// store's process is paused.
     pub fn is_out_of_reach(&self, row: &RegionRow, store: &StoreView) -> bool {

@@ -15,6 +15,8 @@ pub enum Mechanism {
     Replacement,
     /// PD keeps the wanted number of replicas, and changes members through operators.
     ReplicaCount,
+    /// PD's placement rules say which replicas a Region has.
+    Rules,
     /// PD spreads replicas over the stores.
     Balance,
     ScaleIn,
@@ -31,6 +33,8 @@ pub enum Mechanism {
     Timestamps,
     /// PD's records of the stores.
     StoreRecords,
+    /// A starting store registers with PD.
+    Registration,
     AddressLookup,
     SplitAndMerge,
     LeaderTransfer,
@@ -53,6 +57,8 @@ impl Mechanism {
             Mechanism::CatchUp => "mechanism-catch-up",
             Mechanism::Replacement => "mechanism-replacement",
             Mechanism::ReplicaCount => "mechanism-replica-count",
+            Mechanism::Rules => "mechanism-rules",
+            Mechanism::Registration => "mechanism-registration",
             Mechanism::Balance => "mechanism-balance",
             Mechanism::ScaleIn => "mechanism-scale-in",
             Mechanism::TiflashLearners => "mechanism-tiflash-learners",

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use sim::{Cluster, PdMemberId, RegionId};
+use sim::pd::steps::OpStep;
+use sim::{Cluster, PdMemberId, RegionId, StoreId};
 
 use super::{EventCounts, reuse_if_equal, reuse_slice_if_equal};
 use crate::state::cluster_view::{
@@ -21,6 +22,7 @@ pub(super) fn pd_view(
         .map(|operator| OperatorView {
             region: operator.region,
             name: operator.name,
+            store: changed_store(&operator.steps),
             steps: operator.steps.iter().map(ToString::to_string).collect(),
             since: operator.created_at,
         })
@@ -38,6 +40,14 @@ pub(super) fn pd_view(
         blocked_repairs: reuse_slice_if_equal(previous.map(|view| &view.blocked_repairs), &blocked),
     };
     reuse_if_equal(previous, new)
+}
+
+/// See [`OperatorView::store`]. An operator that moves a replica adds the new one first.
+fn changed_store(steps: &[OpStep]) -> Option<StoreId> {
+    steps.iter().find_map(|step| match step {
+        OpStep::AddLearner(peer) | OpStep::RemovePeer(peer) => Some(peer.store),
+        _ => None,
+    })
 }
 
 /// Why PD cannot repair a Region; `None` if it is not blocked, or has no peer left anywhere.

@@ -134,3 +134,17 @@ fn undo_says_what_it_has_taken_back_until_the_next_action() {
     visitor.click("switch 503");
     assert_eq!(visitor.model.guide.undo_note, None);
 }
+
+#[test]
+fn no_replica_is_awaited_once_its_rule_is_deleted() {
+    let visitor = after(&["table shop.stock > More > Delete the TiFlash rule"]);
+    assert_eq!(visitor.model.guide.headline, "PD's TiFlash rule for table stock is deleted.");
+    assert_eq!(button(&visitor), "Reset the TiFlash replicas");
+}
+
+#[test]
+fn replicas_that_the_close_up_does_not_show_are_called_those_of_other_regions() {
+    let visitor = after(&["store 2 > Lose the disk", "suggestion"]);
+    let headline = &visitor.model.guide.headline;
+    assert!(headline.ends_with("replicas of other Regions."), "{headline}");
+}

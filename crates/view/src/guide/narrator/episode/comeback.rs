@@ -31,7 +31,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         } else {
             text!(lang, "episode-registers")
         };
-        return Some(Statement::stuck(clause, sentence, Mechanism::StoreRecords));
+        return Some(Statement::stuck(clause, sentence, Mechanism::Registration));
     }
     if returned.iter().any(|store| store.is_stopped()) {
         return None;

@@ -41,7 +41,11 @@ pub(super) fn removal_stage(
 
     if !episode.removed_replicas().contains(&(region, store)) {
         let clause = text!(lang, "episode-removing", store = name, region);
-        let sentence = text!(lang, "episode-change-in-log");
+        let sentence = if has_led(episode, region, store) {
+            text!(lang, "episode-leader-hands-over-first")
+        } else {
+            text!(lang, "episode-change-in-log")
+        };
         let removing = Statement::under_way(clause, sentence, Mechanism::ReplicaCount);
         let refused = refused_stage(episode, row, store);
         return refused.or_else(|| abandoned_stage(episode, region)).or(Some(removing));
@@ -87,13 +91,21 @@ fn handover_stage(
     store: StoreId,
     outage: &Statement,
 ) -> Option<Statement> {
-    let has_led = episode.cluster.view_before_action?.matrix.row(region)?.leader == Some(store);
-    if !has_led || outage.urgency != Urgency::Electing || !is_being_changed(region, episode.view) {
+    let is_handover = has_led(episode, region, store)
+        && outage.urgency == Urgency::Electing
+        && is_being_changed(region, episode.view);
+    if !is_handover {
         return None;
     }
     let clause = text!(episode.lang, "episode-removing", store = episode.store_name(store), region);
     let sentence = text!(episode.lang, "episode-leader-hands-over-first");
     Some(Statement::under_way(clause, sentence, Mechanism::LeaderTransfer))
+}
+
+/// Whether `store` led a Region before the action.
+fn has_led(episode: &Episode<'_>, region: RegionId, store: StoreId) -> bool {
+    let earlier = episode.cluster.view_before_action.and_then(|before| before.matrix.row(region));
+    earlier.is_some_and(|row| row.leader == Some(store))
 }
 
 /// The outcome in which the voter on `store` stays, because the others would be no majority without

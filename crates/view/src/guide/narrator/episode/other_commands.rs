@@ -4,12 +4,13 @@
 use commands::Request;
 use sim::command::{Halt, MachineCommand, Scheduler, TableCommand};
 use sim::fault::{Links, MessageFault, MessageFaults, Node};
+use sim::placement::{Rule, RuleChange};
 use sim::setting::SchedulerKind;
 use sim::{Command, PdCommand, StoreId};
 use text::text;
 
 use crate::guide::names::{listed_stores, store_name};
-use crate::state::cluster_view::short_table_name;
+use crate::state::cluster_view::{TableView, short_table_name};
 use crate::{ClusterView, Lang};
 
 /// Says what a command has done, as a clause without a full stop.
@@ -157,6 +158,15 @@ fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<Stri
         }
         PdCommand::RemoveEvictLeader => {
             text!(lang, "done-scheduler-stopped", scheduler = SchedulerKind::EvictLeader.name())
+        }
+        PdCommand::Rules(RuleChange::Delete { group, id }) => {
+            let is_deleted = |table: &&TableView| {
+                Rule::tiflash(table.id, 0, None).name() == (group.as_str(), id.as_str())
+            };
+            match view.tables.iter().find(is_deleted) {
+                Some(table) => text!(lang, "done-tiflash-rule-deleted", table = table.short_name()),
+                None => text!(lang, "done-rules"),
+            }
         }
         PdCommand::Rules(_) => text!(lang, "done-rules"),
         PdCommand::SetStoreLabels { store, .. } => text!(lang, "done-labels", store = name(store)),

@@ -144,7 +144,7 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
             .with_urgency(Urgency::Outage)
     } else if !has_majority && let Some(stores) = stores_waiting_for_pd(episode) {
         let clause = text!(lang, "episode-cannot-start", stores = episode.store_names(stores));
-        Statement::stuck(clause, text!(lang, "episode-needs-pd-to-start"), Mechanism::StoreRecords)
+        Statement::stuck(clause, text!(lang, "episode-needs-pd-to-start"), Mechanism::Registration)
             .with_urgency(Urgency::Outage)
     } else if has_majority {
         let clause = match episode.action {

@@ -132,7 +132,7 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
             (text!(lang, "episode-table-split"), Mechanism::SplitAndMerge)
         }
         Command::Pd(PdCommand::Rules(_) | PdCommand::SetMaxReplicas(_)) => {
-            (explain_changed_replicas(episode)?, Mechanism::ReplicaCount)
+            (explain_changed_replicas(episode), Mechanism::Rules)
         }
         _ => return None,
     })
@@ -160,31 +160,24 @@ fn explain_cut(episode: &Episode<'_>, links: &Links) -> (String, Mechanism) {
     (sentence, Mechanism::Majority)
 }
 
-/// Says how many replicas PD has removed or added since its rules changed. `None` if it has changed
-/// none, or has only moved some.
-fn explain_changed_replicas(episode: &Episode<'_>) -> Option<String> {
+/// Says how many replicas PD has removed or added since its rules changed.
+fn explain_changed_replicas(episode: &Episode<'_>) -> String {
     let episode = episode.about_all_regions();
     let added = episode.added_replicas().len();
     let removed = episode.removed_replicas().len();
+    let lang = episode.lang;
     match added.cmp(&removed) {
         Ordering::Less => {
             let count = removed - added;
             let mut tables = episode.view.tables.iter();
-            Some(match tables.find(|table| table.wants_tiflash() && !table.is_tiflash_ready()) {
+            match tables.find(|table| table.wants_tiflash() && !table.is_tiflash_ready()) {
                 Some(table) => {
-                    text!(
-                        episode.lang,
-                        "episode-rules-removed-wanted",
-                        count,
-                        table = table.short_name()
-                    )
+                    text!(lang, "episode-rules-removed-wanted", count, table = table.short_name())
                 }
-                None => text!(episode.lang, "episode-rules-removed", count),
-            })
+                None => text!(lang, "episode-rules-removed", count),
+            }
         }
-        Ordering::Greater => {
-            Some(text!(episode.lang, "episode-rules-added", count = added - removed))
-        }
-        Ordering::Equal => None,
+        Ordering::Greater => text!(lang, "episode-rules-added", count = added - removed),
+        Ordering::Equal => text!(lang, "episode-rules-checked"),
     }
 }

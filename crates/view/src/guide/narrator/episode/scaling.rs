@@ -68,7 +68,10 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
         // A replica that has only moved from a running store repairs nothing.
         let removed = episode.about_all_regions().removed_replicas();
         let is_running = |id| view.matrix.store(id).is_some_and(|store| !store.is_stopped());
-        let clause = if !removed.is_empty() && removed.iter().all(|(_, store)| is_running(*store)) {
+        let is_elsewhere = episode.open_row.is_some_and(|row| !has_member_on(row, stores, view));
+        let clause = if is_elsewhere {
+            text!(lang, "episode-holds-others", stores = names, replicas = replicas.len())
+        } else if !removed.is_empty() && removed.iter().all(|(_, store)| is_running(*store)) {
             text!(lang, "episode-has-moved", stores = names, replicas = replicas.len())
         } else {
             text!(lang, "episode-holds", stores = names, replicas = replicas.len())
