@@ -122,6 +122,7 @@ now-voters-silent = A write needs most of the voters, and too few of them answer
 now-voters-lost = Most voters are lost for good. Only unsafe recovery or a backup is left, and both can lose writes.
 now-recovery-failed = Regions still have no majority. Run it again with every failed store, or restore a backup.
 now-report-missing = PD waits for a report from { $store }, which is stopped. Start it, or the recovery times out.
+now-report-blocked = Recovery needs a report from each store that it does not give up, and PD cannot reach { $store }.
 now-learners-out = { $store } is stopped. Its replicas are learners, which have no vote.
 now-learners-left = Recovery destroyed learners of { $tables } on { $store }, but left them on the list.
 now-learners-block = Dead learners of { $tables } are still listed on { $store }, so PD adds none.

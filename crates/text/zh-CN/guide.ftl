@@ -82,6 +82,7 @@ now-voters-silent = 写入需要多数 Voter，但有响应的 Voter 太少。
 now-voters-lost = 多数 Voter 已永久丢失。只能执行 unsafe recovery 或从备份恢复，两者都可能丢失写入。
 now-recovery-failed = Region 仍然没有多数派。请指定所有故障 store 再执行一次，或从备份恢复。
 now-report-missing = PD 在等待 { $store } 的报告，但它已停止。请启动它，否则恢复会超时。
+now-report-blocked = 恢复需要每个未被放弃的 store 提交报告，而 PD 无法连通 { $store }。
 now-learners-out = { $store } 已停止。它上面的副本是 Learner，不参与投票。
 now-learners-left = 恢复销毁了 { $tables } 在 { $store } 上的 Learner，却没有把它们移出列表。
 now-learners-block = { $tables } 在 { $store } 上残留的 Learner 仍在列表中，所以 PD 不会添加新的。

@@ -8,7 +8,7 @@ use sim::message::GetStoreError;
 use sim::pd::leader::PdState;
 use sim::region::Key;
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
-use sim::{Cluster, EventKind, Millis, RegionId, StoreId};
+use sim::{Cluster, EventKind, Millis, StoreId};
 use text::text;
 
 use super::quick_action::usable_store_count;
@@ -44,9 +44,7 @@ impl Awaited {
     /// state.
     pub fn all(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> Vec<Awaited> {
         let mut awaited = Vec::new();
-        let lacks_leader = verdict.is_electing()
-            || (!view.pd.is_serving && view.findings.get(Code::NoLeader).is_some());
-        if lacks_leader && !are_only_leaders_stalled(view) {
+        if is_election_due(view) {
             awaited.push(Awaited::Election);
         }
         if let PdState::Electing(elected_at) = cluster.pd().state() {
@@ -115,13 +113,12 @@ impl Awaited {
     }
 }
 
-/// Whether each Region that takes no writes has a leader that applies nothing. Such a leader still
-/// sends heartbeats, so there will be no election.
-fn are_only_leaders_stalled(view: &ClusterView) -> bool {
-    let is_stalled = |region: &RegionId| {
-        view.matrix.row(*region).is_some_and(|row| view.matrix.stalled_leader(row).is_some())
-    };
-    !view.matrix.outages.is_empty() && view.matrix.outages.keys().all(is_stalled)
+/// Whether some Region has a majority, and has yet to elect a leader. One whose leader applies
+/// nothing will not, because that leader still sends heartbeats.
+fn is_election_due(view: &ClusterView) -> bool {
+    let leaderless = view.matrix.outages.iter().filter(|(_, code)| **code == Code::NoLeader);
+    let mut rows = leaderless.filter_map(|(region, _)| view.matrix.row(*region));
+    rows.any(|row| view.matrix.stalled_leader(row).is_none())
 }
 
 /// The next status change that PD will make for a store whose heartbeats do not arrive: from Up to

@@ -49,6 +49,7 @@ pub struct ClusterView {
     pub requests: RequestCounts,
     /// Whether clients are writing to a Region that takes no writes.
     pub has_hanging_writes: bool,
+    pub tiup: TiupState,
     /// The stores, the Regions and their peers.
     pub matrix: Rc<ReplicaMatrix>,
     /// PD's recovery, operators and unsolved repairs.
@@ -188,6 +189,14 @@ impl StoreView {
 pub enum ProcessState {
     Running,
     Stopped,
+}
+
+/// The state of TiUP's latest command. `Finished` also if there has been none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TiupState {
+    Running,
+    Finished,
+    Failed,
 }
 
 /// A store's status in PD's list of stores.

@@ -23,7 +23,9 @@ use sim::{Cluster, Command, Event, EventKind, Millis, RegionId, StoreId, TableId
 use tool_output::log;
 
 use crate::state::affected::AffectedTable;
-use crate::state::cluster_view::{ClusterTotals, ClusterView, RegionRow, ReplicaMatrix, TableView};
+use crate::state::cluster_view::{
+    ClusterTotals, ClusterView, RegionRow, ReplicaMatrix, TableView, TiupState,
+};
 use crate::state::findings::{self, Findings};
 use crate::state::flags::RegionFlag;
 use crate::state::requests::{RequestCounts, has_hanging_writes, written_tables};
@@ -70,6 +72,7 @@ impl Projector {
             totals,
             requests: RequestCounts::from_stats(cluster.client_stats()),
             has_hanging_writes: has_hanging_writes(cluster, &matrix),
+            tiup: tiup_state(cluster),
             pd: pd::pd_view(cluster, &self.counts, previous.as_ref().map(|view| &view.pd)),
             resolvers: resolvers::resolver_views(
                 cluster,
@@ -84,6 +87,16 @@ impl Projector {
         };
         self.previous = Some(view.clone());
         view
+    }
+}
+
+fn tiup_state(cluster: &Cluster) -> TiupState {
+    if cluster.tiup().is_busy() {
+        TiupState::Running
+    } else if cluster.tiup().has_failed() {
+        TiupState::Failed
+    } else {
+        TiupState::Finished
     }
 }
 

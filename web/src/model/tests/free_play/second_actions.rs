@@ -148,3 +148,29 @@ fn replicas_that_the_close_up_does_not_show_are_called_those_of_other_regions() 
     let headline = &visitor.model.guide.headline;
     assert!(headline.ends_with("replicas of other Regions."), "{headline}");
 }
+
+#[test]
+fn a_tiup_command_that_ends_at_once_is_not_called_running() {
+    assert_headlines(&[(
+        &["store 502 > Scale in", "suggestion", "store 503 > More > Destroy the scaled-in nodes"],
+        "TiUP has run `prune`.",
+    )]);
+}
+
+#[test]
+fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
+    assert_headlines(&[(
+        &["store 2 > Isolate", "replica 2 > Make it the leader"],
+        "TiKV 2 cannot take the lead of Region 60.",
+    )]);
+    let visitor = after(&["store 503 > Isolate", "store 1 > Lose the disk", "Unsafe recovery"]);
+    let sentence = &visitor.model.guide.sentence;
+    assert!(sentence.ends_with("PD cannot reach TiFlash 503."), "{sentence}");
+}
+
+#[test]
+fn an_election_is_awaited_while_full_disks_stop_other_regions() {
+    let visitor = after(&["store 5 > Fill the disk", "store 1 > Lose the disk"]);
+    let headline = &visitor.model.guide.headline;
+    assert!(!headline.contains("electing"), "{headline}");
+}

@@ -11,7 +11,7 @@ use text::text;
 
 use super::other_commands;
 use crate::guide::names::{listed_stores, store_name};
-use crate::state::cluster_view::short_table_name;
+use crate::state::cluster_view::{TiupState, short_table_name};
 use crate::{ClusterView, Lang};
 
 /// An action, with the stores, Regions or tables that it has touched.
@@ -80,25 +80,6 @@ pub(super) enum CutDirection {
     Incoming,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum TiupState {
-    Running,
-    Finished,
-    Failed,
-}
-
-impl TiupState {
-    /// The state of the TiUP command with which `events` begin.
-    pub(super) fn from_events(events: &[Event]) -> TiupState {
-        for event in events {
-            if let EventKind::TiupEnded { error, .. } = &event.kind {
-                return if error.is_some() { TiupState::Failed } else { TiupState::Finished };
-            }
-        }
-        TiupState::Running
-    }
-}
-
 impl Action {
     /// The action whose commands are among `events`. `None` without a command.
     pub(super) fn from_events(events: &[Event], view: &ClusterView) -> Option<Action> {
@@ -118,7 +99,7 @@ impl Action {
                 Action::Stop(stores.clone())
             }
             Command::Tiup(command) => {
-                let state = TiupState::from_events(events);
+                let state = view.tiup;
                 // A command that has failed says nothing about the stores that it names.
                 let on_stores = Action::from_tiup_command(command, view);
                 on_stores

@@ -6,11 +6,11 @@ use sim::fault::Node;
 use sim::store::Engine;
 use text::text;
 
-use super::action::{Action, TiupState};
+use super::action::Action;
 use super::replicas::{VoterCount, has_member_on, is_working};
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
-use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow};
+use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow, TiupState};
 use crate::state::links::LinkFault;
 
 /// A leader finds out with its next heartbeat, at most 2 s later, that a follower answers again.
@@ -100,7 +100,7 @@ pub(super) fn reconnected_stage(episode: &Episode<'_>, store: StoreId) -> Option
 
 /// The stage for the `stores` that TiUP restarts one at a time.
 pub(super) fn reload_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
-    if TiupState::from_events(episode.events) == TiupState::Finished {
+    if episode.view.tiup == TiupState::Finished {
         return stage(episode, stores);
     }
     let clause = text!(episode.lang, "episode-reloading", stores = episode.store_names(stores));

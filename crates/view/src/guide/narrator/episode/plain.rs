@@ -9,12 +9,12 @@ use sim::store::Engine;
 use sim::{Command, EventKind, PdCommand};
 use text::text;
 
-use super::action::{Action, TiupState};
+use super::action::Action;
 use super::other_commands::drops_all_messages;
 use super::{Episode, Mechanism, Statement, Urgency, analytics};
 use crate::guide::narrator::condition;
 use crate::guide::verdict::Verdict;
-use crate::state::cluster_view::{MemberRole, short_table_name};
+use crate::state::cluster_view::{MemberRole, TiupState, short_table_name};
 
 /// The fallback stage. The subject's writes work here, because `outage.rs` tells of failing ones.
 pub(super) fn stage(episode: &Episode<'_>) -> Statement {

@@ -9,7 +9,7 @@ use text::text;
 use super::replicas::{VoterCount, is_working};
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::Lang;
-use crate::guide::narrator::sentence::describe_recovery_stage;
+use crate::guide::narrator::sentence::{describe_recovery_stage, explain_unreachable_store};
 use crate::guide::verdict::dead_learners;
 use crate::state::cluster_view::StoreView;
 use crate::why::Question;
@@ -35,7 +35,8 @@ pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
         });
 
     let is_needless = is_first_stage && has_majorities && !has_forced_leader;
-    let sentence = if is_needless && !waits_for_stopped_store {
+    let is_held_up = waits_for_stopped_store || explain_unreachable_store(view, lang).is_some();
+    let sentence = if is_needless && !is_held_up {
         text!(lang, "episode-recovery-not-needed")
     } else {
         describe_recovery_stage(view, lang)
@@ -60,7 +61,8 @@ pub(super) fn stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<
             Some(_) => text!(lang, "state-recovery-failed"),
             None => text!(lang, "episode-recovery-failed"),
         };
-        let sentence = text!(lang, "episode-recover-again");
+        let sentence = explain_unreachable_store(episode.view, lang)
+            .unwrap_or_else(|| text!(lang, "episode-recover-again"));
         let stage = Statement::stuck(clause, sentence, Mechanism::UnsafeRecovery);
         return Some(stage.with_urgency(Urgency::NoMajority).with_question(Question::Recovery));
     }

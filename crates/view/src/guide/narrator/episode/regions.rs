@@ -170,7 +170,9 @@ pub(super) fn transfer_stage(
         ));
     }
 
-    let leader = episode.view.matrix.row(region)?.leader?;
+    let matrix = &episode.view.matrix;
+    let row = matrix.row(region)?;
+    let leader = row.leader?;
     let has_led = episode.event_kinds().any(|kind| {
         matches!(kind, EventKind::BecameLeader { region: led, peer, .. }
             if *led == region && peer.store == target)
@@ -192,15 +194,14 @@ pub(super) fn transfer_stage(
             text!(lang, "episode-pd-moves-leaders"),
             Mechanism::LeaderTransfer,
         )
+    } else if matrix.is_out_of_reach(row, matrix.store(target)?) {
+        let clause = text!(lang, "episode-cannot-lead", store, region);
+        let sentence = text!(lang, "episode-successor-out-of-reach", store);
+        Statement::stuck(clause, sentence, Mechanism::LeaderTransfer)
     } else if let Some(abandoned) = abandoned_stage(episode, region) {
         return Some(abandoned);
     } else {
-        let matrix = &episode.view.matrix;
-        let sentence = if matrix.is_out_of_reach(matrix.row(region)?, matrix.store(target)?) {
-            text!(lang, "episode-successor-out-of-reach", store)
-        } else {
-            text!(lang, "episode-needs-whole-log", store)
-        };
+        let sentence = text!(lang, "episode-needs-whole-log", store);
         Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::LeaderTransfer)
     };
     Some(stage.with_question(Question::Leader(region)))
