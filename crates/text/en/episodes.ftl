@@ -78,10 +78,10 @@ done-clock = { $ms ->
 }
 done-disk-resized = the disk of { $store } has a new capacity
 done-unmounted = the disk of { $store } is unmounted
-done-mounted = the data of { $stores } is mounted again
+done-mounted = the disk of { $stores } is mounted again
 done-table-created = table { $table } was created
 done-table-dropped = table { $table } was dropped
-done-table-split = table { $table } is asked to split
+done-table-split = a split of table { $table } was requested
 done-table-has-split = table { $table } was split into more Regions
 done-max-replicas = { $count ->
     [one] PD now wants one replica of each Region
@@ -113,7 +113,7 @@ done-policies = the placement policies have changed
 done-database-created = database { $name } was created
 done-command = the command has run
 episode-unharmed = Each Region has a leader and all its replicas.
-episode-works-but = Writes go on. Still to be put right: { $finding }.
+episode-works-but = Writes go on. Still unresolved: { $finding }.
 episode-nothing-to-repair = So the command has changed nothing.
 episode-matters-after-start = { $store } is stopped, so this has no effect until you start it.
 episode-raft-resends = Raft sends again what gets no answer, so such a fault costs time. It loses no committed write.
@@ -138,7 +138,7 @@ episode-cut-from-pd = Raft does not need PD, so writes go on. But PD gets no hea
 episode-table-split = No data moves: the new Regions have their replicas on the same stores. Each elects a leader of its own.
 episode-gets-no-messages = A replica that gets no messages falls behind. Writes go on, because they need only a majority of the voters.
 episode-slow-disk = A write that has to wait for this disk takes longer. No write is lost.
-episode-clock-unused = Raft counts ticks and does not read that clock, so writes go on. Here, only the times in its log are wrong.
+episode-clock-unused = Raft counts ticks and does not read that clock, so writes go on. Here, only the store's log file shows wrong times.
 episode-clients-idle = No write is sent now, but the Regions could take one at any time.
 episode-applies-nothing = It still stores new entries and votes, but no write takes effect there. Only the Regions that it leads stop.
 episode-learner-applies-nothing = It still stores new entries, but its copy of the rows no longer changes. Writes do not wait for it.
@@ -181,6 +181,7 @@ episode-election-goes-on = { $count ->
    *[other] { $done }. { $count } Regions are still electing leaders
 }
 episode-election-takes-time = The failure has cost the leader its role. A voter asks for votes only when its timer runs out, after 10 to 20 seconds.
+episode-leader-is-not-enough = A new leader will not be enough: a write needs a majority with room, and the disk of { $store } is full.
 episode-leader-not-applying = { $store } leads, but applies nothing, so no write completes. It still sends heartbeats, so nobody replaces it.
 episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes stop
 episode-recovery-goes-on = { $done }, and the recovery goes on
@@ -191,9 +192,11 @@ episode-pd-foreign = PD runs, but no longer knows this cluster, so writes fail
 episode-needs-pd-to-start = A store serves nothing until it has registered with PD. Writes need PD too, so they still fail.
 episode-cannot-start = { $stores } cannot finish starting without PD
 episode-pd-starting = PD is back, and is electing its leader
+episode-pd-starting-empty = PD is starting with empty disks
+episode-pd-will-be-foreign = The cluster ID was on those disks. A PD that starts without it refuses the stores, until it is rebuilt.
 episode-pd-rebuilding = PD lost its records, and is starting afresh
 episode-restarted-to-register = the stores restarted, to register with the rebuilt PD
-episode-restart-costs-leaders = That fills the list that PD had lost. But the restart cost the Regions their leaders, so writes wait for elections.
+episode-restart-costs-leaders = The restart cost the Regions their leaders. Writes work again, and PD learns the members, once new ones are elected.
 episode-pd-electing = { $done }, and PD is electing a leader
 episode-pd-election = Each read and write needs a timestamp, which only PD's leader gives out. Until there is one, they fail.
 
@@ -205,6 +208,7 @@ episode-others-unaffected = A store's failure affects only the Regions that have
 episode-still-has = { $done }: Region { $region } still has { $working } of { $total } voters
 episode-writes-go-on = { $done }: writes go on, with { $working } of { $total } voters
 episode-majority-left = That is a majority, so writes go on. PD replaces a store only after it has been silent for a long time.
+episode-majority-left-noticed = That is a majority, so writes go on. PD lists { $store } as Disconnected now, and waits long before it replaces it.
 episode-data-gone = That is a majority, so writes go on. But the data on that disk is gone, and the store cannot start as it was.
 episode-falls-behind = That is a majority, so writes go on. The store that is out of reach gets none of them, and falls behind.
 episode-new-leader = { $store } leads now, and writes go on
@@ -262,16 +266,10 @@ episode-back-empty = No Region has a replica there at the moment. PD can place n
 episode-reloading = TiUP is restarting { $stores }
 episode-evicts-first = TiUP first moves the leaders off a TiKV store, so that no Region has to wait for an election.
 episode-tiflash-has-no-leaders = A TiFlash store leads no Region, so TiUP has no leaders to move first.
-episode-waits-for-pd = { $count ->
-    [one] { $stores } started, and waits for PD
-   *[other] { $stores } started, and wait for PD
-}
+episode-waits-for-pd = { $store } started, and waits for PD
 episode-registers = A store registers with PD when it starts, and serves nothing before that.
-episode-registers-but-cut = A store has to register with PD when it starts, and its link to PD is cut. Until then it serves nothing.
-episode-still-out-of-reach = { $count ->
-    [one] { $stores } runs, but is still out of reach
-   *[other] { $stores } run, but are still out of reach
-}
+episode-registers-but-cut = A store serves nothing until it has registered with PD, and this one's link to PD is cut.
+episode-still-out-of-reach = { $store } runs, but is still out of reach
 
 ## Scale-out and scale-in
 
@@ -388,8 +386,8 @@ episode-tiflash-removing = { $count ->
    *[other] PD is removing { $count } TiFlash replicas of { $tables }
 }
 episode-tiflash-kept = PD keeps an extra TiFlash replica of { $tables } for now
-episode-kept-while-unhealthy = The replica on { $store } does not answer. Until it does, PD does not remove the last spare copy of that Region.
-episode-kept-while-short = That Region lacks a replica on TiKV. Until it has all of those, PD does not remove its last spare copy.
+episode-kept-while-unhealthy = The replica on { $store } does not answer. Until it answers or is replaced, PD keeps one extra replica of that Region.
+episode-kept-while-short = That Region lacks a replica on TiKV. Until that is added, PD keeps one extra replica.
 episode-tiflash-surplus = { $count ->
     [0] No TiFlash replica is wanted any more, so PD takes the learners off its list.
     [one] Only one TiFlash replica is wanted now, so PD takes the other learners off its list.
@@ -434,6 +432,7 @@ episode-commit-rule = A write is committed as soon as a majority of the voters h
 episode-split-in-log = PD asks the leader, and the leader tells the other replicas through its log, like a write.
 episode-split-forming = Region { $region } split, and the new Region { $new } is forming
 episode-split-spreads = Each store splits its own replica. The new half takes no writes for a moment, until it has elected a leader.
+episode-split-reaches-last = The new half has a leader, and takes writes. The last stores split their replicas when the news reaches them.
 episode-split-done = Region { $region } split, and Region { $new } took half of it
 episode-split-halves = No data moves: both halves have replicas on the same stores. Each is now a Raft group of its own.
 episode-split-undone = Region { $region } split, but Region { $new } was merged away
@@ -444,18 +443,18 @@ episode-change-abandoned = PD has given up the change of Region { $region }
 episode-operator-ended = PD drops a change that takes too long, that no longer fits the Region, or that a more urgent one replaces.
 episode-needs-whole-log = The old leader hands over as soon as { $store } has its whole log.
 episode-cannot-lead = { $store } cannot take the lead of Region { $region }
-episode-successor-out-of-reach = A new leader needs the whole log, and the present one does not reach { $store }.
+episode-successor-out-of-reach = A new leader needs the whole log, and the current leader cannot reach { $store }.
 episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. No write succeeds until it has them.
 episode-leads-now = { $store } leads Region { $region } now
 episode-handed-over = The old leader handed over directly. Writes paused only until the new one had its votes.
-episode-leads-over-slow-link = Writes paused while its votes crossed the slow link. Now they work, but each has to cross that link too.
+episode-leads-over-slow-link = Writes paused while the votes crossed the slow link. Writes work again, but each has to cross it too.
 episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
 episode-removing = PD is removing the replica of Region { $region } on { $store }
 episode-leader-hands-over-first = That replica was the leader, which cannot remove itself. So the lead first goes to another voter.
 episode-change-in-log = A change of members goes through the leader's log, and needs a majority like a write.
 episode-replica-stays = TiKV refuses to remove the replica on { $store }
-episode-keeps-quorum = Another voter is out of action. Without this one, too few would be left for a majority.
+episode-keeps-quorum = Another voter is out of action, so removing this replica would leave no majority.
 episode-removed = the replica of Region { $region } on { $store } is removed
 episode-will-add = { $wanted ->
     [one] PD wants one such replica, so it will add a new one.
@@ -504,7 +503,7 @@ mechanism-election = Each Region has one leader, which takes all writes and keep
 mechanism-catch-up = The leader keeps recent writes in a log, and knows how far each replica has got. A replica that was away gets the missing part of that log, or a whole snapshot if it has missed too much.
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each replica on another store of the same kind that has none of that Region.
 mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
-mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so it removes any replica that no rule asks for.
+mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, and to even out stores that differ clearly in size.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.
 mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own copies of a table, and they need one such copy that runs. These copies are learners: they receive each write but have no vote, so writes never wait for them.

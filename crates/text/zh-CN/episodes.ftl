@@ -74,7 +74,7 @@ done-unmounted = { $store } 的磁盘已卸载
 done-mounted = { $stores } 的磁盘已重新挂载
 done-table-created = 已创建表 { $table }
 done-table-dropped = 已删除表 { $table }
-done-table-split = 已要求表 { $table } 分裂
+done-table-split = 已请求分裂表 { $table }
 done-table-has-split = 表 { $table } 已分裂为更多 Region
 done-max-replicas = PD 现在要求每个 Region 有 { $count } 个副本
 done-halted = PD 已暂停全部调度
@@ -119,7 +119,7 @@ episode-cut-from-pd = Raft 不依赖 PD，写入仍可继续。但 PD 收不到�
 episode-table-split = 数据不会迁移：新 Region 的副本仍在原来的 store 上，每个 Region 各自选出 Leader。
 episode-gets-no-messages = 收不到消息的副本会逐渐落后。写入只需要多数 Voter，因此仍可继续。
 episode-slow-disk = 需要等待这块磁盘的写入会变慢，但不会丢失。
-episode-clock-unused = Raft 按 tick 计时，不读这个时钟，所以写入不受影响。在这里，只有它日志里的时间是错的。
+episode-clock-unused = Raft 按 tick 计时，不读这个时钟，所以写入不受影响。在这里，只有该 store 日志文件中的时间戳不准。
 episode-clients-idle = 现在没有写入请求，但各 Region 随时可以接受写入。
 episode-applies-nothing = 它仍会保存新的日志并参与投票，但写入不会在它上面生效。只有由它担任 Leader 的 Region 会中断写入。
 episode-learner-applies-nothing = 它仍会保存新的日志，但它的数据副本不再更新。写入不会等它。
@@ -142,7 +142,7 @@ episode-voters-left = { $working ->
 }
 episode-no-side-has-majority = { $done }：已凑不齐多数派，写入中断
 episode-no-majority = { $done }，{ $count } 个 Region 失去多数派
-episode-no-majority-to-rebuild = PD 本该现在重建丢失的副本。但成员变更和写入一样，也需要多数派。
+episode-no-majority-to-rebuild = PD 此时本应重建丢失的副本。但成员变更和写入一样，也需要多数派。
 episode-leader-lost = { $count ->
     [one] { $done }，Region { $region } 失去了 Leader
    *[other] { $done }，{ $count } 个 Region 失去了 Leader
@@ -157,6 +157,7 @@ episode-election-goes-on = { $count ->
    *[other] { $done }。{ $count } 个 Region 仍在选举 Leader
 }
 episode-election-takes-time = 故障已让原来的 Leader 退位。Voter 要等计时器到期（10 到 20 秒）才会请求投票。
+episode-leader-is-not-enough = 选出新的 Leader 还不够：写入需要多数 Voter 都有空间，而 { $store } 的磁盘已满。
 episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因此写入无法完成。它仍在发送心跳，所以不会被替换。
 episode-leads-but-stalled = { $store } 成为 Leader，却不应用日志，写入中断
 episode-recovery-goes-on = { $done }，恢复仍在进行
@@ -167,9 +168,11 @@ episode-pd-foreign = PD 在运行，却不再认识这个集群，写入失败
 episode-needs-pd-to-start = store 向 PD 注册之后才能提供服务。写入同样需要 PD，因此仍会失败。
 episode-cannot-start = 没有 PD，{ $stores } 无法完成启动
 episode-pd-starting = PD 已恢复运行，正在选举 Leader
+episode-pd-starting-empty = PD 正在用空磁盘启动
+episode-pd-will-be-foreign = 集群 ID 就存在这些磁盘上。没有它就启动的 PD 会拒绝各个 store，直到被重建为止。
 episode-pd-rebuilding = PD 丢失了记录，正在重新启动
 episode-restarted-to-register = 各个 store 已重启，以便向重建的 PD 注册
-episode-restart-costs-leaders = 这样 PD 就补回了丢失的列表。但重启让各个 Region 失去了 Leader，写入要等选举结束。
+episode-restart-costs-leaders = 重启让各个 Region 失去了 Leader。选出新的 Leader 之后，写入才会恢复，PD 也才会得知各个 Region 的成员。
 episode-pd-electing = { $done }，PD 正在选举 Leader
 episode-pd-election = 每次读写都需要时间戳，而只有 PD 的 Leader 才能分配。选出 Leader 之前，读写都会失败。
 
@@ -181,6 +184,7 @@ episode-others-unaffected = store 故障只影响在它上面有副本的 Region
 episode-still-has = { $done }：Region { $region } 的 { $total } 个 Voter 还剩 { $working } 个
 episode-writes-go-on = { $done }：{ $total } 个 Voter 还剩 { $working } 个，写入继续
 episode-majority-left = 剩下的仍是多数派，所以写入继续。store 长时间没有响应，PD 才会替换它。
+episode-majority-left-noticed = 剩下的仍是多数派，所以写入继续。PD 现在把 { $store } 列为 Disconnected，但要等很久才会替换它。
 episode-data-gone = 剩下的仍是多数派，所以写入继续。但那块磁盘上的数据已丢失，这个 store 无法按原样启动。
 episode-falls-behind = 剩下的仍是多数派，所以写入继续。联系不上的 store 收不到这些写入，会逐渐落后。
 episode-new-leader = { $store } 接任 Leader，写入继续
@@ -230,14 +234,10 @@ episode-back-empty = 目前没有 Region 在那里有副本，PD 可以把新副
 episode-reloading = TiUP 正在重启 { $stores }
 episode-evicts-first = TiUP 会先把 Leader 从 TiKV store 上迁走，这样 Region 就不必等待选举。
 episode-tiflash-has-no-leaders = TiFlash store 不担任 Leader，所以 TiUP 不需要先迁移 Leader。
-episode-waits-for-pd = { $count ->
-   *[other] { $stores } 已启动，正在等待 PD
-}
+episode-waits-for-pd = { $store } 已启动，正在等待 PD
 episode-registers = store 启动时要先向 PD 注册，在此之前不提供服务。
-episode-registers-but-cut = store 启动时必须向 PD 注册，而它到 PD 的链路已被切断。注册之前它不提供任何服务。
-episode-still-out-of-reach = { $count ->
-   *[other] { $stores } 在运行，但仍然无法连通
-}
+episode-registers-but-cut = store 向 PD 注册之前不提供任何服务，而它到 PD 的链路已被切断。
+episode-still-out-of-reach = { $store } 在运行，但仍然无法连通
 
 ## Scale-out and scale-in
 
@@ -290,7 +290,7 @@ episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已重新注册
 episode-registered = 每个 store 都已重启并重新注册。数据没有丢失：数据存放在 store 上，而不在 PD 里。
 episode-pd-knows-some = PD 已重建，{ $total } 个 store 中只有 { $known } 个重新注册
 episode-stopped-unknown = store 在启动时注册。所以 PD 没有已停止的 store 的记录，也无法提供它的地址。
-episode-not-registered-again = PD 丢失了记录，而 { $store } 还没有重新注册。所以每次查询它的地址，得到的都是“未找到”。
+episode-not-registered-again = PD 丢失了记录，而 { $store } 还没有重新注册。所以每次查询它的地址，得到的都是“not found”。
 episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会回答“not found”。
 
 ## Unsafe recovery
@@ -331,8 +331,8 @@ episode-tiflash-held = { $tables } 的变更被暂缓
 episode-dead-learner-stays = { $tables } 残留的 Learner 仍在列表中
 episode-tiflash-removing = PD 正在移除 { $tables } 的 { $count } 个 TiFlash 副本
 episode-tiflash-kept = PD 暂时保留 { $tables } 的一个多余的 TiFlash 副本
-episode-kept-while-unhealthy = { $store } 上的副本没有响应。在它恢复之前，PD 不会移除这个 Region 最后一个多余的副本。
-episode-kept-while-short = 这个 Region 还缺少 TiKV 副本。补齐之前，PD 不会移除它最后一个多余的副本。
+episode-kept-while-unhealthy = { $store } 上的副本没有响应。在它恢复或被替换之前，PD 会为这个 Region 保留一个多余的副本。
+episode-kept-while-short = 这个 Region 还缺少 TiKV 副本。补齐之前，PD 会保留一个多余的副本。
 episode-tiflash-surplus = { $count ->
     [0] 已不再需要 TiFlash 副本，所以 PD 把这些 Learner 移出列表。
    *[other] 现在只需要 { $count } 个 TiFlash 副本，所以 PD 把多余的 Learner 移出列表。
@@ -366,6 +366,7 @@ episode-commit-rule = 多数 Voter 把一次写入记入日志后，这次写入
 episode-split-in-log = PD 通知 Leader，Leader 再像处理写入一样，通过日志通知其他副本。
 episode-split-forming = Region { $region } 已分裂，新的 Region { $new } 正在形成
 episode-split-spreads = 每个 store 各自分裂自己的副本。新的一半在选出 Leader 之前，会短暂地无法写入。
+episode-split-reaches-last = 新的一半已有 Leader，可以写入。其余 store 收到这条日志后，也会分裂自己的副本。
 episode-split-done = Region { $region } 已分裂，一半数据归 Region { $new }
 episode-split-halves = 数据不需要迁移：两半的副本都在原来的 store 上，各自成为独立的 Raft 组。
 episode-split-undone = Region { $region } 分裂过，但 Region { $new } 已被合并
@@ -424,7 +425,7 @@ mechanism-election = 每个 Region 只有一个 Leader，它接收所有写入�
 mechanism-catch-up = Leader 把最近的写入保存在日志里，并且知道每个副本的进度。离开过的副本会收到缺少的那段日志；如果错过太多，则会收到完整的快照。
 mechanism-replacement = 复制一个 store 的数据代价很高，所以 PD 会先等待没有响应的 store 恢复，默认等 30 分钟。之后 PD 把它标记为 Down，并在还没有该 Region 副本的同类 store 上逐个重建副本。
 mechanism-replica-count = PD 不断把每个 Region 的成员与所要求的副本数相比较。缺了就补，多了就删，不管差异是谁造成的。
-mechanism-rules = PD 的放置规则规定了每段数据有多少个副本、放在哪些 store 上。PD 只按这些规则行事，所以没有规则需要的副本都会被移除。
+mechanism-rules = PD 的放置规则规定了每段数据有多少个副本、放在哪些 store 上。PD 只按这些规则行事，所以只要 Region 健康，没有规则需要的副本都会被移除。
 mechanism-balance = 只有 PD 把副本迁过来，store 上才会有数据。PD 这样做是为了补齐缺少的副本，或者平衡数据量相差明显的 store。
 mechanism-scale-in = 缩容不能让 Region 的副本变少，所以 PD 先把每个副本复制到还没有该 Region 副本的 store 上。如果没有这样的 store，缩容会一直等下去。
 mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着表的独立副本，只要有一份在运行就够了。这些副本是 Learner：接收每次写入但不参与投票，所以写入从不等待它们。

@@ -68,7 +68,7 @@ picture-has = 已有 { $index }
 picture-vote = 投票？
 picture-pre-vote = 预投票？
 picture-granted = 同意
-picture-rejected = 拒绝
+picture-rejected = 拒绝投票
 picture-snapshot = 快照
 picture-transfer = 请接任
 
@@ -112,7 +112,7 @@ picture-pd-splitting = 正在分裂 Region
 picture-pd-merging = 正在合并 Region
 picture-pd-store-up = 等待 store 变为 Down
 picture-pd-no-store = 没有 store 可以接收副本
-picture-pd-no-engine = 没有 { $engine } store 可以接收副本
+picture-pd-no-engine = 没有空闲的 { $engine } store 可供 Region { $region } 使用
 picture-pd-orphan-kept = 保留多余的副本
 picture-stage-collect = 收集各 store 的报告
 picture-stage-tombstone = 销毁日志领先的 Learner

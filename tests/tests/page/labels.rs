@@ -472,5 +472,5 @@ fn a_tiflash_copy_that_is_being_scaled_in_is_not_counted_as_missing() {
     play.wait(2 * MINUTE);
     let texts = play.texts(CLOSE);
     assert!(texts.contains("leaving") && !texts.contains("1 of 2"), "{texts}");
-    assert!(texts.contains("No TiFlash store can take a replica"), "{texts}");
+    assert!(texts.contains("No TiFlash store is free for Region 60"), "{texts}");
 }

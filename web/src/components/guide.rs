@@ -16,15 +16,15 @@ pub(crate) fn headline(model: &Model) -> Html {
     html! { <h1 data-testid="headline">{ terms::headline(&model.guide.headline) }</h1> }
 }
 
-/// The narrator's sentence, between the note on an undone action and the line on trouble in another
-/// Region.
+/// The narrator's sentence, followed by the note on an undone action and the line on trouble in
+/// another Region.
 pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <p>
-            if let Some(note) = &model.guide.undo_note {
-                <b data-testid="undone">{ terms::with_code(note) }</b>{ " " }
-            }
             <span data-testid="sentence">{ terms::with_code(&model.guide.sentence) }</span>
+            if let Some(note) = &model.guide.undo_note {
+                { " " }<b data-testid="undone">{ terms::with_code(note) }</b>
+            }
             if let Some(TroubleElsewhere { text, region }) = &model.guide.elsewhere {
                 { " " }
                 <span class="elsewhere" data-testid="elsewhere">

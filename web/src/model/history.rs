@@ -60,6 +60,13 @@ impl BranchHistory<'_> {
         self.last_action_start(&self.runs.current.record().inputs).is_some()
     }
 
+    /// Whether Undo would take back a command, and not a step or a change of the release.
+    pub(super) fn undoes_command(&self) -> bool {
+        let inputs = &self.runs.current.record().inputs;
+        let start = self.last_action_start(inputs);
+        start.is_some_and(|start| matches!(inputs[start].action, RunInput::Issue { .. }))
+    }
+
     pub(crate) fn can_redo(&self) -> bool {
         self.redo_branch().is_some()
     }

@@ -167,15 +167,16 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
         PdActivity::Operator(name, _) => (Color::Soft, &[operator_key(name)]),
         PdActivity::Blocked(
             BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd,
+            region,
             engine,
         ) => {
-            let long = text!(lang, "picture-pd-no-engine", engine = engine.name());
+            let long = text!(lang, "picture-pd-no-engine", engine = engine.name(), region);
             return (Color::Warn, vec![long, text!(lang, "picture-pd-no-store")]);
         }
-        PdActivity::Blocked(BlockedReason::PeerDownStoreUp, _) => {
+        PdActivity::Blocked(BlockedReason::PeerDownStoreUp, ..) => {
             (Color::Warn, &["picture-pd-store-up"])
         }
-        PdActivity::Blocked(BlockedReason::OrphanKeptWhileUnhealthy, _) => {
+        PdActivity::Blocked(BlockedReason::OrphanKeptWhileUnhealthy, ..) => {
             (Color::Warn, &["picture-pd-orphan-kept"])
         }
     };

@@ -24,7 +24,8 @@ const NAME_WIDTH: f64 = 2.3;
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let Pen { layout, lang, .. } = *pen;
     let scene = &pen.picture.scene;
-    let is_unavailable = pen.panel.pd_activity.is_some_and(PdActivity::is_outage);
+    let outage = pen.panel.pd_activity.filter(|activity| activity.is_outage());
+    let is_unavailable = outage.is_some();
 
     // With two lists, the bar extends over the gutter to make room for their names.
     let left =
@@ -42,10 +43,11 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     pen.add_control(ControlRole::Button, ClickTarget::Entity(EntityRef::Pd), label, bar);
 
     let available = draw_name(pen, bar.span, is_unavailable);
-    if is_unavailable {
+    if let Some(outage) = outage {
         let center = (available.middle(), layout.pd.middle());
         let font = Font::small(Color::OnDark).bold();
-        pen.draw_text(("pd-silent", 0, 0), lang.text("picture-pd-silent"), center, font);
+        let (_, wordings) = labels::pd_remark(outage, lang);
+        pen.draw_text(("pd-silent", 0, 0), &wordings[0], center, font);
         return;
     }
 

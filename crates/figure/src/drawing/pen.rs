@@ -32,7 +32,7 @@ pub(super) const MIN_CONTROL_PX: f64 = 24.0;
 #[derive(Clone, Copy)]
 pub(super) struct Font {
     pub(super) ems: f64,
-    pub(super) is_bold: bool,
+    is_bold: bool,
     anchor: Anchor,
     pub(super) color: Color,
 }

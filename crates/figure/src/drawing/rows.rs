@@ -127,11 +127,14 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     draw_legend(pen, &used_labels);
 }
 
-/// Explains one unusual symbol in the footer, if the cards were too narrow for its label.
+/// Explains one unusual symbol below the cards, if they were too narrow for its label. It takes the
+/// place of the number of hidden Regions: the footer's right end, or else the gutter's bottom.
 fn draw_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
     let Pen { em, layout, panel, .. } = *pen;
-    // The right end of the footer is free only if no Regions are hidden.
-    if layout.footer.height == 0.0 || panel.hidden_regions.is_some() || pen.is_contrast() {
+    let has_footer = layout.footer.height > 0.0;
+    // The gutter's bottom also has the release, if the panel has a heading.
+    let is_place_taken = panel.hidden_regions.is_some() || (!has_footer && panel.heading.is_some());
+    if is_place_taken || pen.is_contrast() {
         return;
     }
     let is_unexplained = |member: &&RowMember| {
@@ -146,11 +149,14 @@ fn draw_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
 
     let font = Font::small(replica_symbols::color(pen, member)).bold().align_right();
     let wordings = symbol_wordings(pen, member);
-    let Some(text) = pen.first_fitting(&wordings, font, 0.33 * layout.content.width) else {
-        return;
+    let (max_width, right, y) = if has_footer {
+        (0.33 * layout.content.width, layout.content.right(), layout.footer.bottom() - 0.5 * em)
+    } else {
+        let y = layout.names.through(layout.zones).bottom() - 0.7 * em;
+        (layout.gutter.width - 2.2 * em, layout.gutter.right() - 0.5 * em, y)
     };
-    let (right, y) = (layout.content.right(), layout.footer.bottom() - 0.5 * em);
-    let center = (right - pen.text_width(text, font) - 0.8 * em, y);
+    let Some(text) = pen.first_fitting(&wordings, font, max_width) else { return };
+    let center = (right - pen.text_width(text, font) - 1.1 * em, y);
     pen.draw_text(("legend", 0, 0), text, (right, y), font);
     // No Region has the ID 0, so the symbol's keys are its own.
     replica_symbols::draw(pen, 0, member, center, 0.5 * em, 1.0);
@@ -533,9 +539,9 @@ fn draw_symbol_label(
     let card = pen.layout.cards[member.column];
     let name = |part| (part, row.regions[0].0, member.store.0);
 
-    // The bold label of an unusual state may reach into the gap beside its card.
+    // The label of an unusual state may reach into the gap beside its card.
     let free_width = pen.layout.content.right() - card.right();
-    let overhang = if font.is_bold { free_width.min(0.85 * em) } else { 0.0 };
+    let overhang = if is_ordinary(member) { 0.0 } else { free_width.min(0.85 * em) };
     let width_beside = card.width / 2.0 - radius - 0.45 * em + overhang;
     if let Some(text) = pen.first_fitting(wordings, font, width_beside) {
         // A background hides the row's line behind the text.

@@ -73,7 +73,11 @@ impl Awaited {
             return awaited;
         }
         let has_unreported_region = view.matrix.rows.iter().any(|row| row.pd_leader.is_none());
-        if has_unreported_region || has_outdated_reports(view) || !cluster.pd().is_prepared() {
+        if has_unreported_region
+            || has_outdated_reports(view)
+            || is_tidb_outdated(view)
+            || !cluster.pd().is_prepared()
+        {
             awaited.push(Awaited::Reports);
         }
         if is_placing_replicas(cluster, view, verdict) {
@@ -160,6 +164,12 @@ fn has_outdated_reports(view: &ClusterView) -> bool {
     let mut findings = reported.into_iter().filter_map(|code| view.findings.get(code));
     findings.any(|finding| finding.stores.iter().all(is_reachable))
         || view.matrix.stores.iter().any(|store| store.is_low_space_outdated)
+}
+
+/// Whether a TiFlash replica is gone that TiDB still calls ready. Its next poll will correct that.
+fn is_tidb_outdated(view: &ClusterView) -> bool {
+    let mut tables = view.tables.iter().filter(|table| table.wants_tiflash());
+    view.findings.get(Code::TiflashMissing).is_some() && tables.all(TableView::is_tiflash_ready)
 }
 
 /// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.

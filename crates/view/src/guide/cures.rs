@@ -17,7 +17,7 @@ use text::text;
 use super::allowed::ActionKind;
 use super::names::zone_or_store_names;
 use super::quick_action::{self, QuickAction};
-use crate::state::cluster_view::short_table_name;
+use crate::state::cluster_view::{TableView, short_table_name};
 use crate::state::findings::Findings;
 use crate::{ClusterView, Lang};
 
@@ -36,6 +36,7 @@ pub struct CureCache {
 /// The state for which the cached cures were computed.
 struct CureInputs {
     findings: Rc<Findings>,
+    tables: Rc<[TableView]>,
     is_tiup_busy: bool,
     computed_at: Millis,
 }
@@ -48,7 +49,8 @@ impl CureCache {
         cures
     }
 
-    /// Recomputes the cures if the findings or TiUP's activity have changed, or the cache is old.
+    /// Recomputes the cures if the findings, the tables or TiUP's activity have changed, or the
+    /// cache is old.
     pub fn update(&mut self, cluster: &Cluster, view: &ClusterView) {
         let now = cluster.now();
         let is_tiup_busy = cluster.tiup().is_busy();
@@ -56,6 +58,7 @@ impl CureCache {
             // The range also rejects a cache from the future, after the run has been rewound.
             let lifetime = cached.computed_at..cached.computed_at.after(CACHE_LIFETIME_MS);
             cached.findings == view.findings
+                && cached.tables == view.tables
                 && cached.is_tiup_busy == is_tiup_busy
                 && lifetime.contains(&now)
         });
@@ -64,7 +67,8 @@ impl CureCache {
         }
 
         let findings = Rc::clone(&view.findings);
-        self.inputs = Some(CureInputs { findings, is_tiup_busy, computed_at: now });
+        let tables = Rc::clone(&view.tables);
+        self.inputs = Some(CureInputs { findings, tables, is_tiup_busy, computed_at: now });
         self.cures.clear();
         if !view.findings.faults.is_empty() {
             self.cures = playable_cures(cluster, StoppedStores::Return);

@@ -51,19 +51,7 @@ impl Suggestion {
 
         // Restore service first. Starting stopped stores comes later, because it may undo the
         // failure that leads to the bug.
-        // While most voters of a Region are stopped, neither links nor disk space bring it back.
-        let restoring = if views.iter().any(|view| has_most_voters_stopped(view)) {
-            candidates.first_cure(|cure| {
-                cure.restores() && !starts_stores(cure) && !repairs_links_or_disks(cure)
-            })
-        } else {
-            candidates
-                .first_cure(|cure| cure.restores() && !starts_stores(cure))
-                .or_else(|| candidates.first_step(&[reconnect_step]))
-        };
-        if let Some(action) =
-            restoring.or_else(|| candidates.first_step(&[quick_action::rebuild_pd]))
-        {
+        if let Some(action) = candidates.restoring_action() {
             return Suggestion::Do(action);
         }
         // No step can be taken during a recovery or without PD.
@@ -138,6 +126,24 @@ impl Candidates<'_> {
         is_needless || self.refused.contains(&request)
     }
 
+    /// The first action that brings PD, a process, links or disk space back, other than starting
+    /// stopped stores.
+    fn restoring_action(&self) -> Option<QuickAction> {
+        // Links and disk space are of no use to a Region whose voters are stopped, unless a running
+        // recovery waits for a store behind those links.
+        let must_start_stores =
+            self.views.iter().any(|view| lacks_started_majority(view) && !view.is_recovering());
+        let action = if must_start_stores {
+            self.first_cure(|cure| {
+                cure.restores() && !starts_stores(cure) && !repairs_links_or_disks(cure)
+            })
+        } else {
+            self.first_cure(|cure| cure.restores() && !starts_stores(cure))
+                .or_else(|| self.first_step(&[reconnect_step]))
+        };
+        action.or_else(|| self.first_step(&[quick_action::rebuild_pd]))
+    }
+
     /// The first of the `steps` that applies to some cluster and is possible.
     fn first_step(&self, steps: &[StepBuilder]) -> Option<QuickAction> {
         let build = |step: &StepBuilder| self.views.iter().find_map(|view| step(view, self.lang));
@@ -181,7 +187,7 @@ fn repairs_links_or_disks(cure: &PlayableCure) -> bool {
 }
 
 /// Whether at least half of the voters of some Region are on stores that nobody has started.
-fn has_most_voters_stopped(view: &ClusterView) -> bool {
+fn lacks_started_majority(view: &ClusterView) -> bool {
     view.matrix.rows.iter().filter(|row| !view.matrix.can_elect(row)).any(|row| {
         let members = view.matrix.members(row).map(|(_, store)| store);
         let voters: Vec<_> = members.filter(|store| store.engine == Engine::TiKv).collect();
@@ -215,7 +221,8 @@ fn lost_zone_recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction
     let stores = view.matrix.stores.iter();
     let stopped: Vec<_> =
         stores.filter(|store| store.engine == Engine::TiKv && store.is_stopped()).collect();
-    if stopped.iter().any(|store| store.waits_for_pd()) {
+    // A recovery would wait in vain for the report of a store that is cut off.
+    if view.matrix.has_cut_link() || stopped.iter().any(|store| store.waits_for_pd()) {
         return None;
     }
     let spans_zones = stopped.windows(2).any(|pair| pair[0].zone != pair[1].zone);

@@ -279,7 +279,12 @@ fn blocks_by_table<'a>(
 
     let mut blocks: Vec<Vec<RegionGroup>> = tables.into_values().collect();
     if !others.is_empty() {
-        blocks.push(join_across_tables(others.into_iter()));
+        let mut block = join_across_tables(others.into_iter());
+        // Rows with a Region's ID keep their order, or they would swap places at each failure.
+        if block.iter().all(|group| group.regions[0].len() == 1) {
+            block.stable_sort_by_key(|group| group.regions[0][0].region);
+        }
+        blocks.push(block);
     }
     blocks
 }

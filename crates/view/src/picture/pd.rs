@@ -1,9 +1,9 @@
 //! Chooses the one remark that a picture shows about PD's current work. A *close-up* shows a single
 //! Region. A *dead learner* is still a member of its Region, although its store has destroyed it.
 
-use sim::StoreId;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::store::Engine;
+use sim::{RegionId, StoreId};
 
 use super::{RegionDetail, ReplicaState};
 use crate::ClusterView;
@@ -32,8 +32,8 @@ pub enum PdActivity {
     LearnerAdded(StoreId),
     /// It runs this operator, which adds or removes a replica on this store, if on any.
     Operator(OperatorName, Option<StoreId>),
-    /// It finds no way to repair a Region's replicas on stores of this engine.
-    Blocked(BlockedReason, Engine),
+    /// It finds no way to repair this Region's replicas on stores of this engine.
+    Blocked(BlockedReason, RegionId, Engine),
 }
 
 impl PdActivity {
@@ -117,7 +117,7 @@ impl PdActivity {
             .blocked_repairs
             .iter()
             .find(|repair| is_shown(repair.region) && is_reason_current(repair, view))?;
-        Some(PdActivity::Blocked(blocked.reason, blocked_engine(blocked, view)))
+        Some(PdActivity::Blocked(blocked.reason, blocked.region, blocked_engine(blocked, view)))
     }
 }
 

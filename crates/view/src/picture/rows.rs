@@ -262,7 +262,7 @@ impl RowSource<'_> {
             // A stopped voter does no harm as long as the Region accepts writes.
             let is_tolerated = accepts_writes && store.is_stopped() && store.engine == Engine::TiKv;
             let log = logs.iter().find(|log| log.store == store.id).copied();
-            // For a single Region, dropping all its messages is a cut, and those of others nothing.
+            // A link that drops this Region's messages counts as cut. Other Regions' do not matter.
             let fault_from_leader =
                 |row: &RegionRow| match matrix.link_fault(row.leader?, store.id)? {
                     fault if fault.blocks(row.region) => Some(LinkFault::Cut),

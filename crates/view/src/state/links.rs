@@ -115,9 +115,9 @@ impl ReplicaMatrix {
 
     /// Whether a store is cut off from all other running stores, of which there are several.
     pub fn is_isolated(&self, id: StoreId) -> bool {
-        let mut others = self.stores.iter().filter(|other| other.id != id && !other.is_stopped());
+        let others = self.stores.iter().filter(|other| other.id != id && !other.is_stopped());
         others.clone().all(|other| self.link_fault(id, other.id) == Some(LinkFault::Cut))
-            && others.nth(1).is_some()
+            && others.count() >= 2
     }
 
     /// Whether a fault keeps the Region's leader from reaching a store: their link is cut, or the

@@ -4,6 +4,7 @@
 mod conditions;
 mod dropped_messages;
 mod startup;
+mod tiflash;
 mod pd;
 mod range_changes;
 mod resolvers;
@@ -119,6 +120,7 @@ fn diagnose(
 
     let mut facts = startup::facts(cluster);
     range_changes::correct_facts(cluster, &mut facts);
+    tiflash::correct_facts(&mut facts);
     dropped_messages::add_to_facts(cluster, &mut facts);
     let diagnosis = Diagnosis::from_facts(&facts);
     let outages = findings::outages(&diagnosis);

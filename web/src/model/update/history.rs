@@ -45,7 +45,7 @@ impl Model {
                 Some(UndoTarget::Saved(number))
             }
             (BranchMsg::Undo, _) => {
-                undo_note = self.undo_note();
+                undo_note = self.undo_note().filter(|_| self.branch_history().undoes_command());
                 self.branch_history().undo()
             }
             (BranchMsg::Redo, _) => self.branch_history().redo(),

@@ -203,6 +203,13 @@ pub(super) fn check_connections<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) 
         }
     }
 
+    for &(_, a, b) in &cluster.dropping_links {
+        if [a, b].iter().all(|store| cluster.is_running(*store) == Some(true)) {
+            sink(Case::on_store(Code::NetworkFault, a));
+            sink(Case::on_store(Code::NetworkFault, b));
+        }
+    }
+
     for lookup in &cluster.failed_lookups {
         let store = lookup.target;
         if !lookup.is_blacklisted {

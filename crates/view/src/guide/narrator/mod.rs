@@ -145,7 +145,7 @@ impl Narration {
 impl NarratedCluster<'_> {
     /// Says what the last action did, such as `TiKV 1 stopped`. `None` without an action.
     pub fn action_clause(&self, lang: Lang) -> Option<String> {
-        Some(capitalized(&episode::action_clause(self, lang)?, self.view))
+        episode::action_clause(self, lang)
     }
 }
 

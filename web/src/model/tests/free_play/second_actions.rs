@@ -1,5 +1,7 @@
 //! What the page says about an action on top of an earlier one.
 
+use sim::health::Health;
+
 use super::*;
 
 fn button(visitor: &Visitor) -> String {
@@ -130,7 +132,10 @@ fn undo_says_what_it_has_taken_back_until_the_next_action() {
     let mut visitor = after(&["switch 502", "switch 2"]);
     send(&mut visitor.model, Msg::Branch(BranchMsg::Undo));
     replay(&mut visitor.model);
-    assert_eq!(visitor.model.guide.undo_note.as_deref(), Some("Undone: “TiKV 2 stopped”."));
+    assert_eq!(
+        visitor.model.guide.undo_note.as_deref(),
+        Some("You undid the last action (TiKV 2 stopped).")
+    );
     visitor.click("switch 503");
     assert_eq!(visitor.model.guide.undo_note, None);
 }
@@ -173,4 +178,57 @@ fn an_election_is_awaited_while_full_disks_stop_other_regions() {
     let visitor = after(&["store 5 > Fill the disk", "store 1 > Lose the disk"]);
     let headline = &visitor.model.guide.headline;
     assert!(!headline.contains("electing"), "{headline}");
+}
+
+#[test]
+fn no_recovery_is_suggested_while_a_survivor_is_cut_off() {
+    let visitor = after(&["store 503 > Isolate", "Fail something > Fail zone dc1"]);
+    assert_eq!(button(&visitor), "Start TiKV 1 and 2");
+}
+
+#[test]
+fn a_stopped_pd_marks_no_store_as_down() {
+    let mut visitor = after(&["PD > Stop PD"]);
+    for _ in 0..32 {
+        visitor.act("Skip");
+    }
+    assert_eq!(visitor.model.guide.headline, "PD stopped: your app can neither read nor write.");
+}
+
+#[test]
+fn a_cluster_is_not_called_healthy_while_a_replica_is_cut_off_or_gone() {
+    let health = |visitor: &Visitor| visitor.model.guide.verdict(0).health;
+    let visitor = after(&["replica 2 > More > Drop messages of this peer"]);
+    assert_eq!(health(&visitor), Health::Degraded);
+
+    let mut visitor = after(&[]);
+    visitor.click("table shop.stock");
+    visitor.choose("More");
+    visitor.choose("Delete the TiFlash rule");
+    let members = |visitor: &Visitor| {
+        let matrix = &visitor.model.cluster_view(0).matrix;
+        matrix.members(matrix.row(RegionId(60)).expect("it exists")).count()
+    };
+    for _ in 0..100 {
+        frame(&mut visitor.model);
+        visitor.model.refresh();
+        assert!(members(&visitor) > 3 || health(&visitor) == Health::Degraded);
+    }
+    assert_eq!(members(&visitor), 3);
+}
+
+#[test]
+fn no_election_promises_writes_that_it_will_not_bring_back() {
+    let visitor = after(&["store 1 > Fill the disk", "store 2 > Lose the disk"]);
+    assert!(
+        visitor.transcript.contains("A new leader will not be enough"),
+        "{}",
+        visitor.transcript
+    );
+    let visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
+    assert!(
+        visitor.transcript.contains("PD is starting with empty disks."),
+        "{}",
+        visitor.transcript
+    );
 }

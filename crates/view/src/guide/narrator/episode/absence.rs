@@ -2,7 +2,7 @@
 //! leaders take over, and much later PD replaces the replicas.
 
 use sim::sorted::SortedSet;
-use sim::store::Engine;
+use sim::store::{Engine, StoreStatus};
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
@@ -10,7 +10,7 @@ use super::action::Action;
 use super::replicas::{VoterCount, has_member_on, has_spare_store, is_being_changed};
 use super::{Episode, Mechanism, Statement, analytics};
 use crate::guide::narrator::capitalized;
-use crate::state::cluster_view::{RegionRow, StoreView};
+use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::why::Question;
 
 /// The stage for the absent `stores`. `None` if they have come back without an action of the user.
@@ -25,7 +25,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     }
     new_leader_stage(episode, stores, &affected)
         .or_else(|| analytics_stage(episode, stores, &affected))
-        .or_else(|| fewer_voters_stage(episode, &affected))
+        .or_else(|| fewer_voters_stage(episode, stores, &affected))
 }
 
 /// The Regions of the subject that have a member on one of the `stores`.
@@ -162,7 +162,11 @@ fn analytics_stage(
 }
 
 /// The outcome in which the leaders stay, and have fewer followers.
-fn fewer_voters_stage(episode: &Episode<'_>, affected: &[&RegionRow]) -> Option<Statement> {
+fn fewer_voters_stage(
+    episode: &Episode<'_>,
+    stores: &[StoreId],
+    affected: &[&RegionRow],
+) -> Option<Statement> {
     let Episode { view, lang, ref action_clause, .. } = *episode;
     let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied(), view)?;
     let clause = match episode.open_row {
@@ -176,10 +180,17 @@ fn fewer_voters_stage(episode: &Episode<'_>, affected: &[&RegionRow]) -> Option<
         ),
         None => text!(lang, "episode-writes-go-on", done = action_clause, working, total),
     };
+    let is_disconnected =
+        |store: &&StoreView| store.pd_status == StatusInPd::Known(StoreStatus::Disconnected);
     let sentence = match episode.action {
         Action::LoseDisk(_) | Action::ScaleInByForce(_) => text!(lang, "episode-data-gone"),
         Action::Isolate(..) | Action::Pause(_) => text!(lang, "episode-falls-behind"),
-        _ => text!(lang, "episode-majority-left"),
+        _ => match episode.stores(stores).into_iter().find(is_disconnected) {
+            Some(store) => {
+                text!(lang, "episode-majority-left-noticed", store = episode.store_name(store.id))
+            }
+            None => text!(lang, "episode-majority-left"),
+        },
     };
     Some(Statement::outcome(clause, sentence, Mechanism::Majority))
 }

@@ -23,10 +23,9 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     let returned = episode.stores(stores);
     let names = episode.store_names(stores);
     let count = stores.len();
-    if returned.iter().any(|store| store.waits_for_pd()) {
-        let clause = text!(lang, "episode-waits-for-pd", stores = names, count);
-        let is_cut = |id: &StoreId| view.matrix.link_fault(*id, Node::Pd) == Some(LinkFault::Cut);
-        let sentence = if stores.iter().any(is_cut) {
+    if let Some(waiting) = returned.iter().find(|store| store.waits_for_pd()) {
+        let clause = text!(lang, "episode-waits-for-pd", store = episode.store_name(waiting.id));
+        let sentence = if view.matrix.link_fault(waiting.id, Node::Pd) == Some(LinkFault::Cut) {
             text!(lang, "episode-registers-but-cut")
         } else {
             text!(lang, "episode-registers")
@@ -53,13 +52,12 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
             .flat_map(|row| view.matrix.members(row).map(move |(cell, store)| (*row, cell, store)));
         members.filter(|(_, _, store)| stores.contains(&store.id))
     };
-    if members().any(|(row, _, store)| view.matrix.is_out_of_reach(row, store)) {
-        let clause = text!(lang, "episode-still-out-of-reach", stores = names, count);
-        return Some(Statement::stuck(
-            clause,
-            text!(lang, "episode-falls-behind"),
-            Mechanism::Majority,
-        ));
+    let unreached = members().find(|(row, _, store)| view.matrix.is_out_of_reach(row, store));
+    if let Some((_, _, store)) = unreached {
+        let clause =
+            text!(lang, "episode-still-out-of-reach", store = episode.store_name(store.id));
+        let sentence = text!(lang, "episode-gets-no-messages");
+        return Some(Statement::stuck(clause, sentence, Mechanism::Majority));
     }
     // A destroyed member does not catch up at all.
     if members().any(|(row, cell, store)| !is_working(row, cell, store, view)) {

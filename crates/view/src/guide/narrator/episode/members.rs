@@ -17,7 +17,7 @@ use crate::state::cluster_view::RegionRow;
 use crate::why::Question;
 
 /// A voter that is still a member this long after the request is one that TiKV refuses to remove.
-const LONGEST_REMOVAL_MS: u64 = 20 * SECOND;
+const REMOVAL_REFUSED_AFTER_MS: u64 = 20 * SECOND;
 
 /// The stage of the removal of `replicas`. Several at once are dead learners, or else the first
 /// stands for all. `outage` tells why writes fail, if they do.
@@ -41,7 +41,7 @@ pub(super) fn removal_stage(
 
     if !episode.removed_replicas().contains(&(region, store)) {
         let clause = text!(lang, "episode-removing", store = name, region);
-        let sentence = if has_led(episode, region, store) {
+        let sentence = if led_before_action(episode, region, store) {
             text!(lang, "episode-leader-hands-over-first")
         } else {
             text!(lang, "episode-change-in-log")
@@ -91,7 +91,7 @@ fn handover_stage(
     store: StoreId,
     outage: &Statement,
 ) -> Option<Statement> {
-    let is_handover = has_led(episode, region, store)
+    let is_handover = led_before_action(episode, region, store)
         && outage.urgency == Urgency::Electing
         && is_being_changed(region, episode.view);
     if !is_handover {
@@ -103,7 +103,7 @@ fn handover_stage(
 }
 
 /// Whether `store` led a Region before the action.
-fn has_led(episode: &Episode<'_>, region: RegionId, store: StoreId) -> bool {
+fn led_before_action(episode: &Episode<'_>, region: RegionId, store: StoreId) -> bool {
     let earlier = episode.cluster.view_before_action.and_then(|before| before.matrix.row(region));
     earlier.is_some_and(|row| row.leader == Some(store))
 }
@@ -117,7 +117,7 @@ fn refused_stage(episode: &Episode<'_>, row: &RegionRow, store: StoreId) -> Opti
     let is_needed = voter.engine == Engine::TiKv
         && is_working(row, cell, voter, view)
         && 2 * working.saturating_sub(1) < total;
-    if !is_needed || episode.elapsed_ms() < LONGEST_REMOVAL_MS {
+    if !is_needed || episode.elapsed_ms() < REMOVAL_REFUSED_AFTER_MS {
         return None;
     }
     let clause = text!(lang, "episode-replica-stays", store = episode.store_name(store));

@@ -124,7 +124,7 @@ impl<'a> Episode<'a> {
         // that wait is news, whatever the last action was.
         let newly_down = stores_newly_down(view, earlier_events);
         let is_action_old = view.at.since(events[0].at) >= OLD_ACTION_MS;
-        let action = if is_action_old && !newly_down.is_empty() {
+        let action = if is_action_old && view.pd.is_serving && !newly_down.is_empty() {
             Action::MarkDown(newly_down)
         } else {
             Action::from_events(events, view)?

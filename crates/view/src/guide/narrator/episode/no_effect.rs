@@ -20,7 +20,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
     }
 
     let store = episode.view.matrix.store(faulted_store(&episode.action)?)?;
-    if !store.is_stopped() {
+    if !store.is_stopped() || store.waits_for_pd() {
         return None;
     }
     let sentence = text!(lang, "episode-matters-after-start", store = episode.store_name(store.id));

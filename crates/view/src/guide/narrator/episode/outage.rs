@@ -5,17 +5,17 @@ use sim::fault::{Links, Node};
 use sim::health::Code;
 use sim::sorted::SortedSet;
 use sim::store::Engine;
-use sim::{Command, Event, EventId, EventKind, RegionId, StoreId};
+use sim::{Command, Event, EventId, EventKind, PdCommand, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
 use super::other_commands::drops_all_messages;
-use super::replicas::{VoterCount, member_stores};
+use super::replicas::{VoterCount, has_member_on, member_stores};
 use super::{Episode, Mechanism, Statement, Urgency, recovery};
 use crate::guide::narrator::sentence::{
     explain_no_majority, explain_pd_outage, stopped_voter_questions,
 };
-use crate::state::cluster_view::SpaceState;
+use crate::state::cluster_view::{SpaceState, StoreView};
 use crate::why::Question;
 
 /// How long the headline says that a leader was lost, before it speaks of the election.
@@ -146,6 +146,18 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
         let clause = text!(lang, "episode-cannot-start", stores = episode.store_names(stores));
         Statement::stuck(clause, text!(lang, "episode-needs-pd-to-start"), Mechanism::Registration)
             .with_urgency(Urgency::Outage)
+    } else if has_majority && has_pd_empty_disks(episode) {
+        let clause = text!(lang, "episode-pd-starting-empty");
+        Statement::under_way(
+            clause,
+            text!(lang, "episode-pd-will-be-foreign"),
+            Mechanism::ClusterId,
+        )
+        .with_urgency(Urgency::Electing)
+    } else if has_pd_empty_disks(episode) {
+        let clause = text!(lang, "episode-pd-still-silent", done = action_clause);
+        Statement::stuck(clause, text!(lang, "episode-pd-will-be-foreign"), Mechanism::ClusterId)
+            .with_urgency(Urgency::Outage)
     } else if has_majority {
         let clause = match episode.action {
             Action::StartPd => text!(lang, "episode-pd-starting"),
@@ -166,6 +178,17 @@ fn pd_stage(episode: &Episode<'_>) -> Statement {
             .with_urgency(Urgency::Outage)
     };
     stage.with_question(Question::Pd)
+}
+
+/// Whether PD has lost its disks, and `pd-recover` has not run since.
+fn has_pd_empty_disks(episode: &Episode<'_>) -> bool {
+    let mut newest_first = episode.cluster.events[..episode.view.event_count].iter().rev();
+    let is_empty = newest_first.find_map(|event| match &event.kind {
+        EventKind::Commanded(Command::Pd(PdCommand::LosePdDisks)) => Some(true),
+        EventKind::Commanded(Command::Pd(PdCommand::RebuildPd { .. })) => Some(false),
+        _ => None,
+    });
+    is_empty == Some(true)
 }
 
 /// The stores that the action has started, if one of them waits for PD.
@@ -213,7 +236,9 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
     };
     let events = &episode.cluster.events[..view.event_count];
     let mut sentence = explain_no_majority(view, failing.first, events, lang);
-    if is_marked_down {
+    if let Action::MarkDown(stores) = &episode.action
+        && view.matrix.row(failing.first).is_some_and(|row| has_member_on(row, stores, view))
+    {
         sentence.text = text!(lang, "episode-no-majority-to-rebuild");
     }
     Statement {
@@ -276,9 +301,27 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
             lang.text(if is_repair { "episode-election-takes-time" } else { "now-election" });
         (text!(lang, "episode-election", done = action_clause, region, count), sentence.to_owned())
     };
+    let sentence = explain_lack_of_room(episode, region).unwrap_or(sentence);
     Statement::under_way(clause, sentence, Mechanism::Election)
         .with_urgency(Urgency::Electing)
         .with_question(question)
+}
+
+/// Says that a new leader will not bring a Region's writes back, because too few of its voters have
+/// room. `None` if enough have.
+fn explain_lack_of_room(episode: &Episode<'_>, region: RegionId) -> Option<String> {
+    let view = episode.view;
+    let voters = episode.stores(&member_stores(view.matrix.row(region)?, Engine::TiKv, view));
+    let answering = voters.iter().filter(|store| {
+        !store.is_stopped() && !store.is_paused() && !view.matrix.is_isolated(store.id)
+    });
+    let (full, with_room): (Vec<&StoreView>, Vec<&StoreView>) =
+        answering.partition(|store| store.disk_space == SpaceState::Full);
+    if 2 * with_room.len() > voters.len() {
+        return None;
+    }
+    let store = episode.store_name(full.first()?.id);
+    Some(text!(episode.lang, "episode-leader-is-not-enough", store))
 }
 
 /// Whether the action has frozen a store, or has cut it off from another store. No event

@@ -14,11 +14,11 @@ use super::other_commands::drops_all_messages;
 use super::{Episode, Mechanism, Statement, Urgency, analytics};
 use crate::guide::narrator::condition;
 use crate::guide::verdict::Verdict;
-use crate::state::cluster_view::{MemberRole, TiupState, short_table_name};
+use crate::state::cluster_view::{MemberRole, TableView, TiupState, short_table_name};
 
 /// The fallback stage. The subject's writes work here, because `outage.rs` tells of failing ones.
 pub(super) fn stage(episode: &Episode<'_>) -> Statement {
-    if may_starve_learners(&episode.action)
+    if may_keep_writes_from_tiflash(&episode.action)
         && let Some(stage) = analytics::failed_stage(episode)
     {
         return stage;
@@ -44,7 +44,7 @@ fn finished_split_clause(episode: &Episode<'_>) -> Option<String> {
 }
 
 /// Whether the action can keep new writes from taking effect on a TiFlash replica.
-fn may_starve_learners(action: &Action) -> bool {
+fn may_keep_writes_from_tiflash(action: &Action) -> bool {
     matches!(
         action,
         Action::CutLinks(_)
@@ -169,8 +169,7 @@ fn explain_changed_replicas(episode: &Episode<'_>) -> String {
     match added.cmp(&removed) {
         Ordering::Less => {
             let count = removed - added;
-            let mut tables = episode.view.tables.iter();
-            match tables.find(|table| table.wants_tiflash() && !table.is_tiflash_ready()) {
+            match table_without_wanted_learner(&episode) {
                 Some(table) => {
                     text!(lang, "episode-rules-removed-wanted", count, table = table.short_name())
                 }
@@ -180,4 +179,15 @@ fn explain_changed_replicas(episode: &Episode<'_>) -> String {
         Ordering::Greater => text!(lang, "episode-rules-added", count = added - removed),
         Ordering::Equal => text!(lang, "episode-rules-checked"),
     }
+}
+
+/// A table from which PD has removed a TiFlash learner since the action, although it wants one.
+fn table_without_wanted_learner<'a>(episode: &Episode<'a>) -> Option<&'a TableView> {
+    let view = episode.view;
+    episode.removed_replicas().into_iter().find_map(|(region, store)| {
+        let table_id = view.matrix.row(region)?.table_id?;
+        let table = view.tables.iter().find(|table| table.id == table_id)?;
+        let is_on_tiflash = view.matrix.store(store)?.engine == Engine::TiFlash;
+        (is_on_tiflash && table.wants_tiflash()).then_some(table)
+    })
 }

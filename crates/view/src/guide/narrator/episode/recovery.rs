@@ -12,6 +12,7 @@ use crate::Lang;
 use crate::guide::narrator::sentence::{describe_recovery_stage, explain_unreachable_store};
 use crate::guide::verdict::dead_learners;
 use crate::state::cluster_view::StoreView;
+use crate::state::links::LinkFault;
 use crate::why::Question;
 
 /// The stage before the command, which PD refuses while it considers a failed store to be Up.
@@ -138,6 +139,9 @@ fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
             store.engine == Engine::TiFlash && is_working(row, cell, store, view)
         })
     });
+    // Only a visitor who has taken the slow link away is waiting for the bug.
+    let has_slow_link =
+        view.matrix.faulty_links.iter().any(|link| matches!(link.fault, LinkFault::Slow(_)));
     Some(if let Some(store) = destroyed_learner_store(episode) {
         let sentence = text!(lang, "episode-learner-unlisted", store = episode.store_name(store));
         Statement::outcome(
@@ -145,7 +149,7 @@ fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
             sentence,
             Mechanism::LearnerAhead,
         )
-    } else if has_surviving_learner {
+    } else if has_surviving_learner && !has_slow_link {
         let sentence = text!(lang, "episode-no-learner-ahead");
         Statement::outcome(
             text!(lang, "episode-bug-did-not-strike"),

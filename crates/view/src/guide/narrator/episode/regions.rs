@@ -83,7 +83,11 @@ pub(super) fn split_stage(
     });
     if lacks_replica || !accepts_writes(new) {
         let clause = text!(lang, "episode-split-forming", region, new);
-        let sentence = text!(lang, "episode-split-spreads");
+        let sentence = if accepts_writes(new) {
+            text!(lang, "episode-split-reaches-last")
+        } else {
+            text!(lang, "episode-split-spreads")
+        };
         return Some(Statement::under_way(clause, sentence, Mechanism::SplitAndMerge));
     }
     let clause = text!(lang, "episode-split-done", region, new);
