@@ -230,6 +230,7 @@ episode-replicas-rebuilt = { $count ->
    *[other] PD rebuilt the { $count } replicas of { $absent } elsewhere
 }
 episode-rebuilt-after-down = PD no longer waits for { $absent }, and has copied the data to another store. { $working } of { $total } voters are up.
+episode-rebuilt-by-balance = PD did that to even out the stores, before { $absent } was Down. { $working } of { $total } voters are up.
 
 ## A store is back
 

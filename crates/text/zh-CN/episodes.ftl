@@ -203,6 +203,7 @@ episode-needs-own-store = 同一 Region 的每个副本都需要单独的 { $eng
 episode-replica-rebuilt = PD 已在 { $store } 上重建了 { $absent } 的副本
 episode-replicas-rebuilt = PD 已在别处重建了 { $absent } 的 { $count } 个副本
 episode-rebuilt-after-down = PD 不再等待 { $absent }，已把数据复制到其他 store。{ $total } 个 Voter 中有 { $working } 个正常。
+episode-rebuilt-by-balance = PD 是为了均衡各个 store 才这样做的，那时 { $absent } 还不是 Down。{ $total } 个 Voter 中有 { $working } 个正常。
 
 ## A store is back
 
@@ -360,7 +361,7 @@ episode-ready-but-few-stores = 分析查询可以读取它。但集群的副本�
 ## One Region
 
 episode-row-on-its-way = Region { $region } 正在复制你写入的数据
-episode-appended-slow = { $store } 上的 Leader 已把这一行追加为日志 { $index }。要凑成多数派，得等慢链路另一端的 Voter。
+episode-appended-slow = { $store } 上的 Leader 把这一行记为第 { $index } 条日志。要凑成多数派，得等慢链路另一端的 Voter。
 episode-row-committed = 你写入的数据已在 Region { $region } 提交
 episode-commit-rule = 多数 Voter 把一次写入记入日志后，这次写入就提交了。
 episode-split-in-log = PD 通知 Leader，Leader 再像处理写入一样，通过日志通知其他副本。

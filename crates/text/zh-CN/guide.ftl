@@ -98,8 +98,8 @@ now-down = { $store } 已变为 Down。只要有其他 store 可以接收，PD �
 now-tombstone = { $store } 已变为 Tombstone：PD 已将其永久移出集群。
 now-appended = { $store } 上的 Leader 把这一行记为第 { $index } 条日志，并等待多数 Voter 确认。
 now-committed = { $learners ->
-    [0] 多数 voter 已有第 { $index } 条日志，写入已提交。
-   *[other] 多数 voter 已有第 { $index } 条日志，写入已提交。learner 不计入多数派。
+    [0] 多数 Voter 已有第 { $index } 条日志，写入已提交。
+   *[other] 多数 Voter 已有第 { $index } 条日志，写入已提交。Learner 不计入多数派。
 }
 now-election = 没有 Leader，写入就不会成功。Follower 连续 10 到 20 秒收不到 Leader 的消息，就会请求投票。
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。

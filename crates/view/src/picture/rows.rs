@@ -166,12 +166,7 @@ impl RowSource<'_> {
         }
         let matrix = &self.view.matrix;
         let rows = matrix.rows.iter().filter(|row| row.table_id == Some(table.id) && !row.is_index);
-        // A learner on a store that is being scaled in is about to go.
-        let count_copies = |row: &RegionRow| {
-            let learners = working_tiflash_learners(row, matrix);
-            learners.filter(|store| !store.is_being_emptied()).count() as u64
-        };
-        let copies = rows.map(|row| count_copies(row)).min()?;
+        let copies = rows.map(|row| working_tiflash_learners(row, matrix).count() as u64).min()?;
         (1..table.replica_count).contains(&copies).then_some((copies, table.replica_count))
     }
 

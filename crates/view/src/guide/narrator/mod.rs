@@ -119,7 +119,7 @@ impl Narration {
         // which cluster finishes first is chance, and says nothing about the release.
         let is_same_everywhere = statements.iter().all(|other| other.clause == chosen.clause);
         let headline = if is_same_everywhere || chosen.urgency.is_transient() {
-            text!(lang, "headline", clause = capitalized(&chosen.clause, cluster.view))
+            text!(lang, "headline", clause = capitalized(&chosen.clause, cluster.view, lang))
         } else {
             text!(lang, "headline-in", release = cluster.release, clause = chosen.clause)
         };
@@ -188,14 +188,17 @@ fn with_lost_writes(
     }
 }
 
-/// Capitalizes a clause to begin a sentence, unless its first word names a member of PD.
-fn capitalized(clause: &str, view: &ClusterView) -> String {
+/// Capitalizes an English clause to begin a sentence, unless its first word names a member of PD. A
+/// Chinese clause may begin with a table's name, which has to stay as it is.
+fn capitalized(clause: &str, view: &ClusterView, lang: Lang) -> String {
     let first_word = clause.split([' ', ',']).next().unwrap_or_default();
     let is_name = view.pd.members.iter().any(|member| member.id.name() == first_word);
 
     let mut letters = clause.chars();
     match letters.next() {
-        Some(first) if !is_name => format!("{}{}", first.to_ascii_uppercase(), letters.as_str()),
+        Some(first) if lang == Lang::En && !is_name => {
+            format!("{}{}", first.to_ascii_uppercase(), letters.as_str())
+        }
         Some(_) | None => clause.to_owned(),
     }
 }

@@ -44,9 +44,9 @@ pub(super) fn pd_view(
 
 /// See [`OperatorView::store`]. An operator that moves a replica adds the new one first.
 fn changed_store(steps: &[OpStep]) -> Option<StoreId> {
-    steps.iter().find_map(|step| match step {
-        OpStep::AddLearner(peer) | OpStep::RemovePeer(peer) => Some(peer.store),
-        _ => None,
+    steps.iter().find_map(|step| {
+        let (OpStep::AddLearner(peer) | OpStep::RemovePeer(peer)) = step else { return None };
+        Some(peer.store)
     })
 }
 

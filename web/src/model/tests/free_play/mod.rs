@@ -138,6 +138,14 @@ fn a_voter_whose_messages_are_all_dropped_does_not_count_towards_the_majority() 
 }
 
 #[test]
+fn a_chinese_headline_keeps_the_name_of_its_table() {
+    let mut model = after(&["table shop.stock > Set 1"]).model;
+    model.lang = Lang::Zh;
+    model.refresh_guide(true);
+    assert!(model.guide.headline.starts_with("stock "), "{}", model.guide.headline);
+}
+
+#[test]
 fn a_region_that_is_merged_away_is_told_and_the_picture_zooms_out() {
     let mut visitor = after(&[]);
     visitor.model.open_region(RegionId(30));

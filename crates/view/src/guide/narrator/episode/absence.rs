@@ -66,7 +66,11 @@ fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement
     };
     let rows = episode.subject_rows().iter().map(|row| &**row);
     let VoterCount { working, total } = VoterCount::lowest(rows, episode.view)?;
-    let sentence = text!(lang, "episode-rebuilt-after-down", absent, working, total);
+    let sentence = if episode.stores(stores).iter().any(|store| store.is_being_emptied()) {
+        text!(lang, "episode-rebuilt-after-down", absent, working, total)
+    } else {
+        text!(lang, "episode-rebuilt-by-balance", absent, working, total)
+    };
     let stage = Statement::outcome(clause, sentence, Mechanism::Replacement);
     Some(stage.with_question(Question::PeerCreated(region, new_store)))
 }
@@ -125,7 +129,7 @@ fn new_leader_stage(
     let sentence = text!(
         lang,
         "episode-elected",
-        done = capitalized(&episode.action_clause, episode.view),
+        done = capitalized(&episode.action_clause, episode.view, lang),
         working,
         total
     );

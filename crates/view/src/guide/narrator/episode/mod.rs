@@ -15,6 +15,7 @@ mod no_effect;
 mod other_commands;
 mod outage;
 mod pd;
+mod pd_outage;
 mod plain;
 mod recovery;
 mod regions;

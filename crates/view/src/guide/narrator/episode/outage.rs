@@ -5,16 +5,14 @@ use sim::fault::{Links, Node};
 use sim::health::Code;
 use sim::sorted::SortedSet;
 use sim::store::Engine;
-use sim::{Command, Event, EventId, EventKind, PdCommand, RegionId, StoreId};
+use sim::{Command, Event, EventId, EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
 use super::other_commands::drops_all_messages;
 use super::replicas::{VoterCount, has_member_on, member_stores};
-use super::{Episode, Mechanism, Statement, Urgency, recovery};
-use crate::guide::narrator::sentence::{
-    explain_no_majority, explain_pd_outage, stopped_voter_questions,
-};
+use super::{Episode, Mechanism, Statement, Urgency, pd_outage, recovery};
+use crate::guide::narrator::sentence::{explain_no_majority, stopped_voter_questions};
 use crate::state::cluster_view::{SpaceState, StoreView};
 use crate::why::Question;
 
@@ -39,7 +37,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
         });
     }
     if !view.pd.gives_timestamps {
-        return Some(pd_stage(episode));
+        return Some(pd_outage::stage(episode));
     }
 
     let failing = failing_regions(episode)?;
@@ -131,74 +129,6 @@ fn explain_full_disks(episode: &Episode<'_>, region: RegionId) -> String {
         }
         Some(_) | None => text!(episode.lang, "now-no-space"),
     }
-}
-
-/// The stage in which TiDB gets no timestamps from PD.
-fn pd_stage(episode: &Episode<'_>) -> Statement {
-    let Episode { view, lang, ref action_clause, .. } = *episode;
-    let has_majority = 2 * view.pd.running_members().count() > view.pd.members.len();
-
-    let stage = if view.pd.has_wrong_cluster_id() {
-        let sentence = text!(lang, "episode-pd-new-identity");
-        Statement::stuck(text!(lang, "episode-pd-foreign"), sentence, Mechanism::ClusterId)
-            .with_urgency(Urgency::Outage)
-    } else if !has_majority && let Some(stores) = stores_waiting_for_pd(episode) {
-        let clause = text!(lang, "episode-cannot-start", stores = episode.store_names(stores));
-        Statement::stuck(clause, text!(lang, "episode-needs-pd-to-start"), Mechanism::Registration)
-            .with_urgency(Urgency::Outage)
-    } else if has_majority && has_pd_empty_disks(episode) {
-        let clause = text!(lang, "episode-pd-starting-empty");
-        Statement::under_way(
-            clause,
-            text!(lang, "episode-pd-will-be-foreign"),
-            Mechanism::ClusterId,
-        )
-        .with_urgency(Urgency::Electing)
-    } else if has_pd_empty_disks(episode) {
-        let clause = text!(lang, "episode-pd-still-silent", done = action_clause);
-        Statement::stuck(clause, text!(lang, "episode-pd-will-be-foreign"), Mechanism::ClusterId)
-            .with_urgency(Urgency::Outage)
-    } else if has_majority {
-        let clause = match episode.action {
-            Action::StartPd => text!(lang, "episode-pd-starting"),
-            Action::LosePdRecords => text!(lang, "episode-pd-rebuilding"),
-            Action::RebuildPd => action_clause.clone(),
-            _ => text!(lang, "episode-pd-electing", done = action_clause),
-        };
-        Statement::under_way(clause, text!(lang, "episode-pd-election"), Mechanism::Timestamps)
-            .with_urgency(Urgency::Electing)
-    } else {
-        let clause = match episode.action {
-            Action::StopPd | Action::PdMembers { are_started: false, .. } => {
-                text!(lang, "episode-pd-silent", done = action_clause)
-            }
-            _ => text!(lang, "episode-pd-still-silent", done = action_clause),
-        };
-        Statement::stuck(clause, explain_pd_outage(view, lang), Mechanism::Timestamps)
-            .with_urgency(Urgency::Outage)
-    };
-    stage.with_question(Question::Pd)
-}
-
-/// Whether PD has lost its disks, and `pd-recover` has not run since.
-fn has_pd_empty_disks(episode: &Episode<'_>) -> bool {
-    let mut newest_first = episode.cluster.events[..episode.view.event_count].iter().rev();
-    let is_empty = newest_first.find_map(|event| match &event.kind {
-        EventKind::Commanded(Command::Pd(PdCommand::LosePdDisks)) => Some(true),
-        EventKind::Commanded(Command::Pd(PdCommand::RebuildPd { .. })) => Some(false),
-        _ => None,
-    });
-    is_empty == Some(true)
-}
-
-/// The stores that the action has started, if one of them waits for PD.
-fn stores_waiting_for_pd<'a>(episode: &'a Episode<'_>) -> Option<&'a [StoreId]> {
-    let (Action::Start(ids) | Action::Restart(ids) | Action::AddStores(ids)) = &episode.action
-    else {
-        return None;
-    };
-    let stores = episode.stores(ids);
-    stores.iter().any(|store| store.waits_for_pd()).then_some(&ids[..])
 }
 
 /// Says that a replica of `region` is removed, if the action asked for that and PD has done it.
