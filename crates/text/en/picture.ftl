@@ -68,7 +68,7 @@ picture-has = has { $index }
 picture-vote = Vote?
 picture-pre-vote = Pre-vote?
 picture-granted = Granted
-picture-rejected = Vote refused
+picture-rejected = Refused
 picture-snapshot = Snapshot
 picture-transfer = Take over
 
@@ -112,7 +112,10 @@ picture-pd-splitting = Splitting a Region
 picture-pd-merging = Merging Regions
 picture-pd-store-up = Waits until the store is Down
 picture-pd-no-store = No store can take a replica
-picture-pd-no-engine = No { $engine } store is free for Region { $region }
+picture-pd-no-engine = { $count ->
+    [one] No { $engine } store is free for Region { $region }
+   *[other] No { $engine } store is free for { $count } Regions
+}
 picture-pd-orphan-kept = Keeps an extra replica
 picture-stage-collect = collect the stores' reports
 picture-stage-tombstone = destroy learners that are ahead
@@ -173,6 +176,7 @@ picture-link-drops = no messages
 picture-link-drops-region = Region { $region } cut off
 picture-link-drops-region-short = { $region } cut off
 picture-link-delay = slow link +{ $delay }
+picture-link-slow-to = slow link to { $store }
 picture-link-slow = slow link
 picture-link-slow-short = slow
 
@@ -216,6 +220,10 @@ picture-rest = { $count ->
 picture-rest-broken = { $count } broken
 picture-rest-at-risk = { $count } at risk
 picture-show-all = Show all Regions
+picture-undrawn = { $count ->
+    [one] 1 other Region
+   *[other] { $count } other Regions
+}
 
 ## Address caches
 

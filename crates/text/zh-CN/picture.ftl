@@ -68,7 +68,7 @@ picture-has = 已有 { $index }
 picture-vote = 投票？
 picture-pre-vote = 预投票？
 picture-granted = 同意
-picture-rejected = 拒绝投票
+picture-rejected = 拒绝
 picture-snapshot = 快照
 picture-transfer = 请接任
 
@@ -112,7 +112,10 @@ picture-pd-splitting = 正在分裂 Region
 picture-pd-merging = 正在合并 Region
 picture-pd-store-up = 等待 store 变为 Down
 picture-pd-no-store = 没有 store 可以接收副本
-picture-pd-no-engine = 没有空闲的 { $engine } store 可供 Region { $region } 使用
+picture-pd-no-engine = { $count ->
+    [one] 没有空闲的 { $engine } store 可供 Region { $region } 使用
+   *[other] 没有空闲的 { $engine } store 可供 { $count } 个 Region 使用
+}
 picture-pd-orphan-kept = 保留多余的副本
 picture-stage-collect = 收集各 store 的报告
 picture-stage-tombstone = 销毁日志领先的 Learner
@@ -167,6 +170,7 @@ picture-link-drops = 消息全丢
 picture-link-drops-region = Region { $region } 被隔离
 picture-link-drops-region-short = { $region } 被隔离
 picture-link-delay = 慢链路 +{ $delay }
+picture-link-slow-to = 到 { $store } 的链路慢
 picture-link-slow = 慢链路
 picture-link-slow-short = 慢
 
@@ -198,6 +202,7 @@ picture-rest = 另有 { $count } 个 Region
 picture-rest-broken = { $count } 个异常
 picture-rest-at-risk = { $count } 个有风险
 picture-show-all = 显示全部 Region
+picture-undrawn = 另有 { $count } 个 Region
 
 ## Address caches
 

@@ -6,8 +6,8 @@ use sim::ids::{MINUTE, SECOND};
 use sim::{Cluster, RegionId, StoreId};
 use view::guide::{AllowedActions, BarButton, QuickAction, top_actions};
 use view::picture::{
-    ClickTarget, FaultBadge, PanelInput, Picture, PictureFocus, RaftDetail, ReplicaState, Size,
-    compose,
+    ClickTarget, FaultBadge, PanelInput, Picture, PictureFocus, RaftDetail, ReplicaState, Row,
+    Size, compose,
 };
 use view::scene::{Layer, Scene, ZoomLevel};
 use view::{ClusterView, EntityRef, Lang, Projector};
@@ -473,4 +473,22 @@ fn a_tiflash_copy_that_is_being_scaled_in_is_not_counted_as_missing() {
     let texts = play.texts(CLOSE);
     assert!(texts.contains("leaving") && !texts.contains("1 of 2"), "{texts}");
     assert!(texts.contains("No TiFlash store is free for Region 60"), "{texts}");
+}
+
+#[test]
+fn a_new_store_does_not_look_empty_once_it_has_replicas() {
+    let mut play = Play::after("pd-ctl scheduler remove balance-region-scheduler");
+    for region in [30, 40] {
+        play.enter(&format!("pd-ctl operator add split-region {region} --policy=scan; wait 20s"));
+    }
+    play.enter("add store 6 tikv zone dc3; wait 1s");
+    play.enter("pd-ctl operator add transfer-peer 80 5 6; wait 30s");
+    let picture = play.picture(&Scene::default(), DESKTOP);
+    let column = picture.panels[0].columns.iter().find(|column| column.stores == [StoreId(6)]);
+    let replicas = column.expect("it has a card").replicas;
+    let has_member = |row: &&Row| row.members.iter().any(|member| member.store == StoreId(6));
+    let rows = picture.panels[0].rows().filter(has_member);
+    assert!(replicas > 0 && picture.panels[0].hidden_regions.is_some());
+    assert_eq!(rows.map(|row| row.regions.len()).sum::<usize>(), replicas);
+    assert!(play.texts(CLOSE).contains("other"), "{}", play.texts(CLOSE));
 }

@@ -422,7 +422,9 @@ fn a_bubble_ends_with_its_reason() {
             is_kept |= visit.views[0].pd.blocked_repairs.iter().any(|it| it.reason == reason);
             let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
             let activity = picture.panels[0].pd_activity;
-            assert!(!matches!(activity, Some(PdActivity::Blocked(shown, ..)) if shown == reason));
+            if let Some(PdActivity::Blocked { reason: shown, .. }) = activity {
+                assert_ne!(shown, reason);
+            }
         }
         assert!(is_kept, "PD itself no longer keeps {reason:?}, so this case tests nothing");
     }
@@ -549,7 +551,7 @@ fn check_named_region(visit: &Visit, worlds: &[usize], shown: Option<RegionId>, 
 /// in the way only while there is a dead one.
 fn check_bubble(panel: &Panel, cluster: &Cluster, context: &str) {
     match panel.pd_activity {
-        Some(PdActivity::Blocked(BlockedReason::PeerDownStoreUp, ..)) => {
+        Some(PdActivity::Blocked { reason: BlockedReason::PeerDownStoreUp, .. }) => {
             let is_up = |it: &Column| it.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
             let is_well = cluster.dead_peers().is_empty() && panel.columns.iter().all(is_up);
             assert!(!is_well, "PD waits for nothing: {context}");

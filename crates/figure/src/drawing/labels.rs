@@ -165,18 +165,19 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
             (Color::Whole, &["picture-pd-added", "picture-pd-added-short"])
         }
         PdActivity::Operator(name, _) => (Color::Soft, &[operator_key(name)]),
-        PdActivity::Blocked(
-            BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd,
-            region,
+        PdActivity::Blocked {
+            reason: BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd,
             engine,
-        ) => {
-            let long = text!(lang, "picture-pd-no-engine", engine = engine.name(), region);
+            first_region: region,
+            count,
+        } => {
+            let long = text!(lang, "picture-pd-no-engine", engine = engine.name(), region, count);
             return (Color::Warn, vec![long, text!(lang, "picture-pd-no-store")]);
         }
-        PdActivity::Blocked(BlockedReason::PeerDownStoreUp, ..) => {
+        PdActivity::Blocked { reason: BlockedReason::PeerDownStoreUp, .. } => {
             (Color::Warn, &["picture-pd-store-up"])
         }
-        PdActivity::Blocked(BlockedReason::OrphanKeptWhileUnhealthy, ..) => {
+        PdActivity::Blocked { reason: BlockedReason::OrphanKeptWhileUnhealthy, .. } => {
             (Color::Warn, &["picture-pd-orphan-kept"])
         }
     };
@@ -376,7 +377,13 @@ pub(super) fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
         FaultBadge::Machine(fault) => vec![store_fault_name(fault, lang)],
         FaultBadge::DropsAll(region) => link_fault(LinkFault::DropsAll(region), lang),
         FaultBadge::Unreliable => link_fault(LinkFault::Unreliable, lang),
-        FaultBadge::SlowLink(ms) => link_fault(LinkFault::Slow(ms), lang),
+        FaultBadge::SlowLink(ms, other_end) => {
+            let mut wordings = link_fault(LinkFault::Slow(ms), lang);
+            if let Some(store) = other_end {
+                wordings[0] = text!(lang, "picture-link-slow-to", store);
+            }
+            wordings
+        }
         FaultBadge::WouldHelp => texts(&["picture-would-help", "picture-would-help-short"], lang),
     }
 }

@@ -385,9 +385,9 @@ fn draw_replicas(
 /// explains why the row has no learner there. An authored scene leaves this to its text.
 fn draw_index_note(pen: &mut Pen<'_>, row: &Row, band: Band) {
     let mut columns = pen.panel.columns.iter();
-    let Some(column) =
-        columns.position(|column| column.engine == Some(Engine::TiFlash) && column.is_running)
-    else {
+    let Some(column) = columns.position(|column| {
+        column.engine == Some(Engine::TiFlash) && column.is_running && labels::can_return(column)
+    }) else {
         return;
     };
     if pen.picture.scene.is_authored || row.members.iter().any(|member| member.column == column) {

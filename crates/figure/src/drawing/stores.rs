@@ -6,6 +6,7 @@
 //! of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
+use sim::store::Engine;
 use text::text;
 use view::EntityRef;
 use view::picture::{Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Span};
@@ -36,6 +37,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
             draw_name_and_switch(pen, index, card);
             draw_disk(pen, index, card);
             draw_counts(pen, index, card);
+            draw_undrawn_replicas(pen, index, card);
         }
         draw_fault_badge(pen, column, card);
     }
@@ -340,7 +342,8 @@ fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
     pen.draw_text(("sign", card_id(column), 1), text, center, font);
 
     // The badge of a single store's bad links can be clicked.
-    if let ([store], FaultBadge::SlowLink(_) | FaultBadge::Unreliable) = (&column.stores[..], worst)
+    if let ([store], FaultBadge::SlowLink(..) | FaultBadge::Unreliable) =
+        (&column.stores[..], worst)
     {
         pen.add_control(ControlRole::Button, ClickTarget::Link(*store), wordings[0].clone(), area);
     }
@@ -384,6 +387,31 @@ fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
         font,
         card.width + 0.2 * em,
     );
+}
+
+/// Says that a card which looks empty has replicas of Regions that the picture does not show.
+fn draw_undrawn_replicas(pen: &mut Pen<'_>, column_index: usize, card: Span) {
+    let Pen { em, layout, lang, panel, .. } = *pen;
+    let column = &panel.columns[column_index];
+    let close_up_row = panel.region_detail.as_ref().map(|detail| &detail.row);
+    let mut members = panel.rows().chain(close_up_row).flat_map(|row| &row.members).peekable();
+    // In a picture without any replica, or with a count in each card, no card looks empty.
+    let looks_empty = members.peek().is_some()
+        && members.all(|member| member.column != column_index)
+        && layout.counts.height == 0.0;
+    let is_free_play = !pen.picture.scene.is_authored && !pen.picture.is_from_files;
+    if !looks_empty || !is_free_play || column.engine != Some(Engine::TiKv) || column.replicas == 0
+    {
+        return;
+    }
+
+    let text = text!(lang, "picture-undrawn", count = column.replicas);
+    let font = Font::small(text_color(pen, column_index));
+    let lines = pen.wrapped(&text, font, card.width - 0.4 * em, 4).unwrap_or_default();
+    for (index, line) in lines.iter().enumerate() {
+        let y = layout.body.middle() + (index as f64 - 1.0) * PanelLayout::LINE_HEIGHT * em;
+        pen.draw_text(("undrawn", card_id(column), index as u64), line, (card.middle(), y), font);
+    }
 }
 
 /// Draws two lines in a card: its number of replicas, and its number of leaders. If any card is

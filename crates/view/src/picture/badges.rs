@@ -39,8 +39,9 @@ pub enum FaultBadge {
     DropsAll(Option<RegionId>),
     /// Messages on some of its links are dropped, duplicated or reordered.
     Unreliable,
-    /// Messages on some of its links take this many milliseconds longer.
-    SlowLink(u64),
+    /// Messages on some of its links take this many milliseconds longer. Holds the store at the
+    /// other end if that is its only faulty link.
+    SlowLink(u64, Option<StoreId>),
     /// It has failed in a real cluster, and its return would give Regions their majority back.
     WouldHelp,
 }
@@ -64,7 +65,7 @@ impl FaultBadge {
             | FaultBadge::PdStatus(_)
             | FaultBadge::LowSpace
             | FaultBadge::Unreliable
-            | FaultBadge::SlowLink(_) => Grade::AtRisk,
+            | FaultBadge::SlowLink(..) => Grade::AtRisk,
             FaultBadge::WouldHelp => Grade::Good,
         }
     }
@@ -76,7 +77,7 @@ impl FaultBadge {
             | FaultBadge::NoAddress(_)
             | FaultBadge::DropsAll(_)
             | FaultBadge::Unreliable
-            | FaultBadge::SlowLink(_) => true,
+            | FaultBadge::SlowLink(..) => true,
             FaultBadge::PdStatus(status) => status.is_silent(),
             _ => false,
         }
@@ -163,7 +164,10 @@ fn add_link_badges(faults: &mut [StoreFaults], matrix: &ReplicaMatrix, scene: &S
             // The label of the arc already shows this fault.
             (LinkFault::Unreliable | LinkFault::Slow(_), _) if has_arc => continue,
             (LinkFault::Unreliable, _) => FaultBadge::Unreliable,
-            (LinkFault::Slow(ms), _) => FaultBadge::SlowLink(ms),
+            (LinkFault::Slow(ms), _) => {
+                let only_end = other.filter(|_| link_counts[blamed] == 1);
+                FaultBadge::SlowLink(ms, only_end.map(|other| matrix.stores[other].id))
+            }
         };
         faults[blamed].badges.push(badge);
     }

@@ -98,8 +98,13 @@ pub(super) fn plan_rows<'a>(
     let shows_all = focus.shows_all_regions || focus.filtered_regions.is_some();
     let is_default_subject = scene.subject == SceneSubject::default();
     let has_few = regions.len() <= FEW_REGIONS && is_default_subject;
+    let keeps_unusual = regions.len() <= MAX_ROWS && is_default_subject && !scene.is_authored;
     let select = |groups| {
-        if shows_all || has_few { (groups, Vec::new()) } else { split_shown_and_hidden(groups) }
+        if shows_all || has_few {
+            (groups, Vec::new())
+        } else {
+            split_shown_and_hidden(groups, keeps_unusual)
+        }
     };
 
     // First choice: a row for each Region. `select` hides indexes and TiDB's own Regions, so this
@@ -154,7 +159,9 @@ fn blocks_fit(
 /// state than all table data. Pinned groups always get one.
 fn split_shown_and_hidden(
     groups: Vec<RegionGroup<'_>>,
+    keeps_unusual: bool,
 ) -> (Vec<RegionGroup<'_>>, Vec<RegionGroup<'_>>) {
+    let usual = if keeps_unusual { most_common_appearance(&groups) } else { None };
     let has_named = groups.iter().any(|group| group.is_named);
     let is_in_scene = |group: &RegionGroup| !has_named || group.is_named;
     let table_data = groups.iter().filter(|group| group.has_table_data && is_in_scene(group));
@@ -162,8 +169,20 @@ fn split_shown_and_hidden(
     groups.into_iter().partition(|group| {
         // `None` is the smallest value, so without any table data every group counts as worse.
         let is_worse = Some((group.health, group.differs)) > worst_table_data;
-        group.is_pinned || is_in_scene(group) && (group.has_table_data || is_worse)
+        // In a small cluster, the narrator counts every replica that moves and every Region that
+        // fails, so the picture must not hide the exceptions.
+        let is_unusual = usual.is_some_and(|usual| group.appearance_id != usual);
+        group.is_pinned || is_in_scene(group) && (group.has_table_data || is_worse || is_unusual)
     })
+}
+
+/// The `appearance_id` that the most Regions have.
+fn most_common_appearance(groups: &[RegionGroup<'_>]) -> Option<usize> {
+    let region_count = |id: &usize| {
+        let alike = groups.iter().filter(|group| group.appearance_id == *id);
+        alike.map(|group| group.regions[0].len()).sum::<usize>()
+    };
+    groups.iter().map(|group| group.appearance_id).max_by_key(region_count)
 }
 
 /// For each Region, its row in each panel's cluster; `None` where the cluster lacks it. Regions are

@@ -32,8 +32,13 @@ pub enum PdActivity {
     LearnerAdded(StoreId),
     /// It runs this operator, which adds or removes a replica on this store, if on any.
     Operator(OperatorName, Option<StoreId>),
-    /// It finds no way to repair this Region's replicas on stores of this engine.
-    Blocked(BlockedReason, RegionId, Engine),
+    /// It finds no way to repair the replicas of `count` Regions on stores of an engine.
+    Blocked {
+        reason: BlockedReason,
+        engine: Engine,
+        first_region: RegionId,
+        count: usize,
+    },
 }
 
 impl PdActivity {
@@ -113,11 +118,19 @@ impl PdActivity {
         if is_tiflash_contrast && !view.matrix.rows.iter().any(|row| row.lacks_tiflash_replica) {
             return None;
         }
-        let blocked = pd
-            .blocked_repairs
-            .iter()
-            .find(|repair| is_shown(repair.region) && is_reason_current(repair, view))?;
-        Some(PdActivity::Blocked(blocked.reason, blocked.region, blocked_engine(blocked, view)))
+        let repairs = pd.blocked_repairs.iter();
+        let mut blocked =
+            repairs.filter(|repair| is_shown(repair.region) && is_reason_current(repair, view));
+        let first = blocked.next()?;
+        let (reason, engine) = (first.reason, blocked_engine(first, view));
+        let alike =
+            blocked.filter(|other| other.reason == reason && blocked_engine(other, view) == engine);
+        Some(PdActivity::Blocked {
+            reason,
+            engine,
+            first_region: first.region,
+            count: 1 + alike.count(),
+        })
     }
 }
 

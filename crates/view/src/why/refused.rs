@@ -314,7 +314,10 @@ fn table_hint(fault: &TableError) -> RefusalHint {
         | TableError::SchemaExists(_)
         | TableError::Unknown(_)
         | TableError::UnknownSchema(_) => command_hint("instead-list-tables"),
-        TableError::PolicyExists(_) | TableError::UnknownPolicy(_) | TableError::PolicyInUse(_) => {
+        TableError::UnknownPolicy(_) => {
+            fact_and_command("instead-create-policy", "instead-list-rules")
+        }
+        TableError::PolicyExists(_) | TableError::PolicyInUse(_) => {
             command_hint("instead-list-rules")
         }
         TableError::NoDatabase => fact_hint("instead-use"),

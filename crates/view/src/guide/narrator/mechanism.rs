@@ -9,6 +9,8 @@ pub enum Mechanism {
     /// A write is committed by a majority of the voters.
     Majority,
     Election,
+    /// Each Region has its replicas on only a few of the stores.
+    Spread,
     /// A replica that has missed writes gets them from its leader.
     CatchUp,
     /// PD replaces the replicas of a store that stays silent.
@@ -54,6 +56,7 @@ impl Mechanism {
         lang.text(match self {
             Mechanism::Majority => "mechanism-majority",
             Mechanism::Election => "mechanism-election",
+            Mechanism::Spread => "mechanism-spread",
             Mechanism::CatchUp => "mechanism-catch-up",
             Mechanism::Replacement => "mechanism-replacement",
             Mechanism::ReplicaCount => "mechanism-replica-count",

@@ -232,3 +232,11 @@ fn no_election_promises_writes_that_it_will_not_bring_back() {
         visitor.transcript
     );
 }
+
+#[test]
+fn a_store_with_a_full_disk_does_not_take_the_lead() {
+    assert_headlines(&[(
+        &["store 1 > Fill the disk", "replica 1 > Make it the leader"],
+        "TiKV 1 cannot take the lead of Region 60.",
+    )]);
+}

@@ -43,7 +43,7 @@ fn unaffected_stage(episode: &Episode<'_>) -> Statement {
         }
         None => text!(lang, "episode-was-empty", done = action_clause),
     };
-    Statement::outcome(clause, text!(lang, "episode-others-unaffected"), Mechanism::Majority)
+    Statement::outcome(clause, text!(lang, "episode-others-unaffected"), Mechanism::Spread)
 }
 
 /// The outcome in which PD has rebuilt the subject's replicas on other stores. `None` if it has

@@ -1,6 +1,7 @@
 //! The stage of any episode in which the writes of its subject fail. The headline blames the action
 //! only if the action has caused the failure.
 
+use sim::command::TableCommand;
 use sim::fault::{Links, Node};
 use sim::health::Code;
 use sim::sorted::SortedSet;
@@ -231,7 +232,13 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
             lang.text(if is_repair { "episode-election-takes-time" } else { "now-election" });
         (text!(lang, "episode-election", done = action_clause, region, count), sentence.to_owned())
     };
-    let sentence = explain_lack_of_room(episode, region).unwrap_or(sentence);
+    let sentence = match episode.action {
+        // A new Region does not wait for a timer.
+        Action::Other(Command::Table(TableCommand::Split { .. })) => {
+            text!(lang, "episode-table-split")
+        }
+        _ => explain_lack_of_room(episode, region).unwrap_or(sentence),
+    };
     Statement::under_way(clause, sentence, Mechanism::Election)
         .with_urgency(Urgency::Electing)
         .with_question(question)

@@ -49,8 +49,13 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
             }
             _ => text!(lang, "episode-pd-still-silent", done = action_clause),
         };
-        Statement::stuck(clause, explain_pd_outage(view, lang), Mechanism::Timestamps)
-            .with_urgency(Urgency::Outage)
+        let running = view.pd.running_members().count();
+        let sentence = if running > 0 {
+            text!(lang, "episode-pd-no-majority", running, total = view.pd.members.len())
+        } else {
+            explain_pd_outage(view, lang)
+        };
+        Statement::stuck(clause, sentence, Mechanism::Timestamps).with_urgency(Urgency::Outage)
     };
     stage.with_question(Question::Pd)
 }

@@ -9,6 +9,7 @@ use text::text;
 use super::replicas::{has_data, is_working};
 use super::{Episode, LastAction, Mechanism, Statement, Urgency};
 use crate::guide::write::WriteProgress;
+use crate::state::cluster_view::{RegionRow, SpaceState};
 use crate::state::flags::StoreFault;
 use crate::state::links::LinkFault;
 use crate::why::Question;
@@ -198,9 +199,8 @@ pub(super) fn transfer_stage(
             text!(lang, "episode-pd-moves-leaders"),
             Mechanism::LeaderTransfer,
         )
-    } else if matrix.is_out_of_reach(row, matrix.store(target)?) {
+    } else if let Some(sentence) = explain_unfit_successor(episode, row, target) {
         let clause = text!(lang, "episode-cannot-lead", store, region);
-        let sentence = text!(lang, "episode-successor-out-of-reach", store);
         Statement::stuck(clause, sentence, Mechanism::LeaderTransfer)
     } else if let Some(abandoned) = abandoned_stage(episode, region) {
         return Some(abandoned);
@@ -209,6 +209,24 @@ pub(super) fn transfer_stage(
         Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::LeaderTransfer)
     };
     Some(stage.with_question(Question::Leader(region)))
+}
+
+/// Says why the store `target` cannot take the lead of a Region. `None` if it can.
+fn explain_unfit_successor(
+    episode: &Episode<'_>,
+    row: &RegionRow,
+    target: StoreId,
+) -> Option<String> {
+    let matrix = &episode.view.matrix;
+    let successor = matrix.store(target)?;
+    let store = episode.store_name(target);
+    if matrix.is_out_of_reach(row, successor) {
+        Some(text!(episode.lang, "episode-successor-out-of-reach", store))
+    } else if successor.disk_space == SpaceState::Full {
+        Some(text!(episode.lang, "episode-successor-full", store))
+    } else {
+        None
+    }
 }
 
 /// Whether the `leader` of a Region has working followers, all behind a slow link.

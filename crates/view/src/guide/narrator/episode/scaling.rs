@@ -1,8 +1,8 @@
 //! The episodes of a scale-out and of a scale-in: PD moves replicas to or from the stores.
 
+use sim::StoreId;
 use sim::ids::SECOND;
 use sim::store::{Engine, StoreStatus};
-use sim::{EventKind, StoreId};
 use text::text;
 
 use super::replicas::{
@@ -85,11 +85,7 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
 /// The sentence below the outcome of a scale-out to the new `stores`.
 fn explain_outcome(episode: &Episode<'_>, stores: &[StoreId], engine: Engine) -> String {
     let Episode { view, lang, .. } = *episode;
-    let departed = episode.event_kinds().find_map(|kind| match kind {
-        EventKind::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => Some(*store),
-        _ => None,
-    });
-    if let Some(store) = departed {
+    if let Some(store) = episode.departed_store() {
         return text!(lang, "episode-scale-in-finished", store = episode.store_name(store));
     }
     match episode.open_row {

@@ -229,6 +229,11 @@ fn settled_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statemen
             text!(lang, "episode-tiflash-left", tables, count),
             text!(lang, "episode-surplus-learner-gone", store = episode.store_name(store)),
         )
+    } else if let Some(store) = episode.departed_store() {
+        (
+            text!(lang, "episode-tiflash-left", tables, count),
+            text!(lang, "episode-scale-in-finished", store = episode.store_name(store)),
+        )
     } else {
         (text!(lang, "episode-tiflash-ready", tables, count), ready_sentence(episode))
     };
