@@ -43,6 +43,8 @@ pub(super) struct RegionGroup<'a> {
     pub(super) differs: bool,
     /// Equal for groups that look alike.
     appearance_id: usize,
+    /// The ID of its only Region, if that must not share a row.
+    own_row_of: Option<RegionId>,
     table: Option<TableId>,
     /// Whether they hold rows of a table, and not only indexes or TiDB's own data.
     has_table_data: bool,
@@ -237,23 +239,23 @@ fn group_regions<'a>(
         let health =
             appearances.iter().map(|appearance| appearance.health).max().unwrap_or_default();
 
-        // Number the distinct appearances, so that groups can be joined across tables later. With
-        // `one_per_region`, the key includes the Region's ID, so no two Regions share a number.
+        // Number the distinct appearances, so that groups can be joined across tables later.
         let next_id = appearance_ids.len();
-        let key = (appearances, one_per_region.then_some(first.region));
-        let appearance_id = *appearance_ids.entry(key).or_insert(next_id);
+        let appearance_id = *appearance_ids.entry(appearances).or_insert(next_id);
+        let own_row_of = one_per_region.then_some(first.region);
 
         // Join the group of this table and appearance, or begin it.
         let table = first.table_id;
         let has_table_data = table.is_some() && !first.is_index;
-        let index =
-            *group_indexes.entry((table, has_table_data, appearance_id)).or_insert(groups.len());
+        let key = (table, has_table_data, appearance_id, own_row_of);
+        let index = *group_indexes.entry(key).or_insert(groups.len());
         if index == groups.len() {
             groups.push(RegionGroup {
                 regions: vec![Vec::new(); views.len()],
                 health,
                 differs,
                 appearance_id,
+                own_row_of,
                 table,
                 has_table_data,
                 is_pinned: false,
@@ -312,7 +314,7 @@ fn blocks_by_table<'a>(
 fn join_across_tables<'a: 'b, 'b>(
     groups: impl Iterator<Item = &'b RegionGroup<'a>>,
 ) -> Vec<RegionGroup<'a>> {
-    let mut joined: BTreeMap<usize, RegionGroup> = BTreeMap::new();
+    let mut joined: BTreeMap<(usize, Option<RegionId>), RegionGroup> = BTreeMap::new();
     for group in groups {
         let join = |target: &mut RegionGroup<'a>| {
             target.is_pinned |= group.is_pinned;
@@ -320,7 +322,10 @@ fn join_across_tables<'a: 'b, 'b>(
                 regions.extend(more_regions);
             }
         };
-        joined.entry(group.appearance_id).and_modify(join).or_insert_with(|| group.clone());
+        joined
+            .entry((group.appearance_id, group.own_row_of))
+            .and_modify(join)
+            .or_insert_with(|| group.clone());
     }
 
     let mut joined: Vec<RegionGroup> = joined.into_values().collect();
