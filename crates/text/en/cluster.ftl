@@ -60,6 +60,7 @@ instead-larger-id = `--alloc-id` must be larger than all IDs in use.
 instead-list-tables = To list the databases and tables, run `SELECT DISTINCT DB_NAME, TABLE_NAME FROM information_schema.tikv_region_status;`.
 instead-list-rules = To see the placement rules that the policies create, run `pd-ctl config placement-rules show`.
 instead-create-policy = A placement policy has to be created before a table can use it.
+instead-member-runs = PD counts as running while any one of its members runs, even if it has no leader and does not answer.
 instead-policy-options = A policy has either `CONSTRAINTS` or `PRIMARY_REGION` and `REGIONS`.
 instead-split-evenly = A split creates at most 1000 Regions, with at least 1000 rows each. The upper bound must be larger than the lower one.
 instead-voter-needed = Raft needs at least one voter in each Region. Learners do not count.

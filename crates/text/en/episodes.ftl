@@ -346,6 +346,7 @@ episode-erased-not-found = From now on, PD answers “not found” if a store as
 
 episode-recovery-pending = unsafe recovery waits for PD to notice the failure
 episode-recovery-needs-silence = PD gives up a store only after it has had no heartbeat from it for 20 seconds.
+episode-recovery-waits = unsafe recovery is waiting for { $store }
 episode-recovery-not-needed = No Region has lost its majority, so no leader has to be forced. Any failed store is still given up for good.
 episode-recovery-failed = unsafe recovery has failed
 episode-recover-again = It did not reach its end. Run it again with every failed store, or restore a backup.
@@ -514,6 +515,7 @@ mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own co
 mechanism-tiflash-replica = A table's number of TiFlash replicas is a rule for PD. PD adds or removes learners until each Region of the table has that many, each on a TiFlash store of its own.
 mechanism-dead-learner = PD decides from a Region's list of members whether a replica is missing. A learner that was destroyed but is still on that list counts as present, so PD adds no new one.
 mechanism-unsafe-recovery = A Region without a majority can do nothing, not even change its members. Unsafe recovery forces a survivor to lead and drops the failed voters, at the price of any write that the survivor lacks.
+mechanism-recovery-reports = Before each of its steps, unsafe recovery needs a report from every store that it does not give up. If one report never comes, it waits until its time is up, and then fails.
 mechanism-learner-ahead = Unsafe recovery wants the replica with the newest log to lead, but a TiFlash learner cannot lead. So it destroys a learner that is ahead of every surviving voter, and only such a one.
 mechanism-disk-space = A TiKV store with a full disk refuses new writes, so that it does not crash. A Region takes writes as long as a majority of its voters has room.
 mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD's leader gives them out. PD's members elect that leader, so more than half of them have to run.

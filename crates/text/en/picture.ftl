@@ -113,8 +113,8 @@ picture-pd-merging = Merging Regions
 picture-pd-store-up = Waits until the store is Down
 picture-pd-no-store = No store can take a replica
 picture-pd-no-engine = { $count ->
-    [one] No { $engine } store is free for Region { $region }
-   *[other] No { $engine } store is free for { $count } Regions
+    [one] Region { $region } needs one more { $engine } store
+   *[other] { $count } Regions need one more { $engine } store
 }
 picture-pd-orphan-kept = Keeps an extra replica
 picture-stage-collect = collect the stores' reports
@@ -176,7 +176,7 @@ picture-link-drops = no messages
 picture-link-drops-region = Region { $region } cut off
 picture-link-drops-region-short = { $region } cut off
 picture-link-delay = slow link +{ $delay }
-picture-link-slow-to = slow link to { $store }
+picture-link-slow-to = slow to store { $store }
 picture-link-slow = slow link
 picture-link-slow-short = slow
 

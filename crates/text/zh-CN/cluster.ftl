@@ -60,6 +60,7 @@ instead-larger-id = `--alloc-id` 须大于所有已使用的 ID。
 instead-list-tables = 执行 `SELECT DISTINCT DB_NAME, TABLE_NAME FROM information_schema.tikv_region_status;` 可列出所有数据库和表。
 instead-list-rules = 执行 `pd-ctl config placement-rules show` 可查看放置策略生成的规则。
 instead-create-policy = 放置策略要先创建，表才能使用它。
+instead-member-runs = 只要还有一个成员在运行，PD 就算在运行，即使它没有 Leader、也不响应请求。
 instead-policy-options = 放置策略可以使用 `CONSTRAINTS`，也可以使用 `PRIMARY_REGION` 和 `REGIONS`，两者只能选其一。
 instead-split-evenly = 一次最多切分为 1000 个 Region，每个至少 1000 行，且上界须大于下界。
 instead-voter-needed = Raft 要求每个 Region 至少有一个 voter，learner 不计在内。

@@ -299,6 +299,7 @@ episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会�
 
 episode-recovery-pending = unsafe recovery 正在等待 PD 发现故障
 episode-recovery-needs-silence = PD 连续 20 秒收不到某个 store 的心跳之后，才允许放弃它。
+episode-recovery-waits = unsafe recovery 正在等待 { $store }
 episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。故障的 store 仍会被永久放弃。
 episode-recovery-failed = unsafe recovery 失败
 episode-recover-again = 恢复没有完成。请指定所有故障 store 再执行一次，或从备份恢复。
@@ -436,6 +437,7 @@ mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着�
 mechanism-tiflash-replica = 表的 TiFlash 副本数是给 PD 的一条规则。PD 会添加或移除 Learner，直到表的每个 Region 都有这么多个，并且各在不同的 TiFlash store 上。
 mechanism-dead-learner = PD 根据 Region 的成员列表判断是否缺少副本。已被销毁却仍在列表中的 Learner 会被当作存在，所以 PD 不会补新的。
 mechanism-unsafe-recovery = 失去多数派的 Region 什么都做不了，连成员也无法变更。unsafe recovery 强制一个幸存副本担任 Leader，并去掉故障的 Voter，代价是丢失幸存副本没有的写入。
+mechanism-recovery-reports = unsafe recovery 每走一步，都需要每个未被放弃的 store 提交报告。只要有一份报告一直不来，它就会等到超时，然后失败。
 mechanism-learner-ahead = unsafe recovery 希望日志最新的副本担任 Leader，但 TiFlash Learner 无法担任 Leader。所以它会销毁领先于所有幸存 Voter 的 Learner，也只销毁这样的 Learner。
 mechanism-disk-space = 磁盘已满的 TiKV store 会拒绝新的写入，以免崩溃。只要多数 Voter 还有空间，Region 就可以写入。
 mechanism-timestamps = 每个事务都需要 PD 分配的时间戳，而只有 PD 的 Leader 能分配。Leader 由 PD 的成员选出，所以必须有过半的成员在运行。

@@ -113,8 +113,8 @@ picture-pd-merging = 正在合并 Region
 picture-pd-store-up = 等待 store 变为 Down
 picture-pd-no-store = 没有 store 可以接收副本
 picture-pd-no-engine = { $count ->
-    [one] 没有空闲的 { $engine } store 可供 Region { $region } 使用
-   *[other] 没有空闲的 { $engine } store 可供 { $count } 个 Region 使用
+    [one] Region { $region } 还需要一个 { $engine } store
+   *[other] { $count } 个 Region 还需要一个 { $engine } store
 }
 picture-pd-orphan-kept = 保留多余的副本
 picture-stage-collect = 收集各 store 的报告

@@ -3,6 +3,7 @@
 use figure::drawing::{Color, ControlRole, Drawing, Shape, TOKENS_CSS};
 use scenario::{ClusterTarget, Run, SavedRun, library, parse};
 use sim::ids::{MINUTE, SECOND};
+use sim::message::GetStoreError;
 use sim::{Cluster, RegionId, StoreId};
 use view::guide::{AllowedActions, BarButton, QuickAction, top_actions};
 use view::picture::{
@@ -472,7 +473,7 @@ fn a_tiflash_copy_that_is_being_scaled_in_is_not_counted_as_missing() {
     play.wait(2 * MINUTE);
     let texts = play.texts(CLOSE);
     assert!(texts.contains("leaving") && !texts.contains("1 of 2"), "{texts}");
-    assert!(texts.contains("No TiFlash store is free for Region 60"), "{texts}");
+    assert!(texts.contains("Region 60 needs one more TiFlash store"), "{texts}");
 }
 
 #[test]
@@ -491,4 +492,24 @@ fn a_new_store_does_not_look_empty_once_it_has_replicas() {
     assert!(replicas > 0 && picture.panels[0].hidden_regions.is_some());
     assert_eq!(rows.map(|row| row.regions.len()).sum::<usize>(), replicas);
     assert!(play.texts(CLOSE).contains("other"), "{}", play.texts(CLOSE));
+}
+
+#[test]
+fn no_answer_of_pd_reaches_a_store_that_is_cut_off_from_it() {
+    let mut play = Play::after("cut 1 2,5,502,503,pd; wait 40s; stop store 2; wait 25s");
+    play.enter("pd-ctl unsafe remove-failed-stores 2");
+    let mut scene = Scene::default();
+    scene.layers = scene.layers.with(Layer::Caches, true);
+    let mut lookups = 0;
+    for _ in 0..200 {
+        play.wait(SECOND / 2);
+        let picture = play.picture(&scene, DESKTOP);
+        let panel = &picture.panels[0];
+        let Some(lookup) = &panel.lookup else { continue };
+        if panel.columns[lookup.column].stores == [StoreId(1)] {
+            assert_eq!(lookup.answer, Err(GetStoreError::Unreachable), "{:?}", play.view.at);
+            lookups += 1;
+        }
+    }
+    assert!(lookups > 0, "TiKV 1 has never asked for an address");
 }

@@ -2,7 +2,6 @@
 //! to set the pace of free play.
 
 use sim::event::{DestroyReason, OperatorName, RecoveryStage};
-use sim::fault::Node;
 use sim::health::Code;
 use sim::message::GetStoreError;
 use sim::pd::leader::PdState;
@@ -15,7 +14,6 @@ use super::quick_action::usable_store_count;
 use super::verdict::{Health, LeadingFinding, Verdict};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::state::flags::StoreFault;
-use crate::state::links::LinkFault;
 use crate::{ClusterView, Lang};
 
 /// A change that will happen without any user action.
@@ -131,7 +129,7 @@ fn next_store_timeout(cluster: &Cluster, view: &ClusterView, store: &StoreView) 
     let id = store.id;
     let misses_heartbeats = store.is_stopped()
         || store.faults.contains(&StoreFault::Paused)
-        || view.matrix.link_fault(id, Node::Pd) == Some(LinkFault::Cut);
+        || view.matrix.is_cut_from_pd(id);
     if !misses_heartbeats {
         return None;
     }

@@ -1,12 +1,10 @@
 //! Finds the beliefs of PD that are no longer true. PD learns of every change from a heartbeat, or
 //! from its absence, so it lags behind both a failure and a repair.
 
-use sim::fault::Node;
 use sim::store::StoreStatus;
 
 use crate::scene::Scene;
 use crate::state::cluster_view::{PeerCondition, ReplicaMatrix, StatusInPd, StoreView};
-use crate::state::links::LinkFault;
 
 /// Something that PD still believes about a store, although it has changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +45,7 @@ pub(super) fn outdated_beliefs(matrix: &ReplicaMatrix, scene: &Scene) -> Vec<Opt
 
 fn belief_about_store(store: &StoreView, matrix: &ReplicaMatrix) -> Option<PdBelief> {
     let StatusInPd::Known(status) = store.pd_status else { return None };
-    let is_cut_from_pd = matrix.link_fault(store.id, Node::Pd) == Some(LinkFault::Cut);
+    let is_cut_from_pd = matrix.is_cut_from_pd(store.id);
     let sends_heartbeats = !store.is_stopped() && !store.is_paused() && !is_cut_from_pd;
 
     let is_status_outdated =

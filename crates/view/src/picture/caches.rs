@@ -208,7 +208,10 @@ impl ShownLookup {
         // The connection keeps PD's error only while it waits to retry. At other times, infer the
         // error from PD's record of the target. If PD has a usable record and the store still
         // retries, the request cannot have reached PD.
+        let is_asking_in_vain =
+            failed.state == LookupState::Retrying && view.matrix.is_cut_from_pd(failed.from);
         let inferred_error = match view.matrix.store(failed.to).map(|store| store.pd_status) {
+            _ if is_asking_in_vain => GetStoreError::Unreachable,
             Some(StatusInPd::Known(StoreStatus::Tombstone)) => GetStoreError::Tombstone,
             Some(StatusInPd::Known(_)) if failed.state == LookupState::Retrying => {
                 GetStoreError::Unreachable

@@ -65,13 +65,17 @@ impl PdActivity {
             return Some(PdActivity::Recovery(pd.recovery.stage));
         }
 
-        // Count only operators that can proceed: it takes a Region's leader to carry one out.
+        // Count only operators that can proceed: that takes a Region's leader and a majority.
         let is_shown = |region| view.matrix.row(region).is_some_and(|row| scene.is_about(row));
-        let has_leader = |region| view.matrix.row(region).is_some_and(|row| row.leader.is_some());
+        let can_commit = |region| {
+            view.matrix
+                .row(region)
+                .is_some_and(|row| row.leader.is_some() && view.matrix.can_elect(row))
+        };
         let operators: Vec<_> = pd
             .operators
             .iter()
-            .filter(|operator| is_shown(operator.region) && has_leader(operator.region))
+            .filter(|operator| is_shown(operator.region) && can_commit(operator.region))
             .collect();
         // A failed recovery is reported while Regions lack a leader, or nothing removes dead peers.
         let is_unrepaired = view.totals.leaderless_regions > 0

@@ -611,7 +611,8 @@ impl ReplicaMatrix {
     pub fn refused_lookups(&self) -> impl Iterator<Item = &FailedLookups> {
         self.failing_lookups().filter(|lookup| {
             lookup.state == LookupState::Blacklisted
-                || self.store(lookup.to).is_none_or(StoreView::is_gone)
+                || (self.store(lookup.to).is_none_or(StoreView::is_gone)
+                    && !self.is_cut_from_pd(lookup.from))
         })
     }
 

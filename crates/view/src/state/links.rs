@@ -113,6 +113,10 @@ impl ReplicaMatrix {
         self.link_fault(a, b).is_some_and(|fault| fault.blocks(region))
     }
 
+    pub fn is_cut_from_pd(&self, store: StoreId) -> bool {
+        self.link_fault(store, Node::Pd) == Some(LinkFault::Cut)
+    }
+
     /// Whether a store is cut off from all other running stores, of which there are several.
     pub fn is_isolated(&self, id: StoreId) -> bool {
         let others = self.stores.iter().filter(|other| other.id != id && !other.is_stopped());

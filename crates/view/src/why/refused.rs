@@ -369,13 +369,14 @@ fn pd_hint(fault: PdError) -> RefusalHint {
         PdError::NoLeader | PdError::Stopped | PdError::UnreachableFromTidb => {
             fact_and_command("instead-pd-leader", "instead-pd-leader-command")
         }
-        PdError::Running
-        | PdError::MemberRunning(_)
+        PdError::Running | PdError::DisksInUse => {
+            fact_and_command("instead-member-runs", "instead-see-processes")
+        }
+        PdError::MemberRunning(_)
         | PdError::MemberStopped(_)
         | PdError::NoSuchMember(_)
         | PdError::NoMemberToDelete(_)
-        | PdError::MemberNeeded(_)
-        | PdError::DisksInUse => command_hint("instead-see-processes"),
+        | PdError::MemberNeeded(_) => command_hint("instead-see-processes"),
         PdError::NotBootstrapped | PdError::OtherCluster => fact_hint("instead-cluster-id"),
         PdError::AlreadyBootstrapped => fact_hint("instead-empty-pd"),
         PdError::AllocIdTooSmall { .. } => fact_hint("instead-larger-id"),

@@ -28,6 +28,8 @@ pub enum Mechanism {
     TiflashReplica,
     DeadLearner,
     UnsafeRecovery,
+    /// Unsafe recovery needs a report from every store that it keeps.
+    RecoveryReports,
     /// Unsafe recovery destroys only the learners that are ahead of the forced leader.
     LearnerAhead,
     DiskSpace,
@@ -68,6 +70,7 @@ impl Mechanism {
             Mechanism::TiflashReplica => "mechanism-tiflash-replica",
             Mechanism::DeadLearner => "mechanism-dead-learner",
             Mechanism::UnsafeRecovery => "mechanism-unsafe-recovery",
+            Mechanism::RecoveryReports => "mechanism-recovery-reports",
             Mechanism::LearnerAhead => "mechanism-learner-ahead",
             Mechanism::DiskSpace => "mechanism-disk-space",
             Mechanism::Timestamps => "mechanism-timestamps",

@@ -3,7 +3,6 @@
 //! reports a recent event. Episodes borrow some of its explanations.
 
 use sim::event::{RecoveryStage, ResolveVerdict};
-use sim::fault::Node;
 use sim::health::Code;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
@@ -15,7 +14,6 @@ use crate::guide::names::store_name;
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::{Health, LeadingFinding, Verdict, table_names};
 use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd};
-use crate::state::links::LinkFault;
 use crate::why::Question;
 use crate::words::narration::{TableNames, describe};
 use crate::{ClusterView, Lang};
@@ -357,8 +355,8 @@ pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String 
             return text!(lang, "now-report-missing", store);
         }
     }
-    if let Some(sentence) = explain_unreachable_store(view, lang) {
-        return sentence;
+    if let Some(store) = unreachable_store(view) {
+        return text!(lang, "now-report-blocked", store = store_name(view, store, lang));
     }
     match view.pd.recovery.stage {
         RecoveryStage::Idle | RecoveryStage::CollectReport => text!(lang, "now-collect"),
@@ -374,14 +372,14 @@ pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String 
     }
 }
 
-/// Says that unsafe recovery gets no report from a running store that is frozen or cut off from PD.
-/// `None` if there is no such store.
-pub(super) fn explain_unreachable_store(view: &ClusterView, lang: Lang) -> Option<String> {
+/// A running store from which unsafe recovery gets no report, because it is frozen or cut off from
+/// PD.
+pub(super) fn unreachable_store(view: &ClusterView) -> Option<StoreId> {
     let unreachable = view.matrix.stores.iter().find(|store| {
-        let is_cut = view.matrix.link_fault(store.id, Node::Pd) == Some(LinkFault::Cut);
-        !store.is_stopped() && !store.is_gone() && (is_cut || store.is_paused())
+        let is_silent = view.matrix.is_cut_from_pd(store.id) || store.is_paused();
+        !store.is_stopped() && !store.is_gone() && is_silent
     })?;
-    Some(text!(lang, "now-report-blocked", store = store_name(view, unreachable.id, lang)))
+    Some(unreachable.id)
 }
 
 /// Explains why a table lacks TiFlash replicas: the change is held back, the replicas are still

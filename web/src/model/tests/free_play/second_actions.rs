@@ -171,6 +171,7 @@ fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
     let visitor = after(&["store 503 > Isolate", "store 1 > Lose the disk", "Unsafe recovery"]);
     let sentence = &visitor.model.guide.sentence;
     assert!(sentence.ends_with("PD cannot reach TiFlash 503."), "{sentence}");
+    assert!(visitor.transcript.contains("Unsafe recovery is waiting for TiFlash 503."));
 }
 
 #[test]

@@ -2,7 +2,6 @@
 //! the leaders.
 
 use sim::StoreId;
-use sim::fault::Node;
 use sim::store::Engine;
 use text::text;
 
@@ -25,7 +24,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     let count = stores.len();
     if let Some(waiting) = returned.iter().find(|store| store.waits_for_pd()) {
         let clause = text!(lang, "episode-waits-for-pd", store = episode.store_name(waiting.id));
-        let sentence = if view.matrix.link_fault(waiting.id, Node::Pd) == Some(LinkFault::Cut) {
+        let sentence = if view.matrix.is_cut_from_pd(waiting.id) {
             text!(lang, "episode-registers-but-cut")
         } else {
             text!(lang, "episode-registers")
@@ -40,6 +39,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     let affected: Vec<&RegionRow> = rows.filter(|row| has_member_on(row, stores, view)).collect();
     if affected.is_empty() {
         let sentence = match episode.open_row {
+            Some(row) if awaits_progress_poll(row, view) => text!(lang, "episode-progress-lags"),
             Some(row) => text!(lang, "episode-region-not-there", region = row.region),
             None => text!(lang, "episode-back-empty"),
         };
@@ -108,6 +108,16 @@ pub(super) fn reload_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<
         text!(episode.lang, "episode-tiflash-has-no-leaders")
     };
     Some(Statement::under_way(clause, sentence, Mechanism::LeaderTransfer))
+}
+
+/// Whether a Region has a working TiFlash replica that TiDB does not use yet.
+fn awaits_progress_poll(row: &RegionRow, view: &ClusterView) -> bool {
+    let mut tables = view.tables.iter().filter(|table| Some(table.id) == row.table_id);
+    let mut members = view.matrix.members(row);
+    tables.any(|table| table.wants_tiflash() && !table.available)
+        && members.any(|(cell, store)| {
+            store.engine == Engine::TiFlash && is_working(row, cell, store, view)
+        })
 }
 
 /// Whether the leader of a Region has a connection to a store, or is that store.

@@ -9,7 +9,7 @@ use text::text;
 use super::replicas::{VoterCount, is_working};
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::Lang;
-use crate::guide::narrator::sentence::{describe_recovery_stage, explain_unreachable_store};
+use crate::guide::narrator::sentence::{describe_recovery_stage, unreachable_store};
 use crate::guide::verdict::dead_learners;
 use crate::state::cluster_view::StoreView;
 use crate::state::links::LinkFault;
@@ -26,6 +26,15 @@ pub(super) fn pending_stage(lang: Lang) -> Statement {
 
 pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
     let Episode { view, lang, .. } = *episode;
+    if let Some(store) = unreachable_store(view) {
+        let store = episode.store_name(store);
+        let stage = Statement::under_way(
+            text!(lang, "episode-recovery-waits", store),
+            text!(lang, "now-report-blocked", store),
+            Mechanism::RecoveryReports,
+        );
+        return stage.with_urgency(Urgency::Recovering).with_question(Question::Recovery);
+    }
     let is_first_stage = view.pd.recovery.stage == RecoveryStage::CollectReport;
     let has_forced_leader =
         episode.event_kinds().any(|kind| matches!(kind, EventKind::ForceLeaderEntered { .. }));
@@ -36,8 +45,7 @@ pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
         });
 
     let is_needless = is_first_stage && has_majorities && !has_forced_leader;
-    let is_held_up = waits_for_stopped_store || explain_unreachable_store(view, lang).is_some();
-    let sentence = if is_needless && !is_held_up {
+    let sentence = if is_needless && !waits_for_stopped_store {
         text!(lang, "episode-recovery-not-needed")
     } else {
         describe_recovery_stage(view, lang)
@@ -62,9 +70,11 @@ pub(super) fn stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<
             Some(_) => text!(lang, "state-recovery-failed"),
             None => text!(lang, "episode-recovery-failed"),
         };
-        let sentence = explain_unreachable_store(episode.view, lang)
-            .unwrap_or_else(|| text!(lang, "episode-recover-again"));
-        let stage = Statement::stuck(clause, sentence, Mechanism::UnsafeRecovery);
+        let sentence = match unreachable_store(episode.view) {
+            Some(store) => text!(lang, "now-report-blocked", store = episode.store_name(store)),
+            None => text!(lang, "episode-recover-again"),
+        };
+        let stage = Statement::stuck(clause, sentence, Mechanism::RecoveryReports);
         return Some(stage.with_urgency(Urgency::NoMajority).with_question(Question::Recovery));
     }
 

@@ -2,7 +2,6 @@
 //! and how they have moved.
 
 use sim::event::OperatorName;
-use sim::fault::Node;
 use sim::region::{PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 use sim::{EventKind, RegionId, StoreId, TableId};
@@ -10,7 +9,6 @@ use sim::{EventKind, RegionId, StoreId, TableId};
 use super::Episode;
 use crate::ClusterView;
 use crate::state::cluster_view::{Cell, PeerOnDisk, RegionRow, SpaceState, StoreView};
-use crate::state::links::LinkFault;
 
 /// How many voters of a Region take part in its writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,7 +69,7 @@ pub(super) fn has_spare_store(row: &RegionRow, engine: Engine, view: &ClusterVie
         store.engine == engine
             && store.is_up()
             && store.disk_space == SpaceState::Enough
-            && view.matrix.link_fault(store.id, Node::Pd) != Some(LinkFault::Cut)
+            && !view.matrix.is_cut_from_pd(store.id)
             && !has_member_on(row, &[store.id], view)
     })
 }
