@@ -457,8 +457,8 @@ episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves lea
 episode-removing = PD is removing the replica of Region { $region } on { $store }
 episode-leader-hands-over-first = That replica was the leader, which cannot remove itself. So the lead first goes to another voter.
 episode-change-in-log = A change of members goes through the leader's log, and needs a majority like a write.
-episode-replica-stays = TiKV refuses to remove the replica on { $store }
-episode-keeps-quorum = Another voter is out of action, so removing this replica would leave no majority.
+episode-replica-stays = TiKV refuses to remove Region { $region } from { $store }
+episode-keeps-quorum = Another voter is out of action, so removing this replica would leave no majority. PD tries for a while, then gives up.
 episode-removed = the replica of Region { $region } on { $store } is removed
 episode-will-add = { $wanted ->
     [one] PD wants one such replica, so it will add a new one.

@@ -32,6 +32,7 @@ picture-joint = Joint
 picture-joint-means = changes its role
 picture-pending = Pending
 picture-pending-means = is catching up
+picture-pending-done = has just caught up
 picture-unreached = Cut off
 picture-falling-behind = is falling behind
 picture-no-entries = gets no writes
@@ -113,8 +114,8 @@ picture-pd-merging = Merging Regions
 picture-pd-store-up = Waits until the store is Down
 picture-pd-no-store = No store can take a replica
 picture-pd-no-engine = { $count ->
-    [one] Region { $region } needs one more { $engine } store
-   *[other] { $count } Regions need one more { $engine } store
+    [one] Too few { $engine } stores for Region { $region }
+   *[other] Too few { $engine } stores for { $count } Regions
 }
 picture-pd-orphan-kept = Keeps an extra replica
 picture-stage-collect = collect the stores' reports
@@ -176,7 +177,7 @@ picture-link-drops = no messages
 picture-link-drops-region = Region { $region } cut off
 picture-link-drops-region-short = { $region } cut off
 picture-link-delay = slow link +{ $delay }
-picture-link-slow-to = slow to store { $store }
+picture-link-slow-to = link to { $store } is slow
 picture-link-slow = slow link
 picture-link-slow-short = slow
 

@@ -32,6 +32,7 @@ picture-joint = Joint
 picture-joint-means = 正在变更角色
 picture-pending = Pending
 picture-pending-means = 正在追赶
+picture-pending-done = 刚刚追平
 picture-unreached = 失联
 picture-falling-behind = 越落越远
 picture-no-entries = 收不到写入
@@ -113,8 +114,8 @@ picture-pd-merging = 正在合并 Region
 picture-pd-store-up = 等待 store 变为 Down
 picture-pd-no-store = 没有 store 可以接收副本
 picture-pd-no-engine = { $count ->
-    [one] Region { $region } 还需要一个 { $engine } store
-   *[other] { $count } 个 Region 还需要一个 { $engine } store
+    [one] Region { $region } 可用的 { $engine } store 不足
+   *[other] { $count } 个 Region 可用的 { $engine } store 不足
 }
 picture-pd-orphan-kept = 保留多余的副本
 picture-stage-collect = 收集各 store 的报告

@@ -487,6 +487,8 @@ pub(super) fn role_note(
         (None, ReplicaState::Pending) if member.is_out_of_reach || !has_leader => {
             &["picture-leaderless-means"]
         }
+        // The state comes from the leader's last report, which may be older than the log.
+        (None, ReplicaState::Pending) if has_leaders_log(row, member) => &["picture-pending-done"],
         (None, ReplicaState::Pending) => &["picture-pending-means"],
         (None, ReplicaState::Stray) => &["picture-stray-means"],
         (None, ReplicaState::Down) => &["picture-down-means"],
@@ -495,6 +497,13 @@ pub(super) fn role_note(
     };
     let is_warning = log_offset.is_some();
     Some((is_warning, texts(keys, lang)))
+}
+
+/// Whether a member's log is known to be as long as its leader's.
+fn has_leaders_log(row: &Row, member: &RowMember) -> bool {
+    let leader = row.members.iter().find(|other| other.state.leads());
+    let logs = leader.and_then(|leader| leader.log).zip(member.log);
+    logs.is_some_and(|(leaders, own)| own.last_index >= leaders.last_index)
 }
 
 /// The text key of the note for a member that a working leader does not reach, or that is behind

@@ -173,7 +173,10 @@ fn split_shown_and_hidden(
         let is_worse = Some((group.health, group.differs)) > worst_table_data;
         // In a small cluster, the narrator counts every replica that moves and every Region that
         // fails, so the picture must not hide the exceptions.
-        let is_unusual = usual.is_some_and(|usual| group.appearance_id != usual);
+        let is_unusual = usual.is_some_and(|usual| {
+            let is_healthier = worst_table_data.is_some_and(|(health, _)| group.health < health);
+            group.appearance_id != usual || is_healthier
+        });
         group.is_pinned || is_in_scene(group) && (group.has_table_data || is_worse || is_unusual)
     })
 }

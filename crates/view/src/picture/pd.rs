@@ -122,6 +122,10 @@ impl PdActivity {
         if is_tiflash_contrast && !view.matrix.rows.iter().any(|row| row.lacks_tiflash_replica) {
             return None;
         }
+        // Beside a lost majority, it would read as if another store brought the writes back.
+        if view.matrix.rows.iter().any(|row| scene.is_about(row) && !view.matrix.can_elect(row)) {
+            return None;
+        }
         let repairs = pd.blocked_repairs.iter();
         let mut blocked =
             repairs.filter(|repair| is_shown(repair.region) && is_reason_current(repair, view));

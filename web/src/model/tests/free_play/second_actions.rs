@@ -66,7 +66,7 @@ fn a_change_that_pd_or_tikv_holds_back_is_not_told_as_progress() {
     assert_headlines(&[
         (&["switch 2", fewer], kept),
         (&["switch 2", "Unsafe recovery", fewer], kept),
-        (&["switch 2", "replica 1 > Remove this"], "TiKV refuses to remove the replica on TiKV 1."),
+        (&["switch 2", "replica 1 > Remove this"], "TiKV refuses to remove Region 60 from TiKV 1."),
         (
             &["store 503 > Isolate", "TiFlash replicas > Set TiFlash replicas of stock again"],
             "A TiFlash replica of table stock does not answer.",

@@ -120,7 +120,12 @@ fn refused_stage(episode: &Episode<'_>, row: &RegionRow, store: StoreId) -> Opti
     if !is_needed || episode.elapsed_ms() < REMOVAL_REFUSED_AFTER_MS {
         return None;
     }
-    let clause = text!(lang, "episode-replica-stays", store = episode.store_name(store));
+    let clause = text!(
+        lang,
+        "episode-replica-stays",
+        store = episode.store_name(store),
+        region = row.region
+    );
     Some(Statement::stuck(clause, text!(lang, "episode-keeps-quorum"), Mechanism::Majority))
 }
 
