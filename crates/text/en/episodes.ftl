@@ -197,7 +197,7 @@ episode-pd-starting-empty = PD is starting with empty disks
 episode-pd-will-be-foreign = The cluster ID was on those disks. A PD that starts without it refuses the stores, until it is rebuilt.
 episode-pd-rebuilding = PD lost its records, and is starting afresh
 episode-restarted-to-register = the stores restarted, to register with the rebuilt PD
-episode-restart-costs-leaders = The restart cost the Regions their leaders. Until they elect new ones, writes fail and PD does not know their members.
+episode-restart-costs-leaders = The restart cost the Regions their leaders. Writes fail until they have elected new ones.
 episode-pd-electing = { $done }, and PD is electing a leader
 episode-pd-election = Each read and write needs a timestamp, which only PD's leader gives out. Until there is one, they fail.
 
@@ -451,7 +451,7 @@ episode-successor-full = The disk of { $store } is full. It could not take write
 episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. No write succeeds until it has them.
 episode-leads-now = { $store } leads Region { $region } now
 episode-handed-over = The old leader handed over directly. Writes paused only until the new one had its votes.
-episode-leads-over-slow-link = Writes paused while the votes crossed the slow link. Writes work again, but each has to cross it too.
+episode-leads-over-slow-link = Over the slow link, the handover makes writes fail for a few seconds more. Then they work, but each takes longer.
 episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
 episode-removing = PD is removing the replica of Region { $region } on { $store }

@@ -173,7 +173,7 @@ episode-pd-starting-empty = PD 正在用空磁盘启动
 episode-pd-will-be-foreign = 集群 ID 就存在这些磁盘上。没有它就启动的 PD 会拒绝各个 store，直到被重建为止。
 episode-pd-rebuilding = PD 丢失了记录，正在重新启动
 episode-restarted-to-register = 各个 store 已重启，以便向重建的 PD 注册
-episode-restart-costs-leaders = 重启让各个 Region 失去了 Leader。选出新的 Leader 之前，写入会失败，PD 也不知道它们的成员。
+episode-restart-costs-leaders = 重启让各个 Region 失去了 Leader。选出新的 Leader 之前，写入都会失败。
 episode-pd-electing = { $done }，PD 正在选举 Leader
 episode-pd-election = 每次读写都需要时间戳，而只有 PD 的 Leader 才能分配。选出 Leader 之前，读写都会失败。
 
@@ -385,7 +385,7 @@ episode-successor-full = { $store } 的磁盘已满。它当了 Leader 也无法
 episode-asks-for-votes = 原 Leader 已通知 { $store } 立即请求投票。在它得到多数票之前，写入不会成功。
 episode-leads-now = { $store } 现在是 Region { $region } 的 Leader
 episode-handed-over = 原 Leader 直接交接，写入只在新 Leader 得到多数票之前短暂停顿。
-episode-leads-over-slow-link = 选票经过慢速链路期间，写入曾暂停。现在写入已恢复，但每次写入也都要经过这条链路。
+episode-leads-over-slow-link = 交接要经过慢速链路，所以写入还会再失败几秒。之后写入恢复，但每次都会更慢。
 episode-lead-moved-on = { $store } 接任过 Leader，但现在是 { $leader }
 episode-pd-moves-leaders = 转移不会固定 Leader。PD 自己也会迁移 Leader，让它们均匀分布在各个 store 上。
 episode-removing = PD 正在移除 Region { $region } 在 { $store } 上的副本
