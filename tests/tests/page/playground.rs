@@ -644,9 +644,10 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
     };
     let leader = cluster.leader_of(id);
     let others: Vec<_> =
-        cluster.stores().filter(|it| it.id() != store && it.is_running()).collect();
-    let is_isolated = others.len() > 1 && others.iter().all(|it| is_cut(cluster, store, it.id()));
-    let is_replaced = info.and_then(|it| it.leader).is_some_and(|leader| leader.store != store);
+        cluster.stores().filter(|other| other.id() != store && other.is_running()).collect();
+    let is_isolated =
+        others.len() > 1 && others.iter().all(|other| is_cut(cluster, store, other.id()));
+    let is_replaced = info.and_then(|info| info.leader).is_some_and(|leader| leader.store != store);
     if let Some(leader) = leader.filter(|leader| leader.store() == store) {
         return Some(match leader.force_leader() {
             Some(_) => ReplicaState::ForceLeader,

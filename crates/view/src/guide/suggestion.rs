@@ -269,7 +269,10 @@ fn start_stores_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 /// Restores the cut links of started stores. The diagnosis's cure knows neither of links that drop
 /// all messages, nor of those that keep a starting store from PD.
 fn reconnect_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    quick_action::reconnect(view, lang).filter(|_| view.matrix.has_cut_link())
+    if !view.matrix.has_cut_link() {
+        return None;
+    }
+    quick_action::reconnect(view, lang)
 }
 
 /// Adds a store if a scale-in has too few stores left for its replicas. The diagnosis would rather

@@ -165,7 +165,7 @@ fn add_link_badges(faults: &mut [StoreFaults], matrix: &ReplicaMatrix, scene: &S
             (LinkFault::Unreliable | LinkFault::Slow(_), _) if has_arc => continue,
             (LinkFault::Unreliable, _) => FaultBadge::Unreliable,
             (LinkFault::Slow(ms), _) => {
-                let only_end = other.filter(|_| link_counts[blamed] == 1);
+                let only_end = if link_counts[blamed] == 1 { other } else { None };
                 FaultBadge::SlowLink(ms, only_end.map(|other| matrix.stores[other].id))
             }
         };

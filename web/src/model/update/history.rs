@@ -45,7 +45,9 @@ impl Model {
                 Some(UndoTarget::Saved(number))
             }
             (BranchMsg::Undo, _) => {
-                undo_note = self.undo_note().filter(|_| self.branch_history().undoes_command());
+                if self.branch_history().undoes_command() {
+                    undo_note = self.undo_note();
+                }
                 self.branch_history().undo()
             }
             (BranchMsg::Redo, _) => self.branch_history().redo(),

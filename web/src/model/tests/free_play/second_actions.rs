@@ -1,4 +1,5 @@
-//! What the page says about an action on top of an earlier one.
+//! Tests the narrator's words and the filled button when an action follows an earlier one, such as
+//! a restart of a store that is cut off.
 
 use sim::health::Health;
 

@@ -7,7 +7,9 @@ use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::{VoterCount, has_member_on, has_spare_store, is_being_changed};
+use super::replicas::{
+    VoterCount, affected_rows, has_member_on, has_spare_store, is_being_changed,
+};
 use super::{Episode, Mechanism, Statement, analytics};
 use crate::guide::narrator::capitalized;
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
@@ -26,12 +28,6 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     new_leader_stage(episode, stores, &affected)
         .or_else(|| analytics_stage(episode, stores, &affected))
         .or_else(|| fewer_voters_stage(episode, stores, &affected))
-}
-
-/// The Regions of the subject that have a member on one of the `stores`.
-fn affected_rows<'a>(episode: &Episode<'a>, stores: &[StoreId]) -> Vec<&'a RegionRow> {
-    let rows = episode.subject_rows().iter().map(|row| &**row);
-    rows.filter(|row| has_member_on(row, stores, episode.view)).collect()
 }
 
 /// The outcome for a subject that has no replica on the absent stores.

@@ -6,7 +6,7 @@ use sim::store::Engine;
 use text::text;
 
 use super::action::Action;
-use super::replicas::{VoterCount, has_member_on, is_working};
+use super::replicas::{VoterCount, affected_rows, is_working};
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
 use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow, TiupState};
@@ -35,8 +35,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return None;
     }
 
-    let rows = episode.subject_rows().iter().map(|row| &**row);
-    let affected: Vec<&RegionRow> = rows.filter(|row| has_member_on(row, stores, view)).collect();
+    let affected = affected_rows(episode, stores);
     if affected.is_empty() {
         let sentence = match episode.open_row {
             Some(row) if awaits_progress_poll(row, view) => text!(lang, "episode-progress-lags"),

@@ -11,7 +11,9 @@ use crate::why::Question;
 /// Tells why PD gives no timestamps.
 pub(super) fn stage(episode: &Episode<'_>) -> Statement {
     let Episode { view, lang, ref action_clause, .. } = *episode;
-    let has_majority = 2 * view.pd.running_members().count() > view.pd.members.len();
+    let running = view.pd.running_members().count();
+    let has_majority = 2 * running > view.pd.members.len();
+    let has_empty_disks = has_pd_empty_disks(episode);
 
     let stage = if view.pd.has_wrong_cluster_id() {
         let sentence = text!(lang, "episode-pd-new-identity");
@@ -21,7 +23,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
         let clause = text!(lang, "episode-cannot-start", stores = episode.store_names(stores));
         Statement::stuck(clause, text!(lang, "episode-needs-pd-to-start"), Mechanism::Registration)
             .with_urgency(Urgency::Outage)
-    } else if has_majority && has_pd_empty_disks(episode) {
+    } else if has_majority && has_empty_disks {
         let clause = text!(lang, "episode-pd-starting-empty");
         Statement::under_way(
             clause,
@@ -29,7 +31,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
             Mechanism::ClusterId,
         )
         .with_urgency(Urgency::Electing)
-    } else if has_pd_empty_disks(episode) {
+    } else if has_empty_disks {
         let clause = text!(lang, "episode-pd-still-silent", done = action_clause);
         Statement::stuck(clause, text!(lang, "episode-pd-will-be-foreign"), Mechanism::ClusterId)
             .with_urgency(Urgency::Outage)
@@ -49,7 +51,6 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
             }
             _ => text!(lang, "episode-pd-still-silent", done = action_clause),
         };
-        let running = view.pd.running_members().count();
         let sentence = if running > 0 {
             text!(lang, "episode-pd-no-majority", running, total = view.pd.members.len())
         } else {

@@ -56,6 +56,12 @@ pub(super) fn has_member_on(row: &RegionRow, stores: &[StoreId], view: &ClusterV
     view.matrix.members(row).any(|(_, store)| stores.contains(&store.id))
 }
 
+/// The Regions of an episode's subject that have a member on one of the `stores`.
+pub(super) fn affected_rows<'a>(episode: &Episode<'a>, stores: &[StoreId]) -> Vec<&'a RegionRow> {
+    let rows = episode.subject_rows().iter().map(|row| &**row);
+    rows.filter(|row| has_member_on(row, stores, episode.view)).collect()
+}
+
 /// The stores of one engine on which a Region has members.
 pub(super) fn member_stores(row: &RegionRow, engine: Engine, view: &ClusterView) -> Vec<StoreId> {
     let members = view.matrix.members(row).filter(|(_, store)| store.engine == engine);
