@@ -187,6 +187,7 @@ picture-tables = { $count } tables
 picture-no-table = other data
 picture-writes = Writes
 picture-writes-to = Writes to { $table }
+picture-writes-to-region = Writes to Region { $region }
 picture-writes-fail = Writes fail
 picture-some-fail = Some fail
 picture-tiflash-share = { $percent }% on TiFlash

@@ -181,6 +181,7 @@ picture-tables = { $count } 张表
 picture-no-table = 其他数据
 picture-writes = 写入
 picture-writes-to = 写入 { $table }
+picture-writes-to-region = 写入 Region { $region }
 picture-writes-fail = 写入失败
 picture-some-fail = 部分失败
 picture-tiflash-share = TiFlash 已同步 { $percent }%

@@ -16,6 +16,7 @@ pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="transport">
                 { play_button_and_clock(model, send) }
                 <span class="writes-name">{ model.timeline_label() }</span>
+                <span class="writes-name short">{ model.lang.text("picture-writes") }</span>
                 { timeline_slider(model, send) }
                 <div class="pace" data-testid="pace">{ pace_status(model, send) }</div>
             </div>

@@ -5,11 +5,10 @@
 use std::fmt::Write as _;
 
 use sim::Millis;
-use sim::ids::SECOND;
 use text::rough_duration;
 use view::Lang;
-use view::guide::Health;
 use view::state::timeline::{MarkerKind, Timeline, TimelineMarker};
+use view::state::write_bars::{WriteBar, write_bars};
 use view::words::clock::Elapsed;
 use yew::{Callback, Html, Properties, component, html};
 
@@ -20,9 +19,6 @@ use crate::model::{LayoutMode, Model, Msg, SeekTarget};
 
 /// The track's width in tenths of an SVG unit, however long the run is.
 const WIDTH_IN_TENTHS: u64 = 10_000;
-
-/// The number of bars in each cluster's row.
-const BAR_COUNT: u64 = 100;
 
 /// The track, and over it the range input that moves the shown moment.
 pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
@@ -37,8 +33,10 @@ pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
             .map(|position| Msg::Seek(SeekTarget::SliderPosition(position)))
     });
     let shown = model.shown_clusters();
+    let region = model.timeline_region();
     let writes_row = |(row, &cluster): (usize, &usize)| {
-        html! { <Writes bars={write_bars(timeline, cluster)} {cluster} {row} rows={shown.len()} /> }
+        let bars = write_bars(timeline, cluster, region);
+        html! { <Writes {bars} {cluster} {row} rows={shown.len()} /> }
     };
     let bookmarks = &model.runs.on_screen().bookmarks;
     html! {
@@ -62,47 +60,9 @@ pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The outcome of a cluster's writes during the time that one bar covers.
-#[derive(PartialEq)]
-struct Bar {
-    has_succeeded: bool,
-    has_failed: bool,
-}
-
-/// A cluster's bars. Each is computed by comparing the counts of answered and refused writes in the
-/// recorded frames (the cluster's saved views) at the bar's start and end.
-fn write_bars(timeline: &Timeline, cluster: usize) -> Vec<Bar> {
-    let frames = timeline.frames();
-    // The index of the first frame at or after the left edge of a bar.
-    let frame_at = |bar: u64| {
-        let moment =
-            timeline.time_at_position(timeline.length() * bar / BAR_COUNT).unwrap_or_default();
-        frames.partition_point(|frame| frame.at < moment).min(frames.len() - 1)
-    };
-
-    let bar = |bar: u64| {
-        let end = frame_at(bar + 1);
-        // A bar must cover at least a second, or it could fall between two writes and look empty.
-        // So it starts no later than the last frame that is a second older than its end.
-        let older_count = frames.partition_point(|frame| frame.at.after(SECOND) <= frames[end].at);
-        let second_before_end = older_count.saturating_sub(1);
-        let start = frame_at(bar).min(second_before_end);
-        let [first, last] = [start, end].map(|index| frames[index].clusters[cluster].requests);
-
-        let has_succeeded = last.answered > first.answered;
-        // While a request waits for a leader, it is neither answered nor refused. So a hanging
-        // write counts as failing, too, and so does an unavailable cluster that answers nothing.
-        let view = &frames[end].clusters[cluster];
-        let is_silent = view.findings.health == Health::Unavailable && !has_succeeded;
-        let has_failed = last.refused > first.refused || view.has_hanging_writes || is_silent;
-        Bar { has_succeeded, has_failed }
-    };
-    (0..BAR_COUNT).map(bar).collect()
-}
-
 #[derive(PartialEq, Properties)]
 struct WritesProps {
-    bars: Vec<Bar>,
+    bars: Vec<WriteBar>,
     cluster: usize,
     /// The index of this cluster's row among the `rows` that are shown.
     row: usize,

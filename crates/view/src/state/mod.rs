@@ -15,5 +15,6 @@ pub mod requests;
 pub mod project;
 pub mod replicas;
 pub mod timeline;
+pub mod write_bars;
 pub mod flags;
 pub mod links;

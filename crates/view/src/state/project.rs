@@ -29,7 +29,7 @@ use crate::state::cluster_view::{
 };
 use crate::state::findings::{self, Findings};
 use crate::state::flags::RegionFlag;
-use crate::state::requests::{RequestCounts, has_hanging_writes, written_tables};
+use crate::state::requests::{RequestCounts, has_hanging_writes, writes_by_region, written_tables};
 
 /// Turns one cluster into views, moment by moment.
 #[derive(Clone, Debug, Default)]
@@ -72,6 +72,7 @@ impl Projector {
             findings,
             totals,
             requests: RequestCounts::from_stats(cluster.client_stats()),
+            writes_by_region: writes_by_region(cluster.client_stats()),
             has_hanging_writes: has_hanging_writes(cluster, &matrix),
             tiup: tiup_state(cluster),
             pd: pd::pd_view(cluster, &self.counts, previous.as_ref().map(|view| &view.pd)),

@@ -1,10 +1,15 @@
 //! The totals of clients' requests at a recorded moment, from which the time bar draws its bars.
 
+use std::rc::Rc;
+
 use sim::clients::{RequestKind, RequestOutcome};
 use sim::sorted::SortedSet;
-use sim::{ClientStats, Cluster, TableId};
+use sim::{ClientStats, Cluster, RegionId, TableId};
 
 use crate::state::cluster_view::ReplicaMatrix;
+
+/// The most Regions whose writes are counted one by one. Each recorded frame has these counts.
+const MAX_COUNTED_REGIONS: usize = 16;
 
 /// The attempted reads, writes and TiFlash queries since the start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -29,6 +34,20 @@ impl RequestCounts {
         }
         counts
     }
+}
+
+/// The attempted writes of each Region that clients have used. Empty if there are too many.
+pub(super) fn writes_by_region(stats: &ClientStats) -> Rc<[(RegionId, RequestCounts)]> {
+    if stats.regions().count() > MAX_COUNTED_REGIONS {
+        return Rc::default();
+    }
+    let counts = |region: RegionId| {
+        let attempts = |outcome| stats.total_of_region(region, RequestKind::Write, outcome);
+        let total: u64 = RequestOutcome::ALL.iter().copied().map(attempts).sum();
+        let answered = attempts(RequestOutcome::Answered);
+        (region, RequestCounts { answered, refused: total - answered })
+    };
+    stats.regions().map(counts).collect()
 }
 
 /// Whether clients write to a table of which a Region takes no writes. Such a write may hang for a

@@ -2,7 +2,7 @@
 //! (`view::guide::Narration`), unless the scenario's step has texts of its own.
 
 use figure::staging;
-use sim::Millis;
+use sim::{Millis, RegionId};
 use text::text;
 use view::guide::{Awaited, LastAction, NarratedCluster, Narration, zone_or_store_names};
 
@@ -55,9 +55,21 @@ impl Model {
         });
     }
 
-    /// The name of the timeline's bars. If clients write to one table only, it names that table,
-    /// because the bars stay green while another table takes no writes.
+    /// The Region whose writes the timeline's bars show: the enlarged one, if it gets writes. Bars
+    /// for all Regions would contradict the picture whenever only some Regions fail.
+    pub(crate) fn timeline_region(&self) -> Option<RegionId> {
+        let region = self.viewing.scene.region()?;
+        let newest = self.runs.on_screen().timeline().frames().last()?;
+        let is_counted = newest.clusters.iter().all(|view| view.writes_to(region).is_some());
+        is_counted.then_some(region)
+    }
+
+    /// The name of the timeline's bars. It names their Region, or else the only table that clients
+    /// write to, because the bars stay green while something else takes no writes.
     pub(crate) fn timeline_label(&self) -> String {
+        if let Some(region) = self.timeline_region() {
+            return text!(self.lang, "picture-writes-to-region", region);
+        }
         let tables = &self.cluster_view(0).tables;
         let written: Vec<_> = tables.iter().filter(|table| table.is_written).collect();
         match written[..] {

@@ -6,6 +6,7 @@ mod second_actions;
 mod visitor;
 
 use view::guide::Mechanism;
+use view::state::write_bars::write_bars;
 
 use super::*;
 use crate::model::guide::GuideMsg;
@@ -74,8 +75,39 @@ fn writes_hang_only_where_a_table_that_is_written_to_has_no_leader() {
 }
 
 #[test]
-fn the_timeline_names_the_one_table_that_is_written_to() {
-    assert_eq!(after(&[]).model.timeline_label(), "Writes to stock");
+fn the_timeline_names_its_region_or_the_one_table_that_is_written_to() {
+    let mut model = after(&[]).model;
+    assert_eq!(model.timeline_label(), "Writes to Region 60");
+    model.open_region(RegionId(40));
+    model.refresh();
+    assert_eq!(model.timeline_label(), "Writes to stock", "nobody writes to Region 40");
+    assert_eq!(Visitor::new("Whole cluster").model.timeline_label(), "Writes to stock");
+}
+
+/// The timeline's bars after these lines, each as whether writes succeeded and whether they failed.
+fn bars_after(view: &str, lines: &[&str]) -> Vec<(bool, bool)> {
+    let mut visitor = Visitor::new(view);
+    for line in lines {
+        visitor.act(line);
+    }
+    let model = &visitor.model;
+    let bars = write_bars(model.runs.on_screen().timeline(), 0, model.timeline_region());
+    let mut outcomes: Vec<_> = bars.iter().map(|bar| (bar.has_succeeded, bar.has_failed)).collect();
+    outcomes.dedup();
+    outcomes
+}
+
+#[test]
+fn the_timeline_shows_the_writes_to_the_enlarged_region() {
+    const NONE: (bool, bool) = (false, false);
+    const GREEN: (bool, bool) = (true, false);
+    const RED: (bool, bool) = (false, true);
+    const BOTH: (bool, bool) = (true, true);
+    // TiKV 5 leads the table's other Region, and TiKV 1 leads Region 60.
+    assert_eq!(bars_after("One Region", &["switch 5"]), [NONE, GREEN]);
+    assert_eq!(bars_after("Whole cluster", &["switch 5"]), [NONE, GREEN, BOTH, GREEN]);
+    assert_eq!(bars_after("One Region", &["switch 5", "switch 1"]), [NONE, GREEN, RED]);
+    assert_eq!(bars_after("One Region", &["PD > Stop PD"]), [NONE, GREEN, RED]);
 }
 
 #[test]
