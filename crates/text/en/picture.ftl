@@ -66,10 +66,11 @@ picture-hollow = Hollow: not
 picture-hollow-means = committed yet
 picture-entry = entry { $index }
 picture-has = has { $index }
+picture-lacks-entries = lacks entries
 picture-vote = Vote?
 picture-pre-vote = Pre-vote?
 picture-granted = Granted
-picture-rejected = Refused
+picture-vote-refused = Vote refused
 picture-snapshot = Snapshot
 picture-transfer = Take over
 

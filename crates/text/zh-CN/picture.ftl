@@ -66,10 +66,11 @@ picture-hollow = 空心方块
 picture-hollow-means = 尚未提交
 picture-entry = 日志 { $index }
 picture-has = 已有 { $index }
+picture-lacks-entries = 缺少日志
 picture-vote = 投票？
 picture-pre-vote = 预投票？
 picture-granted = 同意
-picture-rejected = 拒绝
+picture-vote-refused = 拒绝投票
 picture-snapshot = 快照
 picture-transfer = 请接任
 

@@ -727,7 +727,7 @@ pub(super) fn lookup(lookup: &ShownLookup, with_count: bool, lang: Lang) -> [Vec
     [requests, answers]
 }
 
-/// The label of a message between peers, if it has one. Log entries and their acknowledgements have
+/// The label of a message between peers, if it has one. Log entries and the answers to them have
 /// one only `with_indexes`.
 pub(super) fn message_label(
     content: TrafficContent,
@@ -737,10 +737,11 @@ pub(super) fn message_label(
     Some(match content {
         TrafficContent::Entries(index) if with_indexes => text!(lang, "picture-entry", index),
         TrafficContent::Has(index) if with_indexes => text!(lang, "picture-has", index),
+        TrafficContent::LacksEntries if with_indexes => text!(lang, "picture-lacks-entries"),
         TrafficContent::RequestVote => text!(lang, "picture-vote"),
         TrafficContent::RequestPreVote => text!(lang, "picture-pre-vote"),
         TrafficContent::Granted => text!(lang, "picture-granted"),
-        TrafficContent::Rejected => text!(lang, "picture-rejected"),
+        TrafficContent::VoteRefused => text!(lang, "picture-vote-refused"),
         TrafficContent::Snapshot => text!(lang, "picture-snapshot"),
         TrafficContent::TransferLeader => text!(lang, "picture-transfer"),
         _ => return None,

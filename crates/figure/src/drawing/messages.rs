@@ -230,7 +230,7 @@ fn message_shapes(
     };
 
     // A failure is red. A slow message is amber, and outlined instead of filled.
-    let is_failure = matches!(dot.content, TrafficContent::NoAddress | TrafficContent::Rejected);
+    let is_failure = matches!(dot.content, TrafficContent::NoAddress | TrafficContent::VoteRefused);
     let color = if is_failure {
         Color::Broken
     } else if dot.is_slow {

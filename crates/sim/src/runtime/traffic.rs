@@ -35,8 +35,10 @@ pub enum TrafficContent {
     RequestPreVote,
     /// A vote or pre-vote.
     Granted,
-    /// Entries or a vote were refused.
-    Rejected,
+    /// A vote or pre-vote was refused.
+    VoteRefused,
+    /// The sender cannot append the leader's entries, because it lacks earlier ones.
+    LacksEntries,
     Snapshot,
     /// The leader hands over to the receiver.
     TransferLeader,
@@ -143,7 +145,12 @@ fn traffic_content(body: &MessageBody) -> Option<TrafficContent> {
         return None;
     };
     Some(match body.kind()? {
-        _ if message.reject => TrafficContent::Rejected,
+        MessageKind::MsgAppendResponse if message.reject => TrafficContent::LacksEntries,
+        MessageKind::MsgRequestVoteResponse | MessageKind::MsgRequestPreVoteResponse
+            if message.reject =>
+        {
+            TrafficContent::VoteRefused
+        }
         MessageKind::MsgAppend => match message.entries.last() {
             Some(entry) => TrafficContent::Entries(entry.index),
             None => TrafficContent::Commit(message.commit),

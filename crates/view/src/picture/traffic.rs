@@ -414,15 +414,20 @@ fn is_recent(message: &TrafficMessage, now: Millis) -> bool {
 /// Whether a message is a vote or a request for one, in a Region that the panel shows as accepting
 /// writes.
 fn is_vote_without_effect(message: &TrafficMessage, panel: &Panel) -> bool {
-    use TrafficContent::{Granted, Rejected, RequestPreVote, RequestVote};
-    let is_vote = matches!(message.content, RequestPreVote | RequestVote | Granted | Rejected);
+    use TrafficContent::{Granted, RequestPreVote, RequestVote, VoteRefused};
+    let is_vote = matches!(message.content, RequestPreVote | RequestVote | Granted | VoteRefused);
     let is_in_row = |row: &Row| row.regions.first() == message.region.as_ref();
     is_vote && panel.rows().any(|row| is_in_row(row) && row.accepts_writes)
 }
 
 fn is_answer(content: TrafficContent) -> bool {
-    use TrafficContent::{Address, Granted, Has, HeartbeatResponse, NoAddress, Rejected};
-    matches!(content, Has(_) | Granted | Rejected | HeartbeatResponse | Address | NoAddress)
+    use TrafficContent::{
+        Address, Granted, Has, HeartbeatResponse, LacksEntries, NoAddress, VoteRefused,
+    };
+    matches!(
+        content,
+        Has(_) | LacksEntries | Granted | VoteRefused | HeartbeatResponse | Address | NoAddress
+    )
 }
 
 /// A more important message displaces a less important one from its edge. The least comes first.
@@ -440,7 +445,9 @@ fn importance(content: TrafficContent) -> Importance {
         TrafficContent::Heartbeat
         | TrafficContent::HeartbeatResponse
         | TrafficContent::Commit(_) => Importance::Heartbeat,
-        TrafficContent::Entries(_) | TrafficContent::Has(_) => Importance::Replication,
+        TrafficContent::Entries(_) | TrafficContent::Has(_) | TrafficContent::LacksEntries => {
+            Importance::Replication
+        }
         TrafficContent::Snapshot => Importance::Snapshot,
         _ => Importance::Control,
     }
@@ -448,9 +455,9 @@ fn importance(content: TrafficContent) -> Importance {
 
 /// The path of a message's dot; `None` if the message cannot arrive, or the scene does not show it.
 fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotRoute> {
-    // Heartbeats and acknowledgements of entries are drawn only with the Raft layer.
+    // Heartbeats and the answers to entries are drawn only with the Raft layer.
     let is_routine = importance(message.content) == Importance::Heartbeat
-        || matches!(message.content, TrafficContent::Has(_));
+        || matches!(message.content, TrafficContent::Has(_) | TrafficContent::LacksEntries);
     if !layers.has(Layer::Messages) || is_routine && !layers.has(Layer::Raft) {
         return None;
     }
