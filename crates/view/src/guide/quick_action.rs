@@ -97,7 +97,7 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
 /// Whether two commands in a row belong to one action: they are the steps of one procedure, or the
 /// same command for several targets.
 fn continues_commands(before: &Command, next: &Command) -> bool {
-    use Command::{Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores};
+    use Command::{Delay, Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores};
     use MachineCommand::{FillDisk, ResizeDisk};
     use PdCommand::{
         CancelDeleteStore, DeleteStore, RebuildPd, RecoverPd, RemoveFailedStores, RemoveTombstone,
@@ -115,6 +115,7 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
         (StopStores(_), LoseDisk(_) | Pd(StopMembers(_)))
             | (Pd(RecoverPd | RebuildPd { .. }), Pd(StopPd))
             | (Pd(StopPd), Pd(StartPd))
+            | (Heal(_), Delay { .. })
             | (Pd(RemoveTombstone), StartStores(_))
             | (Pd(CancelDeleteStore(_)), Pd(RemoveFailedStores { .. }))
     );
@@ -122,6 +123,7 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
         (before, next),
         (SetTiflashReplica { .. }, SetTiflashReplica { .. })
             | (Heal(_), Heal(_))
+            | (Delay { .. }, Delay { .. })
             | (Pd(DeleteStore(_)), Pd(DeleteStore(_)))
             | (Pd(CancelDeleteStore(_)), Pd(CancelDeleteStore(_)))
     );
@@ -221,8 +223,7 @@ pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Qu
     Some(QuickAction::new(text!(lang, "choice-fail-zone", zone), ActionKind::Fail, requests))
 }
 
-/// The action that restores all cut links, or `None` if none is cut. Links that are only slow stay
-/// slow.
+/// The action that restores all cut links, or `None` if none is cut. A slow link stays slow.
 pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     // Consecutive links from the same node share one command. The links of stopped stores are
     // restored too, or they would still be cut when those stores return.
@@ -237,8 +238,18 @@ pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     if groups.is_empty() {
         return None;
     }
-    let requests =
+    let mut requests: Vec<Request> =
         groups.into_iter().map(|links| command_request(Command::Heal(Some(links)))).collect();
+
+    // `heal` ends every fault of a link, so the delays of those links have to be set again.
+    for (links, by_ms) in view.matrix.delays.iter() {
+        let is_healed = |from: &Node, to: &Node| {
+            view.matrix.link_fault(*from, *to).is_some_and(LinkFault::is_blocking)
+        };
+        if links.from.iter().any(|from| links.to.iter().any(|to| is_healed(from, to))) {
+            requests.push(command_request(Command::Delay { links: links.clone(), by_ms: *by_ms }));
+        }
+    }
     Some(QuickAction::new(text!(lang, "choice-reconnect"), ActionKind::Fail, requests))
 }
 

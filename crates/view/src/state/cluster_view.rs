@@ -14,6 +14,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
+use sim::fault::Links;
 use sim::health::Code;
 pub use sim::health::SpaceState;
 use sim::message::GetStoreError;
@@ -96,6 +97,8 @@ pub struct ReplicaMatrix {
     pub failed_lookups: Rc<[FailedLookups]>,
     /// The links that are cut, slow or lossy.
     pub faulty_links: Rc<[FaultyLink]>,
+    /// The delays of links in milliseconds, also of those that have a worse fault.
+    pub delays: Rc<[(Links, u64)]>,
     /// The disk usage by store index. It is not part of `stores`, because any change there
     /// rebuilds every row.
     pub disk_percent: Rc<[u64]>,

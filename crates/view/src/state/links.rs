@@ -1,6 +1,6 @@
 //! Faults of the network, and whether a Region can commit a write despite them.
 
-use sim::fault::{Fault, MessageFault, MessageFaults, Node};
+use sim::fault::{Fault, Links, MessageFault, MessageFaults, Node};
 use sim::health::Code;
 use sim::sorted::StableSort;
 use sim::store::Engine;
@@ -89,6 +89,17 @@ impl FaultyLink {
         let index = links.binary_search_by_key(&sorted_ends(a, b), |link| link.ends).ok()?;
         Some(links[index].fault)
     }
+}
+
+/// The delays among these faults, in milliseconds.
+pub(crate) fn link_delays(faults: &[Fault]) -> Vec<(Links, u64)> {
+    let mut delays = Vec::new();
+    for fault in faults {
+        if let Fault::Delay(links, ms) = fault {
+            delays.push((links.clone(), *ms));
+        }
+    }
+    delays
 }
 
 fn sorted_ends(a: Node, b: Node) -> (Node, Node) {

@@ -23,7 +23,7 @@ use crate::state::cluster_view::{
     RegionRow, ReplicaMatrix, SpaceState, StatusInPd, StoreView, TableView,
 };
 use crate::state::flags::{RegionFlag, RegionFlags, StoreFault};
-use crate::state::links::FaultyLink;
+use crate::state::links::{FaultyLink, link_delays};
 
 /// The current matrix, which shares its unchanged parts with `previous`.
 pub(super) fn build_matrix(
@@ -38,10 +38,12 @@ pub(super) fn build_matrix(
         previous.map(|matrix| &matrix.failed_lookups),
         &failed_lookups(cluster, counts),
     );
+    let faults = cluster.faults();
     let faulty_links = reuse_slice_if_equal(
         previous.map(|matrix| &matrix.faulty_links),
-        &FaultyLink::from_faults(&cluster.faults()),
+        &FaultyLink::from_faults(&faults),
     );
+    let delays = reuse_slice_if_equal(previous.map(|matrix| &matrix.delays), &link_delays(&faults));
     let rows = cache.rows(cluster, tables, &stores, &faulty_links, counts);
 
     let used_percent =
@@ -59,6 +61,7 @@ pub(super) fn build_matrix(
         rows,
         failed_lookups,
         faulty_links,
+        delays,
         outages,
         max_replicas,
     };

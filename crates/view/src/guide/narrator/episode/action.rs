@@ -98,6 +98,8 @@ impl Action {
             Command::StopStores(stores) if !matches!(commands.last()?, Command::LoseDisk(_)) => {
                 Action::Stop(stores.clone())
             }
+            // The commands that follow may only set the links' delays again.
+            Command::Heal(_) => Action::RestoreLinks(store_on_all_healed_links(&commands)),
             Command::Tiup(command) => {
                 let state = view.tiup;
                 // A command that has failed says nothing about the stores that it names.
@@ -307,7 +309,10 @@ fn isolated_store(links: &Links, view: &ClusterView) -> Option<(StoreId, CutDire
 fn store_on_all_healed_links(commands: &[&Command]) -> Option<StoreId> {
     let mut pairs = Vec::new();
     for command in commands {
-        let Command::Heal(Some(links)) = command else { return None };
+        let links = match command {
+            Command::Heal(links) => links.as_ref()?,
+            _ => continue,
+        };
         for from in &links.from {
             pairs.extend(links.to.iter().map(|to| [*from, *to]));
         }
