@@ -30,7 +30,9 @@ pub(super) fn recorded_condition(
         Some(DeadReason::StoreStopped) => PeerCondition::OnStoppedStore,
         Some(DeadReason::StoreTombstone) => PeerCondition::OnTombstone,
         Some(DeadReason::StoreErased) => PeerCondition::OnErasedStore,
-        Some(DeadReason::NoPeerOnStore) if awaits_split(cluster, region, member) => {
+        Some(DeadReason::NoPeerOnStore)
+            if awaits_split(cluster, region, member) || awaits_leader(cluster, region, member) =>
+        {
             PeerCondition::Uninitialised
         }
         Some(DeadReason::NoPeerOnStore) => PeerCondition::Missing,
@@ -39,6 +41,13 @@ pub(super) fn recorded_condition(
         None if reported.is_some_and(|reported| reported.pending) => PeerCondition::Pending,
         None => PeerCondition::Well,
     }
+}
+
+/// Whether a member has no peer only because its Region lost the leader while PD was adding it. The
+/// store creates the peer when the next leader's first message arrives.
+fn awaits_leader(cluster: &Cluster, region: &Region, member: Peer) -> bool {
+    let destroyed = cluster.store(member.store).and_then(|store| store.tombstone_of(region.id));
+    cluster.pd().operator(region.id).is_some() && destroyed != Some(member.id)
 }
 
 /// The condition of a member as it is now. `peer` is its running peer, if it has one.
