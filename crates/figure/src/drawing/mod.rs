@@ -34,6 +34,7 @@ mod labels;
 
 use std::rc::Rc;
 
+use sim::RegionId;
 use sim::sorted::StableSort;
 use view::Lang;
 use view::picture::{Dot, Picture};
@@ -64,6 +65,8 @@ pub struct Drawing {
     pub items: Vec<DrawingItem>,
     /// The clickable areas. The frames of a movement share them.
     pub controls: Rc<Vec<Control>>,
+    /// The Region that is shown from close by, if any.
+    region: Option<RegionId>,
     /// For each panel, the paths along which messages fly.
     message_paths: Vec<messages::MessagePaths>,
 }
@@ -76,6 +79,7 @@ impl Drawing {
             height: picture.grid.height,
             em: picture.grid.em,
             summary: labels::summary(picture, lang),
+            region: picture.scene.region(),
             ..Drawing::default()
         };
         for panel_index in 0..picture.panels.len() {

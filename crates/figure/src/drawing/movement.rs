@@ -90,7 +90,10 @@ impl Movement {
         }
 
         let leaving = old_items.into_values().filter(|(_, is_continued)| !is_continued);
-        transitions.extend(leaving.map(|(item, _)| Transition::Leaves(item.clone())));
+        for (item, _) in leaving {
+            let exit = exit_animation(item, before, after);
+            transitions.push(Transition::Leaves(DrawingItem { exit, ..item.clone() }));
+        }
         transitions.stable_sort_by_key(|transition| match transition {
             Transition::Stays(item)
             | Transition::Changes(_, item)
@@ -155,6 +158,18 @@ impl Movement {
         }
         Some(tracks)
     }
+}
+
+/// The animation with which an item of `before` leaves. Striking out or falling says that something
+/// has happened to it in the cluster. An item that is only no longer shown fades instead.
+fn exit_animation(item: &DrawingItem, before: &Drawing, after: &Drawing) -> ExitAnimation {
+    // PD's whole list disappears when PD stops, or when its panel does.
+    let is_in_same_list = |other: &DrawingItem| {
+        other.exit == ExitAnimation::StrikeOut && other.key.panel_index == item.key.panel_index
+    };
+    let has_lost_its_list =
+        item.exit == ExitAnimation::StrikeOut && !after.items.iter().any(is_in_same_list);
+    if before.region != after.region || has_lost_its_list { ExitAnimation::Fade } else { item.exit }
 }
 
 impl Transition {
