@@ -1,6 +1,6 @@
 //! The picture's labels say what is so, and only PD's bar says what PD believes.
 
-use figure::drawing::{Color, ControlRole, Drawing, Shape, TOKENS_CSS};
+use figure::drawing::{Color, ControlRole, Drawing, Movement, Shape, TOKENS_CSS};
 use scenario::{ClusterTarget, Run, SavedRun, library, parse};
 use sim::ids::{MINUTE, SECOND};
 use sim::message::GetStoreError;
@@ -273,11 +273,11 @@ fn a_store_that_is_cut_off_has_no_further_badge_for_its_links() {
 }
 
 #[test]
-fn the_legend_explains_hollow_blocks_steadily_while_commits_need_the_slow_link() {
+fn a_hollow_block_is_labeled_steadily_while_commits_need_the_slow_link() {
     let mut play = Play::after("stop store 2; wait 30s");
     for _ in 0..10 {
         play.wait(170);
-        assert!(play.texts(CLOSE).contains("committed yet"), "{}", play.texts(CLOSE));
+        assert!(play.texts(CLOSE).contains("uncommitted"), "{}", play.texts(CLOSE));
     }
     assert!(Play::after("").texts(CLOSE).contains("is one write"));
 }
@@ -512,4 +512,65 @@ fn no_answer_of_pd_reaches_a_store_that_is_cut_off_from_it() {
         }
     }
     assert!(lookups > 0, "TiKV 1 has never asked for an address");
+}
+
+#[test]
+fn a_member_that_is_added_while_its_leader_stops_is_not_dead() {
+    let mut play = Play::after("add store 6 tikv zone dc3; wait 1s");
+    play.enter("pd-ctl operator add add-peer 60 6");
+    let is_member = |play: &Play| {
+        let row = play.view.matrix.row(STOCK).expect("the Region stays");
+        play.view.matrix.members(row).any(|(_, store)| store.id == StoreId(6))
+    };
+    for _ in 0..10_000 {
+        if is_member(&play) {
+            break;
+        }
+        play.wait(1);
+    }
+    assert!(is_member(&play));
+
+    play.enter("stop store 1; wait 1s");
+    let store = play.cluster().store(StoreId(6)).expect("it was added");
+    assert!(store.peer(STOCK).is_none(), "the leader's first message has arrived");
+    assert!(!play.states().contains(&ReplicaState::Dead));
+}
+
+#[test]
+fn a_follower_with_a_full_disk_says_that_it_takes_no_new_writes() {
+    let play = Play::after("fill disk of 2 to 100%; wait 10s; fill disk of 1 to 100%; wait 10s");
+    let texts = play.texts(CLOSE);
+    assert_eq!(texts.matches("Follower | takes no new writes").count(), 2, "{texts}");
+}
+
+#[test]
+fn the_top_block_says_why_it_is_not_filled() {
+    for (lines, missing, uncommitted) in [
+        ("", 0, 0),
+        ("stop store 2; wait 5s", 0, 1),
+        ("fill disk of 2 to 100%; wait 10s", 1, 1),
+        ("cut 1 <-> 2,5,502,503; wait 5s", 4, 1),
+    ] {
+        let texts = Play::after(lines).texts(CLOSE);
+        let counts = ["missing", "uncommitted"].map(|word| texts.matches(word).count());
+        assert_eq!(counts, [missing, uncommitted], "{lines}: {texts}");
+    }
+}
+
+#[test]
+fn an_entry_of_pd_is_struck_out_only_if_pd_has_removed_it() {
+    let before = Play::after("").drawing(CLOSE);
+    let is_struck_out = |after: Drawing| {
+        let frame = Movement::between(&before, &after).frame(0.5);
+        // Halfway, a text that fades is almost gone. One that is struck out is still readable.
+        assert!(after.texts().all(|text| text != "502"));
+        let mut readable = frame.items.iter().filter(|item| item.opacity > 0.5);
+        readable.any(|item| matches!(&item.shape, Shape::Text(text) if text.content == "502"))
+    };
+    let removal = "pd-ctl config set replica-schedule-limit 0; \
+        pd-ctl operator add remove-peer 60 502; wait 10s";
+    assert!(is_struck_out(Play::after(removal).drawing(CLOSE)));
+    assert!(!is_struck_out(Play::after("stop pd; wait 1s").drawing(CLOSE)));
+    assert!(!is_struck_out(Play::after("").drawing(ZoomLevel::Cluster)));
+    assert!(!is_struck_out(Play::after("").drawing(ZoomLevel::Region(RegionId(40)))));
 }

@@ -431,6 +431,8 @@ pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
         ReplicaState::Pending if member.link_fault == Some(LinkFault::Cut) => {
             &["picture-unreached"]
         }
+        // The note below the role says why this one is behind.
+        ReplicaState::Pending if is_full_follower(member) => &["picture-follower"],
         ReplicaState::Pending => &["picture-pending"],
         ReplicaState::Stray => &["picture-stray"],
         ReplicaState::Down => &["picture-down"],
@@ -458,10 +460,14 @@ pub(super) fn role_note(
         return Some((true, texts(&[key], lang)));
     }
 
+    let has_leader = row.members.iter().any(|other| other.state.leads());
+    if has_leader && is_full_follower(member) {
+        return Some((true, texts(&["picture-no-room", "picture-no-room-short"], lang)));
+    }
+
     // The long wordings are used only where they are true. That of a log that is ahead says "cannot
     // lead", which matters only while writes fail. That of a log that is behind says "a voter",
     // which a learner is not. The leader's says that it takes writes.
-    let has_leader = row.members.iter().any(|other| other.state.leads());
     let keys: &[&'static str] = match (log_offset, member.state) {
         (Some(LogOffset::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
         (Some(LogOffset::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
@@ -497,6 +503,12 @@ pub(super) fn role_note(
     };
     let is_warning = log_offset.is_some();
     Some((is_warning, texts(keys, lang)))
+}
+
+/// Whether a member is a running voter that does not lead, and has no room for new writes.
+fn is_full_follower(member: &RowMember) -> bool {
+    let follows = matches!(member.state, ReplicaState::Follower | ReplicaState::Pending);
+    follows && member.is_disk_full && !member.is_learner
 }
 
 /// Whether a member's log is known to be as long as its leader's.

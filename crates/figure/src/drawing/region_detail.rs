@@ -13,7 +13,6 @@ use view::picture::{
     Band, ClickTarget, Column, PanelLayout, RegionDetail, ReplicaLog, ReplicaState, RowMember,
 };
 use view::scene::{Grade, Layer};
-use view::state::cluster_view::SpaceState;
 use view::state::links::LinkFault;
 
 use super::item::{
@@ -251,11 +250,12 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         if !pen.panel.columns[member.column].is_lost_zone {
             draw_replica(pen, detail, member, body, &logs);
             draw_log_stack(pen, detail, member, body, &logs, &indexes);
+            draw_top_block_label(pen, detail, member, body, &logs, &indexes);
             draw_leader_link(pen, detail, member, body);
         }
     }
     draw_lost_writes(pen, detail, body);
-    draw_block_legend(pen, detail, body, &logs, indexes.len() as u64);
+    draw_block_legend(pen, detail, body, indexes.len() as u64);
 }
 
 /// Draws a replica's symbol and, if it runs, its election timer, role and note.
@@ -360,14 +360,12 @@ fn draw_note(
     let note = labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang);
     let Some((is_warning, wordings)) = note else { return };
 
-    // A contrast omits the explanations of roles. So does a store with a full disk, where it would
-    // be wrong to say that the follower copies the writes, and a leader to which no client can
-    // write for lack of timestamps.
+    // A contrast omits the explanations of roles. So does a leader that takes no writes, because
+    // its disk is full or clients get no timestamps.
     let is_explanation = !is_warning && !shows_terms;
-    let is_disk_full = pen.panel.columns[member.column].disk_space == SpaceState::Full
-        && member.state != ReplicaState::Pending;
-    let is_idle_leader = member.state == ReplicaState::Leader && !pen.panel.has_timestamps;
-    if is_explanation && (pen.is_contrast() || is_disk_full || is_idle_leader) {
+    let is_idle_leader =
+        member.state == ReplicaState::Leader && (member.is_disk_full || !pen.panel.has_timestamps);
+    if is_explanation && (pen.is_contrast() || is_idle_leader) {
         return;
     }
 
@@ -398,6 +396,10 @@ fn stack_size(pen: &Pen<'_>, body: ReplicaLayout) -> (u64, f64) {
     (count as u64, (height / count).min(1.7 * pen.em))
 }
 
+fn has_log_stack(member: &RowMember, body: ReplicaLayout) -> bool {
+    body.logs.height > 0.0 && !matches!(member.state, ReplicaState::Stopped | ReplicaState::Dead)
+}
+
 /// Draws the entries of a replica's log that have these `indexes` as a stack of blocks.
 fn draw_log_stack(
     pen: &mut Pen<'_>,
@@ -408,8 +410,7 @@ fn draw_log_stack(
     indexes: &[u64],
 ) {
     let Some(log) = member.log else { return };
-    if body.logs.height == 0.0 || matches!(member.state, ReplicaState::Stopped | ReplicaState::Dead)
-    {
+    if !has_log_stack(member, body) {
         return;
     }
 
@@ -455,6 +456,43 @@ fn draw_log_stack(
                 exit;
         }
     }
+}
+
+/// Writes into the top block of a stack why it is not filled, if that lasts and the word fits. Each
+/// write is missing or uncommitted for a moment, and a label for that would only flicker.
+fn draw_top_block_label(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    member: &RowMember,
+    body: ReplicaLayout,
+    logs: &LogSummary,
+    indexes: &[u64],
+) {
+    let (Some(log), Some(&top_index)) = (member.log, indexes.last()) else { return };
+    let (_, pitch) = stack_size(pen, body);
+    let area = block_area(pen, member, body, indexes.len() as u64 - 1, pitch);
+    let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
+    let has_room = area.band.height >= 0.85 * pen.em && !shows_indexes;
+    if !has_log_stack(member, body) || !has_room || pen.is_contrast() {
+        return;
+    }
+
+    // The label of a slow link already explains the missing blocks behind it.
+    let is_on_slow_link = matches!(member.link_fault, Some(LinkFault::Slow(_)));
+    let lacks_several = top_index > log.last_index + 1;
+    let is_commit_late = !detail.row.accepts_writes || commits_over_slow_link(detail);
+    let is_uncommitted = top_index > logs.committed && top_index <= log.drawn_index;
+    let key = if lacks_several && !is_on_slow_link {
+        "picture-block-missing"
+    } else if member.state.leads() && is_uncommitted && is_commit_late {
+        "picture-block-uncommitted"
+    } else {
+        return;
+    };
+
+    let name = ("block-label", member.store.0, 0);
+    let font = Font::small(Color::Soft);
+    pen.draw_first_fitting(name, &[pen.lang.text(key)], area.center(), font, area.span.width);
 }
 
 /// The learner in whose card the Region's lost writes are drawn: the one that unsafe recovery has
@@ -625,13 +663,7 @@ fn draw_link_fault(
 
 /// Draws the legend of the log's blocks ("Each block is one write"), but only while the table is
 /// healthy. It goes beside the leftmost stack or, without a gutter, into the footer.
-fn draw_block_legend(
-    pen: &mut Pen<'_>,
-    detail: &RegionDetail,
-    body: ReplicaLayout,
-    logs: &LogSummary,
-    blocks: u64,
-) {
+fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout, blocks: u64) {
     let Pen { em, layout, lang, .. } = *pen;
 
     // The legend needs a tall enough stack in the first card to point at.
@@ -639,6 +671,7 @@ fn draw_block_legend(
     // A replica that gets no messages has only dashed outlines, and no block to point at.
     let gets_entries = !first.state.is_unresponsive()
         && !first.is_out_of_reach
+        && !first.is_disk_full
         && first.link_fault != Some(LinkFault::Unreliable);
     let has_stack = first.column == 0 && gets_entries && first.log.is_some() && blocks > 0;
     let shows_losses = true;
@@ -657,29 +690,22 @@ fn draw_block_legend(
         return;
     }
 
-    // Each write is hollow for a moment. Only a queue of them, as behind a slow link, needs words.
-    // Test for the slow link, because the queue's changing length would make the legend flicker.
-    let uncommitted = logs.top_index.saturating_sub(logs.committed);
-    let (lines, level) = if commits_over_slow_link(detail) {
-        // Point at the lowest hollow block. The higher ones may still be on their way.
-        let level = (blocks.saturating_sub(uncommitted) + 1).min(blocks);
-        ([lang.text("picture-hollow"), lang.text("picture-hollow-means")], level)
-    } else {
-        // Point at the third block from the bottom, or at the top one of a lower stack.
-        ([lang.text("picture-block"), block_meaning], blocks.min(3))
-    };
+    // Point at the third block from the bottom, or at the top one of a lower stack.
+    let level = blocks.min(3);
+    let lines = [lang.text("picture-block"), block_meaning];
     let block_y = body.logs.bottom() - 0.1 * em - (level as f64 - 0.5) * pitch;
     draw_legend_in_gutter(pen, body, lines, block_y);
 }
 
-/// Whether the voters that the leader reaches without delay are too few for a majority.
+/// Whether the voters that store a new entry without delay are too few for a majority.
 fn commits_over_slow_link(detail: &RegionDetail) -> bool {
     let members = detail.row.members.iter();
     let voters: Vec<&RowMember> = members
         .filter(|member| !member.is_learner && member.state != ReplicaState::Stray)
         .collect();
-    let is_prompt =
-        |voter: &RowMember| !voter.state.is_unresponsive() && voter.link_fault.is_none();
+    let is_prompt = |voter: &RowMember| {
+        !voter.state.is_unresponsive() && !voter.is_disk_full && voter.link_fault.is_none()
+    };
     2 * voters.iter().filter(|voter| is_prompt(voter)).count() <= voters.len()
 }
 

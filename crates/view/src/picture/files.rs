@@ -146,6 +146,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
             leader_count: 0,
             is_candidate: false,
             is_stalled: false,
+            is_disk_full: false,
             link_fault: None,
             is_out_of_reach: false,
             is_harmful: costs_majority || is_dead_on_live_store,

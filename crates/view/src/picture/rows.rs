@@ -14,7 +14,7 @@ use super::files::Caption;
 use super::groups::RegionGroup;
 use super::replica_state::{is_tiflash_unresponsive, working_tiflash_learners};
 use super::{PictureFocus, RaftDetail, RegionHealth, ReplicaLog, ReplicaState, region_health};
-use crate::state::cluster_view::{RegionRow, StoreView, TableView};
+use crate::state::cluster_view::{RegionRow, SpaceState, StoreView, TableView};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef};
 
@@ -79,6 +79,8 @@ pub struct RowMember {
     pub is_candidate: bool,
     /// Whether it leads, but applies no entries.
     pub is_stalled: bool,
+    /// Whether its disk is too full for new writes.
+    pub is_disk_full: bool,
     /// The fault of the link from the leader.
     pub link_fault: Option<LinkFault>,
     /// Whether a cut link or a paused process keeps the leader's entries from it.
@@ -278,6 +280,7 @@ impl RowSource<'_> {
                 is_stalled: matrix
                     .stalled_leader(first)
                     .is_some_and(|leader| leader.id == store.id),
+                is_disk_full: store.disk_space == SpaceState::Full,
                 // `None` sorts first, so a fault is shown only if all of the Regions have one.
                 link_fault: if state == ReplicaState::Pending && matrix.is_isolated(store.id) {
                     Some(LinkFault::Cut)
