@@ -154,7 +154,7 @@ episode-disks-full = { $count ->
    *[other] the disks of { $stores } are full, so writes stop
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = { $store } leads, but a write needs a majority with room. A full store uses its reserve only to catch up on old writes.
+episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority of voters with room. A full store may still copy older ones.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
@@ -287,7 +287,10 @@ episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
 episode-only-balances = So far PD moves only a few replicas, to even out the stores. It replaces all those on { $store } once that store is Down.
 episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
 episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
-episode-other-regions-first = It moves a few Regions at a time, and has not come to Region { $region }, which the picture shows.
+episode-other-regions-first = { $count ->
+    [one] It has placed one there so far, and has not come to Region { $region }, which the picture shows.
+   *[other] It has placed { $count } there so far, and has not come to Region { $region }, which the picture shows.
+}
 episode-holds = { $replicas ->
     [one] PD has put one replica on { $stores }
    *[other] PD has put { $replicas } replicas on { $stores }
@@ -364,10 +367,10 @@ episode-no-learner-ahead = The bug tikv#18440 needs a TiFlash learner that is ah
 episode-recovered = writes work again, with { $working } of { $wanted } replicas
 episode-survivors-lead = The failed stores are given up for good, and the surviving voters are a majority by themselves.
 episode-recovery-idle = recovery has finished, and found nothing to do
-episode-no-store-failed = No store has failed, and every Region has its majority.
-episode-recovery-gave-up = recovery has finished, and gave up the stopped stores
-episode-majority-never-lost = No leader had to be forced, because a majority was left. The given-up stores can never come back.
-episode-kept-majority = Region { $region } had kept its majority, so it needed no forced leader. The given-up stores can never come back.
+episode-no-store-failed = No store had to be given up, and every Region has its majority.
+episode-recovery-gave-up = recovery has finished, and gave up { $stores }
+episode-majority-never-lost = No leader had to be forced, because a majority was left. A store that was given up can never come back.
+episode-kept-majority = Region { $region } had kept its majority, so it needed no forced leader. A store that was given up can never come back.
 
 ## TiFlash replicas
 
@@ -507,6 +510,7 @@ mechanism-election = Each Region has one leader, which takes all writes and keep
 mechanism-spread = A table is cut into Regions, and each Region has replicas on only a few stores. It needs no other store, so it does not notice when one of those fails.
 mechanism-catch-up = The leader keeps recent writes in a log, and knows how far each replica has got. A replica that was away gets the missing part of that log, or a whole snapshot if it has missed too much.
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each replica on another store of the same kind that has none of that Region.
+mechanism-down-without-majority = PD marks a store as Down once it has been silent for a long time, by default 30 minutes, and then wants to replace its replicas. But the voters of a Region have to agree on a new member, which takes a majority.
 mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
 mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, and to even out stores that differ clearly in size.
@@ -515,6 +519,7 @@ mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own co
 mechanism-tiflash-replica = A table's number of TiFlash replicas is a rule for PD. PD adds or removes learners until each Region of the table has that many, each on a TiFlash store of its own.
 mechanism-dead-learner = PD decides from a Region's list of members whether a replica is missing. A learner that was destroyed but is still on that list counts as present, so PD adds no new one.
 mechanism-unsafe-recovery = A Region without a majority can do nothing, not even change its members. Unsafe recovery forces a survivor to lead and drops the failed voters, at the price of any write that the survivor lacks.
+mechanism-give-up = Unsafe recovery removes the failed stores from the cluster for good. It forces a leader only in a Region that has lost its majority; the other Regions lose no write.
 mechanism-recovery-reports = Before each of its steps, unsafe recovery needs a report from every store that it does not give up. If one report never comes, it waits until its time is up, and then fails.
 mechanism-learner-ahead = Unsafe recovery wants the replica with the newest log to lead, but a TiFlash learner cannot lead. So it destroys a learner that is ahead of every surviving voter, and only such a one.
 mechanism-disk-space = A TiKV store with a full disk refuses new writes, so that it does not crash. A Region takes writes as long as a majority of its voters has room.

@@ -63,7 +63,7 @@ verdict-tables = { $count } tables
 ## The headline
 
 guide-intro = A simulated TiKV cluster. Break it, and see why.
-guide-undone = You undid the last action ({ $done }).
+guide-undone = You undid the last action, so this no longer holds: { $done }.
 headline = { $clause }.
 headline-in = In { $release }, { $clause }.
 state-no-majority = { $count ->

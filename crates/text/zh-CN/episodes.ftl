@@ -134,7 +134,7 @@ episode-disks-full = { $count ->
    *[other] { $stores } 的磁盘已满，写入因此中断
 }
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
-episode-leader-has-room = { $store } 是 Leader，但写入需要多数 Voter 都有空间。磁盘已满的 store 只会用预留空间补齐先前的写入。
+episode-leader-has-room = { $store } 是 Leader，但会拒绝新的写入：写入需要多数 Voter 都有空间。磁盘已满的 store 仍可能补齐先前的写入。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
@@ -254,7 +254,7 @@ episode-moving-others-to = PD 正在把其他 Region 的副本迁移到 { $store
 episode-only-balances = 目前 PD 只迁移少量副本来均衡各个 store。等 { $store } 变为 Down，它才会替换那里的全部副本。
 episode-takes-from-lost = 新增的空间用来接收原先在 { $store } 上的副本，PD 从各个 Region 的 Leader 重建它们。
 episode-takes-from-leaving = 新增的空间用来接收 { $store } 的副本。它正在缩容（Offline），清空之前仍会提供服务。
-episode-other-regions-first = PD 每次只迁移少数几个 Region。目前迁移的还不是图中的 Region { $region }。
+episode-other-regions-first = 目前已放置 { $count } 个，还没有轮到图中的 Region { $region }。
 episode-holds = PD 已在 { $stores } 上放置 { $replicas } 个副本
 episode-holds-others = { $stores } 得到了其他 Region 的 { $replicas } 个副本
 episode-has-moved = PD 已把 { $replicas } 个副本迁到 { $stores }
@@ -314,8 +314,8 @@ episode-no-learner-ahead = 只有 TiFlash Learner 领先于幸存的 Voter，才
 episode-recovered = 写入已恢复，{ $wanted } 个副本还剩 { $working } 个
 episode-survivors-lead = 故障的 store 已被永久放弃，幸存的 Voter 自己构成多数派。
 episode-recovery-idle = 恢复已完成，没有需要处理的内容
-episode-no-store-failed = 没有 store 发生故障，每个 Region 都有多数派。
-episode-recovery-gave-up = 恢复已完成，已停止的 store 被放弃
+episode-no-store-failed = 没有需要放弃的 store，每个 Region 都有多数派。
+episode-recovery-gave-up = 恢复已完成，{ $stores } 被放弃
 episode-majority-never-lost = 多数派仍在，所以不需要强制指定 Leader。被放弃的 store 永远无法回到集群。
 episode-kept-majority = Region { $region } 一直有多数派，不需要强制指定 Leader。被放弃的 store 永远无法回到集群。
 
@@ -429,6 +429,7 @@ mechanism-election = 每个 Region 只有一个 Leader，它接收所有写入�
 mechanism-spread = 表被切分成多个 Region，每个 Region 只在少数几个 store 上有副本。它用不到其他 store，所以那些 store 发生故障时它不受影响。
 mechanism-catch-up = Leader 把最近的写入保存在日志里，并且知道每个副本的进度。离开过的副本会收到缺少的那段日志；如果错过太多，则会收到完整的快照。
 mechanism-replacement = 复制一个 store 的数据代价很高，所以 PD 会先等待没有响应的 store 恢复，默认等 30 分钟。之后 PD 把它标记为 Down，并在还没有该 Region 副本的同类 store 上逐个重建副本。
+mechanism-down-without-majority = store 长时间没有响应后（默认 30 分钟），PD 把它标记为 Down，并准备替换它的副本。但新增成员必须得到该 Region 多数 Voter 的同意。
 mechanism-replica-count = PD 不断把每个 Region 的成员与所要求的副本数相比较。缺了就补，多了就删，不管差异是谁造成的。
 mechanism-rules = PD 的放置规则规定了每段数据有多少个副本、放在哪些 store 上。PD 只按这些规则行事，所以只要 Region 健康，没有规则需要的副本都会被移除。
 mechanism-balance = 只有 PD 把副本迁过来，store 上才会有数据。PD 这样做是为了补齐缺少的副本，或者平衡数据量相差明显的 store。
@@ -437,6 +438,7 @@ mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着�
 mechanism-tiflash-replica = 表的 TiFlash 副本数是给 PD 的一条规则。PD 会添加或移除 Learner，直到表的每个 Region 都有这么多个，并且各在不同的 TiFlash store 上。
 mechanism-dead-learner = PD 根据 Region 的成员列表判断是否缺少副本。已被销毁却仍在列表中的 Learner 会被当作存在，所以 PD 不会补新的。
 mechanism-unsafe-recovery = 失去多数派的 Region 什么都做不了，连成员也无法变更。unsafe recovery 强制一个幸存副本担任 Leader，并去掉故障的 Voter，代价是丢失幸存副本没有的写入。
+mechanism-give-up = unsafe recovery 会把故障的 store 永久移出集群。它只在失去多数派的 Region 中强制指定 Leader；其他 Region 不会丢失写入。
 mechanism-recovery-reports = unsafe recovery 每走一步，都需要每个未被放弃的 store 提交报告。只要有一份报告一直不来，它就会等到超时，然后失败。
 mechanism-learner-ahead = unsafe recovery 希望日志最新的副本担任 Leader，但 TiFlash Learner 无法担任 Leader。所以它会销毁领先于所有幸存 Voter 的 Learner，也只销毁这样的 Learner。
 mechanism-disk-space = 磁盘已满的 TiKV store 会拒绝新的写入，以免崩溃。只要多数 Voter 还有空间，Region 就可以写入。

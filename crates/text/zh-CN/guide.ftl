@@ -36,7 +36,7 @@ verdict-tables = { $count } 张表
 ## The headline
 
 guide-intro = 一个模拟的 TiKV 集群：弄坏它，看看为什么
-guide-undone = 你已撤销上一个操作（{ $done }）。
+guide-undone = 你已撤销上一个操作，因此下面的情况不再成立：{ $done }。
 headline = { $clause }
 headline-in = 在 { $release } 中，{ $clause }
 state-no-majority = { $count } 个 Region 失去多数派，写入中断

@@ -15,6 +15,8 @@ pub enum Mechanism {
     CatchUp,
     /// PD replaces the replicas of a store that stays silent.
     Replacement,
+    /// Such a replacement needs a majority of the Region's voters.
+    DownWithoutMajority,
     /// PD keeps the wanted number of replicas, and changes members through operators.
     ReplicaCount,
     /// PD's placement rules say which replicas a Region has.
@@ -28,6 +30,8 @@ pub enum Mechanism {
     TiflashReplica,
     DeadLearner,
     UnsafeRecovery,
+    /// Unsafe recovery gives up stores, and leaves a Region with a majority alone.
+    GiveUp,
     /// Unsafe recovery needs a report from every store that it keeps.
     RecoveryReports,
     /// Unsafe recovery destroys only the learners that are ahead of the forced leader.
@@ -61,6 +65,7 @@ impl Mechanism {
             Mechanism::Spread => "mechanism-spread",
             Mechanism::CatchUp => "mechanism-catch-up",
             Mechanism::Replacement => "mechanism-replacement",
+            Mechanism::DownWithoutMajority => "mechanism-down-without-majority",
             Mechanism::ReplicaCount => "mechanism-replica-count",
             Mechanism::Rules => "mechanism-rules",
             Mechanism::Registration => "mechanism-registration",
@@ -70,6 +75,7 @@ impl Mechanism {
             Mechanism::TiflashReplica => "mechanism-tiflash-replica",
             Mechanism::DeadLearner => "mechanism-dead-learner",
             Mechanism::UnsafeRecovery => "mechanism-unsafe-recovery",
+            Mechanism::GiveUp => "mechanism-give-up",
             Mechanism::RecoveryReports => "mechanism-recovery-reports",
             Mechanism::LearnerAhead => "mechanism-learner-ahead",
             Mechanism::DiskSpace => "mechanism-disk-space",

@@ -114,6 +114,9 @@ fn the_timeline_shows_the_writes_to_the_enlarged_region() {
 fn a_stop_beside_a_full_disk_is_blamed_for_the_failing_writes() {
     let visitor = after(&["store 2 > Fill the disk", "switch 5"]);
     assert_eq!(visitor.model.guide.headline, "TiKV 5 stopped: too few voters with room are left.");
+    let visitor = after(&["switch 5", "store 2 > Fill the disk"]);
+    let headline = "The disk of TiKV 2 is full: too few voters with room are left.";
+    assert_eq!(visitor.model.guide.headline, headline);
 }
 
 #[test]

@@ -135,7 +135,7 @@ fn undo_says_what_it_has_taken_back_until_the_next_action() {
     replay(&mut visitor.model);
     assert_eq!(
         visitor.model.guide.undo_note.as_deref(),
-        Some("You undid the last action (TiKV 2 stopped).")
+        Some("You undid the last action, so this no longer holds: TiKV 2 stopped.")
     );
     visitor.click("switch 503");
     assert_eq!(visitor.model.guide.undo_note, None);
@@ -241,4 +241,26 @@ fn a_store_with_a_full_disk_does_not_take_the_lead() {
         &["store 1 > Fill the disk", "replica 1 > Make it the leader"],
         "TiKV 1 cannot take the lead of Region 60.",
     )]);
+}
+
+#[test]
+fn a_slow_link_is_still_slow_after_it_was_cut_and_restored() {
+    let links = |visitor: &Visitor| visitor.model.cluster_view(0).matrix.faulty_links.clone();
+    let mut visitor = after(&["store 5 > Isolate", "store 5 > Restore the cut links"]);
+    assert_eq!(links(&visitor), links(&after(&[])));
+    assert_eq!(visitor.model.guide.headline, "TiKV 5 is back: 3 of 3 voters are up.");
+
+    send(&mut visitor.model, Msg::Branch(BranchMsg::Undo));
+    replay(&mut visitor.model);
+    assert!(visitor.model.cluster_view(0).matrix.is_isolated(sim::StoreId(5)));
+}
+
+#[test]
+fn why_explains_a_needless_recovery_and_a_down_store_that_cannot_be_replaced() {
+    let mechanism = |visitor: &Visitor| visitor.model.guide.why.as_ref()?.mechanism;
+    let visitor = after(&["switch 2", "Unsafe recovery"]);
+    assert_eq!(visitor.model.guide.headline, "Recovery has finished, and gave up TiKV 2.");
+    assert_eq!(mechanism(&visitor), Some(Mechanism::GiveUp));
+    let visitor = after(&["switch 5", "switch 1", "Skip"]);
+    assert_eq!(mechanism(&visitor), Some(Mechanism::DownWithoutMajority));
 }

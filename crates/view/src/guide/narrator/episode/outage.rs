@@ -52,7 +52,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
                 _ if episode.earlier_outage(failing.first) == Some(Code::WritesRefused) => {
                     unexplained_clause(episode)
                 }
-                Action::FillDisk { .. } => full_disks_clause(episode),
+                Action::FillDisk { .. } => full_disks_clause(episode, failing.first),
                 _ if has_taken_voter_with_room(episode, failing.first) => {
                     text!(lang, "episode-too-few-have-room", done = action_clause)
                 }
@@ -105,7 +105,13 @@ fn has_taken_voter_with_room(episode: &Episode<'_>, region: RegionId) -> bool {
 }
 
 /// Says that writes stop because of all the disks that are full, not only the last one.
-fn full_disks_clause(episode: &Episode<'_>) -> String {
+fn full_disks_clause(episode: &Episode<'_>, region: RegionId) -> String {
+    // With a voter out of action, the full disks are not the only reason.
+    let voters = episode.view.matrix.row(region).map(|row| VoterCount::in_row(row, episode.view));
+    if voters.is_some_and(|voters| voters.working < voters.total) {
+        return text!(episode.lang, "episode-too-few-have-room", done = episode.action_clause);
+    }
+
     let stores = episode.view.matrix.stores.iter();
     let full: Vec<StoreId> = stores
         .filter(|store| store.disk_space == SpaceState::Full && !store.is_stopped())
@@ -167,15 +173,17 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
     };
     let events = &episode.cluster.events[..view.event_count];
     let mut sentence = explain_no_majority(view, failing.first, events, lang);
+    let mut mechanism = Mechanism::Majority;
     if let Action::MarkDown(stores) = &episode.action
         && view.matrix.row(failing.first).is_some_and(|row| has_member_on(row, stores, view))
     {
         sentence.text = text!(lang, "episode-no-majority-to-rebuild");
+        mechanism = Mechanism::DownWithoutMajority;
     }
     Statement {
         clause,
         sentence: sentence.text,
-        mechanism: Mechanism::Majority,
+        mechanism,
         question: sentence.why,
         urgency: Urgency::NoMajority,
     }

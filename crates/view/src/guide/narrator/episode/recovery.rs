@@ -45,15 +45,15 @@ pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
         });
 
     let is_needless = is_first_stage && has_majorities && !has_forced_leader;
-    let sentence = if is_needless && !waits_for_stopped_store {
-        text!(lang, "episode-recovery-not-needed")
+    let (sentence, mechanism) = if is_needless && !waits_for_stopped_store {
+        (text!(lang, "episode-recovery-not-needed"), Mechanism::GiveUp)
     } else {
-        describe_recovery_stage(view, lang)
+        (describe_recovery_stage(view, lang), Mechanism::UnsafeRecovery)
     };
     Statement {
         clause: text!(lang, "verdict-recovering"),
         sentence,
-        mechanism: Mechanism::UnsafeRecovery,
+        mechanism,
         question: Some(Question::Recovery),
         urgency: Urgency::Recovering,
     }
@@ -129,18 +129,7 @@ fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
         .collect();
     let rows = || episode.subject_rows().iter().filter(|row| forced.contains(&row.region));
     let Some(voters) = VoterCount::lowest(rows().map(|row| &**row), view) else {
-        let (clause, sentence) = if let Some(row) = episode.open_row.filter(|_| !forced.is_empty())
-        {
-            (
-                text!(lang, "episode-recovery-gave-up"),
-                text!(lang, "episode-kept-majority", region = row.region),
-            )
-        } else if view.matrix.stores.iter().any(StoreView::is_gone) {
-            (text!(lang, "episode-recovery-gave-up"), text!(lang, "episode-majority-never-lost"))
-        } else {
-            (text!(lang, "episode-recovery-idle"), text!(lang, "episode-no-store-failed"))
-        };
-        return Some(Statement::outcome(clause, sentence, Mechanism::UnsafeRecovery));
+        return Some(needless_stage(episode, !forced.is_empty()));
     };
 
     let has_surviving_learner = rows().any(|row| {
@@ -171,6 +160,34 @@ fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
         let clause = text!(lang, "episode-recovered", working = voters.working, wanted);
         Statement::outcome(clause, text!(lang, "episode-survivors-lead"), Mechanism::UnsafeRecovery)
     })
+}
+
+/// The outcome of a recovery that has forced no leader in the subject's Regions.
+fn needless_stage(episode: &Episode<'_>, has_forced_elsewhere: bool) -> Statement {
+    let Episode { view, lang, .. } = *episode;
+    let was_gone = |id: StoreId| {
+        let before = episode.cluster.view_before_action;
+        before.and_then(|before| before.matrix.store(id)).is_some_and(StoreView::is_gone)
+    };
+    let gone = view.matrix.stores.iter().filter(|store| store.is_gone() && !was_gone(store.id));
+    let given_up: Vec<StoreId> = gone.map(|store| store.id).collect();
+    if given_up.is_empty() {
+        let clause = text!(lang, "episode-recovery-idle");
+        return Statement::outcome(
+            clause,
+            text!(lang, "episode-no-store-failed"),
+            Mechanism::GiveUp,
+        );
+    }
+
+    let clause = text!(lang, "episode-recovery-gave-up", stores = episode.store_names(&given_up));
+    let sentence = match episode.open_row {
+        Some(row) if has_forced_elsewhere => {
+            text!(lang, "episode-kept-majority", region = row.region)
+        }
+        Some(_) | None => text!(lang, "episode-majority-never-lost"),
+    };
+    Statement::outcome(clause, sentence, Mechanism::GiveUp)
 }
 
 /// A TiFlash store on which the recovery has destroyed a learner of the subject.

@@ -58,8 +58,9 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
             text!(lang, "episode-moving-to", stores = names)
         };
         let sentence = explain_source(episode, engine).unwrap_or_else(|| match episode.open_row {
-            Some(row) if !has_member_on(row, stores, view) => {
-                text!(lang, "episode-other-regions-first", region = row.region)
+            Some(row) if is_elsewhere => {
+                let count = replicas.len();
+                text!(lang, "episode-other-regions-first", count, region = row.region)
             }
             _ => text!(lang, "episode-rebuild-steps"),
         });
