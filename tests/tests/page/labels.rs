@@ -11,6 +11,8 @@ use view::picture::{
     Size, compose,
 };
 use view::scene::{Layer, Scene, ZoomLevel};
+use view::state::timeline::{StretchKind, Timeline};
+use view::state::write_bars::write_bars;
 use view::{ClusterView, EntityRef, Lang, Projector};
 
 const DESKTOP: Size = Size::new(1_345, 579);
@@ -573,4 +575,29 @@ fn an_entry_of_pd_is_struck_out_only_if_pd_has_removed_it() {
     assert!(!is_struck_out(Play::after("stop pd; wait 1s").drawing(CLOSE)));
     assert!(!is_struck_out(Play::after("").drawing(ZoomLevel::Cluster)));
     assert!(!is_struck_out(Play::after("").drawing(ZoomLevel::Region(RegionId(40)))));
+}
+
+#[test]
+fn a_table_whose_learners_are_complete_is_not_at_0_percent() {
+    let mut play = Play::after("ALTER TABLE shop.orders SET TIFLASH REPLICA 1");
+    let mut seen = Vec::new();
+    for _ in 0..300 {
+        let texts = play.texts(ZoomLevel::Cluster).to_lowercase();
+        seen.push(["0% on tiflash", "not in use yet"].map(|label| texts.contains(label)));
+        play.wait(200);
+    }
+    seen.dedup();
+    assert_eq!(seen, [[true, false], [false, true], [false, false]]);
+}
+
+#[test]
+fn the_timeline_turns_red_if_a_region_looks_well_but_answers_nothing_for_long() {
+    let view = Play::after("").view;
+    let mut timeline = Timeline::default();
+    let mut has_failed_after = |seconds: u64| {
+        let at = view.at.after(seconds * SECOND);
+        timeline.record(at, vec![ClusterView { at, ..view.clone() }], StretchKind::Eventful);
+        write_bars(&timeline, 0, Some(STOCK)).last().expect("there are bars").has_failed
+    };
+    assert_eq!([0, 4, 8, 12].map(&mut has_failed_after), [false, false, false, true]);
 }

@@ -36,18 +36,14 @@ impl RequestCounts {
     }
 }
 
-/// The attempted writes of each Region that clients have used. Empty if there are too many.
-pub(super) fn writes_by_region(stats: &ClientStats) -> Rc<[(RegionId, RequestCounts)]> {
+/// The answered writes of each Region that clients have used. Empty if there are too many.
+pub(super) fn writes_by_region(stats: &ClientStats) -> Rc<[(RegionId, u64)]> {
     if stats.regions().count() > MAX_COUNTED_REGIONS {
         return Rc::default();
     }
-    let counts = |region: RegionId| {
-        let attempts = |outcome| stats.total_of_region(region, RequestKind::Write, outcome);
-        let total: u64 = RequestOutcome::ALL.iter().copied().map(attempts).sum();
-        let answered = attempts(RequestOutcome::Answered);
-        (region, RequestCounts { answered, refused: total - answered })
-    };
-    stats.regions().map(counts).collect()
+    let answered =
+        |region| stats.total_of_region(region, RequestKind::Write, RequestOutcome::Answered);
+    stats.regions().map(|region| (region, answered(region))).collect()
 }
 
 /// Whether clients write to a table of which a Region takes no writes. Such a write may hang for a

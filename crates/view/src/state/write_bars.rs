@@ -1,18 +1,22 @@
-//! The bars of the timeline, which show when writes succeeded and when they failed. Each bar
-//! compares the counts of answered and refused writes in two recorded frames.
+//! The bars of the timeline, which show when writes succeeded and when they failed. They are
+//! computed from the counts of answered and refused writes in the recorded frames.
 
 use sim::RegionId;
 use sim::health::Health;
+use sim::ids::SECOND;
 
 use super::cluster_view::ClusterView;
-use super::requests::RequestCounts;
 use super::timeline::Timeline;
 
 /// The number of bars in each cluster's row.
 const BAR_COUNT: u64 = 100;
 
 /// A bar looks back at least this far, or it could fall between two writes and look empty.
-const MIN_SPAN_MS: u64 = 1_200;
+const MIN_SPAN_MS: u64 = SECOND;
+
+/// A Region that takes writes may answer none for this long, while clients retry after a change of
+/// its leader or wait for a slow link. The application sees a slow write then, and no error.
+const SLOW_WRITE_MS: u64 = 10 * SECOND;
 
 /// The outcome of the writes during the time that one bar covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,22 +34,30 @@ pub fn write_bars(timeline: &Timeline, cluster: usize, region: Option<RegionId>)
             timeline.time_at_position(timeline.length() * bar / BAR_COUNT).unwrap_or_default();
         frames.partition_point(|frame| frame.at < moment).min(frames.len() - 1)
     };
+    // The index of the last frame that is at least `ms` older than the frame `end`.
+    let frame_before = |end: usize, ms: u64| {
+        frames.partition_point(|frame| frame.at.after(ms) <= frames[end].at).saturating_sub(1)
+    };
 
     let bar = |bar: u64| {
         let end = frame_at(bar + 1);
-        let older_count =
-            frames.partition_point(|frame| frame.at.after(MIN_SPAN_MS) <= frames[end].at);
-        let start = frame_at(bar).min(older_count.saturating_sub(1));
-        let [first, last] = [start, end].map(|index| &frames[index].clusters[cluster]);
-        match region {
-            Some(region) => WriteBar::for_region(first, last, region),
-            None => WriteBar::for_cluster(first, last),
+        let view = |index: usize| &frames[index].clusters[cluster];
+        if let Some(region) = region {
+            let recent = (frame_before(end, SLOW_WRITE_MS)..end).map(view);
+            return WriteBar::for_region(region, view(end), recent);
         }
+        let start = frame_at(bar).min(frame_before(end, MIN_SPAN_MS));
+        WriteBar::for_cluster(view(start), view(end))
     };
     (0..BAR_COUNT).map(bar).collect()
 }
 
 impl WriteBar {
+    const NO_WRITES: WriteBar = WriteBar { has_succeeded: false, has_failed: false };
+    const SUCCEEDED: WriteBar = WriteBar { has_succeeded: true, has_failed: false };
+    const FAILED: WriteBar = WriteBar { has_succeeded: false, has_failed: true };
+
+    /// The bar for all requests between two views.
     fn for_cluster(first: &ClusterView, last: &ClusterView) -> WriteBar {
         let has_succeeded = last.requests.answered > first.requests.answered;
         let has_refusal = last.requests.refused > first.requests.refused;
@@ -55,31 +67,52 @@ impl WriteBar {
         WriteBar { has_succeeded, has_failed: has_refusal || last.has_hanging_writes || is_silent }
     }
 
-    fn for_region(first: &ClusterView, last: &ClusterView, region: RegionId) -> WriteBar {
-        // The bar turns red in the same moment as the picture's "Writes fail", although it looks
-        // back to the last writes that succeeded.
-        if are_writes_blocked(last, region) {
-            return WriteBar { has_succeeded: false, has_failed: true };
+    /// The bar for a Region's writes at the view `now`. `recent` are the views of the last
+    /// `SLOW_WRITE_MS` before it. The bar changes its color together with the picture's "Writes
+    /// fail", unless the Region looks well and still answers nothing.
+    fn for_region<'a>(
+        region: RegionId,
+        now: &ClusterView,
+        recent: impl Iterator<Item = &'a ClusterView>,
+    ) -> WriteBar {
+        if !is_written(now, region) || now.answered_writes(region).is_none() {
+            return WriteBar::NO_WRITES;
         }
-        let [first, last] = [first, last].map(|view| view.writes_to(region).unwrap_or_default());
-        WriteBar {
-            has_succeeded: last.answered > first.answered,
-            has_failed: last.refused > first.refused,
+        if is_blocked(now, region) {
+            return WriteBar::FAILED;
+        }
+        let has_waited_in_vain = |earlier: &ClusterView| {
+            earlier.answered_writes(region) == now.answered_writes(region)
+                && is_written(earlier, region)
+                && !is_blocked(earlier, region)
+        };
+        let mut recent = recent.peekable();
+        let is_run_old_enough =
+            recent.peek().is_some_and(|oldest| now.at.since(oldest.at) >= SLOW_WRITE_MS);
+        if is_run_old_enough && recent.all(has_waited_in_vain) {
+            WriteBar::FAILED
+        } else {
+            WriteBar::SUCCEEDED
         }
     }
 }
 
-/// Whether clients write to a Region that takes no writes, or get no timestamps for them.
-fn are_writes_blocked(view: &ClusterView, region: RegionId) -> bool {
+/// Whether clients write to the table of a Region.
+fn is_written(view: &ClusterView, region: RegionId) -> bool {
     let table_id = view.matrix.row(region).and_then(|row| row.table_id);
-    let is_written = view.tables.iter().any(|table| Some(table.id) == table_id && table.is_written);
-    is_written && (view.matrix.outages.contains_key(&region) || !view.pd.gives_timestamps)
+    view.tables.iter().any(|table| Some(table.id) == table_id && table.is_written)
+}
+
+/// Whether a Region takes no writes, or clients get no timestamps for them.
+fn is_blocked(view: &ClusterView, region: RegionId) -> bool {
+    view.matrix.outages.contains_key(&region) || !view.pd.gives_timestamps
 }
 
 impl ClusterView {
-    /// The attempted writes to a Region. `None` if it has had none, or they are not counted.
-    pub fn writes_to(&self, region: RegionId) -> Option<RequestCounts> {
-        let (_, counts) = self.writes_by_region.iter().find(|(id, _)| *id == region)?;
-        if *counts == RequestCounts::default() { None } else { Some(*counts) }
+    /// The number of writes that a Region has answered. `None` if clients have never used the
+    /// Region, or use too many Regions to count them one by one.
+    pub fn answered_writes(&self, region: RegionId) -> Option<u64> {
+        let mut counts = self.writes_by_region.iter();
+        counts.find(|(id, _)| *id == region).map(|(_, count)| *count)
     }
 }

@@ -60,7 +60,7 @@ impl Model {
     pub(crate) fn timeline_region(&self) -> Option<RegionId> {
         let region = self.viewing.scene.region()?;
         let newest = self.runs.on_screen().timeline().frames().last()?;
-        let is_counted = newest.clusters.iter().all(|view| view.writes_to(region).is_some());
+        let is_counted = newest.clusters.iter().all(|view| view.answered_writes(region) > Some(0));
         is_counted.then_some(region)
     }
 

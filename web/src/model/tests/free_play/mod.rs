@@ -108,6 +108,11 @@ fn the_timeline_shows_the_writes_to_the_enlarged_region() {
     assert_eq!(bars_after("Whole cluster", &["switch 5"]), [NONE, GREEN, BOTH, GREEN]);
     assert_eq!(bars_after("One Region", &["switch 5", "switch 1"]), [NONE, GREEN, RED]);
     assert_eq!(bars_after("One Region", &["PD > Stop PD"]), [NONE, GREEN, RED]);
+    assert_eq!(bars_after("One Region", &["switch 1"]), [NONE, GREEN, RED, GREEN]);
+    // A write that waits for the slow link is no gap, and no failure.
+    assert_eq!(bars_after("One Region", &["switch 2"]), [NONE, GREEN]);
+    let stop_writes = "table shop.stock > More > Stop writes";
+    assert_eq!(bars_after("One Region", &[stop_writes, "switch 1"]), [NONE, GREEN, NONE]);
 }
 
 #[test]
