@@ -113,6 +113,19 @@ done-policies = the placement policies have changed
 done-database-created = database { $name } was created
 done-command = the command has run
 episode-unharmed = Each Region has a leader and all its replicas.
+episode-clients-write = Each write goes to the leader of its Region, which copies it to the other replicas.
+episode-clients-read = The leader of each Region answers its reads. They change nothing, so they add no block to any log.
+episode-clients-query = Such queries read a table's TiFlash replicas, and need one that works. They add no block to any log.
+episode-table-created = A new table is empty. TiDB asks for a split, so that the table gets a Region of its own.
+episode-table-dropped = Its Regions stay, as other data. TiDB deletes the rows of a dropped table only in a later garbage collection.
+episode-policy = A policy says where replicas belong. It becomes rules for PD only for the tables that use it.
+episode-labels = Labels say where a store is. PD uses them to choose stores, for example to keep a Region's replicas in different zones.
+episode-pd-member-gone = The other members carry on. PD works as long as more than half of them run.
+episode-steers-pd = That steers PD's decisions from now on. Each Region still has a leader and all its replicas.
+episode-pd-idle = { $done }, but PD does nothing
+episode-scheduling-halted = Its scheduling is halted. Until you resume it, PD adds, moves and removes no replica of its own accord.
+episode-replica-limit-zero = Its `replica-schedule-limit` is 0. Until you raise that, PD adds no missing replica and removes no surplus one.
+episode-too-few-for-replicas = Each replica of a Region needs a TiKV store of its own. That takes { $wanted } stores, and the cluster has { $count } in service.
 episode-works-but = Writes go on. Still unresolved: { $finding }.
 episode-nothing-to-repair = So the command has changed nothing.
 episode-matters-after-start = { $store } is stopped, so this has no effect until you start it.
@@ -236,6 +249,7 @@ episode-rebuilt-by-balance = PD did that to even out the stores, before { $absen
 ## A store is back
 
 episode-missed-writes = A replica that is behind gets what it lacks from its leader: the rest of the log, or a snapshot.
+episode-missed-writes-from = { $leader } leads Region { $region }. A replica that is behind gets what it lacks from there: the rest of the log, or a snapshot.
 episode-catching-up = { $count ->
     [one] { $stores } is catching up with the leader
    *[other] { $stores } are catching up with the leader
@@ -533,3 +547,6 @@ mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stor
 mechanism-progress = TiDB uses a TiFlash replica only after it has counted the learners, by asking the TiFlash stores at intervals. If a store that should be alive does not answer, TiDB keeps its old count.
 mechanism-cluster-id = A cluster has an ID, which PD keeps on its disks and checks in every request. A PD that starts with empty disks invents a new ID, so it and the old stores refuse each other.
 mechanism-apply = A store first appends a write to its Raft log, and then applies it to its data. A leader answers a client only after that, so a leader that applies nothing stops its Region's writes.
+mechanism-scheduling = Stores never add or move a replica by themselves: PD checks the cluster all the time, and orders each such change. Its settings and schedulers decide which changes it orders, and can stop them altogether.
+mechanism-reads = A read changes nothing, so it needs no entry in the log. The leader answers it from its own copy, as long as it knows that a majority still follows it.
+mechanism-garbage-collection = Dropping a table only removes its name, so a mistake can still be undone. TiDB deletes its rows and its TiFlash replicas in a later garbage collection, by default after at least 10 minutes.

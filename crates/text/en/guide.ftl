@@ -302,8 +302,13 @@ now-disk-full = { $store } cannot store new writes, so it falls behind. The othe
 now-low-space = The heartbeats of { $store } have reported little free space. Past low-space-ratio, PD places no new replica there.
 choice-fill-disk = Fill the disk
 choice-free-disk = Free the disk
+choice-free-disks-of = { $count ->
+    [one] Free the disk of { $stores }
+   *[other] Free the disks of { $stores }
+}
 choice-reload = Restart the stores one by one
 choice-reset-tiflash = Reset the TiFlash replicas
+choice-resume-scheduling = Resume scheduling
 choice-give-up = Give up { $stores }
 choice-cure = Repair: { $finding }
 

@@ -103,6 +103,19 @@ done-policies = 放置策略已变更
 done-database-created = 已创建数据库 { $name }
 done-command = 命令已执行
 episode-unharmed = 每个 Region 都有 Leader，副本也齐全。
+episode-clients-write = 每次写入都发往所在 Region 的 Leader，再由它复制给其他副本。
+episode-clients-read = 读取由各 Region 的 Leader 回答。读取不改变数据，所以不会在日志中增加方块。
+episode-clients-query = 这类查询读取表的 TiFlash 副本，需要有一个可用的副本。它们不会在日志中增加方块。
+episode-table-created = 新表是空的。TiDB 会请求一次分裂，让这张表拥有自己的 Region。
+episode-table-dropped = 它的 Region 还在，显示为其他数据。被删除的表的数据，TiDB 要到之后的垃圾回收（GC）时才清理。
+episode-policy = 放置策略规定副本应该放在哪里。只有对使用它的表，它才会变成 PD 的规则。
+episode-labels = 标签说明 store 所在的位置。PD 据此选择 store，例如把一个 Region 的副本分散到不同的可用区。
+episode-pd-member-gone = 其余成员继续工作。只要其中超过一半在运行，PD 就能正常服务。
+episode-steers-pd = 这会影响 PD 今后的调度决定。每个 Region 仍然都有 Leader，副本也齐全。
+episode-pd-idle = { $done }，但 PD 不会采取行动
+episode-scheduling-halted = PD 的调度已暂停。恢复调度之前，PD 不会主动增加、迁移或移除任何副本。
+episode-replica-limit-zero = PD 的 `replica-schedule-limit` 为 0。调高之前，PD 不会补上缺少的副本，也不会移除多余的副本。
+episode-too-few-for-replicas = Region 的每个副本都需要单独的 TiKV store。这需要 { $wanted } 个 store，而集群中可用的只有 { $count } 个。
 episode-works-but = 写入仍可继续。尚待解决：{ $finding }。
 episode-nothing-to-repair = 所以这条命令没有改变任何东西。
 episode-matters-after-start = { $store } 已停止，所以在启动它之前，这不会产生任何影响。
@@ -209,6 +222,7 @@ episode-rebuilt-by-balance = PD 是为了均衡各个 store 才这样做的，�
 ## A store is back
 
 episode-missed-writes = 落后的副本会从 Leader 那里补上缺少的内容：剩余的日志，或者一份快照。
+episode-missed-writes-from = { $leader } 是 Region { $region } 的 Leader。落后的副本会从那里补上缺少的内容：剩余的日志，或者一份快照。
 episode-catching-up = { $count ->
    *[other] { $stores } 正在追赶 Leader 的日志
 }
@@ -452,3 +466,6 @@ mechanism-heartbeats = PD 只能通过心跳了解集群，心跳由各个 store
 mechanism-progress = TiDB 定期向各个 TiFlash store 查询并统计 Learner，之后才会使用 TiFlash 副本。如果某个本应存活的 store 没有响应，TiDB 就会保留原来的统计结果。
 mechanism-cluster-id = 每个集群都有一个 ID，由 PD 保存在磁盘上，并在每个请求中校验。用空磁盘启动的 PD 会生成新的 ID，因此它与原来的 store 无法通信。
 mechanism-apply = store 先把写入追加到 Raft 日志，再应用到数据中。Leader 应用之后才会答复客户端，所以 Leader 不应用日志时，该 Region 的写入就会中断。
+mechanism-scheduling = store 不会自行增加或迁移副本：PD 持续检查集群，每一次这样的变更都由它下令。PD 的配置和 scheduler 决定它会下达哪些变更，也可以让这些变更完全停止。
+mechanism-reads = 读取不改变数据，所以不需要写日志。只要 Leader 确认多数派仍然跟随自己，就可以直接用自己的副本回答。
+mechanism-garbage-collection = 删除表时只会先去掉表名，所以误删还来得及恢复。TiDB 在之后的垃圾回收（GC）中才删除它的数据和 TiFlash 副本，默认至少要等 10 分钟。

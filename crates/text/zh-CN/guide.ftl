@@ -238,8 +238,12 @@ now-disk-full = { $store } 无法保存新的写入，会逐渐落后。其余 V
 now-low-space = { $store } 的心跳报告剩余空间不足。超过 low-space-ratio 后，PD 不会在它上面放置新副本。
 choice-fill-disk = 写满磁盘
 choice-free-disk = 清理磁盘
+choice-free-disks-of = { $count ->
+   *[other] 清理 { $stores } 的磁盘
+}
 choice-reload = 逐个重启 store
 choice-reset-tiflash = 重置 TiFlash 副本
+choice-resume-scheduling = 恢复调度
 choice-give-up = 放弃 { $stores }
 choice-cure = 修复：{ $finding }
 

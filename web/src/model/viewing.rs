@@ -270,6 +270,9 @@ impl SceneChooser {
             self.follow_step(scene_step, session, cues.is_in_course);
         } else if !is_mouse_over || cues.is_looking_back {
             self.follow_events(&views, frame.at, session, cues);
+        } else {
+            // The step's text is gone, so the picture has to say what that scene left to it.
+            self.base_scene.is_authored = false;
         }
 
         let mut scene = self.base_scene.clone();

@@ -173,9 +173,10 @@ fn is_tidb_outdated(view: &ClusterView) -> bool {
 /// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
 fn is_placing_replicas(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> bool {
     let operators = &view.pd.operators;
+    let can_repair =
+        || can_add_tiflash_replica(cluster, view, verdict) || can_replace_tikv_replica(view);
     operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader)
-        || can_add_tiflash_replica(cluster, view, verdict)
-        || can_replace_tikv_replica(view)
+        || (view.pd.repairs_off.is_none() && can_repair())
         || is_about_to_bury_store(view)
 }
 

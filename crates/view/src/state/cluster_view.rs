@@ -413,6 +413,17 @@ pub struct PdView {
     pub operators: Rc<[OperatorView]>,
     /// Regions that violate their placement rules, and for which PD can create no operator.
     pub blocked_repairs: Rc<[BlockedRepair]>,
+    /// The setting that keeps PD from repairing Regions, if there is one.
+    pub repairs_off: Option<RepairsOff>,
+}
+
+/// A setting under which PD adds no missing replica, and removes no surplus one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RepairsOff {
+    /// `halt-scheduling` is set, which also stops all balancing.
+    Halted,
+    /// `replica-schedule-limit` is 0.
+    LimitZero,
 }
 
 impl PdView {

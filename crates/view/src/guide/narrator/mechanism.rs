@@ -54,6 +54,12 @@ pub enum Mechanism {
     ClusterId,
     /// TiDB polls the TiFlash stores for a replica's progress.
     Progress,
+    /// PD's settings and schedulers decide which changes it orders.
+    Scheduling,
+    /// A leader answers reads without the log.
+    Reads,
+    /// TiDB deletes a dropped table's data later.
+    GarbageCollection,
 }
 
 impl Mechanism {
@@ -88,6 +94,9 @@ impl Mechanism {
             Mechanism::Apply => "mechanism-apply",
             Mechanism::ClusterId => "mechanism-cluster-id",
             Mechanism::Progress => "mechanism-progress",
+            Mechanism::Scheduling => "mechanism-scheduling",
+            Mechanism::Reads => "mechanism-reads",
+            Mechanism::GarbageCollection => "mechanism-garbage-collection",
         })
     }
 

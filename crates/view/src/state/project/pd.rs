@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use sim::command::Halt;
 use sim::pd::steps::OpStep;
 use sim::{Cluster, PdMemberId, RegionId, StoreId};
 
 use super::{EventCounts, reuse_if_equal, reuse_slice_if_equal};
 use crate::state::cluster_view::{
-    BlockedRepair, MemberRole, OperatorView, PdMember, PdView, RecoveryView, StoreProgress,
+    BlockedRepair, MemberRole, OperatorView, PdMember, PdView, RecoveryView, RepairsOff,
+    StoreProgress,
 };
 
 /// PD's current view, which shares its unchanged parts with `previous`.
@@ -31,7 +33,16 @@ pub(super) fn pd_view(
         pd.blocked_regions().filter_map(|region| blocked_repair(cluster, region, counts)).collect();
     let members: Vec<_> = pd.members().all().map(|id| member_view(cluster, id)).collect();
 
+    let repairs_off = if pd.halt() == Halt::Halted {
+        Some(RepairsOff::Halted)
+    } else if pd.config().replica_schedule_limit == 0 {
+        Some(RepairsOff::LimitZero)
+    } else {
+        None
+    };
+
     let new = PdView {
+        repairs_off,
         is_serving: pd.is_serving(),
         gives_timestamps: pd.gives_timestamps(),
         members: reuse_slice_if_equal(previous.map(|view| &view.members), &members),

@@ -4,6 +4,8 @@
 use sim::health::Health;
 
 use super::*;
+use crate::model::tour::TourMsg;
+use crate::model::viewing::ViewMsg;
 
 fn button(visitor: &Visitor) -> String {
     visitor.model.suggested_button().expect("there is a filled button").label
@@ -263,4 +265,31 @@ fn why_explains_a_needless_recovery_and_a_down_store_that_cannot_be_replaced() {
     assert_eq!(mechanism(&visitor), Some(Mechanism::GiveUp));
     let visitor = after(&["switch 5", "switch 1", "Skip"]);
     assert_eq!(mechanism(&visitor), Some(Mechanism::DownWithoutMajority));
+}
+
+#[test]
+fn nothing_is_told_as_progress_while_scheduling_is_halted() {
+    for (line, headline) in [
+        ("table shop.orders > Set 1", "The TiFlash request is accepted, but PD does nothing."),
+        ("replica 2 > Remove this", "The replica on TiKV 2 is removed, but PD does nothing."),
+        ("More > Add a TiKV store > Zone dc1", "TiKV 6 joined, but PD does nothing."),
+    ] {
+        let mut visitor = Visitor::new("Whole cluster");
+        visitor.act("PD > More > Halt all scheduling");
+        visitor.act(line);
+        assert_eq!(visitor.model.guide.headline, headline, "{}", visitor.transcript);
+        assert_eq!(visitor.model.guide.pace.awaited, None, "{line}");
+        assert_eq!(button(&visitor), "Resume scheduling", "{line}");
+    }
+}
+
+#[test]
+fn the_picture_leaves_the_tours_scene_while_the_mouse_stays_on_a_switch() {
+    let mut visitor = after(&[]);
+    send(&mut visitor.model, Msg::Tour(TourMsg::Return));
+    send(&mut visitor.model, ViewMsg::MouseOver(true).into());
+    visitor.model.refresh();
+    assert!(visitor.model.viewing.scene.is_authored);
+    visitor.act("switch 2");
+    assert!(!visitor.model.viewing.scene.is_authored);
 }

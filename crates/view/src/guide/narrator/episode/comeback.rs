@@ -63,7 +63,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return None;
     }
     if episode.has_just_begun() {
-        let sentence = text!(lang, "episode-missed-writes");
+        let sentence = explain_catching_up(episode);
         return Some(Statement::under_way(action_clause.clone(), sentence, Mechanism::CatchUp));
     }
     let is_behind = episode.elapsed_ms() < CATCH_UP_MS
@@ -74,11 +74,23 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         let clause = text!(lang, "episode-catching-up", stores = names, count);
         return Some(Statement::under_way(
             clause,
-            text!(lang, "episode-missed-writes"),
+            explain_catching_up(episode),
             Mechanism::CatchUp,
         ));
     }
     caught_up_stage(episode, stores, &affected)
+}
+
+/// Says where a replica gets the writes that it has missed. The enlarged Region's leader is named,
+/// because it may have been elected in the meantime.
+fn explain_catching_up(episode: &Episode<'_>) -> String {
+    match episode.open_row.and_then(|row| Some((row.region, row.leader?))) {
+        Some((region, leader)) => {
+            let leader = episode.store_name(leader);
+            text!(episode.lang, "episode-missed-writes-from", leader, region)
+        }
+        None => text!(episode.lang, "episode-missed-writes"),
+    }
 }
 
 /// The stage for a store whose links were restored. If they were only slow or unreliable, it has

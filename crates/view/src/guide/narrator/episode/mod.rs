@@ -21,6 +21,7 @@ mod recovery;
 mod regions;
 mod replicas;
 mod scaling;
+mod settings;
 mod tiflash;
 
 use std::rc::Rc;
@@ -189,7 +190,8 @@ impl<'a> Episode<'a> {
             | Action::Tiup { .. }
             | Action::Other(_) => None,
         };
-        Some(stage.unwrap_or_else(|| plain::stage(self)))
+        let stage = stage.unwrap_or_else(|| plain::stage(self));
+        Some(settings::held_back_stage(self, &stage).unwrap_or(stage))
     }
 
     /// The reason why a Region took no writes even before the action, if it is known to have had

@@ -11,8 +11,9 @@ use text::text;
 
 use super::action::Action;
 use super::other_commands::drops_all_messages;
-use super::{Episode, Mechanism, Statement, Urgency, analytics};
+use super::{Episode, Mechanism, Statement, Urgency, analytics, settings};
 use crate::guide::narrator::condition;
+use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::Verdict;
 use crate::state::cluster_view::{MemberRole, TableView, TiupState, short_table_name};
 
@@ -24,10 +25,8 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
         return stage;
     }
     let condition = condition::worst_finding(episode.cluster, episode.lang);
-    let (sentence, mechanism) = match explain_effect(episode) {
-        Some(effect) => effect,
-        None => (explain_condition(episode, &condition), condition.mechanism),
-    };
+    let (sentence, mechanism) =
+        explain_effect(episode).unwrap_or_else(|| explain_without_effect(episode, &condition));
     let is_running = matches!(episode.action, Action::Tiup { state: TiupState::Running, .. });
     let urgency = if is_running { Urgency::UnderWay } else { Urgency::Degraded };
     let clause = finished_split_clause(episode).unwrap_or_else(|| episode.action_clause.clone());
@@ -53,6 +52,23 @@ fn may_keep_writes_from_tiflash(action: &Action) -> bool {
                     | Command::SetMessageFaults { percent: 100, .. }
             )
     )
+}
+
+/// The sentence and the mechanism for an action that has no effect of its own to tell. In a healthy
+/// cluster, the sentence says what the command is for. Otherwise the trouble matters more.
+fn explain_without_effect(episode: &Episode<'_>, condition: &Statement) -> (String, Mechanism) {
+    let quiet_command = match &episode.action {
+        Action::Other(command) => settings::explain_quiet_command(command),
+        _ => None,
+    };
+    let Some((key, mechanism)) = quiet_command else {
+        return (explain_condition(episode, condition), condition.mechanism);
+    };
+    if condition.urgency == Urgency::Healthy {
+        (episode.lang.text(key).to_owned(), mechanism)
+    } else {
+        (explain_condition(episode, condition), mechanism)
+    }
 }
 
 /// Describes the cluster's `condition`, as far as it concerns the subject.
@@ -130,6 +146,12 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
         }
         Command::Table(TableCommand::Split { .. }) => {
             (text!(lang, "episode-table-split"), Mechanism::SplitAndMerge)
+        }
+        Command::Pd(PdCommand::SetMaxReplicas(wanted))
+            if *wanted > usable_store_count(episode.view, Engine::TiKv) =>
+        {
+            let count = usable_store_count(episode.view, Engine::TiKv);
+            (text!(lang, "episode-too-few-for-replicas", wanted, count), Mechanism::ReplicaCount)
         }
         Command::Pd(PdCommand::Rules(_) | PdCommand::SetMaxReplicas(_)) => {
             (explain_changed_replicas(episode), Mechanism::Rules)
