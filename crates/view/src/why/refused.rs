@@ -229,7 +229,10 @@ pub fn refusal_hint(refusal: &Refusal) -> RefusalHint {
                 command_hint("instead-members")
             }
         },
-        R::SchedulerExists | R::SchedulerNotFound => command_hint("instead-list-schedulers"),
+        R::SchedulerExists => fact_and_command("instead-scheduler-runs", "instead-list-schedulers"),
+        R::SchedulerNotFound => {
+            fact_and_command("instead-scheduler-absent", "instead-list-schedulers")
+        }
         R::NoLeader(_) => fact_and_command("instead-quorum", "instead-quorum-command"),
         R::MaxReplicasZero => fact_hint("instead-at-least-one"),
         R::IsolationLevel => {
@@ -296,7 +299,10 @@ fn config_hint(fault: &ConfigError) -> RefusalHint {
         F::StoreRemoved(_) => {
             fact_and_command("instead-tombstone-stays", "instead-tombstone-stays-command")
         }
-        F::SchedulerNotFound | F::EvictBatch => command_hint("instead-list-schedulers"),
+        F::SchedulerNotFound => {
+            fact_and_command("instead-scheduler-absent", "instead-list-schedulers")
+        }
+        F::EvictBatch => command_hint("instead-list-schedulers"),
         F::RuleContent(_)
         | F::RuleList(_)
         | F::NoDefaultRule
