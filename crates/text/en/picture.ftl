@@ -33,6 +33,7 @@ picture-joint-means = changes its role
 picture-pending = Pending
 picture-pending-means = is catching up
 picture-pending-done = has just caught up
+picture-pending-done-short = caught up
 picture-unreached = Cut off
 picture-falling-behind = is falling behind
 picture-no-entries = gets no writes
@@ -66,6 +67,7 @@ picture-block-write = is one write
 picture-block-entry = is a log entry
 picture-block-missing = missing
 picture-block-uncommitted = uncommitted
+picture-block-at-risk = may be lost
 picture-entry = entry { $index }
 picture-has = has { $index }
 picture-lacks-entries = lacks entries
@@ -117,8 +119,8 @@ picture-pd-merging = Merging Regions
 picture-pd-store-up = Waits until the store is Down
 picture-pd-no-store = No store can take a replica
 picture-pd-no-engine = { $count ->
-    [one] Too few { $engine } stores for Region { $region }
-   *[other] Too few { $engine } stores for { $count } Regions
+    [one] No spare { $engine } store for Region { $region }
+   *[other] No spare { $engine } store for { $count } Regions
 }
 picture-pd-orphan-kept = Keeps an extra replica
 picture-stage-collect = collect the stores' reports
@@ -146,6 +148,8 @@ picture-owes-report-short = No report
 picture-running = running
 picture-removed = removed
 picture-in-pd = { $state } in PD
+picture-leaving = leaving (Offline)
+picture-leaving-short = leaving
 picture-disk = disk { $percent }%
 picture-replicas = { $count ->
     [one] { $count } replica
@@ -198,9 +202,11 @@ picture-tiflash-copies = { $count } of { $wanted } TiFlash copies
 picture-tiflash-copies-short = TiFlash: { $count } of { $wanted }
 picture-tiflash-leaving = A TiFlash copy is leaving
 picture-tiflash-leaving-short = Copy leaving
+picture-tiflash-not-in-use = Copied, not in use yet
+picture-tiflash-not-in-use-short = Not in use yet
 picture-tiflash-fails = TiFlash fails
 picture-index-not-copied = index: not copied
-picture-index = index
+picture-index-not-copied-short = no copy
 picture-lost = { $count ->
     [one] { $count } write lost
    *[other] { $count } writes lost

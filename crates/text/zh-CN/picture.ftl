@@ -33,6 +33,7 @@ picture-joint-means = 正在变更角色
 picture-pending = Pending
 picture-pending-means = 正在追赶
 picture-pending-done = 刚刚追平
+picture-pending-done-short = 已追平
 picture-unreached = 失联
 picture-falling-behind = 越落越远
 picture-no-entries = 收不到写入
@@ -66,6 +67,7 @@ picture-block-write = 是一次写入
 picture-block-entry = 是一条日志
 picture-block-missing = 缺失
 picture-block-uncommitted = 尚未提交
+picture-block-at-risk = 可能丢失
 picture-entry = 日志 { $index }
 picture-has = 已有 { $index }
 picture-lacks-entries = 缺少日志
@@ -117,8 +119,8 @@ picture-pd-merging = 正在合并 Region
 picture-pd-store-up = 等待 store 变为 Down
 picture-pd-no-store = 没有 store 可以接收副本
 picture-pd-no-engine = { $count ->
-    [one] Region { $region } 可用的 { $engine } store 不足
-   *[other] { $count } 个 Region 可用的 { $engine } store 不足
+    [one] Region { $region } 没有多余的 { $engine } store 可用
+   *[other] { $count } 个 Region 没有多余的 { $engine } store 可用
 }
 picture-pd-orphan-kept = 保留多余的副本
 picture-stage-collect = 收集各 store 的报告
@@ -146,6 +148,8 @@ picture-owes-report-short = 未报告
 picture-running = 运行中
 picture-removed = 已移除
 picture-in-pd = PD 中为 { $state }
+picture-leaving = 下线中（Offline）
+picture-leaving-short = 下线中
 picture-disk = 磁盘 { $percent }%
 picture-replicas = { $count } 个副本
 picture-leaders = { $count } 个 Leader
@@ -192,9 +196,11 @@ picture-tiflash-copies = TiFlash 副本已完成 { $count }/{ $wanted }
 picture-tiflash-copies-short = TiFlash 副本 { $count }/{ $wanted }
 picture-tiflash-leaving = 有 TiFlash 副本待迁出
 picture-tiflash-leaving-short = 副本待迁出
+picture-tiflash-not-in-use = 已复制，尚未启用
+picture-tiflash-not-in-use-short = 尚未启用
 picture-tiflash-fails = TiFlash 失败
 picture-index-not-copied = 索引：不复制
-picture-index = 索引
+picture-index-not-copied-short = 不复制
 picture-lost = 丢失 { $count } 次写入
 picture-lost-short = 丢失 { $count }
 picture-regions = { $count } 个 Region

@@ -58,13 +58,16 @@ pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
     action_bar(model.filled_button().as_ref(), buttons, model.lang, Some(&press))
 }
 
-/// The last action's last command other than a wait. It expands to all commands of the action.
+/// The main command of the last action. It expands to all commands of the action.
 pub(crate) fn last_commands(model: &Model) -> Html {
     let lines = model.last_action_lines();
+    // The main command is the last, unless those after a `heal` only keep a link slow.
+    let heal = lines.iter().find(|line| line.starts_with("heal"));
+    let main = heal.or_else(|| lines.iter().rfind(|line| !line.starts_with("wait")));
     html! {
-        if let Some(last) = lines.iter().rfind(|line| !line.starts_with("wait")) {
+        if let Some(main) = main {
             <details class="ran" data-testid="ran">
-                <summary title={model.lang.text("bar-commands")}><code>{ last }</code></summary>
+                <summary title={model.lang.text("bar-commands")}><code>{ main }</code></summary>
                 <pre tabindex="0">{ lines.join("\n") }</pre>
             </details>
         }

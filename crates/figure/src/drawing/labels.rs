@@ -363,6 +363,10 @@ pub(super) fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
         FaultBadge::NoAddress(store) => {
             vec![text!(lang, "picture-no-address", store), format!("{store} → ?")]
         }
+        // To a newcomer, "Offline" alone means that the store cannot be reached.
+        FaultBadge::PdStatus(StatusInPd::Known(StoreStatus::Offline)) => {
+            texts(&["picture-leaving", "picture-leaving-short"], lang)
+        }
         FaultBadge::PdStatus(state) => {
             let state = status_name(state, lang);
             vec![text!(lang, "picture-in-pd", state), state.to_owned()]
@@ -494,8 +498,10 @@ pub(super) fn role_note(
             &["picture-leaderless-means"]
         }
         // The state comes from the leader's last report, which may be older than the log.
-        (None, ReplicaState::Pending) if has_leaders_log(row, member) => &["picture-pending-done"],
-        (None, ReplicaState::Pending) => &["picture-pending-means"],
+        (None, ReplicaState::Pending) if has_leaders_log(row, member) => {
+            &["picture-pending-done", "picture-pending-done-short"]
+        }
+        (None, ReplicaState::Pending) => &["picture-pending-means", "picture-behind-short"],
         (None, ReplicaState::Stray) => &["picture-stray-means"],
         (None, ReplicaState::Down) => &["picture-down-means"],
         (None, ReplicaState::Dead) => &["picture-dead-means"],
@@ -615,6 +621,14 @@ fn tiflash_status(block: &TableBlock, lang: Lang) -> Option<StatusLine> {
     if !is_available && block.has_leaving_tiflash_copy {
         let mut wordings =
             texts(&["picture-tiflash-leaving", "picture-tiflash-leaving-short"], lang);
+        wordings.push(format!("{} TiFlash", grade_sign(Grade::AtRisk)));
+        return Some(StatusLine { grade: Grade::AtRisk, wordings });
+    }
+
+    // TiDB's progress lags, and "0%" would contradict the learners in the picture.
+    if !is_available && block.has_all_tiflash_copies {
+        let mut wordings =
+            texts(&["picture-tiflash-not-in-use", "picture-tiflash-not-in-use-short"], lang);
         wordings.push(format!("{} TiFlash", grade_sign(Grade::AtRisk)));
         return Some(StatusLine { grade: Grade::AtRisk, wordings });
     }

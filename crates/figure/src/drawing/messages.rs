@@ -22,6 +22,9 @@ const PATH_SEGMENTS: u32 = 12;
 /// The most messages with a text label at one time. More cannot be read.
 const MAX_LABELS: u32 = 4;
 
+/// The least distance between two labels on one route, as a share of the route.
+const MIN_LABEL_DISTANCE: f64 = 0.15;
+
 /// A message's shapes, and the curve along which they fly.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DrawnMessage {
@@ -162,7 +165,7 @@ pub(super) fn draw(
 ) {
     let (corner_x, corner_y) = paths.corner;
     let mut labels_left = MAX_LABELS;
-    let mut shown_labels: Vec<(DotRoute, String)> = Vec::new();
+    let mut shown_labels: Vec<(&Dot, String)> = Vec::new();
     for dot in dots {
         let Some(mut curve) = paths.curve(dot.route) else { continue };
 
@@ -178,12 +181,15 @@ pub(super) fn draw(
         if let Some(text) = &label
             && !dot.is_waiting()
         {
-            // The same label twice on one route would overlap, so the second message is a dot.
-            let shown = (dot.route, text.clone());
-            if shown_labels.contains(&shown) {
+            // A message is a dot if its label would repeat or cover another one on its route.
+            let is_in_the_way = |(other, other_text): &(&Dot, String)| {
+                let is_near = (other.progress - dot.progress).abs() < MIN_LABEL_DISTANCE;
+                other.route == dot.route && (other_text == text || is_near)
+            };
+            if shown_labels.iter().any(is_in_the_way) {
                 label = None;
             } else {
-                shown_labels.push(shown);
+                shown_labels.push((dot, text.clone()));
                 labels_left -= 1;
             }
         }

@@ -156,8 +156,10 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let plain = entries.iter().filter(|entry| !has_status(entry));
     let plain_width: f64 = plain.map(|entry| place(entry, slot_width).1 + gap).sum();
     let status_count = entries.iter().filter(|entry| has_status(entry)).count().max(1);
+    // Several wide entries would push each other away from their cards.
+    let max_slots = if status_count > 1 { 1.1 } else { 1.5 };
     let status_slot =
-        ((available.width - plain_width - gap) / status_count as f64).min(1.5 * slot_width);
+        ((available.width - plain_width - gap) / status_count as f64).min(max_slots * slot_width);
     let slot_for = |entry| if has_status(entry) { status_slot } else { slot_width };
     let preferred: Vec<_> = entries.iter().map(|entry| place(entry, slot_for(entry))).collect();
 

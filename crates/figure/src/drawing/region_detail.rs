@@ -482,10 +482,13 @@ fn draw_top_block_label(
     let lacks_several = top_index > log.last_index + 1;
     let is_commit_late = !detail.row.accepts_writes || commits_over_slow_link(detail);
     let is_uncommitted = top_index > logs.committed && top_index <= log.drawn_index;
+    let is_at_risk = top_index > logs.safe_up_to(member, &log) && top_index <= log.drawn_index;
     let key = if lacks_several && !is_on_slow_link {
         "picture-block-missing"
     } else if member.state.leads() && is_uncommitted && is_commit_late {
         "picture-block-uncommitted"
+    } else if !member.is_learner && is_at_risk {
+        "picture-block-at-risk"
     } else {
         return;
     };

@@ -119,7 +119,8 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
             draw_row_id(pen, row, band, id_width);
             draw_row_line(pen, row, band, is_dimmed);
             draw_replicas(pen, row, band, is_dimmed, &mut used_labels);
-            if row.is_index && block.tiflash.is_some() {
+            // On a broken row, the note would read as the reason.
+            if row.is_index && block.tiflash.is_some() && row.accepts_writes {
                 draw_index_note(pen, row, band);
             }
         }
@@ -396,7 +397,10 @@ fn draw_index_note(pen: &mut Pen<'_>, row: &Row, band: Band) {
 
     let font = Font::small(Color::Soft);
     let card = pen.layout.cards[column];
-    let wordings = [text!(pen.lang, "picture-index-not-copied"), text!(pen.lang, "picture-index")];
+    let wordings = [
+        text!(pen.lang, "picture-index-not-copied"),
+        text!(pen.lang, "picture-index-not-copied-short"),
+    ];
     let Some(text) = pen.first_fitting(&wordings, font, card.width - 0.5 * pen.em) else { return };
     // A background hides the row's line behind the text.
     let region = row.regions[0].0;

@@ -373,6 +373,9 @@ fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     pen.draw_rect(("disk", card_id(column), 0), Depth::Line, track, 0.2, Paint::fill(Color::Line));
     pen.draw_rect(("disk", card_id(column), 1), Depth::Mark, used, 0.2, Paint::fill(color));
 
+    // A store that holds data is not empty.
+    let percent =
+        if percent == 0 && column.replicas > 0 { "<1".to_owned() } else { percent.to_string() };
     let wordings = [text!(pen.lang, "picture-disk", percent), format!("{percent}%")];
     let font = if column.disk_space == SpaceState::Enough {
         Font::small(color)

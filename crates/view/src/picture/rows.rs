@@ -32,6 +32,8 @@ pub struct TableBlock {
     /// The numbers of whole and of wanted TiFlash copies. `None` unless the block has a single
     /// table, which has at least one whole copy and wants more.
     pub partial_tiflash_copies: Option<(u64, u64)>,
+    /// Whether the block's only table has all its TiFlash copies, which TiDB may not know yet.
+    pub has_all_tiflash_copies: bool,
     /// Whether the block's only table has all its TiFlash copies, but one of them on a store that
     /// is being scaled in.
     pub has_leaving_tiflash_copy: bool,
@@ -143,6 +145,10 @@ impl RowSource<'_> {
                 [table] => self.partial_tiflash_copies(table),
                 _ => None,
             },
+            has_all_tiflash_copies: match tables().collect::<Vec<_>>()[..] {
+                [table] => self.has_all_tiflash_copies(table),
+                _ => false,
+            },
             has_leaving_tiflash_copy: match tables().collect::<Vec<_>>()[..] {
                 [table] => self.has_leaving_tiflash_copy(table),
                 _ => false,
@@ -160,28 +166,38 @@ impl RowSource<'_> {
         }
     }
 
-    /// See [`TableBlock::partial_tiflash_copies`]. A copy is whole if each Region with rows of the
-    /// table has a working learner for it.
+    /// The Regions with rows of a table. Only these have TiFlash replicas.
+    fn regions_with_rows(&self, table: TableId) -> impl Iterator<Item = &Rc<RegionRow>> {
+        let rows = self.view.matrix.rows.iter();
+        rows.filter(move |row| row.table_id == Some(table) && !row.is_index)
+    }
+
+    /// The number of a table's whole TiFlash copies. A copy is whole if each Region with rows of
+    /// the table has a working learner for it.
+    fn whole_tiflash_copies(&self, table: &TableView) -> u64 {
+        let learners = |row| working_tiflash_learners(row, &self.view.matrix).count() as u64;
+        self.regions_with_rows(table.id).map(|row| learners(row)).min().unwrap_or(0)
+    }
+
+    /// See [`TableBlock::partial_tiflash_copies`].
     fn partial_tiflash_copies(&self, table: &TableView) -> Option<(u64, u64)> {
         if table.replica_count < 2 || table.is_tiflash_ready() {
             return None;
         }
-        let matrix = &self.view.matrix;
-        let rows = matrix.rows.iter().filter(|row| row.table_id == Some(table.id) && !row.is_index);
-        let copies = rows.map(|row| working_tiflash_learners(row, matrix).count() as u64).min()?;
+        let copies = self.whole_tiflash_copies(table);
         (1..table.replica_count).contains(&copies).then_some((copies, table.replica_count))
+    }
+
+    fn has_all_tiflash_copies(&self, table: &TableView) -> bool {
+        table.wants_tiflash() && self.whole_tiflash_copies(table) >= table.replica_count
     }
 
     /// See [`TableBlock::has_leaving_tiflash_copy`].
     fn has_leaving_tiflash_copy(&self, table: &TableView) -> bool {
         let matrix = &self.view.matrix;
-        let mut rows =
-            matrix.rows.iter().filter(|row| row.table_id == Some(table.id) && !row.is_index);
-        let has_all_copies = |row: &RegionRow| {
-            working_tiflash_learners(row, matrix).count() as u64 >= table.replica_count
-        };
-        rows.clone().all(|row| has_all_copies(row))
-            && rows
+        self.has_all_tiflash_copies(table)
+            && self
+                .regions_with_rows(table.id)
                 .any(|row| working_tiflash_learners(row, matrix).any(StoreView::is_being_emptied))
     }
 
