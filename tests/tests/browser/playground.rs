@@ -304,3 +304,19 @@ fn messages_move_unless_motion_is_reduced() -> Result<()> {
     playground::pause(&browser)?;
     browser.find(".p-messages *").map(drop)
 }
+
+#[test]
+fn the_press_that_closes_a_note_also_reaches_the_filled_button() -> Result<()> {
+    let browser = Browser::blank()?;
+    playground::open(&browser)?;
+    browser.click_at("[data-testid=live] [id='action:others']")?;
+    browser.click_at("[id='action:recovery']")?;
+    wait_for_text(&browser, "[data-testid=note]", "Every store is running")?;
+    browser.click_at("[data-testid=note]")?;
+    ensure!(browser.count("[data-testid=note]")? == 1, "a press on the note closes it");
+
+    browser.click_at(SUGGESTION)?;
+    wait_for_text(&browser, HEADLINE, "writes stop")?;
+    ensure!(browser.count("[data-testid=note]")? == 0, "the note stays open");
+    Ok(())
+}

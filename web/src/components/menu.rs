@@ -3,7 +3,9 @@
 use scenario::Request;
 use view::control::actions::{Care, MenuAction};
 use view::{EntityRef, Lang};
-use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
+use yew::{
+    Callback, Component, Context, Html, KeyboardEvent, PointerEvent, Properties, classes, html,
+};
 
 use super::send_on_event;
 use super::{has_browser_modifier, send_if_some, with_inline_code};
@@ -47,9 +49,14 @@ impl Component for MenuBox {
         let label = format!("{}: {}", lang.text("actions"), menu.title);
         html! {
             <>
-                <div class="menu-veil" onclick={send_on_event(send, MenuMsg::Close.into())}></div>
+                // A note has no veil: the press that closes it also reaches the button below.
+                if menu.note.is_none() {
+                    <div class="menu-veil"
+                        onclick={send_on_event(send, MenuMsg::Close.into())}></div>
+                }
                 <section class="menu-box" id="menu-box" data-testid="menu"
-                    aria-label={label.clone()}>
+                    aria-label={label.clone()}
+                    onpointerdown={|event: PointerEvent| event.stop_propagation()}>
                     <p class="menu-name">
                         <b>{ &menu.title }</b>
                         // A menu of actions names the clusters that they are sent to.

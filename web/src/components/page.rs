@@ -21,6 +21,7 @@ use super::share::{share_button, share_dialog};
 use super::steps::next_step_button;
 use super::time_bar::time_bar;
 use super::{classroom, ending, guide, send_on_event, tour};
+use crate::model::menu::MenuMsg;
 use crate::model::{BranchMsg, LayoutMode, Model, Msg, ScreenMsg};
 
 /// Arranges the header, the course's panel, the clusters, the side panel and the overlays. CSS
@@ -38,9 +39,12 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         (shows_cluster && model.runs.on_screen().replay_percent().is_some()).then_some("in-replay"),
         (!shows_cluster).then_some("without-cluster"),
     );
+    // A press anywhere outside a note, such as a refusal, closes it.
+    let has_note = model.overlays.menu.as_ref().is_some_and(|menu| menu.note.is_some());
+    let onpointerdown = has_note.then(|| send_on_event(send, MenuMsg::Close.into()));
     html! {
         <>
-        <div {class} data-testid="live">
+        <div {class} data-testid="live" {onpointerdown}>
             // No skip link in the course: the URL's fragment may hold a lesson, and would be lost.
             if !is_embedded && !model.activity().is_course() {
                 <a class="skip" href="#screen">{ lang.text("skip-to-clusters") }</a>
