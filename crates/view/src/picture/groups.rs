@@ -22,6 +22,9 @@ const MAX_ROWS: usize = 20;
 /// A cluster with no more Regions than this shows all of them.
 const FEW_REGIONS: usize = 8;
 
+/// The same in free play, where no row should disappear because the user has split a table.
+const FEW_REGIONS_IN_FREE_PLAY: usize = 12;
+
 /// The height of a row that shows one Region, and of one that shows a group.
 const REGION_ROW_HEIGHT: f64 = 1.45;
 const GROUP_ROW_HEIGHT: f64 = 1.3;
@@ -99,7 +102,8 @@ pub(super) fn plan_rows<'a>(
     // Hide the less important groups, unless the user wants them all or there are only a few.
     let shows_all = focus.shows_all_regions || focus.filtered_regions.is_some();
     let is_default_subject = scene.subject == SceneSubject::default();
-    let has_few = regions.len() <= FEW_REGIONS && is_default_subject;
+    let few = if scene.is_authored { FEW_REGIONS } else { FEW_REGIONS_IN_FREE_PLAY };
+    let has_few = regions.len() <= few && is_default_subject;
     let keeps_unusual = regions.len() <= MAX_ROWS && is_default_subject && !scene.is_authored;
     let select = |groups| {
         if shows_all || has_few {

@@ -338,11 +338,15 @@ fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
         survey.add_peer(peer);
     }
 
-    // Only PD knows a Region whose stores have all stopped.
-    let is_stopped =
-        |peer: &Peer| cluster.store(peer.store).is_some_and(|store| !store.is_running());
-    for info in cluster.pd().regions().filter(|info| info.region.peers.iter().all(is_stopped)) {
-        surveys.entry(info.region.id).or_insert_with(|| RegionSurvey::new(&info.region));
+    // Only PD knows a Region whose stores have all stopped, or have yet to apply its split.
+    for region in cluster.pd().regions().map(|info| &info.region) {
+        let has_no_running_peer = |member: &Peer| {
+            cluster.store(member.store).is_some_and(|store| !store.is_running())
+                || awaits_split(cluster, region, *member)
+        };
+        if region.peers.iter().all(has_no_running_peer) {
+            surveys.entry(region.id).or_insert_with(|| RegionSurvey::new(region));
+        }
     }
 
     // Rows show tombstones, so a new tombstone must change the digest.
