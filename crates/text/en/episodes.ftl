@@ -340,7 +340,9 @@ episode-keeps-replicas = The scale-in is cancelled. The store keeps the replicas
 ## Disks
 
 episode-no-new-replicas = PD places no new replica on { $store } while it is short of disk space.
-episode-full-handed-over = { $store } cannot store new writes, so it has handed the lead to { $leader }. The other voters are a majority.
+episode-full-leader = { $done }, so it has to give up the lead
+episode-full-leader-refuses = A leader without room refuses the next write, and hands over to a voter with room. Writes pause until then.
+episode-full-handed-over = { $store } has no room for new writes, so it handed the lead to { $leader }. Writes paused for that, and work again.
 episode-other-disk-full = The disk of { $store } is still full, but the voters with room are a majority.
 episode-pd-learns-later = PD still thinks that the disk is full. The store's next heartbeats correct that.
 episode-takes-writes-again = With room on its disk, a store accepts writes again, and PD may place replicas there.

@@ -290,7 +290,9 @@ episode-keeps-replicas = 缩容已取消。PD 尚未迁走的副本仍留在这�
 ## Disks
 
 episode-no-new-replicas = { $store } 磁盘空间不足期间，PD 不会在它上面放置新副本。
-episode-full-handed-over = { $store } 无法保存新的写入，已把 Leader 交给 { $leader }。其余 Voter 仍是多数派。
+episode-full-leader = { $done }，所以它必须交出 Leader
+episode-full-leader-refuses = 没有空间的 Leader 会拒绝下一次写入，并交接给还有空间的 Voter。在此之前写入会暂停。
+episode-full-handed-over = { $store } 没有空间保存新的写入，所以把 Leader 交给了 { $leader }。写入为此暂停过，现在已恢复。
 episode-other-disk-full = { $store } 的磁盘仍然是满的，但有空间的 Voter 已是多数派。
 episode-pd-learns-later = PD 仍认为磁盘已满，它会从这个 store 之后的心跳得知新情况。
 episode-takes-writes-again = 磁盘有了空间，store 就重新接受写入，PD 也可以在它上面放置副本。

@@ -6,7 +6,7 @@ use sim::clients::{RequestKind, RequestOutcome};
 use sim::sorted::SortedSet;
 use sim::{ClientStats, Cluster, RegionId, TableId};
 
-use crate::state::cluster_view::ReplicaMatrix;
+use crate::state::cluster_view::{ClusterView, ReplicaMatrix};
 
 /// The most Regions whose writes are counted one by one. Each recorded frame has these counts.
 const MAX_COUNTED_REGIONS: usize = 16;
@@ -33,6 +33,21 @@ impl RequestCounts {
             counts.refused += total - answered;
         }
         counts
+    }
+}
+
+impl ClusterView {
+    /// Whether clients write to the table of a Region.
+    pub fn is_written(&self, region: RegionId) -> bool {
+        let table_id = self.matrix.row(region).and_then(|row| row.table_id);
+        self.tables.iter().any(|table| Some(table.id) == table_id && table.is_written)
+    }
+
+    /// The number of writes that a Region has answered. `None` if clients have never used the
+    /// Region, or use too many Regions to count them one by one.
+    pub fn answered_writes(&self, region: RegionId) -> Option<u64> {
+        let mut counts = self.writes_by_region.iter();
+        counts.find(|(id, _)| *id == region).map(|(_, count)| *count)
     }
 }
 

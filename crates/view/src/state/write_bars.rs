@@ -75,7 +75,7 @@ impl WriteBar {
         now: &ClusterView,
         recent: impl Iterator<Item = &'a ClusterView>,
     ) -> WriteBar {
-        if !is_written(now, region) || now.answered_writes(region).is_none() {
+        if !now.is_written(region) || now.answered_writes(region).is_none() {
             return WriteBar::NO_WRITES;
         }
         if is_blocked(now, region) {
@@ -83,7 +83,7 @@ impl WriteBar {
         }
         let has_waited_in_vain = |earlier: &ClusterView| {
             earlier.answered_writes(region) == now.answered_writes(region)
-                && is_written(earlier, region)
+                && earlier.is_written(region)
                 && !is_blocked(earlier, region)
         };
         let mut recent = recent.peekable();
@@ -97,22 +97,7 @@ impl WriteBar {
     }
 }
 
-/// Whether clients write to the table of a Region.
-fn is_written(view: &ClusterView, region: RegionId) -> bool {
-    let table_id = view.matrix.row(region).and_then(|row| row.table_id);
-    view.tables.iter().any(|table| Some(table.id) == table_id && table.is_written)
-}
-
 /// Whether a Region takes no writes, or clients get no timestamps for them.
 fn is_blocked(view: &ClusterView, region: RegionId) -> bool {
     view.matrix.outages.contains_key(&region) || !view.pd.gives_timestamps
-}
-
-impl ClusterView {
-    /// The number of writes that a Region has answered. `None` if clients have never used the
-    /// Region, or use too many Regions to count them one by one.
-    pub fn answered_writes(&self, region: RegionId) -> Option<u64> {
-        let mut counts = self.writes_by_region.iter();
-        counts.find(|(id, _)| *id == region).map(|(_, count)| *count)
-    }
 }

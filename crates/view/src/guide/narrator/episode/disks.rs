@@ -11,7 +11,12 @@ use crate::state::cluster_view::SpaceState;
 pub(super) fn filled_stage(episode: &Episode<'_>, id: StoreId) -> Option<Statement> {
     let lang = episode.lang;
     let store = episode.store_name(id);
-    let sentence = match episode.view.matrix.store(id)?.disk_space {
+    let disk_space = episode.view.matrix.store(id)?.disk_space;
+    if disk_space == SpaceState::Full && episode.open_row.is_some_and(|row| row.leader == Some(id))
+    {
+        return Some(full_leader_stage(episode));
+    }
+    let sentence = match disk_space {
         SpaceState::Full => match successor(episode, id) {
             Some(leader) => {
                 let leader = episode.store_name(leader);
@@ -24,6 +29,19 @@ pub(super) fn filled_stage(episode: &Episode<'_>, id: StoreId) -> Option<Stateme
     };
     let clause = text!(lang, "episode-but-writes-go-on", done = episode.action_clause);
     Some(Statement::outcome(clause, sentence, Mechanism::DiskSpace))
+}
+
+/// The stage in which the full store still leads the enlarged Region. It hands over at the next
+/// write, so it stays the leader of a Region to which nobody writes.
+fn full_leader_stage(episode: &Episode<'_>) -> Statement {
+    let Episode { view, lang, .. } = *episode;
+    let clause = text!(lang, "episode-full-leader", done = episode.action_clause);
+    let sentence = text!(lang, "episode-full-leader-refuses");
+    if episode.open_row.is_some_and(|row| view.is_written(row.region)) {
+        Statement::under_way(clause, sentence, Mechanism::DiskSpace)
+    } else {
+        Statement::outcome(clause, sentence, Mechanism::DiskSpace)
+    }
 }
 
 /// The store that has taken over the enlarged Region from the store `full`. `None` if `full` was
