@@ -329,7 +329,7 @@ episode-about-to-leave = { $count ->
    *[other] { $stores } are empty, and are about to leave
 }
 episode-nowhere-to-put = PD has nowhere to put the replicas of { $stores }
-episode-stays-offline = Each replica needs a { $engine } store of its own, and none is free. So it stays Offline (leaving), and goes on serving.
+episode-stays-offline = Each replica needs a { $engine } store of its own, and none is free. So the store goes on serving, though PD lists it as Offline (leaving).
 episode-has-left = { $count ->
     [one] { $stores } is empty, and has left the cluster
    *[other] { $stores } are empty, and have left the cluster

@@ -32,8 +32,8 @@ picture-joint = Joint
 picture-joint-means = changes its role
 picture-pending = Pending
 picture-pending-means = is catching up
-picture-pending-done = has just caught up
-picture-pending-done-short = caught up
+picture-pending-done = has almost caught up
+picture-pending-done-short = almost there
 picture-unreached = Cut off
 picture-falling-behind = is falling behind
 picture-no-entries = gets no writes
@@ -184,7 +184,7 @@ picture-link-drops = no messages
 picture-link-drops-region = Region { $region } cut off
 picture-link-drops-region-short = { $region } cut off
 picture-link-delay = slow link +{ $delay }
-picture-link-slow-to = link to { $store } is slow
+picture-link-slow-to = slow link to { $store }
 picture-link-slow = slow link
 picture-link-slow-short = slow
 
@@ -228,6 +228,7 @@ picture-rest = { $count ->
     [one] { $count } more Region
    *[other] { $count } more Regions
 }
+picture-rest-short = { $count } more
 picture-rest-broken = { $count } broken
 picture-rest-at-risk = { $count } at risk
 picture-show-all = Show all Regions

@@ -280,7 +280,7 @@ episode-about-to-leave = { $count ->
    *[other] { $stores } 已清空，即将离开集群
 }
 episode-nowhere-to-put = { $stores } 的副本无处可迁
-episode-stays-offline = 每个副本都需要单独的 { $engine } store，而现在没有空余的。所以它停留在 Offline（下线中）状态，并继续提供服务。
+episode-stays-offline = 每个副本都需要单独的 { $engine } store，但没有空闲的。所以该 store 继续提供服务，尽管 PD 把它列为 Offline（下线中）。
 episode-has-left = { $count ->
    *[other] { $stores } 已清空并离开集群
 }

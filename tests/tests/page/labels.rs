@@ -481,7 +481,7 @@ fn a_tiflash_copy_that_is_being_scaled_in_is_not_counted_as_missing() {
 #[test]
 fn a_new_store_does_not_look_empty_once_it_has_replicas() {
     let mut play = Play::after("pd-ctl scheduler remove balance-region-scheduler");
-    for region in [30, 40] {
+    for region in [30, 40, 30, 40, 60, 60] {
         play.enter(&format!("pd-ctl operator add split-region {region} --policy=scan; wait 20s"));
     }
     play.enter("add store 6 tikv zone dc3; wait 1s");
@@ -600,4 +600,42 @@ fn the_timeline_turns_red_if_a_region_looks_well_but_answers_nothing_for_long() 
         write_bars(&timeline, 0, Some(STOCK)).last().expect("there are bars").has_failed
     };
     assert_eq!([0, 4, 8, 12].map(&mut has_failed_after), [false, false, false, true]);
+}
+
+#[test]
+fn a_new_region_keeps_its_row_if_its_stores_stop_before_the_split_reaches_the_last() {
+    let mut play = Play::after("delay 1,2 5 60s; pd-ctl operator add split-region 30; wait 5s");
+    assert_eq!(play.view.matrix.rows.len(), 8);
+    play.enter("stop store 1,2; wait 1s");
+    assert_eq!(play.view.matrix.rows.len(), 8);
+}
+
+#[test]
+fn a_split_of_a_table_hides_no_region() {
+    let play = Play::after("SPLIT TABLE shop.orders BY (100),(200),(300); wait 30s");
+    let picture = play.picture(&Scene::default(), DESKTOP);
+    assert_eq!(play.view.matrix.rows.len(), 10);
+    assert_eq!(picture.panels[0].rows().count(), 10);
+}
+
+#[test]
+fn without_pd_the_whole_cluster_is_unavailable_and_not_one_region() {
+    let texts = Play::after("stop pd; stop store 1; wait 1s").texts(ZoomLevel::Cluster);
+    assert!(texts.contains("Cluster | ✕ Unavailable"), "{texts}");
+}
+
+#[test]
+fn a_deposed_leader_with_a_long_log_has_not_caught_up() {
+    let mut play = Play::after("cut 1 <-> 2,5,502,503; wait 40s; heal");
+    let leader_term = play.view.matrix.row(STOCK).and_then(|row| row.term);
+    let mut looks = 0;
+    for _ in 0..50 {
+        let peer = play.cluster().store(StoreId(1)).and_then(|store| store.peer(STOCK));
+        if peer.map(|peer| peer.term()) < leader_term {
+            assert!(!play.texts(CLOSE).contains("caught up"), "{}", play.texts(CLOSE));
+            looks += 1;
+        }
+        play.wait(100);
+    }
+    assert!(looks > 0);
 }

@@ -11,12 +11,17 @@ use crate::model::{LayoutMode, Model, Msg, Notice, SeekTarget};
 
 /// The whole bar. The lab has a row of extra time controls below it.
 pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
+    // A narrow screen leaves out the Region, which the picture names.
+    let short_label = match model.timeline_region() {
+        Some(_) => model.lang.text("picture-writes").to_owned(),
+        None => model.timeline_label(),
+    };
     html! {
         <div class="time-bar">
             <div class="transport">
                 { play_button_and_clock(model, send) }
                 <span class="writes-name">{ model.timeline_label() }</span>
-                <span class="writes-name short">{ model.lang.text("picture-writes") }</span>
+                <span class="writes-name short">{ short_label }</span>
                 { timeline_slider(model, send) }
                 <div class="pace" data-testid="pace">{ pace_status(model, send) }</div>
             </div>

@@ -118,8 +118,13 @@ pub(super) fn verdict(health: Health, lang: Lang) -> String {
 }
 
 /// The wordings for the number of Regions that have no row.
-pub(super) fn hidden_regions(hidden: HiddenRegions, lang: Lang) -> [String; 2] {
-    [text!(lang, "picture-rest", count = hidden.regions), format!("+{}", hidden.regions)]
+pub(super) fn hidden_regions(hidden: HiddenRegions, lang: Lang) -> [String; 3] {
+    let count = hidden.regions;
+    [
+        text!(lang, "picture-rest", count),
+        text!(lang, "picture-rest-short", count),
+        format!("+{count}"),
+    ]
 }
 
 /// The worst problem among the Regions that have no row, if there is one.
@@ -517,11 +522,13 @@ fn is_full_follower(member: &RowMember) -> bool {
     follows && member.is_disk_full && !member.is_learner
 }
 
-/// Whether a member's log is known to be as long as its leader's.
+/// Whether a member is in its leader's term, and its log is known to be as long.
 fn has_leaders_log(row: &Row, member: &RowMember) -> bool {
     let leader = row.members.iter().find(|other| other.state.leads());
     let logs = leader.and_then(|leader| leader.log).zip(member.log);
-    logs.is_some_and(|(leaders, own)| own.last_index >= leaders.last_index)
+    logs.is_some_and(|(leaders, own)| {
+        own.term == leaders.term && own.last_index >= leaders.last_index
+    })
 }
 
 /// The text key of the note for a member that a working leader does not reach, or that is behind

@@ -100,6 +100,15 @@ fn single_panel_release<'a>(pen: &Pen<'a>) -> Option<&'a str> {
     if pen.is_contrast() { None } else { Some(&pen.panel.heading.as_ref()?.release) }
 }
 
+/// The number of Regions that take no writes, if the verdict is about those. Without timestamps
+/// from PD it is about the whole cluster, whatever else is wrong.
+fn unavailable_region_count(pen: &Pen<'_>) -> Option<usize> {
+    if !pen.panel.has_timestamps {
+        return None;
+    }
+    pen.panel.verdict.as_ref()?.unavailable_region_count()
+}
+
 /// Draws the verdict beside PD's bar, and the other notes at the bottom of the gutter.
 fn draw_gutter(pen: &mut Pen<'_>) {
     let Pen { em, layout, lang, .. } = *pen;
@@ -109,7 +118,7 @@ fn draw_gutter(pen: &mut Pen<'_>) {
         let font = Font::small(Grade::from(verdict.health).into()).bold().align_left();
         let text = labels::verdict(verdict.health, lang);
         // Beside the name "PD", a verdict without its subject would seem to be about PD.
-        let subject = match verdict.unavailable_region_count() {
+        let subject = match unavailable_region_count(pen) {
             Some(count) => text!(lang, "picture-verdict-regions", count),
             None => text!(lang, "picture-verdict-cluster"),
         };
@@ -209,7 +218,7 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
 
         // A bare "Unavailable" would seem to be about every Region, also those that take writes.
         if !pen.is_contrast()
-            && let Some(count) = verdict.unavailable_region_count()
+            && let Some(count) = unavailable_region_count(pen)
         {
             let regions = text!(lang, "picture-verdict-unavailable", count);
             let counted = format!("{} {regions}", labels::grade_sign(Grade::Broken));

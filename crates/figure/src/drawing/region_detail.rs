@@ -423,7 +423,9 @@ fn draw_log_stack(
         if member.state == ReplicaState::ForceLeader && !shows_indexes && log.is_internal(index) {
             continue;
         }
-        let is_missing = index > log.last_index;
+        // An entry that is still drawn in flight must not leave a gap below missing ones.
+        let is_behind = logs.top_index > log.last_index;
+        let is_missing = is_behind && index > log.drawn_index;
         // An entry that this replica lacks is dashed, one that may be discarded is amber, an
         // uncommitted one is hollow, and a committed one is filled.
         let (paint, exit) = if is_missing {

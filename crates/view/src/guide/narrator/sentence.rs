@@ -10,7 +10,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::{Event, EventId, EventKind as E, RegionId, StoreId, TableId};
 use text::text;
 
-use crate::guide::names::store_name;
+use crate::guide::names::{listed_stores, store_name};
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::{Health, LeadingFinding, Verdict, table_names};
 use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd};
@@ -291,10 +291,12 @@ pub(super) fn explain_no_majority(
 ) -> NarratorSentence {
     // There is a question for each stopped voter, so the list also tells which voters are stopped.
     let voter_questions = stopped_voter_questions(view, region);
-    let can_start_voter = view.matrix.stores.iter().any(|store| {
+    let startable = view.matrix.stores.iter().filter(|store| {
         let is_stopped_voter = voter_questions.contains(&Question::Process(store.id));
         is_stopped_voter && store.can_start_with_data()
     });
+    let startable: Vec<StoreId> = startable.map(|store| store.id).collect();
+    let can_start_voter = !startable.is_empty();
     let waiting_voter = view.matrix.stores.iter().find(|store| {
         voter_questions.contains(&Question::Process(store.id)) && store.waits_for_pd()
     });
@@ -304,7 +306,7 @@ pub(super) fn explain_no_majority(
     } else if can_start_voter && is_cut {
         text!(lang, "now-stopped-and-cut")
     } else if can_start_voter {
-        text!(lang, "now-no-majority")
+        text!(lang, "now-no-majority", stores = listed_stores(view, &startable, lang))
     } else if is_cut {
         text!(lang, "now-partitioned")
     } else if voter_questions.is_empty() {

@@ -135,10 +135,7 @@ fn undo_says_what_it_has_taken_back_until_the_next_action() {
     let mut visitor = after(&["switch 502", "switch 2"]);
     send(&mut visitor.model, Msg::Branch(BranchMsg::Undo));
     replay(&mut visitor.model);
-    assert_eq!(
-        visitor.model.guide.undo_note.as_deref(),
-        Some("You undid the last action, so this no longer holds: TiKV 2 stopped.")
-    );
+    assert_eq!(visitor.model.guide.undo_note.as_deref(), Some(r#"You undid "TiKV 2 stopped"."#));
     visitor.click("switch 503");
     assert_eq!(visitor.model.guide.undo_note, None);
 }
@@ -292,4 +289,17 @@ fn the_picture_leaves_the_tours_scene_while_the_mouse_stays_on_a_switch() {
     assert!(visitor.model.viewing.scene.is_authored);
     visitor.act("switch 2");
     assert!(!visitor.model.viewing.scene.is_authored);
+}
+
+#[test]
+fn a_full_leader_is_not_said_to_fall_behind() {
+    let transcript = after(&["store 1 > Fill the disk"]).transcript;
+    assert!(transcript.contains("is full, so it has to give up the lead."), "{transcript}");
+    assert!(!transcript.contains("falls behind"), "{transcript}");
+}
+
+#[test]
+fn only_the_stores_that_can_start_are_advised() {
+    let sentence = after(&["store 2 > Lose the disk", "switch 5"]).model.guide.sentence;
+    assert!(sentence.contains("Start TiKV 5 again."), "{sentence}");
 }
