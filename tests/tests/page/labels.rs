@@ -11,6 +11,7 @@ use view::picture::{
     Size, compose,
 };
 use view::scene::{Layer, Scene, ZoomLevel};
+use view::state::requests::RequestCounts;
 use view::state::timeline::{StretchKind, Timeline};
 use view::state::write_bars::write_bars;
 use view::{ClusterView, EntityRef, Lang, Projector};
@@ -591,15 +592,20 @@ fn a_table_whose_learners_are_complete_is_not_at_0_percent() {
 }
 
 #[test]
-fn the_timeline_turns_red_if_a_region_looks_well_but_answers_nothing_for_long() {
+fn the_timeline_turns_red_if_a_region_looks_well_but_refuses_all_writes_for_long() {
     let view = Play::after("").view;
-    let mut timeline = Timeline::default();
-    let mut has_failed_after = |seconds: u64| {
-        let at = view.at.after(seconds * SECOND);
-        timeline.record(at, vec![ClusterView { at, ..view.clone() }], StretchKind::Eventful);
-        write_bars(&timeline, 0, Some(STOCK)).last().expect("there are bars").has_failed
-    };
-    assert_eq!([0, 4, 8, 12].map(&mut has_failed_after), [false, false, false, true]);
+    for (refusals_per_second, is_red_at_last) in [(1, true), (0, false)] {
+        let mut timeline = Timeline::default();
+        let has_failed_after = |seconds: u64| {
+            let at = view.at.after(seconds * SECOND);
+            let counts = RequestCounts { answered: 20, refused: seconds * refusals_per_second };
+            let later =
+                ClusterView { at, writes_by_region: [(STOCK, counts)].into(), ..view.clone() };
+            timeline.record(at, vec![later], StretchKind::Eventful);
+            write_bars(&timeline, 0, Some(STOCK)).last().expect("there are bars").has_failed
+        };
+        assert_eq!([0, 4, 8, 12].map(has_failed_after), [false, false, false, is_red_at_last]);
+    }
 }
 
 #[test]

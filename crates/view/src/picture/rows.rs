@@ -14,7 +14,9 @@ use super::files::Caption;
 use super::groups::RegionGroup;
 use super::replica_state::{is_tiflash_unresponsive, working_tiflash_learners};
 use super::{PictureFocus, RaftDetail, RegionHealth, ReplicaLog, ReplicaState, region_health};
-use crate::state::cluster_view::{RegionRow, SpaceState, StoreView, TableView};
+use crate::state::cluster_view::{
+    CellRole, PeerCondition, RegionRow, SpaceState, StoreView, TableView,
+};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef};
 

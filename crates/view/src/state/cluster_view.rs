@@ -48,8 +48,8 @@ pub struct ClusterView {
     pub totals: ClusterTotals,
     /// The outcomes of clients' requests so far.
     pub requests: RequestCounts,
-    /// The number of answered writes in each Region. Empty if clients use many Regions.
-    pub writes_by_region: Rc<[(RegionId, u64)]>,
+    /// The outcomes of the writes to each Region. Empty if clients have used many Regions.
+    pub writes_by_region: Rc<[(RegionId, RequestCounts)]>,
     /// Whether clients are writing to a Region that takes no writes.
     pub has_hanging_writes: bool,
     pub tiup: TiupState,

@@ -43,22 +43,25 @@ impl ClusterView {
         self.tables.iter().any(|table| Some(table.id) == table_id && table.is_written)
     }
 
-    /// The number of writes that a Region has answered. `None` if clients have never used the
-    /// Region, or use too many Regions to count them one by one.
-    pub fn answered_writes(&self, region: RegionId) -> Option<u64> {
-        let mut counts = self.writes_by_region.iter();
-        counts.find(|(id, _)| *id == region).map(|(_, count)| *count)
+    /// The attempted writes to a Region. All zero if there are too many Regions to count them.
+    pub fn writes_to(&self, region: RegionId) -> RequestCounts {
+        let counted = self.writes_by_region.iter().find(|(id, _)| *id == region);
+        counted.map(|(_, counts)| *counts).unwrap_or_default()
     }
 }
 
-/// The answered writes of each Region that clients have used. Empty if there are too many.
-pub(super) fn writes_by_region(stats: &ClientStats) -> Rc<[(RegionId, u64)]> {
+/// The attempted writes to each Region that clients have used. Empty if there are too many.
+pub(super) fn writes_by_region(stats: &ClientStats) -> Rc<[(RegionId, RequestCounts)]> {
     if stats.regions().count() > MAX_COUNTED_REGIONS {
         return Rc::default();
     }
-    let answered =
-        |region| stats.total_of_region(region, RequestKind::Write, RequestOutcome::Answered);
-    stats.regions().map(|region| (region, answered(region))).collect()
+    let counts = |region: RegionId| {
+        let attempts = |outcome| stats.total_of_region(region, RequestKind::Write, outcome);
+        let total: u64 = RequestOutcome::ALL.iter().copied().map(attempts).sum();
+        let answered = attempts(RequestOutcome::Answered);
+        (region, RequestCounts { answered, refused: total - answered })
+    };
+    stats.regions().map(counts).collect()
 }
 
 /// Whether clients write to a table of which a Region takes no writes. Such a write may hang for a

@@ -6,6 +6,7 @@ use sim::health::Health;
 use sim::ids::SECOND;
 
 use super::cluster_view::ClusterView;
+use super::requests::RequestCounts;
 use super::timeline::Timeline;
 
 /// The number of bars in each cluster's row.
@@ -40,14 +41,19 @@ pub fn write_bars(timeline: &Timeline, cluster: usize, region: Option<RegionId>)
     };
 
     let bar = |bar: u64| {
-        let end = frame_at(bar + 1);
+        let (start, end) = (frame_at(bar), frame_at(bar + 1));
         let view = |index: usize| &frames[index].clusters[cluster];
-        if let Some(region) = region {
-            let recent = (frame_before(end, SLOW_WRITE_MS)..end).map(view);
-            return WriteBar::for_region(region, view(end), recent);
-        }
-        let start = frame_at(bar).min(frame_before(end, MIN_SPAN_MS));
-        WriteBar::for_cluster(view(start), view(end))
+        let Some(region) = region else {
+            let start = start.min(frame_before(end, MIN_SPAN_MS));
+            return WriteBar::for_cluster(view(start), view(end));
+        };
+        let recent = (frame_before(end, SLOW_WRITE_MS)..end).map(view);
+        let mut bar = WriteBar::for_region(region, view(end), recent);
+        // In a long run, a whole outage can lie within one bar.
+        let mut within = (start + 1..end).map(view);
+        bar.has_failed |= !is_blocked(view(start), region)
+            && within.any(|view| view.is_written(region) && is_blocked(view, region));
+        bar
     };
     (0..BAR_COUNT).map(bar).collect()
 }
@@ -69,27 +75,29 @@ impl WriteBar {
 
     /// The bar for a Region's writes at the view `now`. `recent` are the views of the last
     /// `SLOW_WRITE_MS` before it. The bar changes its color together with the picture's "Writes
-    /// fail", unless the Region looks well and still answers nothing.
+    /// fail", unless the Region looks well and still refuses every write.
     fn for_region<'a>(
         region: RegionId,
         now: &ClusterView,
         recent: impl Iterator<Item = &'a ClusterView>,
     ) -> WriteBar {
-        if !now.is_written(region) || now.answered_writes(region).is_none() {
+        let writes = now.writes_to(region);
+        if !now.is_written(region) || writes == RequestCounts::default() {
             return WriteBar::NO_WRITES;
         }
         if is_blocked(now, region) {
             return WriteBar::FAILED;
         }
-        let has_waited_in_vain = |earlier: &ClusterView| {
-            earlier.answered_writes(region) == now.answered_writes(region)
-                && earlier.is_written(region)
-                && !is_blocked(earlier, region)
-        };
+
         let mut recent = recent.peekable();
-        let is_run_old_enough =
-            recent.peek().is_some_and(|oldest| now.at.since(oldest.at) >= SLOW_WRITE_MS);
-        if is_run_old_enough && recent.all(has_waited_in_vain) {
+        let has_only_refused = recent.peek().is_some_and(|oldest| {
+            let earlier = oldest.writes_to(region);
+            now.at.since(oldest.at) >= SLOW_WRITE_MS
+                && writes.answered == earlier.answered
+                && writes.refused > earlier.refused
+        });
+        // Refusals during an outage that has just ended say nothing about the present.
+        if has_only_refused && !recent.any(|earlier| is_blocked(earlier, region)) {
             WriteBar::FAILED
         } else {
             WriteBar::SUCCEEDED

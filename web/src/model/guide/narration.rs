@@ -55,13 +55,16 @@ impl Model {
         });
     }
 
-    /// The Region whose writes the timeline's bars show: the enlarged one, if it gets writes. Bars
+    /// The Region whose writes the timeline's bars show: the enlarged one, if it has had any. Bars
     /// for all Regions would contradict the picture whenever only some Regions fail.
     pub(crate) fn timeline_region(&self) -> Option<RegionId> {
         let region = self.viewing.scene.region()?;
-        let newest = self.runs.on_screen().timeline().frames().last()?;
-        let is_counted = newest.clusters.iter().all(|view| view.answered_writes(region) > Some(0));
-        is_counted.then_some(region)
+        let frames = self.runs.on_screen().timeline().frames();
+        let is_counted =
+            frames.last()?.clusters.iter().all(|view| view.writes_to(region).answered > 0);
+        // A single row that the user has written would leave the bars empty.
+        let has_had_clients = || frames.iter().any(|frame| frame.clusters[0].is_written(region));
+        if is_counted && has_had_clients() { Some(region) } else { None }
     }
 
     /// The name of the timeline's bars. It names their Region, or else the only table that clients
