@@ -68,6 +68,8 @@ struct PictureSource {
     has_detail: bool,
     /// For each panel, the Raft entries that are still flying to a store.
     in_flight: Vec<Vec<(StoreId, u64)>>,
+    /// The narrator's headline and sentence at that time.
+    narration: [String; 2],
 }
 
 /// The picture's inputs that only the visitor changes. They take effect even during a movement.
@@ -257,6 +259,7 @@ impl Model {
             options,
             has_detail: run.is_some(),
             in_flight,
+            narration: [self.guide.headline.clone(), self.guide.sentence.clone()],
         };
         self.pictures.show(drawing, may_move && has_same_layout, has_new_events);
         self.pictures.picture = Some(picture);
@@ -282,7 +285,10 @@ impl Model {
             && old.in_flight == in_flight;
         let is_showing_events =
             self.pictures.movement.as_ref().is_some_and(|movement| movement.is_eventful);
-        has_same_state || (may_move && is_showing_events)
+        // The picture must not lag behind the narrator, whose new words would contradict it.
+        let [headline, sentence] = &old.narration;
+        let has_same_words = *headline == self.guide.headline && *sentence == self.guide.sentence;
+        has_same_state || (may_move && is_showing_events && has_same_words)
     }
 
     /// Collects the visitor's current settings for a picture of this size.
