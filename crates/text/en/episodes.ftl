@@ -114,17 +114,17 @@ done-database-created = database { $name } was created
 done-command = the command has run
 episode-unharmed = Each Region has a leader and all its replicas.
 episode-clients-write = Each write goes to the leader of its Region, which copies it to the other replicas.
-episode-clients-read = The leader of each Region answers its reads. They change nothing, so they add no block to any log.
+episode-clients-read = Each Region's leader answers the reads. A read adds no block to any log.
 episode-clients-query = Such queries read a table's TiFlash replicas, and need one that works. They add no block to any log.
 episode-table-created = A new table is empty. TiDB asks for a split, so that the table gets a Region of its own.
-episode-table-dropped = Its Regions stay, as other data. TiDB deletes the rows of a dropped table only in a later garbage collection.
+episode-table-dropped = Its Regions stay, and the picture calls them "other data". TiDB deletes the rows only in a later garbage collection.
 episode-policy = A policy says where replicas belong. It becomes rules for PD only for the tables that use it.
-episode-labels = Labels say where a store is. PD uses them to choose stores, for example to keep a Region's replicas in different zones.
+episode-labels = Labels say where a store is. If a rule or `location-labels` names them, PD uses them to choose stores, such as one in each zone.
 episode-pd-member-gone = The other members carry on. PD works as long as more than half of them run.
 episode-steers-pd = That steers PD's decisions from now on. Each Region still has a leader and all its replicas.
-episode-pd-idle = { $done }, but PD does nothing
-episode-scheduling-halted = Its scheduling is halted. Until you resume it, PD adds, moves and removes no replica of its own accord.
-episode-replica-limit-zero = Its `replica-schedule-limit` is 0. Until you raise that, PD adds no missing replica and removes no surplus one.
+episode-pd-idle = { $done }, but nothing happens
+episode-scheduling-halted = PD's scheduling is halted. Until you resume it, PD adds, moves and removes no replica of its own accord.
+episode-replica-limit-zero = PD's `replica-schedule-limit` is 0. Until you raise that, PD adds no missing replica and removes no surplus one.
 episode-too-few-for-replicas = Each replica of a Region needs a TiKV store of its own. That takes { $wanted } stores, and the cluster has { $count } in service.
 episode-works-but = Writes go on. Still unresolved: { $finding }.
 episode-nothing-to-repair = So the command has changed nothing.
@@ -167,7 +167,7 @@ episode-disks-full = { $count ->
    *[other] the disks of { $stores } are full, so writes stop
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority of voters with room. A full store may still copy older ones.
+episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority with room. To commit earlier ones, it still sends those to a full store.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
@@ -184,7 +184,7 @@ episode-leader-lost = { $count ->
     [one] { $done }, and Region { $region } lost its leader
    *[other] { $done }, and { $count } Regions lost their leaders
 }
-episode-writes-wait = Only a leader takes writes, so none succeeds until the other voters have elected a new one.
+episode-writes-wait = Only a leader takes writes. So a Region without one takes none, until its other voters have elected a new one.
 episode-election = { $count ->
     [one] { $done }, and Region { $region } is electing a leader
    *[other] { $done }, and { $count } Regions are electing leaders
@@ -250,6 +250,7 @@ episode-rebuilt-by-balance = PD did that to even out the stores, before { $absen
 
 episode-missed-writes = A replica that is behind gets what it lacks from its leader: the rest of the log, or a snapshot.
 episode-missed-writes-from = { $leader } leads Region { $region }. A replica that is behind gets what it lacks from there: the rest of the log, or a snapshot.
+episode-deposed-leader = { $leader } leads Region { $region } now. Any write that only { $store } has was never confirmed, and the leader's log replaces it.
 episode-catching-up = { $count ->
     [one] { $stores } is catching up with the leader
    *[other] { $stores } are catching up with the leader
@@ -302,8 +303,8 @@ episode-only-balances = So far PD moves only a few replicas, to even out the sto
 episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
 episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
 episode-other-regions-first = { $count ->
-    [one] It has placed one there so far, and has not come to Region { $region }, which the picture shows.
-   *[other] It has placed { $count } there so far, and has not come to Region { $region }, which the picture shows.
+    [one] So far it has put one replica there, but none of Region { $region }, which the picture shows.
+   *[other] So far it has put { $count } replicas there, but none of Region { $region }, which the picture shows.
 }
 episode-holds = { $replicas ->
     [one] PD has put one replica on { $stores }
@@ -319,7 +320,7 @@ episode-has-moved = { $replicas ->
 }
 episode-all-replicas = Every Region has all its replicas, and the cluster is healthy.
 episode-copied-from-leaders = A new replica gets its data from the Region's leader, and from then on follows its log.
-episode-leaves-when-empty = PD calls a store that is leaving Offline. It goes on serving until PD has moved all its replicas to other stores.
+episode-leaves-when-empty = PD marks a leaving store as "Offline". It goes on serving until PD has moved all its replicas to other stores.
 episode-moving-off = { $count ->
     [one] PD is moving the last replica off { $stores }
    *[other] PD is moving { $count } replicas off { $stores }
@@ -341,8 +342,8 @@ episode-keeps-replicas = The scale-in is cancelled. The store keeps the replicas
 
 episode-no-new-replicas = PD places no new replica on { $store } while it is short of disk space.
 episode-full-leader = { $done }, so it has to give up the lead
-episode-full-leader-refuses = A leader without room refuses the next write, and hands over to a voter with room. Writes pause until then.
-episode-full-handed-over = { $store } has no room for new writes, so it handed the lead to { $leader }. Writes paused for that, and work again.
+episode-full-leader-refuses = A leader without room hands over to a voter with room when the next write arrives. That write has to wait for the new leader.
+episode-full-handed-over = { $store } has no room for new writes, so it handed the lead to { $leader }. Writes had to wait briefly, and now go on.
 episode-other-disk-full = The disk of { $store } is still full, but the voters with room are a majority.
 episode-pd-learns-later = PD still thinks that the disk is full. The store's next heartbeats correct that.
 episode-takes-writes-again = With room on its disk, a store accepts writes again, and PD may place replicas there.
@@ -522,7 +523,7 @@ elsewhere-show = Show Region { $region }
 ## The two sentences that begin the answer to Why?
 
 mechanism-majority = A Region keeps several copies of its data, and a write counts only once most of the voting copies have it. So it works while more than half of its voters do, and stops otherwise.
-mechanism-election = Each Region has one leader, which takes all writes and keeps telling its followers that it is there. When it falls silent, a follower asks for votes, and leads if a majority agrees.
+mechanism-election = Each Region has one leader, which takes all writes, confirms all reads, also those of analytics, and keeps telling its followers that it is there. When it falls silent, a follower asks for votes, and leads if a majority agrees.
 mechanism-spread = A table is cut into Regions, and each Region has replicas on only a few stores. It needs no other store, so it does not notice when one of those fails.
 mechanism-catch-up = The leader keeps recent writes in a log, and knows how far each replica has got. A replica that was away gets the missing part of that log, or a whole snapshot if it has missed too much.
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each replica on another store of the same kind that has none of that Region.
@@ -549,6 +550,6 @@ mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stor
 mechanism-progress = TiDB uses a TiFlash replica only after it has counted the learners, by asking the TiFlash stores at intervals. If a store that should be alive does not answer, TiDB keeps its old count.
 mechanism-cluster-id = A cluster has an ID, which PD keeps on its disks and checks in every request. A PD that starts with empty disks invents a new ID, so it and the old stores refuse each other.
 mechanism-apply = A store first appends a write to its Raft log, and then applies it to its data. A leader answers a client only after that, so a leader that applies nothing stops its Region's writes.
-mechanism-scheduling = Stores never add or move a replica by themselves: PD checks the cluster all the time, and orders each such change. Its settings and schedulers decide which changes it orders, and can stop them altogether.
-mechanism-reads = A read changes nothing, so it needs no entry in the log. The leader answers it from its own copy, as long as it knows that a majority still follows it.
+mechanism-scheduling = Stores never change a Region's members by themselves: PD checks the cluster all the time, and orders each such change. Its settings and schedulers decide which changes it orders, and can stop them altogether.
+mechanism-reads = A read changes nothing, so it needs no entry in the log. By default, the leader answers it from its own copy, as long as it knows that a majority still follows it.
 mechanism-garbage-collection = Dropping a table only removes its name, so a mistake can still be undone. TiDB deletes its rows and its TiFlash replicas in a later garbage collection, by default after at least 10 minutes.

@@ -35,7 +35,10 @@ verdict-tiflash-few-stores = { $count ->
 verdict-tiflash-no-store = no TiFlash store is in service
 verdict-tiflash-coming = TiFlash replica on its way for { $tables }
 verdict-tiflash-partial = TiFlash replicas incomplete for { $tables }
-verdict-few-replicas = only { $count } of { $wanted } wanted TiKV replicas
+verdict-few-replicas = { $count ->
+    [one] only { $count } TiKV replica instead of { $wanted }
+   *[other] only { $count } TiKV replicas instead of { $wanted }
+}
 verdict-dead-members = { $count ->
     [one] { $count } dead replica is still listed
    *[other] { $count } dead replicas are still listed
@@ -63,7 +66,7 @@ verdict-tables = { $count } tables
 ## The headline
 
 guide-intro = A simulated TiKV cluster. Break it, and see why.
-guide-undone = You undid "{ $done }".
+guide-undone = You undid "{ $done }", and are back here.
 headline = { $clause }.
 headline-in = In { $release }, { $clause }.
 state-no-majority = { $count ->
@@ -108,13 +111,14 @@ guide-stores = { $count ->
     [one] { $count } store
    *[other] { $count } stores
 }
+guide-stopped-voters = the stopped voters
 
 ## The sentence under a cluster: two lines at most
 
 now-healthy = A Region is a slice of a table. Its leader takes each write, and copies it to the other stores.
 now-vanished = That Region no longer exists, so the picture shows the whole cluster.
 now-hopeless = Unsafe recovery needs a survivor. Only a backup helps now; here, you can also undo or start over.
-now-no-majority = A write needs most of the voters. Start { $stores } again. For stores that are lost for good, there is unsafe recovery.
+now-no-majority = A write needs most of the voters. Either start { $stores } again, or give up the stopped stores with unsafe recovery.
 now-stopped-and-cut = Some voters are stopped and others are cut off, and a write needs most of them. Start the stores, or restore the links.
 now-partitioned = No side of the partition has most of the voters. Restore the links: no data is lost.
 now-voter-waits-for-pd = A write needs most of the voters. { $store } has started, but does not vote until it has reached PD.

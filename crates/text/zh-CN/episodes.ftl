@@ -104,15 +104,15 @@ done-database-created = 已创建数据库 { $name }
 done-command = 命令已执行
 episode-unharmed = 每个 Region 都有 Leader，副本也齐全。
 episode-clients-write = 每次写入都发往所在 Region 的 Leader，再由它复制给其他副本。
-episode-clients-read = 读取由各 Region 的 Leader 回答。读取不改变数据，所以不会在日志中增加方块。
+episode-clients-read = 读取由各 Region 的 Leader 处理，不会在日志中增加方块。
 episode-clients-query = 这类查询读取表的 TiFlash 副本，需要有一个可用的副本。它们不会在日志中增加方块。
 episode-table-created = 新表是空的。TiDB 会请求一次分裂，让这张表拥有自己的 Region。
-episode-table-dropped = 它的 Region 还在，显示为其他数据。被删除的表的数据，TiDB 要到之后的垃圾回收（GC）时才清理。
+episode-table-dropped = 它的 Region 还在，图中显示为“其他数据”。表中的数据，TiDB 要到之后的垃圾回收（GC）时才清理。
 episode-policy = 放置策略规定副本应该放在哪里。只有对使用它的表，它才会变成 PD 的规则。
-episode-labels = 标签说明 store 所在的位置。PD 据此选择 store，例如把一个 Region 的副本分散到不同的可用区。
+episode-labels = 标签说明 store 所在的位置。如果规则或 `location-labels` 用到了这些标签，PD 就据此选择 store，例如每个可用区选一个。
 episode-pd-member-gone = 其余成员继续工作。只要其中超过一半在运行，PD 就能正常服务。
 episode-steers-pd = 这会影响 PD 今后的调度决定。每个 Region 仍然都有 Leader，副本也齐全。
-episode-pd-idle = { $done }，但 PD 不会采取行动
+episode-pd-idle = { $done }，但不会有任何进展
 episode-scheduling-halted = PD 的调度已暂停。恢复调度之前，PD 不会主动增加、迁移或移除任何副本。
 episode-replica-limit-zero = PD 的 `replica-schedule-limit` 为 0。调高之前，PD 不会补上缺少的副本，也不会移除多余的副本。
 episode-too-few-for-replicas = Region 的每个副本都需要单独的 TiKV store。这需要 { $wanted } 个 store，而集群中可用的只有 { $count } 个。
@@ -147,7 +147,7 @@ episode-disks-full = { $count ->
    *[other] { $stores } 的磁盘已满，写入因此中断
 }
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
-episode-leader-has-room = { $store } 是 Leader，但会拒绝新的写入：写入需要多数 Voter 都有空间。磁盘已满的 store 仍可能补齐先前的写入。
+episode-leader-has-room = { $store } 是 Leader，但会拒绝新的写入：写入需要多数 Voter 都有空间。为了提交先前的写入，它仍会把这些写入发给磁盘已满的 store。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
@@ -160,7 +160,7 @@ episode-leader-lost = { $count ->
     [one] { $done }，Region { $region } 失去了 Leader
    *[other] { $done }，{ $count } 个 Region 失去了 Leader
 }
-episode-writes-wait = 只有 Leader 能接收写入。在其余 Voter 选出新 Leader 之前，写入都无法成功。
+episode-writes-wait = 只有 Leader 接收写入。所以没有 Leader 的 Region 无法写入，直到其余 Voter 选出新的 Leader。
 episode-election = { $count ->
     [one] { $done }，Region { $region } 正在选举 Leader
    *[other] { $done }，{ $count } 个 Region 正在选举 Leader
@@ -223,6 +223,7 @@ episode-rebuilt-by-balance = PD 是为了均衡各个 store 才这样做的，�
 
 episode-missed-writes = 落后的副本会从 Leader 那里补上缺少的内容：剩余的日志，或者一份快照。
 episode-missed-writes-from = { $leader } 是 Region { $region } 的 Leader。落后的副本会从那里补上缺少的内容：剩余的日志，或者一份快照。
+episode-deposed-leader = 现在 { $leader } 是 Region { $region } 的 Leader。只有 { $store } 才有的写入从未得到确认，会被 Leader 的日志覆盖。
 episode-catching-up = { $count ->
    *[other] { $stores } 正在追赶 Leader 的日志
 }
@@ -268,7 +269,7 @@ episode-moving-others-to = PD 正在把其他 Region 的副本迁移到 { $store
 episode-only-balances = 目前 PD 只迁移少量副本来均衡各个 store。等 { $store } 变为 Down，它才会替换那里的全部副本。
 episode-takes-from-lost = 新增的空间用来接收原先在 { $store } 上的副本，PD 从各个 Region 的 Leader 重建它们。
 episode-takes-from-leaving = 新增的空间用来接收 { $store } 的副本。它正在缩容（Offline），清空之前仍会提供服务。
-episode-other-regions-first = 目前已放置 { $count } 个，还没有轮到图中的 Region { $region }。
+episode-other-regions-first = 目前已放置 { $count } 个副本，其中还没有图中的 Region { $region }。
 episode-holds = PD 已在 { $stores } 上放置 { $replicas } 个副本
 episode-holds-others = { $stores } 得到了其他 Region 的 { $replicas } 个副本
 episode-has-moved = PD 已把 { $replicas } 个副本迁到 { $stores }
@@ -291,8 +292,8 @@ episode-keeps-replicas = 缩容已取消。PD 尚未迁走的副本仍留在这�
 
 episode-no-new-replicas = { $store } 磁盘空间不足期间，PD 不会在它上面放置新副本。
 episode-full-leader = { $done }，所以它必须交出 Leader
-episode-full-leader-refuses = 没有空间的 Leader 会拒绝下一次写入，并交接给还有空间的 Voter。在此之前写入会暂停。
-episode-full-handed-over = { $store } 没有空间保存新的写入，所以把 Leader 交给了 { $leader }。写入为此暂停过，现在已恢复。
+episode-full-leader-refuses = 没有空间的 Leader 会在下一次写入到来时，交接给还有空间的 Voter。这次写入要等新 Leader 就位。
+episode-full-handed-over = { $store } 没有空间保存新的写入，所以把 Leader 交给了 { $leader }。写入曾短暂等待，现在已恢复。
 episode-other-disk-full = { $store } 的磁盘仍然是满的，但有空间的 Voter 已是多数派。
 episode-pd-learns-later = PD 仍认为磁盘已满，它会从这个 store 之后的心跳得知新情况。
 episode-takes-writes-again = 磁盘有了空间，store 就重新接受写入，PD 也可以在它上面放置副本。
@@ -441,7 +442,7 @@ elsewhere-show = 查看 Region { $region }
 ## The two sentences that begin the answer to Why?
 
 mechanism-majority = 一个 Region 保存多份数据副本，多数有投票权的副本收到写入后，这次写入才算数。所以只要过半的 Voter 正常，它就能工作，否则就会停止。
-mechanism-election = 每个 Region 只有一个 Leader，它接收所有写入，并不断告诉 Follower 自己还在。它一旦失联，就会有 Follower 请求投票，得到多数同意后成为新 Leader。
+mechanism-election = 每个 Region 只有一个 Leader，它接收所有写入，确认所有读取（包括分析查询），并不断告诉 Follower 自己还在。它一旦失联，就会有 Follower 请求投票，得到多数同意后成为新 Leader。
 mechanism-spread = 表被切分成多个 Region，每个 Region 只在少数几个 store 上有副本。它用不到其他 store，所以那些 store 发生故障时它不受影响。
 mechanism-catch-up = Leader 把最近的写入保存在日志里，并且知道每个副本的进度。离开过的副本会收到缺少的那段日志；如果错过太多，则会收到完整的快照。
 mechanism-replacement = 复制一个 store 的数据代价很高，所以 PD 会先等待没有响应的 store 恢复，默认等 30 分钟。之后 PD 把它标记为 Down，并在还没有该 Region 副本的同类 store 上逐个重建副本。
@@ -468,6 +469,6 @@ mechanism-heartbeats = PD 只能通过心跳了解集群，心跳由各个 store
 mechanism-progress = TiDB 定期向各个 TiFlash store 查询并统计 Learner，之后才会使用 TiFlash 副本。如果某个本应存活的 store 没有响应，TiDB 就会保留原来的统计结果。
 mechanism-cluster-id = 每个集群都有一个 ID，由 PD 保存在磁盘上，并在每个请求中校验。用空磁盘启动的 PD 会生成新的 ID，因此它与原来的 store 无法通信。
 mechanism-apply = store 先把写入追加到 Raft 日志，再应用到数据中。Leader 应用之后才会答复客户端，所以 Leader 不应用日志时，该 Region 的写入就会中断。
-mechanism-scheduling = store 不会自行增加或迁移副本：PD 持续检查集群，每一次这样的变更都由它下令。PD 的配置和 scheduler 决定它会下达哪些变更，也可以让这些变更完全停止。
-mechanism-reads = 读取不改变数据，所以不需要写日志。只要 Leader 确认多数派仍然跟随自己，就可以直接用自己的副本回答。
+mechanism-scheduling = store 不会自行变更 Region 的成员：PD 持续检查集群，每一次这样的变更都由它下令。PD 的配置和 scheduler 决定它会下达哪些变更，也可以让这些变更完全停止。
+mechanism-reads = 读取不改变数据，所以不需要写日志。默认由 Leader 处理：只要确认多数派仍然跟随自己，它就直接读取自己的副本。
 mechanism-garbage-collection = 删除表时只会先去掉表名，所以误删还来得及恢复。TiDB 在之后的垃圾回收（GC）中才删除它的数据和 TiFlash 副本，默认至少要等 10 分钟。

@@ -67,7 +67,7 @@ picture-block-write = 是一次写入
 picture-block-entry = 是一条日志
 picture-block-missing = 缺失
 picture-block-uncommitted = 尚未提交
-picture-block-at-risk = 可能丢失
+picture-block-unconfirmed = 未经确认
 picture-entry = 日志 { $index }
 picture-has = 已有 { $index }
 picture-lacks-entries = 缺少日志
@@ -119,8 +119,8 @@ picture-pd-merging = 正在合并 Region
 picture-pd-store-up = 等待 store 变为 Down
 picture-pd-no-store = 没有 store 可以接收副本
 picture-pd-no-engine = { $count ->
-    [one] Region { $region } 没有多余的 { $engine } store 可用
-   *[other] { $count } 个 Region 没有多余的 { $engine } store 可用
+    [one] Region { $region } 没有空闲的 { $engine } store 可用
+   *[other] { $count } 个 Region 没有空闲的 { $engine } store 可用
 }
 picture-pd-orphan-kept = 保留多余的副本
 picture-stage-collect = 收集各 store 的报告
@@ -178,7 +178,7 @@ picture-link-drops = 消息全丢
 picture-link-drops-region = Region { $region } 被隔离
 picture-link-drops-region-short = { $region } 被隔离
 picture-link-delay = 慢链路 +{ $delay }
-picture-link-slow-to = 到 { $store } 的链路慢
+picture-link-slow-to = 到 store { $store } 的链路慢
 picture-link-slow = 慢链路
 picture-link-slow-short = 慢
 
@@ -196,8 +196,8 @@ picture-tiflash-copies = TiFlash 副本已完成 { $count }/{ $wanted }
 picture-tiflash-copies-short = TiFlash 副本 { $count }/{ $wanted }
 picture-tiflash-leaving = 有 TiFlash 副本待迁出
 picture-tiflash-leaving-short = 副本待迁出
-picture-tiflash-not-in-use = 已复制，尚未启用
-picture-tiflash-not-in-use-short = 尚未启用
+picture-tiflash-copied = TiFlash 已复制，尚未就绪
+picture-tiflash-copied-short = TiFlash 已复制
 picture-tiflash-fails = TiFlash 失败
 picture-index-not-copied = 索引：不复制
 picture-index-not-copied-short = 不复制

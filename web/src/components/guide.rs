@@ -16,15 +16,15 @@ pub(crate) fn headline(model: &Model) -> Html {
     html! { <h1 data-testid="headline">{ terms::headline(&model.guide.headline) }</h1> }
 }
 
-/// The narrator's sentence, followed by the note on an undone action and the line on trouble in
+/// The narrator's sentence, between the note on an undone action and the line on trouble in
 /// another Region.
 pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <p>
-            <span data-testid="sentence">{ terms::with_code(&model.guide.sentence) }</span>
             if let Some(note) = &model.guide.undo_note {
-                { " " }<b data-testid="undone">{ terms::with_code(note) }</b>
+                <b data-testid="undone">{ terms::with_code(note) }</b>{ " " }
             }
+            <span data-testid="sentence">{ terms::with_code(&model.guide.sentence) }</span>
             if let Some(TroubleElsewhere { text, region }) = &model.guide.elsewhere {
                 { " " }
                 <span class="elsewhere" data-testid="elsewhere">
@@ -61,7 +61,7 @@ pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
 /// The main command of the last action. It expands to all commands of the action.
 pub(crate) fn last_commands(model: &Model) -> Html {
     let lines = model.last_action_lines();
-    // The main command is the last, unless those after a `heal` only keep a link slow.
+    // Show the first `heal`, because `delay`s may follow it. Otherwise show the last command.
     let heal = lines.iter().find(|line| line.starts_with("heal"));
     let main = heal.or_else(|| lines.iter().rfind(|line| !line.starts_with("wait")));
     html! {

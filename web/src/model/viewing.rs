@@ -271,7 +271,7 @@ impl SceneChooser {
         } else if !is_mouse_over || cues.is_looking_back {
             self.follow_events(&views, frame.at, session, cues);
         } else {
-            // The step's text is gone, so the picture has to say what that scene left to it.
+            // The step's text is gone, so the picture shows its own labels again.
             self.base_scene.is_authored = false;
         }
 

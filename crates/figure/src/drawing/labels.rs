@@ -440,8 +440,6 @@ pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
         ReplicaState::Pending if member.link_fault == Some(LinkFault::Cut) => {
             &["picture-unreached"]
         }
-        // The note below the role says why this one is behind.
-        ReplicaState::Pending if is_full_follower(member) => &["picture-follower"],
         ReplicaState::Pending => &["picture-pending"],
         ReplicaState::Stray => &["picture-stray"],
         ReplicaState::Down => &["picture-down"],
@@ -470,7 +468,7 @@ pub(super) fn role_note(
     }
 
     let has_leader = row.members.iter().any(|other| other.state.leads());
-    if has_leader && is_full_follower(member) {
+    if has_leader && member.state == ReplicaState::Follower && member.is_disk_full {
         return Some((true, texts(&["picture-no-room", "picture-no-room-short"], lang)));
     }
 
@@ -514,12 +512,6 @@ pub(super) fn role_note(
     };
     let is_warning = log_offset.is_some();
     Some((is_warning, texts(keys, lang)))
-}
-
-/// Whether a member is a running voter that does not lead, and has no room for new writes.
-fn is_full_follower(member: &RowMember) -> bool {
-    let follows = matches!(member.state, ReplicaState::Follower | ReplicaState::Pending);
-    follows && member.is_disk_full && !member.is_learner
 }
 
 /// Whether a member is in its leader's term, and its log is known to be as long.
@@ -633,9 +625,9 @@ fn tiflash_status(block: &TableBlock, lang: Lang) -> Option<StatusLine> {
     }
 
     // TiDB's progress lags, and "0%" would contradict the learners in the picture.
+    let is_available = is_available || (block.has_all_tiflash_copies && block.is_tiflash_in_use);
     if !is_available && block.has_all_tiflash_copies {
-        let mut wordings =
-            texts(&["picture-tiflash-not-in-use", "picture-tiflash-not-in-use-short"], lang);
+        let mut wordings = texts(&["picture-tiflash-copied", "picture-tiflash-copied-short"], lang);
         wordings.push(format!("{} TiFlash", grade_sign(Grade::AtRisk)));
         return Some(StatusLine { grade: Grade::AtRisk, wordings });
     }

@@ -423,7 +423,7 @@ fn draw_log_stack(
         if member.state == ReplicaState::ForceLeader && !shows_indexes && log.is_internal(index) {
             continue;
         }
-        // An entry that is still drawn in flight must not leave a gap below missing ones.
+        // If the replica is behind, the entries in flight are dashed too, or its stack has a gap.
         let is_behind = logs.top_index > log.last_index;
         let is_missing = is_behind && index > log.drawn_index;
         // An entry that this replica lacks is dashed, one that may be discarded is amber, an
@@ -482,7 +482,7 @@ fn draw_top_block_label(
     // The label of a slow link already explains the missing blocks behind it.
     let is_on_slow_link = matches!(member.link_fault, Some(LinkFault::Slow(_)));
     let lacks_several = top_index > log.last_index + 1;
-    let is_commit_late = !detail.row.accepts_writes || commits_over_slow_link(detail);
+    let is_commit_late = !detail.row.accepts_writes || lacks_prompt_majority(detail);
     let is_uncommitted = top_index > logs.committed && top_index <= log.drawn_index;
     let is_at_risk = top_index > logs.safe_up_to(member, &log) && top_index <= log.drawn_index;
     let key = if lacks_several && !is_on_slow_link {
@@ -490,7 +490,7 @@ fn draw_top_block_label(
     } else if member.state.leads() && is_uncommitted && is_commit_late {
         "picture-block-uncommitted"
     } else if !member.is_learner && is_at_risk {
-        "picture-block-at-risk"
+        "picture-block-unconfirmed"
     } else {
         return;
     };
@@ -703,7 +703,7 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
 }
 
 /// Whether the voters that store a new entry without delay are too few for a majority.
-fn commits_over_slow_link(detail: &RegionDetail) -> bool {
+fn lacks_prompt_majority(detail: &RegionDetail) -> bool {
     let members = detail.row.members.iter();
     let voters: Vec<&RowMember> = members
         .filter(|member| !member.is_learner && member.state != ReplicaState::Stray)

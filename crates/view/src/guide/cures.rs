@@ -142,13 +142,6 @@ fn main_command(cure: &PlayableCure) -> &Command {
     main.or(commands.next()).expect("a cure has a command")
 }
 
-fn store_with_freed_disk(request: &Request) -> Option<StoreId> {
-    let Request::Command(Command::Machine(MachineCommand::FillDisk { store, .. })) = request else {
-        return None;
-    };
-    Some(*store)
-}
-
 /// The button label and the action kind for a cure, chosen by its main command.
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
 fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, ActionKind) {
@@ -175,9 +168,9 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
             (text!(lang, "choice-mount-disk"), ActionKind::Fail)
         }
         Command::Machine(MachineCommand::FillDisk { .. }) => {
-            let freed: Vec<_> = cure.requests.iter().filter_map(store_with_freed_disk).collect();
+            let freed = &cure.stores;
             let label =
-                text!(lang, "choice-free-disks-of", stores = name(&freed), count = freed.len());
+                text!(lang, "choice-free-disks-of", stores = name(freed), count = freed.len());
             (label, ActionKind::Fail)
         }
         Command::Pd(PdCommand::SetHaltScheduling(_)) => {

@@ -36,6 +36,8 @@ pub struct TableBlock {
     pub partial_tiflash_copies: Option<(u64, u64)>,
     /// Whether the block's only table has all its TiFlash copies, which TiDB may not know yet.
     pub has_all_tiflash_copies: bool,
+    /// Whether TiDB sends queries for all its tables to TiFlash, even if a copy is missing.
+    pub is_tiflash_in_use: bool,
     /// Whether the block's only table has all its TiFlash copies, but one of them on a store that
     /// is being scaled in.
     pub has_leaving_tiflash_copy: bool,
@@ -151,6 +153,7 @@ impl RowSource<'_> {
                 [table] => self.has_all_tiflash_copies(table),
                 _ => false,
             },
+            is_tiflash_in_use: tables().all(|table| table.available),
             has_leaving_tiflash_copy: match tables().collect::<Vec<_>>()[..] {
                 [table] => self.has_leaving_tiflash_copy(table),
                 _ => false,
@@ -266,7 +269,15 @@ impl RowSource<'_> {
 
             // Treat every voter as a follower at first: in a group, the Regions have different
             // leaders. A member becomes `Leader` again below if it leads all of them.
-            let state = state.without_leader();
+            let mut state = state.without_leader();
+            // A full follower is pending or not, by chance. Its full disk is what matters.
+            let is_disk_full = store.disk_space == SpaceState::Full;
+            let is_only_behind = cell.live_condition == PeerCondition::Pending
+                && cell.role == CellRole::Voter
+                && !matrix.is_out_of_reach(first, store);
+            if state == ReplicaState::Pending && is_disk_full && is_only_behind {
+                state = ReplicaState::Follower;
+            }
             // A merged card may have several voters. The first takes the card's whole count.
             let leader_count = if state == ReplicaState::Follower {
                 std::mem::take(&mut leaders_by_column[column])
@@ -298,7 +309,7 @@ impl RowSource<'_> {
                 is_stalled: matrix
                     .stalled_leader(first)
                     .is_some_and(|leader| leader.id == store.id),
-                is_disk_full: store.disk_space == SpaceState::Full,
+                is_disk_full,
                 // `None` sorts first, so a fault is shown only if all of the Regions have one.
                 link_fault: if state == ReplicaState::Pending && matrix.is_isolated(store.id) {
                     Some(LinkFault::Cut)

@@ -306,7 +306,12 @@ pub(super) fn explain_no_majority(
     } else if can_start_voter && is_cut {
         text!(lang, "now-stopped-and-cut")
     } else if can_start_voter {
-        text!(lang, "now-no-majority", stores = listed_stores(view, &startable, lang))
+        // More than two stores would only be counted, which does not say which they are.
+        let stores = match startable.len() {
+            1 | 2 => listed_stores(view, &startable, lang),
+            _ => text!(lang, "guide-stopped-voters"),
+        };
+        text!(lang, "now-no-majority", stores)
     } else if is_cut {
         text!(lang, "now-partitioned")
     } else if voter_questions.is_empty() {

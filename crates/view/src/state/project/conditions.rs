@@ -3,6 +3,8 @@
 //! running peers contradict.
 
 use sim::fault::Node;
+use sim::pd::operator::Operator;
+use sim::pd::steps::OpStep;
 use sim::raft_client::Phase;
 use sim::raftstore::{PeerFsm, ProgressState};
 use sim::region::{Peer, Region};
@@ -47,7 +49,8 @@ pub(super) fn recorded_condition(
 /// store creates the peer when the next leader's first message arrives.
 fn awaits_leader(cluster: &Cluster, region: &Region, member: Peer) -> bool {
     let destroyed = cluster.store(member.store).and_then(|store| store.tombstone_of(region.id));
-    cluster.pd().operator(region.id).is_some() && destroyed != Some(member.id)
+    let is_being_added = |operator: &Operator| operator.steps.contains(&OpStep::AddLearner(member));
+    cluster.pd().operator(region.id).is_some_and(is_being_added) && destroyed != Some(member.id)
 }
 
 /// The condition of a member as it is now. `peer` is its running peer, if it has one.

@@ -135,7 +135,10 @@ fn undo_says_what_it_has_taken_back_until_the_next_action() {
     let mut visitor = after(&["switch 502", "switch 2"]);
     send(&mut visitor.model, Msg::Branch(BranchMsg::Undo));
     replay(&mut visitor.model);
-    assert_eq!(visitor.model.guide.undo_note.as_deref(), Some(r#"You undid "TiKV 2 stopped"."#));
+    assert_eq!(
+        visitor.model.guide.undo_note.as_deref(),
+        Some(r#"You undid "TiKV 2 stopped", and are back here."#)
+    );
     visitor.click("switch 503");
     assert_eq!(visitor.model.guide.undo_note, None);
 }
@@ -267,9 +270,9 @@ fn why_explains_a_needless_recovery_and_a_down_store_that_cannot_be_replaced() {
 #[test]
 fn nothing_is_told_as_progress_while_scheduling_is_halted() {
     for (line, headline) in [
-        ("table shop.orders > Set 1", "The TiFlash request is accepted, but PD does nothing."),
-        ("replica 2 > Remove this", "The replica on TiKV 2 is removed, but PD does nothing."),
-        ("More > Add a TiKV store > Zone dc1", "TiKV 6 joined, but PD does nothing."),
+        ("table shop.orders > Set 1", "The TiFlash request is accepted, but nothing happens."),
+        ("replica 2 > Remove this", "The replica on TiKV 2 is removed, but nothing happens."),
+        ("More > Add a TiKV store > Zone dc1", "TiKV 6 joined, but nothing happens."),
     ] {
         let mut visitor = Visitor::new("Whole cluster");
         visitor.act("PD > More > Halt all scheduling");
@@ -301,5 +304,47 @@ fn a_full_leader_is_not_said_to_fall_behind() {
 #[test]
 fn only_the_stores_that_can_start_are_advised() {
     let sentence = after(&["store 2 > Lose the disk", "switch 5"]).model.guide.sentence;
-    assert!(sentence.contains("Start TiKV 5 again."), "{sentence}");
+    assert!(sentence.contains("start TiKV 5 again,"), "{sentence}");
+}
+
+#[test]
+fn an_empty_store_leaves_although_scheduling_is_halted() {
+    let halt = "PD > More > Halt all scheduling";
+    let mut visitor = after(&[halt, "More > Add a TiKV store > Zone dc1"]);
+    visitor.transcript.clear();
+    visitor.act("store 6 > Scale in");
+    assert!(!visitor.transcript.contains("nothing happens"), "{}", visitor.transcript);
+    assert_eq!(visitor.model.guide.headline, "TiKV 6 is empty, and has left the cluster.");
+}
+
+#[test]
+fn a_leader_that_was_cut_off_is_told_to_lose_its_unconfirmed_writes() {
+    let transcript = after(&["store 1 > Isolate", "store 1 > Restore the cut links"]).transcript;
+    assert!(transcript.contains("that only TiKV 1 has was never confirmed"), "{transcript}");
+    let transcript = after(&["store 2 > Isolate", "store 2 > Restore the cut links"]).transcript;
+    assert!(!transcript.contains("never confirmed"), "{transcript}");
+}
+
+#[test]
+fn escape_after_a_write_to_the_shown_region_does_not_zoom_out() {
+    let mut visitor = after(&["replica 2 > Write a row"]);
+    send(&mut visitor.model, ScreenMsg::Escape.into());
+    visitor.model.refresh();
+    assert_eq!(visitor.model.viewing.scene.region(), Some(RegionId(60)));
+}
+
+#[test]
+fn the_picture_does_not_wait_for_a_movement_when_the_narrator_has_news() {
+    let mut visitor = after(&[]);
+    // No time passes for the picture, so its movements never end.
+    visitor.model.draw_scene(0.0, true);
+    visitor.click("switch 5");
+    visitor.model.draw_scene(0.0, true);
+    visitor.watch();
+    let model = &mut visitor.model;
+    assert!(model.guide.sentence.contains("Disconnected"), "{}", model.guide.sentence);
+
+    model.draw_scene(0.0, true);
+    let columns = &model.pictures.picture().expect("it was drawn").panels[0].columns;
+    assert!(columns.iter().all(|column| column.pd_belief.is_none()));
 }

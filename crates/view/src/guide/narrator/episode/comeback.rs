@@ -1,8 +1,8 @@
 //! The episode of stores that were started, restarted or reconnected: their replicas catch up with
 //! the leaders.
 
-use sim::StoreId;
 use sim::store::Engine;
+use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
@@ -63,7 +63,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return None;
     }
     if episode.has_just_begun() {
-        let sentence = explain_catching_up(episode);
+        let sentence = explain_catching_up(episode, stores);
         return Some(Statement::under_way(action_clause.clone(), sentence, Mechanism::CatchUp));
     }
     let is_behind = episode.elapsed_ms() < CATCH_UP_MS
@@ -74,7 +74,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         let clause = text!(lang, "episode-catching-up", stores = names, count);
         return Some(Statement::under_way(
             clause,
-            explain_catching_up(episode),
+            explain_catching_up(episode, stores),
             Mechanism::CatchUp,
         ));
     }
@@ -83,14 +83,35 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
 
 /// Says where a replica gets the writes that it has missed. The enlarged Region's leader is named,
 /// because it may have been elected in the meantime.
-fn explain_catching_up(episode: &Episode<'_>) -> String {
-    match episode.open_row.and_then(|row| Some((row.region, row.leader?))) {
-        Some((region, leader)) => {
-            let leader = episode.store_name(leader);
-            text!(episode.lang, "episode-missed-writes-from", leader, region)
+fn explain_catching_up(episode: &Episode<'_>, stores: &[StoreId]) -> String {
+    let lang = episode.lang;
+    let Some((region, leader)) = episode.open_row.and_then(|row| Some((row.region, row.leader?)))
+    else {
+        return text!(lang, "episode-missed-writes");
+    };
+    let is_reconnected = matches!(episode.action, Action::RestoreLinks(_));
+    let deposed = previous_leader(episode, region, leader).filter(|store| stores.contains(store));
+    let leader = episode.store_name(leader);
+    match deposed {
+        // A leader that is cut off goes on appending writes for a while.
+        Some(store) if is_reconnected => {
+            text!(lang, "episode-deposed-leader", leader, region, store = episode.store_name(store))
         }
-        None => text!(episode.lang, "episode-missed-writes"),
+        Some(_) | None => text!(lang, "episode-missed-writes-from", leader, region),
     }
+}
+
+/// The store that led a Region before the `present` leader.
+fn previous_leader(episode: &Episode<'_>, wanted: RegionId, present: StoreId) -> Option<StoreId> {
+    let mut newest_first = episode.earlier_events.iter().rev();
+    newest_first.find_map(|event| match event.kind {
+        EventKind::BecameLeader { region, peer, .. }
+            if region == wanted && peer.store != present =>
+        {
+            Some(peer.store)
+        }
+        _ => None,
+    })
 }
 
 /// The stage for a store whose links were restored. If they were only slow or unreliable, it has

@@ -17,6 +17,7 @@ mod outage;
 mod pd;
 mod pd_outage;
 mod plain;
+mod quiet_commands;
 mod recovery;
 mod regions;
 mod replicas;

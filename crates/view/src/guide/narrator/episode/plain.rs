@@ -11,7 +11,7 @@ use text::text;
 
 use super::action::Action;
 use super::other_commands::drops_all_messages;
-use super::{Episode, Mechanism, Statement, Urgency, analytics, settings};
+use super::{Episode, Mechanism, Statement, Urgency, analytics, quiet_commands};
 use crate::guide::narrator::condition;
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::Verdict;
@@ -55,17 +55,18 @@ fn may_keep_writes_from_tiflash(action: &Action) -> bool {
 }
 
 /// The sentence and the mechanism for an action that has no effect of its own to tell. In a healthy
-/// cluster, the sentence says what the command is for. Otherwise the trouble matters more.
+/// cluster, the sentence says what the command is for. Otherwise it tells the trouble, and only
+/// *Why?* is about the command, as the headline is.
 fn explain_without_effect(episode: &Episode<'_>, condition: &Statement) -> (String, Mechanism) {
     let quiet_command = match &episode.action {
-        Action::Other(command) => settings::explain_quiet_command(command),
+        Action::Other(command) => quiet_commands::explain(command, episode.lang),
         _ => None,
     };
-    let Some((key, mechanism)) = quiet_command else {
+    let Some((sentence, mechanism)) = quiet_command else {
         return (explain_condition(episode, condition), condition.mechanism);
     };
     if condition.urgency == Urgency::Healthy {
-        (episode.lang.text(key).to_owned(), mechanism)
+        (sentence, mechanism)
     } else {
         (explain_condition(episode, condition), mechanism)
     }

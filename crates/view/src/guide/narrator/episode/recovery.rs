@@ -169,8 +169,12 @@ fn needless_stage(episode: &Episode<'_>, has_forced_elsewhere: bool) -> Statemen
         let before = episode.cluster.view_before_action;
         before.and_then(|before| before.matrix.store(id)).is_some_and(StoreView::is_gone)
     };
-    let gone = view.matrix.stores.iter().filter(|store| store.is_gone() && !was_gone(store.id));
-    let given_up: Vec<StoreId> = gone.map(|store| store.id).collect();
+    let gone = || view.matrix.stores.iter().filter(|store| store.is_gone()).map(|store| store.id);
+    let mut given_up: Vec<StoreId> = gone().filter(|id| !was_gone(*id)).collect();
+    // A second recovery finishes the work for the stores that the first has given up.
+    if given_up.is_empty() && has_forced_elsewhere {
+        given_up.extend(gone());
+    }
     if given_up.is_empty() {
         let clause = text!(lang, "episode-recovery-idle");
         return Statement::outcome(

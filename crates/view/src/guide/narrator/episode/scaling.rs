@@ -15,7 +15,7 @@ use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::why::Question;
 
 /// If PD has begun no move to a new store by this time, the store is expected to stay empty.
-const FIRST_MOVE_MS: u64 = 15 * SECOND;
+pub(super) const FIRST_MOVE_MS: u64 = 15 * SECOND;
 
 /// The stage for the new `stores`. It is about all Regions, because any of them may move there.
 pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {

@@ -1,11 +1,11 @@
-//! What PD's settings mean for an episode: the sentences for commands that only change a setting or
-//! the clients' work, and the stage in which a setting keeps PD from doing its part.
+//! The stage of any episode in which a setting keeps PD from placing replicas.
 
-use sim::command::TableCommand;
-use sim::{Command, PdCommand};
+use sim::event::OperatorName;
 use text::text;
 
 use super::action::Action;
+use super::replicas::has_member_on;
+use super::scaling::FIRST_MOVE_MS;
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::state::cluster_view::RepairsOff;
 
@@ -14,19 +14,21 @@ use crate::state::cluster_view::RepairsOff;
 pub(super) fn held_back_stage(episode: &Episode<'_>, stage: &Statement) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
     let setting = view.pd.repairs_off?;
+    let is_waiting = stage.urgency == Urgency::UnderWay;
     let needs_scheduling = match stage.mechanism {
-        Mechanism::TiflashReplica
-        | Mechanism::Replacement
-        | Mechanism::ReplicaCount
-        | Mechanism::ScaleIn => stage.urgency == Urgency::UnderWay,
-        // A new store also gets replicas from balancing, which has a limit of its own.
-        Mechanism::Balance => {
-            matches!(episode.action, Action::AddStores(_)) && setting == RepairsOff::Halted
+        Mechanism::TiflashReplica | Mechanism::Replacement | Mechanism::ReplicaCount => is_waiting,
+        // An empty store leaves without any operator.
+        Mechanism::ScaleIn => is_waiting && has_replicas_to_move_off(episode),
+        // Under a limit of 0, a new store may still get replicas from balancing.
+        Mechanism::Balance if matches!(episode.action, Action::AddStores(_)) => {
+            setting == RepairsOff::Halted || (is_waiting && episode.elapsed_ms() >= FIRST_MOVE_MS)
         }
         _ => false,
     };
     // An operator that exists already still runs.
-    if !needs_scheduling || !view.pd.operators.is_empty() {
+    let is_moving_replica =
+        view.pd.operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader);
+    if !needs_scheduling || is_moving_replica {
         return None;
     }
 
@@ -44,42 +46,7 @@ pub(super) fn held_back_stage(episode: &Episode<'_>, stage: &Statement) -> Optio
     Some(Statement::stuck(text!(lang, "episode-pd-idle", done), sentence, Mechanism::Scheduling))
 }
 
-/// The key of the sentence for a command that has no effect on the picture for now, and the
-/// mechanism behind it. `None` for other commands.
-pub(super) fn explain_quiet_command(command: &Command) -> Option<(&'static str, Mechanism)> {
-    Some(match command {
-        Command::SetLoad { writes_per_minute: 1.., .. } => {
-            ("episode-clients-write", Mechanism::Majority)
-        }
-        Command::SetReads { .. } => ("episode-clients-read", Mechanism::Reads),
-        Command::SetQueries { .. } => ("episode-clients-query", Mechanism::TiflashLearners),
-        Command::Table(TableCommand::Create { .. }) => {
-            ("episode-table-created", Mechanism::SplitAndMerge)
-        }
-        Command::Table(TableCommand::Drop { .. }) => {
-            ("episode-table-dropped", Mechanism::GarbageCollection)
-        }
-        Command::Table(
-            TableCommand::CreatePolicy { .. }
-            | TableCommand::AlterPolicy { .. }
-            | TableCommand::DropPolicy { .. }
-            | TableCommand::Place { .. },
-        ) => ("episode-policy", Mechanism::Rules),
-        Command::Pd(PdCommand::SetStoreLabels { .. }) => ("episode-labels", Mechanism::Rules),
-        Command::Pd(PdCommand::DeleteMember(_)) => {
-            ("episode-pd-member-gone", Mechanism::Timestamps)
-        }
-        Command::Pd(
-            PdCommand::Set(_)
-            | PdCommand::SetHaltScheduling(_)
-            | PdCommand::SetLocationLabels(_)
-            | PdCommand::SetIsolationLevel(_)
-            | PdCommand::SetStoreLimit { .. }
-            | PdCommand::AddScheduler(_)
-            | PdCommand::RemoveScheduler(_)
-            | PdCommand::RemoveEvictLeader
-            | PdCommand::PauseScheduler { .. },
-        ) => ("episode-steers-pd", Mechanism::Scheduling),
-        _ => return None,
-    })
+fn has_replicas_to_move_off(episode: &Episode<'_>) -> bool {
+    let Action::ScaleIn(stores) = &episode.action else { return false };
+    episode.view.matrix.rows.iter().any(|row| has_member_on(row, stores, episode.view))
 }
