@@ -412,6 +412,7 @@ build-hint = Each form creates a command, which runs in the clusters selected in
 
 why-cache-log = A store asks PD for the address of another store, and caches the answer. Its latest log lines about this address:
 why-because = because
+why-earlier = This has changed since you asked. Earlier:
 why-events = { $count ->
     [one] 1 event led to it
    *[other] { $count } events led to it

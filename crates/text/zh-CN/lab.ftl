@@ -409,6 +409,7 @@ build-hint = 每个表单生成一条命令，在控制台所选的集群中执�
 
 why-cache-log = store 向 PD 询问其他 store 的地址，并缓存结果。关于该地址的最新日志：
 why-because = 因为
+why-earlier = 提问之后情况已经变化。此前：
 why-events = 由 { $count } 个事件导致
 why-origin = 根本原因
 why-also = 同时因为

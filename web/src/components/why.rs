@@ -27,13 +27,18 @@ pub(super) fn why_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(answer) = model.side_panel.why_answer.clone() else { return Html::default() };
     let cluster_count = model.frame.clusters.len();
     let releases: Vec<_> = (0..cluster_count).map(|cluster| release_name(model, cluster)).collect();
-    html! { <WhyPanel lang={model.lang} {answer} {releases} send={send.clone()} /> }
+    let asked_about = answer.narrated.as_ref().map(|(headline, _)| headline);
+    let is_outdated = asked_about.is_some_and(|headline| *headline != model.guide.headline);
+    html! { <WhyPanel lang={model.lang} {answer} {is_outdated} {releases} send={send.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     lang: Lang,
     answer: Rc<WhyAnswer>,
+    /// Whether the narrator has moved on from the headline that was asked about. The answer stays,
+    /// because the visitor may still be reading it.
+    is_outdated: bool,
     /// The release of each cluster.
     releases: Vec<&'static str>,
     send: Callback<Msg>,
@@ -88,7 +93,10 @@ fn short_answer(props: &Props) -> Html {
     match (&props.answer.narrated, &props.answer.summary) {
         (Some((headline, mechanism)), summary) => html! {
             <>
-                <p><b>{ headline }</b></p>
+                <p>
+                    if props.is_outdated { { props.lang.text("why-earlier") }{ " " } }
+                    <b>{ headline }</b>
+                </p>
                 <p>{ mechanism.text(props.lang) }</p>
                 // Any other root cause is the visitor's own action, which the headline has told.
                 if let Some(bug) = summary.as_ref().filter(|summary| summary.is_caused_by_bug) {
