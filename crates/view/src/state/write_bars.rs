@@ -43,11 +43,11 @@ pub fn write_bars(timeline: &Timeline, cluster: usize, region: Option<RegionId>)
     let bar = |bar: u64| {
         let (start, end) = (frame_at(bar), frame_at(bar + 1));
         let view = |index: usize| &frames[index].clusters[cluster];
+        let recent = (frame_before(end, SLOW_WRITE_MS)..end).map(view);
         let Some(region) = region else {
             let start = start.min(frame_before(end, MIN_SPAN_MS));
-            return WriteBar::for_cluster(view(start), view(end));
+            return WriteBar::for_cluster(view(start), view(end), recent);
         };
-        let recent = (frame_before(end, SLOW_WRITE_MS)..end).map(view);
         let mut bar = WriteBar::for_region(region, view(end), recent);
         // In a long run, a whole outage can lie within one bar.
         let mut within = (start + 1..end).map(view);
@@ -63,8 +63,25 @@ impl WriteBar {
     const SUCCEEDED: WriteBar = WriteBar { has_succeeded: true, has_failed: false };
     const FAILED: WriteBar = WriteBar { has_succeeded: false, has_failed: true };
 
-    /// The bar for all requests between two views.
-    fn for_cluster(first: &ClusterView, last: &ClusterView) -> WriteBar {
+    /// The bar for all requests between two views. `recent` are the views of the last
+    /// `SLOW_WRITE_MS` before `last`.
+    fn for_cluster<'a>(
+        first: &ClusterView,
+        last: &ClusterView,
+        mut recent: impl Iterator<Item = &'a ClusterView>,
+    ) -> WriteBar {
+        let has_clients = last.tables.iter().any(|table| table.is_written);
+        if has_clients && !last.pd.gives_timestamps {
+            return WriteBar::FAILED;
+        }
+        // When an outage has just ended, clients are still retrying, and will succeed.
+        let is_available = has_clients && last.matrix.outages.is_empty();
+        if is_available && recent.any(|view| view.has_hanging_writes || !view.pd.gives_timestamps) {
+            // In a long run, the whole outage can lie within this bar.
+            let has_failed = last.at.since(first.at) > SLOW_WRITE_MS;
+            return WriteBar { has_succeeded: true, has_failed };
+        }
+
         let has_succeeded = last.requests.answered > first.requests.answered;
         let has_refusal = last.requests.refused > first.requests.refused;
         // While a request waits for a leader, it is neither answered nor refused. So a hanging

@@ -109,10 +109,23 @@ fn the_timeline_shows_the_writes_to_the_enlarged_region() {
     assert_eq!(bars_after("One Region", &["switch 5", "switch 1"]), [NONE, GREEN, RED]);
     assert_eq!(bars_after("One Region", &["PD > Stop PD"]), [NONE, GREEN, RED]);
     assert_eq!(bars_after("One Region", &["switch 1"]), [NONE, GREEN, RED, GREEN]);
+    assert_eq!(bars_after("Whole cluster", &["PD > Stop PD"]), [NONE, GREEN, RED]);
     // A write that waits for the slow link is no gap, and no failure.
     assert_eq!(bars_after("One Region", &["switch 2"]), [NONE, GREEN]);
     let stop_writes = "table shop.stock > More > Stop writes";
     assert_eq!(bars_after("One Region", &[stop_writes, "switch 1"]), [NONE, GREEN, NONE]);
+}
+
+#[test]
+fn the_timeline_is_green_as_soon_as_the_narrator_says_that_writes_go_on() {
+    let mut visitor = Visitor::new("Whole cluster");
+    visitor.click("store 5");
+    visitor.choose("Isolate");
+    let model = &mut visitor.model;
+    super::guide::watch(model, |model| model.guide.headline.ends_with("writes go on."));
+    let bars = write_bars(model.runs.on_screen().timeline(), 0, None);
+    assert!(bars.iter().any(|bar| bar.has_failed));
+    assert!(bars.last().is_some_and(|bar| bar.has_succeeded && !bar.has_failed));
 }
 
 #[test]
