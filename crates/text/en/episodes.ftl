@@ -168,6 +168,7 @@ episode-disks-full = { $count ->
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
 episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority with room. To commit earlier ones, it still sends those to a full store.
+episode-leader-cannot-commit = { $store } leads, but can commit no new write. That takes a majority of voters that both answer and have room on their disks.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
@@ -530,7 +531,7 @@ mechanism-replacement = Copying a store's data is expensive, so PD first waits f
 mechanism-down-without-majority = PD marks a store as Down once it has been silent for a long time, by default 30 minutes, and then wants to replace its replicas. But the voters of a Region have to agree on a new member, which takes a majority.
 mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
 mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
-mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, and to even out stores that differ clearly in size.
+mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, to empty a store that is leaving, and to even out stores that differ clearly in size.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.
 mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own copies of a table, and they need one such copy that runs. These copies are learners: they receive each write but have no vote, so writes never wait for them.
 mechanism-tiflash-replica = A table's number of TiFlash replicas is a rule for PD. PD adds or removes learners until each Region of the table has that many, each on a TiFlash store of its own.

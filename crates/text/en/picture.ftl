@@ -116,6 +116,7 @@ picture-pd-roles = Changing a replica's role
 picture-pd-leaders = Moving a leader
 picture-pd-splitting = Splitting a Region
 picture-pd-merging = Merging Regions
+picture-pd-halted = Scheduling is halted
 picture-pd-store-up = Waits until the store is Down
 picture-pd-no-store = No store can take a replica
 picture-pd-no-engine = { $count ->
@@ -206,7 +207,6 @@ picture-tiflash-copied = TiFlash copied, not ready
 picture-tiflash-copied-short = TiFlash copied
 picture-tiflash-fails = TiFlash fails
 picture-index-not-copied = index: not copied
-picture-index-not-copied-short = no copy
 picture-lost = { $count ->
     [one] { $count } write lost
    *[other] { $count } writes lost

@@ -148,6 +148,7 @@ episode-disks-full = { $count ->
 }
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
 episode-leader-has-room = { $store } 是 Leader，但会拒绝新的写入：写入需要多数 Voter 都有空间。为了提交先前的写入，它仍会把这些写入发给磁盘已满的 store。
+episode-leader-cannot-commit = { $store } 是 Leader，但无法提交新的写入：这需要多数 Voter 既能响应，磁盘又有空间。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
@@ -449,7 +450,7 @@ mechanism-replacement = 复制一个 store 的数据代价很高，所以 PD 会
 mechanism-down-without-majority = store 长时间没有响应后（默认 30 分钟），PD 把它标记为 Down，并准备替换它的副本。但新增成员必须得到该 Region 多数 Voter 的同意。
 mechanism-replica-count = PD 不断把每个 Region 的成员与所要求的副本数相比较。缺了就补，多了就删，不管差异是谁造成的。
 mechanism-rules = PD 的放置规则规定了每段数据有多少个副本、放在哪些 store 上。PD 只按这些规则行事，所以只要 Region 健康，没有规则需要的副本都会被移除。
-mechanism-balance = 只有 PD 把副本迁过来，store 上才会有数据。PD 这样做是为了补齐缺少的副本，或者平衡数据量相差明显的 store。
+mechanism-balance = 只有 PD 把副本迁过来，store 上才会有数据。PD 这样做是为了补齐缺少的副本、腾空正在下线的 store，或者平衡数据量相差明显的 store。
 mechanism-scale-in = 缩容不能让 Region 的副本变少，所以 PD 先把每个副本复制到还没有该 Region 副本的 store 上。如果没有这样的 store，缩容会一直等下去。
 mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着表的独立副本，只要有一份在运行就够了。这些副本是 Learner：接收每次写入但不参与投票，所以写入从不等待它们。
 mechanism-tiflash-replica = 表的 TiFlash 副本数是给 PD 的一条规则。PD 会添加或移除 Learner，直到表的每个 Region 都有这么多个，并且各在不同的 TiFlash store 上。

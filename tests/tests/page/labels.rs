@@ -645,3 +645,11 @@ fn a_deposed_leader_with_a_long_log_has_not_caught_up() {
     }
     assert!(looks > 0);
 }
+
+#[test]
+fn pd_says_that_its_scheduling_is_halted() {
+    let play = Play::after("pd-ctl config set halt-scheduling true");
+    for zoom in BOTH_DISTANCES {
+        assert!(play.texts(zoom).contains("Scheduling is halted"), "{}", play.texts(zoom));
+    }
+}

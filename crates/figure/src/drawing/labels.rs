@@ -169,6 +169,7 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
         PdActivity::LearnerAdded(_) => {
             (Color::Whole, &["picture-pd-added", "picture-pd-added-short"])
         }
+        PdActivity::Halted => (Color::Warn, &["picture-pd-halted"]),
         PdActivity::Operator(name, _) => (Color::Soft, &[operator_key(name)]),
         PdActivity::Blocked {
             reason: BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd,

@@ -397,10 +397,8 @@ fn draw_index_note(pen: &mut Pen<'_>, row: &Row, band: Band) {
 
     let font = Font::small(Color::Soft);
     let card = pen.layout.cards[column];
-    let wordings = [
-        text!(pen.lang, "picture-index-not-copied"),
-        text!(pen.lang, "picture-index-not-copied-short"),
-    ];
+    // There is no shorter wording: "index" or "no copy" alone would be misread.
+    let wordings = [text!(pen.lang, "picture-index-not-copied")];
     let Some(text) = pen.first_fitting(&wordings, font, card.width - 0.5 * pen.em) else { return };
     // A background hides the row's line behind the text.
     let region = row.regions[0].0;

@@ -3,6 +3,7 @@
 
 use sim::event::{DestroyReason, OperatorName, RecoveryStage};
 use sim::health::Code;
+use sim::ids::SECOND;
 use sim::message::GetStoreError;
 use sim::pd::leader::PdState;
 use sim::region::Key;
@@ -99,8 +100,11 @@ impl Awaited {
 
     /// A short description, with a countdown from `now` if a timer determines the change.
     pub fn text(self, now: Millis, lang: Lang) -> String {
-        let time_until =
-            |due: Millis| crate::words::clock::format_minutes(due.0.saturating_sub(now.0));
+        // Round up, so that the countdown shows 00:00 only when the change has come.
+        let time_until = |due: Millis| {
+            let seconds = due.0.saturating_sub(now.0).div_ceil(SECOND);
+            crate::words::clock::format_minutes(seconds * SECOND)
+        };
         match self {
             Awaited::PdLeader(due) => text!(lang, "awaited-pd", time = time_until(due)),
             Awaited::Recovery => text!(lang, "awaited-recovery"),

@@ -8,7 +8,7 @@ use sim::{RegionId, StoreId};
 use super::{RegionDetail, ReplicaState};
 use crate::ClusterView;
 use crate::scene::{ContrastMeasure, Scene, SceneSubject};
-use crate::state::cluster_view::{BlockedRepair, RegionRow, StatusInPd};
+use crate::state::cluster_view::{BlockedRepair, RegionRow, RepairsOff, StatusInPd};
 
 /// PD's work, or the reason why it cannot do it. Of several, the first in this order is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +32,8 @@ pub enum PdActivity {
     LearnerAdded(StoreId),
     /// It runs this operator, which adds or removes a replica on this store, if on any.
     Operator(OperatorName, Option<StoreId>),
+    /// `halt-scheduling` is set.
+    Halted,
     /// It finds no way to repair the replicas of `count` Regions on stores of an engine.
     Blocked {
         reason: BlockedReason,
@@ -115,6 +117,9 @@ impl PdActivity {
         }
         if let Some(first) = operators.first() {
             return Some(PdActivity::Operator(first.name, first.store));
+        }
+        if pd.repairs_off == Some(RepairsOff::Halted) {
+            return Some(PdActivity::Halted);
         }
         // Under "100%", a remark about other replicas would read as if this one were still missing.
         let is_tiflash_contrast =

@@ -132,6 +132,7 @@ fn the_timeline_is_green_as_soon_as_the_narrator_says_that_writes_go_on() {
 fn a_stop_beside_a_full_disk_is_blamed_for_the_failing_writes() {
     let visitor = after(&["store 2 > Fill the disk", "switch 5"]);
     assert_eq!(visitor.model.guide.headline, "TiKV 5 stopped: too few voters with room are left.");
+    assert!(visitor.model.guide.sentence.contains("can commit no new write"));
     let visitor = after(&["switch 5", "store 2 > Fill the disk"]);
     let headline = "The disk of TiKV 2 is full: too few voters with room are left.";
     assert_eq!(visitor.model.guide.headline, headline);

@@ -107,8 +107,7 @@ fn has_taken_voter_with_room(episode: &Episode<'_>, region: RegionId) -> bool {
 /// Says that writes stop because of all the disks that are full, not only the last one.
 fn full_disks_clause(episode: &Episode<'_>, region: RegionId) -> String {
     // With a voter out of action, the full disks are not the only reason.
-    let voters = episode.view.matrix.row(region).map(|row| VoterCount::in_row(row, episode.view));
-    if voters.is_some_and(|voters| voters.working < voters.total) {
+    if has_absent_voter(episode, region) {
         return text!(episode.lang, "episode-too-few-have-room", done = episode.action_clause);
     }
 
@@ -128,14 +127,23 @@ fn full_disks_clause(episode: &Episode<'_>, region: RegionId) -> String {
 /// Explains why a Region with too many full disks takes no writes, although it may have a leader
 /// with room.
 fn explain_full_disks(episode: &Episode<'_>, region: RegionId) -> String {
-    let matrix = &episode.view.matrix;
-    let leader = matrix.row(region).and_then(|row| matrix.store(row.leader?));
-    match leader {
-        Some(leader) if episode.open_row.is_some() && leader.disk_space != SpaceState::Full => {
-            text!(episode.lang, "episode-leader-has-room", store = episode.store_name(leader.id))
-        }
-        Some(_) | None => text!(episode.lang, "now-no-space"),
+    let Episode { view, lang, .. } = *episode;
+    let leader = episode.open_row.and_then(|row| view.matrix.store(row.leader?));
+    let Some(leader) = leader.filter(|leader| leader.disk_space != SpaceState::Full) else {
+        return text!(lang, "now-no-space");
+    };
+    let store = episode.store_name(leader.id);
+    // A leader that has lost a voter may still count on it, and then goes on appending writes.
+    if has_absent_voter(episode, region) {
+        text!(lang, "episode-leader-cannot-commit", store)
+    } else {
+        text!(lang, "episode-leader-has-room", store)
     }
+}
+
+fn has_absent_voter(episode: &Episode<'_>, region: RegionId) -> bool {
+    let voters = episode.view.matrix.row(region).map(|row| VoterCount::in_row(row, episode.view));
+    voters.is_some_and(|voters| voters.working < voters.total)
 }
 
 /// Says that a replica of `region` is removed, if the action asked for that and PD has done it.
