@@ -33,6 +33,8 @@ pub struct Verdict {
     pub lost_writes: u64,
     /// Regions of tables that unsafe recovery has created empty.
     pub emptied_regions: usize,
+    /// The number of Regions that take no writes, for whatever reason.
+    unavailable_regions: usize,
     pub(super) leading: LeadingFinding,
 }
 
@@ -132,6 +134,7 @@ impl Verdict {
             health: view.findings.health,
             lost_writes: view.totals.lost_writes,
             emptied_regions: view.affected_tables.iter().map(|table| table.empty_regions).sum(),
+            unavailable_regions: view.matrix.outages.len(),
             leading,
         }
     }
@@ -190,12 +193,12 @@ impl Verdict {
         std::mem::discriminant(&self.leading) == std::mem::discriminant(&other.leading)
     }
 
-    /// The number of Regions that take no writes, if that is the leading finding.
+    /// The number of Regions that take no writes, if the leading finding is about some of them.
     pub fn unavailable_region_count(&self) -> Option<usize> {
         match self.leading {
-            LeadingFinding::NoMajority { count, .. }
-            | LeadingFinding::NoLeader { count, .. }
-            | LeadingFinding::NoSpace { count } => Some(count),
+            LeadingFinding::NoMajority { .. }
+            | LeadingFinding::NoLeader { .. }
+            | LeadingFinding::NoSpace { .. } => Some(self.unavailable_regions),
             _ => None,
         }
     }
