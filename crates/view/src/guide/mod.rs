@@ -24,7 +24,9 @@ pub use bar::{ActionBar, BarButton};
 pub use context_menu::{store_group_actions, top_actions};
 pub use cures::CureCache;
 pub use names::zone_or_store_names;
-pub use narrator::{LastAction, Mechanism, NarratedCluster, Narration, TroubleElsewhere};
+pub use narrator::{
+    LastAction, Mechanism, NarratedCluster, Narration, TroubleElsewhere, has_only_slow_followers,
+};
 pub use quick_action::{
     QuickAction, continues_action, restore_links, toggle_stores, written_region,
 };

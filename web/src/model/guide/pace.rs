@@ -65,6 +65,8 @@ pub(crate) struct Pace {
     seen_highlights: Vec<Highlight>,
     /// The last action's write in each cluster.
     writes: Vec<Option<TrackedWrite>>,
+    /// Whether that write has to cross a slow link. In slow motion, it would seem to be stuck.
+    pub(crate) is_write_delayed: bool,
     /// Whether the step that plays is to end as soon as possible.
     is_hurried: bool,
     /// How much longer time stands still. Once negative, it is the time since that pause ended.
@@ -121,7 +123,8 @@ impl Pace {
 
     /// Whether a write is shown in slow motion.
     pub(crate) fn is_in_slow_motion(&self, now: Millis) -> bool {
-        self.writes.iter().flatten().any(|write| now < write.at.after(WRITE_MS))
+        !self.is_write_delayed
+            && self.writes.iter().flatten().any(|write| now < write.at.after(WRITE_MS))
     }
 
     /// Chooses which of the clusters' `waits` the page shows: the first in the order of `Awaited`.

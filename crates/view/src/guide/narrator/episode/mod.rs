@@ -38,6 +38,7 @@ use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::why::Question;
 use crate::{ClusterView, Lang};
 use action::Action;
+pub use regions::has_only_slow_followers;
 
 /// How long the first stage lasts, in which the headline only says what was done.
 const FIRST_STAGE_MS: u64 = SECOND;

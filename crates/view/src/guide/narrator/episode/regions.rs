@@ -8,6 +8,7 @@ use text::text;
 
 use super::replicas::{has_data, is_working};
 use super::{Episode, LastAction, Mechanism, Statement, Urgency};
+use crate::ClusterView;
 use crate::guide::write::WriteProgress;
 use crate::state::cluster_view::{RegionRow, SpaceState};
 use crate::state::flags::StoreFault;
@@ -32,7 +33,7 @@ pub(super) fn write_stage(episode: &Episode<'_>, region: RegionId) -> Option<Sta
     Some(match progress {
         WriteProgress::Appended { index, leader } => {
             let store = episode.store_name(leader);
-            let sentence = if has_only_slow_followers(episode, region, leader) {
+            let sentence = if has_only_slow_followers(episode.view, region, leader) {
                 text!(lang, "episode-appended-slow", index, store)
             } else {
                 text!(lang, "now-appended", index, store)
@@ -185,7 +186,7 @@ pub(super) fn transfer_stage(
 
     let stage = if leader == target {
         let clause = text!(lang, "episode-leads-now", store, region);
-        let sentence = if has_only_slow_followers(episode, region, leader) {
+        let sentence = if has_only_slow_followers(episode.view, region, leader) {
             text!(lang, "episode-leads-over-slow-link")
         } else {
             text!(lang, "episode-handed-over")
@@ -230,13 +231,11 @@ fn explain_unfit_successor(
 }
 
 /// Whether the `leader` of a Region has working followers, all behind a slow link.
-fn has_only_slow_followers(episode: &Episode<'_>, region: RegionId, leader: StoreId) -> bool {
-    let matrix = &episode.view.matrix;
+pub fn has_only_slow_followers(view: &ClusterView, region: RegionId, leader: StoreId) -> bool {
+    let matrix = &view.matrix;
     let Some(row) = matrix.row(region) else { return false };
     let working = matrix.members(row).filter(|(cell, store)| {
-        store.engine == Engine::TiKv
-            && store.id != leader
-            && is_working(row, cell, store, episode.view)
+        store.engine == Engine::TiKv && store.id != leader && is_working(row, cell, store, view)
     });
     let followers: Vec<StoreId> = working.map(|(_, store)| store.id).collect();
     let is_slow =
