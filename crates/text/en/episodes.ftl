@@ -267,6 +267,7 @@ episode-restarted-and-back = { $count ->
 }
 episode-back-and-leads = { $store } is back, and leads Region { $region }
 episode-got-missed-writes = Any missed writes have arrived, so the replicas there count towards the majority again.
+episode-removed-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }. It adds a new one if the Region has too few.
 episode-pd-has-older-news = Any missed writes have arrived. PD does not know that yet, and will learn it from the next heartbeats.
 episode-votes-again = { $count ->
     [one] { $stores } is back: { $working } of { $total } voters are up
@@ -344,7 +345,8 @@ episode-keeps-replicas = The scale-in is cancelled. The store keeps the replicas
 episode-no-new-replicas = PD places no new replica on { $store } while it is short of disk space.
 episode-full-leader = { $done }, so it has to give up the lead
 episode-full-leader-refuses = A leader without room hands over to a voter with room when the next write arrives. That write has to wait for the new leader.
-episode-full-handed-over = { $store } has no room for new writes, so it handed the lead to { $leader }. Writes had to wait briefly, and now go on.
+episode-full-handed-over = { $store } has no room for new writes, so it handed the lead to { $leader }. Writes stopped briefly, and now go on.
+episode-full-still-leads = The voters with room are a majority. { $store } still leads some Regions, and hands each one over when a write arrives for it.
 episode-other-disk-full = The disk of { $store } is still full, but the voters with room are a majority.
 episode-pd-learns-later = PD still thinks that the disk is full. The store's next heartbeats correct that.
 episode-takes-writes-again = With room on its disk, a store accepts writes again, and PD may place replicas there.
@@ -438,7 +440,10 @@ episode-tiflash-left = { $count ->
     [one] one TiFlash replica of { $tables } is left
    *[other] { $count } TiFlash replicas of { $tables } are left
 }
-episode-surplus-learner-gone = PD has removed the learner on { $store }, as you asked for fewer. Analytics read from what is left.
+episode-surplus-learner-gone = { $removed ->
+    [one] PD has removed one learner, as you asked for fewer. Analytics read from what is left.
+   *[other] PD has removed { $removed } learners, as you asked for fewer. It chooses Region by Region, so the rest may be on different stores.
+}
 episode-rows-stay-in-tikv = No row is lost: they are all in TiKV. Only the copies for analytics are gone.
 episode-tiflash-ready = { $count ->
     [one] the TiFlash replica of { $tables } is ready
@@ -530,6 +535,7 @@ mechanism-catch-up = The leader keeps recent writes in a log, and knows how far 
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each replica on another store of the same kind that has none of that Region.
 mechanism-down-without-majority = PD marks a store as Down once it has been silent for a long time, by default 30 minutes, and then wants to replace its replicas. But the voters of a Region have to agree on a new member, which takes a majority.
 mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
+mechanism-member-change = PD only asks for a change of members: the Region's leader writes it to the log, and a majority has to agree. The leader refuses a removal after which too few working voters would be left for a majority.
 mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, to empty a store that is leaving, and to even out stores that differ clearly in size.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.

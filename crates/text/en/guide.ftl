@@ -107,6 +107,7 @@ state-healthy = the cluster is healthy
 guide-store = store { $store }
 guide-table = table { $name }
 guide-pair = { $first } and { $second }
+guide-either = { $first } or { $second }
 guide-stores = { $count ->
     [one] { $count } store
    *[other] { $count } stores
@@ -118,7 +119,7 @@ guide-stopped-voters = the stopped voters
 now-healthy = A Region is a slice of a table. Its leader takes each write, and copies it to the other stores.
 now-vanished = That Region no longer exists, so the picture shows the whole cluster.
 now-hopeless = Unsafe recovery needs a survivor. Only a backup helps now; here, you can also undo or start over.
-now-no-majority = A write needs most of the voters. Either start { $stores } again, or give up the stopped stores with unsafe recovery.
+now-no-majority = A write needs most of the voters. Start { $stores } again. The last resort is unsafe recovery, which gives up the stopped stores.
 now-stopped-and-cut = Some voters are stopped and others are cut off, and a write needs most of them. Start the stores, or restore the links.
 now-partitioned = No side of the partition has most of the voters. Restore the links: no data is lost.
 now-voter-waits-for-pd = A write needs most of the voters. { $store } has started, but does not vote until it has reached PD.

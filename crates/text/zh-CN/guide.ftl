@@ -67,6 +67,7 @@ state-healthy = 集群状态正常
 guide-store = store { $store }
 guide-table = { $name }
 guide-pair = { $first } 和 { $second }
+guide-either = { $first } 或 { $second }
 guide-stores = { $count } 个 store
 guide-stopped-voters = 已停止的 Voter
 
@@ -75,7 +76,7 @@ guide-stopped-voters = 已停止的 Voter
 now-healthy = Region 是表的一段数据。它的 Leader 接收每次写入，再复制到其他 store。
 now-vanished = 这个 Region 已不存在，所以图中改为显示整个集群。
 now-hopeless = unsafe recovery 至少需要一个幸存的 store。现在只能从备份恢复；在这里也可以撤销或重新开始。
-now-no-majority = 写入需要多数 Voter。可以重新启动 { $stores }，也可以执行 unsafe recovery，放弃已停止的 store。
+now-no-majority = 写入需要多数 Voter。请重新启动 { $stores }。最后的手段是 unsafe recovery，它会放弃已停止的 store。
 now-stopped-and-cut = 有的 Voter 已停止，有的被隔离，而写入需要多数 Voter。请启动这些 store，或恢复链路。
 now-partitioned = 网络分区的任何一侧都没有多数 Voter。恢复网络即可，数据不会丢失。
 now-voter-waits-for-pd = 写入需要多数 Voter。{ $store } 已经启动，但连上 PD 之前不会参与投票。

@@ -331,7 +331,7 @@ fn a_recovery_without_any_store_is_called_hopeless() {
     for line in ["stop store 1,2,502,5,503", "wait 30s"] {
         visit.enter(line);
     }
-    assert!(visit.sentence(0).contains("start the stopped voters again"), "{}", visit.sentence(0));
+    assert!(visit.sentence(0).contains("Start the stopped voters again"), "{}", visit.sentence(0));
     visit.enter("pd-ctl unsafe remove-failed-stores 1,2,502,5,503");
     assert_eq!(visit.headline(), "No TiKV store is left, and the data is gone.");
     assert!(visit.sentence(0).contains("backup"), "{}", visit.sentence(0));

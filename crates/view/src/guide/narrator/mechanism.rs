@@ -19,6 +19,8 @@ pub enum Mechanism {
     DownWithoutMajority,
     /// PD keeps the wanted number of replicas, and changes members through operators.
     ReplicaCount,
+    /// A Region changes its members through its own log.
+    MemberChange,
     /// PD's placement rules say which replicas a Region has.
     Rules,
     /// PD spreads replicas over the stores.
@@ -73,6 +75,7 @@ impl Mechanism {
             Mechanism::Replacement => "mechanism-replacement",
             Mechanism::DownWithoutMajority => "mechanism-down-without-majority",
             Mechanism::ReplicaCount => "mechanism-replica-count",
+            Mechanism::MemberChange => "mechanism-member-change",
             Mechanism::Rules => "mechanism-rules",
             Mechanism::Registration => "mechanism-registration",
             Mechanism::Balance => "mechanism-balance",

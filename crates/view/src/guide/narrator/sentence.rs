@@ -307,8 +307,12 @@ pub(super) fn explain_no_majority(
         text!(lang, "now-stopped-and-cut")
     } else if can_start_voter {
         // More than two stores would only be counted, which does not say which they are.
-        let stores = match startable.len() {
-            1 | 2 => listed_stores(view, &startable, lang),
+        let stores = match startable[..] {
+            [first, second] if lacks_one_voter(view, region, voter_questions.len()) => {
+                let [first, second] = [first, second].map(|store| store_name(view, store, lang));
+                text!(lang, "guide-either", first, second)
+            }
+            [_] | [_, _] => listed_stores(view, &startable, lang),
             _ => text!(lang, "guide-stopped-voters"),
         };
         text!(lang, "now-no-majority", stores)
@@ -324,6 +328,13 @@ pub(super) fn explain_no_majority(
     // question's answer is the ID of an event, and later events have higher IDs.
     let why = voter_questions.into_iter().max_by_key(|question| question.answer(events));
     NarratorSentence { text, why: why.or(Some(Question::Leader(region))) }
+}
+
+/// Whether one more voter would give a Region its majority back, if `stopped` of them are stopped.
+fn lacks_one_voter(view: &ClusterView, region: RegionId, stopped: usize) -> bool {
+    let stores = view.matrix.stores.iter().filter(|store| store.engine == Engine::TiKv);
+    let voters = stores.filter(|store| view.matrix.has_member(region, store.id)).count();
+    2 * (voters - stopped + 1) > voters
 }
 
 /// The question "Why is this store stopped?" for each stopped TiKV store with a member of `region`.

@@ -4,6 +4,7 @@
 use sim::health::Health;
 
 use super::*;
+use crate::model::tests::guide::watch;
 use crate::model::tour::TourMsg;
 use crate::model::viewing::ViewMsg;
 
@@ -304,7 +305,9 @@ fn a_full_leader_is_not_said_to_fall_behind() {
 #[test]
 fn only_the_stores_that_can_start_are_advised() {
     let sentence = after(&["store 2 > Lose the disk", "switch 5"]).model.guide.sentence;
-    assert!(sentence.contains("start TiKV 5 again,"), "{sentence}");
+    assert!(sentence.contains("Start TiKV 5 again."), "{sentence}");
+    let sentence = after(&["switch 2", "switch 5"]).model.guide.sentence;
+    assert!(sentence.contains("Start TiKV 2 or TiKV 5 again."), "{sentence}");
 }
 
 #[test]
@@ -347,4 +350,39 @@ fn the_picture_does_not_wait_for_a_movement_when_the_narrator_has_news() {
     model.draw_scene(0.0, true);
     let columns = &model.pictures.picture().expect("it was drawn").panels[0].columns;
     assert!(columns.iter().all(|column| column.pd_belief.is_none()));
+}
+
+#[test]
+fn the_verdict_counts_the_regions_that_take_no_writes_for_any_reason() {
+    let mut visitor = after(&["store 2 > Fill the disk"]);
+    visitor.click("switch 5");
+    visitor.model.refresh();
+    let outages = &visitor.model.cluster_view(0).matrix.outages;
+    assert!(outages.values().any(|code| Some(code) != outages.values().next()), "{outages:?}");
+    assert_eq!(visitor.model.guide.verdict(0).unavailable_region_count(), Some(7));
+}
+
+#[test]
+fn a_write_that_needs_the_slow_link_is_not_slowed_further() {
+    for (before, is_slowed) in [("switch 5", true), ("switch 2", false)] {
+        let mut visitor = after(&[before]);
+        visitor.click("replica 1");
+        visitor.choose("Write a row");
+        let model = &visitor.model;
+        assert_eq!(model.guide.pace.is_in_slow_motion(model.frame.at), is_slowed, "{before}");
+    }
+}
+
+#[test]
+fn a_removal_that_goes_through_when_a_voter_is_back_is_told() {
+    let mut visitor = after(&["switch 2"]);
+    visitor.click("replica 1");
+    visitor.choose("Remove this");
+    watch(&mut visitor.model, |model| model.guide.headline.starts_with("TiKV refuses"));
+    let why = visitor.model.guide.why.expect("there is an answer");
+    assert_eq!(why.mechanism, Some(Mechanism::MemberChange));
+
+    visitor.act("switch 2");
+    let transcript = visitor.transcript;
+    assert!(transcript.contains("removed the Region's replica on TiKV 1"), "{transcript}");
 }

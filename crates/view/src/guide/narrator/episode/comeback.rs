@@ -210,7 +210,11 @@ fn caught_up_stage(
         stores.contains(&store.id)
             && (store.pd_status.is_silent() || cell.condition != cell.live_condition)
     });
-    let sentence = if is_pd_outdated {
+    // A removal that lacked a majority may go through now.
+    let removed = episode.open_row.and_then(|_| episode.removed_replicas().pop());
+    let sentence = if let Some((_, store)) = removed {
+        text!(lang, "episode-removed-meanwhile", store = episode.store_name(store))
+    } else if is_pd_outdated {
         text!(lang, "episode-pd-has-older-news")
     } else if has_slow_link {
         text!(lang, "episode-behind-slow-link")

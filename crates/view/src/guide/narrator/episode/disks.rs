@@ -22,6 +22,9 @@ pub(super) fn filled_stage(episode: &Episode<'_>, id: StoreId) -> Option<Stateme
                 let leader = episode.store_name(leader);
                 text!(lang, "episode-full-handed-over", store, leader)
             }
+            None if episode.subject_rows().iter().any(|row| row.leader == Some(id)) => {
+                text!(lang, "episode-full-still-leads", store)
+            }
             None => text!(lang, "now-disk-full", store),
         },
         SpaceState::Low => text!(lang, "episode-no-new-replicas", store),

@@ -46,7 +46,7 @@ pub(super) fn removal_stage(
         } else {
             text!(lang, "episode-change-in-log")
         };
-        let removing = Statement::under_way(clause, sentence, Mechanism::ReplicaCount);
+        let removing = Statement::under_way(clause, sentence, Mechanism::MemberChange);
         let refused = refused_stage(episode, row, store);
         return refused.or_else(|| abandoned_stage(episode, region)).or(Some(removing));
     }
@@ -126,7 +126,7 @@ fn refused_stage(episode: &Episode<'_>, row: &RegionRow, store: StoreId) -> Opti
         store = episode.store_name(store),
         region = row.region
     );
-    Some(Statement::stuck(clause, text!(lang, "episode-keeps-quorum"), Mechanism::Majority))
+    Some(Statement::stuck(clause, text!(lang, "episode-keeps-quorum"), Mechanism::MemberChange))
 }
 
 /// Whether the last thing that happened to a Region's peer on a store, before the action, was that

@@ -65,7 +65,7 @@ fn asked_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statement 
     let lang = episode.lang;
     let ChangedTables { names: tables, count, .. } = changed;
     let is_lowered =
-        surplus_learners(episode, changed) > 0 || dropped_learner_store(episode, changed).is_some();
+        surplus_learners(episode, changed) > 0 || dropped_learner_count(episode, changed).is_some();
     let (clause, sentence) = if is_lowered {
         (
             text!(lang, "episode-tiflash-lowered", tables, count),
@@ -154,10 +154,10 @@ fn surplus_learners(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> u64 {
     changed.rows.iter().map(learner_count).max().unwrap_or(0).saturating_sub(changed.count)
 }
 
-/// A TiFlash store in service from which PD has removed a learner of the tables since the action.
-/// That shows that the action lowered the number of replicas. `None` if PD has also added a
-/// learner, because it may only have moved one.
-fn dropped_learner_store(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<StoreId> {
+/// How many learners of the tables PD has removed from TiFlash stores in service since the action.
+/// That shows that the action lowered the number of replicas. `None` if it has removed none, or has
+/// also added one, because it may only have moved it.
+fn dropped_learner_count(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<usize> {
     let is_learner_of_tables = |(region, store): &(RegionId, StoreId)| {
         let store = episode.view.matrix.store(*store);
         changed.rows.iter().any(|row| row.region == *region)
@@ -167,8 +167,8 @@ fn dropped_learner_store(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> 
     if episode.added_replicas().iter().any(is_learner_of_tables) {
         return None;
     }
-    let (_, store) = episode.removed_replicas().into_iter().find(is_learner_of_tables)?;
-    Some(store)
+    let count = episode.removed_replicas().into_iter().filter(is_learner_of_tables).count();
+    (count > 0).then_some(count)
 }
 
 /// The stage in which the replicas are not ready yet. `None` if they are, or if none is wanted.
@@ -223,11 +223,11 @@ fn settled_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statemen
     let (clause, sentence) = if *count == 0 {
         (text!(lang, "episode-tiflash-none", tables), text!(lang, "episode-rows-stay-in-tikv"))
     } else if matches!(episode.action, Action::SetTiflashReplicas(_))
-        && let Some(store) = dropped_learner_store(episode, changed)
+        && let Some(removed) = dropped_learner_count(episode, changed)
     {
         (
             text!(lang, "episode-tiflash-left", tables, count),
-            text!(lang, "episode-surplus-learner-gone", store = episode.store_name(store)),
+            text!(lang, "episode-surplus-learner-gone", removed),
         )
     } else if let Some(store) = episode.departed_store() {
         (
