@@ -124,6 +124,7 @@ episode-pd-member-gone = The other members carry on. PD works as long as more th
 episode-steers-pd = That steers PD's decisions from now on. Each Region still has a leader and all its replicas.
 episode-pd-idle = { $done }, but nothing happens
 episode-scheduling-halted = PD's scheduling is halted. Until you resume it, PD adds, moves and removes no replica of its own accord.
+episode-pd-catches-up = PD catches up on the work that had to wait. Since then, it has added or removed replicas to fit its rules.
 episode-replica-limit-zero = PD's `replica-schedule-limit` is 0. Until you raise that, PD adds no missing replica and removes no surplus one.
 episode-too-few-for-replicas = Each replica of a Region needs a TiKV store of its own. That takes { $wanted } stores, and the cluster has { $count } in service.
 episode-works-but = Writes go on. Still unresolved: { $finding }.

@@ -114,6 +114,7 @@ episode-pd-member-gone = 其余成员继续工作。只要其中超过一半在�
 episode-steers-pd = 这会影响 PD 今后的调度决定。每个 Region 仍然都有 Leader，副本也齐全。
 episode-pd-idle = { $done }，但不会有任何进展
 episode-scheduling-halted = PD 的调度已暂停。恢复调度之前，PD 不会主动增加、迁移或移除任何副本。
+episode-pd-catches-up = PD 开始处理此前积压的工作，已经按照规则增加或移除了副本。
 episode-replica-limit-zero = PD 的 `replica-schedule-limit` 为 0。调高之前，PD 不会补上缺少的副本，也不会移除多余的副本。
 episode-too-few-for-replicas = Region 的每个副本都需要单独的 TiKV store。这需要 { $wanted } 个 store，而集群中可用的只有 { $count } 个。
 episode-works-but = 写入仍可继续。尚待解决：{ $finding }。

@@ -5,7 +5,7 @@ use scenario::{ClusterTarget, Run, SavedRun, library, parse};
 use sim::ids::{MINUTE, SECOND};
 use sim::message::GetStoreError;
 use sim::{Cluster, RegionId, StoreId};
-use view::guide::{AllowedActions, BarButton, QuickAction, top_actions};
+use view::guide::{AllowedActions, BarButton, QuickAction, Verdict, top_actions};
 use view::picture::{
     ClickTarget, FaultBadge, PanelInput, Picture, PictureFocus, RaftDetail, ReplicaState, Row,
     Size, compose,
@@ -626,7 +626,9 @@ fn a_split_of_a_table_hides_no_region() {
 
 #[test]
 fn without_pd_the_whole_cluster_is_unavailable_and_not_one_region() {
-    let texts = Play::after("stop pd; stop store 1; wait 1s").texts(ZoomLevel::Cluster);
+    let play = Play::after("stop pd; stop store 1; wait 1s; start pd; wait 100ms");
+    assert_eq!(Verdict::from_view(&play.view).unavailable_region_count(), Some(2));
+    let texts = play.texts(ZoomLevel::Cluster);
     assert!(texts.contains("Cluster | ✕ Unavailable"), "{texts}");
 }
 

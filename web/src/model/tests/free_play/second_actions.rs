@@ -305,9 +305,9 @@ fn a_full_leader_is_not_said_to_fall_behind() {
 #[test]
 fn only_the_stores_that_can_start_are_advised() {
     let sentence = after(&["store 2 > Lose the disk", "switch 5"]).model.guide.sentence;
-    assert!(sentence.contains("Start TiKV 5 again."), "{sentence}");
+    assert!(sentence.contains("Start TiKV 5 again,"), "{sentence}");
     let sentence = after(&["switch 2", "switch 5"]).model.guide.sentence;
-    assert!(sentence.contains("Start TiKV 2 or TiKV 5 again."), "{sentence}");
+    assert!(sentence.contains("Start TiKV 2 or TiKV 5 again,"), "{sentence}");
 }
 
 #[test]
@@ -385,4 +385,11 @@ fn a_removal_that_goes_through_when_a_voter_is_back_is_told() {
     visitor.act("switch 2");
     let transcript = visitor.transcript;
     assert!(transcript.contains("removed the Region's replica on TiKV 1"), "{transcript}");
+}
+
+#[test]
+fn resuming_tells_that_pd_has_done_the_work_that_waited() {
+    let lines = ["PD > More > Halt all scheduling", "table shop.stock > Set 1", "suggestion"];
+    let sentence = after(&lines).model.guide.sentence;
+    assert!(sentence.starts_with("PD catches up"), "{sentence}");
 }

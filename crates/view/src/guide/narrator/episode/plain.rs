@@ -3,7 +3,7 @@
 
 use std::cmp::Ordering;
 
-use sim::command::{MachineCommand, TableCommand};
+use sim::command::{Halt, MachineCommand, TableCommand};
 use sim::fault::{Links, MessageFault, Node};
 use sim::store::Engine;
 use sim::{Command, EventKind, PdCommand};
@@ -148,6 +148,11 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
         Command::Table(TableCommand::Split { .. }) => {
             (text!(lang, "episode-table-split"), Mechanism::SplitAndMerge)
         }
+        Command::Pd(PdCommand::SetHaltScheduling(Halt::Active))
+            if has_changed_replicas(episode) =>
+        {
+            (text!(lang, "episode-pd-catches-up"), Mechanism::Scheduling)
+        }
         Command::Pd(PdCommand::SetMaxReplicas(wanted))
             if *wanted > usable_store_count(episode.view, Engine::TiKv) =>
         {
@@ -181,6 +186,12 @@ fn explain_cut(episode: &Episode<'_>, links: &Links) -> (String, Mechanism) {
         None => text!(lang, "now-cut"),
     };
     (sentence, Mechanism::Majority)
+}
+
+/// Whether PD has added or removed any replica since the action.
+fn has_changed_replicas(episode: &Episode<'_>) -> bool {
+    let episode = episode.about_all_regions();
+    !episode.added_replicas().is_empty() || !episode.removed_replicas().is_empty()
 }
 
 /// Says how many replicas PD has removed or added since its rules changed.
