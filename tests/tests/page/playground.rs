@@ -672,11 +672,15 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
         && machine.peers().any(|peer| {
             peer.is_initialized() && peer.region_id() != id && peer.region().contains(&region.start)
         });
+    // PD has just added the member, and no leader has told its store yet.
+    let adds_member = sim::pd::steps::OpStep::AddLearner(member);
+    let is_new = machine.tombstone_of(id) != Some(member.id)
+        && cluster.pd().operator(id).is_some_and(|operator| operator.steps.contains(&adds_member));
     let is_cut_off = leader.is_some_and(|leader| is_cut(cluster, leader.store(), store))
         && has_majority(cluster, id, |_| true);
     Some(match (dead_reason, member.role) {
         (Some(DeadReason::StoreStopped), _) => ReplicaState::Stopped,
-        (Some(DeadReason::NoPeerOnStore), _) if is_unsplit => ReplicaState::Pending,
+        (Some(DeadReason::NoPeerOnStore), _) if is_unsplit || is_new => ReplicaState::Pending,
         (Some(_), _) => ReplicaState::Dead,
         _ if has_data.is_none() && machine.tombstone_of(id) == Some(member.id) => {
             ReplicaState::Dead
