@@ -7,7 +7,6 @@
 
 use figure::staging::{self, ShownPanels};
 use scenario::{Scenario, Step};
-use sim::event::OperatorName;
 use sim::ids::SECOND;
 use sim::{Millis, RegionId, StoreId};
 use view::guide::Verdict;
@@ -140,7 +139,7 @@ fn has_region(frame: &Frame, region: RegionId) -> bool {
 fn is_at_rest(view: &ClusterView) -> bool {
     !view.is_recovering()
         && !Verdict::from_view(view).is_electing()
-        && view.pd.operators.iter().all(|operator| operator.name == OperatorName::BalanceLeader)
+        && !view.pd.is_changing_regions()
 }
 
 /// A step whose `look` selects the scene.

@@ -1,7 +1,7 @@
 //! Determines what a cluster is waiting for, and which events deserve a pause. The page uses both
 //! to set the pace of free play.
 
-use sim::event::{DestroyReason, OperatorName, RecoveryStage};
+use sim::event::{DestroyReason, RecoveryStage};
 use sim::health::Code;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
@@ -176,10 +176,9 @@ fn is_tidb_outdated(view: &ClusterView) -> bool {
 
 /// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
 fn is_placing_replicas(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> bool {
-    let operators = &view.pd.operators;
     let can_repair =
         || can_add_tiflash_replica(cluster, view, verdict) || can_replace_tikv_replica(view);
-    operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader)
+    view.pd.is_changing_regions()
         || (view.pd.repairs_off.is_none() && can_repair())
         || is_about_to_bury_store(view)
 }

@@ -139,25 +139,22 @@ impl RowSource<'_> {
             affected.lost_writes > 0 && tables().any(|table| *table.name == affected.name)
         });
         let tiflash_tables = tables().filter(|table| table.wants_tiflash());
+        let only_table = match tables().collect::<Vec<_>>()[..] {
+            [table] => Some(table),
+            _ => None,
+        };
         // Every write needs a timestamp from PD, however healthy its Region is.
         let accepts_some_writes =
             view.pd.gives_timestamps && regions().any(|row| matrix.accepts_writes(row));
 
         TableBlock {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
-            partial_tiflash_copies: match tables().collect::<Vec<_>>()[..] {
-                [table] => self.partial_tiflash_copies(table),
-                _ => None,
-            },
-            has_all_tiflash_copies: match tables().collect::<Vec<_>>()[..] {
-                [table] => self.has_all_tiflash_copies(table),
-                _ => false,
-            },
+            partial_tiflash_copies: only_table.and_then(|table| self.partial_tiflash_copies(table)),
+            has_all_tiflash_copies: only_table
+                .is_some_and(|table| self.has_all_tiflash_copies(table)),
             is_tiflash_in_use: tables().all(|table| table.available),
-            has_leaving_tiflash_copy: match tables().collect::<Vec<_>>()[..] {
-                [table] => self.has_leaving_tiflash_copy(table),
-                _ => false,
-            },
+            has_leaving_tiflash_copy: only_table
+                .is_some_and(|table| self.has_leaving_tiflash_copy(table)),
             is_tiflash_unresponsive: regions().any(|row| is_tiflash_unresponsive(row, matrix)),
             accepts_some_writes,
             accepts_writes: accepts_some_writes && regions().all(|row| matrix.accepts_writes(row)),

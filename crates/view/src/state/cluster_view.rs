@@ -431,6 +431,11 @@ impl PdView {
         self.members.iter().filter(|member| member.role != MemberRole::Stopped)
     }
 
+    /// Whether PD runs an operator other than the routine balancing of leaders.
+    pub fn is_changing_regions(&self) -> bool {
+        self.operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader)
+    }
+
     pub fn are_all_members_running(&self) -> bool {
         self.running_members().count() == self.members.len()
     }

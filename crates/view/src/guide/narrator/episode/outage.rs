@@ -148,7 +148,7 @@ fn has_absent_voter(episode: &Episode<'_>, region: RegionId) -> bool {
 
 /// Says that a replica of `region` is removed, if the action asked for that and PD has done it.
 /// The removal needed a majority, so the Region cannot have lost its majority before the action.
-fn removal_clause(episode: &Episode<'_>, region: RegionId) -> Option<String> {
+pub(super) fn removal_clause(episode: &Episode<'_>, region: RegionId) -> Option<String> {
     let Action::RemoveReplicas(replicas) = &episode.action else { return None };
     let removed = episode.removed_replicas();
     let (_, store) =

@@ -1,9 +1,9 @@
 //! The stage of any episode in which a setting keeps PD from placing replicas.
 
-use sim::event::OperatorName;
 use text::text;
 
 use super::action::Action;
+use super::outage::removal_clause;
 use super::replicas::has_member_on;
 use super::scaling::FIRST_MOVE_MS;
 use super::{Episode, Mechanism, Statement, Urgency};
@@ -26,19 +26,17 @@ pub(super) fn held_back_stage(episode: &Episode<'_>, stage: &Statement) -> Optio
         _ => false,
     };
     // An operator that exists already still runs.
-    let is_moving_replica =
-        view.pd.operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader);
-    if !needs_scheduling || is_moving_replica {
+    if !needs_scheduling || view.pd.is_changing_regions() {
         return None;
     }
 
-    let done = match &episode.action {
-        Action::RemoveReplicas(replicas) if episode.removed_replicas().contains(&replicas[0]) => {
-            let (_, store) = replicas[0];
-            text!(lang, "done-removed", store = episode.store_name(store))
+    let removal = match &episode.action {
+        Action::RemoveReplicas(replicas) => {
+            replicas.first().and_then(|(region, _)| removal_clause(episode, *region))
         }
-        _ => episode.action_clause.clone(),
+        _ => None,
     };
+    let done = removal.as_ref().unwrap_or(&episode.action_clause);
     let sentence = match setting {
         RepairsOff::Halted => text!(lang, "episode-scheduling-halted"),
         RepairsOff::LimitZero => text!(lang, "episode-replica-limit-zero"),
