@@ -289,12 +289,8 @@ impl PeerFsm {
             ScheduleStep::ChangePeerV2(changes) => {
                 self.propose_change(changes, cause, ctx);
             }
-            // The receiver would refuse the leadership because of its full disk.
-            ScheduleStep::TransferLeader(to) if self.is_too_full_to_lead(*to, &ctx.disks) => {}
             ScheduleStep::TransferLeader(to) if self.force_leader.is_none() => {
-                self.wake(ctx);
-                let to = to.id.0;
-                self.with_raft(ctx, |node| node.transfer_leader(to));
+                self.transfer_leader(*to, ctx);
             }
             // A force leader takes few commands, so that little can disturb the recovery. TiKV:
             // `fsm/peer.rs:pre_propose_raft_command`.

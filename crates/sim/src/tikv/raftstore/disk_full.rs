@@ -74,8 +74,7 @@ impl PeerFsm {
                 && !self.down_peers.contains(&peer.id)
         });
         if let Some(successor) = successor {
-            self.wake(ctx);
-            self.with_raft(ctx, |node| node.transfer_leader(successor.id.0));
+            self.transfer_leader(successor, ctx);
             self.handle_ready(ctx, out);
         }
         false

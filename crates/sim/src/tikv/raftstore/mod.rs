@@ -28,6 +28,7 @@ mod rows;
 mod serve;
 mod split;
 mod storage;
+mod transfer;
 mod wire;
 
 use crate::base::sorted::SortedMap;
