@@ -46,8 +46,8 @@ pub struct ClusterView {
     /// The result of the health rules.
     pub findings: Rc<Findings>,
     pub totals: ClusterTotals,
-    /// The outcomes of clients' requests so far.
-    pub requests: RequestCounts,
+    /// The outcomes of clients' writes so far.
+    pub writes: RequestCounts,
     /// The outcomes of the writes to each Region. Empty if clients have used many Regions.
     pub writes_by_region: Rc<[(RegionId, RequestCounts)]>,
     /// Whether clients are writing to a Region that takes no writes.

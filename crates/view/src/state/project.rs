@@ -71,7 +71,7 @@ impl Projector {
             lost_entries: self.counts.lost_entries.clone(),
             findings,
             totals,
-            requests: RequestCounts::from_stats(cluster.client_stats()),
+            writes: RequestCounts::from_stats(cluster.client_stats()),
             writes_by_region: writes_by_region(cluster.client_stats()),
             has_hanging_writes: has_hanging_writes(cluster, &matrix),
             tiup: tiup_state(cluster),

@@ -1,4 +1,4 @@
-//! The totals of clients' requests at a recorded moment, from which the time bar draws its bars.
+//! The totals of clients' writes at a recorded moment, from which the time bar draws its bars.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::state::cluster_view::{ClusterView, ReplicaMatrix};
 /// The most Regions whose writes are counted one by one. Each recorded frame has these counts.
 const MAX_COUNTED_REGIONS: usize = 16;
 
-/// The attempted reads, writes and TiFlash queries since the start.
+/// The attempted writes since the start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RequestCounts {
     pub answered: u64,
@@ -19,20 +19,16 @@ pub struct RequestCounts {
 }
 
 impl RequestCounts {
-    /// Adds the TiKV reads and writes to the TiFlash queries. Any outcome but an answer is refused.
+    /// The writes to all Regions.
     pub fn from_stats(stats: &ClientStats) -> RequestCounts {
-        let mut counts = RequestCounts {
-            answered: stats.queries_answered(),
-            refused: stats.queries_refused().map(|(_, _, count)| count).sum(),
-        };
-        for kind in RequestKind::ALL {
-            let total: u64 =
-                RequestOutcome::ALL.iter().map(|outcome| stats.total(kind, *outcome)).sum();
-            let answered = stats.total(kind, RequestOutcome::Answered);
-            counts.answered += answered;
-            counts.refused += total - answered;
-        }
-        counts
+        RequestCounts::from_attempts(|outcome| stats.total(RequestKind::Write, outcome))
+    }
+
+    /// Sums up the number of `attempts` with each outcome. Any outcome but an answer is a refusal.
+    fn from_attempts(attempts: impl Fn(RequestOutcome) -> u64) -> RequestCounts {
+        let total: u64 = RequestOutcome::ALL.iter().copied().map(&attempts).sum();
+        let answered = attempts(RequestOutcome::Answered);
+        RequestCounts { answered, refused: total - answered }
     }
 }
 
@@ -41,6 +37,12 @@ impl ClusterView {
     pub fn is_written(&self, region: RegionId) -> bool {
         let table_id = self.matrix.row(region).and_then(|row| row.table_id);
         self.tables.iter().any(|table| Some(table.id) == table_id && table.is_written)
+    }
+
+    /// The Regions that clients are writing to. None if there are too many to count their writes.
+    pub(super) fn written_regions(&self) -> impl Iterator<Item = RegionId> {
+        let counted = self.writes_by_region.iter().map(|(region, _)| *region);
+        counted.filter(|region| self.is_written(*region))
     }
 
     /// The attempted writes to a Region. All zero if there are too many Regions to count them.
@@ -57,9 +59,7 @@ pub(super) fn writes_by_region(stats: &ClientStats) -> Rc<[(RegionId, RequestCou
     }
     let counts = |region: RegionId| {
         let attempts = |outcome| stats.total_of_region(region, RequestKind::Write, outcome);
-        let total: u64 = RequestOutcome::ALL.iter().copied().map(attempts).sum();
-        let answered = attempts(RequestOutcome::Answered);
-        (region, RequestCounts { answered, refused: total - answered })
+        (region, RequestCounts::from_attempts(attempts))
     };
     stats.regions().map(counts).collect()
 }

@@ -26,9 +26,10 @@ pub struct WriteBar {
     pub has_failed: bool,
 }
 
-/// A cluster's bars, from left to right: for the writes to `region`, or else for all requests.
+/// A cluster's bars, from left to right: for the writes to `region`, or else for all writes.
 pub fn write_bars(timeline: &Timeline, cluster: usize, region: Option<RegionId>) -> Vec<WriteBar> {
     let frames = timeline.frames();
+    let view = |index: usize| &frames[index].clusters[cluster];
     // The index of the first frame at or after the left edge of a bar.
     let frame_at = |bar: u64| {
         let moment =
@@ -40,52 +41,59 @@ pub fn write_bars(timeline: &Timeline, cluster: usize, region: Option<RegionId>)
         frames.partition_point(|frame| frame.at.after(ms) <= frames[end].at).saturating_sub(1)
     };
 
-    let bar = |bar: u64| {
-        let (start, end) = (frame_at(bar), frame_at(bar + 1));
-        let view = |index: usize| &frames[index].clusters[cluster];
+    let region_bar = |region: RegionId, start: usize, end: usize| {
         let recent = (frame_before(end, SLOW_WRITE_MS)..end).map(view);
-        let Some(region) = region else {
-            let start = start.min(frame_before(end, MIN_SPAN_MS));
-            return WriteBar::for_cluster(view(start), view(end), recent);
-        };
         let mut bar = WriteBar::for_region(region, view(end), recent);
         // In a long run, a whole outage can lie within one bar.
         let mut within = (start + 1..end).map(view);
         bar.has_failed |= !is_blocked(view(start), region)
-            && within.any(|view| view.is_written(region) && is_blocked(view, region));
+            && within.any(|view| is_blocked(view, region) && view.is_written(region));
         bar
+    };
+    let bar = |bar: u64| {
+        let (start, end) = (frame_at(bar), frame_at(bar + 1));
+        if let Some(region) = region {
+            return region_bar(region, start, end);
+        }
+        // The Regions' own bars are joined, so that zooming in or out changes no verdict.
+        let region_bars = view(end).written_regions().map(|region| region_bar(region, start, end));
+        region_bars.reduce(WriteBar::join).unwrap_or_else(|| {
+            let start = start.min(frame_before(end, MIN_SPAN_MS));
+            WriteBar::from_totals(view(start), view(end))
+        })
     };
     (0..BAR_COUNT).map(bar).collect()
 }
 
+/// The index of the bar that lies at a position of the timeline.
+pub fn bar_index_at(timeline: &Timeline, position: u64) -> usize {
+    (BAR_COUNT * position / timeline.length().max(1)).min(BAR_COUNT - 1) as usize
+}
+
 impl WriteBar {
     const NO_WRITES: WriteBar = WriteBar { has_succeeded: false, has_failed: false };
-    const SUCCEEDED: WriteBar = WriteBar { has_succeeded: true, has_failed: false };
+    pub const SUCCEEDED: WriteBar = WriteBar { has_succeeded: true, has_failed: false };
     const FAILED: WriteBar = WriteBar { has_succeeded: false, has_failed: true };
 
-    /// The bar for all requests between two views. `recent` are the views of the last
-    /// `SLOW_WRITE_MS` before `last`.
-    fn for_cluster<'a>(
-        first: &ClusterView,
-        last: &ClusterView,
-        mut recent: impl Iterator<Item = &'a ClusterView>,
-    ) -> WriteBar {
+    fn join(self, other: WriteBar) -> WriteBar {
+        WriteBar {
+            has_succeeded: self.has_succeeded || other.has_succeeded,
+            has_failed: self.has_failed || other.has_failed,
+        }
+    }
+
+    /// The bar for all writes between two views, if no Region has counts of its own: clients write
+    /// to none, or to too many.
+    fn from_totals(first: &ClusterView, last: &ClusterView) -> WriteBar {
         let has_clients = last.tables.iter().any(|table| table.is_written);
         if has_clients && !last.pd.gives_timestamps {
             return WriteBar::FAILED;
         }
-        // When an outage has just ended, clients are still retrying, and will succeed.
-        let is_available = has_clients && last.matrix.outages.is_empty();
-        if is_available && recent.any(|view| view.has_hanging_writes || !view.pd.gives_timestamps) {
-            // In a long run, the whole outage can lie within this bar.
-            let has_failed = last.at.since(first.at) > SLOW_WRITE_MS;
-            return WriteBar { has_succeeded: true, has_failed };
-        }
 
-        let has_succeeded = last.requests.answered > first.requests.answered;
-        let has_refusal = last.requests.refused > first.requests.refused;
-        // While a request waits for a leader, it is neither answered nor refused. So a hanging
-        // write counts as failing, too, and so does an unavailable cluster that answers nothing.
+        let has_succeeded = last.writes.answered > first.writes.answered;
+        let has_refusal = last.writes.refused > first.writes.refused;
+        // While a write waits for a leader, it is neither answered nor refused. So a hanging write
+        // counts as failing, too, and so does an unavailable cluster that answers nothing.
         let is_silent = last.findings.health == Health::Unavailable && !has_succeeded;
         WriteBar { has_succeeded, has_failed: has_refusal || last.has_hanging_writes || is_silent }
     }

@@ -117,6 +117,14 @@ fn the_timeline_shows_the_writes_to_the_enlarged_region() {
 }
 
 #[test]
+fn the_timeline_of_the_whole_cluster_counts_no_retry_and_no_query_as_a_failed_write() {
+    let green = [(false, false), (true, false)];
+    assert_eq!(bars_after("Whole cluster", &["replica 2 > Make it the leader"]), green);
+    let query = "table shop.stock > More > Query tables";
+    assert_eq!(bars_after("Whole cluster", &[query, "switch 502", "switch 503"]), green);
+}
+
+#[test]
 fn the_timeline_is_green_as_soon_as_the_narrator_says_that_writes_go_on() {
     let mut visitor = Visitor::new("Whole cluster");
     visitor.click("store 5");
