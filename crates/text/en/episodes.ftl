@@ -45,7 +45,11 @@ done-records-lost = PD lost its records
 done-pd-rebuilt = PD has the old cluster ID again
 done-tombstones-erased = PD erased its records of the Tombstone stores
 done-recovered = recovery has finished
-done-tiflash = the TiFlash request is accepted
+done-tiflash = { $count ->
+    [0] you asked for no TiFlash replica
+    [one] you asked for one TiFlash replica
+   *[other] you asked for { $count } TiFlash replicas
+}
 done-write = a row was sent to Region { $region }
 done-split = Region { $region } is asked to split
 done-transfer = { $store } is asked to lead Region { $region }
@@ -300,6 +304,7 @@ episode-joined-empty = { $count ->
 episode-gets-replicas-when = PD gives a store replicas when a Region lacks one, or when other stores hold much more data.
 episode-gets-learners-when = PD gives a TiFlash store replicas when a table asks for more, or when other TiFlash stores hold much more.
 episode-moving-to = PD is moving replicas to { $stores }
+episode-adding-on = PD is adding the missing replicas on { $stores }
 episode-scale-in-finished = { $store } is empty now, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
 episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
 episode-only-balances = So far PD moves only a few replicas, to even out the stores. It replaces all those on { $store } once that store is Down.

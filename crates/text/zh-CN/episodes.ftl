@@ -41,7 +41,10 @@ done-records-lost = PD 丢失了记录
 done-pd-rebuilt = PD 已恢复原来的集群 ID
 done-tombstones-erased = PD 已清除 Tombstone store 的记录
 done-recovered = 恢复已完成
-done-tiflash = 设置 TiFlash 副本的请求已被接受
+done-tiflash = { $count ->
+    [0] 已要求取消 TiFlash 副本
+   *[other] 已请求 { $count } 个 TiFlash 副本
+}
 done-write = 已向 Region { $region } 发送一行数据
 done-split = 已要求 Region { $region } 分裂
 done-transfer = 已请求由 { $store } 担任 Region { $region } 的 Leader
@@ -267,6 +270,7 @@ episode-joined-empty = { $count ->
 episode-gets-replicas-when = 当某个 Region 缺少副本，或其他 store 的数据多出很多时，PD 才会给它分配副本。
 episode-gets-learners-when = 当某张表需要更多副本，或其他 TiFlash store 的数据多出很多时，PD 才会给它分配副本。
 episode-moving-to = PD 正在向 { $stores } 迁移副本
+episode-adding-on = PD 正在 { $stores } 上补齐缺少的副本
 episode-scale-in-finished = { $store } 已经清空，缩容完成。PD 把永久下线的 store 标记为 Tombstone。
 episode-moving-others-to = PD 正在把其他 Region 的副本迁移到 { $stores }
 episode-only-balances = 目前 PD 只迁移少量副本来均衡各个 store。等 { $store } 变为 Down，它才会替换那里的全部副本。

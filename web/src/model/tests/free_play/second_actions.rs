@@ -271,7 +271,7 @@ fn why_explains_a_needless_recovery_and_a_down_store_that_cannot_be_replaced() {
 #[test]
 fn nothing_is_told_as_progress_while_scheduling_is_halted() {
     for (line, headline) in [
-        ("table shop.orders > Set 1", "The TiFlash request is accepted, but nothing happens."),
+        ("table shop.orders > Set 1", "You asked for one TiFlash replica, but nothing happens."),
         ("replica 2 > Remove this", "The replica on TiKV 2 is removed, but nothing happens."),
         ("More > Add a TiKV store > Zone dc1", "TiKV 6 joined, but nothing happens."),
     ] {
@@ -392,4 +392,21 @@ fn resuming_tells_that_pd_has_done_the_work_that_waited() {
     let lines = ["PD > More > Halt all scheduling", "table shop.stock > Set 1", "suggestion"];
     let sentence = after(&lines).model.guide.sentence;
     assert!(sentence.starts_with("PD catches up"), "{sentence}");
+}
+
+#[test]
+fn a_new_store_that_gets_missing_replicas_is_not_said_to_get_moved_ones() {
+    let add_store = "More > Add a TiKV store > Zone dc1";
+    let transcript = after(&["store 2 > Scale in", add_store]).transcript;
+    assert!(transcript.contains("PD is moving replicas to TiKV 6."), "{transcript}");
+    let transcript = after(&["suggestion", "suggestion", add_store]).transcript;
+    assert!(transcript.contains("PD is adding the missing replicas on TiKV 6."), "{transcript}");
+}
+
+#[test]
+fn a_request_for_tiflash_replicas_is_named_during_an_outage() {
+    assert_headlines(&[(
+        &["switch 1", "switch 2", "table shop.stock > Set 1"],
+        "You asked for one TiFlash replica. Writes still fail.",
+    )]);
 }

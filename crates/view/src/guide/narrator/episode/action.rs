@@ -259,7 +259,13 @@ impl Action {
             Action::RebuildPd => text!(lang, "done-pd-rebuilt"),
             Action::EraseTombstones => text!(lang, "done-tombstones-erased"),
             Action::Recover => text!(lang, "done-recovered"),
-            Action::SetTiflashReplicas(_) => text!(lang, "done-tiflash"),
+            Action::SetTiflashReplicas(ids) => {
+                let table = view.tables.iter().find(|table| ids.contains(&table.id));
+                match table.map(|table| table.held_replica_count.unwrap_or(table.replica_count)) {
+                    Some(count) => text!(lang, "done-tiflash", count),
+                    None => text!(lang, "done-command"),
+                }
+            }
             Action::Write(region) => text!(lang, "done-write", region),
             Action::Split(region) => text!(lang, "done-split", region),
             Action::Merge { source, target } => text!(lang, "done-merge", source, target),

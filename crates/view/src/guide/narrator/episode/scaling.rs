@@ -34,8 +34,8 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
         || view.matrix.rows.iter().any(|row| {
             let is_moving_there =
                 has_member_on(row, stores, view) && is_being_changed(row.region, view);
-            is_moving_there
-                || (needs_replica(row, engine, view) && has_spare_store(row, engine, view))
+            let is_needed = needs_replica(row, engine, view, StoreView::is_being_emptied);
+            is_moving_there || (is_needed && has_spare_store(row, engine, view))
         });
 
     let stage = if replicas.is_empty() && (episode.has_just_begun() || !is_receiving) {
@@ -54,6 +54,8 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
             && episode.open_row.is_some_and(|row| !has_member_on(row, stores, view));
         let clause = if is_elsewhere {
             text!(lang, "episode-moving-others-to", stores = names)
+        } else if has_lacked_replicas(episode, engine) {
+            text!(lang, "episode-adding-on", stores = names)
         } else {
             text!(lang, "episode-moving-to", stores = names)
         };
@@ -113,15 +115,26 @@ fn explain_source(episode: &Episode<'_>, engine: Engine) -> Option<String> {
     })
 }
 
-/// Whether PD wants to give a Region a replica on another store of this engine: the Region has too
-/// few, or one is on a store that PD is emptying.
-fn needs_replica(row: &RegionRow, engine: Engine, view: &ClusterView) -> bool {
+/// Whether some Region had too few replicas on this engine before the action. One on a stopped
+/// store that PD has given up does not count.
+fn has_lacked_replicas(episode: &Episode<'_>, engine: Engine) -> bool {
+    let Some(view) = episode.cluster.view_before_action else { return false };
+    let is_lost = |store: &StoreView| store.is_stopped() && store.is_being_emptied();
+    view.matrix.rows.iter().any(|row| needs_replica(row, engine, view, is_lost))
+}
+
+/// Whether a Region has too few replicas on this engine, or one on a store that `is_leaving`.
+fn needs_replica(
+    row: &RegionRow,
+    engine: Engine,
+    view: &ClusterView,
+    is_leaving: fn(&StoreView) -> bool,
+) -> bool {
     let members = member_stores(row, engine, view);
     let is_tiflash_index = engine == Engine::TiFlash && row.is_index;
     let has_too_few =
         !is_tiflash_index && (members.len() as u64) < wanted_replicas(row.table_id, engine, view);
-    let is_leaving = |id: &StoreId| view.matrix.store(*id).is_some_and(StoreView::is_being_emptied);
-    has_too_few || members.iter().any(is_leaving)
+    has_too_few || members.iter().any(|id| view.matrix.store(*id).is_some_and(is_leaving))
 }
 
 /// The stage for the `stores` that are being scaled in. It is about all Regions, because a store
