@@ -172,7 +172,7 @@ episode-disks-full = { $count ->
    *[other] the disks of { $stores } are full, so writes stop
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority with room. To commit earlier ones, it still sends those to a full store.
+episode-leader-has-room = { $store } has room, and leads. But a new write needs a majority with room. A full store still receives only the earlier writes.
 episode-leader-cannot-commit = { $store } leads, but can commit no new write. That takes a majority of voters that both answer and have room on their disks.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-voters-left = { $working ->

@@ -4,6 +4,7 @@
 
 picture-leader = Leader
 picture-leader-means = takes the writes
+picture-leader-refuses = commits no writes
 picture-stranded = Stranded leader
 picture-stranded-short = Stranded
 picture-stranded-means = has no majority
@@ -149,6 +150,7 @@ picture-owes-report-short = No report
 picture-running = running
 picture-removed = removed
 picture-in-pd = { $state } in PD
+picture-silent = silent
 picture-leaving = leaving (Offline)
 picture-leaving-short = leaving
 picture-disk = disk { $percent }%
@@ -197,7 +199,8 @@ picture-writes = Writes
 picture-writes-to = Writes to { $table }
 picture-writes-to-region = Writes to Region { $region }
 picture-writes-fail = Writes fail
-picture-some-fail = Some fail
+picture-some-fail = Some writes fail
+picture-some-fail-short = Some fail
 picture-tiflash-share = { $percent }% on TiFlash
 picture-tiflash-copies = { $count } of { $wanted } TiFlash copies
 picture-tiflash-copies-short = TiFlash: { $count } of { $wanted }
@@ -206,7 +209,7 @@ picture-tiflash-leaving-short = Copy leaving
 picture-tiflash-copied = TiFlash copied, not ready
 picture-tiflash-copied-short = TiFlash copied
 picture-tiflash-fails = TiFlash fails
-picture-index-not-copied = index: not copied
+picture-index-not-copied = index: on TiKV only
 picture-lost = { $count ->
     [one] { $count } write lost
    *[other] { $count } writes lost

@@ -151,7 +151,7 @@ episode-disks-full = { $count ->
    *[other] { $stores } 的磁盘已满，写入因此中断
 }
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
-episode-leader-has-room = { $store } 是 Leader，但会拒绝新的写入：写入需要多数 Voter 都有空间。为了提交先前的写入，它仍会把这些写入发给磁盘已满的 store。
+episode-leader-has-room = { $store } 有空间，由它担任 Leader。但新的写入需要多数 Voter 都有空间。磁盘已满的 store 只会收到先前的写入。
 episode-leader-cannot-commit = { $store } 是 Leader，但无法提交新的写入：这需要多数 Voter 既能响应，磁盘又有空间。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-voters-left = { $working ->

@@ -261,7 +261,7 @@ fn the_picture_says_which_table_a_region_belongs_to_and_which_rows_are_indexes()
     assert!(play.texts(CLOSE).contains("Region 60 | of table stock"), "{}", play.texts(CLOSE));
     // The table `orders` has an index too, but no TiFlash replica.
     let texts = play.texts(ZoomLevel::Cluster);
-    assert_eq!(texts.matches("index: not copied").count(), 1, "{texts}");
+    assert_eq!(texts.matches("index: on TiKV only").count(), 1, "{texts}");
 }
 
 #[test]
@@ -654,4 +654,18 @@ fn pd_says_that_its_scheduling_is_halted() {
     for zoom in BOTH_DISTANCES {
         assert!(play.texts(zoom).contains("Scheduling is halted"), "{}", play.texts(zoom));
     }
+}
+
+#[test]
+fn a_leader_among_full_disks_says_that_it_commits_nothing() {
+    let play = Play::after("fill disk of 2 to 100%; fill disk of 5 to 100%; wait 15s");
+    let texts = play.texts(CLOSE);
+    assert!(texts.contains("Leader | commits no writes"), "{texts}");
+}
+
+#[test]
+fn the_remark_on_a_leader_transfer_is_about_the_successor() {
+    let play = Play::after("pd-ctl operator add transfer-leader 60 5");
+    let stores: Vec<_> = play.view.pd.operators.iter().map(|operator| operator.store).collect();
+    assert_eq!(stores, [Some(StoreId(5))]);
 }

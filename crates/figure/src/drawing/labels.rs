@@ -373,9 +373,13 @@ pub(super) fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
         FaultBadge::PdStatus(StatusInPd::Known(StoreStatus::Offline)) => {
             texts(&["picture-leaving", "picture-leaving-short"], lang)
         }
-        FaultBadge::PdStatus(state) => {
-            let state = status_name(state, lang);
-            vec![text!(lang, "picture-in-pd", state), state.to_owned()]
+        FaultBadge::PdStatus(status) => {
+            let state = status_name(status, lang);
+            let mut wordings = vec![text!(lang, "picture-in-pd", state), state.to_owned()];
+            if status.is_silent() {
+                wordings.push(text!(lang, "picture-silent"));
+            }
+            wordings
         }
         FaultBadge::Machine(fault @ StoreFault::SlowDisk(_)) => {
             let short = texts(&["store-mark-slow-disk", "picture-slow-disk-short"], lang);
@@ -481,7 +485,7 @@ pub(super) fn role_note(
         (Some(LogOffset::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
         (Some(LogOffset::Behind), _) if member.is_learner => &["picture-behind-short"],
         (Some(LogOffset::Behind), _) => &["picture-behind", "picture-behind-short"],
-        (None, ReplicaState::Leader) if !row.accepts_writes => return None,
+        (None, ReplicaState::Leader) if !row.accepts_writes => &["picture-leader-refuses"],
         (None, ReplicaState::Leader) => &["picture-leader-means"],
         (None, ReplicaState::StrandedLeader) if member.is_stalled => &["picture-not-applying"],
         (None, ReplicaState::StrandedLeader) => &["picture-stranded-means"],
@@ -588,12 +592,13 @@ pub(super) fn table_status(block: &TableBlock, shows_losses: bool, lang: Lang) -
     let mut lines = vec![if block.accepts_writes {
         StatusLine { grade: Grade::Good, wordings: vec![format!("✓ {writes}")] }
     } else {
-        let key =
-            if block.accepts_some_writes { "picture-some-fail" } else { "picture-writes-fail" };
-        StatusLine {
-            grade: Grade::Broken,
-            wordings: vec![lang.text(key).to_owned(), format!("✕ {writes}")],
-        }
+        let mut wordings = if block.accepts_some_writes {
+            texts(&["picture-some-fail", "picture-some-fail-short"], lang)
+        } else {
+            texts(&["picture-writes-fail"], lang)
+        };
+        wordings.push(format!("✕ {writes}"));
+        StatusLine { grade: Grade::Broken, wordings }
     }];
 
     if let Some(tiflash) = tiflash_status(block, lang) {

@@ -30,7 +30,7 @@ pub enum PdActivity {
     LearnerInTheWay(StoreId),
     /// It has added a learner on this store, where another compared cluster still lists a dead one.
     LearnerAdded(StoreId),
-    /// It runs this operator, which adds or removes a replica on this store, if on any.
+    /// It runs this operator, which changes the replica on this store, if on any.
     Operator(OperatorName, Option<StoreId>),
     /// `halt-scheduling` is set.
     Halted,

@@ -495,7 +495,8 @@ pub struct StoreProgress {
 pub struct OperatorView {
     pub region: RegionId,
     pub name: OperatorName,
-    /// The store on which it adds a replica, or else the one from which it removes one.
+    /// The store on which it adds a replica, or else the one from which it removes one. If it only
+    /// transfers the leadership, the store that is to lead.
     pub store: Option<StoreId>,
     /// Its steps in PD's words.
     pub steps: Rc<[String]>,
