@@ -175,6 +175,8 @@ episode-too-few-have-room = { $done }: too few voters with room are left
 episode-leader-has-room = { $store } has room, and leads. But a new write needs a majority with room. A full store still receives only the earlier writes.
 episode-leader-cannot-commit = { $store } leads, but can commit no new write. That takes a majority of voters that both answer and have room on their disks.
 episode-writes-still-fail = { $done }. Writes still fail
+episode-writes-still-wait = { $done }, but writes still have to wait
+episode-pd-forgot-regions = After a recovery, PD forgets all Regions. Your app finds Region { $region } again once its leader has reported, within a minute.
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
     [one] { $done }: 1 of { $total } voters is left, so writes stop

@@ -154,6 +154,8 @@ episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
 episode-leader-has-room = { $store } 有空间，由它担任 Leader。但新的写入需要多数 Voter 都有空间。磁盘已满的 store 只会收到先前的写入。
 episode-leader-cannot-commit = { $store } 是 Leader，但无法提交新的写入：这需要多数 Voter 既能响应，磁盘又有空间。
 episode-writes-still-fail = { $done }，写入仍然失败
+episode-writes-still-wait = { $done }，但写入仍需等待
+episode-pd-forgot-regions = 恢复结束后，PD 会清空所有 Region 的记录。等 Region { $region } 的 Leader 在一分钟内重新上报，应用才能再找到它。
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
    *[other] { $done }：{ $total } 个 Voter 只剩 { $working } 个，写入中断

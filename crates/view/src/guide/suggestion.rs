@@ -58,6 +58,11 @@ impl Suggestion {
         if views.iter().any(|view| view.is_recovering() || !view.pd.is_serving) {
             return if is_busy { Suggestion::Watch } else { Suggestion::StartOver };
         }
+        // A recovery has not had its effect until clients can find the Regions again.
+        let is_unreported = |code: &Code| *code == Code::RegionUnreported;
+        if is_busy && views.iter().any(|view| view.matrix.outages.values().any(is_unreported)) {
+            return Suggestion::Watch;
+        }
 
         let urgent_action = candidates
             .first_step(&[lost_zone_recovery_step])

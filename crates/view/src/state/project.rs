@@ -19,7 +19,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use sim::event::{RecoveryStage, ResolveVerdict};
-use sim::health::Diagnosis;
+use sim::health::{Code, Diagnosis};
 use sim::{Cluster, Command, Event, EventKind, Millis, RegionId, StoreId, TableId};
 use tool_output::log;
 
@@ -124,7 +124,16 @@ fn diagnose(
     tiflash::correct_facts(&mut facts);
     dropped_messages::add_to_facts(cluster, &mut facts);
     let diagnosis = Diagnosis::from_facts(&facts);
-    let outages = findings::outages(&diagnosis);
+    let mut outages = findings::outages(&diagnosis);
+    // PD forgets all Regions at the end of a recovery. Until a Region's leader has reported again,
+    // clients that have lost their route cannot write to it. The health rules know no clients.
+    if cluster.pd().recovery().stage() == RecoveryStage::Finished {
+        for region in cluster.clients().regions_without_route(cluster.pd()) {
+            if !outages.contains_key(&region) {
+                outages.insert(region, Code::RegionUnreported);
+            }
+        }
+    }
     // Replace the outages only if they differ, because `make_mut` copies a matrix that is shared.
     if *matrix.outages != outages {
         Rc::make_mut(&mut matrix).outages = Rc::new(outages);

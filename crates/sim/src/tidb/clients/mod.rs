@@ -78,6 +78,18 @@ impl Clients {
         self.query_rates.iter().map(|(table, rate)| (*table, *rate))
     }
 
+    /// The Regions whose writes cannot be sent: clients have no route to them, and PD has none to
+    /// give.
+    pub fn regions_without_route(&self, pd: &Pd) -> impl Iterator<Item = RegionId> {
+        let unroutable = self.targets.iter().filter(|(_, target)| {
+            self.rates.contains_key(&(RequestKind::Write, target.table))
+                && target.route.is_none()
+                && pd.is_serving()
+                && locate_key(&target.key, pd).is_none()
+        });
+        unroutable.map(|(region, _)| *region)
+    }
+
     /// Sets the rate of reads or writes on each Region of a table; 0 stops them. `regions` are all
     /// Regions of the cluster, by ascending ID.
     pub(crate) fn set_rate(

@@ -410,3 +410,19 @@ fn a_request_for_tiflash_replicas_is_named_during_an_outage() {
         "You asked for one TiFlash replica. Writes still fail.",
     )]);
 }
+
+#[test]
+fn writes_are_said_to_work_after_a_recovery_only_when_clients_find_the_region() {
+    let mut visitor = after(&["suggestion"]);
+    visitor.click("suggestion");
+    let answered = |model: &Model| model.cluster_view(0).writes_to(RegionId(60)).answered;
+    let answered_before = answered(&visitor.model);
+
+    watch(&mut visitor.model, |model| model.guide.headline.starts_with("Recovery has finished"));
+    assert_eq!(button(&visitor), "Watch what happens…");
+    let model = &mut visitor.model;
+    watch(model, |model| model.guide.headline.contains("rites work again"));
+    let told_at = model.frame.at;
+    watch(model, |model| answered(model) > answered_before);
+    assert!(model.frame.at.since(told_at) < 5_000, "a client backs off for 3 seconds at most");
+}

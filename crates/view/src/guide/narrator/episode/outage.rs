@@ -61,6 +61,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
             let sentence = explain_full_disks(episode, failing.first);
             Statement::stuck(clause, sentence, Mechanism::DiskSpace).with_urgency(Urgency::Outage)
         }
+        Code::RegionUnreported => unreported_stage(episode, &failing),
         code => {
             let sentence = diagnosis::words::code_meaning(code, lang).to_owned();
             Statement::stuck(unexplained_clause(episode), sentence, Mechanism::Majority)
@@ -195,6 +196,16 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
         question: sentence.why,
         urgency: Urgency::NoMajority,
     }
+}
+
+/// The stage after a recovery in which a Region has a leader, but clients cannot find it.
+fn unreported_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement {
+    let Episode { lang, ref action_clause, .. } = *episode;
+    let clause = text!(lang, "episode-writes-still-wait", done = action_clause);
+    let sentence = text!(lang, "episode-pd-forgot-regions", region = failing.first);
+    Statement::under_way(clause, sentence, Mechanism::Heartbeats)
+        .with_urgency(Urgency::Electing)
+        .with_question(Question::Recovery)
 }
 
 /// The stage in which a Region's leader applies no entries. It still sends heartbeats, so there is
