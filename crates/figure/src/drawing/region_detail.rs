@@ -203,10 +203,14 @@ impl LogSummary {
         }
 
         // A newer leader may overwrite the uncommitted entries of a leader that is cut off from its
-        // majority, or of any voter in an older term.
-        let may_be_overwritten =
-            member.state == ReplicaState::StrandedLeader || log.term < self.highest_term;
-        if may_be_overwritten { log.commit_index } else { WHOLE_LOG }
+        // majority. Of a voter in an older term, it overwrites those that differ from its own.
+        if member.state == ReplicaState::StrandedLeader {
+            log.commit_index
+        } else if log.term < self.highest_term {
+            log.agreed_index
+        } else {
+            WHOLE_LOG
+        }
     }
 
     /// Whether a member's log is ahead (a learner has more than the voter that it is compared with)
@@ -460,8 +464,9 @@ fn draw_log_stack(
     }
 }
 
-/// Writes into the top block of a stack why it is not filled, if that lasts and the word fits. Each
-/// write is missing or uncommitted for a moment, and a label for that would only flicker.
+/// Writes into the highest of a stack's unfilled or amber blocks why it is so, if that lasts and
+/// the word fits. Each write is missing or uncommitted for a moment, and a label for that would
+/// only flicker.
 fn draw_top_block_label(
     pen: &mut Pen<'_>,
     detail: &RegionDetail,
@@ -472,9 +477,10 @@ fn draw_top_block_label(
 ) {
     let (Some(log), Some(&top_index)) = (member.log, indexes.last()) else { return };
     let (_, pitch) = stack_size(pen, body);
-    let area = block_area(pen, member, body, indexes.len() as u64 - 1, pitch);
+    let area_at = |level: usize| block_area(pen, member, body, level as u64, pitch);
+    let top_level = indexes.len() - 1;
     let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
-    let has_room = area.band.height >= 0.85 * pen.em && !shows_indexes;
+    let has_room = area_at(top_level).band.height >= 0.85 * pen.em && !shows_indexes;
     if !has_log_stack(member, body) || !has_room || pen.is_contrast() {
         return;
     }
@@ -484,17 +490,21 @@ fn draw_top_block_label(
     let lacks_several = top_index > log.last_index + 1;
     let is_commit_late = !detail.row.accepts_writes || lacks_prompt_majority(detail);
     let is_uncommitted = top_index > logs.committed && top_index <= log.drawn_index;
-    let is_at_risk = top_index > logs.safe_up_to(member, &log) && top_index <= log.drawn_index;
-    let key = if lacks_several && !is_on_slow_link {
-        "picture-block-missing"
-    } else if member.state.leads() && is_uncommitted && is_commit_late {
-        "picture-block-uncommitted"
-    } else if !member.is_learner && is_at_risk {
-        "picture-block-unconfirmed"
+    let at_risk = logs.safe_up_to(member, &log).saturating_add(1)..=log.drawn_index;
+    let highest_at_risk = indexes.iter().rposition(|index| at_risk.contains(index));
+    let (key, level) = if member.state.leads() && is_uncommitted && is_commit_late {
+        ("picture-block-uncommitted", top_level)
+    } else if let Some(level) = highest_at_risk
+        && !member.is_learner
+    {
+        ("picture-block-unconfirmed", level)
+    } else if lacks_several && !is_on_slow_link {
+        ("picture-block-missing", top_level)
     } else {
         return;
     };
 
+    let area = area_at(level);
     let name = ("block-label", member.store.0, 0);
     let font = Font::small(Color::Soft);
     pen.draw_first_fitting(name, &[pen.lang.text(key)], area.center(), font, area.span.width);

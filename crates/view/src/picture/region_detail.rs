@@ -18,7 +18,7 @@ use super::{ReplicaState, Row, TableBlock};
 use crate::ClusterView;
 use crate::state::cluster_view::{Cell, PeerCondition, RegionRow, StatusInPd, StoreView};
 
-/// The number of entries at the end of a log whose kind is read.
+/// The number of entries at the end of a log whose kind and term are read.
 const ENTRIES_READ: u64 = u32::BITS as u64;
 
 /// The Region of a close-up.
@@ -77,6 +77,9 @@ pub struct ReplicaLog {
     pub drawn_index: u64,
     /// The index up to which it knows entries to be committed.
     pub commit_index: u64,
+    /// The index up to which its log is known to equal that of the peer with the newest term; at
+    /// least `commit_index`.
+    pub agreed_index: u64,
     /// Bit `n` is set if the entry at `last_index - n` is known not to be a client's write.
     internal_entries: u32,
     pub is_candidate: bool,
@@ -208,8 +211,10 @@ impl ReplicaLog {
     }
 
     pub(super) fn for_region(cluster: &Cluster, region: RegionId) -> Vec<ReplicaLog> {
-        let mut logs: Vec<ReplicaLog> =
-            cluster.stores().filter_map(|store| ReplicaLog::from_store(store, region)).collect();
+        let peers = cluster.stores().filter_map(|store| store.peer(region));
+        let newest = peers.max_by_key(|peer| (peer.term(), peer.is_leader(), peer.last_index()));
+        let from_store = |store| ReplicaLog::from_store(store, region, newest);
+        let mut logs: Vec<ReplicaLog> = cluster.stores().filter_map(from_store).collect();
         // A follower's timers also stop between two messages of a leader that is awake. That is no
         // hibernation of the Region.
         if cluster.leader_of(region).is_some_and(|leader| !leader.is_hibernated()) {
@@ -221,8 +226,8 @@ impl ReplicaLog {
     }
 
     /// The Raft state of the Region's peer on a store. If the peer does not run, it is read from
-    /// the disk.
-    fn from_store(store: &Store, region: RegionId) -> Option<ReplicaLog> {
+    /// the disk. `newest` is the Region's running peer with the highest term.
+    fn from_store(store: &Store, region: RegionId, newest: Option<&PeerFsm>) -> Option<ReplicaLog> {
         let disk = store.peer_on_disk(region)?;
         let peer = store.peer(region);
         let role = peer.map(PeerFsm::raft_role);
@@ -233,18 +238,30 @@ impl ReplicaLog {
         let has_timer = is_voter && !is_hibernated && role != Some(RaftRole::Leader);
 
         let last_index = peer.map_or(disk.last_index, PeerFsm::last_index);
+        let commit_index = peer.map_or(disk.commit, PeerFsm::commit_index);
+        let shared_index =
+            peer.zip(newest).and_then(|(peer, newest)| last_shared_index(peer, newest));
         Some(ReplicaLog {
             store: store.id(),
             term: peer.map_or(disk.term, PeerFsm::term),
             last_index,
             drawn_index: last_index,
-            commit_index: peer.map_or(disk.commit, PeerFsm::commit_index),
+            commit_index,
+            agreed_index: shared_index.unwrap_or(0).max(commit_index),
             internal_entries: peer.map_or(0, internal_entries),
             is_candidate: matches!(role, Some(RaftRole::Candidate | RaftRole::PreCandidate)),
             is_hibernated,
             election_timer: if has_timer { peer.map(PeerFsm::election_timer) } else { None },
         })
     }
+}
+
+/// The last index at which two logs have the same entry, and so the same entries before it. `None`
+/// if that is not among the last [`ENTRIES_READ`] of the shorter log.
+fn last_shared_index(a: &PeerFsm, b: &PeerFsm) -> Option<u64> {
+    let last = a.last_index().min(b.last_index());
+    let mut indexes = (last.saturating_sub(ENTRIES_READ)..=last).rev();
+    indexes.find(|index| a.term_at(*index).is_some_and(|term| b.term_at(*index) == Some(term)))
 }
 
 /// The bits of `ReplicaLog::internal_entries` for a running peer.

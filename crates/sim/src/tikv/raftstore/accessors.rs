@@ -114,6 +114,11 @@ impl PeerFsm {
         entry.is_some_and(|entry| entry.index == index && super::proposal::is_write(entry))
     }
 
+    /// The term of the log entry at `index`. `None` if the log does not have it.
+    pub fn term_at(&self, index: u64) -> Option<u64> {
+        self.node.store().term_at(index)
+    }
+
     pub fn last_index(&self) -> u64 {
         self.node.raft.raft_log.last_index()
     }
