@@ -117,9 +117,13 @@ impl Narration {
         let chosen = &statements[cluster_index];
 
         // The headline names the release if the clusters differ. In a passing state it does not:
-        // which cluster finishes first is chance, and says nothing about the release.
+        // which cluster finishes first is chance, and says nothing about the release. But it does
+        // if the action has gone to some clusters only.
         let is_same_everywhere = statements.iter().all(|other| other.clause == chosen.clause);
-        let headline = if is_same_everywhere || chosen.urgency.is_transient() {
+        let is_action_shared =
+            clusters.iter().all(|other| other.action.is_some() == cluster.action.is_some());
+        let is_chance = is_action_shared && chosen.urgency.is_transient();
+        let headline = if is_same_everywhere || is_chance {
             text!(lang, "headline", clause = capitalized(&chosen.clause, cluster.view, lang))
         } else {
             text!(lang, "headline-in", release = cluster.release, clause = chosen.clause)
