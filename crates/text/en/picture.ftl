@@ -113,6 +113,7 @@ picture-pd-held-short = The change waits
 picture-pd-adding = Adding a replica
 picture-pd-removing = Removing a replica
 picture-pd-moving = Moving a replica
+picture-pd-replacing = Replacing a replica
 picture-pd-roles = Changing a replica's role
 picture-pd-leaders = Moving a leader
 picture-pd-splitting = Splitting a Region

@@ -113,6 +113,7 @@ picture-pd-held-short = 变更等待中
 picture-pd-adding = 正在添加副本
 picture-pd-removing = 正在移除副本
 picture-pd-moving = 正在迁移副本
+picture-pd-replacing = 正在替换副本
 picture-pd-roles = 正在变更副本角色
 picture-pd-leaders = 正在迁移 Leader
 picture-pd-splitting = 正在分裂 Region

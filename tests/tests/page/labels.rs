@@ -669,3 +669,30 @@ fn the_remark_on_a_leader_transfer_is_about_the_successor() {
     let stores: Vec<_> = play.view.pd.operators.iter().map(|operator| operator.store).collect();
     assert_eq!(stores, [Some(StoreId(5))]);
 }
+
+#[test]
+fn a_follower_in_an_older_term_has_nothing_unconfirmed_if_the_new_leader_has_its_entries() {
+    let mut play = Play::after("pause store 5; wait 3s; pd-ctl operator add transfer-leader 60 2");
+    play.enter("wait 1s");
+    let picture = play.picture(&Scene::with_zoom(CLOSE), DESKTOP);
+    let members = &picture.panels[0].region_detail.as_ref().expect("a close-up").row.members;
+    let log_on = |store| {
+        let member = members.iter().find(|member| member.store == StoreId(store));
+        member.and_then(|member| member.log).expect("the store has a log")
+    };
+    assert!(log_on(5).term < log_on(2).term);
+    assert!(log_on(5).commit_index < log_on(5).last_index);
+    let texts = play.texts(CLOSE);
+    assert!(!texts.contains("unconfirmed"), "{texts}");
+}
+
+#[test]
+fn the_count_of_unavailable_regions_does_not_change_ahead_of_the_rows() {
+    let mut play = Play::after("stop store 5");
+    let count = play.view.matrix.outages.len();
+    let before = play.drawing(ZoomLevel::Cluster);
+    play.enter("stop store 1");
+    assert_ne!(play.view.matrix.outages.len(), count);
+    let frame = Movement::between(&before, &play.drawing(ZoomLevel::Cluster)).frame(0.0);
+    assert!(frame.texts().any(|text| text == format!("{count} Regions")));
+}

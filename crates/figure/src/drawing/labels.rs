@@ -200,10 +200,10 @@ fn operator_key(name: OperatorName) -> &'static str {
         | O::RemoveReplacedOrphanPeer
         | O::RemoveLostPeer
         | O::AdminRemovePeer => "picture-pd-removing",
-        O::ReplaceDownPeerWithOrphanPeer
-        | O::ReplaceRuleDownPeer
-        | O::ReplaceRuleOfflinePeer
-        | O::ReplaceRuleSwapFitPeer
+        O::ReplaceDownPeerWithOrphanPeer | O::ReplaceRuleDownPeer | O::ReplaceRuleOfflinePeer => {
+            "picture-pd-replacing"
+        }
+        O::ReplaceRuleSwapFitPeer
         | O::MoveToBetterLocation
         | O::BalanceRegion
         | O::AdminMovePeer => "picture-pd-moving",

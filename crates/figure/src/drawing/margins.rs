@@ -12,7 +12,7 @@ use view::picture::{Band, ClickTarget, HiddenRegions, PanelLayout, Span};
 use view::scene::{Grade, Measurement};
 
 use super::item::{Area, Color, ControlRole, Depth, Paint};
-use super::pen::{Font, Pen};
+use super::pen::{Font, ItemName, Pen};
 use super::{application, labels};
 
 /// Draws the header if the panel has a value, and the other texts in the footer or the gutter.
@@ -109,6 +109,12 @@ fn unavailable_region_count(pen: &Pen<'_>) -> Option<usize> {
     pen.panel.verdict.as_ref()?.unavailable_region_count()
 }
 
+/// The item name of the text that counts the unavailable Regions. Each count has its own name, so
+/// that the text fades like the Regions' rows. A mere counter would change at once, ahead of them.
+fn counted_verdict_name(pen: &Pen<'_>) -> ItemName {
+    ("verdict", 1, unavailable_region_count(pen).unwrap_or(0) as u64)
+}
+
 /// Draws the verdict beside PD's bar, and the other notes at the bottom of the gutter.
 fn draw_gutter(pen: &mut Pen<'_>) {
     let Pen { em, layout, lang, .. } = *pen;
@@ -124,7 +130,7 @@ fn draw_gutter(pen: &mut Pen<'_>) {
         };
         let y = layout.pd.middle();
         let subject_font = Font::small(Color::Soft).align_left();
-        pen.draw_text(("verdict", 1, 0), &subject, (left, y - 0.5 * em), subject_font);
+        pen.draw_text(counted_verdict_name(pen), &subject, (left, y - 0.5 * em), subject_font);
         pen.draw_text(("verdict", 0, 0), &text, (left, y + 0.55 * em), font);
     }
 
@@ -175,9 +181,9 @@ fn draw_footer(pen: &mut Pen<'_>) {
     let Pen { em, layout, lang, .. } = *pen;
     let y = layout.footer.bottom() - 0.5 * em;
     let mut left = layout.content.left;
-    for (part, color, note) in footer_notes(pen) {
+    for (name, color, note) in footer_notes(pen) {
         let font = Font::small_label(color);
-        pen.draw_text((part, 0, 0), &note, (left, y), font.align_left());
+        pen.draw_text(name, &note, (left, y), font.align_left());
         left += pen.text_width(&note, font) + 0.7 * em;
     }
 
@@ -202,11 +208,11 @@ fn draw_footer(pen: &mut Pen<'_>) {
 }
 
 /// The notes on the left of the footer, each as its item's name, its color and its text.
-fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
+fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
     let Pen { em, layout, lang, .. } = *pen;
     let mut notes = Vec::new();
     if let Some(release) = single_panel_release(pen) {
-        notes.push(("release", Color::Ink, release.to_owned()));
+        notes.push((("release", 0, 0), Color::Ink, release.to_owned()));
     }
 
     if let Some(verdict) = &pen.panel.verdict {
@@ -236,7 +242,7 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
                 format!("{} {}", labels::grade_sign(Grade::AtRisk), verdict.finding_text(lang));
             text = pen.ellipsized(&finding, Font::small(color).bold(), max_width);
         }
-        notes.push(("verdict", color, text));
+        notes.push((counted_verdict_name(pen), color, text));
     }
 
     // The close view of one Region in a contrast says whether writes fail. Otherwise the Region's
@@ -244,13 +250,17 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
     if let Some(detail) = &pen.panel.region_detail {
         let can_write = detail.row.accepts_writes && pen.panel.has_timestamps;
         if pen.is_contrast() && !can_write {
-            notes.push(("writes", Color::Broken, lang.text("picture-writes-fail").to_owned()));
+            notes.push((
+                ("writes", 0, 0),
+                Color::Broken,
+                lang.text("picture-writes-fail").to_owned(),
+            ));
         } else if notes.is_empty() {
-            notes.push(("region", Color::Soft, labels::region_name(&detail.row, lang)));
+            notes.push((("region", 0, 0), Color::Soft, labels::region_name(&detail.row, lang)));
             // PD's remark has taken the place of the application's box.
             if !pen.is_contrast() && pen.panel.pd_activity.is_some() {
                 let (color, label) = application::one_line_label(pen, detail);
-                notes.push(("app-state", color, label));
+                notes.push((("app-state", 0, 0), color, label));
             }
         }
     }

@@ -406,10 +406,9 @@ fn draw_remark(pen: &mut Pen<'_>) {
 
     let bubble = pen.draw_pill(("remark", 0, 0), &text, (x, remark_y(pen)), font);
     // With a stem, a general remark would seem to be about whichever store is below it.
-    if subject_column.is_none() {
-        return;
-    }
-    let stem_x = bubble.span.middle();
+    let Some(column) = subject_column else { return };
+    // At the picture's edge, the bubble is not centered above its card.
+    let stem_x = if has_pointer_line { bubble.span.middle() } else { pen.column_x(column) };
     let paint = Paint::outline(color, Stroke::Thin);
     pen.draw_line(("remark", 1, 0), (stem_x, layout.pd.bottom()), (stem_x, bubble.band.top), paint);
 }
