@@ -280,12 +280,14 @@ fn reconnect_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     quick_action::reconnect(view, lang)
 }
 
-/// Adds a store if a scale-in has too few stores left for its replicas. The diagnosis would rather
-/// cancel the scale-in, which is not what the user has set out to do.
+/// Adds a store if a scale-in or a lost disk has left too few stores for the replicas. The
+/// diagnosis would rather cancel the scale-in, which is not what the user has set out to do.
 fn add_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    let mut stores = view.matrix.stores.iter();
-    let engine =
-        stores.find(|store| store.pd_status == StatusInPd::Known(StoreStatus::Offline))?.engine;
+    let needs_successor = |store: &&StoreView| {
+        store.pd_status == StatusInPd::Known(StoreStatus::Offline)
+            || (store.has_lost_disk && !store.is_gone())
+    };
+    let engine = view.matrix.stores.iter().find(needs_successor)?.engine;
     let needed = match engine {
         Engine::TiKv => view.matrix.max_replicas,
         Engine::TiFlash => view.tables.iter().map(|table| table.replica_count).max()?,
