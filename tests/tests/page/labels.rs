@@ -584,7 +584,7 @@ fn a_table_whose_learners_are_complete_is_not_at_0_percent() {
     let mut seen = Vec::new();
     for _ in 0..300 {
         let texts = play.texts(ZoomLevel::Cluster).to_lowercase();
-        seen.push(["0% on tiflash", "tiflash copied"].map(|label| texts.contains(label)));
+        seen.push(["0% on tiflash", "not ready"].map(|label| texts.contains(label)));
         play.wait(200);
     }
     seen.dedup();

@@ -170,6 +170,9 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
             (Color::Whole, &["picture-pd-added", "picture-pd-added-short"])
         }
         PdActivity::Halted => (Color::Warn, &["picture-pd-halted"]),
+        PdActivity::Operator(OperatorName::BalanceRegion, _) => {
+            (Color::Soft, &["picture-pd-balancing", "picture-pd-moving"])
+        }
         PdActivity::Operator(name, _) => (Color::Soft, &[operator_key(name)]),
         PdActivity::Blocked {
             reason: BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd,

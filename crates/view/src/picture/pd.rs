@@ -127,8 +127,9 @@ impl PdActivity {
         if is_tiflash_contrast && !view.matrix.rows.iter().any(|row| row.lacks_tiflash_replica) {
             return None;
         }
-        // Beside a lost majority, it would read as if another store brought the writes back.
-        if view.matrix.rows.iter().any(|row| scene.is_about(row) && !view.matrix.can_elect(row)) {
+        // Beside an outage, it would read as if another store brought the writes back.
+        let is_failing = |row: &RegionRow| scene.is_about(row) && !view.matrix.accepts_writes(row);
+        if view.matrix.rows.iter().any(|row| is_failing(row)) {
             return None;
         }
         let repairs = pd.blocked_repairs.iter();
