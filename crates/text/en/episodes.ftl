@@ -128,7 +128,7 @@ episode-pd-member-gone = The other members carry on. PD works as long as more th
 episode-steers-pd = That steers PD's decisions from now on. Each Region still has a leader and all its replicas.
 episode-pd-idle = { $done }, but nothing happens
 episode-scheduling-halted = PD's scheduling is halted. Until you resume it, PD adds, moves and removes no replica of its own accord.
-episode-pd-catches-up = PD catches up on the work that had to wait. Since then, it has added or removed replicas to fit its rules.
+episode-pd-catches-up = PD catches up on the work that had to wait. { $changes }
 episode-replica-limit-zero = PD's `replica-schedule-limit` is 0. Until you raise that, PD adds no missing replica and removes no surplus one.
 episode-too-few-for-replicas = Each replica of a Region needs a store of its own. That takes { $wanted } TiKV stores, and the cluster has { $count } in service.
 episode-works-but = Writes go on. Still unresolved: { $finding }.
@@ -139,8 +139,8 @@ episode-arrive-late = They arrive late, but none is lost. A write is slower only
 episode-raft-sorts = Raft numbers the entries of its log, so each still takes effect once, and in order. Writes go on.
 episode-weights = When PD balances the stores, it gives more leaders or replicas to one with a higher weight.
 episode-rules-added = { $count ->
-    [one] PD has added one replica, because the rules now ask for it.
-   *[other] PD has added { $count } replicas, because the rules now ask for them.
+    [one] PD has added one replica, because its rules ask for it.
+   *[other] PD has added { $count } replicas, because its rules ask for them.
 }
 episode-rules-checked = PD checks each Region against its rules. It adds, moves or removes replicas to fit them, where it can.
 episode-rules-removed = { $count ->
@@ -175,8 +175,11 @@ episode-too-few-have-room = { $done }: too few voters with room are left
 episode-leader-has-room = { $store } has room, and leads. But a new write needs a majority with room. A full store still receives only the earlier writes.
 episode-leader-cannot-commit = { $store } leads, but can commit no new write. That takes a majority of voters that both answer and have room on their disks.
 episode-writes-still-fail = { $done }. Writes still fail
-episode-writes-still-wait = { $done }, but writes still have to wait
-episode-pd-forgot-regions = After a recovery, PD forgets all Regions. Your app finds Region { $region } again once its leader has reported, within a minute.
+episode-writes-still-wait = { $done }, but some writes still wait
+episode-pd-forgot-regions = { $count ->
+    [one] Your app is asking PD where Region { $region } is. But after a recovery, PD knows that only from the leader's next report, within a minute.
+   *[other] Your app is asking PD where { $count } Regions are. But after a recovery, PD knows that only from their leaders' next reports, within a minute.
+}
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
     [one] { $done }: 1 of { $total } voters is left, so writes stop
@@ -186,6 +189,11 @@ episode-no-side-has-majority = { $done }: no majority is left, so writes stop
 episode-no-majority = { $count ->
     [one] { $done }, and one Region lost its majority
    *[other] { $done }, and { $count } Regions lost their majority
+}
+episode-regions-fail = { $done }, and { $count } Regions take no writes
+episode-some-lost-majority = { $count ->
+    [one] One of them has no majority. { $sentence }
+   *[other] { $count } of them have no majority. { $sentence }
 }
 episode-no-majority-to-rebuild = PD would rebuild the lost replicas now. But a change of members needs a majority, just like a write.
 episode-leader-lost = { $count ->
@@ -230,7 +238,7 @@ episode-others-unaffected = A store's failure affects only the Regions that have
 episode-still-has = { $done }: Region { $region } still has { $working } of { $total } voters
 episode-writes-go-on = { $done }: writes go on, with { $working } of { $total } voters
 episode-majority-left = That is a majority, so writes go on. PD replaces a store only after it has been silent for a long time.
-episode-majority-left-noticed = That is a majority, so writes go on. PD lists { $store } as Disconnected now, and waits long before it replaces it.
+episode-majority-left-noticed = That is a majority, so writes go on. PD lists { $stores } as Disconnected now, and waits long before it rebuilds any replica.
 episode-data-gone = That is a majority, so writes go on. But the data on that disk is gone, and the store cannot start as it was.
 episode-falls-behind = That is a majority, so writes go on. The store that is out of reach gets none of them, and falls behind.
 episode-new-leader = { $store } leads now, and writes go on
@@ -480,8 +488,8 @@ episode-change-abandoned = PD has given up the change of Region { $region }
 episode-operator-ended = PD drops a change that takes too long, that no longer fits the Region, or that a more urgent one replaces.
 episode-needs-whole-log = The old leader hands over as soon as { $store } has its whole log.
 episode-cannot-lead = { $store } cannot take the lead of Region { $region }
-episode-successor-out-of-reach = A new leader needs the whole log, and the current leader cannot reach { $store }.
-episode-successor-full = The disk of { $store } is full. It could not take writes as a leader, so it refuses the role.
+episode-successor-out-of-reach = A new leader needs the whole log, and the current leader cannot reach { $store }. PD tries for a while, and then gives up.
+episode-successor-full = The disk of { $store } is full, so it refuses the role: it could not take writes. PD tries for a while, and then gives up.
 episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. No write succeeds until it has them.
 episode-leads-now = { $store } leads Region { $region } now
 episode-handed-over = The old leader handed over directly. Writes paused only until the new one had its votes.
@@ -490,6 +498,7 @@ episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
 episode-removing = PD is removing the replica of Region { $region } on { $store }
 episode-leader-hands-over-first = That replica was the leader, which cannot remove itself. So the lead first goes to another voter.
+episode-leader-handed-over = That replica was the leader, which cannot remove itself. So it has handed the lead to { $leader } first.
 episode-change-in-log = A change of members goes through the leader's log, and needs a majority like a write.
 episode-replica-stays = TiKV refuses to remove Region { $region } from { $store }
 episode-keeps-quorum = Another voter is out of action, so removing this replica would leave no majority. PD tries for a while, then gives up.

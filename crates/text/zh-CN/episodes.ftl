@@ -117,7 +117,7 @@ episode-pd-member-gone = 其余成员继续工作。只要其中超过一半在�
 episode-steers-pd = 这会影响 PD 今后的调度决定。每个 Region 仍然都有 Leader，副本也齐全。
 episode-pd-idle = { $done }，但不会有任何进展
 episode-scheduling-halted = PD 的调度已暂停。恢复调度之前，PD 不会主动增加、迁移或移除任何副本。
-episode-pd-catches-up = PD 开始处理此前积压的工作，已经按照规则增加或移除了副本。
+episode-pd-catches-up = PD 开始处理此前积压的工作。{ $changes }
 episode-replica-limit-zero = PD 的 `replica-schedule-limit` 为 0。调高之前，PD 不会补上缺少的副本，也不会移除多余的副本。
 episode-too-few-for-replicas = Region 的每个副本都需要单独的 store。这需要 { $wanted } 个 TiKV store，而集群中可用的只有 { $count } 个。
 episode-works-but = 写入仍可继续。尚待解决：{ $finding }。
@@ -127,7 +127,7 @@ episode-raft-resends = 没有得到回应的消息，Raft 会重发，所以这�
 episode-arrive-late = 消息会晚到，但不会丢失。只有多数派需要这个 store 时，写入才会变慢。
 episode-raft-sorts = Raft 给每条日志编号，所以每条仍然只生效一次，顺序也不变。写入不受影响。
 episode-weights = PD 做均衡时，会把更多 Leader 或副本分给权重更高的 store。
-episode-rules-added = PD 按新的规则添加了 { $count } 个副本。
+episode-rules-added = PD 按规则添加了 { $count } 个副本。
 episode-rules-checked = PD 会按规则检查每个 Region，并在可能的情况下添加、迁移或移除副本。
 episode-rules-removed = PD 移除了 { $count } 个副本，因为已没有规则需要它们。
 episode-rules-removed-wanted = PD 移除了 { $count } 个副本。表 { $table } 仍然需要 TiFlash 副本，但 PD 只按规则行事。
@@ -154,14 +154,19 @@ episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
 episode-leader-has-room = { $store } 有空间，由它担任 Leader。但新的写入需要多数 Voter 都有空间。磁盘已满的 store 只会收到先前的写入。
 episode-leader-cannot-commit = { $store } 是 Leader，但无法提交新的写入：这需要多数 Voter 既能响应，磁盘又有空间。
 episode-writes-still-fail = { $done }，写入仍然失败
-episode-writes-still-wait = { $done }，但写入仍需等待
-episode-pd-forgot-regions = 恢复结束后，PD 会清空所有 Region 的记录。等 Region { $region } 的 Leader 在一分钟内重新上报，应用才能再找到它。
+episode-writes-still-wait = { $done }，但部分写入仍需等待
+episode-pd-forgot-regions = { $count ->
+    [1] 应用正在向 PD 查询 Region { $region } 的位置。但恢复结束后，PD 要等 Leader 在一分钟内重新上报才能知道。
+   *[other] 应用正在向 PD 查询 { $count } 个 Region 的位置。但恢复结束后，PD 要等各自的 Leader 在一分钟内重新上报才能知道。
+}
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
    *[other] { $done }：{ $total } 个 Voter 只剩 { $working } 个，写入中断
 }
 episode-no-side-has-majority = { $done }：已凑不齐多数派，写入中断
 episode-no-majority = { $done }，{ $count } 个 Region 失去多数派
+episode-regions-fail = { $done }，{ $count } 个 Region 无法写入
+episode-some-lost-majority = 其中 { $count } 个没有多数派。{ $sentence }
 episode-no-majority-to-rebuild = PD 此时本应重建丢失的副本。但成员变更和写入一样，也需要多数派。
 episode-leader-lost = { $count ->
     [one] { $done }，Region { $region } 失去了 Leader
@@ -205,7 +210,7 @@ episode-others-unaffected = store 故障只影响在它上面有副本的 Region
 episode-still-has = { $done }：Region { $region } 的 { $total } 个 Voter 还剩 { $working } 个
 episode-writes-go-on = { $done }：{ $total } 个 Voter 还剩 { $working } 个，写入继续
 episode-majority-left = 剩下的仍是多数派，所以写入继续。store 长时间没有响应，PD 才会替换它。
-episode-majority-left-noticed = 剩下的仍是多数派，所以写入继续。PD 现在把 { $store } 列为 Disconnected，但要等很久才会替换它。
+episode-majority-left-noticed = 剩下的仍是多数派，所以写入继续。PD 现在把 { $stores } 列为 Disconnected，但要等很久才会重建副本。
 episode-data-gone = 剩下的仍是多数派，所以写入继续。但那块磁盘上的数据已丢失，这个 store 无法按原样启动。
 episode-falls-behind = 剩下的仍是多数派，所以写入继续。联系不上的 store 收不到这些写入，会逐渐落后。
 episode-new-leader = { $store } 接任 Leader，写入继续
@@ -407,8 +412,8 @@ episode-change-abandoned = PD 已放弃对 Region { $region } 的变更
 episode-operator-ended = 如果变更耗时太久、不再适用于该 Region，或被更紧急的变更取代，PD 就会放弃它。
 episode-needs-whole-log = { $store } 拥有完整的日志之后，原 Leader 就会交接。
 episode-cannot-lead = { $store } 无法接任 Region { $region } 的 Leader
-episode-successor-out-of-reach = 新的 Leader 需要完整的日志，而现在的 Leader 无法连通 { $store }。
-episode-successor-full = { $store } 的磁盘已满。它当了 Leader 也无法接收写入，所以拒绝接任。
+episode-successor-out-of-reach = 新的 Leader 需要完整的日志，而现在的 Leader 无法连通 { $store }。PD 会尝试一段时间，然后放弃。
+episode-successor-full = { $store } 的磁盘已满，当了 Leader 也无法接收写入，所以拒绝接任。PD 会尝试一段时间，然后放弃。
 episode-asks-for-votes = 原 Leader 已通知 { $store } 立即请求投票。在它得到多数票之前，写入不会成功。
 episode-leads-now = { $store } 现在是 Region { $region } 的 Leader
 episode-handed-over = 原 Leader 直接交接，写入只在新 Leader 得到多数票之前短暂停顿。
@@ -417,6 +422,7 @@ episode-lead-moved-on = { $store } 接任过 Leader，但现在是 { $leader }
 episode-pd-moves-leaders = 转移不会固定 Leader。PD 自己也会迁移 Leader，让它们均匀分布在各个 store 上。
 episode-removing = PD 正在移除 Region { $region } 在 { $store } 上的副本
 episode-leader-hands-over-first = 这个副本原本是 Leader，而 Leader 不能移除自己，所以先由另一个 Voter 接任。
+episode-leader-handed-over = 这个副本原本是 Leader，而 Leader 不能移除自己，所以已先由 { $leader } 接任。
 episode-change-in-log = 成员变更要经过 Leader 的日志，和写入一样需要多数派。
 episode-replica-stays = TiKV 拒绝移除 Region { $region } 在 { $store } 上的副本
 episode-keeps-quorum = 另一个 Voter 已无法工作，再去掉这个副本就凑不成多数派了。PD 会重试一段时间，然后放弃。

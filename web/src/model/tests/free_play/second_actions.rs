@@ -2,6 +2,7 @@
 //! a restart of a store that is cut off.
 
 use sim::health::Health;
+use view::state::cluster_view::TiupState;
 
 use super::*;
 use crate::model::tests::guide::watch;
@@ -425,4 +426,49 @@ fn writes_are_said_to_work_after_a_recovery_only_when_clients_find_the_region() 
     let told_at = model.frame.at;
     watch(model, |model| answered(model) > answered_before);
     assert!(model.frame.at.since(told_at) < 5_000, "a client backs off for 3 seconds at most");
+}
+
+#[test]
+fn a_zone_is_called_disconnected_only_when_pd_has_noticed_all_of_it() {
+    let transcript = after(&["Fail something > Fail zone dc2"]).transcript;
+    let noticed: Vec<_> = transcript.lines().filter(|line| line.contains("PD lists")).collect();
+    assert_eq!(noticed.len(), 1, "{transcript}");
+    assert!(noticed[0].contains("TiKV 5 and TiFlash 503 as Disconnected"), "{transcript}");
+}
+
+#[test]
+fn a_scale_in_that_pd_has_taken_over_is_told_although_tiup_has_failed() {
+    let visitor = after(&["store 5 > Isolate", "store 2 > Scale in"]);
+    assert_eq!(visitor.model.cluster_view(0).tiup, TiupState::Failed);
+    assert_eq!(visitor.model.guide.headline, "PD has nowhere to put the replicas of TiKV 2.");
+}
+
+#[test]
+fn a_stopped_store_that_loses_its_disk_is_followed_by_a_new_store() {
+    assert_eq!(button(&after(&["switch 5", "store 5 > Lose the disk"])), "Add a TiKV store");
+}
+
+#[test]
+fn the_headline_counts_the_failing_regions_as_the_picture_does() {
+    let mut visitor = Visitor::new("Whole cluster");
+    visitor.act("More > Add a TiKV store > Zone dc1");
+    visitor.act("switch 2");
+    visitor.click("switch 5");
+    visitor.model.refresh();
+    let guide = &visitor.model.guide;
+    let count = guide.verdict(0).unavailable_region_count().expect("Regions are unavailable");
+    assert_eq!(guide.headline, format!("TiKV 5 stopped, and {count} Regions take no writes."));
+    assert!(guide.sentence.contains("of them have no majority."), "{}", guide.sentence);
+}
+
+#[test]
+fn an_action_is_not_blamed_for_leaders_that_were_missing_before() {
+    let mut visitor = Visitor::new("Whole cluster");
+    visitor.click("store 2");
+    visitor.choose("Restart");
+    watch(&mut visitor.model, |model| model.guide.headline.contains("electing"));
+    visitor.click("switch 1");
+    visitor.model.refresh();
+    let headline = "TiKV 1 stopped, and 4 Regions are electing leaders.";
+    assert_eq!(visitor.model.guide.headline, headline);
 }

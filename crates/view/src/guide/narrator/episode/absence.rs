@@ -181,16 +181,15 @@ fn fewer_voters_stage(
         None => text!(lang, "episode-writes-go-on", done = action_clause, working, total),
     };
     let is_disconnected =
-        |store: &&StoreView| store.pd_status == StatusInPd::Known(StoreStatus::Disconnected);
+        |store: &StoreView| store.pd_status == StatusInPd::Known(StoreStatus::Disconnected);
     let sentence = match episode.action {
         Action::LoseDisk(_) | Action::ScaleInByForce(_) => text!(lang, "episode-data-gone"),
         Action::Isolate(..) | Action::Pause(_) => text!(lang, "episode-falls-behind"),
-        _ => match episode.stores(stores).into_iter().find(is_disconnected) {
-            Some(store) => {
-                text!(lang, "episode-majority-left-noticed", store = episode.store_name(store.id))
-            }
-            None => text!(lang, "episode-majority-left"),
-        },
+        // While PD's bar still says "Up" of one of the stores, this would seem to contradict it.
+        _ if episode.stores(stores).into_iter().all(is_disconnected) => {
+            text!(lang, "episode-majority-left-noticed", stores = episode.store_names(stores))
+        }
+        _ => text!(lang, "episode-majority-left"),
     };
     Some(Statement::outcome(clause, sentence, Mechanism::Majority))
 }

@@ -2,6 +2,7 @@
 
 use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
+use sim::store::StoreStatus;
 use sim::tiup::{NodeSelector, TiupAction, TiupCommand, node_id};
 use sim::{
     AddOperator, ClientRequest, Command, Event, EventKind, PdCommand, PdMemberId, RegionId,
@@ -11,7 +12,7 @@ use text::text;
 
 use super::other_commands;
 use crate::guide::names::{listed_stores, store_name};
-use crate::state::cluster_view::{TiupState, short_table_name};
+use crate::state::cluster_view::{StatusInPd, StoreView, TiupState, short_table_name};
 use crate::{ClusterView, Lang};
 
 /// An action, with the stores, Regions or tables that it has touched.
@@ -102,11 +103,14 @@ impl Action {
             Command::Heal(_) => Action::RestoreLinks(store_on_all_healed_links(&commands)),
             Command::Tiup(command) => {
                 let state = view.tiup;
-                // A command that has failed says nothing about the stores that it names.
-                let on_stores = Action::from_tiup_command(command, view);
-                on_stores
-                    .filter(|_| state != TiupState::Failed)
-                    .unwrap_or(Action::Tiup { verb: command.action.name(), state })
+                // A command that has failed says nothing about the stores that it names. But a
+                // scale-in may fail after PD has taken it over, and then goes on.
+                let has_effect = |action: &Action| match action {
+                    Action::ScaleIn(stores) if are_all_leaving(stores, view) => true,
+                    _ => state != TiupState::Failed,
+                };
+                let on_stores = Action::from_tiup_command(command, view).filter(has_effect);
+                on_stores.unwrap_or(Action::Tiup { verb: command.action.name(), state })
             }
             _ => Action::from_last_command(commands.last()?, &commands, view),
         })
@@ -286,6 +290,14 @@ impl Action {
             Action::Other(command) => other_commands::clause(command, view, lang),
         }
     }
+}
+
+/// Whether PD is scaling in all of the stores `ids`, or has finished that.
+fn are_all_leaving(ids: &[StoreId], view: &ClusterView) -> bool {
+    let is_leaving = |store: &StoreView| {
+        matches!(store.pd_status, StatusInPd::Known(StoreStatus::Offline | StoreStatus::Tombstone))
+    };
+    ids.iter().all(|id| view.matrix.store(*id).is_some_and(is_leaving))
 }
 
 /// The zone of the stopped stores `ids`, if they are several and no store of that zone runs.

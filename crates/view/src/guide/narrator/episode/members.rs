@@ -41,10 +41,12 @@ pub(super) fn removal_stage(
 
     if !episode.removed_replicas().contains(&(region, store)) {
         let clause = text!(lang, "episode-removing", store = name, region);
-        let sentence = if led_before_action(episode, region, store) {
-            text!(lang, "episode-leader-hands-over-first")
-        } else {
-            text!(lang, "episode-change-in-log")
+        let sentence = match row.leader {
+            _ if !led_before_action(episode, region, store) => text!(lang, "episode-change-in-log"),
+            Some(leader) if leader != store => {
+                text!(lang, "episode-leader-handed-over", leader = episode.store_name(leader))
+            }
+            Some(_) | None => text!(lang, "episode-leader-hands-over-first"),
         };
         let removing = Statement::under_way(clause, sentence, Mechanism::MemberChange);
         let refused = refused_stage(episode, row, store);

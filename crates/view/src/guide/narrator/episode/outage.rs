@@ -170,6 +170,10 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
     let is_marked_down = matches!(episode.action, Action::MarkDown(_));
     let is_caused = had_majority && has_taken_voter && !is_marked_down;
 
+    // The picture counts all Regions that take no writes, also those that still have a majority.
+    let unavailable = view.matrix.outages.len();
+    let has_other_outages = episode.open_row.is_none() && unavailable > failing.count;
+
     let clause = match episode.open_row {
         _ if !is_caused => unexplained_clause(episode),
         // In a partition, each side has its own count of voters.
@@ -177,6 +181,9 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
         Some(row) => {
             let VoterCount { working, total } = VoterCount::in_row(row, view);
             text!(lang, "episode-voters-left", done = action_clause, working, total)
+        }
+        None if has_other_outages => {
+            text!(lang, "episode-regions-fail", done = action_clause, count = unavailable)
         }
         None => text!(lang, "episode-no-majority", done = action_clause, count = failing.count),
     };
@@ -188,6 +195,9 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
     {
         sentence.text = text!(lang, "episode-no-majority-to-rebuild");
         mechanism = Mechanism::DownWithoutMajority;
+    } else if is_caused && has_other_outages {
+        let count = failing.count;
+        sentence.text = text!(lang, "episode-some-lost-majority", count, sentence = sentence.text);
     }
     Statement {
         clause,
@@ -202,7 +212,8 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
 fn unreported_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement {
     let Episode { lang, ref action_clause, .. } = *episode;
     let clause = text!(lang, "episode-writes-still-wait", done = action_clause);
-    let sentence = text!(lang, "episode-pd-forgot-regions", region = failing.first);
+    let FailingRegions { first: region, count, .. } = *failing;
+    let sentence = text!(lang, "episode-pd-forgot-regions", region, count);
     Statement::under_way(clause, sentence, Mechanism::Heartbeats)
         .with_urgency(Urgency::Electing)
         .with_question(Question::Recovery)
@@ -244,7 +255,11 @@ fn election_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement 
         || is_caused_by_action(episode, &[question]);
 
     let is_repair = matches!(episode.action, Action::Start(_) | Action::RestoreLinks(_));
-    let (clause, sentence) = if is_caused && episode.elapsed_ms() < LEADER_LOST_MS {
+    // The action is not to blame for leaders that were missing before it.
+    let mut regions = episode.view.matrix.outages.keys().filter(|other| episode.is_about(**other));
+    let had_leaders = regions.all(|other| episode.earlier_outage(*other) != Some(Code::NoLeader));
+    let has_just_lost_leaders = is_caused && had_leaders && episode.elapsed_ms() < LEADER_LOST_MS;
+    let (clause, sentence) = if has_just_lost_leaders {
         (
             text!(lang, "episode-leader-lost", done = action_clause, region, count),
             text!(lang, "episode-writes-wait"),

@@ -151,7 +151,8 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
         Command::Pd(PdCommand::SetHaltScheduling(Halt::Active))
             if has_changed_replicas(episode) =>
         {
-            (text!(lang, "episode-pd-catches-up"), Mechanism::Scheduling)
+            let changes = explain_changed_replicas(episode);
+            (text!(lang, "episode-pd-catches-up", changes), Mechanism::Scheduling)
         }
         Command::Pd(PdCommand::SetMaxReplicas(wanted))
             if *wanted > usable_store_count(episode.view, Engine::TiKv) =>
