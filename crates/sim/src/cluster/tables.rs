@@ -239,12 +239,7 @@ impl Cluster {
 
     /// The stores of the members that cannot answer `leader`: stopped, cut off or stalled.
     pub(super) fn silent_members(&self, leader: &PeerFsm) -> Vec<StoreId> {
-        let store = leader.store();
-        let is_silent = |other: &StoreId| {
-            let is_running = self.stores.get(other).is_some_and(Store::is_running);
-            let is_connected = *other == store || self.ctx.network.is_open_both_ways(store, *other);
-            !is_running || !is_connected || self.ctx.machines.is_stalled(*other)
-        };
+        let is_silent = |other: &StoreId| !self.ctx.can_answer(*other, leader.store());
         leader.region().peers.iter().map(|peer| peer.store).filter(is_silent).collect()
     }
 

@@ -105,6 +105,13 @@ impl Context {
         })
     }
 
+    /// Whether the store `other` can answer the store `asking`: it runs, is not stalled, and no
+    /// link between them is cut.
+    pub(crate) fn can_answer(&self, other: StoreId, asking: StoreId) -> bool {
+        let is_connected = other == asking || self.network.is_open_both_ways(asking, other);
+        self.network.is_running(other) && is_connected && !self.machines.is_stalled(other)
+    }
+
     /// Emits an event for the committed entries that a Region's new leader lacks, and counts their
     /// writes as lost.
     pub(crate) fn report_losses(&mut self, region: RegionId, cause: EventId) {

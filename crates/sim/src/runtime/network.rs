@@ -173,6 +173,15 @@ impl Network {
         self.is_open(a, b) && self.is_open(b, a)
     }
 
+    /// Whether a fault drops every message of a Region from one store to another.
+    pub(crate) fn drops_all(&self, from: StoreId, to: StoreId, region: RegionId) -> bool {
+        let mut faults = self.message_faults.get(&(from.into(), to.into())).into_iter().flatten();
+        faults.any(|(faults, percent)| {
+            let is_total_drop = faults.message_fault == MessageFault::Drop && *percent == 100;
+            is_total_drop && faults.matches(None, region)
+        })
+    }
+
     pub(crate) fn is_delayed(&self, from: StoreId, to: StoreId) -> bool {
         !self.delay.is_empty() && self.delay.contains_key(&(from.into(), to.into()))
     }

@@ -16,10 +16,10 @@ impl PeerFsm {
         }
 
         self.wake(ctx);
-        let can_answer = ctx.network.is_running(successor.store)
-            && !ctx.machines.is_stalled(successor.store)
-            && ctx.network.is_open_both_ways(self.store(), successor.store);
-        if can_answer {
+        let (own, other, region) = (self.store(), successor.store, self.region_id());
+        let is_dropped =
+            ctx.network.drops_all(own, other, region) || ctx.network.drops_all(other, own, region);
+        if ctx.can_answer(other, own) && !is_dropped {
             self.with_raft(ctx, |node| node.transfer_leader(successor.id.0));
         }
     }
