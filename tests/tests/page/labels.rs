@@ -14,6 +14,7 @@ use view::scene::{Layer, Scene, ZoomLevel};
 use view::state::requests::RequestCounts;
 use view::state::timeline::{StretchKind, Timeline};
 use view::state::write_bars::write_bars;
+use view::state::write_counts::WriteCounts;
 use view::{ClusterView, EntityRef, Lang, Projector};
 
 const DESKTOP: Size = Size::new(1_345, 579);
@@ -598,7 +599,7 @@ fn the_timeline_turns_red_if_a_region_looks_well_but_refuses_all_writes_for_long
         let mut timeline = Timeline::default();
         let has_failed_after = |seconds: u64| {
             let at = view.at.after(seconds * SECOND);
-            let counts = RequestCounts { answered: 20, refused: seconds * refusals_per_second };
+            let counts = WriteCounts { answered: 20, refused: seconds * refusals_per_second };
             let later =
                 ClusterView { at, writes_by_region: [(STOCK, counts)].into(), ..view.clone() };
             timeline.record(at, vec![later], StretchKind::Eventful);

@@ -8,7 +8,7 @@ use sim::Millis;
 use text::rough_duration;
 use view::Lang;
 use view::state::timeline::{MarkerKind, Timeline, TimelineMarker};
-use view::state::write_bars::{WriteBar, bar_index_at, write_bars};
+use view::state::write_bars::{WriteBar, do_writes_succeed_at, write_bars};
 use view::words::clock::Elapsed;
 use yew::{Callback, Html, Properties, classes, component, html};
 
@@ -34,19 +34,20 @@ pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
     });
     let shown = model.shown_clusters();
     let region = model.timeline_region();
-    let rows: Vec<_> = shown.iter().map(|cluster| write_bars(timeline, *cluster, region)).collect();
+    let writes_row = |(row, &cluster): (usize, &usize)| {
+        let bars = write_bars(timeline, cluster, region);
+        html! { <Writes {bars} {cluster} {row} rows={shown.len()} /> }
+    };
     // The thumb hides the bar of the shown moment. Just after an outage, that is the only green
     // one, so the thumb is green in its place.
-    let hidden_bar = bar_index_at(timeline, position);
-    let do_writes_succeed = rows.iter().all(|bars| bars[hidden_bar] == WriteBar::SUCCEEDED);
-    let writes_row = |(row, bars): (usize, Vec<WriteBar>)| {
-        html! { <Writes {bars} cluster={shown[row]} {row} rows={shown.len()} /> }
-    };
+    let do_writes_succeed = shown
+        .iter()
+        .all(|cluster| do_writes_succeed_at(timeline, *cluster, region, model.shown_at()));
     let bookmarks = &model.runs.on_screen().bookmarks;
     html! {
         <div class="time-line">
             <svg class="track" viewBox="0 0 1000 34" preserveAspectRatio="none" aria-hidden="true">
-                { for rows.into_iter().enumerate().map(writes_row) }
+                { for shown.iter().enumerate().map(writes_row) }
                 { for timeline.waits().map(|wait| {
                     quiet_period_line(wait.from, wait.to, timeline, lang)
                 }) }

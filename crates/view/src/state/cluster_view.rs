@@ -25,7 +25,7 @@ use sim::{Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 
 use crate::state::affected::AffectedTable;
 use crate::state::findings::Findings;
-use crate::state::requests::RequestCounts;
+use crate::state::write_counts::WriteCounts;
 
 use crate::state::flags::{RegionFlags, StoreFault};
 use crate::state::links::FaultyLink;
@@ -47,9 +47,9 @@ pub struct ClusterView {
     pub findings: Rc<Findings>,
     pub totals: ClusterTotals,
     /// The outcomes of clients' writes so far.
-    pub writes: RequestCounts,
+    pub writes: WriteCounts,
     /// The outcomes of the writes to each Region. Empty if clients have used many Regions.
-    pub writes_by_region: Rc<[(RegionId, RequestCounts)]>,
+    pub writes_by_region: Rc<[(RegionId, WriteCounts)]>,
     /// Whether clients are writing to a Region that takes no writes.
     pub has_hanging_writes: bool,
     pub tiup: TiupState,

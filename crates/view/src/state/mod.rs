@@ -11,7 +11,7 @@ pub mod branches;
 pub mod cluster_view;
 pub mod entity;
 pub mod findings;
-pub mod requests;
+pub mod write_counts;
 pub mod project;
 pub mod replicas;
 pub mod timeline;

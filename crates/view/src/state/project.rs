@@ -29,7 +29,9 @@ use crate::state::cluster_view::{
 };
 use crate::state::findings::{self, Findings};
 use crate::state::flags::RegionFlag;
-use crate::state::requests::{RequestCounts, has_hanging_writes, writes_by_region, written_tables};
+use crate::state::write_counts::{
+    WriteCounts, has_hanging_writes, writes_by_region, written_tables,
+};
 
 /// Turns one cluster into views, moment by moment.
 #[derive(Clone, Debug, Default)]
@@ -71,7 +73,7 @@ impl Projector {
             lost_entries: self.counts.lost_entries.clone(),
             findings,
             totals,
-            writes: RequestCounts::from_stats(cluster.client_stats()),
+            writes: WriteCounts::from_stats(cluster.client_stats()),
             writes_by_region: writes_by_region(cluster.client_stats()),
             has_hanging_writes: has_hanging_writes(cluster, &matrix),
             tiup: tiup_state(cluster),

@@ -1,13 +1,13 @@
 //! The bars of the timeline, which show when writes succeeded and when they failed. They are
 //! computed from the counts of answered and refused writes in the recorded frames.
 
-use sim::RegionId;
 use sim::health::Health;
 use sim::ids::SECOND;
+use sim::{Millis, RegionId};
 
 use super::cluster_view::ClusterView;
-use super::requests::RequestCounts;
 use super::timeline::Timeline;
+use super::write_counts::WriteCounts;
 
 /// The number of bars in each cluster's row.
 const BAR_COUNT: u64 = 100;
@@ -28,51 +28,87 @@ pub struct WriteBar {
 
 /// A cluster's bars, from left to right: for the writes to `region`, or else for all writes.
 pub fn write_bars(timeline: &Timeline, cluster: usize, region: Option<RegionId>) -> Vec<WriteBar> {
-    let frames = timeline.frames();
-    let view = |index: usize| &frames[index].clusters[cluster];
-    // The index of the first frame at or after the left edge of a bar.
-    let frame_at = |bar: u64| {
-        let moment =
-            timeline.time_at_position(timeline.length() * bar / BAR_COUNT).unwrap_or_default();
-        frames.partition_point(|frame| frame.at < moment).min(frames.len() - 1)
+    let recording = Recording { timeline, cluster };
+    let left_edge = |bar: u64| {
+        let moment = timeline.time_at_position(timeline.length() * bar / BAR_COUNT);
+        recording.frame_from(moment.unwrap_or_default())
     };
-    // The index of the last frame that is at least `ms` older than the frame `end`.
-    let frame_before = |end: usize, ms: u64| {
-        frames.partition_point(|frame| frame.at.after(ms) <= frames[end].at).saturating_sub(1)
-    };
-
-    let region_bar = |region: RegionId, start: usize, end: usize| {
-        let recent = (frame_before(end, SLOW_WRITE_MS)..end).map(view);
-        let mut bar = WriteBar::for_region(region, view(end), recent);
-        // In a long run, a whole outage can lie within one bar.
-        let mut within = (start + 1..end).map(view);
-        bar.has_failed |= !is_blocked(view(start), region)
-            && within.any(|view| is_blocked(view, region) && view.is_written(region));
-        bar
-    };
-    let bar = |bar: u64| {
-        let (start, end) = (frame_at(bar), frame_at(bar + 1));
-        if let Some(region) = region {
-            return region_bar(region, start, end);
-        }
-        // The Regions' own bars are joined, so that zooming in or out changes no verdict.
-        let region_bars = view(end).written_regions().map(|region| region_bar(region, start, end));
-        region_bars.reduce(WriteBar::join).unwrap_or_else(|| {
-            let start = start.min(frame_before(end, MIN_SPAN_MS));
-            WriteBar::from_totals(view(start), view(end))
-        })
-    };
-    (0..BAR_COUNT).map(bar).collect()
+    (0..BAR_COUNT).map(|bar| recording.bar(region, left_edge(bar), left_edge(bar + 1))).collect()
 }
 
-/// The index of the bar that lies at a position of the timeline.
-pub fn bar_index_at(timeline: &Timeline, position: u64) -> usize {
-    (BAR_COUNT * position / timeline.length().max(1)).min(BAR_COUNT - 1) as usize
+/// Whether a bar for this `moment` alone would be green.
+pub fn do_writes_succeed_at(
+    timeline: &Timeline,
+    cluster: usize,
+    region: Option<RegionId>,
+    moment: Millis,
+) -> bool {
+    let recording = Recording { timeline, cluster };
+    let frame = recording.frame_until(moment);
+    recording.bar(region, frame, frame) == WriteBar::SUCCEEDED
+}
+
+/// The recorded views of one cluster. Its functions take and return the indexes of frames.
+#[derive(Clone, Copy)]
+struct Recording<'a> {
+    timeline: &'a Timeline,
+    cluster: usize,
+}
+
+impl<'a> Recording<'a> {
+    fn view(self, frame: usize) -> &'a ClusterView {
+        &self.timeline.frames()[frame].clusters[self.cluster]
+    }
+
+    /// The first frame at or after `moment`, or else the last.
+    fn frame_from(self, moment: Millis) -> usize {
+        let frames = self.timeline.frames();
+        frames.partition_point(|frame| frame.at < moment).min(frames.len() - 1)
+    }
+
+    /// The last frame at or before `moment`, or else the first.
+    fn frame_until(self, moment: Millis) -> usize {
+        self.timeline.frames().partition_point(|frame| frame.at <= moment).saturating_sub(1)
+    }
+
+    /// The last frame that is at least `ms` older than the frame `end`, or else the first.
+    fn frame_before(self, end: usize, ms: u64) -> usize {
+        let frames = self.timeline.frames();
+        frames.partition_point(|frame| frame.at.after(ms) <= frames[end].at).saturating_sub(1)
+    }
+
+    /// The views of the last `SLOW_WRITE_MS` before the frame `end`.
+    fn recent_views(self, end: usize) -> impl Iterator<Item = &'a ClusterView> {
+        (self.frame_before(end, SLOW_WRITE_MS)..end).map(move |frame| self.view(frame))
+    }
+
+    /// The bar between two frames: for the writes to `region`, or else for all writes.
+    fn bar(self, region: Option<RegionId>, start: usize, end: usize) -> WriteBar {
+        if let Some(region) = region {
+            return self.region_bar(region, start, end);
+        }
+        // The Regions' own bars are joined, so that zooming in or out changes no color.
+        let regions = self.view(end).written_regions();
+        let region_bars = regions.map(|region| self.region_bar(region, start, end));
+        region_bars.reduce(WriteBar::join).unwrap_or_else(|| {
+            let start = start.min(self.frame_before(end, MIN_SPAN_MS));
+            WriteBar::from_totals(self.view(start), self.view(end), self.recent_views(end))
+        })
+    }
+
+    fn region_bar(self, region: RegionId, start: usize, end: usize) -> WriteBar {
+        let mut bar = WriteBar::for_region(region, self.view(end), self.recent_views(end));
+        // In a long run, a whole outage can lie within one bar.
+        let mut within = (start + 1..end).map(|frame| self.view(frame));
+        bar.has_failed |= !is_blocked(self.view(start), region)
+            && within.any(|view| is_blocked(view, region) && view.is_written(region));
+        bar
+    }
 }
 
 impl WriteBar {
     const NO_WRITES: WriteBar = WriteBar { has_succeeded: false, has_failed: false };
-    pub const SUCCEEDED: WriteBar = WriteBar { has_succeeded: true, has_failed: false };
+    const SUCCEEDED: WriteBar = WriteBar { has_succeeded: true, has_failed: false };
     const FAILED: WriteBar = WriteBar { has_succeeded: false, has_failed: true };
 
     fn join(self, other: WriteBar) -> WriteBar {
@@ -83,11 +119,22 @@ impl WriteBar {
     }
 
     /// The bar for all writes between two views, if no Region has counts of its own: clients write
-    /// to none, or to too many.
-    fn from_totals(first: &ClusterView, last: &ClusterView) -> WriteBar {
+    /// to none, or to too many. `recent` are the views of the last `SLOW_WRITE_MS` before `last`.
+    fn from_totals<'a>(
+        first: &ClusterView,
+        last: &ClusterView,
+        mut recent: impl Iterator<Item = &'a ClusterView>,
+    ) -> WriteBar {
         let has_clients = last.tables.iter().any(|table| table.is_written);
         if has_clients && !last.pd.gives_timestamps {
             return WriteBar::FAILED;
+        }
+        // When an outage has just ended, clients are still retrying, and will succeed.
+        let is_available = has_clients && last.matrix.outages.is_empty();
+        if is_available && recent.any(|view| view.has_hanging_writes || !view.pd.gives_timestamps) {
+            // In a long run, the whole outage can lie within this bar.
+            let has_failed = last.at.since(first.at) > SLOW_WRITE_MS;
+            return WriteBar { has_succeeded: true, has_failed };
         }
 
         let has_succeeded = last.writes.answered > first.writes.answered;
@@ -107,7 +154,7 @@ impl WriteBar {
         recent: impl Iterator<Item = &'a ClusterView>,
     ) -> WriteBar {
         let writes = now.writes_to(region);
-        if !now.is_written(region) || writes == RequestCounts::default() {
+        if !now.is_written(region) || writes == WriteCounts::default() {
             return WriteBar::NO_WRITES;
         }
         if is_blocked(now, region) {

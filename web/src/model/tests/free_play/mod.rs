@@ -6,7 +6,7 @@ mod second_actions;
 mod visitor;
 
 use view::guide::Mechanism;
-use view::state::write_bars::write_bars;
+use view::state::write_bars::{do_writes_succeed_at, write_bars};
 
 use super::*;
 use crate::model::guide::GuideMsg;
@@ -134,6 +134,17 @@ fn the_timeline_is_green_as_soon_as_the_narrator_says_that_writes_go_on() {
     let bars = write_bars(model.runs.on_screen().timeline(), 0, None);
     assert!(bars.iter().any(|bar| bar.has_failed));
     assert!(bars.last().is_some_and(|bar| bar.has_succeeded && !bar.has_failed));
+}
+
+#[test]
+fn the_timelines_handle_turns_green_at_the_moment_when_an_outage_ends() {
+    let model = after(&["switch 1", "Skip"]).model;
+    let timeline = model.runs.on_screen().timeline();
+    let frames = timeline.frames();
+    let last_failing = frames.iter().rposition(|frame| frame.clusters[0].has_hanging_writes);
+    let last_failing = last_failing.expect("TiKV 1 led Region 60");
+    let is_green = |frame: usize| do_writes_succeed_at(timeline, 0, None, frames[frame].at);
+    assert_eq!([last_failing, last_failing + 1].map(is_green), [false, true]);
 }
 
 #[test]

@@ -13,22 +13,22 @@ const MAX_COUNTED_REGIONS: usize = 16;
 
 /// The attempted writes since the start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct RequestCounts {
+pub struct WriteCounts {
     pub answered: u64,
     pub refused: u64,
 }
 
-impl RequestCounts {
+impl WriteCounts {
     /// The writes to all Regions.
-    pub fn from_stats(stats: &ClientStats) -> RequestCounts {
-        RequestCounts::from_attempts(|outcome| stats.total(RequestKind::Write, outcome))
+    pub fn from_stats(stats: &ClientStats) -> WriteCounts {
+        WriteCounts::from_attempts(|outcome| stats.total(RequestKind::Write, outcome))
     }
 
     /// Sums up the number of `attempts` with each outcome. Any outcome but an answer is a refusal.
-    fn from_attempts(attempts: impl Fn(RequestOutcome) -> u64) -> RequestCounts {
+    fn from_attempts(attempts: impl Fn(RequestOutcome) -> u64) -> WriteCounts {
         let total: u64 = RequestOutcome::ALL.iter().copied().map(&attempts).sum();
         let answered = attempts(RequestOutcome::Answered);
-        RequestCounts { answered, refused: total - answered }
+        WriteCounts { answered, refused: total - answered }
     }
 }
 
@@ -39,27 +39,27 @@ impl ClusterView {
         self.tables.iter().any(|table| Some(table.id) == table_id && table.is_written)
     }
 
-    /// The Regions that clients are writing to. None if there are too many to count their writes.
+    /// The Regions that clients are writing to. Empty if there are too many to count their writes.
     pub(super) fn written_regions(&self) -> impl Iterator<Item = RegionId> {
         let counted = self.writes_by_region.iter().map(|(region, _)| *region);
         counted.filter(|region| self.is_written(*region))
     }
 
     /// The attempted writes to a Region. All zero if there are too many Regions to count them.
-    pub fn writes_to(&self, region: RegionId) -> RequestCounts {
+    pub fn writes_to(&self, region: RegionId) -> WriteCounts {
         let counted = self.writes_by_region.iter().find(|(id, _)| *id == region);
         counted.map(|(_, counts)| *counts).unwrap_or_default()
     }
 }
 
 /// The attempted writes to each Region that clients have used. Empty if there are too many.
-pub(super) fn writes_by_region(stats: &ClientStats) -> Rc<[(RegionId, RequestCounts)]> {
+pub(super) fn writes_by_region(stats: &ClientStats) -> Rc<[(RegionId, WriteCounts)]> {
     if stats.regions().count() > MAX_COUNTED_REGIONS {
         return Rc::default();
     }
     let counts = |region: RegionId| {
         let attempts = |outcome| stats.total_of_region(region, RequestKind::Write, outcome);
-        (region, RequestCounts::from_attempts(attempts))
+        (region, WriteCounts::from_attempts(attempts))
     };
     stats.regions().map(counts).collect()
 }
