@@ -245,6 +245,7 @@ awaited-reports = Waiting for Region reports
 awaited-down = { $time } until PD marks store { $store } Down
 pace-skip = Skip
 pace-skip-minute = Skip 1 min
+pace-wait-length = { $minutes } min
 pace-slowed = Slow motion
 pace-resting = Paused while idle
 pace-auto = Auto

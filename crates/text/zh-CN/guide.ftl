@@ -190,6 +190,7 @@ awaited-reports = 等待 Region 上报
 awaited-down = { $time } 后 PD 将 store { $store } 标为 Down
 pace-skip = 跳过
 pace-skip-minute = 快进 1 分钟
+pace-wait-length = { $minutes } 分钟
 pace-slowed = 慢放中
 pace-resting = 无操作，已暂停
 pace-auto = 自动

@@ -1,5 +1,9 @@
 //! The time bar: the play button, the clock, the timeline, and what the clusters are waiting for.
 
+use sim::Millis;
+use sim::ids::MINUTE;
+use text::text;
+use view::guide::Awaited;
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, html};
 
@@ -107,12 +111,23 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     } else {
         return guide::last_commands(model);
     };
+    // A narrow screen hides the text, so there the button says how long a wait it skips.
+    let long_wait = pace.awaited.filter(|awaited| awaited.is_long() && !is_in_past);
+    let minutes_until = |due: Millis| due.0.saturating_sub(now.0).div_ceil(MINUTE);
+    let wait_minutes = long_wait.and_then(Awaited::due).map(minutes_until);
     html! {
         <>
             <span>{ text }</span>
             if let Some((key, id, msg)) = button {
                 <button type="button" class="screen-link" data-testid={id}
-                    onclick={send_on_event(send, msg)}>{ lang.text(key) }</button>
+                    onclick={send_on_event(send, msg)}>
+                    { lang.text(key) }
+                    if let Some(minutes) = wait_minutes {
+                        <span class="wait-length">
+                            { " " }{ text!(lang, "pace-wait-length", minutes) }
+                        </span>
+                    }
+                </button>
             }
         </>
     }

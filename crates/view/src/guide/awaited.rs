@@ -177,7 +177,7 @@ fn is_tidb_outdated(view: &ClusterView) -> bool {
 /// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
 fn is_placing_replicas(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> bool {
     let can_repair =
-        || can_add_tiflash_replica(cluster, view, verdict) || can_replace_tikv_replica(view);
+        || will_tiflash_become_ready(cluster, view, verdict) || can_replace_tikv_replica(view);
     view.pd.is_changing_regions()
         || (view.pd.repairs_off.is_none() && can_repair())
         || is_about_to_bury_store(view)
@@ -195,8 +195,11 @@ fn is_about_to_bury_store(view: &ClusterView) -> bool {
 }
 
 /// Whether a table lacks a TiFlash replica that PD can add: PD has a rule for it, there are enough
-/// TiFlash stores, and no dead learner is in the way.
-fn can_add_tiflash_replica(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> bool {
+/// TiFlash stores, no dead learner is in the way, and TiDB will notice the new replica.
+fn will_tiflash_become_ready(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> bool {
+    if view.matrix.silent_tiflash_store().is_some() {
+        return false;
+    }
     let is_blocked = |table: &TableView| {
         let LeadingFinding::DeadLearners { tables, .. } = &verdict.leading else { return false };
         tables.contains(&table.name)

@@ -159,6 +159,17 @@ impl ReplicaMatrix {
         self.store(row.leader?).filter(|store| store.faults.contains(&StoreFault::HeldApplier))
     }
 
+    /// A TiFlash store that PD has not given up, and that does not answer. While there is one,
+    /// TiDB's polls of the replicas' progress fail.
+    pub fn silent_tiflash_store(&self) -> Option<StoreId> {
+        let silent = self.stores.iter().find(|store| {
+            store.engine == Engine::TiFlash
+                && (store.is_stopped() || store.is_paused())
+                && !store.is_being_emptied()
+        })?;
+        Some(silent.id)
+    }
+
     /// Whether some running voter of the Region reaches a majority, and so could lead it.
     pub fn can_elect(&self, row: &RegionRow) -> bool {
         self.outages.get(&row.region) != Some(&Code::NoMajority)

@@ -189,7 +189,7 @@ fn building_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<
             text!(lang, "episode-needs-own-store", engine = Engine::TiFlash.name()),
             Mechanism::TiflashReplica,
         )
-    } else if has_all_learners && let Some(store) = unanswering_store(episode) {
+    } else if has_all_learners && let Some(store) = view.matrix.silent_tiflash_store() {
         Statement::stuck(
             text!(lang, "episode-tiflash-unconfirmed", tables),
             text!(lang, "episode-progress-unanswered", store = episode.store_name(store)),
@@ -260,17 +260,6 @@ fn working_learners(episode: &Episode<'_>, row: &RegionRow) -> u64 {
         store.engine == Engine::TiFlash && has_data(cell) && is_working(row, cell, store, view)
     });
     working.count() as u64
-}
-
-/// A TiFlash store that PD has not given up, and that does not answer when TiDB polls the progress.
-fn unanswering_store(episode: &Episode<'_>) -> Option<StoreId> {
-    let mut stores = episode.view.matrix.stores.iter();
-    let silent = stores.find(|store| {
-        store.engine == Engine::TiFlash
-            && (store.is_stopped() || store.is_paused())
-            && !store.is_being_emptied()
-    })?;
-    Some(silent.id)
 }
 
 /// A store that is stopped or out of reach, and whose learner PD still counts as a replica of the
