@@ -46,17 +46,15 @@ done-pd-rebuilt = PD has the old cluster ID again
 done-tombstones-erased = PD erased its records of the Tombstone stores
 done-recovered = recovery has finished
 done-tiflash = { $count ->
-    [0] you asked for no TiFlash replica
+    [0] you asked to remove the TiFlash replicas
     [one] you asked for one TiFlash replica
    *[other] you asked for { $count } TiFlash replicas
 }
 done-write = a row was sent to Region { $region }
 done-split = Region { $region } is asked to split
 done-transfer = { $store } is asked to lead Region { $region }
-done-remove = { $count ->
-    [one] PD is asked to remove a replica
-   *[other] PD is asked to remove { $count } replicas
-}
+done-remove = PD is asked to remove { $count } replicas
+done-remove-one = PD is asked to remove { $store }'s replica
 done-removed = the replica on { $store } is removed
 done-change = PD is adding a replica to Region { $region }
 done-delay = { $ms ->
@@ -142,6 +140,10 @@ episode-rules-added = { $count ->
     [one] PD has added one replica, because its rules ask for it.
    *[other] PD has added { $count } replicas, because its rules ask for them.
 }
+episode-rules-both = { $added ->
+    [one] PD has added 1 replica and removed { $removed }.
+   *[other] PD has added { $added } replicas and removed { $removed }.
+}
 episode-rules-checked = PD checks each Region against its rules. It adds, moves or removes replicas to fit them, where it can.
 episode-rules-removed = { $count ->
     [one] PD has removed one replica, because no rule asks for it any more.
@@ -172,13 +174,14 @@ episode-disks-full = { $count ->
    *[other] the disks of { $stores } are full, so writes stop
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = { $store } has room, and leads. But a new write needs a majority with room. A full store still receives only the earlier writes.
+episode-leader-has-room = { $store } leads, but refuses writes: they need a majority with room. Full stores may catch up now, so that PD can still move the Region.
 episode-leader-cannot-commit = { $store } leads, but can commit no new write. That takes a majority of voters that both answer and have room on their disks.
 episode-writes-still-fail = { $done }. Writes still fail
-episode-writes-still-wait = { $done }, but some writes still wait
+episode-writes-still-wait = { $done }, but your app cannot write yet
+episode-some-writes-still-wait = { $done }, but some writes still fail
 episode-pd-forgot-regions = { $count ->
-    [one] Your app is asking PD where Region { $region } is. But after a recovery, PD knows that only from the leader's next report, within a minute.
-   *[other] Your app is asking PD where { $count } Regions are. But after a recovery, PD knows that only from their leaders' next reports, within a minute.
+    [one] After a recovery, PD forgets where Regions are. Your app is looking for Region { $region }, whose leader will report within a minute.
+   *[other] After a recovery, PD forgets where Regions are. Your app is looking for { $count } of them, whose leaders will report within a minute.
 }
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop
@@ -238,7 +241,7 @@ episode-others-unaffected = A store's failure affects only the Regions that have
 episode-still-has = { $done }: Region { $region } still has { $working } of { $total } voters
 episode-writes-go-on = { $done }: writes go on, with { $working } of { $total } voters
 episode-majority-left = That is a majority, so writes go on. PD replaces a store only after it has been silent for a long time.
-episode-majority-left-noticed = That is a majority, so writes go on. PD lists { $stores } as Disconnected now, and waits long before it rebuilds any replica.
+episode-majority-left-noticed = That is a majority, so writes go on. PD lists { $stores } as Disconnected now, and rebuilds replicas only much later.
 episode-data-gone = That is a majority, so writes go on. But the data on that disk is gone, and the store cannot start as it was.
 episode-falls-behind = That is a majority, so writes go on. The store that is out of reach gets none of them, and falls behind.
 episode-new-leader = { $store } leads now, and writes go on
@@ -283,6 +286,7 @@ episode-restarted-and-back = { $count ->
 episode-back-and-leads = { $store } is back, and leads Region { $region }
 episode-got-missed-writes = Any missed writes have arrived, so the replicas there count towards the majority again.
 episode-removed-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }. It adds a new one if the Region has too few.
+episode-replaced-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }, and has put a new one on { $new }.
 episode-pd-has-older-news = Any missed writes have arrived. PD does not know that yet, and will learn it from the next heartbeats.
 episode-votes-again = { $count ->
     [one] { $stores } is back: { $working } of { $total } voters are up
@@ -361,7 +365,7 @@ episode-keeps-replicas = The scale-in is cancelled. The store keeps the replicas
 episode-no-new-replicas = PD places no new replica on { $store } while it is short of disk space.
 episode-full-leader = { $done }, so it has to give up the lead
 episode-full-leader-refuses = A leader without room hands over to a voter with room when the next write arrives. That write has to wait for the new leader.
-episode-full-handed-over = { $store } has no room for new writes, so it handed the lead to { $leader }. Writes stopped briefly, and now go on.
+episode-full-handed-over = { $store } has no room for new writes, so it handed the lead to { $leader }. Writes were only delayed.
 episode-full-still-leads = The voters with room are a majority. { $store } still leads some Regions, and hands each one over when a write arrives for it.
 episode-other-disk-full = The disk of { $store } is still full, but the voters with room are a majority.
 episode-pd-learns-later = PD still thinks that the disk is full. The store's next heartbeats correct that.
@@ -488,8 +492,8 @@ episode-change-abandoned = PD has given up the change of Region { $region }
 episode-operator-ended = PD drops a change that takes too long, that no longer fits the Region, or that a more urgent one replaces.
 episode-needs-whole-log = The old leader hands over as soon as { $store } has its whole log.
 episode-cannot-lead = { $store } cannot take the lead of Region { $region }
-episode-successor-out-of-reach = A new leader needs the whole log, and the current leader cannot reach { $store }. PD tries for a while, and then gives up.
-episode-successor-full = The disk of { $store } is full, so it refuses the role: it could not take writes. PD tries for a while, and then gives up.
+episode-successor-out-of-reach = The leader hands over only after { $store } has answered, and cannot reach it. PD tries for a while, then gives up.
+episode-successor-full = The disk of { $store } is full, so it refuses the role: it could not take writes. PD tries for a while, then gives up.
 episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. No write succeeds until it has them.
 episode-leads-now = { $store } leads Region { $region } now
 episode-handed-over = The old leader handed over directly. Writes paused only until the new one had its votes.

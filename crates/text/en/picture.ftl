@@ -4,7 +4,7 @@
 
 picture-leader = Leader
 picture-leader-means = takes the writes
-picture-leader-refuses = commits no writes
+picture-leader-commits-none = commits no writes
 picture-stranded = Stranded leader
 picture-stranded-short = Stranded
 picture-stranded-means = has no majority
@@ -122,10 +122,7 @@ picture-pd-merging = Merging Regions
 picture-pd-halted = Scheduling is halted
 picture-pd-store-up = Waits until the store is Down
 picture-pd-no-store = No store can take a replica
-picture-pd-no-engine = { $count ->
-    [one] No spare { $engine } store for Region { $region }
-   *[other] No spare { $engine } store for { $count } Regions
-}
+picture-pd-no-engine = No spare { $engine } store for a new replica
 picture-pd-orphan-kept = Keeps an extra replica
 picture-stage-collect = collect the stores' reports
 picture-stage-tombstone = destroy learners that are ahead

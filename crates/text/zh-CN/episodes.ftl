@@ -49,6 +49,7 @@ done-write = 已向 Region { $region } 发送一行数据
 done-split = 已要求 Region { $region } 分裂
 done-transfer = 已请求由 { $store } 担任 Region { $region } 的 Leader
 done-remove = 已要求 PD 移除 { $count } 个副本
+done-remove-one = 已要求 PD 移除 { $store } 上的副本
 done-removed = { $store } 上的副本已移除
 done-change = PD 正在为 Region { $region } 添加副本
 done-delay = { $ms ->
@@ -128,6 +129,7 @@ episode-arrive-late = 消息会晚到，但不会丢失。只有多数派需要�
 episode-raft-sorts = Raft 给每条日志编号，所以每条仍然只生效一次，顺序也不变。写入不受影响。
 episode-weights = PD 做均衡时，会把更多 Leader 或副本分给权重更高的 store。
 episode-rules-added = PD 按规则添加了 { $count } 个副本。
+episode-rules-both = PD 添加了 { $added } 个副本，移除了 { $removed } 个。
 episode-rules-checked = PD 会按规则检查每个 Region，并在可能的情况下添加、迁移或移除副本。
 episode-rules-removed = PD 移除了 { $count } 个副本，因为已没有规则需要它们。
 episode-rules-removed-wanted = PD 移除了 { $count } 个副本。表 { $table } 仍然需要 TiFlash 副本，但 PD 只按规则行事。
@@ -151,13 +153,14 @@ episode-disks-full = { $count ->
    *[other] { $stores } 的磁盘已满，写入因此中断
 }
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
-episode-leader-has-room = { $store } 有空间，由它担任 Leader。但新的写入需要多数 Voter 都有空间。磁盘已满的 store 只会收到先前的写入。
+episode-leader-has-room = { $store } 是 Leader，但拒绝写入：写入需要多数 Voter 有空间。已满的 store 现在可以补齐日志，以便 PD 仍能迁移该 Region。
 episode-leader-cannot-commit = { $store } 是 Leader，但无法提交新的写入：这需要多数 Voter 既能响应，磁盘又有空间。
 episode-writes-still-fail = { $done }，写入仍然失败
-episode-writes-still-wait = { $done }，但部分写入仍需等待
+episode-writes-still-wait = { $done }，但应用还无法写入
+episode-some-writes-still-wait = { $done }，但部分写入仍然失败
 episode-pd-forgot-regions = { $count ->
-    [1] 应用正在向 PD 查询 Region { $region } 的位置。但恢复结束后，PD 要等 Leader 在一分钟内重新上报才能知道。
-   *[other] 应用正在向 PD 查询 { $count } 个 Region 的位置。但恢复结束后，PD 要等各自的 Leader 在一分钟内重新上报才能知道。
+    [1] 恢复结束后，PD 会忘记各个 Region 的位置。应用正在查找 Region { $region }，它的 Leader 会在一分钟内重新上报。
+   *[other] 恢复结束后，PD 会忘记各个 Region 的位置。应用正在查找其中 { $count } 个，它们的 Leader 会在一分钟内重新上报。
 }
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
@@ -249,6 +252,7 @@ episode-restarted-and-back = { $count ->
 episode-back-and-leads = { $store } 已恢复，并担任 Region { $region } 的 Leader
 episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
 episode-removed-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本。如果副本不够，PD 会再补一个。
+episode-replaced-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本，并在 { $new } 上放了一个新副本。
 episode-pd-has-older-news = 错过的写入已经补齐。PD 还不知道，它会从之后的心跳得知。
 episode-votes-again = { $count ->
    *[other] { $stores } 已恢复：{ $total } 个 Voter 中有 { $working } 个正常
@@ -307,7 +311,7 @@ episode-keeps-replicas = 缩容已取消。PD 尚未迁走的副本仍留在这�
 episode-no-new-replicas = { $store } 磁盘空间不足期间，PD 不会在它上面放置新副本。
 episode-full-leader = { $done }，所以它必须交出 Leader
 episode-full-leader-refuses = 没有空间的 Leader 会在下一次写入到来时，交接给还有空间的 Voter。这次写入要等新 Leader 就位。
-episode-full-handed-over = { $store } 没有空间保存新的写入，所以把 Leader 交给了 { $leader }。写入曾短暂中断，现在已恢复。
+episode-full-handed-over = { $store } 没有空间保存新的写入，所以把 Leader 交给了 { $leader }。写入只是稍有延迟。
 episode-full-still-leads = 还有空间的 Voter 仍是多数。{ $store } 仍是一些 Region 的 Leader，哪个 Region 有写入到来，它就交出哪个。
 episode-other-disk-full = { $store } 的磁盘仍然是满的，但有空间的 Voter 已是多数派。
 episode-pd-learns-later = PD 仍认为磁盘已满，它会从这个 store 之后的心跳得知新情况。
@@ -412,8 +416,8 @@ episode-change-abandoned = PD 已放弃对 Region { $region } 的变更
 episode-operator-ended = 如果变更耗时太久、不再适用于该 Region，或被更紧急的变更取代，PD 就会放弃它。
 episode-needs-whole-log = { $store } 拥有完整的日志之后，原 Leader 就会交接。
 episode-cannot-lead = { $store } 无法接任 Region { $region } 的 Leader
-episode-successor-out-of-reach = 新的 Leader 需要完整的日志，而现在的 Leader 无法连通 { $store }。PD 会尝试一段时间，然后放弃。
-episode-successor-full = { $store } 的磁盘已满，当了 Leader 也无法接收写入，所以拒绝接任。PD 会尝试一段时间，然后放弃。
+episode-successor-out-of-reach = Leader 要等 { $store } 应答后才会交接，但现在无法连通它。PD 会重试一段时间，然后放弃。
+episode-successor-full = { $store } 的磁盘已满，当了 Leader 也无法接收写入，所以拒绝接任。PD 会重试一段时间，然后放弃。
 episode-asks-for-votes = 原 Leader 已通知 { $store } 立即请求投票。在它得到多数票之前，写入不会成功。
 episode-leads-now = { $store } 现在是 Region { $region } 的 Leader
 episode-handed-over = 原 Leader 直接交接，写入只在新 Leader 得到多数票之前短暂停顿。

@@ -4,7 +4,7 @@
 
 picture-leader = Leader
 picture-leader-means = 接收写入
-picture-leader-refuses = 无法提交写入
+picture-leader-commits-none = 没有提交写入
 picture-stranded = 孤立的 Leader
 picture-stranded-short = 孤立
 picture-stranded-means = 联系不到多数派
@@ -122,10 +122,7 @@ picture-pd-merging = 正在合并 Region
 picture-pd-halted = 调度已暂停
 picture-pd-store-up = 等待 store 变为 Down
 picture-pd-no-store = 没有 store 可以接收副本
-picture-pd-no-engine = { $count ->
-    [one] Region { $region } 没有空闲的 { $engine } store 可用
-   *[other] { $count } 个 Region 没有空闲的 { $engine } store 可用
-}
+picture-pd-no-engine = 没有空闲的 { $engine } store 可放新副本
 picture-pd-orphan-kept = 保留多余的副本
 picture-stage-collect = 收集各 store 的报告
 picture-stage-tombstone = 销毁日志领先的 Learner
@@ -205,7 +202,7 @@ picture-tiflash-leaving-short = 副本待迁出
 picture-tiflash-copied = TiFlash 已复制，尚未就绪
 picture-tiflash-copied-short = TiFlash 未就绪
 picture-tiflash-fails = TiFlash 失败
-picture-index-not-copied = 索引：仅在 TiKV
+picture-index-not-copied = 索引：仅存于 TiKV
 picture-lost = 丢失 { $count } 次写入
 picture-lost-short = 丢失 { $count }
 picture-regions = { $count } 个 Region

@@ -11,7 +11,6 @@ use view::picture::{
     Size, compose,
 };
 use view::scene::{Layer, Scene, ZoomLevel};
-use view::state::requests::RequestCounts;
 use view::state::timeline::{StretchKind, Timeline};
 use view::state::write_bars::write_bars;
 use view::state::write_counts::WriteCounts;
@@ -477,7 +476,7 @@ fn a_tiflash_copy_that_is_being_scaled_in_is_not_counted_as_missing() {
     play.wait(2 * MINUTE);
     let texts = play.texts(CLOSE);
     assert!(texts.contains("leaving") && !texts.contains("1 of 2"), "{texts}");
-    assert!(texts.contains("No spare TiFlash store for Region 60"), "{texts}");
+    assert!(texts.contains("No spare TiFlash store"), "{texts}");
 }
 
 #[test]

@@ -422,7 +422,7 @@ fn a_bubble_ends_with_its_reason() {
             is_kept |= visit.views[0].pd.blocked_repairs.iter().any(|it| it.reason == reason);
             let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
             let activity = picture.panels[0].pd_activity;
-            if let Some(PdActivity::Blocked { reason: shown, .. }) = activity {
+            if let Some(PdActivity::Blocked(shown, _)) = activity {
                 assert_ne!(shown, reason);
             }
         }
@@ -551,7 +551,7 @@ fn check_named_region(visit: &Visit, worlds: &[usize], shown: Option<RegionId>, 
 /// in the way only while there is a dead one.
 fn check_bubble(panel: &Panel, cluster: &Cluster, context: &str) {
     match panel.pd_activity {
-        Some(PdActivity::Blocked { reason: BlockedReason::PeerDownStoreUp, .. }) => {
+        Some(PdActivity::Blocked(BlockedReason::PeerDownStoreUp, _)) => {
             let is_up = |it: &Column| it.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
             let is_well = cluster.dead_peers().is_empty() && panel.columns.iter().all(is_up);
             assert!(!is_well, "PD waits for nothing: {context}");

@@ -174,19 +174,17 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
             (Color::Soft, &["picture-pd-balancing", "picture-pd-moving"])
         }
         PdActivity::Operator(name, _) => (Color::Soft, &[operator_key(name)]),
-        PdActivity::Blocked {
-            reason: BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd,
+        PdActivity::Blocked(
+            BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd,
             engine,
-            first_region: region,
-            count,
-        } => {
-            let long = text!(lang, "picture-pd-no-engine", engine = engine.name(), region, count);
+        ) => {
+            let long = text!(lang, "picture-pd-no-engine", engine = engine.name());
             return (Color::Warn, vec![long, text!(lang, "picture-pd-no-store")]);
         }
-        PdActivity::Blocked { reason: BlockedReason::PeerDownStoreUp, .. } => {
+        PdActivity::Blocked(BlockedReason::PeerDownStoreUp, _) => {
             (Color::Warn, &["picture-pd-store-up"])
         }
-        PdActivity::Blocked { reason: BlockedReason::OrphanKeptWhileUnhealthy, .. } => {
+        PdActivity::Blocked(BlockedReason::OrphanKeptWhileUnhealthy, _) => {
             (Color::Warn, &["picture-pd-orphan-kept"])
         }
     };
@@ -488,7 +486,7 @@ pub(super) fn role_note(
         (Some(LogOffset::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
         (Some(LogOffset::Behind), _) if member.is_learner => &["picture-behind-short"],
         (Some(LogOffset::Behind), _) => &["picture-behind", "picture-behind-short"],
-        (None, ReplicaState::Leader) if !row.accepts_writes => &["picture-leader-refuses"],
+        (None, ReplicaState::Leader) if !row.accepts_writes => &["picture-leader-commits-none"],
         (None, ReplicaState::Leader) => &["picture-leader-means"],
         (None, ReplicaState::StrandedLeader) if member.is_stalled => &["picture-not-applying"],
         (None, ReplicaState::StrandedLeader) => &["picture-stranded-means"],

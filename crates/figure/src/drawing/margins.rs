@@ -110,7 +110,7 @@ fn unavailable_region_count(pen: &Pen<'_>) -> Option<usize> {
 }
 
 /// The item name of the text that counts the unavailable Regions. Each count has its own name, so
-/// that the text fades like the Regions' rows. A mere counter would change at once, ahead of them.
+/// that the text fades like the Regions' rows. With one name, the number would change first.
 fn counted_verdict_name(pen: &Pen<'_>) -> ItemName {
     ("verdict", 1, unavailable_region_count(pen).unwrap_or(0) as u64)
 }

@@ -254,7 +254,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         if !pen.panel.columns[member.column].is_lost_zone {
             draw_replica(pen, detail, member, body, &logs);
             draw_log_stack(pen, detail, member, body, &logs, &indexes);
-            draw_top_block_label(pen, detail, member, body, &logs, &indexes);
+            draw_block_label(pen, detail, member, body, &logs, &indexes);
             draw_leader_link(pen, detail, member, body);
         }
     }
@@ -464,10 +464,9 @@ fn draw_log_stack(
     }
 }
 
-/// Writes into the highest of a stack's unfilled or amber blocks why it is so, if that lasts and
-/// the word fits. Each write is missing or uncommitted for a moment, and a label for that would
-/// only flicker.
-fn draw_top_block_label(
+/// Labels the highest missing, uncommitted or amber block of a stack, if its state lasts and the
+/// word fits. Each write is missing or uncommitted for a moment, and such a label would flicker.
+fn draw_block_label(
     pen: &mut Pen<'_>,
     detail: &RegionDetail,
     member: &RowMember,

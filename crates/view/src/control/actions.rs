@@ -186,9 +186,5 @@ fn region_facts(view: &ClusterView, row: &RegionRow) -> RegionFacts {
 
 /// The facts about a table that menus need. A held-back TiFlash replica count counts as set.
 fn table_facts(table: &TableView) -> TableFacts<'_> {
-    TableFacts {
-        id: table.id,
-        name: &table.name,
-        replicas: table.held_replica_count.unwrap_or(table.replica_count),
-    }
+    TableFacts { id: table.id, name: &table.name, replicas: table.wanted_replica_count() }
 }

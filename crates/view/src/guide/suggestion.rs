@@ -14,7 +14,7 @@ use super::allowed::AllowedActions;
 use super::cures::CureCache;
 use super::quick_action::{self, QuickAction, matching_stores, usable_store_count};
 use super::verdict::{Health, Verdict};
-use crate::state::cluster_view::{StatusInPd, StoreView};
+use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -287,14 +287,13 @@ fn add_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
         store.pd_status == StatusInPd::Known(StoreStatus::Offline)
             || (store.has_lost_disk && !store.is_gone())
     };
-    let engine = view.matrix.stores.iter().find(needs_successor)?.engine;
-    let needed = match engine {
+    let needed_stores = |engine: Engine| match engine {
         Engine::TiKv => view.matrix.max_replicas,
-        Engine::TiFlash => view.tables.iter().map(|table| table.replica_count).max()?,
+        Engine::TiFlash => view.tables.iter().map(|table| table.replica_count).max().unwrap_or(0),
     };
-    if usable_store_count(view, engine) >= needed {
-        return None;
-    }
+    let mut engines = view.matrix.stores.iter().filter(needs_successor).map(|store| store.engine);
+    let engine =
+        engines.find(|engine| usable_store_count(view, *engine) < needed_stores(*engine))?;
     Some(quick_action::add_stores(view, engine, 1, lang))
 }
 
@@ -303,9 +302,7 @@ fn add_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 fn reset_tiflash_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     let remaining =
         matching_stores(view, |store| store.engine == Engine::TiFlash && !store.is_gone())?;
-    // A count that was requested but is still held back counts as the wanted one.
-    let mut counts =
-        view.tables.iter().map(|table| table.held_replica_count.unwrap_or(table.replica_count));
+    let mut counts = view.tables.iter().map(TableView::wanted_replica_count);
     if !counts.any(|count| count > remaining.len() as u64) {
         return None;
     }

@@ -1,9 +1,9 @@
 //! Chooses the one remark that a picture shows about PD's current work. A *close-up* shows a single
 //! Region. A *dead learner* is still a member of its Region, although its store has destroyed it.
 
+use sim::StoreId;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::store::Engine;
-use sim::{RegionId, StoreId};
 
 use super::{RegionDetail, ReplicaState};
 use crate::ClusterView;
@@ -34,13 +34,9 @@ pub enum PdActivity {
     Operator(OperatorName, Option<StoreId>),
     /// `halt-scheduling` is set.
     Halted,
-    /// It finds no way to repair the replicas of `count` Regions on stores of an engine.
-    Blocked {
-        reason: BlockedReason,
-        engine: Engine,
-        first_region: RegionId,
-        count: usize,
-    },
+    /// It finds no way to repair a replica on a store of this engine. The remark names no Region,
+    /// because PD finds them one by one, and the picture may show others with the same lack.
+    Blocked(BlockedReason, Engine),
 }
 
 impl PdActivity {
@@ -132,19 +128,10 @@ impl PdActivity {
         if view.matrix.rows.iter().any(|row| is_failing(row)) {
             return None;
         }
-        let repairs = pd.blocked_repairs.iter();
-        let mut blocked =
-            repairs.filter(|repair| is_shown(repair.region) && is_reason_current(repair, view));
-        let first = blocked.next()?;
-        let (reason, engine) = (first.reason, blocked_engine(first, view));
-        let alike =
-            blocked.filter(|other| other.reason == reason && blocked_engine(other, view) == engine);
-        Some(PdActivity::Blocked {
-            reason,
-            engine,
-            first_region: first.region,
-            count: 1 + alike.count(),
-        })
+        let mut repairs = pd.blocked_repairs.iter();
+        let blocked =
+            repairs.find(|repair| is_shown(repair.region) && is_reason_current(repair, view))?;
+        Some(PdActivity::Blocked(blocked.reason, blocked_engine(blocked, view)))
     }
 }
 

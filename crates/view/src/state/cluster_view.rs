@@ -102,7 +102,7 @@ pub struct ReplicaMatrix {
     /// The disk usage by store index. It is not part of `stores`, because any change there
     /// rebuilds every row.
     pub disk_percent: Rc<[u64]>,
-    /// The Regions that accept no writes, each with the finding that says why.
+    /// The Regions that accept no writes, each with the reason.
     pub outages: Rc<SortedMap<RegionId, Code>>,
     /// The number of TiKV replicas that each Region should have.
     pub max_replicas: u64,
@@ -582,6 +582,11 @@ impl TableView {
     /// Its name without the database.
     pub fn short_name(&self) -> &str {
         short_table_name(&self.name)
+    }
+
+    /// The number of TiFlash replicas that was last requested, even if that change is held back.
+    pub fn wanted_replica_count(&self) -> u64 {
+        self.held_replica_count.unwrap_or(self.replica_count)
     }
 
     /// Whether the table should have a TiFlash replica, now or after a held change.

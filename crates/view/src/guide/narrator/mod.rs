@@ -122,8 +122,8 @@ impl Narration {
         let is_same_everywhere = statements.iter().all(|other| other.clause == chosen.clause);
         let is_action_shared =
             clusters.iter().all(|other| other.action.is_some() == cluster.action.is_some());
-        let is_chance = is_action_shared && chosen.urgency.is_transient();
-        let headline = if is_same_everywhere || is_chance {
+        let is_only_timing = is_action_shared && chosen.urgency.is_transient();
+        let headline = if is_same_everywhere || is_only_timing {
             text!(lang, "headline", clause = capitalized(&chosen.clause, cluster.view, lang))
         } else {
             text!(lang, "headline-in", release = cluster.release, clause = chosen.clause)

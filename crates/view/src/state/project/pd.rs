@@ -55,14 +55,13 @@ pub(super) fn pd_view(
 
 /// See [`OperatorView::store`]. An operator that moves a replica adds the new one first.
 fn changed_store(steps: &[OpStep]) -> Option<StoreId> {
-    let replica_store = steps.iter().find_map(|step| {
+    if let [OpStep::TransferLeader { to, .. }] = steps {
+        return Some(*to);
+    }
+    steps.iter().find_map(|step| {
         let (OpStep::AddLearner(peer) | OpStep::RemovePeer(peer)) = step else { return None };
         Some(peer.store)
-    });
-    match steps {
-        [OpStep::TransferLeader { to, .. }] => Some(*to),
-        [..] => replica_store,
-    }
+    })
 }
 
 /// Why PD cannot repair a Region; `None` if it is not blocked, or has no peer left anywhere.

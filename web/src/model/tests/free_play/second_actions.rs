@@ -472,3 +472,27 @@ fn an_action_is_not_blamed_for_leaders_that_were_missing_before() {
     let headline = "TiKV 1 stopped, and 4 Regions are electing leaders.";
     assert_eq!(visitor.model.guide.headline, headline);
 }
+
+#[test]
+fn a_tiflash_replica_that_tidb_cannot_confirm_is_not_waited_for() {
+    let visitor = after(&["switch 503", "table shop.orders > Set 1"]);
+    let guide = &visitor.model.guide;
+    assert!(guide.headline.ends_with("cannot be used yet."), "{}", visitor.transcript);
+    assert!(guide.pace.awaited.is_some_and(|awaited| awaited.is_long()));
+    assert!(!visitor.transcript.contains("still busy"), "{}", visitor.transcript);
+}
+
+#[test]
+fn replicas_that_pd_has_added_and_removed_are_counted_apart() {
+    let halt = "PD > More > Halt all scheduling";
+    let lines = [halt, "table shop.stock > Set 1", "table shop.orders > Set 1", "suggestion"];
+    let sentence = after(&lines).model.guide.sentence;
+    assert!(sentence.ends_with("PD has added 2 replicas and removed 1."), "{sentence}");
+}
+
+#[test]
+fn a_lost_disk_that_has_a_successor_does_not_hide_a_scale_in_without_one() {
+    let add_store = "More > Add a TiKV store > Zone dc1";
+    let visitor = after(&[add_store, "store 2 > Lose the disk", "store 503 > Scale in"]);
+    assert_eq!(button(&visitor), "Add a TiFlash store");
+}

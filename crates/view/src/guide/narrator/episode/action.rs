@@ -12,7 +12,7 @@ use text::text;
 
 use super::other_commands;
 use crate::guide::names::{listed_stores, store_name};
-use crate::state::cluster_view::{StatusInPd, StoreView, TiupState, short_table_name};
+use crate::state::cluster_view::{StatusInPd, StoreView, TableView, TiupState, short_table_name};
 use crate::{ClusterView, Lang};
 
 /// An action, with the stores, Regions or tables that it has touched.
@@ -265,7 +265,7 @@ impl Action {
             Action::Recover => text!(lang, "done-recovered"),
             Action::SetTiflashReplicas(ids) => {
                 let table = view.tables.iter().find(|table| ids.contains(&table.id));
-                match table.map(|table| table.held_replica_count.unwrap_or(table.replica_count)) {
+                match table.map(TableView::wanted_replica_count) {
                     Some(count) => text!(lang, "done-tiflash", count),
                     None => text!(lang, "done-command"),
                 }
@@ -276,7 +276,10 @@ impl Action {
             Action::TransferLeader(region, id) => {
                 text!(lang, "done-transfer", store = name(id), region)
             }
-            Action::RemoveReplicas(replicas) => text!(lang, "done-remove", count = replicas.len()),
+            Action::RemoveReplicas(replicas) => match &replicas[..] {
+                [(_, id)] => text!(lang, "done-remove-one", store = name(id)),
+                _ => text!(lang, "done-remove", count = replicas.len()),
+            },
             Action::ChangeMembers(region) => text!(lang, "done-change", region),
             Action::Tiup { verb, state: TiupState::Running } => {
                 text!(lang, "done-tiup-running", action = verb)

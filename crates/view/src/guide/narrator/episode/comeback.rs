@@ -213,7 +213,16 @@ fn caught_up_stage(
     // A removal that lacked a majority may go through now.
     let removed = episode.open_row.and_then(|_| episode.removed_replicas().pop());
     let sentence = if let Some((_, store)) = removed {
-        text!(lang, "episode-removed-meanwhile", store = episode.store_name(store))
+        let engine_of = |id: StoreId| view.matrix.store(id).map(|store| store.engine);
+        let added = episode.added_replicas();
+        let successor = added.iter().rfind(|(_, new)| engine_of(*new) == engine_of(store));
+        let store = episode.store_name(store);
+        match successor {
+            Some((_, new)) => {
+                text!(lang, "episode-replaced-meanwhile", store, new = episode.store_name(*new))
+            }
+            None => text!(lang, "episode-removed-meanwhile", store),
+        }
     } else if is_pd_outdated {
         text!(lang, "episode-pd-has-older-news")
     } else if has_slow_link {

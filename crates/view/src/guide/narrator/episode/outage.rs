@@ -211,7 +211,10 @@ fn no_majority_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Stateme
 /// The stage after a recovery in which a Region has a leader, but clients cannot find it.
 fn unreported_stage(episode: &Episode<'_>, failing: &FailingRegions) -> Statement {
     let Episode { lang, ref action_clause, .. } = *episode;
-    let clause = text!(lang, "episode-writes-still-wait", done = action_clause);
+    let clause = match episode.open_row {
+        Some(_) => text!(lang, "episode-writes-still-wait", done = action_clause),
+        None => text!(lang, "episode-some-writes-still-wait", done = action_clause),
+    };
     let FailingRegions { first: region, count, .. } = *failing;
     let sentence = text!(lang, "episode-pd-forgot-regions", region, count);
     Statement::under_way(clause, sentence, Mechanism::Heartbeats)

@@ -1,8 +1,6 @@
 //! The fallback for an action without stages of its own, such as a setting of PD or a lossy link.
 //! The headline says what was done, and the sentence below it says what follows from that.
 
-use std::cmp::Ordering;
-
 use sim::command::{Halt, MachineCommand, TableCommand};
 use sim::fault::{Links, MessageFault, Node};
 use sim::store::Engine;
@@ -201,18 +199,17 @@ fn explain_changed_replicas(episode: &Episode<'_>) -> String {
     let added = episode.added_replicas().len();
     let removed = episode.removed_replicas().len();
     let lang = episode.lang;
-    match added.cmp(&removed) {
-        Ordering::Less => {
-            let count = removed - added;
-            match table_without_wanted_learner(&episode) {
-                Some(table) => {
-                    text!(lang, "episode-rules-removed-wanted", count, table = table.short_name())
-                }
-                None => text!(lang, "episode-rules-removed", count),
-            }
-        }
-        Ordering::Greater => text!(lang, "episode-rules-added", count = added - removed),
-        Ordering::Equal => text!(lang, "episode-rules-checked"),
+    if let Some(table) = table_without_wanted_learner(&episode)
+        && removed > added
+    {
+        let (count, table) = (removed, table.short_name());
+        return text!(lang, "episode-rules-removed-wanted", count, table);
+    }
+    match (added, removed) {
+        (0, 0) => text!(lang, "episode-rules-checked"),
+        (0, count) => text!(lang, "episode-rules-removed", count),
+        (count, 0) => text!(lang, "episode-rules-added", count),
+        (added, removed) => text!(lang, "episode-rules-both", added, removed),
     }
 }
 

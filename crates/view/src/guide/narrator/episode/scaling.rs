@@ -1,6 +1,7 @@
 //! The episodes of a scale-out and of a scale-in: PD moves replicas to or from the stores.
 
 use sim::StoreId;
+use sim::event::OperatorName;
 use sim::ids::SECOND;
 use sim::store::{Engine, StoreStatus};
 use text::text;
@@ -54,7 +55,7 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
             && episode.open_row.is_some_and(|row| !has_member_on(row, stores, view));
         let clause = if is_elsewhere {
             text!(lang, "episode-moving-others-to", stores = names)
-        } else if has_lacked_replicas(episode, engine) {
+        } else if has_lacked_replicas(episode, engine) && !is_balancing(view) {
             text!(lang, "episode-adding-on", stores = names)
         } else {
             text!(lang, "episode-moving-to", stores = names)
@@ -115,8 +116,13 @@ fn explain_source(episode: &Episode<'_>, engine: Engine) -> Option<String> {
     })
 }
 
-/// Whether some Region had too few replicas on this engine before the action. One on a stopped
-/// store that PD has given up does not count.
+/// Whether PD is moving a replica only to even out the stores.
+fn is_balancing(view: &ClusterView) -> bool {
+    view.pd.operators.iter().any(|operator| operator.name == OperatorName::BalanceRegion)
+}
+
+/// Whether some Region had too few replicas on this engine before the action. A replica on a
+/// stopped store that PD has given up counts as missing.
 fn has_lacked_replicas(episode: &Episode<'_>, engine: Engine) -> bool {
     let Some(view) = episode.cluster.view_before_action else { return false };
     let is_lost = |store: &StoreView| store.is_stopped() && store.is_being_emptied();
