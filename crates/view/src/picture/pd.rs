@@ -128,10 +128,15 @@ impl PdActivity {
         if view.matrix.rows.iter().any(|row| is_failing(row)) {
             return None;
         }
-        let mut repairs = pd.blocked_repairs.iter();
-        let blocked =
-            repairs.find(|repair| is_shown(repair.region) && is_reason_current(repair, view))?;
-        Some(PdActivity::Blocked(blocked.reason, blocked_engine(blocked, view)))
+        let current = pd
+            .blocked_repairs
+            .iter()
+            .filter(|repair| is_shown(repair.region) && is_reason_current(repair, view));
+        let mut blocked = current.map(|repair| (repair.reason, blocked_engine(repair, view)));
+        // Under the progress of a TiFlash replica, a lack of TiKV stores would read as its cause.
+        let (reason, engine) =
+            blocked.find(|(_, engine)| !is_tiflash_contrast || *engine == Engine::TiFlash)?;
+        Some(PdActivity::Blocked(reason, engine))
     }
 }
 

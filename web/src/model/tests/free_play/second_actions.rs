@@ -2,6 +2,7 @@
 //! a restart of a store that is cut off.
 
 use sim::health::Health;
+use view::picture::Size;
 use view::state::cluster_view::TiupState;
 
 use super::*;
@@ -495,4 +496,17 @@ fn a_lost_disk_that_has_a_successor_does_not_hide_a_scale_in_without_one() {
     let add_store = "More > Add a TiKV store > Zone dc1";
     let visitor = after(&[add_store, "store 2 > Lose the disk", "store 503 > Scale in"]);
     assert_eq!(button(&visitor), "Add a TiFlash store");
+}
+
+#[test]
+fn a_lack_of_tikv_stores_is_not_remarked_on_under_the_progress_of_tiflash() {
+    let mut visitor = Visitor::new("Whole cluster");
+    visitor.act("suggestion");
+    visitor.act("suggestion");
+    let model = &mut visitor.model;
+    send(model, ScreenMsg::Resized(Size::new(1_350, 560)).into());
+    assert!(!model.cluster_view(1).pd.blocked_repairs.is_empty());
+    let drawing = model.draw_scene(0.0, false).drawing;
+    let texts = drawing.texts().collect::<Vec<_>>().join(" | ");
+    assert!(texts.contains("50%") && !texts.contains("No spare TiKV store"), "{texts}");
 }
