@@ -174,7 +174,7 @@ episode-disks-full = { $count ->
    *[other] the disks of { $stores } are full, so writes stop
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = { $store } leads, but refuses writes: they need a majority with room. Full stores may catch up now, so that PD can still move the Region.
+episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority with room. The full stores get only the earlier writes from it.
 episode-leader-cannot-commit = { $store } leads, but can commit no new write. That takes a majority of voters that both answer and have room on their disks.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-writes-still-wait = { $done }, but your app cannot write yet
@@ -269,7 +269,7 @@ episode-rebuilt-by-balance = PD did that to even out the stores, before { $absen
 
 episode-missed-writes = A replica that is behind gets what it lacks from its leader: the rest of the log, or a snapshot.
 episode-missed-writes-from = { $leader } leads Region { $region }. A replica that is behind gets what it lacks from there: the rest of the log, or a snapshot.
-episode-deposed-leader = { $leader } leads Region { $region } now. Any write that only { $store } has was never confirmed, and the leader's log replaces it.
+episode-deposed-leader = { $leader } leads Region { $region } now. Any write that { $store } logged while it was cut off was never confirmed, so the leader's log replaces it.
 episode-catching-up = { $count ->
     [one] { $stores } is catching up with the leader
    *[other] { $stores } are catching up with the leader
@@ -567,7 +567,7 @@ mechanism-unsafe-recovery = A Region without a majority can do nothing, not even
 mechanism-give-up = Unsafe recovery removes the failed stores from the cluster for good. It forces a leader only in a Region that has lost its majority; the other Regions lose no write.
 mechanism-recovery-reports = Before each of its steps, unsafe recovery needs a report from every store that it does not give up. If one report never comes, it waits until its time is up, and then fails.
 mechanism-learner-ahead = Unsafe recovery wants the replica with the newest log to lead, but a TiFlash learner cannot lead. So it destroys a learner that is ahead of every surviving voter, and only such a one.
-mechanism-disk-space = A TiKV store with a full disk refuses new writes, so that it does not crash. A Region takes writes as long as a majority of its voters has room.
+mechanism-disk-space = A TiKV store with a full disk refuses new writes, and a Region takes writes as long as a majority of its voters has room. Without that majority, the leader sends its log to a full store after all, because otherwise nothing could commit, not even a change of members.
 mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD's leader gives them out. PD's members elect that leader, so more than half of them have to run.
 mechanism-store-records = PD keeps the list of all stores and their addresses, and a store enters it by registering when it starts. So after PD has lost that list, each store has to restart, or the others cannot find it.
 mechanism-registration = A starting store first tells PD its address, and checks that it still belongs to the cluster. It serves nothing until PD has answered, however intact its data is.

@@ -153,7 +153,7 @@ episode-disks-full = { $count ->
    *[other] { $stores } 的磁盘已满，写入因此中断
 }
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
-episode-leader-has-room = { $store } 是 Leader，但拒绝写入：写入需要多数 Voter 有空间。已满的 store 现在可以补齐日志，以便 PD 仍能迁移该 Region。
+episode-leader-has-room = { $store } 是 Leader，但拒绝新的写入：写入需要多数 Voter 有空间。磁盘已满的 store 只会从它那里收到先前的写入。
 episode-leader-cannot-commit = { $store } 是 Leader，但无法提交新的写入：这需要多数 Voter 既能响应，磁盘又有空间。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-writes-still-wait = { $done }，但应用还无法写入
@@ -238,7 +238,7 @@ episode-rebuilt-by-balance = PD 是为了均衡各个 store 才这样做的，�
 
 episode-missed-writes = 落后的副本会从 Leader 那里补上缺少的内容：剩余的日志，或者一份快照。
 episode-missed-writes-from = { $leader } 是 Region { $region } 的 Leader。落后的副本会从那里补上缺少的内容：剩余的日志，或者一份快照。
-episode-deposed-leader = 现在 { $leader } 是 Region { $region } 的 Leader。只有 { $store } 才有的写入从未得到确认，会被 Leader 的日志覆盖。
+episode-deposed-leader = 现在 { $leader } 是 Region { $region } 的 Leader。{ $store } 在断开期间记入日志的写入从未得到确认，会被 Leader 的日志覆盖。
 episode-catching-up = { $count ->
    *[other] { $stores } 正在追赶 Leader 的日志
 }
@@ -479,7 +479,7 @@ mechanism-unsafe-recovery = 失去多数派的 Region 什么都做不了，连�
 mechanism-give-up = unsafe recovery 会把故障的 store 永久移出集群。它只在失去多数派的 Region 中强制指定 Leader；其他 Region 不会丢失写入。
 mechanism-recovery-reports = unsafe recovery 每走一步，都需要每个未被放弃的 store 提交报告。只要有一份报告一直不来，它就会等到超时，然后失败。
 mechanism-learner-ahead = unsafe recovery 希望日志最新的副本担任 Leader，但 TiFlash Learner 无法担任 Leader。所以它会销毁领先于所有幸存 Voter 的 Learner，也只销毁这样的 Learner。
-mechanism-disk-space = 磁盘已满的 TiKV store 会拒绝新的写入，以免崩溃。只要多数 Voter 还有空间，Region 就可以写入。
+mechanism-disk-space = 磁盘已满的 TiKV store 会拒绝新的写入；只要多数 Voter 还有空间，Region 就能继续写入。没有这样的多数派时，Leader 仍会把日志发给已满的 store，否则连成员变更也无法提交。
 mechanism-timestamps = 每个事务都需要 PD 分配的时间戳，而只有 PD 的 Leader 能分配。Leader 由 PD 的成员选出，所以必须有过半的成员在运行。
 mechanism-store-records = PD 保存着所有 store 及其地址的列表，store 在启动时通过注册加入列表。所以 PD 丢失这份列表之后，每个 store 都要重启，否则其他 store 找不到它。
 mechanism-registration = store 启动时会先向 PD 报告自己的地址，并确认自己仍属于这个集群。在 PD 答复之前，即使数据完好，它也不提供任何服务。

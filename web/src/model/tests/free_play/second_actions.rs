@@ -325,7 +325,7 @@ fn an_empty_store_leaves_although_scheduling_is_halted() {
 #[test]
 fn a_leader_that_was_cut_off_is_told_to_lose_its_unconfirmed_writes() {
     let transcript = after(&["store 1 > Isolate", "store 1 > Restore the cut links"]).transcript;
-    assert!(transcript.contains("that only TiKV 1 has was never confirmed"), "{transcript}");
+    assert!(transcript.contains("TiKV 1 logged while it was cut off"), "{transcript}");
     let transcript = after(&["store 2 > Isolate", "store 2 > Restore the cut links"]).transcript;
     assert!(!transcript.contains("never confirmed"), "{transcript}");
 }
