@@ -672,8 +672,8 @@ fn the_remark_on_a_leader_transfer_is_about_the_successor() {
 
 #[test]
 fn a_follower_in_an_older_term_has_nothing_unconfirmed_if_the_new_leader_has_its_entries() {
-    let mut play = Play::after("pause store 5; wait 3s; pd-ctl operator add transfer-leader 60 2");
-    play.enter("wait 1s");
+    // TiKV 5 is behind the slow link, and has not heard of the new term yet.
+    let play = Play::after("pd-ctl operator add transfer-leader 60 2; wait 100ms");
     let picture = play.picture(&Scene::with_zoom(CLOSE), DESKTOP);
     let members = &picture.panels[0].region_detail.as_ref().expect("a close-up").row.members;
     let log_on = |store| {

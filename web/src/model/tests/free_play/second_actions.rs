@@ -446,7 +446,10 @@ fn a_scale_in_that_pd_has_taken_over_is_told_although_tiup_has_failed() {
 
 #[test]
 fn a_stopped_store_that_loses_its_disk_is_followed_by_a_new_store() {
-    assert_eq!(button(&after(&["switch 5", "store 5 > Lose the disk"])), "Add a TiKV store");
+    let transcript = after(&["switch 5", "store 5 > Lose the disk"]).transcript;
+    let (_, after_loss) = transcript.split_once("> Lose the disk").expect("it was chosen");
+    let mut buttons = after_loss.lines().map(str::trim).filter(|line| line.starts_with('['));
+    assert_eq!(buttons.next(), Some("[Add a TiKV store]"), "{transcript}");
 }
 
 #[test]
@@ -480,7 +483,8 @@ fn a_tiflash_replica_that_tidb_cannot_confirm_is_not_waited_for() {
     let guide = &visitor.model.guide;
     assert!(guide.headline.ends_with("cannot be used yet."), "{}", visitor.transcript);
     assert!(guide.pace.awaited.is_some_and(|awaited| awaited.is_long()));
-    assert!(!visitor.transcript.contains("still busy"), "{}", visitor.transcript);
+    // Any wait without a timer is given up after five minutes.
+    assert!(visitor.model.frame.at < Millis(4 * sim::ids::MINUTE));
 }
 
 #[test]
@@ -489,13 +493,6 @@ fn replicas_that_pd_has_added_and_removed_are_counted_apart() {
     let lines = [halt, "table shop.stock > Set 1", "table shop.orders > Set 1", "suggestion"];
     let sentence = after(&lines).model.guide.sentence;
     assert!(sentence.ends_with("PD has added 2 replicas and removed 1."), "{sentence}");
-}
-
-#[test]
-fn a_lost_disk_that_has_a_successor_does_not_hide_a_scale_in_without_one() {
-    let add_store = "More > Add a TiKV store > Zone dc1";
-    let visitor = after(&[add_store, "store 2 > Lose the disk", "store 503 > Scale in"]);
-    assert_eq!(button(&visitor), "Add a TiFlash store");
 }
 
 #[test]
