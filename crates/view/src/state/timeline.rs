@@ -138,8 +138,12 @@ impl Timeline {
 
     /// The last frame that is not later than `moment`, or else the first frame.
     pub fn frame_at(&self, moment: Millis) -> Option<&Rc<Frame>> {
-        let after = self.frames.partition_point(|frame| frame.at <= moment);
-        self.frames.get(after.saturating_sub(1))
+        self.frames.get(self.frame_index_at(moment))
+    }
+
+    /// The index of the last frame at or before `moment`, or else 0.
+    pub(super) fn frame_index_at(&self, moment: Millis) -> usize {
+        self.frames.partition_point(|frame| frame.at <= moment).saturating_sub(1)
     }
 
     /// The first moment after `moment` at which something notable happened.

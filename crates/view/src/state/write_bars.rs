@@ -28,12 +28,12 @@ pub struct WriteBar {
 
 /// A cluster's bars, from left to right: for the writes to `region`, or else for all writes.
 pub fn write_bars(timeline: &Timeline, cluster: usize, region: Option<RegionId>) -> Vec<WriteBar> {
-    let recording = Recording { timeline, cluster };
+    let frames = ClusterFrames { timeline, cluster };
     let left_edge = |bar: u64| {
         let moment = timeline.time_at_position(timeline.length() * bar / BAR_COUNT);
-        recording.frame_from(moment.unwrap_or_default())
+        frames.frame_from(moment.unwrap_or_default())
     };
-    (0..BAR_COUNT).map(|bar| recording.bar(region, left_edge(bar), left_edge(bar + 1))).collect()
+    (0..BAR_COUNT).map(|bar| frames.bar(region, left_edge(bar), left_edge(bar + 1))).collect()
 }
 
 /// Whether a bar for this `moment` alone would be green.
@@ -43,19 +43,19 @@ pub fn do_writes_succeed_at(
     region: Option<RegionId>,
     moment: Millis,
 ) -> bool {
-    let recording = Recording { timeline, cluster };
-    let frame = recording.frame_until(moment);
-    recording.bar(region, frame, frame) == WriteBar::SUCCEEDED
+    let frames = ClusterFrames { timeline, cluster };
+    let frame = timeline.frame_index_at(moment);
+    frames.bar(region, frame, frame) == WriteBar::SUCCEEDED
 }
 
 /// The recorded views of one cluster. Its functions take and return the indexes of frames.
 #[derive(Clone, Copy)]
-struct Recording<'a> {
+struct ClusterFrames<'a> {
     timeline: &'a Timeline,
     cluster: usize,
 }
 
-impl<'a> Recording<'a> {
+impl<'a> ClusterFrames<'a> {
     fn view(self, frame: usize) -> &'a ClusterView {
         &self.timeline.frames()[frame].clusters[self.cluster]
     }
@@ -64,11 +64,6 @@ impl<'a> Recording<'a> {
     fn frame_from(self, moment: Millis) -> usize {
         let frames = self.timeline.frames();
         frames.partition_point(|frame| frame.at < moment).min(frames.len() - 1)
-    }
-
-    /// The last frame at or before `moment`, or else the first.
-    fn frame_until(self, moment: Millis) -> usize {
-        self.timeline.frames().partition_point(|frame| frame.at <= moment).saturating_sub(1)
     }
 
     /// The last frame that is at least `ms` older than the frame `end`, or else the first.
