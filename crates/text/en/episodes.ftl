@@ -218,7 +218,7 @@ episode-leader-not-applying = { $store } leads, but applies nothing, so no write
 episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes stop
 episode-recovery-goes-on = { $done }, and the recovery goes on
 episode-pd-silent = { $done }: your app can neither read nor write
-episode-pd-no-majority = With { $running } of its { $total } members, PD has no majority and no leader. Each read and write needs a timestamp from that leader.
+episode-pd-no-majority = With { $running } of its { $total } members, PD has no majority and no leader. Writes and most reads need a timestamp from that leader.
 episode-pd-still-silent = { $done }. Without PD, writes still fail
 episode-pd-new-identity = PD started with empty disks and made up a new cluster ID. The stores have the old one, so PD refuses them.
 episode-pd-foreign = PD runs, but no longer knows this cluster, so writes fail
@@ -231,7 +231,7 @@ episode-pd-rebuilding = PD lost its records, and is starting afresh
 episode-restarted-to-register = the stores restarted, to register with the rebuilt PD
 episode-restart-costs-leaders = The restart cost the Regions their leaders. Writes fail until they have elected new ones.
 episode-pd-electing = { $done }, and PD is electing a leader
-episode-pd-election = Each read and write needs a timestamp, which only PD's leader gives out. Until there is one, they fail.
+episode-pd-election = Writes and most reads need a timestamp, which only PD's leader gives out. Until there is one, they fail.
 
 ## A store is absent
 
@@ -388,7 +388,7 @@ episode-erased-not-found = From now on, PD answers “not found” if a store as
 ## Unsafe recovery
 
 episode-recovery-pending = unsafe recovery waits for PD to notice the failure
-episode-recovery-needs-silence = PD gives up a store only after it has had no heartbeat from it for 20 seconds.
+episode-recovery-needs-silence = PD gives up a store only after 20 seconds without a heartbeat, unless it is already being removed.
 episode-recovery-waits = unsafe recovery is waiting for { $store }
 episode-recovery-not-needed = No Region has lost its majority, so no leader has to be forced. Any failed store is still given up for good.
 episode-recovery-failed = unsafe recovery has failed
@@ -409,8 +409,8 @@ episode-survivors-lead = The failed stores are given up for good, and the surviv
 episode-recovery-idle = recovery has finished, and found nothing to do
 episode-no-store-failed = No store had to be given up, and every Region has its majority.
 episode-recovery-gave-up = recovery has finished, and gave up { $stores }
-episode-majority-never-lost = No leader had to be forced, because a majority was left. A store that was given up can never come back.
-episode-kept-majority = Region { $region } had kept its majority, so it needed no forced leader. A store that was given up can never come back.
+episode-majority-never-lost = No leader had to be forced, because a majority was left. A store that was given up must never come back.
+episode-kept-majority = Region { $region } had kept its majority, so it needed no forced leader. A store that was given up must never come back.
 
 ## TiFlash replicas
 
@@ -556,7 +556,7 @@ mechanism-catch-up = The leader keeps recent writes in a log, and knows how far 
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each replica on another store of the same kind that has none of that Region.
 mechanism-down-without-majority = PD marks a store as Down once it has been silent for a long time, by default 30 minutes, and then wants to replace its replicas. But the voters of a Region have to agree on a new member, which takes a majority.
 mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
-mechanism-member-change = PD only asks for a change of members: the Region's leader writes it to the log, and a majority has to agree. The leader refuses a removal after which too few working voters would be left for a majority.
+mechanism-member-change = PD only asks for a change of members: the Region's leader writes it to the log, and a majority has to agree. From 7.1.4, 7.5.1 and 8.0, the leader refuses to remove a voter that its majority needs because another has been silent for 40 seconds.
 mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, to empty a store that is leaving, and to even out stores that differ clearly in size.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.

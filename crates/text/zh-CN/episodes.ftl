@@ -190,7 +190,7 @@ episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因�
 episode-leads-but-stalled = { $store } 成为 Leader，却不应用日志，写入中断
 episode-recovery-goes-on = { $done }，恢复仍在进行
 episode-pd-silent = { $done }：应用无法读写
-episode-pd-no-majority = PD 的 { $total } 个成员只剩 { $running } 个，不构成多数派，选不出 Leader。而每次读写都需要 Leader 分配的时间戳。
+episode-pd-no-majority = PD 的 { $total } 个成员只剩 { $running } 个，不构成多数派，选不出 Leader。而写入和大多数读取都需要 Leader 分配的时间戳。
 episode-pd-still-silent = { $done }。没有 PD，写入仍然失败
 episode-pd-new-identity = PD 用空磁盘启动，生成了新的集群 ID。各个 store 用的仍是旧 ID，所以被 PD 拒绝。
 episode-pd-foreign = PD 在运行，却不再认识这个集群，写入失败
@@ -203,7 +203,7 @@ episode-pd-rebuilding = PD 丢失了记录，正在重新启动
 episode-restarted-to-register = 各个 store 已重启，以便向重建的 PD 注册
 episode-restart-costs-leaders = 重启让各个 Region 失去了 Leader。选出新的 Leader 之前，写入都会失败。
 episode-pd-electing = { $done }，PD 正在选举 Leader
-episode-pd-election = 每次读写都需要时间戳，而只有 PD 的 Leader 才能分配。选出 Leader 之前，读写都会失败。
+episode-pd-election = 写入和大多数读取都需要时间戳，而只有 PD 的 Leader 才能分配。选出 Leader 之前，这些请求都会失败。
 
 ## A store is absent
 
@@ -334,7 +334,7 @@ episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会�
 ## Unsafe recovery
 
 episode-recovery-pending = unsafe recovery 正在等待 PD 发现故障
-episode-recovery-needs-silence = PD 连续 20 秒收不到某个 store 的心跳之后，才允许放弃它。
+episode-recovery-needs-silence = 除非 store 已在下线，否则 PD 要连续 20 秒收不到它的心跳，才允许放弃它。
 episode-recovery-waits = unsafe recovery 正在等待 { $store }
 episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。故障的 store 仍会被永久放弃。
 episode-recovery-failed = unsafe recovery 失败
@@ -352,8 +352,8 @@ episode-survivors-lead = 故障的 store 已被永久放弃，幸存的 Voter �
 episode-recovery-idle = 恢复已完成，没有需要处理的内容
 episode-no-store-failed = 没有需要放弃的 store，每个 Region 都有多数派。
 episode-recovery-gave-up = 恢复已完成，{ $stores } 被放弃
-episode-majority-never-lost = 多数派仍在，所以不需要强制指定 Leader。被放弃的 store 永远无法回到集群。
-episode-kept-majority = Region { $region } 一直有多数派，不需要强制指定 Leader。被放弃的 store 永远无法回到集群。
+episode-majority-never-lost = 多数派仍在，所以不需要强制指定 Leader。被放弃的 store 绝不能再回到集群。
+episode-kept-majority = Region { $region } 一直有多数派，不需要强制指定 Leader。被放弃的 store 绝不能再回到集群。
 
 ## TiFlash replicas
 
@@ -468,7 +468,7 @@ mechanism-catch-up = Leader 把最近的写入保存在日志里，并且知道�
 mechanism-replacement = 复制一个 store 的数据代价很高，所以 PD 会先等待没有响应的 store 恢复，默认等 30 分钟。之后 PD 把它标记为 Down，并在还没有该 Region 副本的同类 store 上逐个重建副本。
 mechanism-down-without-majority = store 长时间没有响应后（默认 30 分钟），PD 把它标记为 Down，并准备替换它的副本。但新增成员必须得到该 Region 多数 Voter 的同意。
 mechanism-replica-count = PD 不断把每个 Region 的成员与所要求的副本数相比较。缺了就补，多了就删，不管差异是谁造成的。
-mechanism-member-change = 成员变更由 PD 提出，再由 Region 的 Leader 写入日志，并且需要多数派同意。如果移除之后，正常工作的 Voter 凑不够多数，Leader 就会拒绝。
+mechanism-member-change = 成员变更由 PD 提出，再由 Region 的 Leader 写入日志，并且需要多数派同意。从 7.1.4、7.5.1 和 8.0 起，如果已有 Voter 超过 40 秒没有响应，Leader 会拒绝移除多数派所必需的 Voter。
 mechanism-rules = PD 的放置规则规定了每段数据有多少个副本、放在哪些 store 上。PD 只按这些规则行事，所以只要 Region 健康，没有规则需要的副本都会被移除。
 mechanism-balance = 只有 PD 把副本迁过来，store 上才会有数据。PD 这样做是为了补齐缺少的副本、腾空正在下线的 store，或者平衡数据量相差明显的 store。
 mechanism-scale-in = 缩容不能让 Region 的副本变少，所以 PD 先把每个副本复制到还没有该 Region 副本的 store 上。如果没有这样的 store，缩容会一直等下去。
