@@ -26,6 +26,8 @@ const WITH_COURSE: &str = "89ff3086";
 const WITH_TICKETS: &str = "89868bde";
 /// A commit whose scenarios declare the members of PD.
 const WITH_PD_MEMBERS: &str = "079480ee";
+/// The commit of version 0.2.0.
+const V0_2_0: &str = "dac5397d";
 
 fn fixture(commit: &str, name: &str) -> String {
     fs::read_to_string(project::root().join("tests/compat").join(commit).join(name)).expect(name)
@@ -384,7 +386,7 @@ fn a_found_scenario_keeps_its_steps_and_expectations() -> Result<()> {
 }
 
 #[test]
-fn files_of_89868bde_and_079480ee_hold_the_same_runs_as_their_links() -> Result<()> {
+fn files_since_89868bde_hold_the_same_runs_as_their_links() -> Result<()> {
     for (commit, file, links, index) in [
         (WITH_TICKETS, "playground-run.scn", "links.txt", 0),
         (WITH_TICKETS, "runbook-run.scn", "links.txt", 1),
@@ -394,6 +396,10 @@ fn files_of_89868bde_and_079480ee_hold_the_same_runs_as_their_links() -> Result<
         (WITH_PD_MEMBERS, "runbook-run.scn", "links.txt", 2),
         (WITH_PD_MEMBERS, "hand-in-own-lesson.scn", "hand-ins.txt", 0),
         (WITH_PD_MEMBERS, "hand-in-drill.scn", "hand-ins.txt", 3),
+        (V0_2_0, "playground-run.scn", "links.txt", 0),
+        (V0_2_0, "runbook-run.scn", "links.txt", 2),
+        (V0_2_0, "hand-in-own-lesson.scn", "hand-ins.txt", 1),
+        (V0_2_0, "hand-in-drill.scn", "hand-ins.txt", 2),
     ] {
         let saved = SavedRun::from_file(file, &fixture(commit, file))?;
         let link = open_line(&fixture(commit, links), index);
@@ -405,7 +411,7 @@ fn files_of_89868bde_and_079480ee_hold_the_same_runs_as_their_links() -> Result<
 
 #[test]
 fn embed_codes_hold_the_run_of_the_tour() -> Result<()> {
-    for commit in [WITH_TICKETS, WITH_PD_MEMBERS] {
+    for commit in [WITH_TICKETS, WITH_PD_MEMBERS, V0_2_0] {
         let tour = open_line(&fixture(commit, "links.txt"), 0);
         let codes = fixture(commit, "embed-codes.txt");
         let addresses: Vec<_> = codes.split("https://example.org/live.html").skip(1).collect();
@@ -452,18 +458,30 @@ fn ticket_7_keeps_its_fault_and_its_stores() -> Result<()> {
     Ok(())
 }
 
-#[test]
-fn answers_of_89868bde_keep_their_results() {
-    let mut answers = find_submissions(&fixture(WITH_TICKETS, "hand-ins.txt"));
+/// Judges a commit's answers: its links, and then its two files.
+fn judge_answers(commit: &str) -> ResultsTable {
+    let mut answers = find_submissions(&fixture(commit, "hand-ins.txt"));
     for file in ["hand-in-own-lesson.scn", "hand-in-drill.scn"] {
-        answers.push(Submission::from_file(file, &fixture(WITH_TICKETS, file)));
+        answers.push(Submission::from_file(file, &fixture(commit, file)));
     }
-    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(
-        handout(WITH_TICKETS, "own-course.txt").lessons().to_vec(),
-    ));
+
+    let lessons = handout(commit, "own-course.txt").lessons().to_vec();
+    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(lessons));
     for answer in &answers {
         table.add(answer);
     }
+    table
+}
+
+/// The learner, the exercise, the result and the number of commands of each answer.
+fn results(table: &ResultsTable) -> Vec<(&str, &str, Assessment, usize)> {
+    let rows = table.rows().iter();
+    rows.map(|row| (&*row.name, &*row.exercise.en, row.result, row.commands.len())).collect()
+}
+
+#[test]
+fn answers_of_89868bde_keep_their_results() {
+    let table = judge_answers(WITH_TICKETS);
     let (own, ticket) = ("Retire a store: <old> & \"new\"", "Data disks are not mounted");
     let expected = [
         ("learner-1", own, Assessment::Solved, 2),
@@ -473,9 +491,7 @@ fn answers_of_89868bde_keep_their_results() {
         ("learner-1", own, Assessment::Solved, 2),
         ("learner-2", ticket, Assessment::Solved, 3),
     ];
-    let rows = table.rows().iter();
-    let rows = rows.map(|row| (&*row.name, &*row.exercise.en, row.result, row.commands.len()));
-    assert_eq!(rows.collect::<Vec<_>>(), expected);
+    assert_eq!(results(&table), expected);
     let reason = &table.rows()[1].reason.en;
     assert!(reason.contains("Stores have crashed, and their data is intact"), "{reason}");
 }
@@ -521,16 +537,7 @@ fn answers_of_079480ee_keep_their_results() -> Result<()> {
     let ticket = Drill::new(DrillKey::Ticket(30)).context("it is a drill")?.scenario.title.en;
     assert_eq!(ticket, "Disks are full");
 
-    let mut answers = find_submissions(&fixture(WITH_PD_MEMBERS, "hand-ins.txt"));
-    for file in ["hand-in-own-lesson.scn", "hand-in-drill.scn"] {
-        answers.push(Submission::from_file(file, &fixture(WITH_PD_MEMBERS, file)));
-    }
-    let lessons = handout(WITH_PD_MEMBERS, "own-course.txt").lessons().to_vec();
-    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(lessons));
-    for answer in &answers {
-        table.add(answer);
-    }
-
+    let table = judge_answers(WITH_PD_MEMBERS);
     let own = "Replace a member of PD: <old> & \"new\"";
     let expected = [
         ("learner-1", own, Assessment::Solved, 2),
@@ -540,16 +547,110 @@ fn answers_of_079480ee_keep_their_results() -> Result<()> {
         ("learner-1", own, Assessment::Solved, 2),
         ("学员 2", &ticket, Assessment::Solved, 2),
     ];
-    let rows = table.rows().iter();
-    let rows = rows.map(|row| (&*row.name, &*row.exercise.en, row.result, row.commands.len()));
-    assert_eq!(rows.collect::<Vec<_>>(), expected);
+    assert_eq!(results(&table), expected);
     let reason = &table.rows()[1].reason.en;
     assert!(reason.contains("A store has a slow disk"), "{reason}");
     Ok(())
 }
 
+#[test]
+fn the_runbook_of_dac5397d_and_its_runs_have_the_same_cluster() -> Result<()> {
+    let runbook = Scenario::parse("runbook.scn", &fixture(V0_2_0, "runbook.scn"))?;
+    assert_eq!(runbook.steps.len(), 2);
+
+    for (file, seconds, stopped) in [("runbook-run.scn", 50, 3), ("console-run.scn", 32, 2)] {
+        let saved = SavedRun::from_file(file, &fixture(V0_2_0, file))?;
+        assert_eq!(saved.scenario.setup, runbook.setup, "{file}");
+
+        let run = Run::replay(saved.scenario, &saved.record)?;
+        assert_eq!(releases(&run), ["8.5.8"], "{file}");
+        assert_eq!((run.now().0 / 1000, is_running(&run, stopped)), (seconds, Some(false)));
+    }
+    Ok(())
+}
+
+#[test]
+fn the_own_lesson_and_course_of_dac5397d_open_as_files_and_links() -> Result<()> {
+    let lesson = Lesson::parse(&fixture(V0_2_0, "own-lesson.scn"))?.scenario(0)?;
+    assert!(lesson.to_string().contains("keep given-up stores stopped"), "{lesson}");
+    assert_eq!(handout(V0_2_0, "own-lesson-link.txt").lessons()[0].scenario(0)?, lesson);
+
+    for file in ["own-course.txt", "own-course-link.txt"] {
+        let Handout::Course(course) = handout(V0_2_0, file) else {
+            bail!("{file} is no course");
+        };
+        assert_eq!(course.title, "Recovery: <A> & \"B\" 值班");
+        let ids: Vec<_> = course.lessons.iter().map(Lesson::id).collect();
+        assert_eq!(ids, ["unsafe-recovery", &lesson.id], "{file}");
+        assert_eq!(course.lessons[1].scenario(0)?, lesson, "{file}");
+    }
+    Ok(())
+}
+
+#[test]
+fn ticket_10_keeps_its_fault_and_its_stores() -> Result<()> {
+    let drill = Drill::new(DrillKey::Ticket(10)).context("it is a drill")?;
+    assert_eq!(drill.scenario.title.en, "Stores have lost their data for good");
+
+    let run = Run::at_exercise_start(drill.scenario);
+    assert_eq!([44, 18].map(|id| is_running(&run, id)), [Some(false); 2]);
+    Ok(())
+}
+
+#[test]
+fn answers_of_dac5397d_keep_their_results() {
+    let table = judge_answers(V0_2_0);
+
+    let own = "Give up two stores: <old> & \"lost\"";
+    let ticket = "Stores have lost their data for good";
+    let expected = [
+        ("learner-1", ticket, Assessment::NotSolved, 2),
+        ("学员 2", own, Assessment::Solved, 1),
+        ("学员 2", ticket, Assessment::Solved, 1),
+        ("学员 2", own, Assessment::Solved, 1),
+        ("学员 2", ticket, Assessment::Solved, 1),
+    ];
+    assert_eq!(results(&table), expected);
+    let reason = &table.rows()[0].reason.en;
+    assert!(reason.contains("was started (store 44)"), "{reason}");
+}
+
+#[test]
+fn drills_of_dac5397d_open_in_their_revision() -> Result<()> {
+    let typed = SavedRun::from_file("run", &fixture(V0_2_0, "dead-learners-run.scn"))?;
+    let linked = open_line(&fixture(V0_2_0, "hand-ins.txt"), 0);
+
+    for (saved, id) in [(typed, "drill-dead-learners"), (linked, "drill-disks-lost")] {
+        assert_eq!(saved.scenario.id, id);
+        assert_eq!(scenario::revision::number_of(&saved.scenario), Some(4), "{id}");
+    }
+    Ok(())
+}
+
 mod slow {
     use super::*;
+
+    #[test]
+    fn links_of_dac5397d_show_what_its_readme_lists() -> Result<()> {
+        let links = fixture(V0_2_0, "links.txt");
+        let repaired = replay_line(&links, 0)?;
+        let without_slow_link = replay_line(&links, 1)?;
+
+        for (run, id, revision, seconds) in
+            [(&repaired, "tour-replica", 3, 252), (&without_slow_link, "tour-no-slow-link", 2, 236)]
+        {
+            assert_eq!((run.scenario().id.as_str(), run.now().0 / 1000), (id, seconds));
+            assert_eq!(scenario::revision::number_of(run.scenario()), Some(revision), "{id}");
+        }
+
+        assert_eq!(releases(&repaired), ["8.5.2", "8.5.8"]);
+        for cluster in summaries(&repaired) {
+            assert!(
+                cluster.tables.iter().any(|table| table.name == "shop.stock" && table.available)
+            );
+        }
+        Ok(())
+    }
 
     #[test]
     fn links_hold_the_runs_that_their_version_recorded() -> Result<()> {

@@ -277,20 +277,57 @@ fn verify_judges_the_answers_of_89868bde_whose_exercise_it_has() -> Result<()> {
 }
 
 #[test]
-fn verify_gives_the_answers_of_079480ee_their_recorded_results() -> Result<()> {
-    let folder = fixtures("079480ee");
+fn the_masked_file_of_dac5397d_holds_the_same_cluster_as_its_originals() -> Result<()> {
+    let folder = fixtures("dac5397d");
+    let expected = [
+        "no-majority",
+        "pd-member-down",
+        "store-down",
+        "few-replicas",
+        "offline-at-risk",
+        "store-offline",
+        "tool-error",
+    ];
+    for (input, has_addresses) in [("snapshot tools-output", true), ("masked.txt", false)] {
+        let plan = json_of(&folder, &format!("plan {input} --json"))?;
+        assert_eq!(plan["read"]["stores"], 5, "{input}");
+        assert_eq!(plan["read"]["regions"], 5, "{input}");
+        assert_eq!(plan["failed"], json!([4, 5]), "{input}");
+        assert_eq!(plan["regions"]["majority_lost"], 2, "{input}");
+
+        let report = json_of(&folder, &format!("diagnose {input} --json"))?;
+        let findings = report["findings"].as_array().context("it lists findings")?;
+        let codes: Vec<_> = findings.iter().map(|finding| &finding["code"]).collect();
+        assert_eq!(json!(codes), json!(expected), "{input}");
+        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
+
+        assert_eq!(report["read"]["logs"], 2, "{input}");
+        let problems = report["read"]["problems"].to_string();
+        for notice in ["scale-in of these stores ended", "name of a known export", "workbook"] {
+            assert!(problems.contains(notice), "{input}: no `{notice}` in {problems}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn verify_gives_answers_their_recorded_results() -> Result<()> {
     // The columns up to the number of commands. The later ones have text for people, and links.
     let results = |table: &str| -> Vec<String> {
         let rows = table.lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
         rows.map(|row| row.split(',').take(5).collect::<Vec<_>>().join(",")).collect()
     };
-    for (flags, file) in
-        [("", "verify.csv"), ("--exercise own-course.txt", "verify-own-course.csv")]
-    {
-        let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
-        assert_eq!(expected.len(), 4);
-        let output = call(&folder, &format!("verify {flags} --csv - < hand-ins.txt"));
-        assert_eq!(results(&String::from_utf8(output.stdout)?), expected);
+    for (commit, answer_count) in [("079480ee", 4), ("dac5397d", 3)] {
+        let folder = fixtures(commit);
+        for (flags, file) in
+            [("", "verify.csv"), ("--exercise own-course.txt", "verify-own-course.csv")]
+        {
+            let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
+            assert_eq!(expected.len(), answer_count);
+
+            let output = call(&folder, &format!("verify {flags} --csv - < hand-ins.txt"));
+            assert_eq!(results(&String::from_utf8(output.stdout)?), expected);
+        }
     }
     Ok(())
 }
@@ -327,6 +364,35 @@ mod slow {
     }
 
     #[test]
+    fn command_lines_of_dac5397d_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+        check_command_table("dac5397d", 15)
+    }
+
+    #[test]
+    fn the_files_of_dac5397d_can_be_played_and_overwritten() -> Result<()> {
+        let folder = tempfile::tempdir()?;
+        for file in
+            ["still.scn", "still.gif", "still.png", "hand-in-drill.scn", "dead-learners-run.scn"]
+        {
+            fs::write(folder.path().join(file), fs::read(fixtures("dac5397d").join(file))?)?;
+        }
+        fs::write(folder.path().join("typed.txt"), "save --force hand-in-drill.scn\n")?;
+
+        for line in [
+            "run dead-learners-run.scn",
+            // Without `--force`, an image is overwritten only if its checksum is recognized.
+            "render still.scn --format gif --out still.gif",
+            "render still.scn --format png --out still.png",
+            "render still.scn --format gif --out still.gif --force",
+            "console < typed.txt",
+        ] {
+            let output = call(folder.path(), line);
+            assert!(output.status.success(), "{line}: {output:?}");
+        }
+        Ok(())
+    }
+
+    #[test]
     fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
         let folder = fixtures("89ff3086");
         let link = fs::read_to_string(folder.join("own-lesson-link.txt"))?;
@@ -347,6 +413,7 @@ mod slow {
             ("89868bde", "own-course.txt", 3),
             ("89868bde", "lesson-from-run.scn", 1),
             ("079480ee", "own-course.txt", 3),
+            ("dac5397d", "own-course.txt", 2),
         ] {
             let output = call(&fixtures(commit), &format!("check {file}"));
             assert!(output.status.success(), "{file}: {output:?}");

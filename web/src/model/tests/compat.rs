@@ -1,7 +1,7 @@
 //! The storage and links of earlier versions open whole.
 
 use course::ProgressStatus;
-use course::class::Assessment::{NotSolved, Solved};
+use course::class::Assessment::{self, NotSolved, Solved};
 use course::drill::DrillKey;
 use view::words::clock::Elapsed;
 
@@ -316,15 +316,22 @@ fn both_learners_of_89868bde_keep_their_progress() {
     }
 }
 
+/// The results that **Teach a class** shows for the answers to a course.
+fn results_for_trainer(course: &str, answers: &str) -> Vec<Assessment> {
+    let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
+    tab.send(TrainerMsg::OpenHandout(Ok(course.into())));
+    tab.send(TrainerMsg::SetPastedAnswers(answers.into()));
+    tab.send(TrainerMsg::Check(ReplayBudget::Usual));
+
+    let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
+    table.rows().iter().map(|row| row.result).collect()
+}
+
 #[test]
 fn the_trainer_judges_the_answers_of_89868bde() {
-    let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
-    tab.send(TrainerMsg::OpenHandout(Ok(fixture!("compat/89868bde/own-course.txt").into())));
-    tab.send(TrainerMsg::SetPastedAnswers(fixture!("compat/89868bde/hand-ins.txt").into()));
-    tab.send(TrainerMsg::Check(ReplayBudget::Usual));
-    let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
-    let results = table.rows().iter().map(|row| row.result);
-    assert_eq!(results.collect::<Vec<_>>(), [Solved, NotSolved, Solved, Solved]);
+    let course = fixture!("compat/89868bde/own-course.txt");
+    let answers = fixture!("compat/89868bde/hand-ins.txt");
+    assert_eq!(results_for_trainer(course, answers), [Solved, NotSolved, Solved, Solved]);
 }
 
 fn storage_of_079480ee() -> MemoryArea {
@@ -384,17 +391,82 @@ fn the_progress_of_079480ee_opens_from_storage_and_from_its_file() {
 
 #[test]
 fn the_trainer_judges_the_answers_of_079480ee() {
-    let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
-    tab.send(TrainerMsg::OpenHandout(Ok(fixture!("compat/079480ee/own-course.txt").into())));
-    tab.send(TrainerMsg::SetPastedAnswers(fixture!("compat/079480ee/hand-ins.txt").into()));
-    tab.send(TrainerMsg::Check(ReplayBudget::Usual));
-    let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
-    let results: Vec<_> = table.rows().iter().map(|row| row.result).collect();
-    assert_eq!(results, [Solved, NotSolved, Solved, Solved]);
+    let course = fixture!("compat/079480ee/own-course.txt");
+    let answers = fixture!("compat/079480ee/hand-ins.txt");
+    assert_eq!(results_for_trainer(course, answers), [Solved, NotSolved, Solved, Solved]);
+}
+
+fn storage_of_dac5397d() -> MemoryArea {
+    MemoryArea::from_json(fixture!("compat/dac5397d/local-storage.json"))
+}
+
+#[test]
+fn the_six_stored_runs_of_dac5397d_open() {
+    let mut tab = Tab::new(&storage_of_dac5397d());
+
+    assert_eq!(tab.model.saving.unreadable, None);
+    let expected = [
+        "drill-disks-lost",
+        "drill-disks-lost",
+        "give-up-two-stores",
+        "handover",
+        "tour-no-slow-link",
+        "tour-replica",
+    ];
+    assert_eq!(open_each_run(&mut tab), expected);
+}
+
+#[test]
+fn the_download_of_dac5397d_opens_with_the_runbook_and_adds_the_other_runs() {
+    let mut tab = Tab::new(&MemoryArea::default());
+    tab.paste(fixture!("compat/dac5397d/regionscope-runs.txt"));
+
+    assert_eq!(tab.model.run().scenario().id, "handover");
+    assert!(tab.shows("transfer-leader 30 3"));
+    assert_eq!(tab.model.runs.current.bookmarks[0].at.0 / 1000, 50);
+    assert_eq!(open_each_run(&mut tab), ["handover", "tour-no-slow-link", "tour-replica"]);
+}
+
+#[test]
+fn class_links_of_dac5397d_ask_for_a_name_and_then_open_their_page() {
+    let pages = fixture!("compat/dac5397d/class-links.txt").lines().map(page_of_class_link);
+    assert_eq!(pages.collect::<Vec<_>>(), ["overview", "unsafe-recovery", "ticket 10"]);
+
+    let own_lesson = fixture!("compat/dac5397d/own-lesson-link.txt").trim();
+    assert_eq!(page_of_class_link(own_lesson), "give-up-two-stores");
+}
+
+#[test]
+fn the_progress_of_dac5397d_opens_from_storage_and_from_its_file() {
+    let link = fixture!("compat/dac5397d/own-course-link.txt");
+    let mut from_file = open_own_course(&MemoryArea::default(), link);
+    from_file.sign_in("学员 2");
+    let file = fixture!("compat/dac5397d/progress-learner-2.txt");
+    from_file.send(ProgressMsg::Load(Ok(file.into())));
+
+    for tab in [from_file, open_own_course(&storage_of_dac5397d(), link)] {
+        assert_eq!(tab.model.classroom.learners.name(), "学员 2");
+        assert_eq!(solved_lessons(&tab), [false, true]);
+        assert_eq!(drills(&tab), [(DrillKey::Ticket(10), true)]);
+    }
+}
+
+#[test]
+fn the_trainer_judges_the_answers_of_dac5397d() {
+    let course = fixture!("compat/dac5397d/own-course.txt");
+    let answers = fixture!("compat/dac5397d/hand-ins.txt");
+    assert_eq!(results_for_trainer(course, answers), [NotSolved, Solved, Solved]);
 }
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn the_own_course_and_lesson_of_dac5397d_stay_in_the_browser() {
+        let course = fixture!("compat/dac5397d/own-course.txt");
+        let lesson = fixture!("compat/dac5397d/own-lesson.scn");
+        assert_eq!(CourseTab::new(&storage_of_dac5397d(), "").texts(), [course, lesson]);
+    }
 
     #[test]
     fn the_seven_runs_of_c5760fc_survive_the_migration() {
