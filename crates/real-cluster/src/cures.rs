@@ -124,37 +124,12 @@ pub(super) fn scenario_lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<Str
     has_command.then(|| requests.iter().map(Request::to_string).collect())
 }
 
-/// Whether the run has what a step acts on. It lacks the traces of earlier events, and the machines
-/// of stores without a record.
+/// Whether the run has what a step acts on. It lacks the machines of stores without a record.
 fn is_step_reproducible(report: &Report<'_>, step: &PlannedCommand) -> bool {
-    use PlannedCommand::{
-        CheckMount, DeleteMember, DeleteTiflashRule, FindRegion, ForgetRegion, RemoveTombstones,
-        ResignLeader, SaveOutput,
-    };
-    match step.task() {
-        Some(DeployTask::Start(stores)) => {
-            stores.iter().all(|id| report.snapshot.stores.contains_key(id))
-        }
-        Some(task) => matches!(
-            task,
-            DeployTask::ScaleOut(..)
-                | DeployTask::ScaleOutPd
-                | DeployTask::Remove { .. }
-                | DeployTask::Stop(_)
-                | DeployTask::StopTiflash(_)
-                | DeployTask::Disable(_)
-                | DeployTask::StopLost(_)
-        ),
-        None => !matches!(
-            step,
-            RemoveTombstones
-                | ResignLeader
-                | ForgetRegion { .. }
-                | FindRegion(_)
-                | SaveOutput(_)
-                | CheckMount
-                | DeleteMember(_)
-                | DeleteTiflashRule(_)
-        ),
+    if let Some(DeployTask::Start(stores)) = step.task()
+        && !stores.iter().all(|id| report.snapshot.stores.contains_key(id))
+    {
+        return false;
     }
+    step.traits().is_reproducible
 }

@@ -18,6 +18,7 @@ use cluster_files::Snapshot;
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::traits::Effect;
 use diagnosis::findings::{Cure, Finding, Prognosis};
 use diagnosis::{Report, ReportOptions};
 use scenario::Run;
@@ -247,16 +248,7 @@ fn choose_cure<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
 
 /// Whether a step changes the cluster, and does not only wait, check or show something.
 pub fn changes_cluster(step: &PlannedCommand) -> bool {
-    use PlannedCommand::{Check, CheckMount, CheckTable, FindRegion, SaveOutput, ShowOperators};
-    step.until().is_none()
-        && !matches!(
-            step,
-            Check(_) | SaveOutput(_) | ShowOperators | CheckTable(_) | CheckMount | FindRegion(_)
-        )
-        && !matches!(
-            step.task(),
-            Some(DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost)
-        )
+    step.traits().effect != Effect::Looks
 }
 
 /// Lets up to a quarter of an hour pass, until the cluster is sound. Returns its faults.

@@ -19,7 +19,7 @@ impl ReportPage<'_> {
         let lang = self.lang;
         let steps = cure.numbered_steps(lang).into_iter().zip(1..);
         let is_irreversible =
-            !cure.gives_up.is_empty() || cure.steps.iter().any(PlannedCommand::is_destructive);
+            !cure.gives_up.is_empty() || cure.steps.iter().any(PlannedCommand::is_irreversible);
         html! {
             <div class={classes!("cure", is_irreversible.then_some("gives-up"))}>
                 { self.cure_heading(id, heading) }
@@ -63,7 +63,7 @@ fn step_item(commands: &[PlannedCommand], number: usize, lang: Lang) -> Html {
     let lines: Vec<String> = commands.iter().map(PlannedCommand::command).collect();
     let label = text!(lang, "plan-page-copy-step", number);
     html! {
-        <li class={classes!(first.is_destructive().then_some("final"))}>
+        <li class={classes!(first.is_irreversible().then_some("final"))}>
             <p>{ note_with_link(&first.instruction(lang), first, lang) }</p>
             { command_block(&lines, first.tool(), Some(label), lang) }
         </li>

@@ -16,6 +16,7 @@ use text::{Lang, short_list, text};
 use crate::cure::checks::StepCheck;
 use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
 use crate::cure::settings::SchedulingSetting;
+use crate::cure::traits::Program;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
 use crate::recovery::forecast::FailureRisk;
 use crate::releases::LATEST;
@@ -298,26 +299,6 @@ impl PlannedCommand {
         steps
     }
 
-    /// Whether the step takes stores out of the cluster for good.
-    pub fn gives_up_stores(&self) -> bool {
-        use PlannedCommand::{DeleteStore, DestroyStore, FreeAddress};
-        matches!(self, DeleteStore(_) | DestroyStore(_) | FreeAddress(_)) || self.is_recovery()
-    }
-
-    /// Whether the step removes failed stores from Regions that have lost their majority.
-    pub(crate) fn is_recovery(&self) -> bool {
-        use PlannedCommand::{AutoDetect, RemoveFailedStores, RepairOffline};
-        matches!(self, RemoveFailedStores(_) | AutoDetect | RepairOffline { .. })
-    }
-
-    /// Whether the step cannot be undone: it gives up stores, or deletes nodes or PD's identity.
-    pub fn is_destructive(&self) -> bool {
-        use PlannedCommand::{DeleteMember, RebuildPd, RecoverPd};
-        self.gives_up_stores()
-            || matches!(self, DeleteMember(_) | RecoverPd(_) | RebuildPd)
-            || matches!(self.task(), Some(DeployTask::Remove { .. }))
-    }
-
     /// Whether the step is a task for TiDB Operator, which no command carries out.
     pub fn is_for_tidb_operator(&self) -> bool {
         matches!(self, PlannedCommand::Deploy(DeployStep { operator: Some(_), .. }))
@@ -370,18 +351,17 @@ impl PlannedCommand {
 
     /// Where the step's command is typed.
     pub fn tool(&self) -> StepTool {
-        use PlannedCommand as Step;
-        if self.command().is_empty() {
-            return StepTool::Manual;
+        match self.traits().program {
+            Program::Manual => StepTool::Manual,
+            Program::Sql => StepTool::Sql,
+            Program::PdCtl
+            | Program::PdCtlWithJq
+            | Program::PdRecover
+            | Program::TikvCtl
+            | Program::Tiup
+            | Program::Curl
+            | Program::Shell => StepTool::Shell,
         }
-        let is_sql = matches!(
-            self,
-            Step::SetTiflashReplica { .. }
-                | Step::RemoveTiflashReplicas(_)
-                | Step::CheckTable(_)
-                | Step::Await(StepWait::TiflashReady(_))
-        );
-        if is_sql { StepTool::Sql } else { StepTool::Shell }
     }
 
     /// The command line; empty for a manual step.
@@ -697,9 +677,9 @@ pub fn list_commands(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand>
     let mut must_pause = false;
     for step in steps {
         let is_commented_out =
-            must_pause || step.is_destructive() || step.tool() != StepTool::Shell;
+            must_pause || step.is_irreversible() || step.tool() != StepTool::Shell;
         let is_check = matches!(step, PlannedCommand::Check(_));
-        must_pause |= is_check || step.is_wait() || step.is_destructive();
+        must_pause |= is_check || step.is_wait() || step.is_irreversible();
 
         let tool = if step.tool() == StepTool::Sql { "[SQL] " } else { "" };
         let note = format!("{tool}{}", step.instruction(lang));

@@ -4,7 +4,8 @@
 //! Start at [`commands::PlannedCommand`], which is one step. [`deploy`] has the steps for TiUP and
 //! TiDB Operator, [`waits`] the conditions to wait for, [`checks`] those that must hold already,
 //! [`settings`] the settings of PD that cures restore, [`shell`] the quoting of text from the
-//! files, and [`play`] the translation of steps for a simulated cluster.
+//! files, and [`play`] the translation of steps for a simulated cluster. [`traits`] classifies
+//! every step.
 
 pub mod checks;
 pub mod commands;
@@ -12,4 +13,5 @@ pub mod deploy;
 pub mod play;
 pub mod settings;
 pub mod shell;
+pub mod traits;
 pub mod waits;

@@ -5,11 +5,10 @@
 
 use std::collections::BTreeSet;
 
-use sim::store::Engine;
 use text::Lang;
 
 use crate::cure::commands::{PlannedCommand, StepTool};
-use crate::cure::deploy::DeployTask;
+use crate::cure::traits::{Program, ScriptMode, Success};
 use crate::cure::waits::ExpectedAnswer;
 use crate::findings::Cure;
 
@@ -54,7 +53,8 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
 /// a placeholder is left, or a variable or a program that a command needs is missing.
 fn startup_checks(cure: &Cure, lang: Lang) -> Vec<String> {
     let mut lines = Vec::new();
-    let executed: Vec<_> = cure.steps.iter().filter(|step| is_run_by_script(step)).collect();
+    let executed: Vec<_> =
+        cure.steps.iter().filter(|step| step.traits().script_mode != ScriptMode::Show).collect();
 
     // The script searches the text of its own function `cure` for the placeholders.
     let unfilled: BTreeSet<_> = executed.iter().flat_map(|step| placeholders(step)).collect();
@@ -69,28 +69,26 @@ fn startup_checks(cure: &Cure, lang: Lang) -> Vec<String> {
         lines.push("[[ -z $left ]] || exit 64".to_owned());
     }
 
-    // `${NAME:?}` ends the script if the variable is unset or empty.
-    if executed.iter().any(|step| step.command().starts_with("pd-ctl")) {
-        lines.push("need \"${PD_CTL:?}\"".to_owned());
-    }
-    if executed.iter().any(|step| step.tool() == StepTool::Sql) {
-        lines.push("need \"${MYSQL:?}\"".to_owned());
-    }
-    let programs: BTreeSet<_> = executed.iter().flat_map(|step| programs(step)).collect();
+    let programs: BTreeSet<_> = executed.iter().flat_map(|step| needed_programs(step)).collect();
     lines.extend(programs.into_iter().map(|program| format!("need {program}")));
     lines
 }
 
-/// The programs that a step runs, apart from pd-ctl and the SQL client.
-fn programs(step: &PlannedCommand) -> Vec<&'static str> {
-    let command = step.command();
-    let mut programs = vec!["curl", "pd-recover", "tikv-ctl", "tiup"];
-    programs.retain(|program| command.split(' ').next() == Some(program));
-    // pd-ctl runs jq too. Without it, it prints an error and ends with the status 0.
-    if command.contains("--jq=") || command.contains("| jq ") {
-        programs.push("jq");
+/// The arguments of `need` for a step. `${NAME:?}` ends the script if the variable is unset or
+/// empty.
+fn needed_programs(step: &PlannedCommand) -> &'static [&'static str] {
+    const PD_CTL: &str = r#""${PD_CTL:?}""#;
+    match step.traits().program {
+        Program::PdCtl => &[PD_CTL],
+        // Without jq, pd-ctl prints an error and ends with the status 0.
+        Program::PdCtlWithJq => &[PD_CTL, "jq"],
+        Program::Sql => &[r#""${MYSQL:?}""#],
+        Program::PdRecover => &["pd-recover"],
+        Program::TikvCtl => &["tikv-ctl"],
+        Program::Tiup => &["tiup"],
+        Program::Curl => &["curl"],
+        Program::Shell | Program::Manual => &[],
     }
-    programs
 }
 
 /// The script's lines for consecutive steps of one kind, with the confirmations around them.
@@ -98,71 +96,68 @@ fn group_lines(steps: &[PlannedCommand], lang: Lang) -> Vec<String> {
     let confirm = |key| format!("confirm {}", shell_quote(lang.text(key)));
     let first = &steps[0];
     let mut lines = Vec::new();
-    if !is_run_by_script(first) {
+    let mode = first.traits().script_mode;
+    let (ScriptMode::Run(success) | ScriptMode::AskAndRun(success)) = mode else {
         // Show the commands, if there are any, and leave them to the operator.
         let commands =
             steps.iter().map(PlannedCommand::command).filter(|command| !command.is_empty());
         lines.extend(commands.map(|command| format!("echo {}", shell_quote(&command))));
         lines.push(confirm(if lines.is_empty() { "script-go-on" } else { "script-by-hand" }));
         return lines;
-    }
+    };
 
-    if needs_confirmation(first) {
+    if first.is_irreversible() || mode == ScriptMode::AskAndRun(success) {
         lines.push(confirm("script-go-on"));
     }
     for step in steps {
-        lines.extend(step_lines(step, lang));
+        lines.extend(step_lines(step, success, lang));
     }
-    // The operator has to look for lost nodes in the output.
-    if matches!(first.task(), Some(DeployTask::CheckTopology | DeployTask::FindLost)) {
+    if success == Success::Reviewed {
         lines.push(confirm("script-go-on"));
     }
     lines
 }
 
 /// The script's lines for one step that it runs itself.
-fn step_lines(step: &PlannedCommand, lang: Lang) -> Vec<String> {
+fn step_lines(step: &PlannedCommand, success: Success, lang: Lang) -> Vec<String> {
     let mut command = step.command();
     if step.tool() == StepTool::Sql {
         command = format!("sql {}", shell_quote(&command));
     }
 
+    let line = match success {
+        Success::Answer => return query_lines(step, &command, lang),
+        Success::Status | Success::Reviewed => format!("run {command}"),
+        Success::StatusOrAsk(key) => {
+            format!("{command} || confirm {}", shell_quote(lang.text(key)))
+        }
+        // The file would also catch what `run` prints.
+        Success::FileWritten => format!("{command} || stop \"$failed\""),
+        Success::Prints(pattern) => format!("expect {} {command}", shell_quote(pattern)),
+    };
+    vec![line]
+}
+
+/// The script's lines for a check or a wait.
+fn query_lines(step: &PlannedCommand, command: &str, lang: Lang) -> Vec<String> {
+    let query = format!("query() {{ {command}; }}");
     if let PlannedCommand::Check(check) = step {
-        return vec![
-            format!("query() {{ {command}; }}"),
-            format!("check {}", answer_pattern(check.expected())),
-        ];
+        return vec![query, format!("check {}", answer_pattern(check.expected()))];
     }
 
     // A wait repeats its query until the answer matches. A second pattern means failure.
-    if let (Some(until), Some(deadline)) = (step.until(), step.deadline()) {
-        let mut patterns = answer_pattern(until);
-        // A recovery has failed if PD says so, with or without a capital depending on the release.
-        // "No on-going recovery" is a failure too: PD has a new leader, which has forgotten it.
-        if matches!(step, PlannedCommand::AwaitRecovery(_)) {
-            patterns += " 'recovery [Ff]ailed|No on-going recovery'";
-        }
-        return vec![
-            format!("query() {{ {command}; }}"),
-            format!("if_late={}", shell_quote(&deadline.text(lang))),
-            format!("await {} {} {patterns}", deadline.minutes, deadline.interval_s),
-        ];
+    let (until, deadline) = step.until().zip(step.deadline()).expect("any other query is a wait");
+    let mut patterns = answer_pattern(until);
+    // A recovery has failed if PD says so, with or without a capital depending on the release.
+    // "No on-going recovery" is a failure too: PD has a new leader, which has forgotten it.
+    if matches!(step, PlannedCommand::AwaitRecovery(_)) {
+        patterns += " 'recovery [Ff]ailed|No on-going recovery'";
     }
-
-    let line = if let Some(pattern) = expected_output(step) {
-        format!("expect {} {command}", shell_quote(pattern))
-    } else if matches!(step.task(), Some(DeployTask::Remove { .. })) {
-        // The removal fails if the nodes are gone already, so the operator may go on.
-        format!("{command} || confirm {}", shell_quote(lang.text("script-removed-already")))
-    } else if matches!(step.task(), Some(DeployTask::Disable(_) | DeployTask::StopLost(_))) {
-        format!("{command} || confirm {}", shell_quote(lang.text("script-unreachable")))
-    } else if command.starts_with("echo ") {
-        // The command is redirected to a file, which would also catch what `run` prints.
-        format!("{command} || stop \"$failed\"")
-    } else {
-        format!("run {command}")
-    };
-    vec![line]
+    vec![
+        query,
+        format!("if_late={}", shell_quote(&deadline.text(lang))),
+        format!("await {} {} {patterns}", deadline.minutes, deadline.interval_s),
+    ]
 }
 
 /// The quoted pattern for the answer that ends a wait or passes a check.
@@ -172,56 +167,6 @@ fn answer_pattern(answer: ExpectedAnswer) -> String {
         ExpectedAnswer::Row => ".",
         ExpectedAnswer::Says(words) => words,
     })
-}
-
-/// The pattern that a step's output must match, for a tool whose exit status does not show failure.
-fn expected_output(step: &PlannedCommand) -> Option<&'static str> {
-    use PlannedCommand as Step;
-    if matches!(step, Step::FindRegion(_)) {
-        // The Region may be deleted from PD afterwards only if the store does not have it. For a
-        // destroyed replica, tikv-ctl prints an empty list, and in old releases nothing.
-        Some(r#"NOT_FOUND|NotFound|Tombstone|"region_infos": \{\}|^$"#)
-    } else if matches!(step, Step::RecoverPd(_)) {
-        Some("recover success")
-    } else if matches!(step, Step::DeleteStore(_)) {
-        // TiUP's scale-in, or freeing the address, may have deleted the store already.
-        Some("Success!|has been removed|physically destroyed|ErrStoreNotFound")
-    } else if matches!(step, Step::RemoveTombstones) {
-        // PD names the Tombstones that it keeps. The check that follows tells if that matters.
-        Some("Success!|failed stores")
-    } else if step.command().starts_with("pd-ctl") && *step != Step::ShowOperators {
-        Some("Success!")
-    } else {
-        None
-    }
-}
-
-/// Whether the script runs a step itself, rather than showing it. Steps that the simulation cannot
-/// test are only shown: it has no indexes, log files or Kubernetes. An offline repair is typed on
-/// other machines, and only the operator knows whether an address has to be freed.
-fn is_run_by_script(step: &PlannedCommand) -> bool {
-    use PlannedCommand::{ByHand, CheckTable, FreeAddress, RepairOffline, SaveOutput};
-    let is_shown = matches!(step, ByHand { .. } | CheckTable(_) | SaveOutput(_))
-        || matches!(step, FreeAddress(_) | RepairOffline { .. })
-        || (step.is_for_tidb_operator() && !step.is_wait());
-    step.tool() != StepTool::Manual && !is_shown
-}
-
-/// Whether the step's note asks the operator to decide or do something before it runs.
-fn needs_confirmation(step: &PlannedCommand) -> bool {
-    use PlannedCommand::{CancelDelete, DeleteTiflashRule};
-    step.is_destructive()
-        || matches!(step, PlannedCommand::Deploy(deployed) if deployed.caution.is_some())
-        || step.is_for_tidb_operator()
-        || matches!(step, DeleteTiflashRule(_) | CancelDelete { is_kubernetes: true, .. })
-        || matches!(
-            step.task(),
-            Some(
-                DeployTask::Stop(_)
-                    | DeployTask::RestartAll
-                    | DeployTask::Reload(Engine::TiFlash, _)
-            )
-        )
 }
 
 /// The placeholders in a step's command: words that stand for something that the files do not name.

@@ -1,0 +1,262 @@
+//! The one table that classifies the steps of cures. Its matches are exhaustive and have no
+//! defaults, so a new step is neither harmless nor run by a script until its row says so.
+
+use sim::store::Engine;
+
+use super::checks::StepCheck;
+use super::commands::PlannedCommand;
+use super::deploy::{DeployStep, DeployTask};
+use super::waits::StepWait;
+
+/// The properties of one step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StepTraits {
+    pub program: Program,
+    pub effect: Effect,
+    pub script_mode: ScriptMode,
+    /// Whether a simulation made from the cluster's files has what the step acts on. It lacks the
+    /// stores' memory and the traces of earlier events.
+    pub is_reproducible: bool,
+}
+
+/// The program that a step's command runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Program {
+    PdCtl,
+    PdCtlWithJq,
+    PdRecover,
+    TikvCtl,
+    Tiup,
+    Curl,
+    Sql,
+    /// The shell itself, or a program that no script runs.
+    Shell,
+    /// The step has no command.
+    Manual,
+}
+
+/// What a step does to the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Effect {
+    /// It only waits, checks or shows something.
+    Looks,
+    /// Its change can be undone, or the cluster rebuilds what it removes.
+    Changes,
+    Irreversible(Loss),
+}
+
+/// What an irreversible step costs, the gravest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Loss {
+    /// Stores, and the writes that only they have.
+    Writes,
+    /// Stores, whose replicas PD rebuilds.
+    Stores,
+    /// The data directories of nodes.
+    NodeData,
+    /// What the old PD has stored.
+    PdData,
+    /// The records by which PD refuses given-up stores.
+    Tombstones,
+    /// A member's place in PD.
+    Membership,
+}
+
+/// How a script treats a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ScriptMode {
+    /// It runs the command. It asks first only if the step is irreversible.
+    Run(Success),
+    /// It asks first, because the note tells the operator to decide or do something.
+    AskAndRun(Success),
+    /// It leaves the step to the operator: the command is typed on another machine, is optional,
+    /// or cannot be tested in the simulation, which has no indexes, log files or Kubernetes.
+    Show,
+}
+
+/// How a script tells that a command has worked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Success {
+    Status,
+    /// By its status, but the operator may go on after the question with this text key.
+    StatusOrAsk(&'static str),
+    /// By its status. The command's output is redirected to a file.
+    FileWritten,
+    /// By this pattern in its output, since its status does not show a failure.
+    Prints(&'static str),
+    /// By the answer that the wait or the check names.
+    Answer,
+    /// The operator reads the output, and decides.
+    Reviewed,
+}
+
+const ACCEPTED: Success = Success::Prints("Success!");
+
+/// TiUP's scale-in, or freeing the address, may have deleted the store already.
+const DELETED: Success =
+    Success::Prints("Success!|has been removed|physically destroyed|ErrStoreNotFound");
+
+/// PD names the Tombstones that it keeps. The check that follows tells if that matters.
+const ERASED: Success = Success::Prints("Success!|failed stores");
+
+/// For a destroyed replica, tikv-ctl prints an empty list, and in old releases nothing.
+const NO_REPLICA: Success =
+    Success::Prints(r#"NOT_FOUND|NotFound|Tombstone|"region_infos": \{\}|^$"#);
+
+impl PlannedCommand {
+    /// Classifies the step.
+    pub fn traits(&self) -> StepTraits {
+        use Effect::{Changes, Irreversible, Looks};
+        use Program::{Curl, Manual, PdCtl, PdRecover, Shell, Sql, TikvCtl};
+        use ScriptMode::{AskAndRun, Run, Show};
+        use Success::{Answer, FileWritten, Prints, Status};
+
+        let (program, effect, script_mode, is_reproducible) = match self {
+            Self::Deploy(deployed) => return deploy_traits(deployed),
+
+            Self::Await(wait) => (wait_program(wait), Looks, Run(Answer), true),
+            Self::Check(check) => (check_program(check), Looks, Run(Answer), true),
+            Self::AwaitRecovery(_) => (PdCtl, Looks, Run(Answer), true),
+            Self::ShowOperators => (PdCtl, Looks, Run(Status), true),
+            Self::FindRegion(_) => (TikvCtl, Looks, Run(NO_REPLICA), false),
+            Self::CheckTable(_) => (Sql, Looks, Show, true),
+            Self::SaveOutput(_) => (Shell, Looks, Show, false),
+            Self::CheckMount => (Manual, Looks, Show, false),
+
+            Self::CancelDelete { has_command, is_kubernetes, .. } => {
+                let (program, success) =
+                    if *has_command { (PdCtl, ACCEPTED) } else { (Curl, Status) };
+                let mode = if *is_kubernetes { AskAndRun(success) } else { Run(success) };
+                (program, Changes, mode, true)
+            }
+            Self::RemovePeer(..)
+            | Self::AddLearner(..)
+            | Self::SetConfig(_)
+            | Self::EvictLeader(_)
+            | Self::RemoveEvictLeader(_) => (PdCtl, Changes, Run(ACCEPTED), true),
+            Self::ResignLeader => (PdCtl, Changes, Run(ACCEPTED), false),
+            Self::ForgetRegion { .. } => (Curl, Changes, Run(Status), false),
+            Self::DeleteTiflashRule(_) => (Curl, Changes, AskAndRun(Status), false),
+            Self::SetTiflashReplica { .. } | Self::RemoveTiflashReplicas(_) => {
+                (Sql, Changes, Run(Status), true)
+            }
+            Self::DescribeStores(_) | Self::DescribeMember(_) => {
+                (Shell, Changes, Run(FileWritten), true)
+            }
+            Self::ByHand { command, .. } => (shell_or_manual(command), Changes, Show, true),
+            Self::RetainVolumes
+            | Self::MayFail(_)
+            | Self::RecoverAgain(_)
+            | Self::CheckPdData
+            | Self::FreeDisk(_)
+            | Self::CheckNetwork(_)
+            | Self::PauseWrites => (Manual, Changes, Show, true),
+
+            Self::DeleteStore(_) => (PdCtl, Irreversible(Loss::Stores), Run(DELETED), true),
+            Self::DestroyStore(_) => (Curl, Irreversible(Loss::Stores), Run(Status), true),
+            Self::FreeAddress(_) => (Curl, Irreversible(Loss::Stores), Show, true),
+            Self::RemoveFailedStores(_) | Self::AutoDetect => {
+                (PdCtl, Irreversible(Loss::Writes), Run(ACCEPTED), true)
+            }
+            Self::RepairOffline { .. } => (TikvCtl, Irreversible(Loss::Writes), Show, true),
+            Self::RemoveTombstones => (PdCtl, Irreversible(Loss::Tombstones), Run(ERASED), false),
+            Self::DeleteMember(_) => (PdCtl, Irreversible(Loss::Membership), Run(ACCEPTED), false),
+            Self::RecoverPd(_) => {
+                (PdRecover, Irreversible(Loss::PdData), Run(Prints("recover success")), true)
+            }
+            Self::RebuildPd => (Manual, Irreversible(Loss::PdData), Show, true),
+        };
+        StepTraits { program, effect, script_mode, is_reproducible }
+    }
+
+    /// What the step costs, if it cannot be undone.
+    pub fn loss(&self) -> Option<Loss> {
+        match self.traits().effect {
+            Effect::Looks | Effect::Changes => None,
+            Effect::Irreversible(loss) => Some(loss),
+        }
+    }
+
+    pub fn is_irreversible(&self) -> bool {
+        self.loss().is_some()
+    }
+
+    /// Whether the step takes stores out of the cluster for good.
+    pub fn gives_up_stores(&self) -> bool {
+        self.loss() == Some(Loss::Stores) || self.is_recovery()
+    }
+
+    /// Whether the step removes failed stores from Regions that have lost their majority.
+    pub fn is_recovery(&self) -> bool {
+        self.loss() == Some(Loss::Writes)
+    }
+}
+
+/// The rows for the tasks of TiUP and TiDB Operator.
+fn deploy_traits(step: &DeployStep) -> StepTraits {
+    use Effect::{Changes, Irreversible, Looks};
+    use ScriptMode::{AskAndRun, Run, Show};
+    use Success::{Answer, Reviewed, Status, StatusOrAsk};
+
+    let (effect, tiup_mode, is_reproducible) = match &step.task {
+        DeployTask::Display => (Looks, Run(Status), false),
+        DeployTask::CheckTopology | DeployTask::FindLost => (Looks, Run(Reviewed), false),
+        DeployTask::Start(_)
+        | DeployTask::StopTiflash(_)
+        | DeployTask::ScaleOut(..)
+        | DeployTask::ScaleOutPd => (Changes, Run(Status), true),
+        DeployTask::StartPd(_)
+        | DeployTask::Restart(_)
+        | DeployTask::Reload(Engine::TiKv, _)
+        | DeployTask::Upgrade(_) => (Changes, Run(Status), false),
+        DeployTask::Stop(_) => (Changes, AskAndRun(Status), true),
+        DeployTask::RestartAll | DeployTask::Reload(Engine::TiFlash, _) => {
+            (Changes, AskAndRun(Status), false)
+        }
+        DeployTask::Disable(_) | DeployTask::StopLost(_) => {
+            (Changes, Run(StatusOrAsk("script-unreachable")), true)
+        }
+        DeployTask::Remove { .. } => {
+            (Irreversible(Loss::NodeData), Run(StatusOrAsk("script-removed-already")), true)
+        }
+    };
+
+    // No command changes anything through TiDB Operator. A script can only wait for the result.
+    let (program, script_mode) = match (&step.operator, tiup_mode) {
+        (Some(operator), _) => match &operator.result {
+            Some(wait) => (wait_program(wait), AskAndRun(Answer)),
+            None => (shell_or_manual(&step.command), Show),
+        },
+        (None, Run(success)) if step.caution.is_some() => (Program::Tiup, AskAndRun(success)),
+        (None, mode) => (Program::Tiup, mode),
+    };
+    StepTraits { program, effect, script_mode, is_reproducible }
+}
+
+fn wait_program(wait: &StepWait) -> Program {
+    match wait {
+        StepWait::Up(_)
+        | StepWait::UpCount(_)
+        | StepWait::Restarted(..)
+        | StepWait::Upgraded(..)
+        | StepWait::Members(_)
+        | StepWait::Tombstone(_)
+        | StepWait::Repaired(_)
+        | StepWait::Removed(..)
+        | StepWait::AllRegions
+        | StepWait::NoLearners { .. } => Program::PdCtlWithJq,
+        StepWait::NoRecovery => Program::PdCtl,
+        StepWait::TiflashReady(_) => Program::Sql,
+    }
+}
+
+fn check_program(check: &StepCheck) -> Program {
+    match check {
+        StepCheck::AddressesUnused { .. } | StepCheck::Erased(_) => Program::PdCtlWithJq,
+        StepCheck::PdIsEmpty => Program::PdCtl,
+    }
+}
+
+fn shell_or_manual(command: &str) -> Program {
+    if command.is_empty() { Program::Manual } else { Program::Shell }
+}

@@ -1,0 +1,194 @@
+//! Lists the steps of a [`GiveUpPlan`], in the order in which they are carried out.
+
+use cluster_files::Store;
+use sim::StoreId;
+use sim::health::Facts;
+use sim::health::recovery::RecoveryStep;
+use sim::store::StoreStatus;
+
+use super::majority::awaits_learners;
+use super::{GiveUpPlan, Method, OfflineRepair, OnlineRecovery, Removal, is_in_service, nodes};
+use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::{DeployTask, Deployment};
+use crate::cure::waits::StepWait;
+use crate::findings::{pd_members, settings};
+
+impl GiveUpPlan<'_> {
+    /// The whole procedure.
+    pub(super) fn steps(&self, facts: &Facts<'_>) -> Vec<PlannedCommand> {
+        let mut steps = self.steps_until_majority(facts);
+        if self.removal == Removal::BeforeNewStores {
+            steps.extend(self.removal_steps());
+        }
+        // PD refuses to delete a store if too few would be left, so the new ones come first.
+        steps.extend(self.new_store_steps());
+        match self.method {
+            Method::Drain => steps.extend(self.drain_steps()),
+            Method::Online(_) | Method::Offline(_) => steps.extend(self.table_steps()),
+        }
+        if self.removal == Removal::Last {
+            steps.extend(self.removal_steps());
+        }
+        steps
+    }
+
+    /// The procedure up to the point at which PD schedules, and every Region has a majority.
+    pub(super) fn steps_until_majority(&self, facts: &Facts<'_>) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        if !self.start_first.is_empty() {
+            steps.extend(PlannedCommand::start_stores(self.snapshot, &self.start_first));
+        }
+        steps.extend(nodes::keep_stopped_steps(self.snapshot, &self.stores));
+        steps.extend(settings::unblocking_steps(facts));
+        if self.removal == Removal::BeforeUpgrade {
+            steps.extend(self.removal_steps());
+        }
+        match &self.method {
+            Method::Drain => {}
+            Method::Online(recovery) => steps.extend(self.online_steps(recovery)),
+            Method::Offline(repair) => steps.extend(self.offline_steps(repair)),
+        }
+        steps
+    }
+
+    fn online_steps(&self, recovery: &OnlineRecovery) -> Vec<PlannedCommand> {
+        let snapshot = self.snapshot;
+        let mut steps = Vec::new();
+        if self.removal == Removal::ByOperator {
+            steps.push(PlannedCommand::RetainVolumes);
+        }
+        if let Some(release) = recovery.upgrade {
+            steps.push(DeployTask::Upgrade(release).into_step(snapshot));
+        }
+        if recovery.must_resign {
+            steps.extend([PlannedCommand::ResignLeader, StepWait::NoRecovery.into()]);
+        }
+
+        // The wait looks for PD's words for the end of a recovery, which depend on the release.
+        let await_recovery = match recovery.upgrade {
+            Some(release) => PlannedCommand::AwaitRecovery(release.behaviors().show_words),
+            None => PlannedCommand::await_recovery(snapshot),
+        };
+        for step in &recovery.commands {
+            let command = match step {
+                RecoveryStep::CancelDelete(store) => {
+                    steps.push(PlannedCommand::cancel_delete(snapshot, *store));
+                    continue;
+                }
+                RecoveryStep::RemoveFailedStores(stores) => {
+                    PlannedCommand::RemoveFailedStores(stores.clone())
+                }
+                RecoveryStep::AutoDetect => PlannedCommand::AutoDetect,
+            };
+            // PD does not cancel running operators, so look at them before the first recovery.
+            if !steps.iter().any(PlannedCommand::is_recovery) {
+                steps.push(PlannedCommand::ShowOperators);
+                steps.extend(recovery.risk.clone().map(PlannedCommand::MayFail));
+            }
+            steps.extend([command, await_recovery.clone()]);
+        }
+        steps
+    }
+
+    fn offline_steps(&self, repair: &OfflineRepair) -> Vec<PlannedCommand> {
+        let snapshot = self.snapshot;
+        let mut steps = Vec::new();
+        if !repair.paused_tiflash.is_empty() {
+            steps.push(DeployTask::StopTiflash(repair.paused_tiflash.clone()).into_step(snapshot));
+        }
+        steps.push(DeployTask::Stop(repair.survivors.clone()).into_step(snapshot));
+
+        // tikv-ctl does not tell PD of the repair. If the lost stores started again, their peers
+        // would form a second majority. So mark them as destroyed before it: then no diagnosis
+        // advises starting them, even if the operator stops halfway. That cannot be undone, so it
+        // follows the survivors' backup.
+        for store in self.store_ids(holds_its_address) {
+            steps.push(PlannedCommand::DestroyStore(store));
+        }
+
+        // tikv-ctl takes `--data-dir` since 5.1. An unknown release is assumed to be recent.
+        let has_data_dir = snapshot.is_older_than((5, 1)) != Some(true);
+        for &store in &repair.survivors {
+            let failed = self.stores.clone();
+            steps.push(PlannedCommand::RepairOffline { store, failed, has_data_dir });
+        }
+
+        steps.extend(PlannedCommand::start_stores(snapshot, &repair.survivors));
+        steps.extend(self.tombstone_waits(StepWait::Repaired));
+        steps
+    }
+
+    fn new_store_steps(&self) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        // A repaired machine may be the only one to spare, and PD refuses a new store at the
+        // address of one that is still to be drained. PD: `cluster.go:putStoreImpl`.
+        let is_drain = matches!(self.method, Method::Drain);
+        if is_drain && self.deployment == Deployment::Tiup && !self.new_stores.is_empty() {
+            for store in self.store_ids(holds_its_address) {
+                steps.push(PlannedCommand::FreeAddress(store));
+            }
+        }
+
+        let new_stores = self.new_stores.clone();
+        let stopped = self.paused_tiflash().len();
+        steps.extend(PlannedCommand::scale_out_while_stopped(self.snapshot, new_stores, stopped));
+        steps
+    }
+
+    fn drain_steps(&self) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        // Operator v2 cancels a `store delete` from pd-ctl, and deletes the stores itself.
+        // tidb-operator v2.0.1: `common/store_offline.go:TaskOfflineStore`.
+        if self.deployment != Deployment::OperatorV2 {
+            for store in self.store_ids(is_in_service) {
+                steps.push(PlannedCommand::DeleteStore(store));
+            }
+        }
+        // Stores that were Offline before have to be waited for too.
+        steps.extend(self.tombstone_waits(StepWait::Tombstone));
+        steps
+    }
+
+    /// The repairs of tables. Paused TiFlash stores start as soon as their learners are gone.
+    fn table_steps(&self) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        for step in &self.table_repairs {
+            steps.push(step.clone());
+            if awaits_learners(step) && !self.paused_tiflash().is_empty() {
+                steps.extend(PlannedCommand::start_stores(self.snapshot, self.paused_tiflash()));
+            }
+        }
+        steps
+    }
+
+    /// The steps that remove the nodes, and replace the members of PD among them.
+    fn removal_steps(&self) -> Vec<PlannedCommand> {
+        let mut steps = nodes::removal_steps(self.snapshot, &self.stores, self.members.clone());
+        steps.extend(pd_members::add_member_steps(self.snapshot, self.members.len()));
+        steps
+    }
+
+    /// A `wait` for each store that is not a Tombstone yet.
+    fn tombstone_waits(&self, wait: fn(StoreId) -> StepWait) -> Vec<PlannedCommand> {
+        let draining = self.store_ids(|store| store.status != Some(StoreStatus::Tombstone));
+        draining.into_iter().map(|store| wait(store).into()).collect()
+    }
+
+    fn paused_tiflash(&self) -> &[StoreId] {
+        match &self.method {
+            Method::Offline(repair) => &repair.paused_tiflash,
+            Method::Drain | Method::Online(_) => &[],
+        }
+    }
+
+    /// The given-up stores that PD lists and that pass the `test`.
+    fn store_ids(&self, test: impl Fn(&Store) -> bool) -> Vec<StoreId> {
+        let listed = self.stores.iter().filter_map(|id| self.snapshot.stores.get(id));
+        listed.filter(|store| test(store)).map(|store| store.meta.id).collect()
+    }
+}
+
+/// Whether PD refuses another store at this one's address.
+fn holds_its_address(store: &Store) -> bool {
+    store.status != Some(StoreStatus::Tombstone) && !store.is_destroyed
+}
