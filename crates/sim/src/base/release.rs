@@ -558,6 +558,17 @@ behaviors! {
         /// Skips the store. From 6.5.4 and 6.6 (tidb#40872), and assumed before 6.0.
         Skipped,
     }
+    /// What a leader checks before it changes the voters of its Region.
+    voter_change_check:
+    /// What a leader checks before it changes the voters of its Region.
+    VoterChangeCheck {
+        /// That a majority of the new voters can follow the log. Up to 6.5.12, 7.1.3, 7.5.0 and
+        /// 7.6.
+        Logs,
+        /// Also that the voters which have answered lately stay a majority. From 7.1.4, 7.5.1 and
+        /// 8.0 (tikv#16174, tikv#16486).
+        HeartbeatsToo,
+    }
 }
 
 impl PlanResend {
@@ -679,6 +690,7 @@ releases! {
         old_tombstones: OldTombstones::Kept,
         pd_commands: PdCommands::Basic,
         down_tiflash: DownTiflash::Skipped,
+        voter_change_check: VoterChangeCheck::Logs,
     }
     /// Tombstones are blacklisted (tikv#9593).
     V5_2_4: "5.2.4", like V5_0_0Rc {
@@ -816,8 +828,10 @@ releases! {
         disconnected_peers: DisconnectedPeers::Unhealthy,
         rule_swap: RuleSwap::Swaps,
     }
-    /// A healthy orphan goes only if the Region can spare it (pd#7581).
+    /// A healthy orphan goes only if the Region can spare it (pd#7581), and a leader keeps the
+    /// voters that its majority needs (tikv#16174).
     V7_1_4: "7.1.4" to "7.1.5", like V7_1_3 {
+        voter_change_check: VoterChangeCheck::HeartbeatsToo,
         second_orphan: SecondOrphan::Kept,
     }
     /// The only peer of a rule with an isolation level is replaced (pd#7996), and the label
@@ -850,8 +864,10 @@ releases! {
         show_words: ShowWords::Capitals,
         answer_words: AnswerWords::StrayQuote,
     }
-    /// A healthy orphan goes only if the Region can spare it (pd#7581).
+    /// A healthy orphan goes only if the Region can spare it (pd#7581), and a leader keeps the
+    /// voters that its majority needs (tikv#16174).
     V7_5_1: "7.5.1", like V7_5_0 {
+        voter_change_check: VoterChangeCheck::HeartbeatsToo,
         second_orphan: SecondOrphan::Kept,
     }
     /// The only peer of a rule with an isolation level is replaced (pd#7996).
@@ -1339,6 +1355,13 @@ mod tests {
         assert_change(("7.5.3", EngineLabel::Checked), ("7.5.4", EngineLabel::Skipped));
         assert_change(("8.1.1", EngineLabel::Checked), ("8.1.2", EngineLabel::Skipped));
         assert_change(("8.2.0", EngineLabel::Checked), ("8.3.0", EngineLabel::Skipped));
+        // tikv#16174
+        for (before, after) in [("7.1.3", "7.1.4"), ("7.5.0", "7.5.1"), ("6.5.12", "8.0.0")] {
+            assert_change(
+                (before, VoterChangeCheck::Logs),
+                (after, VoterChangeCheck::HeartbeatsToo),
+            );
+        }
         // pd#7219
         assert_change(("7.1.2", RuleSwap::Stuck), ("7.1.3", RuleSwap::Swaps));
     }

@@ -342,6 +342,14 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
             ("value-down-tiflash-skipped", "tidb#40872"),
         ],
     },
+    BehaviorTexts {
+        behavior: ReleaseBehavior::VoterChangeCheck,
+        question: "behavior-voter-change-check",
+        values: &[
+            ("value-voter-change-check-logs", "tikv#16174"),
+            ("value-voter-change-check-heartbeats", "tikv#16486"),
+        ],
+    },
 ];
 
 /// The question that a behavior decides.

@@ -12,16 +12,21 @@ use protobuf::Message as _;
 use raft::Changer;
 use raft::eraftpb::{ConfChangeV2, Entry, EntryType};
 
-use super::membership::{is_proposable, region_after_changes};
+use super::membership::{is_proposable, loses_responsive_majority, region_after_changes};
 use super::peer::{Outbox, PeerFsm};
 use super::proposal::{Proposal, conf_change, decode_changes, encode_changes};
-use crate::base::ids::EventId;
+use crate::base::ids::{EventId, SECOND};
 use crate::base::region::{PeerRole, Region};
+use crate::base::release::VoterChangeCheck;
 use crate::proto::event::{DestroyReason, EventKind};
 use crate::proto::message::{PeerChange, ScheduleRequest, ScheduleStep};
 use crate::runtime::context::Context;
 use crate::runtime::event_queue::Scheduled;
 use crate::runtime::meters::DurationMetric;
+
+/// A voter that its leader has not heard from for longer counts as silent in a change of members:
+/// twice the longest election timeout. TiKV: `slow_voter_threshold`.
+const SILENT_VOTER_MS: u64 = 40 * SECOND;
 
 impl PeerFsm {
     /// Applies committed entries in order: at once, unless the disk is slow or the applier is held.
@@ -197,6 +202,9 @@ impl PeerFsm {
         if !is_proposable(self.region(), changes) || changes.iter().any(deposes_leader) {
             return false;
         }
+        if self.refuses_for_silent_voters(changes, ctx) {
+            return false;
+        }
         if self.force_leader.is_none() && !self.keeps_quorum(changes) {
             return false;
         }
@@ -226,6 +234,16 @@ impl PeerFsm {
             PeerChange::AddLearner(_) => all_changes.len() == 1,
             PeerChange::Remove(_) => true,
         }
+    }
+
+    /// Whether this release refuses `changes` because too few of the voters would be responsive.
+    fn refuses_for_silent_voters(&self, changes: &[PeerChange], ctx: &Context) -> bool {
+        let is_silent = |peer| {
+            let heard = self.last_heard.iter().find(|(id, _)| *id == peer);
+            peer != self.id() && heard.is_some_and(|(_, at)| ctx.now.since(*at) > SILENT_VOTER_MS)
+        };
+        loses_responsive_majority(self.region(), changes, is_silent)
+            && ctx.behaviors.is(VoterChangeCheck::HeartbeatsToo)
     }
 
     /// Whether raft-rs can apply the change to its configuration. It refuses to remove all voters.

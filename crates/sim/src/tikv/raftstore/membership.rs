@@ -1,8 +1,9 @@
 //! How a change of membership turns one [`Region`] into the next, and what a leader checks before
 //! it proposes one. TiKV: `fsm/apply.rs:exec_change_peer{,_v2}`, `store/util.rs`.
 
-use crate::base::ids::StoreId;
+use crate::base::ids::{PeerId, StoreId};
 use crate::base::region::{Peer, PeerRole, Region};
+use crate::base::sorted::SortedSet;
 use crate::proto::message::PeerChange;
 
 /// The region after `changes` are applied. An empty list leaves a joint configuration, a single
@@ -112,10 +113,36 @@ fn is_valid_joint_change(region: &Region, changes: &[PeerChange]) -> bool {
     touches_a_voter && !removes_a_voter && !repeats_a_peer
 }
 
+/// Whether the responsive voters outnumber the silent ones before `changes`, but not afterwards.
+/// TiKV: `util.rs:check_availability_by_last_heartbeats`.
+///
+/// A Region that already lacks that majority may change. This includes a hibernated one, whose
+/// followers are all silent.
+pub(crate) fn loses_responsive_majority(
+    region: &Region,
+    changes: &[PeerChange],
+    is_silent: impl Fn(PeerId) -> bool,
+) -> bool {
+    let split_voters = |region: &Region| -> (SortedSet<PeerId>, SortedSet<PeerId>) {
+        let is_voter =
+            |peer: &&Peer| matches!(peer.role, PeerRole::Voter | PeerRole::IncomingVoter);
+        region.peers.iter().filter(is_voter).map(|peer| peer.id).partition(|id| is_silent(*id))
+    };
+    let (silent, responsive) = split_voters(region);
+    if responsive.len() <= silent.len() {
+        return false;
+    }
+
+    // TiKV goes on counting a silent voter that the change removes.
+    let (mut silent_after, responsive_after) = split_voters(&region_after_changes(region, changes));
+    silent_after.extend(silent);
+    responsive_after.len() <= silent_after.len()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::ids::{PeerId, RegionId};
+    use crate::base::ids::RegionId;
     use crate::base::region::{Key, RegionEpoch};
 
     fn peer(id: u64, role: PeerRole) -> Peer {
@@ -153,6 +180,29 @@ mod tests {
         assert_eq!(after.epoch.conf_ver, 15);
         assert_eq!(after.peers.iter().filter(|p| p.role == PeerRole::Voter).count(), 1);
         assert_eq!(after.peers.len(), 3);
+    }
+
+    #[test]
+    fn a_change_must_keep_a_responsive_majority_if_there_is_one() {
+        let voter = |id| peer(id, PeerRole::Voter);
+        let region = region(vec![voter(1), voter(2), voter(3), peer(4, PeerRole::Learner)]);
+        let remove = |id| PeerChange::Remove(voter(id));
+        let demote = |id| PeerChange::AddLearner(voter(id));
+        let promote = PeerChange::AddVoter(voter(4));
+
+        for (silent, changes, is_lost) in [
+            (vec![], vec![remove(2)], false),
+            (vec![3], vec![remove(2)], true),
+            (vec![3], vec![demote(2)], true),
+            (vec![3], vec![remove(3)], false),
+            (vec![3], vec![promote, demote(2)], false),
+            (vec![3, 4], vec![promote], true),
+            (vec![3, 4], vec![promote, demote(3)], true),
+            (vec![2, 3], vec![remove(2)], false),
+        ] {
+            let found = loses_responsive_majority(&region, &changes, |id| silent.contains(&id.0));
+            assert_eq!(found, is_lost, "{changes:?} with {silent:?} silent");
+        }
     }
 
     #[test]
