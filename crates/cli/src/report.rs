@@ -114,7 +114,9 @@ fn describe_tiflash_replicas(table: &TableSummary) -> String {
     let count = table.replica_count;
     let replicas = if count == 1 { "replica" } else { "replicas" };
     let progress = table.progress;
-    let state = if table.available {
+    let state = if table.available && table.live_replicas < count {
+        format!("by TiDB's stale figure, but a Region has {} alive", table.live_replicas)
+    } else if table.available {
         "available".to_owned()
     } else if table.available_in_tidb {
         format!("incomplete: AVAILABLE is 1, but PROGRESS is {progress:.2}")
@@ -225,6 +227,7 @@ mod tests {
                 available,
                 available_in_tidb,
                 progress,
+                live_replicas: 1,
             })
         };
         assert_eq!(

@@ -79,7 +79,10 @@ pub use request::{
 };
 pub use rule_json::{bundle_json, rule_json};
 pub use select::{Select, SqlComparison};
-pub use status::{ConditionStatus, has_rows, holds, measure_value, wait_status};
+pub use status::{
+    ConditionStatus, has_rows, holds, live_tiflash_replicas, live_voters, measure_value,
+    wait_status,
+};
 pub use syntax::{CommandTool, Syntax, is_real};
 pub use tikv_ctl::TikvCtlTarget;
 pub use tiup::{cluster_name, with_cluster_name};

@@ -7,9 +7,10 @@ use sim::event::RecoveryStage;
 use sim::fault::Fault;
 use sim::pd::stores::StoreRecord;
 use sim::raftstore::Store;
-use sim::region::{Key, PeerRole, Region};
+use sim::region::{Key, Peer, PeerRole, Region};
 use sim::sorted::SortedSet;
-use sim::{Cluster, DeadReason, Millis, RegionId, StoreId, TableId};
+use sim::store::Engine;
+use sim::{Cluster, Millis, RegionId, StoreId, TableId};
 use sim::{Event, EventKind};
 
 use crate::{ClusterMeasure, Condition, Wait};
@@ -83,7 +84,7 @@ fn condition_status(condition: &Condition, cluster: &Cluster) -> ConditionStatus
             )
         }
         Condition::DeadPeers { at_least } => {
-            ConditionStatus::from_bool(count_dead_peers(cluster) as u64 >= *at_least)
+            ConditionStatus::from_bool(cluster.dead_peers().len() as u64 >= *at_least)
         }
         Condition::FailedResolves { at_least } => {
             ConditionStatus::from_bool(cluster.failed_resolves() >= *at_least)
@@ -176,22 +177,26 @@ fn fewest_distinct<K: Ord>(
     Some(counts.min().unwrap_or(0))
 }
 
-/// Counts the peers that will never answer.
-fn count_dead_peers(cluster: &Cluster) -> usize {
-    // The cluster's list also has the peers on stores whose record PD has erased. Such a peer can
-    // still answer if it exists on its store, so drop it, unless that store has been given up.
-    let mut dead = cluster.dead_peers();
-    dead.retain(|(region, peer, reason)| {
-        let stored_peer = cluster.store(peer.store).and_then(|store| store.peer(*region));
-        let still_exists = stored_peer.is_some_and(|stored_peer| stored_peer.id() == peer.id);
-        let is_only_unrecorded = *reason == DeadReason::StoreErased && still_exists;
-        !is_only_unrecorded || cluster.given_up_stores().any(|store| store == peer.store)
-    });
+/// The fewest voters that any Region has, without the dead ones.
+pub fn live_voters(cluster: &Cluster) -> u64 {
+    let is_voter = |peer: &Peer| peer.role != PeerRole::Learner;
+    all_regions(cluster).map(|region| count_live(cluster, &region, is_voter)).min().unwrap_or(0)
+}
 
-    // That list misses the Regions of which no peer runs. Count all their peers.
-    let stopped_regions =
-        cluster.leaderless().filter(|region| cluster.newest_region(region.id).is_none());
-    dead.len() + stopped_regions.map(|region| region.peers.len()).sum::<usize>()
+/// The fewest TiFlash replicas that a Region of the table has, without the dead ones. TiDB's
+/// `PROGRESS` does not tell that, because it can be stale or count dead replicas.
+pub fn live_tiflash_replicas(cluster: &Cluster, table: TableId) -> u64 {
+    let is_on_tiflash = |peer: &Peer| {
+        let store = cluster.store(peer.store);
+        store.is_some_and(|store| cluster.store_meta(store).engine == Engine::TiFlash)
+    };
+    let regions = all_regions(cluster).filter(|region| has_rows(region, table));
+    regions.map(|region| count_live(cluster, &region, is_on_tiflash)).min().unwrap_or(0)
+}
+
+fn count_live(cluster: &Cluster, region: &Region, is_counted: impl Fn(&Peer) -> bool) -> u64 {
+    let members = region.peers.iter().filter(|peer| is_counted(peer));
+    members.filter(|peer| cluster.dead_reason(region.id, **peer).is_none()).count() as u64
 }
 
 /// Holds if TiKV serves all rows of the table, and none of its Regions refuses writes for lack of

@@ -1,11 +1,10 @@
 //! How a run ends, in the terms that an operator cares about. An outcome is a set of *facts*, such
 //! as "table t is unavailable". It leaves out IDs and times, so that releases can be compared.
 
-use commands::{Condition, has_rows, holds};
+use commands::{Condition, holds, live_tiflash_replicas};
 use sim::ids::{MINUTE, SECOND};
-use sim::region::Peer;
 use sim::sorted::SortedSet;
-use sim::store::{Engine, StoreState};
+use sim::store::StoreState;
 use sim::tidb::Table;
 use sim::{Cluster, DeadReason, Millis};
 use text::{Lang, text};
@@ -324,40 +323,23 @@ fn has_lagging_member(cluster: &Cluster) -> bool {
 /// answer): each running store that lacks its replica, and an empty subject for all other dead
 /// members.
 fn dead_member_subjects(cluster: &Cluster) -> Vec<String> {
-    if !holds(&Condition::DeadPeers { at_least: 1 }, cluster) {
-        return Vec::new();
-    }
-
-    let dead_peers = cluster.dead_peers();
     let mut subjects = Vec::new();
     let mut has_peer_on_lost_store = false;
-    for (_, peer, reason) in dead_peers.iter() {
-        if *reason == DeadReason::NoPeerOnStore {
+    for (_, peer, reason) in cluster.dead_peers() {
+        if reason == DeadReason::NoPeerOnStore {
             subjects.push(peer.store.to_string());
         } else {
             has_peer_on_lost_store = true;
         }
     }
 
-    // The condition above can hold although `dead_peers` is empty: it also counts the members of a
-    // Region whose stores have all stopped.
-    if has_peer_on_lost_store || subjects.is_empty() {
+    if has_peer_on_lost_store {
         subjects.push(String::new());
     }
     subjects
 }
 
-/// Whether a Region of the table has fewer live TiFlash replicas than configured. The table's
-/// `PROGRESS` is not used, because some releases count dead replicas in it and would look healthy.
+/// Whether a Region of the table has fewer live TiFlash replicas than configured.
 fn lacks_live_learners(cluster: &Cluster, table: &Table) -> bool {
-    let pd = cluster.pd();
-    let mut regions = pd.regions().map(|info| &info.region);
-    regions.any(|region| {
-        let is_live = |peer: &&Peer| {
-            pd.stores().get(&peer.store).is_some_and(|store| store.meta.engine == Engine::TiFlash)
-                && cluster.dead_reason(region.id, **peer).is_none()
-        };
-        let live = region.peers.iter().filter(is_live).count() as u64;
-        has_rows(region, table.id) && live < table.replica_count
-    })
+    table.replica_count > 0 && live_tiflash_replicas(cluster, table.id) < table.replica_count
 }

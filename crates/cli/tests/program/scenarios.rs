@@ -19,6 +19,44 @@ fn releases(scenario: &Scenario) -> BTreeSet<&'static str> {
     scenario.releases.iter().chain(checked).chain(expected).map(|release| release.name()).collect()
 }
 
+/// The output of `run` for a cluster with one table, after these lines.
+fn summary_after(lines: &str) -> Result<String> {
+    let folder = tempfile::tempdir()?;
+    let cluster = "store 1,2,3 tikv\nstore 4,5 tiflash\ntable a.b regions 1 tiflash 2 available";
+    let file = format!("scenario x\nreleases 8.5.8\nend 0s\n{cluster}\nstep\nwait 20s\n{lines}\n");
+    fs::write(folder.path().join("x.scn"), file)?;
+
+    let (status, text) = outcome(&mut crate::command(folder.path(), "run x.scn --strict"));
+    assert_eq!(status, Some(0), "{text}");
+    Ok(text)
+}
+
+#[test]
+fn the_summary_counts_the_same_dead_peers_as_the_condition() -> Result<()> {
+    for (stores, count) in [("1", 4), ("1,2", 8), ("1,2,3", 12)] {
+        let checks = format!(
+            "check dead peers at least {count}\ncheck not dead peers at least {}",
+            count + 1
+        );
+        let summary = summary_after(&format!("stop store {stores}\n{checks}"))?;
+        assert!(summary.contains(&format!(" {count}, on store")), "{summary}");
+    }
+    Ok(())
+}
+
+#[test]
+fn the_summary_does_not_call_stopped_tiflash_replicas_available() -> Result<()> {
+    for (line, expected) in [
+        ("wait 1s", "2 TiFlash replicas available"),
+        ("stop store 4", "by TiDB's stale figure, but a Region has 1 alive"),
+        ("stop store 4,5", "by TiDB's stale figure, but a Region has 0 alive"),
+    ] {
+        let summary = summary_after(line)?;
+        assert!(summary.contains(expected), "{summary}");
+    }
+    Ok(())
+}
+
 #[test]
 fn checks_and_strictness_decide_the_exit_status() {
     for (lines, plain, strict) in [

@@ -169,7 +169,8 @@ fn measure_cluster(run: &Run, cluster_index: usize) -> Vec<OutcomeMeasure> {
         count("lost", "outcome-lost", tables_with_lost_writes),
         count("empty", "outcome-empty", regions_created_empty),
         count("tiflash", "outcome-tiflash", tables_awaiting_tiflash),
-        count("dead", "outcome-dead-peers", cluster.dead_peers().len()),
+        // The name `dead` is taken: links up to 0.2.0 have it, with another definition.
+        count("dead-peers", "outcome-dead-peers", cluster.dead_peers().len()),
         count("loops", "outcome-loops", cluster.orphaned_resolve_loops().len()),
         count("running", "outcome-running", running_stores),
         count("offline", "outcome-offline", stores_in(StoreState::Offline)),
@@ -183,6 +184,15 @@ fn measure_cluster(run: &Run, cluster_index: usize) -> Vec<OutcomeMeasure> {
 mod tests {
     use super::*;
     use crate::library;
+
+    #[test]
+    fn dead_peers_are_compared_only_under_their_current_name() {
+        let run = Run::at_exercise_start(library::load("majority").expect("it is a lesson"));
+        let notice = |text| RecordedOutcome::parse(text, run.record()).expect(text).notice(&run);
+
+        assert_eq!(notice("dead 99"), None);
+        assert!(notice("dead-peers 99").is_some());
+    }
 
     #[test]
     fn a_link_from_when_clients_needed_no_pd_gets_a_notice_if_pd_is_stopped() {

@@ -94,13 +94,13 @@ pub struct Cluster {
     monitor: Monitor,
 }
 
-/// Why a member of a region will never answer.
+/// Why a member of a Region is dead: it cannot answer unless someone intervenes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DeadReason {
     /// Its store's process does not run.
     StoreStopped,
     StoreTombstone,
-    /// PD no longer knows its store.
+    /// PD no longer knows its store, which was given up or does not run the peer.
     StoreErased,
     /// Its store runs, but has no such peer.
     NoPeerOnStore,
@@ -329,14 +329,16 @@ impl Cluster {
         self.leader_of(region).map(PeerFsm::region).or_else(newest)
     }
 
-    /// The members that will never answer, each with the reason, by ascending Region and peer.
+    /// The dead members of all Regions, each with the reason, by ascending Region and peer.
     pub fn dead_peers(&self) -> Vec<(RegionId, Peer, DeadReason)> {
+        let running = self.region_ids().filter_map(|id| self.newest_region(id)).cloned();
+        let stopped = self.leaderless().filter(|region| !self.has_peer(region.id));
+
         let mut dead = Vec::new();
-        for region in self.region_ids() {
-            let members = self.newest_region(region).map(|region| region.peers.clone());
-            for peer in members.unwrap_or_default() {
-                if let Some(reason) = self.dead_reason(region, peer) {
-                    dead.push((region, peer, reason));
+        for region in running.chain(stopped) {
+            for &peer in &region.peers {
+                if let Some(reason) = self.dead_reason(region.id, peer) {
+                    dead.push((region.id, peer, reason));
                 }
             }
         }
@@ -365,21 +367,26 @@ impl Cluster {
         self.ctx.checker.returned().iter().copied()
     }
 
-    /// Why this member of a Region will never answer; `None` if it can.
+    /// Why this member of a Region is dead; `None` if it is not.
     pub fn dead_reason(&self, region: RegionId, peer: Peer) -> Option<DeadReason> {
+        let running_store = self.stores.get(&peer.store).filter(|store| store.is_running());
+        let local_peer = running_store.and_then(|store| store.peer(region));
+        let has_peer = local_peer.is_some_and(|local| local.id() == peer.id);
+
         let Some(record) = self.pd.stores().get(&peer.store) else {
-            return Some(DeadReason::StoreErased);
+            // A peer works without PD's record of its store, as it does after `pd-recover`.
+            let works = has_peer && self.given_up_stores().all(|store| store != peer.store);
+            return if works { None } else { Some(DeadReason::StoreErased) };
         };
         if record.state == StoreState::Tombstone {
             return Some(DeadReason::StoreTombstone);
         }
-        let Some(store) = self.stores.get(&peer.store).filter(|store| store.is_running()) else {
+        if running_store.is_none() {
             return Some(DeadReason::StoreStopped);
-        };
+        }
 
         // While an operator runs, a missing peer may only be new: the operator adds the member
         // first, and its store creates the peer when the leader's first message arrives.
-        let has_peer = store.peer(region).is_some_and(|local| local.id() == peer.id);
         if has_peer || self.is_under_operator(region) {
             return None;
         }

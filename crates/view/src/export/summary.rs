@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use commands::{Condition, holds};
+use commands::{Condition, holds, live_tiflash_replicas};
 use serde::Serialize;
 use sim::pd::region_check::RegionCheck;
 use sim::tidb::Table;
@@ -127,9 +127,11 @@ pub struct TableSummary {
     pub available_in_tidb: bool,
     /// PROGRESS, from 0 to 1.
     pub progress: f64,
+    /// The fewest TiFlash replicas that a Region of the table has, without the dead ones.
+    pub live_replicas: u64,
 }
 
-/// One member that will never answer.
+/// One of [`Cluster::dead_peers`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DeadPeerSummary {
     pub region: u64,
@@ -249,6 +251,7 @@ fn table_summaries(cluster: &Cluster) -> Vec<TableSummary> {
             available_in_tidb: table.available,
             // From basis points to a fraction.
             progress: table.progress_bp as f64 / 10_000.0,
+            live_replicas: live_tiflash_replicas(cluster, table.id),
         })
         .collect()
 }
