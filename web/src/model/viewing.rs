@@ -338,6 +338,10 @@ impl SceneChooser {
         // Free play keeps the last step's zoom level. A lesson's task needs the whole cluster.
         let zoom = if cues.is_in_course { ZoomLevel::Cluster } else { self.base_scene.zoom };
         self.base_scene = Scene::for_free_play(views, zoom);
+        // Failing lookups follow every `prune`, and would take over a lesson on something else.
+        if cues.is_in_course && leaves_out_lookups(session.run().scenario()) {
+            self.base_scene.layers = self.base_scene.layers.with(Layer::Caches, false);
+        }
 
         // Clusters that have once been shown side by side stay so.
         let have_split = self.split.split_at.is_some_and(|split_at| shown_at >= split_at);
@@ -365,4 +369,13 @@ impl SceneChooser {
         let fits = size.is_none_or(|size| size.fits_panels(count));
         self.sides == ShownPanels::All && !fits
     }
+}
+
+/// Whether a lesson's author has chosen its scenes, and none of them shows address lookups.
+fn leaves_out_lookups(scenario: &Scenario) -> bool {
+    let mut scenes = scenario.steps.iter().flat_map(|step| &step.scenes).peekable();
+    scenes.peek().is_some()
+        && !scenes.any(|scene| {
+            scene.subject == SceneSubject::Lookups || scene.added_layers.has(Layer::Caches)
+        })
 }

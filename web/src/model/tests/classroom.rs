@@ -137,6 +137,19 @@ fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
 }
 
 #[test]
+fn a_task_shows_failing_lookups_only_if_its_lesson_is_about_them() {
+    for (query, is_shown) in [("?lesson=scale-in", false), ("?lesson=address-cache", true)] {
+        let mut model = opened(query, "");
+        lesson(&mut model, LessonMsg::ToTask);
+        until(&mut model, |model| model.cluster_view(0).matrix.refused_lookups().next().is_some());
+        assert_eq!(model.viewing.scene.layers.has(Layer::Caches), is_shown, "{query}");
+
+        solve(&mut model);
+        assert!(!model.viewing.scene.layers.has(Layer::Caches), "{query}");
+    }
+}
+
+#[test]
 fn each_step_that_looks_at_the_monitoring_opens_it_whatever_the_learner_chose_before() {
     let shows = |model: &Model| model.viewing.scene.layers.has(Layer::Monitoring);
     let mut model = opened("?lesson=first-five-minutes", "");
