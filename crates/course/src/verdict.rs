@@ -1,7 +1,7 @@
 //! Explains why a learner's run does not solve its exercise, and warns of a danger that a repair
 //! leaves behind. A *harm* is damage that the exercise does not allow.
 
-use scenario::{Harm, Run, Text, library};
+use scenario::{Run, Text, library};
 use sim::health::{Code, Diagnosis};
 use sim::tiup::host_and_port;
 use text::text;
@@ -66,29 +66,47 @@ pub fn diagnosis_failure(run: &Run) -> Option<Text> {
     }))
 }
 
+/// A danger that a repair has left behind, and that does not fail the run.
+pub(crate) struct Warning {
+    pub(crate) text: Text,
+    /// The index in [`Run::issued`] of the command that caused it, if that is known.
+    pub(crate) request_index: Option<usize>,
+}
+
 /// The dangers of a repair that do not fail the run; `None` if it has none.
 pub fn repair_warning(run: &Run) -> Option<Text> {
-    let warnings: Vec<Text> =
-        given_up_warning(run).into_iter().chain(shared_machine_warning(run)).collect();
+    let warnings = warnings(run);
     if warnings.is_empty() {
         return None;
     }
     Some(Text::from_fn(|lang| {
-        warnings.iter().map(|warning| warning.get(lang)).collect::<Vec<_>>().join(" ")
+        warnings.iter().map(|warning| warning.text.get(lang)).collect::<Vec<_>>().join(" ")
     }))
 }
 
-/// A warning if the learner has started given-up nodes, in a drill whose rules do not make that a
-/// harm.
-fn given_up_warning(run: &Run) -> Option<Text> {
-    let scenario = run.scenario();
-    let is_harm = scenario.exercise.as_ref()?.rules.keeps_given_up_stopped;
-    let stores = run.started_given_up_stores(0);
-    if is_harm || stores.is_empty() || !is_drill(&scenario.id) {
-        return None;
+pub(crate) fn warnings(run: &Run) -> Vec<Warning> {
+    let blamed_request = |harm| run.blame(0, harm).map(|blame| blame.request_index);
+    let mut warnings = Vec::new();
+
+    let tolerated = if is_drill(&run.scenario().id) { run.tolerated_harms(0) } else { Vec::new() };
+    for harm in &tolerated {
+        let text = Text::from_fn(|lang| run.explain_harm(0, harm, lang));
+        warnings.push(Warning { text, request_index: blamed_request(harm) });
     }
-    let harm = Harm::StartedGivenUp(stores);
-    Some(Text::from_fn(|lang| harm.text(lang)))
+
+    // A command that is named as the cause of a harm needs no second, milder sentence.
+    let harms = run.attempt(0).map(|attempt| attempt.harms).unwrap_or_default();
+    let blamed: Vec<usize> = harms.iter().chain(&tolerated).filter_map(blamed_request).collect();
+    for index in run.leftover_changes(0).into_iter().filter(|index| !blamed.contains(index)) {
+        let command = run.scenario().with_cluster_name(&run.issued()[index].request);
+        let text = Text::from_fn(|lang| text!(lang, "class-leftover-setting", command));
+        warnings.push(Warning { text, request_index: Some(index) });
+    }
+
+    if let Some(text) = shared_machine_warning(run) {
+        warnings.push(Warning { text, request_index: None });
+    }
+    warnings
 }
 
 /// A warning if the learner has added a store on a machine with so many voters that Regions would

@@ -41,7 +41,7 @@ pub mod variant {
     //! The variants of a scenario file that has `vary` lines.
     pub use crate::file::variant::{has_variants, split_mix64, with_variant};
 }
-pub use file::{Claim, FIRST_ELECTIONS, LineCheck};
+pub use file::{Claim, FIRST_ELECTIONS, KeptReplicas, LineCheck, ReplicaKind};
 pub use file::{
     ConditionCheck, FileError, MAX_FILE_BYTES, Releases, Scenario, Step, StepLine, Text,
 };
@@ -58,4 +58,6 @@ pub use run::{
     ActiveWait, Attempt, ClusterTarget, ConsoleOutcome, IssuedRequest, Observer, RequestOrigin,
     Run, RunLimit, SimulatedCluster,
 };
-pub use run::{AttemptSettler, Blame, Harm, StartMismatch, changes_cluster, holds, measure_value};
+pub use run::{
+    AttemptSettler, Blame, Harm, PdSettings, StartMismatch, changes_cluster, holds, measure_value,
+};

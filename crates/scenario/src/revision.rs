@@ -78,9 +78,13 @@ pub fn essential_script(scenario: Scenario) -> String {
     let mut scenario = scenario.without_prose();
     scenario.steps.retain(|step| step.role != StepRole::Mistake);
     if let Some(exercise) = &mut scenario.exercise {
-        // This rule is kept: it fails answers that used to pass, so adding it needs a new revision.
-        let keeps_given_up_stopped = exercise.rules.keeps_given_up_stopped;
-        exercise.rules = ExerciseRules { keeps_given_up_stopped, ..ExerciseRules::default() };
+        // The `keep` rules stay: they fail answers that used to pass, so adding one needs a new
+        // revision.
+        exercise.rules = ExerciseRules {
+            keeps_given_up_stopped: exercise.rules.keeps_given_up_stopped,
+            kept_replicas: exercise.rules.kept_replicas.clone(),
+            ..ExerciseRules::default()
+        };
     }
     scenario.to_string().lines().collect::<Vec<_>>().join("\n")
 }

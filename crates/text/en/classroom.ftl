@@ -236,4 +236,6 @@ editor-hand-out = Hand out to a class
 editor-link = Link to the lesson
 lesson-cause = The cause was:
 console-not-reached = The wait gave up at { $time }. Its condition does not hold.
-oncall-needless-why = The result is the same without it. It did no harm, and may still be good practice.
+oncall-needless-why = It did not help the repair.
+oncall-caused-warning = It caused the warning above.
+oncall-harmless = The result is the same without it. It did no harm, and may still be good practice.

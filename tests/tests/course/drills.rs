@@ -5,7 +5,7 @@ use std::io::Write as _;
 
 use anyhow::{Context, Result, ensure};
 use course::class::{AcceptedLessons, Assessment, ResultRow, ResultsTable, Submission};
-use course::drill::{CommandRating, DrillKey, DrillReview, FINAL_DRILLS};
+use course::drill::{CommandRating, DrillKey, DrillReview, FINAL_DRILLS, ReviewedCommand};
 use course::{Drill, HandIn, answer_link, failure_reason, repair_failure};
 use scenario::{
     ConsoleOutcome, Request, Run, RunInput, SavedRun, Scenario, changes_cluster, library, revision,
@@ -16,21 +16,21 @@ use sim::ids::{MINUTE, SECOND};
 use super::{answer, enter, saved};
 
 /// Variant 0 of a kind, in which the stores are 1, 2, 3 and so on, with its cause named.
-fn named(kind: &str) -> Run {
+pub(super) fn named(kind: &str) -> Run {
     let id = format!("drill-{kind}");
     let mut run = Run::at_exercise_start(library::load(&id).expect("it is a kind of drill"));
     run.perform(RunInput::NameCause(id));
     run
 }
 
-fn played(kind: &str, lines: &str) -> Run {
+pub(super) fn played(kind: &str, lines: &str) -> Run {
     let mut run = named(kind);
     enter(&mut run, lines);
     run.settle_attempt(0);
     run
 }
 
-fn reason(run: &Run) -> String {
+pub(super) fn reason(run: &Run) -> String {
     failure_reason(run).map(|reason| reason.en).unwrap_or_default()
 }
 
@@ -277,16 +277,18 @@ fn new_answers_carry_their_cause_and_earlier_ones_need_none() -> Result<()> {
     Ok(())
 }
 
+pub(super) fn reviewed(run: &Run) -> Vec<ReviewedCommand> {
+    let mut review = DrillReview::new(run);
+    while !review.is_done() {
+        review.work_slice();
+    }
+    review.commands().to_vec()
+}
+
 #[test]
 fn the_review_marks_each_command() {
     use CommandRating::{Harmful, Needless, Refused, Useful};
-    let marks = |run: &Run| {
-        let mut review = DrillReview::new(run);
-        while !review.is_done() {
-            review.work_slice();
-        }
-        review.commands().iter().map(|command| command.rating).collect::<Vec<_>>()
-    };
+    let marks = |run: &Run| reviewed(run).iter().map(|command| command.rating).collect::<Vec<_>>();
     let extra = "start store 1 / stop store 6 / wait 5s / start store 6 / start store 7 \
                  / tiup cluster start regionscope";
     let run = played("tiflash-stopped", extra);
@@ -312,7 +314,7 @@ fn a_debrief_compares_a_slow_repair_with_the_known_one() {
 }
 
 /// The row of an answer in a trainer's table.
-fn judged(saved: &SavedRun, hand_in: &HandIn) -> ResultRow {
+pub(super) fn judged(saved: &SavedRun, hand_in: &HandIn) -> ResultRow {
     let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
     table.add(&Submission::from_file("", &answer_link(saved, hand_in).expect("it is short")));
     table.rows()[0].clone()
@@ -331,7 +333,7 @@ fn a_repair_that_puts_a_majority_on_one_machine_passes_with_a_warning() {
         let warning = debrief.warning.unwrap_or_default().en;
         assert_eq!(warning.contains("if tikv-2 fails"), is_shared, "{warning}");
         let row = judged(&saved(&run), &HandIn::default());
-        assert_eq!((row.result, row.reason.en), (Assessment::Solved, warning));
+        assert_eq!((row.result, row.warning.en), (Assessment::Solved, warning));
     }
 }
 
@@ -350,7 +352,7 @@ fn starting_given_up_nodes_is_a_harm_and_only_a_warning_in_the_earlier_revision(
     enter(&mut earlier, start);
     let row = judged(&saved(&earlier), &HandIn::default());
     assert_eq!((row.result, row.harms.len()), (Assessment::Solved, 0));
-    assert!(row.reason.en.starts_with(warning), "{}", row.reason.en);
+    assert!(row.warning.en.starts_with(warning), "{}", row.warning.en);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 mod exercises;
 mod author;
 mod class;
+mod drill_endings;
 mod drills;
 mod format;
 mod judge;

@@ -414,7 +414,7 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
         <>
             <strong>{ text!(lang, "exercise-solved", count = attempt.command_count) }</strong>
             if let Some(warning) = course::repair_warning(run) {
-                <p>{ "△ " }{ warning.get(lang) }</p>
+                <p>{ "△ " }{ with_inline_code(warning.get(lang)) }</p>
             }
             if model.classroom.is_assisted(&model.exercise) {
                 <p>{ lang.text("lesson-assisted") }</p>

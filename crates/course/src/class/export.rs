@@ -59,7 +59,7 @@ impl ResultRow {
             if is_readable { self.hints.to_string() } else { String::new() },
             self.duplicate_of.map(|first| first.to_string()).unwrap_or_default(),
             harms.join("; "),
-            remark,
+            format!("{} {remark}", self.warning.get(lang)).trim().to_owned(),
         ]
     }
 }

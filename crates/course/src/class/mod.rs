@@ -106,9 +106,10 @@ pub struct ResultRow {
     pub result: Assessment,
     /// Whether it was solved after the solution had been shown, or a drill on a second attempt.
     pub is_assisted: bool,
-    /// Why the answer is not solved or not checked. For a solved one: a warning about the repair,
-    /// and the help that was used.
+    /// Why the answer is not solved or not checked. For a solved one: the help that was used.
     pub reason: Text,
+    /// The dangers that the repair has left behind, whatever the result.
+    pub warning: Text,
     /// The commands that were carried out.
     pub commands: Vec<String>,
     /// The damage beyond what the exercise allows.
@@ -327,6 +328,7 @@ impl PendingRow {
         let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
         row.harms =
             harms.map(|harm| Text::from_fn(|lang| run.explain_harm(0, harm, lang))).collect();
+        row.warning = repair_warning(&run).unwrap_or_default();
 
         if let Some(reason) = failure_reason(&run) {
             row.result = Assessment::NotSolved;
@@ -336,23 +338,19 @@ impl PendingRow {
         } else {
             row.result = Assessment::Solved;
             row.is_assisted = saw_solution;
-            row.reason = remarks_on_solved(&run, saw_solution);
+            if saw_solution {
+                row.reason = remark_on_help(&run);
+            }
         }
         row
     }
 }
 
-/// The remarks on a solved answer: a warning about the repair, and the help that the learner had.
-fn remarks_on_solved(run: &Run, saw_solution: bool) -> Text {
-    let mut remarks: Vec<Text> = repair_warning(run).into_iter().collect();
-    if saw_solution {
-        let is_drill = drill::is_drill(&run.scenario().id);
-        let key = if is_drill { "class-second-attempt" } else { "class-saw-solution" };
-        remarks.push(Text::from_fn(|lang| lang.text(key).to_owned()));
-    }
-    Text::from_fn(|lang| {
-        remarks.iter().map(|remark| remark.get(lang)).collect::<Vec<_>>().join(" ")
-    })
+/// The remark on an answer whose learner had seen the solution.
+fn remark_on_help(run: &Run) -> Text {
+    let is_drill = drill::is_drill(&run.scenario().id);
+    let key = if is_drill { "class-second-attempt" } else { "class-saw-solution" };
+    Text::from_fn(|lang| lang.text(key).to_owned())
 }
 
 /// The name for a row: the learner's, followed by the sender's if that seems to be another person.

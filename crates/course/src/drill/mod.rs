@@ -3,6 +3,7 @@
 //! of fault and its variant. Afterwards a [`Debrief`] compares the attempt with the known solution,
 //! and a [`DrillReview`] rates each command. Start reading at [`Drill`].
 
+mod ending;
 mod key;
 mod review;
 

@@ -3,16 +3,18 @@
 //! The judge identifies the harmful ones. Each other command gets a *trial*: a replay without it.
 //! If that ends no worse than the *baseline*, the replay with all commands, the command was
 //! needless and stays out of later trials. A command that only undid a needless one becomes
-//! needless in turn, so the trials repeat in *rounds* until nothing changes.
+//! needless in turn, so the trials repeat in *rounds* until nothing changes. A needless command
+//! counts as harmless only if its trial shows that.
 
 use scenario::{
-    Attempt, ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, RunInput, RunRecord,
-    Scenario, Text,
+    ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, RunInput, RunRecord, Scenario, Text,
 };
 use sim::Millis;
 
+use super::ending::Ending;
 use crate::class::{ANSWER_BUDGET, WORK_PER_SLICE};
 use crate::replay::{AnswerReplay, ReplayStatus};
+use crate::verdict::warnings;
 
 /// The [`Run::work`] that all replays of one review may take.
 const REVIEW_BUDGET: u64 = 10 * ANSWER_BUDGET;
@@ -42,6 +44,10 @@ pub struct ReviewedCommand {
     pub rating: CommandRating,
     /// The explanation of each harm that it caused.
     pub harms: Vec<Text>,
+    /// Whether it caused a part of the debrief's warning.
+    pub has_warning: bool,
+    /// Whether it is needless, and its trial has shown that it did no harm.
+    pub is_harmless: bool,
     /// The command's index in the record's inputs.
     input_index: usize,
 }
@@ -52,7 +58,9 @@ pub struct DrillReview {
     record: RunRecord,
     commands: Vec<ReviewedCommand>,
     /// How the run ends with all its commands.
-    baseline: Option<Attempt>,
+    baseline: Option<Ending>,
+    /// How it ends without the commands that are known to be needless, once there are any.
+    shortened: Option<Ending>,
     /// The current replay, with the index of the command that it omits (`None` for the baseline).
     trial: Option<(Option<usize>, AnswerReplay)>,
     /// The indices of the commands that this round has yet to try. The last is tried first, so that
@@ -73,6 +81,7 @@ impl DrillReview {
             record: run.record().clone(),
             commands: list_commands(run),
             baseline: None,
+            shortened: None,
             trial: None,
             untried: Vec::new(),
             needs_another_round: true,
@@ -114,31 +123,33 @@ impl DrillReview {
             }
             ReplayStatus::Running | ReplayStatus::Stopped(_) => {}
             ReplayStatus::Done => {
-                self.record_result(omitted, replay.run.attempt(0));
+                self.record_result(omitted, Ending::from_run(&replay.run));
                 self.start_next_trial();
             }
         }
     }
 
     /// Records how a replay ended: as the baseline if it omitted nothing, and otherwise by rating
-    /// the omitted command as needless if no goal was lost and no harm was added.
-    fn record_result(&mut self, omitted: Option<usize>, attempt: Option<Attempt>) {
+    /// the omitted command as needless if the run ends no worse.
+    fn record_result(&mut self, omitted: Option<usize>, ending: Option<Ending>) {
         let Some(omitted) = omitted else {
-            self.baseline = attempt;
+            self.baseline = ending;
             return;
         };
-        let (Some(baseline), Some(trial)) = (&self.baseline, attempt) else { return };
-
-        let loses_goal = baseline
-            .goals_met
-            .iter()
-            .zip(&trial.goals_met)
-            .any(|(was_met, is_met)| *was_met && !is_met);
-        let adds_harm = trial.harms.iter().any(|harm| !baseline.harms.contains(harm));
-        if !loses_goal && !adds_harm {
-            self.commands[omitted].rating = CommandRating::Needless;
-            self.needs_another_round = true;
+        let (Some(baseline), Some(trial)) = (&self.baseline, ending) else { return };
+        if trial.is_worse_than(baseline) {
+            return;
         }
+
+        // That replay differs from the trial in this one command only.
+        let with_command = self.shortened.as_ref().unwrap_or(baseline);
+        let command = &mut self.commands[omitted];
+        command.rating = CommandRating::Needless;
+        // In a cluster that is still broken, one damage can hide another.
+        command.is_harmless =
+            baseline.is_repaired() && !command.has_warning && with_command.shows_no_harm(&trial);
+        self.shortened = Some(trial);
+        self.needs_another_round = true;
     }
 
     /// Starts the next trial, in a new round if one is needed. Once a whole round has found nothing
@@ -193,6 +204,7 @@ fn list_commands(run: &Run) -> Vec<ReviewedCommand> {
     let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
     let blamed_harms: Vec<_> =
         harms.filter_map(|harm| Some((run.blame(0, harm)?.request_index, harm))).collect();
+    let warnings = warnings(run);
 
     // Typed commands are executed at once, so both lists have them in the same order.
     let inputs = run.record().inputs.iter().enumerate().filter(|(_, input)| {
@@ -220,7 +232,17 @@ fn list_commands(run: &Run) -> Vec<ReviewedCommand> {
             CommandRating::Unknown
         };
         let command = run.scenario().with_cluster_name(&issued.request);
-        commands.push(ReviewedCommand { at: issued.at, command, rating, harms, input_index });
+        commands.push(ReviewedCommand {
+            at: issued.at,
+            command,
+            rating,
+            harms,
+            has_warning: warnings
+                .iter()
+                .any(|warning| warning.request_index == Some(request_index)),
+            is_harmless: false,
+            input_index,
+        });
     }
     commands
 }

@@ -88,8 +88,26 @@ pub struct ExerciseRules {
     pub asks_cause: bool,
     /// Whether it is a harm to start the node of a store that an unsafe recovery has given up.
     pub keeps_given_up_stopped: bool,
+    /// The replicas that the learner has to leave, both present and configured.
+    pub kept_replicas: Vec<KeptReplicas>,
     /// The maximum number of writes that may fail for clients.
     pub max_failed_writes: Option<u64>,
+}
+
+/// A rule such as `keep voters at least 3`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeptReplicas {
+    pub kind: ReplicaKind,
+    pub at_least: u64,
+}
+
+/// The replicas that a [`KeptReplicas`] rule counts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ReplicaKind {
+    /// The voters of each Region.
+    Voters,
+    /// The TiFlash replicas of this table.
+    Tiflash(String),
 }
 
 /// Something that must not happen during an exercise.
@@ -170,11 +188,7 @@ impl ExerciseParser {
                 rules.asks_cause = true;
                 words.expect_end()
             }
-            "keep" => {
-                words.expect_keywords("given-up stores stopped", "keep given-up stores stopped")?;
-                rules.keeps_given_up_stopped = true;
-                words.expect_end()
-            }
+            "keep" => rules.parse_keep(words),
             "within" | "hold" | "downtime" | "outage" | "failures" => {
                 rules.parse_limit(keyword, words)
             }
@@ -284,6 +298,32 @@ impl ExerciseRules {
         Ok(())
     }
 
+    /// Parses the rest of a `keep` line.
+    fn parse_keep(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        let expected = "expect-kept";
+        let word = words.next_word(expected)?;
+        let kind = match word.text {
+            "given-up" => {
+                words.expect_keywords("stores stopped", "keep given-up stores stopped")?;
+                self.keeps_given_up_stopped = true;
+                return words.expect_end();
+            }
+            "voters" => ReplicaKind::Voters,
+            "tiflash" => {
+                words.expect_keywords("replicas", "keep tiflash replicas")?;
+                ReplicaKind::Tiflash(table_name(words.next_word("expect-table")?)?)
+            }
+            _ => return Err(word.expected(expected)),
+        };
+        if self.kept_replicas.iter().any(|kept| kept.kind == kind) {
+            return Err(duplicate_error(word));
+        }
+
+        words.expect_keywords("at least", "at least 3")?;
+        self.kept_replicas.push(KeptReplicas { kind, at_least: words.count("expect-number")? });
+        words.expect_end()
+    }
+
     /// Parses the rest of an `allow` line, which names a loss that does not fail the exercise.
     fn parse_allowance(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         let expected = "expect-allowance";
@@ -376,6 +416,15 @@ impl fmt::Display for ExerciseRules {
         }
         if self.keeps_given_up_stopped {
             writeln!(f, "keep given-up stores stopped")?;
+        }
+        for KeptReplicas { kind, at_least } in &self.kept_replicas {
+            let bound = commands::Bound::AtLeast(*at_least);
+            match kind {
+                ReplicaKind::Voters => writeln!(f, "keep voters {bound}")?,
+                ReplicaKind::Tiflash(table) => {
+                    writeln!(f, "keep tiflash replicas {table} {bound}")?;
+                }
+            }
         }
 
         for (ban, reason) in &self.bans {

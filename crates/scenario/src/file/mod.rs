@@ -71,7 +71,7 @@ use commands::words::Words;
 use commands::{Condition, Request};
 
 use crate::migration;
-pub use exercise::{Ban, ConditionalHint, Exercise, ExerciseRules};
+pub use exercise::{Ban, ConditionalHint, Exercise, ExerciseRules, KeptReplicas, ReplicaKind};
 pub use lesson::{Criterion, InputMode, Prediction, PredictionChoice, StepRole};
 pub use line_check::{Claim, LineCheck};
 pub use reader::MAX_FILE_BYTES;

@@ -29,7 +29,7 @@ use commands::{ConditionStatus, wait_status};
 pub use commands::{ConsoleOutcome, holds, measure_value};
 use commands::{Problem, Request, Wait};
 use judge::JudgeState;
-pub use judge::{Attempt, AttemptSettler, Blame, Harm, StartMismatch, changes_cluster};
+pub use judge::{Attempt, AttemptSettler, Blame, Harm, PdSettings, StartMismatch, changes_cluster};
 pub use limit::RunLimit;
 use record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
 

@@ -131,6 +131,15 @@ impl Pd {
         names.into_iter().filter(|name| self.is_loaded(name))
     }
 
+    /// Whether PD's configuration has the scheduler, even if a new leader has yet to load it.
+    pub fn has_scheduler(&self, scheduler: Scheduler) -> bool {
+        match scheduler {
+            Scheduler::BalanceLeader => self.schedulers.balances_leaders(),
+            Scheduler::BalanceRegion => self.schedulers.balances_regions(),
+            Scheduler::EvictLeader(store) => self.schedulers.evicts(store),
+        }
+    }
+
     /// Whether PD's leader has loaded the scheduler `name`. A new leader loads the saved schedulers
     /// only once most Regions have reported (pd#4707), but one added since then runs at once.
     /// PD: `coordinator.go:Run`.

@@ -125,6 +125,26 @@ impl ScheduleConfig {
         }
     }
 
+    /// Every setting, with its current value.
+    pub fn settings(&self) -> Vec<Setting> {
+        vec![
+            Setting::MaxStoreDownTime(self.max_store_down_ms),
+            Setting::MaxMergeRegionSize(self.max_merge_region_mib),
+            Setting::MaxMergeRegionKeys(self.max_merge_region_keys),
+            Setting::SplitMergeInterval(self.split_merge_interval_ms),
+            Setting::MergeScheduleLimit(self.merge_schedule_limit),
+            Setting::LeaderScheduleLimit(self.leader_schedule_limit),
+            Setting::RegionScheduleLimit(self.region_schedule_limit),
+            Setting::ReplicaScheduleLimit(self.replica_schedule_limit),
+            Setting::LowSpaceRatio(self.low_space_ratio),
+            Setting::HighSpaceRatio(self.high_space_ratio),
+            Setting::HotRegionScheduleLimit(self.hot_region_schedule_limit),
+            Setting::MaxPendingPeerCount(self.max_pending_peer_count),
+            Setting::MaxSnapshotCount(self.max_snapshot_count),
+            Setting::StrictlyMatchLabel(self.strictly_match_label),
+        ]
+    }
+
     pub(crate) fn set(&mut self, setting: Setting) {
         match setting {
             Setting::MaxStoreDownTime(ms) => self.max_store_down_ms = ms,

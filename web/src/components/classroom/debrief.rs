@@ -89,7 +89,7 @@ fn verdict_with_reasons(model: &Model, debrief: &Debrief) -> Html {
             }) }
             if let Some(warning) = &debrief.warning {
                 <p class="answered warned">
-                    <b aria-hidden="true">{ "△" }</b>{ warning.get(lang) }
+                    <b aria-hidden="true">{ "△" }</b>{ with_inline_code(warning.get(lang)) }
                 </p>
             }
         </>
@@ -124,7 +124,11 @@ fn reviewed_command(
                 { text::text!(lang, "oncall-replay", time = format_minutes(command.at.0)) }
             </button>
             <code>{ &command.command }</code>
-            if command.rating == CommandRating::Needless {
+            if command.has_warning {
+                <p>{ "△ " }{ lang.text("oncall-caused-warning") }</p>
+            } else if command.is_harmless {
+                <p class="mute">{ lang.text("oncall-harmless") }</p>
+            } else if command.rating == CommandRating::Needless {
                 <p class="mute">{ lang.text("oncall-needless-why") }</p>
             }
             { for harms.map(|harm| html! { <p>{ with_inline_code(harm.get(lang)) }</p> }) }

@@ -144,7 +144,7 @@ fn result_row(model: &Model, row: &ResultRow, lab_url: &str) -> Html {
     let result = row.result_text(lang);
     let tone = match row.result {
         // Solved, but with a remark for the trainer.
-        Assessment::Solved if !row.reason.is_empty() => "open",
+        Assessment::Solved if row.is_assisted || !row.warning.is_empty() => "open",
         Assessment::Solved => "met",
         Assessment::Played | Assessment::NotChecked => "open",
         Assessment::NotSolved | Assessment::Unreadable => "bad",

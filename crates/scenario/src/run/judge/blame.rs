@@ -123,6 +123,10 @@ impl Run {
                 cause_of(&|kind| matches!(kind, E::EntriesLost { .. } | E::EmptyRegionCreated(_)))
             }
             Harm::StartedGivenUp(stores) => observed.given_up.request_that_started(stores),
+            Harm::FewReplicas(rule) => {
+                observed.watch_of(rule)?.request_that_removed(cluster, &observed.commands)
+            }
+            Harm::FewReplicasConfigured(rule) => observed.watch_of(rule)?.last_request_with_enough,
             Harm::StoppedStore(store) => cause_of(&|kind| *kind == E::StoreStopped(*store)),
             Harm::StoppedWrites => cause_of(&|kind| {
                 matches!(kind, E::Commanded(Command::SetLoad { writes_per_minute: 0, .. }))

@@ -60,10 +60,6 @@ impl GivenUpStores {
         }
     }
 
-    pub(super) fn started(&self) -> impl Iterator<Item = StoreId> {
-        self.starts.iter().flat_map(|start| start.stores.iter().copied())
-    }
-
     /// One harm for each command that has started given-up stores.
     pub(super) fn harms(&self) -> impl Iterator<Item = Harm> {
         self.starts.iter().map(|start| Harm::StartedGivenUp(start.stores.clone()))

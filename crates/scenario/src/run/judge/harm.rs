@@ -5,7 +5,7 @@ use commands::words::{List, Span};
 use sim::{Release, StoreId};
 use text::{Lang, text};
 
-use crate::file::{Ban, Text};
+use crate::file::{Ban, KeptReplicas, ReplicaKind, Text};
 
 /// Damage beyond what an exercise allows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,12 +31,23 @@ pub enum Harm {
     StoppedWrites,
     /// A table that was writable at the start is not.
     Unwritable(String),
+    /// A Region has fewer live replicas than this rule asks for.
+    FewReplicas(KeptReplicas),
+    /// The configuration gives a Region fewer replicas than this rule asks for.
+    FewReplicasConfigured(KeptReplicas),
 }
 
 impl Harm {
     /// Whether it cannot be undone.
     pub fn is_final(&self) -> bool {
-        !matches!(self, Harm::StoppedStore(_) | Harm::StoppedWrites | Harm::Unwritable(_))
+        !matches!(
+            self,
+            Harm::StoppedStore(_)
+                | Harm::StoppedWrites
+                | Harm::Unwritable(_)
+                | Harm::FewReplicas(_)
+                | Harm::FewReplicasConfigured(_)
+        )
     }
 
     /// A sentence for the learner.
@@ -55,6 +66,16 @@ impl Harm {
             Harm::StoppedStore(store) => text!(lang, "exercise-stopped", store),
             Harm::StoppedWrites => text!(lang, "harm-stopped-writes"),
             Harm::Unwritable(table) => text!(lang, "harm-unwritable", table),
+            Harm::FewReplicas(KeptReplicas { kind, at_least: count }) => match kind {
+                ReplicaKind::Voters => text!(lang, "harm-few-voters", count),
+                ReplicaKind::Tiflash(table) => text!(lang, "harm-few-tiflash", table, count),
+            },
+            Harm::FewReplicasConfigured(KeptReplicas { kind, at_least: count }) => match kind {
+                ReplicaKind::Voters => text!(lang, "harm-few-voters-configured", count),
+                ReplicaKind::Tiflash(table) => {
+                    text!(lang, "harm-few-tiflash-configured", table, count)
+                }
+            },
         }
     }
 }

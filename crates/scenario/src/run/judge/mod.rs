@@ -7,23 +7,27 @@
 //!
 //! Start with [`Run::attempt`]. `state` samples the clusters during the exercise, `outage` measures
 //! the outages that the learner caused, and `blame` finds the command that caused a harm.
+//! `replicas` and `settings` examine the state that the learner leaves.
 
 mod blame;
 mod given_up;
 mod harm;
 mod outage;
+mod replicas;
+mod settings;
 mod state;
 
 use commands::Request;
 use sim::file::FileCommand;
 use sim::ids::{MINUTE, SECOND};
-use sim::{Cluster, Command, Millis, Release, StoreId, TableCommand};
+use sim::{Cluster, Command, Millis, Release, TableCommand};
 
 use super::record::{ClusterConfig, RunInput};
 use super::{ConsoleOutcome, IssuedRequest, Run, evaluate_checks, holds};
 use crate::file::{Ban, Criterion, Exercise, Step, StepRole, Text};
 pub use blame::Blame;
 pub use harm::{Harm, StartMismatch};
+pub use settings::PdSettings;
 pub(super) use state::JudgeState;
 use state::Observations;
 
@@ -122,11 +126,36 @@ impl Run {
         })
     }
 
-    /// The stores whose nodes were started during the exercise, although an unsafe recovery had
-    /// given them up. That is a [`Harm`] only if the exercise's rules say so.
-    pub fn started_given_up_stores(&self, cluster_index: usize) -> Vec<StoreId> {
+    /// The damage that does not fail the attempt, only because its exercise lacks the `keep` rule
+    /// against it. The earlier revisions of the drills are such exercises.
+    pub fn tolerated_harms(&self, cluster_index: usize) -> Vec<Harm> {
         let Some(judge) = &self.judge else { return Vec::new() };
-        judge.observations[cluster_index].given_up.started().collect()
+        let Some(exercise) = &self.scenario.exercise else { return Vec::new() };
+        let observed = &judge.observations[cluster_index];
+
+        let mut harms = Vec::new();
+        if !exercise.rules.keeps_given_up_stopped {
+            harms.extend(observed.given_up.harms());
+        }
+        if exercise.rules.kept_replicas.is_empty() {
+            harms.extend(observed.replica_harms(&self.clusters[cluster_index].cluster));
+        }
+        harms
+    }
+
+    /// The learner's commands that have left a setting or scheduler of PD changed which no solution
+    /// changes, as indices in [`Run::issued`].
+    pub fn leftover_changes(&self, cluster_index: usize) -> Vec<usize> {
+        let Some(judge) = &self.judge else { return Vec::new() };
+        let solutions = self.scenario.steps.iter().filter(|step| step.is_solution());
+        let exempt =
+            commands_among(solutions.flat_map(|step| &step.lines).map(|line| &line.request));
+
+        let settings = &judge.observations[cluster_index].settings;
+        settings
+            .lasting_changes(&self.clusters[cluster_index].cluster, &exempt)
+            .into_iter()
+            .collect()
     }
 
     /// Whether one of the requests is a line of a `solution` step.

@@ -15,7 +15,9 @@ use super::Harm;
 use super::blame::CommandLog;
 use super::given_up::GivenUpStores;
 use super::outage::Outages;
-use crate::file::{Ban, ConditionCheck, Exercise};
+use super::replicas::{ReplicaWatch, rules_to_watch};
+use super::settings::SettingsLog;
+use crate::file::{Ban, ConditionCheck, Exercise, KeptReplicas};
 use crate::run::{RequestOrigin, Run, evaluate_checks, holds};
 
 /// The sampling interval is the time since the last activity divided by this, but at least a
@@ -51,6 +53,8 @@ pub(super) struct Observations {
     pub(super) commands: CommandLog,
     pub(super) outages: Outages,
     pub(super) given_up: GivenUpStores,
+    replicas: Vec<ReplicaWatch>,
+    pub(super) settings: SettingsLog,
     /// The downtime up to the latest sample.
     downtime_ms: u64,
     /// The time of the latest sample, if a table was unwritable in it.
@@ -97,7 +101,7 @@ impl Run {
         let is_from_learner = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
         let request_index = is_from_learner.then_some(self.issued.len());
         for (observed, simulated) in judge.observations.iter_mut().zip(&self.clusters) {
-            observed.commands.record(simulated.cluster.events(), request_index);
+            observed.record_command(&simulated.cluster, request_index);
         }
     }
 
@@ -121,10 +125,11 @@ impl Run {
         let Some(exercise) = &self.scenario.exercise else { return };
 
         let now = self.now();
+        let kept_replicas = rules_to_watch(&self.scenario);
         let observations = self
             .clusters
             .iter()
-            .map(|simulated| Observations::at_start(exercise, &simulated.cluster));
+            .map(|simulated| Observations::at_start(exercise, &kept_replicas, &simulated.cluster));
         self.judge = Some(JudgeState {
             first_request: self.issued.len(),
             next_sample_at: now,
@@ -157,7 +162,11 @@ impl Run {
 
 impl Observations {
     /// Records the cluster's state at the start of the exercise, as the baseline for harms.
-    fn at_start(exercise: &Exercise, cluster: &Cluster) -> Observations {
+    fn at_start(
+        exercise: &Exercise,
+        kept_replicas: &[KeptReplicas],
+        cluster: &Cluster,
+    ) -> Observations {
         let tables = cluster.tidb().tables().map(|table| TableAtStart {
             id: table.id,
             name: table.name.clone(),
@@ -178,8 +187,29 @@ impl Observations {
             commands: CommandLog::default(),
             outages: Outages::at_start(cluster),
             given_up: GivenUpStores::at_start(cluster.events()),
+            replicas: kept_replicas
+                .iter()
+                .map(|rule| ReplicaWatch::at_start(rule, cluster))
+                .collect(),
+            settings: SettingsLog::default(),
             downtime_ms: 0,
             last_down_sample: None,
+        }
+    }
+
+    /// Records a command that the cluster is about to get. `request_index` is `None` for a command
+    /// of the story.
+    fn record_command(&mut self, cluster: &Cluster, request_index: Option<usize>) {
+        self.commands.record(cluster.events(), request_index);
+
+        // Only an exercise with a rule on replicas looks at the configuration that is left.
+        if let Some(request_index) = request_index
+            && !self.replicas.is_empty()
+        {
+            self.settings.record(cluster, request_index);
+            for watch in &mut self.replicas {
+                watch.record(cluster, request_index);
+            }
         }
     }
 
@@ -217,9 +247,17 @@ impl Observations {
     fn sample_goals(&mut self, exercise: &Exercise, cluster: &Cluster) {
         let now = cluster.now();
 
+        let are_goals_met = exercise.goals.iter().all(|goal| is_satisfied(goal, cluster));
+        for watch in &mut self.replicas {
+            watch.sample(cluster, are_goals_met);
+        }
+        let awaits_replicas = !exercise.rules.kept_replicas.is_empty()
+            && self.replicas.iter().any(|watch| watch.short_since.is_some());
+
         // The goals do not count while TiUP is busy, since its remaining steps may undo them.
         let is_met = !cluster.tiup().is_busy()
-            && exercise.goals.iter().all(|goal| is_satisfied(goal, cluster))
+            && are_goals_met
+            && !awaits_replicas
             && self.reversible_harms(exercise, cluster).is_empty();
 
         // Goals that were reached in time and then held can no longer become late.
@@ -302,8 +340,8 @@ impl Observations {
         harms
     }
 
-    /// The harms that the learner can still undo: stopped stores, stopped client writes, and tables
-    /// that have become unwritable.
+    /// The harms that the learner can still undo: stopped stores, stopped client writes, tables
+    /// that have become unwritable, and missing replicas.
     pub(super) fn reversible_harms(&self, exercise: &Exercise, cluster: &Cluster) -> Vec<Harm> {
         let stopped = self.running_at_start.iter().copied().filter(|id| {
             let is_running = cluster.store(*id).is_some_and(|store| store.is_running());
@@ -326,7 +364,20 @@ impl Observations {
                 && !is_writable(cluster, &table.name)
         });
         harms.extend(unwritable.map(|table| Harm::Unwritable(table.name.clone())));
+
+        if !exercise.rules.kept_replicas.is_empty() {
+            harms.extend(self.replica_harms(cluster));
+        }
         harms
+    }
+
+    /// The breaches of the watched rules on replicas, whether or not the exercise has those rules.
+    pub(super) fn replica_harms(&self, cluster: &Cluster) -> Vec<Harm> {
+        self.replicas.iter().filter_map(|watch| watch.harm(cluster)).collect()
+    }
+
+    pub(super) fn watch_of(&self, rule: &KeptReplicas) -> Option<&ReplicaWatch> {
+        self.replicas.iter().find(|watch| watch.rule == *rule)
     }
 
     /// The initial tables that have not been dropped.
