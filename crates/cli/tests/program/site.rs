@@ -147,6 +147,15 @@ mod slow {
     }
 
     #[test]
+    fn the_scenario_of_dac5397d_becomes_a_single_file() -> Result<()> {
+        let folder = Folder::new()?;
+        folder.put("still.scn", include_str!("../../../../tests/compat/dac5397d/still.scn"))?;
+
+        folder.succeeds("figure still.scn --single-file --force")?;
+        Ok(())
+    }
+
+    #[test]
     fn files_of_others_are_kept() -> Result<()> {
         let folder = Folder::new()?;
         folder.put("docs/worker.js", "theirs")?;
