@@ -131,7 +131,8 @@ fn a_routine_change_has_no_dead_replica_and_keeps_its_majority() {
         ("", "remove-peer 60 2"),
     ] {
         let mut play = Play::after(before);
-        let epochs = |play: &Play| play.view.matrix.rows.iter().map(|row| row.epoch).collect();
+        let epochs =
+            |play: &Play| play.view.matrix.rows.iter().map(|row| row.configuration.epoch).collect();
         let epochs_before: Vec<_> = epochs(&play);
         play.enter(&format!("pd-ctl operator add {operator}"));
 

@@ -24,7 +24,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let states = service_states(pen, detail);
 
     // The box turns red when writes fail. A click on it selects the table.
-    let can_write = can_write(pen, detail);
+    let can_write = detail.can_write;
     let paint = if can_write {
         Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card)
     } else {
@@ -71,11 +71,6 @@ fn draw_name_and_states(pen: &mut Pen<'_>, name: &str, states: &[(Color, String)
     }
 }
 
-/// Writes need timestamps from PD as well as a working Region.
-fn can_write(pen: &Pen<'_>, detail: &RegionDetail) -> bool {
-    detail.row.accepts_writes && pen.panel.has_timestamps
-}
-
 /// Lines that say whether writes work and, if the table wants TiFlash, whether analytics do.
 fn service_states(pen: &Pen<'_>, detail: &RegionDetail) -> Vec<(Color, String)> {
     let state = |works: bool, name_key, failure_key| {
@@ -85,7 +80,7 @@ fn service_states(pen: &Pen<'_>, detail: &RegionDetail) -> Vec<(Color, String)> 
             (Color::Broken, pen.lang.text(failure_key).to_owned())
         }
     };
-    let mut states = vec![state(can_write(pen, detail), "picture-writes", "picture-writes-fail")];
+    let mut states = vec![state(detail.can_write, "picture-writes", "picture-writes-fail")];
     if let Some(works) = detail.serves_analytics {
         states.push(state(works, "picture-analytics", "picture-analytics-fail"));
     }

@@ -19,6 +19,7 @@ use view::scene::{Amount, ContrastMeasure, Grade, Measurement};
 use view::state::cluster_view::StatusInPd;
 use view::state::flags::StoreFault;
 use view::state::links::LinkFault;
+use view::state::participation::Participation;
 use view::words::flags::store_fault_name;
 
 use super::item::Color;
@@ -443,7 +444,7 @@ pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
         ReplicaState::Learner if is_renewed => &["picture-new-learner", "picture-learner"],
         ReplicaState::Learner => &["picture-learner"],
         ReplicaState::Joint => &["picture-joint"],
-        ReplicaState::Pending if member.link_fault == Some(LinkFault::Cut) => {
+        ReplicaState::Pending if member.participation == Participation::CutOff => {
             &["picture-unreached"]
         }
         ReplicaState::Pending => &["picture-pending"],
@@ -494,7 +495,9 @@ pub(super) fn role_note(
         (None, ReplicaState::Follower | ReplicaState::Leaderless) if member.is_candidate => {
             &["picture-candidate-means"]
         }
-        (None, ReplicaState::Follower) if member.is_out_of_reach => &["picture-leaderless-means"],
+        (None, ReplicaState::Follower) if member.participation.is_out_of_reach() => {
+            &["picture-leaderless-means"]
+        }
         (None, ReplicaState::Follower) => &["picture-follower-means"],
         (None, ReplicaState::Leaderless) => &["picture-leaderless-means"],
         (None, ReplicaState::Learner) if member.engine == Engine::TiFlash => {
@@ -503,7 +506,7 @@ pub(super) fn role_note(
         (None, ReplicaState::Learner) => &["picture-learner-means"],
         (None, ReplicaState::Joint) => &["picture-joint-means"],
         // A replica can catch up only from a leader that reaches it.
-        (None, ReplicaState::Pending) if member.is_out_of_reach || !has_leader => {
+        (None, ReplicaState::Pending) if member.participation.is_out_of_reach() || !has_leader => {
             &["picture-leaderless-means"]
         }
         // The state comes from the leader's last report, which may be older than the log.
@@ -534,13 +537,13 @@ fn has_leaders_log(row: &Row, member: &RowMember) -> bool {
 fn out_of_reach_note(row: &Row, member: &RowMember) -> Option<&'static str> {
     let is_working_member = !member.state.is_unresponsive() && member.state != ReplicaState::Stray;
     let is_on_faulty_link = member.link_fault == Some(LinkFault::Unreliable);
-    if !(member.is_out_of_reach || is_on_faulty_link) || !is_working_member {
+    if !(member.participation.is_out_of_reach() || is_on_faulty_link) || !is_working_member {
         return None;
     }
     let leader = row.members.iter().find(|other| other.state == ReplicaState::Leader)?;
     let last_index = member.log.map_or(0, |log| log.last_index);
     let is_behind = leader.log.is_some_and(|log| log.commit_index > last_index);
-    match (member.is_out_of_reach, is_behind) {
+    match (member.participation.is_out_of_reach(), is_behind) {
         (true, true) => Some("picture-falling-behind"),
         (true, false) => Some("picture-no-entries"),
         (false, true) => Some("picture-behind-short"),

@@ -248,8 +248,7 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
     // The close view of one Region in a contrast says whether writes fail. Otherwise the Region's
     // name is shown, but only if the footer would be empty without it.
     if let Some(detail) = &pen.panel.region_detail {
-        let can_write = detail.row.accepts_writes && pen.panel.has_timestamps;
-        if pen.is_contrast() && !can_write {
+        if pen.is_contrast() && !detail.can_write {
             notes.push((
                 ("writes", 0, 0),
                 Color::Broken,

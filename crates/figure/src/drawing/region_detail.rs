@@ -487,7 +487,7 @@ fn draw_block_label(
     // The label of a slow link already explains the missing blocks behind it.
     let is_on_slow_link = matches!(member.link_fault, Some(LinkFault::Slow(_)));
     let lacks_several = top_index > log.last_index + 1;
-    let is_commit_late = !detail.row.accepts_writes || lacks_prompt_majority(detail);
+    let is_commit_late = !detail.row.accepts_writes || detail.commits_slowly;
     let is_uncommitted = top_index > logs.committed && top_index <= log.drawn_index;
     let at_risk = logs.safe_up_to(member, &log).saturating_add(1)..=log.drawn_index;
     let highest_at_risk = indexes.iter().rposition(|index| at_risk.contains(index));
@@ -684,7 +684,7 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
     let Some(first) = detail.row.members.first() else { return };
     // A replica that gets no messages has only dashed outlines, and no block to point at.
     let gets_entries = !first.state.is_unresponsive()
-        && !first.is_out_of_reach
+        && !first.participation.is_out_of_reach()
         && !first.is_disk_full
         && first.link_fault != Some(LinkFault::Unreliable);
     let has_stack = first.column == 0 && gets_entries && first.log.is_some() && blocks > 0;
@@ -709,18 +709,6 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
     let lines = [lang.text("picture-block"), block_meaning];
     let block_y = body.logs.bottom() - 0.1 * em - (level as f64 - 0.5) * pitch;
     draw_legend_in_gutter(pen, body, lines, block_y);
-}
-
-/// Whether the voters that store a new entry without delay are too few for a majority.
-fn lacks_prompt_majority(detail: &RegionDetail) -> bool {
-    let members = detail.row.members.iter();
-    let voters: Vec<&RowMember> = members
-        .filter(|member| !member.is_learner && member.state != ReplicaState::Stray)
-        .collect();
-    let is_prompt = |voter: &RowMember| {
-        !voter.state.is_unresponsive() && !voter.is_disk_full && voter.link_fault.is_none()
-    };
-    2 * voters.iter().filter(|voter| is_prompt(voter)).count() <= voters.len()
 }
 
 /// Draws the blocks' legend on the right of the footer, unless the number of hidden Regions is

@@ -89,8 +89,8 @@ fn region_record(view: &ClusterView, row: &RegionRow) -> Value {
     json!({
         // ITF has no null, so the leader is a set with one element or none.
         "leader": {"#set": leader.as_slice()},
-        "version": itf_integer(row.epoch.version),
-        "conf_ver": itf_integer(row.epoch.conf_ver),
+        "version": itf_integer(row.configuration.epoch.version),
+        "conf_ver": itf_integer(row.configuration.epoch.conf_ver),
         "members": itf_map(members.into_iter()),
         "held_by": {"#set": held_by},
     })

@@ -12,6 +12,7 @@ use sim::{Cluster, EventKind, Millis, StoreId};
 use text::text;
 
 use super::quick_action::usable_store_count;
+use super::situation::OutageCause;
 use super::verdict::{Health, LeadingFinding, Verdict};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::state::flags::StoreFault;
@@ -43,7 +44,8 @@ impl Awaited {
     /// state.
     pub fn all(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> Vec<Awaited> {
         let mut awaited = Vec::new();
-        if is_election_due(view) {
+        let mut causes = view.matrix.rows.iter().filter_map(|row| OutageCause::from_row(row, view));
+        if causes.any(|cause| cause == OutageCause::Election) {
             awaited.push(Awaited::Election);
         }
         if let PdState::Electing(elected_at) = cluster.pd().state() {
@@ -117,14 +119,6 @@ impl Awaited {
             Awaited::Down(due, store) => text!(lang, "awaited-down", store, time = time_until(due)),
         }
     }
-}
-
-/// Whether some Region has a majority, and has yet to elect a leader. One whose leader applies
-/// nothing will not, because that leader still sends heartbeats.
-fn is_election_due(view: &ClusterView) -> bool {
-    let leaderless = view.matrix.outages.iter().filter(|(_, code)| **code == Code::NoLeader);
-    let mut rows = leaderless.filter_map(|(region, _)| view.matrix.row(*region));
-    rows.any(|row| view.matrix.stalled_leader(row).is_none())
 }
 
 /// The next status change that PD will make for a store whose heartbeats do not arrive: from Up to

@@ -213,9 +213,9 @@ fn peer_actions(
     };
 
     let mut actions = Vec::new();
-    if let Some((cell, store_view)) = member {
+    if let Some((cell, _)) = member {
         let can_lead =
-            cell.role == CellRole::Voter && cell.runs_on(store_view) && row.leader.is_some();
+            cell.role == CellRole::Voter && cell.participation.is_running() && row.leader.is_some();
         if can_lead {
             let transfer = AddOperator::TransferLeader { region, store };
             actions.push(add_operator("choice-lead", transfer));

@@ -1,10 +1,11 @@
 //! Guides a newcomer through free play, where the user acts on a live cluster without a script.
 //!
-//! [`Verdict`] judges the cluster's health, and [`Narration`] tells what the user's last action
-//! has done to it. The action bar and the menus offer quick actions, each of which takes one click,
-//! and [`Suggestion`] picks the one to try next. [`Awaited`] and [`Highlight`] tell the page when
-//! to let time run and when to pause. All are derived from the cluster's state and events, so they
-//! hold after any order of actions. Start reading at `verdict.rs`.
+//! [`Verdict`] judges the cluster's health, and [`Situation`] decides what works, why the rest does
+//! not, and what can repair it. [`Narration`] puts that into words for the user's last action. The
+//! action bar and the menus offer quick actions, each of which takes one click, and [`Suggestion`]
+//! picks the one to try next. [`Awaited`] and [`Highlight`] tell the page when to let time run and
+//! when to pause. All are derived from the cluster's state and events, so they hold after any order
+//! of actions. Start reading at `situation.rs`.
 
 mod allowed;
 mod awaited;
@@ -14,6 +15,8 @@ mod cures;
 mod context_menu;
 mod names;
 mod narrator;
+mod repairs;
+mod situation;
 mod suggestion;
 mod verdict;
 mod write;
@@ -24,12 +27,12 @@ pub use bar::{ActionBar, BarButton};
 pub use context_menu::{store_group_actions, top_actions};
 pub use cures::CureCache;
 pub use names::zone_or_store_names;
-pub use narrator::{
-    LastAction, Mechanism, NarratedCluster, Narration, TroubleElsewhere, has_only_slow_followers,
-};
+pub use narrator::{LastAction, Mechanism, NarratedCluster, Narration, TroubleElsewhere};
 pub use quick_action::{
     QuickAction, continues_action, restore_links, toggle_stores, written_region,
 };
+pub use repairs::Repairs;
+pub use situation::{FailingRegions, Outage, OutageCause, Situation, WaitReason};
 pub use suggestion::Suggestion;
 pub use verdict::{Health, Verdict, health_text};
 pub use write::{TrackedWrite, WriteProgress};

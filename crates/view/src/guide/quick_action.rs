@@ -231,6 +231,7 @@ pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     for link in view.matrix.faulty_links.iter().filter(|link| link.fault.is_blocking()) {
         let (from, to) = link.ends;
         match groups.last_mut() {
+            Some(group) if group.from == [from] && group.to.contains(&to) => {}
             Some(group) if group.from == [from] => group.to.push(to),
             _ => groups.push(Links { from: vec![from], to: vec![to], both_ways: true }),
         }

@@ -13,6 +13,7 @@ use sim::{Command, StoreId};
 use super::allowed::AllowedActions;
 use super::cures::CureCache;
 use super::quick_action::{self, QuickAction, matching_stores, usable_store_count};
+use super::repairs::Repairs;
 use super::verdict::{Health, Verdict};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::{ClusterView, Lang};
@@ -136,8 +137,10 @@ impl Candidates<'_> {
     fn restoring_action(&self) -> Option<QuickAction> {
         // Links and disk space are of no use to a Region whose voters are stopped, unless a running
         // recovery waits for a store behind those links.
-        let must_start_stores =
-            self.views.iter().any(|view| lacks_started_majority(view) && !view.is_recovering());
+        let must_start_stores = self
+            .views
+            .iter()
+            .any(|view| Repairs::from_view(view).needs_stopped_stores && !view.is_recovering());
         let action = if must_start_stores {
             self.first_cure(|cure| {
                 cure.restores() && !starts_stores(cure) && !repairs_links_or_disks(cure)
@@ -191,21 +194,6 @@ fn repairs_links_or_disks(cure: &PlayableCure) -> bool {
     matches!(cure.code, Code::NetworkFault | Code::DiskFull | Code::LowSpace)
 }
 
-/// Whether at least half of the voters of some Region are on stores that nobody has started.
-fn lacks_started_majority(view: &ClusterView) -> bool {
-    view.matrix.rows.iter().filter(|row| !view.matrix.can_elect(row)).any(|row| {
-        let members = view.matrix.members(row).map(|(_, store)| store);
-        let voters: Vec<_> = members.filter(|store| store.engine == Engine::TiKv).collect();
-        let stopped = voters.iter().filter(|store| store.is_stopped() && !store.waits_for_pd());
-        2 * stopped.count() >= voters.len()
-    })
-}
-
-/// Whether every Region has a majority of its voters.
-fn has_majorities(view: &ClusterView) -> bool {
-    view.matrix.rows.iter().all(|row| view.matrix.can_elect(row))
-}
-
 /// Whether the cluster has yet to go through an unsafe recovery that gives up stores.
 fn is_before_recovery(view: &ClusterView) -> bool {
     view.pd.recovery.stage == RecoveryStage::Idle
@@ -214,7 +202,7 @@ fn is_before_recovery(view: &ClusterView) -> bool {
 
 /// Unsafe recovery, if a Region has lost its majority and a TiKV store survives.
 fn recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    if has_majorities(view) || usable_store_count(view, Engine::TiKv) == 0 {
+    if !Repairs::from_view(view).can_recover {
         return None;
     }
     quick_action::unsafe_recovery(view, lang)
@@ -253,15 +241,18 @@ fn fail_zone_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 /// Stops the stores of most of the first Region's voters, if the cluster has had no recovery and
 /// a voter is left for one.
 fn stop_majority_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    let members = view.matrix.members(view.matrix.rows.first()?).map(|(_, store)| store);
-    let mut voters: Vec<_> =
-        members.filter(|store| store.engine == Engine::TiKv).map(|store| store.id).collect();
-    let majority = voters.len() / 2 + 1;
-    if majority >= voters.len() || !is_before_recovery(view) {
+    let row = view.matrix.rows.first()?;
+    let mut stores = Vec::new();
+    for voter in row.voters() {
+        if row.has_majority(|other| stores.contains(&other.store)) {
+            break;
+        }
+        stores.push(voter.store);
+    }
+    if stores.len() == row.voters().count() || !is_before_recovery(view) {
         return None;
     }
-    voters.truncate(majority);
-    Some(quick_action::stop_stores(view, voters, lang))
+    Some(quick_action::stop_stores(view, stores, lang))
 }
 
 /// Starts the stopped stores that can come back with their data. Unlike the diagnosis's cure, this

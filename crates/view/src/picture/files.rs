@@ -11,6 +11,7 @@ use super::{
 };
 use crate::scene::{Grade, Scene};
 use crate::state::cluster_view::{SpaceState, StatusInPd};
+use crate::state::participation::Participation;
 
 /// The height of everything but the rows, the height of a row, and the least width of a card with
 /// its gap, in ems.
@@ -148,7 +149,11 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
             is_stalled: false,
             is_disk_full: false,
             link_fault: None,
-            is_out_of_reach: false,
+            participation: match state {
+                ReplicaState::Dead => Participation::Gone,
+                ReplicaState::Stopped => Participation::Stopped,
+                _ => Participation::Working,
+            },
             is_harmful: costs_majority || is_dead_on_live_store,
             log: None,
         });

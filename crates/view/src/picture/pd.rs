@@ -148,10 +148,9 @@ fn blocked_engine(blocked: &BlockedRepair, view: &ClusterView) -> Engine {
     {
         return store.engine;
     }
-    let members = matrix.row(blocked.region).into_iter().flat_map(|row| matrix.members(row));
-    let on_tikv = members.filter(|(_, store)| store.engine == Engine::TiKv).count() as u64;
+    let voters = matrix.row(blocked.region).map_or(0, |row| row.voters().count() as u64);
     let lacks_tiflash = matrix.row(blocked.region).is_some_and(|row| row.lacks_tiflash_replica);
-    if lacks_tiflash && on_tikv >= matrix.max_replicas { Engine::TiFlash } else { Engine::TiKv }
+    if lacks_tiflash && voters >= matrix.max_replicas { Engine::TiFlash } else { Engine::TiKv }
 }
 
 /// A store that has a member of the close-up's Region, but of which PD has no record. A TiFlash
@@ -170,7 +169,8 @@ fn is_reason_current(blocked: &BlockedRepair, view: &ClusterView) -> bool {
         // PD's complaint about a down peer is outdated once that peer runs on a store that is Up.
         BlockedReason::PeerDownStoreUp => view.matrix.row(blocked.region).is_some_and(|row| {
             view.matrix.members(row).any(|(cell, store)| {
-                store.id == blocked.peer.store && !(cell.runs_on(store) && store.is_up())
+                store.id == blocked.peer.store
+                    && !(cell.participation.is_running() && store.is_up())
             })
         }),
         BlockedReason::OrphanKeptWhileUnhealthy => true,

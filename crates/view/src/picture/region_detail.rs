@@ -12,11 +12,11 @@ use sim::sorted::{SortedSet, StableSort};
 use sim::store::Engine;
 use sim::{Cluster, RegionId, StoreId};
 
-use super::replica_state::working_tiflash_learners;
 use super::rows::RowSource;
-use super::{ReplicaState, Row, TableBlock};
+use super::{Row, TableBlock};
 use crate::ClusterView;
-use crate::state::cluster_view::{Cell, PeerCondition, RegionRow, StatusInPd, StoreView};
+use crate::state::cluster_view::{Cell, StatusInPd, StoreView};
+use crate::state::participation::Participation;
 
 /// The number of entries at the end of a log whose kind and term are read.
 const ENTRIES_READ: u64 = u32::BITS as u64;
@@ -31,6 +31,10 @@ pub struct RegionDetail {
     pub pd_entries: Vec<PdEntry>,
     /// Whether a running voter reaches a majority, and so could lead.
     pub can_elect: bool,
+    /// Whether the application can write to it.
+    pub can_write: bool,
+    /// Whether each write stays uncommitted for a while, because its majority is slow.
+    pub commits_slowly: bool,
     /// The store of a working replica, where PD lists a destroyed one in another panel, or did so.
     pub replaced_on: Option<StoreId>,
     /// Whether queries can read it from TiFlash; `None` if no TiFlash replica is wanted.
@@ -146,8 +150,10 @@ impl RegionDetail {
             table: source.table_status(&SortedSet::from_iter([row.table_id])),
             pd_entries: entries,
             can_elect: matrix.can_elect(row),
+            can_write: source.view.can_write(row),
+            commits_slowly: matrix.commits_slowly(row),
             replaced_on,
-            serves_analytics: serves_analytics(row, source.view),
+            serves_analytics: source.view.can_query(row),
             lost_writes: source.detail.lost_writes,
             lost_entries: source.view.lost_entries.get(&region).cloned(),
         })
@@ -175,25 +181,11 @@ fn stale_cell(view: &ClusterView, region: RegionId, id: StoreId) -> Option<&Cell
     Some(cell)
 }
 
-/// Whether queries can read the Region from TiFlash; `None` if it needs no TiFlash replica. TiDB
-/// reads from TiFlash only while the table is AVAILABLE. The Region also needs a leader, which the
-/// learner asks for its read index, and a query needs a timestamp from PD.
-fn serves_analytics(row: &RegionRow, view: &ClusterView) -> Option<bool> {
-    let table = view.tables.iter().find(|table| Some(table.id) == row.table_id)?;
-    if !table.wants_tiflash() || row.is_index {
-        return None;
-    }
-    let has_learner = working_tiflash_learners(row, &view.matrix).next().is_some();
-    let has_leader =
-        ReplicaState::all_in_row(row, &view.matrix).any(|(_, state)| state == ReplicaState::Leader);
-    Some(table.available && has_learner && has_leader && view.pd.gives_timestamps)
-}
-
 /// Compares PD's entry for a cell with the replica; `None` if neither PD nor the Region lists one.
 fn pd_entry_status(cell: &Cell, store: &StoreView) -> Option<PdEntryStatus> {
-    let is_lost = cell.is_destroyed()
-        || cell.condition == PeerCondition::Missing
-        || store.is_stopped() && (store.is_gone() || store.has_lost_disk);
+    // A stopped store of which PD has no record could return, but PD does not expect that.
+    let is_lost =
+        cell.participation == Participation::Gone || (store.is_stopped() && store.is_gone());
     match (cell.in_pd, cell.member) {
         (None, None) => None,
         (None, Some(_)) => Some(PdEntryStatus::Unlisted),

@@ -1,9 +1,7 @@
 //! The state of a replica, and of a whole Region, in the few kinds that a picture tells apart.
 
-use sim::health::Code;
-use sim::store::Engine;
-
-use crate::state::cluster_view::{self, CellRole, PeerOnDisk, RegionRow, ReplicaMatrix, StoreView};
+use crate::state::cluster_view::{self, CellRole, PeerOnDisk, RegionRow, ReplicaMatrix};
+use crate::state::participation::Participation;
 
 /// The role and state of a peer. Each is drawn with its own shape, not only its own colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,8 +17,7 @@ pub enum ReplicaState {
     Learner,
     /// A voter in only one half of a joint configuration.
     Joint,
-    /// A member that has no data yet, is so far behind that it needs a snapshot, or is cut off:
-    /// from a working leader, or from all other stores.
+    /// A member that has no data yet, is so far behind that it needs a snapshot, or is cut off.
     Pending,
     /// A voter of a Region without a leader.
     Leaderless,
@@ -40,31 +37,30 @@ impl ReplicaState {
     fn on_store(row: &RegionRow, index: usize, matrix: &ReplicaMatrix) -> Option<ReplicaState> {
         use cluster_view::PeerCondition::{Down, OnStoppedStore, Pending};
         let cell = &row.cells[index];
-        // A leader is stranded if the diagnosis finds that its Region cannot commit.
-        let is_stranded =
-            || matches!(matrix.outages.get(&row.region), Some(Code::NoMajority | Code::NoLeader));
         let store = matrix.stores[index].id;
-        let is_cut_from_leader =
-            || row.leader.is_some_and(|leader| matrix.is_cut(row.region, leader, store));
-        let is_cut_off = || matrix.is_isolated(store) || (!is_stranded() && is_cut_from_leader());
+        let is_cut_off = cell.participation == Participation::CutOff;
         // An isolated leader does not hear of its successor. If that one fails, it would seem to
         // have been elected again.
         let is_replaced = || row.pd_leader.is_some_and(|leader| leader != store);
         Some(match (cell.role, cell.live_condition) {
             (CellRole::Empty | CellRole::Tombstone, _) => return None,
             (CellRole::Stray, _) => ReplicaState::Stray,
-            (CellRole::Leader, _) if is_replaced() && is_cut_off() => ReplicaState::Pending,
-            (CellRole::Leader, _) if is_stranded() => ReplicaState::StrandedLeader,
+            (CellRole::Leader, _) if is_replaced() && is_cut_off => ReplicaState::Pending,
+            (CellRole::Leader, _) if !matrix.has_working_leader(row) => {
+                ReplicaState::StrandedLeader
+            }
             (CellRole::Leader, _) => ReplicaState::Leader,
             (CellRole::ForceLeader, _) => ReplicaState::ForceLeader,
             (_, OnStoppedStore) => ReplicaState::Stopped,
-            (_, condition) if condition.is_dead() || cell.is_destroyed() => ReplicaState::Dead,
+            (_, condition) if condition.is_dead() || cell.participation == Participation::Gone => {
+                ReplicaState::Dead
+            }
             (_, Down) => ReplicaState::Down,
             // A member without a peer on the disk has yet to receive its snapshot.
             _ if cell.live_condition == Pending || !matches!(cell.disk, PeerOnDisk::Peer(_)) => {
                 ReplicaState::Pending
             }
-            _ if is_cut_off() => ReplicaState::Pending,
+            _ if is_cut_off => ReplicaState::Pending,
             (CellRole::Learner, _) => ReplicaState::Learner,
             _ if row.leader.is_none() => ReplicaState::Leaderless,
             (CellRole::Incoming | CellRole::Demoting, _) => ReplicaState::Joint,
@@ -138,8 +134,8 @@ pub fn region_health(row: &RegionRow, matrix: &ReplicaMatrix) -> RegionHealth {
         return RegionHealth::Broken;
     }
 
-    let mut is_at_risk = row.lacks_tiflash_replica;
-    let mut voters = 0;
+    let mut is_at_risk =
+        row.lacks_tiflash_replica || row.replicas().any(|replica| !replica.is_working());
     for (index, state) in ReplicaState::all_in_row(row, matrix) {
         let store = &matrix.stores[index];
         // PD does not replace a dead member on a running store.
@@ -147,34 +143,10 @@ pub fn region_health(row: &RegionRow, matrix: &ReplicaMatrix) -> RegionHealth {
             return RegionHealth::Broken;
         }
         is_at_risk |= state.is_unresponsive();
-        voters += u64::from(state != ReplicaState::Stray && store.engine == Engine::TiKv);
     }
-    if is_at_risk || voters < matrix.max_replicas {
+    if is_at_risk || (row.voters().count() as u64) < matrix.max_replicas {
         RegionHealth::AtRisk
     } else {
         RegionHealth::Healthy
     }
-}
-
-/// The stores of a Region's learners on TiFlash that have its data and follow its leader.
-pub(super) fn working_tiflash_learners<'a>(
-    row: &'a RegionRow,
-    matrix: &'a ReplicaMatrix,
-) -> impl Iterator<Item = &'a StoreView> {
-    let replicas = ReplicaState::all_in_row(row, matrix);
-    let learners = replicas.filter(|(_, state)| *state == ReplicaState::Learner);
-    let stores = learners.map(|(index, _)| &matrix.stores[index]);
-    stores.filter(|store| store.engine == Engine::TiFlash && matrix.takes_new_writes(row, store))
-}
-
-/// Whether a Region has members on TiFlash, and none of them gets its new writes.
-pub(super) fn is_tiflash_unresponsive(row: &RegionRow, matrix: &ReplicaMatrix) -> bool {
-    let is_tiflash_member = |&(index, state): &(usize, ReplicaState)| {
-        matrix.stores[index].engine == Engine::TiFlash && state != ReplicaState::Stray
-    };
-    let mut members = ReplicaState::all_in_row(row, matrix).filter(is_tiflash_member).peekable();
-    members.peek().is_some()
-        && members.all(|(index, state)| {
-            state.is_unresponsive() || !matrix.takes_new_writes(row, &matrix.stores[index])
-        })
 }

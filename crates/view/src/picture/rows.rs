@@ -4,7 +4,6 @@
 
 use std::rc::Rc;
 
-use sim::region::PeerRole;
 use sim::sorted::{SortedSet, StableSort};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
@@ -12,12 +11,12 @@ use sim::{RegionId, StoreId, TableId};
 use super::columns::PanelColumns;
 use super::files::Caption;
 use super::groups::RegionGroup;
-use super::replica_state::{is_tiflash_unresponsive, working_tiflash_learners};
 use super::{PictureFocus, RaftDetail, RegionHealth, ReplicaLog, ReplicaState, region_health};
 use crate::state::cluster_view::{
     CellRole, PeerCondition, RegionRow, SpaceState, StoreView, TableView,
 };
 use crate::state::links::LinkFault;
+use crate::state::participation::Participation;
 use crate::{ClusterView, EntityRef};
 
 /// The rows of a table, of several tables, or of the Regions outside all tables.
@@ -89,8 +88,8 @@ pub struct RowMember {
     pub is_disk_full: bool,
     /// The fault of the link from the leader.
     pub link_fault: Option<LinkFault>,
-    /// Whether a cut link or a paused process keeps the leader's entries from it.
-    pub is_out_of_reach: bool,
+    /// Whether it takes part in its Region. In a group, this is the best state in any Region.
+    pub participation: Participation,
     /// Whether it does not answer, and that costs the Region its majority or a replica.
     pub is_harmful: bool,
     /// Its Raft log, if the row is one Region and the log is known.
@@ -143,9 +142,7 @@ impl RowSource<'_> {
             [table] => Some(table),
             _ => None,
         };
-        // Every write needs a timestamp from PD, however healthy its Region is.
-        let accepts_some_writes =
-            view.pd.gives_timestamps && regions().any(|row| matrix.accepts_writes(row));
+        let accepts_some_writes = regions().any(|row| view.can_write(row));
 
         TableBlock {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
@@ -155,9 +152,9 @@ impl RowSource<'_> {
             is_tiflash_in_use: tables().all(|table| table.available),
             has_leaving_tiflash_copy: only_table
                 .is_some_and(|table| self.has_leaving_tiflash_copy(table)),
-            is_tiflash_unresponsive: regions().any(|row| is_tiflash_unresponsive(row, matrix)),
+            is_tiflash_unresponsive: regions().any(|row| matrix.is_tiflash_unresponsive(row)),
             accepts_some_writes,
-            accepts_writes: accepts_some_writes && regions().all(|row| matrix.accepts_writes(row)),
+            accepts_writes: accepts_some_writes && regions().all(|row| view.can_write(row)),
             tiflash: tiflash_tables
                 // The lowest progress, from basis points to percent.
                 .map(|table| (table.progress_bp / 100, table.is_tiflash_ready()))
@@ -177,7 +174,7 @@ impl RowSource<'_> {
     /// The number of a table's whole TiFlash copies. A copy is whole if each Region with rows of
     /// the table has a working learner for it.
     fn whole_tiflash_copies(&self, table: &TableView) -> u64 {
-        let learners = |row| working_tiflash_learners(row, &self.view.matrix).count() as u64;
+        let learners = |row| self.view.matrix.serving_tiflash_stores(row).count() as u64;
         self.regions_with_rows(table.id).map(|row| learners(row)).min().unwrap_or(0)
     }
 
@@ -200,7 +197,7 @@ impl RowSource<'_> {
         self.has_all_tiflash_copies(table)
             && self
                 .regions_with_rows(table.id)
-                .any(|row| working_tiflash_learners(row, matrix).any(StoreView::is_being_emptied))
+                .any(|row| matrix.serving_tiflash_stores(row).any(StoreView::is_being_emptied))
     }
 
     /// The row of Regions that look alike. It is empty if this panel's cluster lacks them.
@@ -271,7 +268,7 @@ impl RowSource<'_> {
             let is_disk_full = store.disk_space == SpaceState::Full;
             let is_only_behind = cell.live_condition == PeerCondition::Pending
                 && cell.role == CellRole::Voter
-                && !matrix.is_out_of_reach(first, store);
+                && cell.is_working();
             if state == ReplicaState::Pending && is_disk_full && is_only_behind {
                 state = ReplicaState::Follower;
             }
@@ -292,12 +289,14 @@ impl RowSource<'_> {
                     LinkFault::DropsAll(_) => None,
                     fault => Some(fault),
                 };
+            let in_each_region = regions.iter().map(|row| row.cells[index].participation);
+            let participation = in_each_region.min().unwrap_or(cell.participation);
             members.push(RowMember {
                 column,
                 store: store.id,
                 engine: store.engine,
                 state: if leader_count == regions.len() { ReplicaState::Leader } else { state },
-                is_learner: cell.member.is_some_and(|peer| peer.role == PeerRole::Learner),
+                is_learner: cell.replica().is_some_and(|replica| !replica.is_voter),
                 is_destroyed: cell.is_destroyed(),
                 leader_count,
                 is_candidate: log.is_some_and(|log| log.is_candidate)
@@ -308,12 +307,14 @@ impl RowSource<'_> {
                     .is_some_and(|leader| leader.id == store.id),
                 is_disk_full,
                 // `None` sorts first, so a fault is shown only if all of the Regions have one.
-                link_fault: if state == ReplicaState::Pending && matrix.is_isolated(store.id) {
+                link_fault: if state == ReplicaState::Pending
+                    && participation == Participation::CutOff
+                {
                     Some(LinkFault::Cut)
                 } else {
                     regions.iter().map(|row| fault_from_leader(row)).min().flatten()
                 },
-                is_out_of_reach: regions.iter().all(|row| matrix.is_out_of_reach(row, store)),
+                participation,
                 is_harmful: state.is_unresponsive() && is_broken && !is_tolerated,
                 log,
             });

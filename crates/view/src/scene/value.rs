@@ -6,13 +6,14 @@ use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::Health;
 use sim::sorted::SortedSet;
-use sim::store::{Engine, StoreStatus};
+use sim::store::StoreStatus;
 
 use super::{ContrastMeasure, Scene, SceneSubject};
 use crate::ClusterView;
 use crate::state::cluster_view::{
     FailedLookups, LookupState, RegionRow, StatusInPd, StoreView, TableView,
 };
+use crate::state::participation::VoterCount;
 
 /// The value of a measure in one cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -236,8 +237,10 @@ fn measure_cluster(
         ContrastMeasure::Lookups => sum_failed_lookups(view, |lookup| lookup.count),
         ContrastMeasure::LogLines => sum_failed_lookups(view, |lookup| lookup.logged),
         ContrastMeasure::Voters => {
-            let fewest = fewest_working_voters(view);
+            // While PD moves a replica, a Region has one more voter than is wanted.
             let wanted = matrix.max_replicas;
+            let lowest = VoterCount::lowest(rows().map(|row| &**row));
+            let fewest = lowest.map_or(0, |voters| voters.working as u64).min(wanted);
             (Amount::OutOf(fewest, wanted), Grade::good_if(fewest == wanted))
         }
         ContrastMeasure::Verdict => {
@@ -255,19 +258,6 @@ fn count_blacklisted_running_stores(view: &ClusterView) -> usize {
     let blacklisted: SortedSet<StoreId> =
         lookups.map(|lookup| lookup.to).filter(|id| is_running(*id)).collect();
     blacklisted.len()
-}
-
-/// The lowest number of working TiKV members that any Region has. Members beyond `max-replicas`
-/// are not counted, so the result never exceeds the number that is wanted.
-fn fewest_working_voters(view: &ClusterView) -> u64 {
-    let matrix = &view.matrix;
-    let working_voters = |row: &RegionRow| {
-        let working = matrix.members(row).filter(|(cell, store)| {
-            store.engine == Engine::TiKv && cell.runs_on(store) && !store.is_gone()
-        });
-        (working.count() as u64).min(matrix.max_replicas)
-    };
-    matrix.rows.iter().map(|row| working_voters(row)).min().unwrap_or(0)
 }
 
 /// Sums a field over the failed lookups. The grade is good once no store retries any more.

@@ -12,6 +12,7 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::fault::Links;
@@ -19,7 +20,7 @@ use sim::health::Code;
 pub use sim::health::SpaceState;
 use sim::message::GetStoreError;
 pub use sim::pd::unsafe_recovery::StoreProgress as PlanProgress;
-use sim::region::{Peer, PeerRole, RegionEpoch};
+use sim::region::{Peer, PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 use sim::{Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 
@@ -29,6 +30,7 @@ use crate::state::write_counts::WriteCounts;
 
 use crate::state::flags::{RegionFlags, StoreFault};
 use crate::state::links::FaultyLink;
+use crate::state::participation::Participation;
 
 /// One cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -243,8 +245,8 @@ pub struct RegionRow {
     /// Whether it has only indexes of the table. These have no TiFlash replica: TiDB's placement
     /// rule for one begins at the table's first row.
     pub is_index: bool,
-    /// The epoch of the newest configuration.
-    pub epoch: RegionEpoch,
+    /// Its range and members, as its leader has them, or else its most advanced peer.
+    pub configuration: Arc<Region>,
     /// The term of the leader, if there is one.
     pub term: Option<u64>,
     /// The store of the leader.
@@ -276,6 +278,8 @@ pub struct Cell {
     pub condition: PeerCondition,
     /// The member's health now. It is better than `condition` while PD is out of date.
     pub live_condition: PeerCondition,
+    /// Whether the member takes part in the Region. `Gone` in a cell without a member.
+    pub participation: Participation,
 }
 
 impl Cell {
@@ -287,11 +291,6 @@ impl Cell {
     /// Whether the member is still listed although its store has destroyed it.
     pub fn is_destroyed(&self) -> bool {
         self.member.is_some_and(|peer| self.disk == PeerOnDisk::Tombstone(peer.id))
-    }
-
-    /// Whether the member's process runs and has the peer, whatever PD knows of its store.
-    pub fn runs_on(&self, store: &StoreView) -> bool {
-        !store.is_stopped() && self.condition != PeerCondition::Missing && !self.is_destroyed()
     }
 }
 
@@ -407,6 +406,8 @@ pub struct PdView {
     pub is_serving: bool,
     /// Whether TiDB gets timestamps, without which no client reads or writes.
     pub gives_timestamps: bool,
+    /// Whether enough of its members run to elect a leader.
+    pub has_majority: bool,
     /// The PD servers, by ascending ID.
     pub members: Rc<[PdMember]>,
     pub recovery: RecoveryView,
@@ -603,6 +604,10 @@ impl TableView {
 impl ReplicaMatrix {
     pub fn store(&self, id: StoreId) -> Option<&StoreView> {
         self.stores.iter().find(|store| store.id == id)
+    }
+
+    pub fn is_disk_full(&self, id: StoreId) -> bool {
+        self.store(id).is_some_and(|store| store.disk_space == SpaceState::Full)
     }
 
     /// The cells of a Region's members, each with its store.

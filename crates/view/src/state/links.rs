@@ -1,13 +1,12 @@
-//! Faults of the network, and whether a Region can commit a write despite them.
+//! Faults of the network, link by link.
 
 use sim::fault::{Fault, Links, MessageFault, MessageFaults, Node};
-use sim::health::Code;
 use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
 
-use crate::state::cluster_view::{RegionRow, ReplicaMatrix, StoreView};
-use crate::state::flags::StoreFault;
+use crate::state::cluster_view::{RegionRow, ReplicaMatrix};
+use crate::state::participation::Replica;
 
 /// A link with a fault in at least one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,16 +77,34 @@ impl FaultyLink {
     pub(crate) fn from_faults(faults: &[Fault]) -> Vec<FaultyLink> {
         let mut faulty: Vec<FaultyLink> = faults.iter().flat_map(FaultyLink::from_fault).collect();
 
-        // The worst fault of a link sorts first, and is the one that stays.
+        // The worst fault of a link sorts first, and is the one that stays. But a link can drop the
+        // messages of several Regions, and then has an entry for each.
         faulty.stable_sort();
-        faulty.dedup_by_key(|link| link.ends);
+        faulty.dedup_by(|next, kept| {
+            let is_another_region = matches!(
+                (kept.fault, next.fault),
+                (LinkFault::DropsAll(Some(a)), LinkFault::DropsAll(Some(b))) if a != b
+            );
+            next.ends == kept.ends && !is_another_region
+        });
         faulty
     }
 
-    /// The fault between two nodes, among `links` that are sorted by their ends.
+    /// The worst fault between two nodes, among `links` that are sorted by their ends.
     pub(crate) fn find(links: &[FaultyLink], a: Node, b: Node) -> Option<LinkFault> {
-        let index = links.binary_search_by_key(&sorted_ends(a, b), |link| link.ends).ok()?;
-        Some(links[index].fault)
+        FaultyLink::between(links, a, b).next()
+    }
+
+    /// Whether the link between two stores passes no message of a Region, in at least one
+    /// direction. Raft needs both.
+    pub(super) fn is_cut(links: &[FaultyLink], region: RegionId, a: StoreId, b: StoreId) -> bool {
+        a != b && FaultyLink::between(links, a.into(), b.into()).any(|fault| fault.blocks(region))
+    }
+
+    fn between(links: &[FaultyLink], a: Node, b: Node) -> impl Iterator<Item = LinkFault> {
+        let ends = sorted_ends(a, b);
+        let first = links.partition_point(|link| link.ends < ends);
+        links[first..].iter().take_while(move |link| link.ends == ends).map(|link| link.fault)
     }
 }
 
@@ -119,44 +136,8 @@ impl ReplicaMatrix {
         links.filter(move |link| link.ends.0 == node || link.ends.1 == node).map(|link| link.fault)
     }
 
-    /// Whether the link between two stores passes no message of a Region.
-    pub fn is_cut(&self, region: RegionId, a: StoreId, b: StoreId) -> bool {
-        self.link_fault(a, b).is_some_and(|fault| fault.blocks(region))
-    }
-
     pub fn is_cut_from_pd(&self, store: StoreId) -> bool {
         self.link_fault(store, Node::Pd) == Some(LinkFault::Cut)
-    }
-
-    /// Whether a store is cut off from all other running stores, of which there are several.
-    pub fn is_isolated(&self, id: StoreId) -> bool {
-        let others = self.stores.iter().filter(|other| other.id != id && !other.is_stopped());
-        others.clone().all(|other| self.link_fault(id, other.id) == Some(LinkFault::Cut))
-            && others.count() >= 2
-    }
-
-    /// Whether a fault keeps the Region's leader from reaching a store: their link is cut, or the
-    /// store's process is paused.
-    pub fn is_out_of_reach(&self, row: &RegionRow, store: &StoreView) -> bool {
-        let Some(leader) = row.leader.filter(|leader| *leader != store.id) else { return false };
-        store.is_paused() || self.is_cut(row.region, leader, store.id)
-    }
-
-    /// Whether new writes of a Region take effect on a store: its leader reaches the store, which
-    /// applies them.
-    pub fn takes_new_writes(&self, row: &RegionRow, store: &StoreView) -> bool {
-        !self.is_out_of_reach(row, store) && !store.faults.contains(&StoreFault::HeldApplier)
-    }
-
-    /// Whether the Region has a leader, and the diagnosis finds nothing that keeps it from
-    /// committing.
-    pub fn accepts_writes(&self, row: &RegionRow) -> bool {
-        row.leader.is_some() && !self.outages.contains_key(&row.region)
-    }
-
-    /// The store of a Region's leader, if that store applies no entries.
-    pub fn stalled_leader(&self, row: &RegionRow) -> Option<&StoreView> {
-        self.store(row.leader?).filter(|store| store.faults.contains(&StoreFault::HeldApplier))
     }
 
     /// A TiFlash store that PD has not given up, and that does not answer. While there is one,
@@ -170,26 +151,30 @@ impl ReplicaMatrix {
         Some(silent.id)
     }
 
-    /// Whether some running voter of the Region reaches a majority, and so could lead it.
-    pub fn can_elect(&self, row: &RegionRow) -> bool {
-        self.outages.get(&row.region) != Some(&Code::NoMajority)
+    /// A running store from which PD gets no report, because it is frozen or cut off from PD.
+    pub fn store_unreachable_for_pd(&self) -> Option<StoreId> {
+        let unreachable = self.stores.iter().find(|store| {
+            let is_silent = self.is_cut_from_pd(store.id) || store.is_paused();
+            !store.is_stopped() && !store.is_gone() && is_silent
+        })?;
+        Some(unreachable.id)
+    }
+
+    /// Whether a Region's leader has a majority, but only with voters that are behind a slow or
+    /// lossy link, or have a full disk. Each write then stays uncommitted for a while.
+    pub fn commits_slowly(&self, row: &RegionRow) -> bool {
+        let Some(leader) = row.leader else { return false };
+        let is_prompt = |voter: Replica| {
+            let fault = self.link_fault(leader, voter.store);
+            let is_delayed = matches!(fault, Some(LinkFault::Slow(_) | LinkFault::Unreliable));
+            voter.is_working() && !is_delayed && !self.is_disk_full(voter.store)
+        };
+        self.accepts_writes(row) && !row.has_majority(is_prompt)
     }
 
     /// Whether a link between two running nodes is cut, at least for one Region.
     pub fn has_cut_link(&self) -> bool {
         self.live_links().any(|link| link.fault.is_blocking())
-    }
-
-    /// Whether a link between two running voters of a Region is cut.
-    pub fn has_cut_between_voters(&self, row: &RegionRow) -> bool {
-        let voters: Vec<Node> = self
-            .members(row)
-            .filter(|(_, store)| store.engine == Engine::TiKv && !store.is_stopped())
-            .map(|(_, store)| Node::Store(store.id))
-            .collect();
-        self.faulty_links.iter().any(|&FaultyLink { ends: (a, b), fault }| {
-            fault.blocks(row.region) && voters.contains(&a) && voters.contains(&b)
-        })
     }
 
     /// The faulty links that matter: those of which neither end is a stopped store. A store that

@@ -18,3 +18,5 @@ pub mod timeline;
 pub mod write_bars;
 pub mod flags;
 pub mod links;
+pub mod participation;
+mod service;

@@ -6,7 +6,7 @@
 
 use scenario::{ClusterTarget, ConsoleOutcome, Request, RunInput, Wait};
 use text::text;
-use view::guide::{Highlight, TrackedWrite, has_only_slow_followers, written_region};
+use view::guide::{Highlight, TrackedWrite, written_region};
 
 use crate::model::activity::Admission;
 use crate::model::classroom::checklist::CHECKLIST_ID;
@@ -344,10 +344,9 @@ impl Model {
         let should_pause = has_highlight && !self.is_presenting_step();
         let written = issued.and_then(|issued| written_region(&issued.request));
         let view = self.cluster_view(0);
-        let is_write_delayed =
-            written.and_then(|region| view.matrix.row(region)).is_some_and(|row| {
-                row.leader.is_some_and(|leader| has_only_slow_followers(view, row.region, leader))
-            });
+        let is_write_delayed = written
+            .and_then(|region| view.matrix.row(region))
+            .is_some_and(|row| view.matrix.commits_slowly(row));
         self.guide.pace.begin_action(writes, should_pause);
         self.guide.pace.is_write_delayed = is_write_delayed;
         self.guide.undo_note = None;

@@ -2,9 +2,9 @@
 //! there by itself, so the line comes with a link.
 
 use sim::RegionId;
-use sim::health::Code;
 use text::text;
 
+use crate::guide::situation::{FailingRegions, OutageCause};
 use crate::guide::verdict::dead_learners;
 use crate::{ClusterView, Lang};
 
@@ -30,13 +30,15 @@ impl TroubleElsewhere {
             return None;
         }
 
-        // The most important code sorts first.
-        let outages = view.matrix.outages.iter();
-        if let Some((&region, &code)) = outages.min_by_key(|(region, code)| (**code, **region)) {
-            let count = view.matrix.outages.values().filter(|other| **other == code).count();
-            let text = match code {
-                Code::NoLeader => text!(lang, "elsewhere-no-leader", region, count),
-                Code::NoMajority => text!(lang, "elsewhere-no-majority", region, count),
+        let rows: Vec<_> = view.matrix.rows.iter().map(|row| &**row).collect();
+        if let Some(FailingRegions { cause, first: region, count }) =
+            FailingRegions::among(&rows, view)
+        {
+            let text = match cause {
+                OutageCause::Election | OutageCause::StalledLeader(_) => {
+                    text!(lang, "elsewhere-no-leader", region, count)
+                }
+                OutageCause::NoMajority => text!(lang, "elsewhere-no-majority", region, count),
                 _ => text!(lang, "elsewhere-no-writes", region, count),
             };
             return Some(TroubleElsewhere { text, region });

@@ -19,7 +19,6 @@ use super::write::WriteProgress;
 use crate::why::Question;
 use crate::{ClusterView, Lang};
 pub use elsewhere::TroubleElsewhere;
-pub use episode::has_only_slow_followers;
 pub use mechanism::Mechanism;
 
 /// The narrator's input for one of the clusters on screen.

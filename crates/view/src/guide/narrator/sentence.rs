@@ -14,6 +14,7 @@ use crate::guide::names::{listed_stores, store_name};
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::{Health, LeadingFinding, Verdict, table_names};
 use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd};
+use crate::state::participation::Participation;
 use crate::why::Question;
 use crate::words::narration::{TableNames, describe};
 use crate::{ClusterView, Lang};
@@ -181,7 +182,7 @@ pub(super) fn explain_lookup(view: &ClusterView, events: &[Event], lang: Lang) -
 /// Explains what a cluster cannot do without PD.
 pub(super) fn explain_pd_outage(view: &ClusterView, lang: Lang) -> String {
     // Raft goes on only in Regions that have their majority.
-    if view.matrix.rows.iter().all(|row| view.matrix.can_elect(row)) {
+    if view.matrix.has_majorities() {
         text!(lang, "now-pd-silent")
     } else {
         text!(lang, "now-pd-silent-too")
@@ -300,7 +301,10 @@ pub(super) fn explain_no_majority(
     let waiting_voter = view.matrix.stores.iter().find(|store| {
         voter_questions.contains(&Question::Process(store.id)) && store.waits_for_pd()
     });
-    let is_cut = view.matrix.row(region).is_some_and(|row| view.matrix.has_cut_between_voters(row));
+    let is_cut = view
+        .matrix
+        .row(region)
+        .is_some_and(|row| row.voters().any(|voter| voter.participation == Participation::CutOff));
     let text = if let Some(store) = waiting_voter {
         text!(lang, "now-voter-waits-for-pd", store = store_name(view, store.id, lang))
     } else if can_start_voter && is_cut {
@@ -308,7 +312,11 @@ pub(super) fn explain_no_majority(
     } else if can_start_voter {
         // More than two stores would only be counted, which does not say which they are.
         let stores = match startable[..] {
-            [first, second] if lacks_one_voter(view, region, voter_questions.len()) => {
+            [first, second]
+                if view.matrix.row(region).is_some_and(|row| {
+                    row.has_majority(|voter| voter.is_working() || voter.store == first)
+                }) =>
+            {
                 let [first, second] = [first, second].map(|store| store_name(view, store, lang));
                 text!(lang, "guide-either", first, second)
             }
@@ -330,22 +338,11 @@ pub(super) fn explain_no_majority(
     NarratorSentence { text, why: why.or(Some(Question::Leader(region))) }
 }
 
-/// Whether one more voter would give a Region its majority back, if `stopped` of them are stopped.
-fn lacks_one_voter(view: &ClusterView, region: RegionId, stopped: usize) -> bool {
-    let stores = view.matrix.stores.iter().filter(|store| store.engine == Engine::TiKv);
-    let voters = stores.filter(|store| view.matrix.has_member(region, store.id)).count();
-    2 * (voters - stopped + 1) > voters
-}
-
-/// The question "Why is this store stopped?" for each stopped TiKV store with a member of `region`.
-/// TiFlash stores are left out, because their learners have no vote.
-pub(super) fn stopped_voter_questions(view: &ClusterView, region: RegionId) -> Vec<Question> {
-    let stopped_voters = view.matrix.stores.iter().filter(|store| {
-        store.is_stopped()
-            && store.engine == Engine::TiKv
-            && view.matrix.has_member(region, store.id)
-    });
-    stopped_voters.map(|store| Question::Process(store.id)).collect()
+/// The question "Why is this store stopped?" for each stopped store with a voter of `region`.
+fn stopped_voter_questions(view: &ClusterView, region: RegionId) -> Vec<Question> {
+    let voters = view.matrix.row(region).into_iter().flat_map(|row| row.voters());
+    let stopped = voters.filter(|voter| !voter.participation.is_running());
+    stopped.map(|voter| Question::Process(voter.store)).collect()
 }
 
 /// Whether dead learners block a TiFlash replica that was requested after they died. Once a table's
@@ -373,7 +370,7 @@ pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String 
             return text!(lang, "now-report-missing", store);
         }
     }
-    if let Some(store) = unreachable_store(view) {
+    if let Some(store) = view.matrix.store_unreachable_for_pd() {
         return text!(lang, "now-report-blocked", store = store_name(view, store, lang));
     }
     match view.pd.recovery.stage {
@@ -388,16 +385,6 @@ pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String 
             text!(lang, "now-exit-force")
         }
     }
-}
-
-/// A running store from which unsafe recovery gets no report, because it is frozen or cut off from
-/// PD.
-pub(super) fn unreachable_store(view: &ClusterView) -> Option<StoreId> {
-    let unreachable = view.matrix.stores.iter().find(|store| {
-        let is_silent = view.matrix.is_cut_from_pd(store.id) || store.is_paused();
-        !store.is_stopped() && !store.is_gone() && is_silent
-    })?;
-    Some(unreachable.id)
 }
 
 /// Explains why a table lacks TiFlash replicas: the change is held back, the replicas are still

@@ -44,6 +44,7 @@ pub(super) fn pd_view(
     let new = PdView {
         repairs_off,
         is_serving: pd.is_serving(),
+        has_majority: pd.members().has_majority(),
         gives_timestamps: pd.gives_timestamps(),
         members: reuse_slice_if_equal(previous.map(|view| &view.members), &members),
         recovery: recovery_view(cluster, counts, previous),

@@ -5,6 +5,7 @@
 
 use sim::sorted::{SortedMap, SortedSet, StableSort};
 use std::rc::Rc;
+use std::sync::Arc;
 
 use sim::disk::{DiskSpace, DiskUsage};
 use sim::fault::Fault;
@@ -24,6 +25,7 @@ use crate::state::cluster_view::{
 };
 use crate::state::flags::{RegionFlag, RegionFlags, StoreFault};
 use crate::state::links::{FaultyLink, link_delays};
+use crate::state::participation::{Participation, judge_links};
 
 /// The current matrix, which shares its unchanged parts with `previous`.
 pub(super) fn build_matrix(
@@ -176,6 +178,7 @@ pub(super) struct RowCache {
 #[derive(Clone, Debug, PartialEq)]
 struct SharedInputs {
     stores: Rc<[StoreView]>,
+    faulty_links: Rc<[FaultyLink]>,
     table_names: SortedMap<TableId, (usize, Rc<str>)>,
     is_startup_over: bool,
 }
@@ -199,11 +202,11 @@ impl RowCache {
         cluster: &Cluster,
         tables: &[TableView],
         stores: &Rc<[StoreView]>,
-        faulty_links: &[FaultyLink],
+        faulty_links: &Rc<[FaultyLink]>,
         counts: &EventCounts,
     ) -> Rc<[Rc<RegionRow>]> {
-        // A change of the stores or tables invalidates every row.
-        let shared = shared_inputs(cluster, tables, stores);
+        // A change of the stores, links or tables invalidates every row.
+        let shared = shared_inputs(cluster, tables, stores, faulty_links);
         if self.shared_inputs.as_ref() != Some(&shared) {
             self.rows.values_mut().for_each(|cached| cached.digest = INVALID_DIGEST);
             self.sorted = None;
@@ -303,25 +306,30 @@ fn are_same_rows(a: &[Rc<RegionRow>], b: &[Rc<RegionRow>]) -> bool {
     a.len() == b.len() && a.iter().zip(b).all(|(a, b)| Rc::ptr_eq(a, b))
 }
 
-/// Collects the inputs that all rows depend on: the stores, and each table's index and name.
 fn shared_inputs(
     cluster: &Cluster,
     tables: &[TableView],
     stores: &Rc<[StoreView]>,
+    faulty_links: &Rc<[FaultyLink]>,
 ) -> SharedInputs {
     let mut table_names = SortedMap::new();
     // Fill the map with `extend`. `collect` would add a sorting routine to the wasm download.
     let tables = tables.iter().enumerate();
     table_names.extend(tables.map(|(index, table)| (table.id, (index, table.name.clone()))));
     let is_startup_over = startup::is_startup_over(cluster);
-    SharedInputs { stores: stores.clone(), table_names, is_startup_over }
+    SharedInputs {
+        stores: stores.clone(),
+        faulty_links: faulty_links.clone(),
+        table_names,
+        is_startup_over,
+    }
 }
 
 /// The state of one Region according to its running peers, or to PD if none of them runs.
 struct RegionSurvey<'a> {
     leader: Option<&'a PeerFsm>,
     /// The leader's configuration; without a leader, the one with the newest epoch.
-    newest: &'a Region,
+    newest: &'a Arc<Region>,
     merging_into: Option<RegionId>,
     is_splitting: bool,
     running_peers: usize,
@@ -371,7 +379,7 @@ fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
 }
 
 impl<'a> RegionSurvey<'a> {
-    fn new(region: &'a Region) -> RegionSurvey<'a> {
+    fn new(region: &'a Arc<Region>) -> RegionSurvey<'a> {
         RegionSurvey {
             leader: None,
             newest: region,
@@ -395,7 +403,7 @@ impl<'a> RegionSurvey<'a> {
             self.leader = Some(peer);
             self.is_splitting = peer.is_splitting();
         }
-        let region: &Region = peer.region();
+        let region = peer.region();
         if region.epoch >= self.newest.epoch {
             self.newest = region;
         }
@@ -490,7 +498,7 @@ impl RowBuilder<'_> {
             table_index,
             index_in_table: 0,
             is_index: newest.has_only_indexes(),
-            epoch: newest.epoch,
+            configuration: Arc::clone(newest),
             term: survey.leader.map(PeerFsm::term),
             leader: survey.leader.map(PeerFsm::store),
             pd_leader: in_pd.and_then(|info| info.leader).map(|peer| peer.store),
@@ -503,6 +511,7 @@ impl RowBuilder<'_> {
             merging_into: survey.merging_into,
             flags: RegionFlags::default(),
         };
+        judge_links(&mut row, self.faulty_links);
         row.flags = region_flags(&row, survey, self.is_startup_over);
         row
     }
@@ -540,6 +549,7 @@ impl RowBuilder<'_> {
             cell.live_condition = live_condition(cell.condition, peer, || {
                 self.condition_since_report(survey, member)
             });
+            cell.participation = Participation::from_store(&cell, &self.store_views[store_index]);
         }
         cell
     }

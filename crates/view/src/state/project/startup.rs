@@ -3,9 +3,10 @@
 //! describes, so the view shows these elections as done. The simulation cannot simply begin later,
 //! because the times of steps are part of saved runs.
 
+use sim::health::quorum::has_majority;
 use sim::health::{Facts, LeaderState, PdMismatch};
 use sim::raftstore::{PeerFsm, RaftRole};
-use sim::region::{PeerRole, Region};
+use sim::region::{Peer, PeerRole, Region};
 use sim::{Cluster, Millis};
 
 /// By this time the leaders that the setup names are elected, and have reported to PD.
@@ -21,10 +22,12 @@ fn first_election_voters<'a>(cluster: &'a Cluster, region: &Region) -> Vec<&'a P
     if is_startup_over(cluster) {
         return Vec::new();
     }
-    let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
-    let running = voters.clone().filter_map(|peer| cluster.store(peer.store)?.peer(region.id));
-    let running: Vec<_> = running.collect();
-    if running.len() * 2 > voters.count() { running } else { Vec::new() }
+    let running_peer = |member: Peer| cluster.store(member.store)?.peer(region.id);
+    if !has_majority(region, |voter| running_peer(voter).is_some()) {
+        return Vec::new();
+    }
+    let voters = region.peers.iter().copied().filter(|peer| peer.role != PeerRole::Learner);
+    voters.filter_map(running_peer).collect()
 }
 
 /// The peer that the setup names as leader, while it is winning its first election. No other peer

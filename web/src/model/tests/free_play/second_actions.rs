@@ -257,7 +257,9 @@ fn a_slow_link_is_still_slow_after_it_was_cut_and_restored() {
 
     send(&mut visitor.model, Msg::Branch(BranchMsg::Undo));
     replay(&mut visitor.model);
-    assert!(visitor.model.cluster_view(0).matrix.is_isolated(sim::StoreId(5)));
+    let row = visitor.model.cluster_view(0).matrix.row(RegionId(60)).expect("the Region exists");
+    let replica = row.replica_on(sim::StoreId(5)).expect("it is a member");
+    assert_eq!(replica.participation, view::state::participation::Participation::CutOff);
 }
 
 #[test]

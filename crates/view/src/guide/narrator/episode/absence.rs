@@ -7,12 +7,11 @@ use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::{
-    VoterCount, affected_rows, has_member_on, has_spare_store, is_being_changed,
-};
+use super::replicas::{affected_rows, has_member_on, has_spare_store, is_being_changed};
 use super::{Episode, Mechanism, Statement, analytics};
 use crate::guide::narrator::capitalized;
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
+use crate::state::participation::VoterCount;
 use crate::why::Question;
 
 /// The stage for the absent `stores`. `None` if they have come back without an action of the user.
@@ -61,7 +60,7 @@ fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement
         None => text!(lang, "episode-replicas-rebuilt", absent, count),
     };
     let rows = episode.subject_rows().iter().map(|row| &**row);
-    let VoterCount { working, total } = VoterCount::lowest(rows, episode.view)?;
+    let VoterCount { working, total } = VoterCount::lowest(rows)?;
     let sentence = if episode.stores(stores).iter().any(|store| store.is_being_emptied()) {
         text!(lang, "episode-rebuilt-after-down", absent, working, total)
     } else {
@@ -88,7 +87,7 @@ pub(super) fn down_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statement
         .any(|row| is_being_changed(row.region, view) || has_spare_store(row, down.engine, view));
     let stage = if can_rebuild {
         let sentence = text!(lang, "episode-rebuild-steps");
-        Statement::under_way(
+        episode.awaiting_pd(
             text!(lang, "episode-rebuilding", store),
             sentence,
             Mechanism::Replacement,
@@ -121,7 +120,7 @@ fn new_leader_stage(
         Some(row) => text!(lang, "episode-new-leader", store = episode.store_name(row.leader?)),
         None => text!(lang, "episode-new-leaders"),
     };
-    let VoterCount { working, total } = VoterCount::lowest(led.iter().copied(), episode.view)?;
+    let VoterCount { working, total } = VoterCount::lowest(led.iter().copied())?;
     let sentence = text!(
         lang,
         "episode-elected",
@@ -167,8 +166,8 @@ fn fewer_voters_stage(
     stores: &[StoreId],
     affected: &[&RegionRow],
 ) -> Option<Statement> {
-    let Episode { view, lang, ref action_clause, .. } = *episode;
-    let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied(), view)?;
+    let Episode { lang, ref action_clause, .. } = *episode;
+    let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied())?;
     let clause = match episode.open_row {
         Some(row) => text!(
             lang,

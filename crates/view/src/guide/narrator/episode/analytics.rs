@@ -2,13 +2,9 @@
 
 use std::rc::Rc;
 
-use sim::StoreId;
-use sim::store::Engine;
 use text::text;
 
-use super::replicas::{is_working, member_stores};
 use super::{Episode, Mechanism, Statement};
-use crate::ClusterView;
 use crate::guide::verdict::table_names;
 use crate::state::cluster_view::RegionRow;
 
@@ -16,15 +12,21 @@ use crate::state::cluster_view::RegionRow;
 /// such Region.
 pub(super) fn failed_stage(episode: &Episode<'_>) -> Option<Statement> {
     let Episode { view, lang, ref action_clause, .. } = *episode;
-    let unserved: Vec<_> =
-        episode.subject_rows().iter().filter(|row| is_unserved(row, view)).collect();
+    let unserved: Vec<_> = episode
+        .subject_rows()
+        .iter()
+        .filter(|row| view.matrix.is_tiflash_unresponsive(row))
+        .collect();
     let first = unserved.first()?;
     let mut names: Vec<Rc<str>> = unserved.iter().filter_map(|row| row.table.clone()).collect();
     names.dedup();
     let tables = table_names(&names, lang);
 
     let has_failed_before = episode.cluster.view_before_action.is_some_and(|before| {
-        before.matrix.row(first.region).is_some_and(|row| is_unserved(row, before))
+        before
+            .matrix
+            .row(first.region)
+            .is_some_and(|row| before.matrix.is_tiflash_unresponsive(row))
     });
     let clause = if has_failed_before {
         text!(lang, "episode-analytics-still-fail", done = action_clause)
@@ -37,25 +39,10 @@ pub(super) fn failed_stage(episode: &Episode<'_>) -> Option<Statement> {
 /// The outcome in which the `affected` Regions have another TiFlash replica that serves.
 pub(super) fn served_stage(episode: &Episode<'_>, affected: &[&RegionRow]) -> Option<Statement> {
     let Episode { view, lang, ref action_clause, .. } = *episode;
-    let other = affected.iter().find_map(|row| serving_store(row, view))?;
+    let other = affected.iter().find_map(|row| view.matrix.serving_tiflash_stores(row).next())?.id;
     Some(Statement::outcome(
         text!(lang, "episode-analytics-go-on", done = action_clause),
         text!(lang, "episode-other-tiflash", store = episode.store_name(other)),
         Mechanism::TiflashLearners,
     ))
-}
-
-/// Whether a Region has members on TiFlash, and none of them serves.
-fn is_unserved(row: &RegionRow, view: &ClusterView) -> bool {
-    !member_stores(row, Engine::TiFlash, view).is_empty() && serving_store(row, view).is_none()
-}
-
-/// A TiFlash store from which analytics can read a Region.
-fn serving_store(row: &RegionRow, view: &ClusterView) -> Option<StoreId> {
-    let (_, store) = view.matrix.members(row).find(|(cell, store)| {
-        store.engine == Engine::TiFlash
-            && is_working(row, cell, store, view)
-            && view.matrix.takes_new_writes(row, store)
-    })?;
-    Some(store.id)
 }

@@ -6,11 +6,12 @@ use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::{VoterCount, affected_rows, is_working};
+use super::replicas::affected_rows;
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
 use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow, TiupState};
 use crate::state::links::LinkFault;
+use crate::state::participation::VoterCount;
 
 /// A leader finds out with its next heartbeat, at most 2 s later, that a follower answers again.
 /// One round trip after that, the follower has the missing entries.
@@ -51,7 +52,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
             .flat_map(|row| view.matrix.members(row).map(move |(cell, store)| (*row, cell, store)));
         members.filter(|(_, _, store)| stores.contains(&store.id))
     };
-    let unreached = members().find(|(row, _, store)| view.matrix.is_out_of_reach(row, store));
+    let unreached = members().find(|(_, cell, _)| cell.participation.is_out_of_reach());
     if let Some((_, _, store)) = unreached {
         let clause =
             text!(lang, "episode-still-out-of-reach", store = episode.store_name(store.id));
@@ -59,7 +60,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return Some(Statement::stuck(clause, sentence, Mechanism::Majority));
     }
     // A destroyed member does not catch up at all.
-    if members().any(|(row, cell, store)| !is_working(row, cell, store, view)) {
+    if members().any(|(_, cell, _)| !cell.is_working()) {
         return None;
     }
     if episode.has_just_begun() {
@@ -147,9 +148,7 @@ fn awaits_progress_poll(row: &RegionRow, view: &ClusterView) -> bool {
     let mut tables = view.tables.iter().filter(|table| Some(table.id) == row.table_id);
     let mut members = view.matrix.members(row);
     tables.any(|table| table.wants_tiflash() && !table.available)
-        && members.any(|(cell, store)| {
-            store.engine == Engine::TiFlash && is_working(row, cell, store, view)
-        })
+        && members.any(|(cell, store)| store.engine == Engine::TiFlash && cell.is_working())
 }
 
 /// Whether the leader of a Region has a connection to a store, or is that store.
@@ -180,7 +179,7 @@ fn caught_up_stage(
         let sentence = text!(lang, "episode-learner-follows");
         return Some(Statement::outcome(clause, sentence, Mechanism::TiflashLearners));
     }
-    let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied(), view)?;
+    let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied())?;
     // A leader has nobody to catch up with.
     if let Some(row) = episode.open_row
         && let Some(leader) = row.leader.filter(|leader| stores.contains(leader))

@@ -3,16 +3,15 @@
 
 use sim::event::DestroyReason;
 use sim::ids::SECOND;
-use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId, TableId};
 use text::text;
 
 use super::regions::abandoned_stage;
 use super::replicas::{
-    VoterCount, has_member_on, has_spare_store, is_being_changed, is_working, member_stores,
-    wanted_replicas,
+    has_member_on, has_spare_store, is_being_changed, member_stores, wanted_replicas,
 };
-use super::{Episode, Mechanism, Statement, Urgency, tiflash};
+use super::{Episode, Mechanism, Statement, tiflash};
+use crate::guide::situation::WaitReason;
 use crate::state::cluster_view::RegionRow;
 use crate::why::Question;
 
@@ -28,7 +27,7 @@ pub(super) fn removal_stage(
 ) -> Option<Statement> {
     let (region, store) = *replicas.first()?;
     if let Some(outage) = outage {
-        return Some(handover_stage(episode, region, store, &outage).unwrap_or(outage));
+        return Some(handover_stage(episode, region, store).unwrap_or(outage));
     }
     if was_destroyed_by_recovery(episode, region, store) {
         return repair_stage(episode, replicas);
@@ -75,7 +74,7 @@ pub(super) fn removal_stage(
         }
         None if has_spare_store(row, engine, view) => {
             let sentence = text!(lang, "episode-will-add", wanted);
-            Statement::under_way(removed, sentence, Mechanism::ReplicaCount)
+            episode.awaiting_pd(removed, sentence, Mechanism::ReplicaCount)
         }
         None => {
             let sentence = text!(lang, "episode-needs-own-store", engine = engine.name());
@@ -86,15 +85,10 @@ pub(super) fn removal_stage(
 }
 
 /// The stage in which the leader on `store` hands over, so that its replica can be removed. `None`
-/// if the `outage` has another reason.
-fn handover_stage(
-    episode: &Episode<'_>,
-    region: RegionId,
-    store: StoreId,
-    outage: &Statement,
-) -> Option<Statement> {
+/// if writes fail for another reason.
+fn handover_stage(episode: &Episode<'_>, region: RegionId, store: StoreId) -> Option<Statement> {
     let is_handover = led_before_action(episode, region, store)
-        && outage.urgency == Urgency::Electing
+        && episode.situation.waits_for == Some(WaitReason::Election)
         && is_being_changed(region, episode.view);
     if !is_handover {
         return None;
@@ -106,19 +100,14 @@ fn handover_stage(
 
 /// Whether `store` led a Region before the action.
 fn led_before_action(episode: &Episode<'_>, region: RegionId, store: StoreId) -> bool {
-    let earlier = episode.cluster.view_before_action.and_then(|before| before.matrix.row(region));
-    earlier.is_some_and(|row| row.leader == Some(store))
+    episode.earlier_row(region).is_some_and(|row| row.leader == Some(store))
 }
 
 /// The outcome in which the voter on `store` stays, because the others would be no majority without
 /// it. `None` if they would, or if it is too early to tell.
 fn refused_stage(episode: &Episode<'_>, row: &RegionRow, store: StoreId) -> Option<Statement> {
-    let Episode { view, lang, .. } = *episode;
-    let (cell, voter) = view.matrix.members(row).find(|(_, other)| other.id == store)?;
-    let VoterCount { working, total } = VoterCount::in_row(row, view);
-    let is_needed = voter.engine == Engine::TiKv
-        && is_working(row, cell, voter, view)
-        && 2 * working.saturating_sub(1) < total;
+    let lang = episode.lang;
+    let is_needed = !row.has_majority_after_removal(store);
     if !is_needed || episode.elapsed_ms() < REMOVAL_REFUSED_AFTER_MS {
         return None;
     }

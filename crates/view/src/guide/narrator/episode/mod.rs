@@ -1,13 +1,15 @@
 //! Tells the *episode* of the user's last action: at once what was done, then what the cluster does
 //! about it, and at last how it ended.
 //!
-//! The action only chooses the subject. Each stage is read from the view and from the events since
-//! the action, so it is true however the cluster has reacted. Start reading at [`Episode::stage`],
-//! which passes each kind of action to its module.
+//! The action only chooses the subject. The episode first computes the subject's [`Situation`].
+//! Each stage words that, with details from the view and from the events since the action, so it is
+//! true however the cluster has reacted. Start reading at [`Episode::stage`], which passes each kind
+//! of action to its module. What no module covers gets the sentence of `plain.rs`.
 
 mod absence;
 mod action;
 mod analytics;
+mod blame;
 mod comeback;
 mod disks;
 mod members;
@@ -34,11 +36,11 @@ use sim::{Command, Event, EventId, EventKind, PdCommand, RegionId, StoreId};
 
 use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
 use crate::guide::names::{listed_stores, store_name};
+use crate::guide::situation::{OutageCause, Situation};
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::why::Question;
 use crate::{ClusterView, Lang};
 use action::Action;
-pub use regions::has_only_slow_followers;
 
 /// How long the first stage lasts, in which the headline only says what was done.
 const FIRST_STAGE_MS: u64 = SECOND;
@@ -115,6 +117,8 @@ struct Episode<'a> {
     events: &'a [Event],
     /// The enlarged Region, if any.
     open_row: Option<&'a Rc<RegionRow>>,
+    /// The situation of the enlarged Region, or else of the whole cluster.
+    situation: Situation,
     lang: Lang,
 }
 
@@ -143,6 +147,7 @@ impl<'a> Episode<'a> {
             earlier_events,
             events,
             open_row,
+            situation: Situation::new(view, open_row.map(|row| &**row)),
             lang,
         })
     }
@@ -192,14 +197,25 @@ impl<'a> Episode<'a> {
             | Action::Tiup { .. }
             | Action::Other(_) => None,
         };
-        let stage = stage.unwrap_or_else(|| plain::stage(self));
-        Some(settings::held_back_stage(self, &stage).unwrap_or(stage))
+        Some(stage.unwrap_or_else(|| plain::stage(self)))
+    }
+
+    /// A Region as it was before the action, if that is known.
+    fn earlier_row(&self, region: RegionId) -> Option<&'a Rc<RegionRow>> {
+        self.cluster.view_before_action?.matrix.row(region)
     }
 
     /// The reason why a Region took no writes even before the action, if it is known to have had
     /// one.
-    fn earlier_outage(&self, region: RegionId) -> Option<Code> {
-        self.cluster.view_before_action?.matrix.outages.get(&region).copied()
+    fn earlier_outage(&self, region: RegionId) -> Option<OutageCause> {
+        OutageCause::from_row(self.earlier_row(region)?, self.cluster.view_before_action?)
+    }
+
+    /// The finding of each Region of the subject that took no writes even before the action.
+    fn earlier_outage_codes(&self) -> impl Iterator<Item = Code> {
+        let before = self.cluster.view_before_action.into_iter();
+        let outages = before.flat_map(|view| view.matrix.outages.iter());
+        outages.filter(|(region, _)| self.is_about(**region)).map(|(_, code)| *code)
     }
 
     /// The event of the action's first command.

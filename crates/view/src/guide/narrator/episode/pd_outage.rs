@@ -12,7 +12,7 @@ use crate::why::Question;
 pub(super) fn stage(episode: &Episode<'_>) -> Statement {
     let Episode { view, lang, ref action_clause, .. } = *episode;
     let running = view.pd.running_members().count();
-    let has_majority = 2 * running > view.pd.members.len();
+    let has_majority = view.pd.has_majority;
     let has_empty_disks = has_pd_empty_disks(episode);
 
     let stage = if view.pd.has_wrong_cluster_id() {

@@ -6,13 +6,13 @@ use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
-use super::replicas::{VoterCount, is_working};
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::Lang;
-use crate::guide::narrator::sentence::{describe_recovery_stage, unreachable_store};
+use crate::guide::narrator::sentence::describe_recovery_stage;
 use crate::guide::verdict::dead_learners;
 use crate::state::cluster_view::StoreView;
 use crate::state::links::LinkFault;
+use crate::state::participation::VoterCount;
 use crate::why::Question;
 
 /// The stage before the command, which PD refuses while it considers a failed store to be Up.
@@ -26,7 +26,7 @@ pub(super) fn pending_stage(lang: Lang) -> Statement {
 
 pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
     let Episode { view, lang, .. } = *episode;
-    if let Some(store) = unreachable_store(view) {
+    if let Some(store) = view.matrix.store_unreachable_for_pd() {
         let store = episode.store_name(store);
         let stage = Statement::under_way(
             text!(lang, "episode-recovery-waits", store),
@@ -38,7 +38,7 @@ pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
     let is_first_stage = view.pd.recovery.stage == RecoveryStage::CollectReport;
     let has_forced_leader =
         episode.event_kinds().any(|kind| matches!(kind, EventKind::ForceLeaderEntered { .. }));
-    let has_majorities = view.matrix.rows.iter().all(|row| view.matrix.can_elect(row));
+    let has_majorities = view.matrix.has_majorities();
     let waits_for_stopped_store =
         view.pd.recovery.stores.iter().any(|participant| {
             view.matrix.store(participant.store).is_some_and(StoreView::is_stopped)
@@ -70,7 +70,7 @@ pub(super) fn stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<
             Some(_) => text!(lang, "state-recovery-failed"),
             None => text!(lang, "episode-recovery-failed"),
         };
-        let sentence = match unreachable_store(episode.view) {
+        let sentence = match episode.view.matrix.store_unreachable_for_pd() {
             Some(store) => text!(lang, "now-report-blocked", store = episode.store_name(store)),
             None => text!(lang, "episode-recover-again"),
         };
@@ -128,15 +128,13 @@ fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
         })
         .collect();
     let rows = || episode.subject_rows().iter().filter(|row| forced.contains(&row.region));
-    let Some(voters) = VoterCount::lowest(rows().map(|row| &**row), view) else {
+    let Some(voters) = VoterCount::lowest(rows().map(|row| &**row)) else {
         return Some(needless_stage(episode, !forced.is_empty()));
     };
 
     let has_surviving_learner = rows().any(|row| {
         let mut members = view.matrix.members(row);
-        members.any(|(cell, store)| {
-            store.engine == Engine::TiFlash && is_working(row, cell, store, view)
-        })
+        members.any(|(cell, store)| store.engine == Engine::TiFlash && cell.is_working())
     });
     // Only a visitor who has taken the slow link away is waiting for the bug.
     let has_slow_link =

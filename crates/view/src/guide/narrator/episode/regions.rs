@@ -2,17 +2,14 @@
 
 use sim::event::{OperatorEnd, OperatorName};
 use sim::ids::SECOND;
-use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
-use super::replicas::{has_data, is_working};
-use super::{Episode, LastAction, Mechanism, Statement, Urgency};
-use crate::ClusterView;
+use super::replicas::has_data;
+use super::{Episode, LastAction, Mechanism, Statement};
+use crate::guide::situation::WaitReason;
 use crate::guide::write::WriteProgress;
-use crate::state::cluster_view::{RegionRow, SpaceState};
-use crate::state::flags::StoreFault;
-use crate::state::links::LinkFault;
+use crate::state::cluster_view::RegionRow;
 use crate::why::Question;
 
 /// An election that comes later than this after the request is not part of a transfer.
@@ -33,7 +30,8 @@ pub(super) fn write_stage(episode: &Episode<'_>, region: RegionId) -> Option<Sta
     Some(match progress {
         WriteProgress::Appended { index, leader } => {
             let store = episode.store_name(leader);
-            let sentence = if has_only_slow_followers(episode.view, region, leader) {
+            let matrix = &episode.view.matrix;
+            let sentence = if matrix.row(region).is_some_and(|row| matrix.commits_slowly(row)) {
                 text!(lang, "episode-appended-slow", index, store)
             } else {
                 text!(lang, "now-appended", index, store)
@@ -80,9 +78,7 @@ pub(super) fn split_stage(
     };
 
     let mut members = view.matrix.members(new_row);
-    let lacks_replica = members.any(|(cell, store)| {
-        !has_data(cell) && !store.is_stopped() && !store.faults.contains(&StoreFault::Cut)
-    });
+    let lacks_replica = members.any(|(cell, _)| cell.is_working() && !has_data(cell));
     if lacks_replica || !accepts_writes(new) {
         let clause = text!(lang, "episode-split-forming", region, new);
         let sentence = if accepts_writes(new) {
@@ -165,7 +161,9 @@ pub(super) fn transfer_stage(
     let store = episode.store_name(target);
     // The new leader holds a short election, which is part of the transfer.
     if let Some(outage) = outage {
-        if outage.urgency != Urgency::Electing || episode.elapsed_ms() > LONGEST_TRANSFER_MS {
+        if episode.situation.waits_for != Some(WaitReason::Election)
+            || episode.elapsed_ms() > LONGEST_TRANSFER_MS
+        {
             return Some(outage);
         }
         let sentence = text!(lang, "episode-asks-for-votes", store);
@@ -186,7 +184,7 @@ pub(super) fn transfer_stage(
 
     let stage = if leader == target {
         let clause = text!(lang, "episode-leads-now", store, region);
-        let sentence = if has_only_slow_followers(episode.view, region, leader) {
+        let sentence = if matrix.commits_slowly(row) {
             text!(lang, "episode-leads-over-slow-link")
         } else {
             text!(lang, "episode-handed-over")
@@ -218,27 +216,12 @@ fn explain_unfit_successor(
     row: &RegionRow,
     target: StoreId,
 ) -> Option<String> {
-    let matrix = &episode.view.matrix;
-    let successor = matrix.store(target)?;
     let store = episode.store_name(target);
-    if matrix.is_out_of_reach(row, successor) {
+    if row.replica_on(target)?.participation.is_out_of_reach() {
         Some(text!(episode.lang, "episode-successor-out-of-reach", store))
-    } else if successor.disk_space == SpaceState::Full {
+    } else if episode.view.matrix.is_disk_full(target) {
         Some(text!(episode.lang, "episode-successor-full", store))
     } else {
         None
     }
-}
-
-/// Whether the `leader` of a Region has working followers, all behind a slow link.
-pub fn has_only_slow_followers(view: &ClusterView, region: RegionId, leader: StoreId) -> bool {
-    let matrix = &view.matrix;
-    let Some(row) = matrix.row(region) else { return false };
-    let working = matrix.members(row).filter(|(cell, store)| {
-        store.engine == Engine::TiKv && store.id != leader && is_working(row, cell, store, view)
-    });
-    let followers: Vec<StoreId> = working.map(|(_, store)| store.id).collect();
-    let is_slow =
-        |store: &StoreId| matches!(matrix.link_fault(leader, *store), Some(LinkFault::Slow(_)));
-    !followers.is_empty() && followers.iter().all(is_slow)
 }

@@ -1,51 +1,15 @@
-//! Facts about replicas that several kinds of episodes need: where they are, which of them work,
-//! and how they have moved.
+//! Facts about replicas that several kinds of episodes need: where they are, and how they have
+//! moved.
 
 use sim::event::OperatorName;
-use sim::region::{PeerRole, Region};
+use sim::region::Region;
 use sim::store::{Engine, StoreStatus};
 use sim::{EventKind, RegionId, StoreId, TableId};
 
 use super::Episode;
+use super::action::Action;
 use crate::ClusterView;
-use crate::state::cluster_view::{Cell, PeerOnDisk, RegionRow, SpaceState, StoreView};
-
-/// How many voters of a Region take part in its writes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct VoterCount {
-    pub(super) working: usize,
-    pub(super) total: usize,
-}
-
-impl VoterCount {
-    pub(super) fn in_row(row: &RegionRow, view: &ClusterView) -> VoterCount {
-        let is_voter = |cell: &Cell| cell.member.is_some_and(|peer| peer.role != PeerRole::Learner);
-        let mut count = VoterCount { working: 0, total: 0 };
-        for (cell, store) in view.matrix.members(row).filter(|(cell, _)| is_voter(cell)) {
-            count.total += 1;
-            count.working += usize::from(is_working(row, cell, store, view));
-        }
-        count
-    }
-
-    /// The count of the Region that has the fewest working voters. `None` without Regions.
-    pub(super) fn lowest<'a>(
-        rows: impl IntoIterator<Item = &'a RegionRow>,
-        view: &ClusterView,
-    ) -> Option<VoterCount> {
-        rows.into_iter().map(|row| VoterCount::in_row(row, view)).min()
-    }
-}
-
-/// Whether a member runs, and is not cut off from its Region's leader.
-pub(super) fn is_working(
-    row: &RegionRow,
-    cell: &Cell,
-    store: &StoreView,
-    view: &ClusterView,
-) -> bool {
-    cell.runs_on(store) && !store.is_paused() && !view.matrix.is_out_of_reach(row, store)
-}
+use crate::state::cluster_view::{Cell, PeerOnDisk, RegionRow, SpaceState};
 
 /// Whether a member has received the Region's data. A new member first waits for a snapshot.
 pub(super) fn has_data(cell: &Cell) -> bool {
@@ -122,6 +86,14 @@ impl Episode<'_> {
     /// The members that the subject's Regions have lost since the action, in order.
     pub(super) fn removed_replicas(&self) -> Vec<(RegionId, StoreId)> {
         self.changed_replicas(peers_only_in)
+    }
+
+    /// The store from which PD has removed a replica of `region`, as the action asked it to.
+    pub(super) fn finished_removal(&self, region: RegionId) -> Option<StoreId> {
+        let Action::RemoveReplicas(replicas) = &self.action else { return None };
+        let removed = self.removed_replicas();
+        let mut finished = replicas.iter().filter(|replica| removed.contains(replica));
+        finished.find(|(other, _)| *other == region).map(|(_, store)| *store)
     }
 
     /// Collects the stores that `select` finds in each change of members. It gets the Region before

@@ -9,14 +9,16 @@ use text::text;
 use super::replicas::{
     has_data, has_member_on, has_spare_store, is_being_changed, member_stores, wanted_replicas,
 };
+use super::settings::held_back_stage;
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
+use crate::guide::situation::WaitReason;
 use crate::guide::verdict::Health;
-use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
+use crate::state::cluster_view::{RegionRow, RepairsOff, StatusInPd, StoreView};
 use crate::why::Question;
 
 /// If PD has begun no move to a new store by this time, the store is expected to stay empty.
-pub(super) const FIRST_MOVE_MS: u64 = 15 * SECOND;
+const FIRST_MOVE_MS: u64 = 15 * SECOND;
 
 /// The stage for the new `stores`. It is about all Regions, because any of them may move there.
 pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
@@ -38,6 +40,14 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
             let is_needed = needs_replica(row, engine, view, StoreView::is_being_emptied);
             is_moving_there || (is_needed && has_spare_store(row, engine, view))
         });
+
+    // Under a limit of 0, a new store may still get replicas from balancing.
+    let is_overdue = is_receiving && episode.elapsed_ms() >= FIRST_MOVE_MS;
+    if let Some(WaitReason::Setting(setting)) = episode.situation.waits_for
+        && (setting == RepairsOff::Halted || is_overdue)
+    {
+        return Some(held_back_stage(episode, setting));
+    }
 
     let stage = if replicas.is_empty() && (episode.has_just_begun() || !is_receiving) {
         let clause = text!(lang, "episode-joined-empty", stores = names, count);
@@ -159,18 +169,25 @@ pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Optio
         .iter()
         .any(|row| is_being_changed(row.region, view) || has_spare_store(row, engine, view));
 
+    let is_beginning = episode.has_just_begun() || !leaving.iter().any(is_offline);
+    let sentence = text!(lang, "episode-leaves-when-empty");
+
     let stage = if leaving.iter().all(|store| store.is_gone()) {
         let clause = text!(lang, "episode-has-left", stores = names, count = stores.len());
         Statement::outcome(clause, text!(lang, "episode-is-tombstone"), Mechanism::ScaleIn)
-    } else if episode.has_just_begun() || !leaving.iter().any(is_offline) {
-        let sentence = text!(lang, "episode-leaves-when-empty");
-        Statement::under_way(episode.action_clause.clone(), sentence, Mechanism::ScaleIn)
     } else if remaining.is_empty() {
-        let clause = text!(lang, "episode-about-to-leave", stores = names, count = stores.len());
-        Statement::under_way(clause, text!(lang, "episode-leaves-when-empty"), Mechanism::ScaleIn)
+        // An empty store leaves without any operator.
+        let clause = if is_beginning {
+            episode.action_clause.clone()
+        } else {
+            text!(lang, "episode-about-to-leave", stores = names, count = stores.len())
+        };
+        Statement::under_way(clause, sentence, Mechanism::ScaleIn)
+    } else if is_beginning {
+        episode.awaiting_pd(episode.action_clause.clone(), sentence, Mechanism::ScaleIn)
     } else if can_move {
         let clause = text!(lang, "episode-moving-off", stores = names, count = remaining.len());
-        Statement::under_way(clause, text!(lang, "episode-leaves-when-empty"), Mechanism::ScaleIn)
+        episode.awaiting_pd(clause, sentence, Mechanism::ScaleIn)
     } else {
         let clause = text!(lang, "episode-nowhere-to-put", stores = names);
         let sentence = text!(lang, "episode-stays-offline", engine = engine.name());

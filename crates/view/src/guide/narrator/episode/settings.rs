@@ -1,35 +1,32 @@
-//! The stage of any episode in which a setting keeps PD from placing replicas.
+//! The stage of any episode that waits for PD to place replicas, which a setting may prevent.
 
 use text::text;
 
 use super::action::Action;
 use super::outage::removal_clause;
-use super::replicas::has_member_on;
-use super::scaling::FIRST_MOVE_MS;
-use super::{Episode, Mechanism, Statement, Urgency};
+use super::{Episode, Mechanism, Statement};
+use crate::guide::situation::WaitReason;
 use crate::state::cluster_view::RepairsOff;
 
-/// Replaces a `stage` that waits for PD to place replicas, if a setting keeps PD from that. `None`
-/// if the stage stands.
-pub(super) fn held_back_stage(episode: &Episode<'_>, stage: &Statement) -> Option<Statement> {
-    let Episode { view, lang, .. } = *episode;
-    let setting = view.pd.repairs_off?;
-    let is_waiting = stage.urgency == Urgency::UnderWay;
-    let needs_scheduling = match stage.mechanism {
-        Mechanism::TiflashReplica | Mechanism::Replacement | Mechanism::ReplicaCount => is_waiting,
-        // An empty store leaves without any operator.
-        Mechanism::ScaleIn => is_waiting && has_replicas_to_move_off(episode),
-        // Under a limit of 0, a new store may still get replicas from balancing.
-        Mechanism::Balance if matches!(episode.action, Action::AddStores(_)) => {
-            setting == RepairsOff::Halted || (is_waiting && episode.elapsed_ms() >= FIRST_MOVE_MS)
+impl Episode<'_> {
+    /// A stage that ends when PD has added or removed replicas. If a setting keeps PD from that,
+    /// the stage says so instead.
+    pub(super) fn awaiting_pd(
+        &self,
+        clause: String,
+        sentence: String,
+        mechanism: Mechanism,
+    ) -> Statement {
+        match self.situation.waits_for {
+            Some(WaitReason::Setting(setting)) => held_back_stage(self, setting),
+            _ => Statement::under_way(clause, sentence, mechanism),
         }
-        _ => false,
-    };
-    // An operator that exists already still runs.
-    if !needs_scheduling || view.pd.is_changing_regions() {
-        return None;
     }
+}
 
+/// Says that PD does not act because of a `setting`.
+pub(super) fn held_back_stage(episode: &Episode<'_>, setting: RepairsOff) -> Statement {
+    let lang = episode.lang;
     let removal = match &episode.action {
         Action::RemoveReplicas(replicas) => {
             replicas.first().and_then(|(region, _)| removal_clause(episode, *region))
@@ -41,10 +38,5 @@ pub(super) fn held_back_stage(episode: &Episode<'_>, stage: &Statement) -> Optio
         RepairsOff::Halted => text!(lang, "episode-scheduling-halted"),
         RepairsOff::LimitZero => text!(lang, "episode-replica-limit-zero"),
     };
-    Some(Statement::stuck(text!(lang, "episode-pd-idle", done), sentence, Mechanism::Scheduling))
-}
-
-fn has_replicas_to_move_off(episode: &Episode<'_>) -> bool {
-    let Action::ScaleIn(stores) = &episode.action else { return false };
-    episode.view.matrix.rows.iter().any(|row| has_member_on(row, stores, episode.view))
+    Statement::stuck(text!(lang, "episode-pd-idle", done), sentence, Mechanism::Scheduling)
 }

@@ -8,7 +8,7 @@ use sim::{RegionId, StoreId, TableId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::{has_data, is_being_changed, is_working, member_stores};
+use super::replicas::{has_data, is_being_changed, member_stores};
 use super::{Episode, Mechanism, Statement};
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::{dead_learners, table_names};
@@ -74,7 +74,7 @@ fn asked_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statement 
     } else {
         (text!(lang, "episode-tiflash-asked", tables, count), text!(lang, "episode-pd-checks-list"))
     };
-    Statement::under_way(clause, sentence, Mechanism::TiflashReplica)
+    episode.awaiting_pd(clause, sentence, Mechanism::TiflashReplica)
 }
 
 /// The outcome in which dead learners are in the way. `None` if the tables have none.
@@ -114,7 +114,7 @@ fn removing_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<
             Mechanism::TiflashReplica,
         ));
     }
-    Some(Statement::under_way(
+    Some(episode.awaiting_pd(
         text!(lang, "episode-tiflash-removing", tables = changed.names, count = surplus),
         text!(lang, "episode-tiflash-surplus", count = changed.count),
         Mechanism::TiflashReplica,
@@ -131,8 +131,7 @@ fn explain_kept_learner(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> O
     let row = rows.find(|row| is_blocked(row.region) && !is_being_changed(row.region, view))?;
 
     let mut members = view.matrix.members(row);
-    let silent = members
-        .find(|(cell, store)| store.pd_status.is_silent() || !is_working(row, cell, store, view));
+    let silent = members.find(|(cell, store)| store.pd_status.is_silent() || !cell.is_working());
     if let Some((_, store)) = silent {
         return Some(text!(
             lang,
@@ -140,7 +139,7 @@ fn explain_kept_learner(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> O
             store = episode.store_name(store.id)
         ));
     }
-    let voters = member_stores(row, Engine::TiKv, view).len() as u64;
+    let voters = row.voters().count() as u64;
     (voters < view.matrix.max_replicas).then(|| text!(lang, "episode-kept-while-short"))
 }
 
@@ -208,7 +207,7 @@ fn building_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<
             Mechanism::Replacement,
         )
     } else {
-        Statement::under_way(
+        episode.awaiting_pd(
             text!(lang, "episode-tiflash-building", tables, count),
             text!(lang, "episode-learner-per-region"),
             Mechanism::TiflashReplica,
@@ -257,7 +256,7 @@ fn ready_sentence(episode: &Episode<'_>) -> String {
 fn working_learners(episode: &Episode<'_>, row: &RegionRow) -> u64 {
     let view = episode.view;
     let working = view.matrix.members(row).filter(|(cell, store)| {
-        store.engine == Engine::TiFlash && has_data(cell) && is_working(row, cell, store, view)
+        store.engine == Engine::TiFlash && has_data(cell) && cell.is_working()
     });
     working.count() as u64
 }
@@ -267,9 +266,9 @@ fn working_learners(episode: &Episode<'_>, row: &RegionRow) -> u64 {
 fn silent_learner_store(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<StoreId> {
     let matrix = &episode.view.matrix;
     changed.rows.iter().find_map(|row| {
-        let (_, silent) = matrix.members(row).find(|(_, store)| {
+        let (_, silent) = matrix.members(row).find(|(cell, store)| {
             store.engine == Engine::TiFlash
-                && (store.is_stopped() || matrix.is_out_of_reach(row, store))
+                && (store.is_stopped() || cell.participation.is_out_of_reach())
                 && !store.is_being_emptied()
         })?;
         Some(silent.id)

@@ -1,0 +1,146 @@
+//! A cluster's situation as data: whether writes and queries work, what keeps them from working,
+//! what the cluster waits for, and which repairs can work. The narrator's sentences and the filled
+//! button express a [`Situation`], and do not judge these things themselves.
+
+use sim::health::{Code, Severity};
+use sim::{RegionId, StoreId};
+
+use super::repairs::Repairs;
+use crate::ClusterView;
+use crate::state::cluster_view::{RegionRow, RepairsOff};
+
+/// The situation of a *subject*: one Region, or the whole cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Situation {
+    /// Why the subject's writes fail. `None` if they work.
+    pub outage: Option<Outage>,
+    /// Whether queries can read the subject from TiFlash. `None` if it needs no TiFlash replica.
+    pub can_query: Option<bool>,
+    /// `None` if there is nothing to wait for: the cluster is at rest, or needs a repair.
+    pub waits_for: Option<WaitReason>,
+    /// The repairs of the whole cluster, whatever the subject is.
+    pub repairs: Repairs,
+}
+
+/// The most important reason why writes fail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outage {
+    /// TiDB gets no timestamps from PD, so all writes fail.
+    NoTimestamps,
+    Regions(FailingRegions),
+    /// A finding that belongs to no Region, such as rows that have none.
+    Other(Code),
+}
+
+/// The Regions of a subject that accept no writes for the same reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FailingRegions {
+    pub cause: OutageCause,
+    pub first: RegionId,
+    pub count: usize,
+}
+
+/// Why one Region accepts no writes, the most important first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum OutageCause {
+    NoMajority,
+    /// Too few of its working voters have room.
+    FullDisks,
+    /// The leader on this store applies nothing. It still sends heartbeats, so nobody replaces it.
+    StalledLeader(StoreId),
+    /// It has a majority, which has yet to elect a leader.
+    Election,
+    /// A finding for which the narrator has no story of its own.
+    Other(Code),
+    /// It has a leader, but clients cannot find it until it has reported to PD.
+    Unreported,
+}
+
+/// What has to happen before a cluster gets any further.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WaitReason {
+    Recovery,
+    PdElection,
+    Election,
+    /// Leaders have to report their Regions to PD.
+    Reports,
+    /// PD's operators are changing Regions.
+    Operators,
+    /// PD places no replica until the user takes this setting back.
+    Setting(RepairsOff),
+}
+
+impl Situation {
+    /// The situation of the Region `subject`, or else of the whole cluster.
+    pub fn new(view: &ClusterView, subject: Option<&RegionRow>) -> Situation {
+        let rows: Vec<&RegionRow> = match subject {
+            Some(row) => vec![row],
+            None => view.matrix.rows.iter().map(|row| &**row).collect(),
+        };
+        let outage = if !view.pd.gives_timestamps {
+            Some(Outage::NoTimestamps)
+        } else if let Some(failing) = FailingRegions::among(&rows, view) {
+            Some(Outage::Regions(failing))
+        } else if subject.is_none() {
+            let mut codes = view.findings.faults.iter().map(|finding| finding.code);
+            codes.find(|code| code.severity() == Severity::Unavailable).map(Outage::Other)
+        } else {
+            None
+        };
+        Situation {
+            outage,
+            can_query: view.can_query_all(rows.into_iter()),
+            waits_for: wait_reason(view, outage),
+            repairs: Repairs::from_view(view),
+        }
+    }
+}
+
+impl FailingRegions {
+    /// Those of the `rows` that have the most important reason to accept no writes.
+    pub(super) fn among(rows: &[&RegionRow], view: &ClusterView) -> Option<FailingRegions> {
+        let failing =
+            rows.iter().filter_map(|row| Some((OutageCause::from_row(row, view)?, row.region)));
+        let (cause, first) = failing.clone().min()?;
+        let count = failing.filter(|(other, _)| *other == cause).count();
+        Some(FailingRegions { cause, first, count })
+    }
+}
+
+impl OutageCause {
+    /// `None` if the health rules find nothing that stops the Region's writes.
+    pub(super) fn from_row(row: &RegionRow, view: &ClusterView) -> Option<OutageCause> {
+        Some(match *view.matrix.outages.get(&row.region)? {
+            Code::NoMajority => OutageCause::NoMajority,
+            Code::WritesRefused => OutageCause::FullDisks,
+            Code::NoLeader => match view.matrix.stalled_leader(row) {
+                Some(leader) => OutageCause::StalledLeader(leader.id),
+                None => OutageCause::Election,
+            },
+            Code::RegionUnreported => OutageCause::Unreported,
+            code => OutageCause::Other(code),
+        })
+    }
+}
+
+fn wait_reason(view: &ClusterView, outage: Option<Outage>) -> Option<WaitReason> {
+    if view.is_recovering() {
+        return Some(WaitReason::Recovery);
+    }
+    match outage {
+        Some(Outage::NoTimestamps) if view.pd.has_majority && !view.pd.has_wrong_cluster_id() => {
+            Some(WaitReason::PdElection)
+        }
+        Some(Outage::Regions(FailingRegions { cause: OutageCause::Election, .. })) => {
+            Some(WaitReason::Election)
+        }
+        Some(Outage::Regions(FailingRegions { cause: OutageCause::Unreported, .. })) => {
+            Some(WaitReason::Reports)
+        }
+        // Any other outage lasts until the user repairs it.
+        Some(_) => None,
+        // An operator that exists already runs under any setting.
+        None if view.pd.is_changing_regions() => Some(WaitReason::Operators),
+        None => view.pd.repairs_off.map(WaitReason::Setting),
+    }
+}

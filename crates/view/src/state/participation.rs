@@ -1,0 +1,179 @@
+//! Judges each replica once: whether it votes, and whether it takes part in its Region.
+//!
+//! The projector stores the result in the Region's row. The picture, the narrator and the
+//! inspectors read it through [`RegionRow::replicas`], and ask [`RegionRow::has_majority`] instead
+//! of counting votes.
+
+use sim::StoreId;
+use sim::health::quorum;
+use sim::region::PeerRole;
+
+use crate::state::cluster_view::{Cell, CellRole, PeerCondition, RegionRow, StoreView};
+use crate::state::links::FaultyLink;
+
+/// Whether a member of a Region takes part in it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Participation {
+    /// It runs and exchanges messages, though they may be slow and some may be lost.
+    Working,
+    /// Its process is frozen.
+    Paused,
+    /// No messages pass between it and the working leader or, without one, a majority.
+    CutOff,
+    /// Its store does not run, and can come back with its data.
+    Stopped,
+    /// Its data no longer exists, or its store is stopped and may not return.
+    #[default]
+    Gone,
+}
+
+impl Participation {
+    /// Whether the replica's process runs, but gets none of the Region's messages.
+    pub fn is_out_of_reach(self) -> bool {
+        matches!(self, Participation::Paused | Participation::CutOff)
+    }
+
+    /// Whether a process has the replica, even if that process is frozen or cut off.
+    pub fn is_running(self) -> bool {
+        self == Participation::Working || self.is_out_of_reach()
+    }
+
+    /// Judges a member by its own store, without regard to the network.
+    pub(super) fn from_store(cell: &Cell, store: &StoreView) -> Participation {
+        if cell.is_destroyed() || cell.condition == PeerCondition::Missing {
+            Participation::Gone
+        } else if store.can_return() && !store.has_lost_disk {
+            Participation::Stopped
+        } else if store.is_stopped() {
+            Participation::Gone
+        } else if store.is_paused() {
+            Participation::Paused
+        } else {
+            Participation::Working
+        }
+    }
+}
+
+/// A member of a Region.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Replica {
+    pub store: StoreId,
+    /// Whether it votes, in at least one half of a joint configuration. Otherwise it is a learner,
+    /// which can be on TiKV as well as on TiFlash.
+    pub is_voter: bool,
+    pub participation: Participation,
+}
+
+impl Replica {
+    pub fn is_working(self) -> bool {
+        self.participation == Participation::Working
+    }
+}
+
+/// How many voters of a Region take part in its writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct VoterCount {
+    pub working: usize,
+    pub total: usize,
+}
+
+impl VoterCount {
+    /// The count of the Region that has the fewest working voters. `None` without Regions.
+    pub fn lowest<'a>(rows: impl IntoIterator<Item = &'a RegionRow>) -> Option<VoterCount> {
+        rows.into_iter().map(RegionRow::voter_count).min()
+    }
+}
+
+impl Cell {
+    /// `None` if the Region has no member on the cell's store.
+    pub fn replica(&self) -> Option<Replica> {
+        let peer = self.member?;
+        let is_voter = peer.role != PeerRole::Learner;
+        Some(Replica { store: peer.store, is_voter, participation: self.participation })
+    }
+
+    pub fn is_working(&self) -> bool {
+        self.replica().is_some_and(Replica::is_working)
+    }
+}
+
+impl RegionRow {
+    /// The Region's members, in the order of their stores in the picture.
+    pub fn replicas(&self) -> impl Iterator<Item = Replica> {
+        self.occupied_cells.iter().filter_map(|index| self.cells[*index].replica())
+    }
+
+    pub fn voters(&self) -> impl Iterator<Item = Replica> {
+        self.replicas().filter(|replica| replica.is_voter)
+    }
+
+    pub fn replica_on(&self, store: StoreId) -> Option<Replica> {
+        self.replicas().find(|replica| replica.store == store)
+    }
+
+    pub fn voter_count(&self) -> VoterCount {
+        let working = self.voters().filter(|voter| voter.is_working()).count();
+        VoterCount { working, total: self.voters().count() }
+    }
+
+    /// Whether the voters for which `counts` holds are enough to elect a leader and to commit.
+    pub fn has_majority(&self, counts: impl Fn(Replica) -> bool) -> bool {
+        quorum::has_majority(&self.configuration, |peer| {
+            self.replica_on(peer.store).is_some_and(&counts)
+        })
+    }
+
+    /// Whether the working voters would still be a majority if the member on `store` were removed.
+    pub fn has_majority_after_removal(&self, store: StoreId) -> bool {
+        let mut smaller = (*self.configuration).clone();
+        smaller.peers.retain(|peer| peer.store != store);
+        quorum::has_majority(&smaller, |peer| {
+            self.replica_on(peer.store).is_some_and(Replica::is_working)
+        })
+    }
+}
+
+/// Changes the members that `links` cut off from `Working` to `CutOff`.
+pub(super) fn judge_links(row: &mut RegionRow, links: &[FaultyLink]) {
+    if links.is_empty() {
+        return;
+    }
+    let region = row.region;
+    let is_cut = |a: StoreId, b: StoreId| FaultyLink::is_cut(links, region, a, b);
+    let reaches_majority = |row: &RegionRow, store: StoreId| {
+        row.has_majority(|voter| voter.is_working() && !is_cut(store, voter.store))
+    };
+
+    // A force leader works without a majority.
+    let is_forced = row.cells.iter().any(|cell| cell.role == CellRole::ForceLeader);
+    if let Some(leader) = row.leader
+        && row.replica_on(leader).is_some_and(Replica::is_working)
+        && (is_forced || reaches_majority(row, leader))
+    {
+        mark_cut_off(row, |_, store| is_cut(leader, store));
+        return;
+    }
+
+    // Without a working leader, first take the members that would reach no majority even if all
+    // stores ran. So an isolated store is cut off, and the stores that it has left behind are not.
+    mark_cut_off(row, |row, store| !row.has_majority(|voter| !is_cut(store, voter.store)));
+
+    // A cut between two of the others has no such outer side. It cuts off each end that reaches no
+    // majority.
+    mark_cut_off(row, |row, store| {
+        let has_cut = row.voters().any(|voter| voter.is_working() && is_cut(store, voter.store));
+        has_cut && !reaches_majority(row, store)
+    });
+}
+
+/// Marks the working members on the stores for which `is_cut_off` holds. It sees the row as it was
+/// before any of these marks.
+fn mark_cut_off(row: &mut RegionRow, is_cut_off: impl Fn(&RegionRow, StoreId) -> bool) {
+    let judge = |cell: &Cell| match cell.replica() {
+        Some(replica) if replica.is_working() && is_cut_off(row, replica.store) => {
+            Cell { participation: Participation::CutOff, ..*cell }
+        }
+        Some(_) | None => *cell,
+    };
+    row.cells = row.cells.iter().map(judge).collect();
+}
