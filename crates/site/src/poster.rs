@@ -217,6 +217,7 @@ impl Poster {
             open_region: scene.region(),
             action: None,
             view_before_action: None,
+            allows_advice: scenario.exercise.is_none(),
         };
         let sentence = Narration::new(&[narrated], lang).sentence;
         if scenario.warm_up_end().is_none() {

@@ -188,6 +188,7 @@ episode-voters-left = { $working ->
     [one] { $done }: 1 of { $total } voters is left, so writes stop
    *[other] { $done }: { $working } of { $total } voters are left, so writes stop
 }
+episode-only-voter-gone = { $done }: it had the only voter, so writes stop
 episode-no-side-has-majority = { $done }: no majority is left, so writes stop
 episode-no-majority = { $count ->
     [one] { $done }, and one Region lost its majority
@@ -343,6 +344,7 @@ episode-has-moved = { $replicas ->
 episode-all-replicas = Every Region has all its replicas, and the cluster is healthy.
 episode-copied-from-leaders = A new replica gets its data from the Region's leader, and from then on follows its log.
 episode-leaves-when-empty = PD marks a leaving store as "Offline". It goes on serving until PD has moved all its replicas to other stores.
+episode-rebuilt-from-survivors = PD marks a leaving store as "Offline". This one does not serve, so its replicas are rebuilt from those on other stores.
 episode-moving-off = { $count ->
     [one] PD is moving the last replica off { $stores }
    *[other] PD is moving { $count } replicas off { $stores }
@@ -392,16 +394,25 @@ episode-recovery-needs-silence = PD gives up a store only after 20 seconds witho
 episode-recovery-waits = unsafe recovery is waiting for { $store }
 episode-recovery-not-needed = No Region has lost its majority, so no leader has to be forced. Any failed store is still given up for good.
 episode-recovery-failed = unsafe recovery has failed
-episode-recover-again = It did not reach its end. Run it again with every failed store, or restore a backup.
+episode-recovery-unfinished = It did not reach its end.
 episode-recovered-empty = { $count ->
     [one] writes work again, but one Region lost its data
    *[other] writes work again, but { $count } Regions lost their data
 }
 episode-recreated-empty = Some rows had no replica left, so the recovery created empty Regions in their place.
-episode-recovered-dead-learner = writes work again, but a dead learner stays listed
-episode-learner-left-listed = The learner on { $store } was ahead of the new leader, so the recovery destroyed it. PD still counts it.
+episode-recovered-dead-learner = { $count ->
+    [one] writes work again, but a dead learner stays listed
+   *[other] writes work again, but { $count } dead learners stay listed
+}
+episode-learner-left-listed = { $count ->
+    [one] The learner on { $stores } was ahead of the new leader, so the recovery destroyed it. PD still counts it.
+   *[other] The learners on { $stores } were ahead of the new leader, so the recovery destroyed them. PD still counts them.
+}
 episode-recovered-clean = writes work again, and no dead learner is listed
-episode-learner-unlisted = The recovery destroyed the learner on { $store }, which was ahead of the new leader, and took it off the list.
+episode-learner-unlisted = { $count ->
+    [one] The recovery destroyed the learner on { $stores }, which was ahead of the new leader, and took it off the list.
+   *[other] The recovery destroyed the learners on { $stores }, which were ahead of the new leader, and took them off the list.
+}
 episode-bug-did-not-strike = writes work again, and the bug did not strike
 episode-no-learner-ahead = The bug tikv#18440 needs a TiFlash learner that is ahead of the last voter. None was, so recovery destroyed none.
 episode-recovered = writes work again, with { $working } of { $wanted } replicas

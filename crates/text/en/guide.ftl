@@ -118,15 +118,15 @@ guide-stopped-voters = the stopped voters
 
 now-healthy = A Region is a slice of a table. Its leader takes each write, and copies it to the other stores.
 now-vanished = That Region no longer exists, so the picture shows the whole cluster.
-now-hopeless = Unsafe recovery needs a survivor. Only a backup helps now; here, you can also undo or start over.
-now-no-majority = A write needs most of the voters. Start { $stores } again, or give up the stopped stores with unsafe recovery.
-now-stopped-and-cut = Some voters are stopped and others are cut off, and a write needs most of them. Start the stores, or restore the links.
-now-partitioned = No side of the partition has most of the voters. Restore the links: no data is lost.
+now-hopeless = Unsafe recovery needs a survivor.
+now-no-majority = A write needs most of the voters.
+now-stopped-and-cut = Some voters are stopped and others are cut off, and a write needs most of them.
+now-partitioned = No side of the partition has most of the voters.
 now-voter-waits-for-pd = A write needs most of the voters. { $store } has started, but does not vote until it has reached PD.
 now-voters-silent = A write needs most of the voters, and too few of them answer.
-now-voters-lost = Most voters are lost for good. Only unsafe recovery or a backup is left, and both can lose writes.
-now-recovery-failed = Regions still have no majority. Run it again with every failed store, or restore a backup.
-now-report-missing = PD waits for a report from { $store }, which is stopped. Start it, or the recovery times out.
+now-voters-lost = Too many voters are lost for good.
+now-recovery-failed = Regions still have no majority.
+now-report-missing = PD waits for a report from { $store }, which is stopped.
 now-report-blocked = Recovery needs a report from each store that it does not give up, and PD cannot reach { $store }.
 now-learners-out = { $store } is stopped. Its replicas are learners, which have no vote.
 now-learners-left = Recovery destroyed learners of { $tables } on { $store }, but left them on the list.
@@ -138,6 +138,10 @@ now-all-lost = { $count ->
 now-lost = { $count ->
     [one] { $sentence } { $count } write is lost.
    *[other] { $sentence } { $count } writes are lost.
+}
+now-release-lost = { $count ->
+    [one] { $sentence } { $release } lost { $count } write.
+   *[other] { $sentence } { $release } lost { $count } writes.
 }
 now-repaired = Every Region has all its replicas again, and no dead replica is left.
 now-event = { $event }.
@@ -171,7 +175,7 @@ now-tiflash-held = The change of the TiFlash replicas waits until { $table } pas
 now-store-out = { $store } is stopped. Every Region still has a majority of its voters, so writes go on.
 now-unheard = PD knows a store only from its heartbeats. It counts { $store } as Up again when the next one arrives.
 now-offline = { $store } is being scaled in. It becomes a Tombstone once PD has moved all its replicas to other stores.
-now-unregistered = { $store } runs, but PD has no record of it and cannot give out its address. A restart registers it again.
+now-unregistered = { $store } runs, but PD has no record of it and cannot give out its address.
 now-replacing = Some Regions lack a replica or list a dead one. PD repairs them one by one, where its rules allow it.
 now-few-stores = Writes work, but too few TiKV stores are left: each replica of a Region needs a store of its own.
 now-cut = No message passes a cut link. Every leader still reaches a majority, so writes go on.
@@ -182,6 +186,16 @@ now-lookup-loud = { $store } has no cached address for { $target }, and PD says 
 now-lookup-quiet = { $store } has no cached address for { $target }, and PD says “not found”. It keeps asking, but warns only once a minute.
 now-lookup-orphaned = No Region needs { $target } any more, yet { $store } keeps asking PD for its address until it is restarted.
 now-lookup-ended = PD has no record of { $target }. { $store } puts it on its blacklist, and stops asking.
+advice-after = { $sentence } { $advice }
+advice-start = Start { $stores } again.
+advice-start-or-recover = Start { $stores } again, or give up the stopped stores with unsafe recovery.
+advice-start-or-links = Start the stores, or restore the links.
+advice-start-in-time = Start it, or the recovery times out.
+advice-links = Restore the links: no data is lost.
+advice-restart = A restart registers it again.
+advice-recover-or-backup = Only unsafe recovery or a backup is left, and both can lose writes.
+advice-recover-again = Run it again with every failed store, or restore a backup.
+advice-backup = Only a backup helps now; here, you can also undo or start over.
 
 ## Actions
 

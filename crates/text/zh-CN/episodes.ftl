@@ -166,6 +166,7 @@ episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
    *[other] { $done }：{ $total } 个 Voter 只剩 { $working } 个，写入中断
 }
+episode-only-voter-gone = { $done }：唯一的 Voter 不可用，写入中断
 episode-no-side-has-majority = { $done }：已凑不齐多数派，写入中断
 episode-no-majority = { $done }，{ $count } 个 Region 失去多数派
 episode-regions-fail = { $done }，{ $count } 个 Region 无法写入
@@ -294,6 +295,7 @@ episode-has-moved = PD 已把 { $replicas } 个副本迁到 { $stores }
 episode-all-replicas = 每个 Region 的副本齐全，集群状态正常。
 episode-copied-from-leaders = 新副本从 Region 的 Leader 获得数据，此后跟随它的日志。
 episode-leaves-when-empty = PD 把正在下线的 store 称为 Offline。在 PD 把它的副本全部迁走之前，它仍会提供服务。
+episode-rebuilt-from-survivors = PD 把正在下线的 store 称为 Offline。这个 store 已无法提供服务，所以它的副本要从其他 store 上的副本重建。
 episode-moving-off = PD 正在从 { $stores } 迁出 { $count } 个副本
 episode-about-to-leave = { $count ->
    *[other] { $stores } 已清空，即将离开集群
@@ -338,13 +340,13 @@ episode-recovery-needs-silence = 除非 store 已在下线，否则 PD 要连续
 episode-recovery-waits = unsafe recovery 正在等待 { $store }
 episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。故障的 store 仍会被永久放弃。
 episode-recovery-failed = unsafe recovery 失败
-episode-recover-again = 恢复没有完成。请指定所有故障 store 再执行一次，或从备份恢复。
+episode-recovery-unfinished = 恢复没有完成。
 episode-recovered-empty = 写入已恢复，但 { $count } 个 Region 的数据已丢失
 episode-recreated-empty = 一些数据已没有任何副本，恢复流程便在原处创建了空 Region。
-episode-recovered-dead-learner = 写入已恢复，但已销毁的 Learner 仍在成员列表中
-episode-learner-left-listed = { $store } 上的 Learner 领先于新 Leader，所以被恢复流程销毁了，但 PD 仍把它算作副本。
+episode-recovered-dead-learner = 写入已恢复，但 { $count } 个已销毁的 Learner 仍在成员列表中
+episode-learner-left-listed = { $stores } 上的 { $count } 个 Learner 领先于新 Leader，所以被恢复流程销毁了，但 PD 仍将其算作副本。
 episode-recovered-clean = 写入已恢复，列表中没有残留的 Learner
-episode-learner-unlisted = { $store } 上的 Learner 领先于新 Leader，恢复流程销毁了它，并把它移出了列表。
+episode-learner-unlisted = { $stores } 上的 { $count } 个 Learner 领先于新 Leader，恢复流程将其销毁，并移出了列表。
 episode-bug-did-not-strike = 写入已恢复，bug 没有触发
 episode-no-learner-ahead = 只有 TiFlash Learner 领先于幸存的 Voter，才会触发 tikv#18440。这次没有，所以没有 Learner 被销毁。
 episode-recovered = 写入已恢复，{ $wanted } 个副本还剩 { $working } 个

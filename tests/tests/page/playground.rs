@@ -14,8 +14,9 @@ use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
 use sim::{Cluster, Command, DeadReason, EventId, EventKind, RegionId, StoreId};
 use view::guide::{
-    ActionBar, ActionKind, AllowedActions, Awaited, CureCache, Health, LastAction, NarratedCluster,
-    Narration, QuickAction, Suggestion, Verdict, continues_action, top_actions,
+    ActionBar, ActionKind, AllowedActions, Awaited, BarButton, CureCache, Health, LastAction,
+    NarratedCluster, Narration, QuickAction, Situation, Suggestion, Verdict, continues_action,
+    top_actions,
 };
 use view::picture::{
     Column, FaultBadge, Panel, PanelInput, PdActivity, Picture, PictureFocus, RaftDetail,
@@ -137,8 +138,15 @@ impl Visit {
         panic!("nothing is suggested: {:?}\n{}", self.verdicts(), self.lines());
     }
 
+    /// Follows the suggestion, but takes the way to the bug: where unsafe recovery can work, it gives
+    /// up the stopped stores instead of starting them.
     fn follow(&mut self) -> Option<String> {
-        let choice = self.suggestion()?;
+        let mut choice = self.suggestion()?;
+        if Situation::new(&self.views[0], None).repairs.can_recover {
+            let recovery =
+                BarButton::Recovery.actions(&self.views[0], None, AllowedActions::ALL, Lang::En);
+            choice = recovery.expect("stores are stopped").remove(0);
+        }
         assert!(self.choose(&choice), "refused: {}\n{}", choice.label, self.lines());
         Some(choice.label)
     }
@@ -164,6 +172,7 @@ impl Visit {
             release: "it",
             open_region,
             action,
+            allows_advice: true,
             view_before_action: self.views_before_action.get(world),
         };
         let narration = Narration::new(&[cluster], Lang::En);
@@ -212,7 +221,7 @@ const BLOCKED: &str = "degraded: dead learners block TiFlash for table stock";
 const ONE_COPY: &str = "degraded: only 1 TiKV replica instead of 3";
 
 #[test]
-fn three_suggestions_show_the_bug_beside_the_fix_at_any_pace() {
+fn three_clicks_show_the_bug_beside_the_fix_at_any_pace() {
     for pause in [0, 333, 1_900, 7_050, 25_000, 2 * MINUTE, 11 * MINUTE, 31 * MINUTE] {
         let mut visit = Visit::of(library::PLAYGROUND);
         assert_eq!(visit.verdicts(), [HEALTHY; 2]);
@@ -342,10 +351,12 @@ fn a_recovery_without_any_store_is_called_hopeless() {
 fn a_refused_suggestion_gives_way_to_another() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("stop store 1,2");
-    let recovery = visit.suggestion().expect("Regions have no majority");
-    let refused: Vec<_> = recovery.requests.last().into_iter().collect();
+    let start = visit.suggestion().expect("Regions have no majority");
+    assert_eq!(start.label, "Start TiKV 1 and 2");
+
+    let refused: Vec<_> = start.requests.iter().collect();
     let next = visit.suggested(false, &refused);
-    assert!(matches!(&next, Suggestion::Do(it) if it.label == "Start TiKV 1 and 2"), "{next:?}");
+    assert!(matches!(&next, Suggestion::Do(it) if it.label == "Run unsafe recovery"), "{next:?}");
 }
 
 #[test]

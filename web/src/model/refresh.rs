@@ -19,6 +19,8 @@ pub(super) enum Derived {
     Texts,
     /// The narration, the action bar and the choice of the scene.
     Guide,
+    /// The guide, with a new narration even if the visitor has had no time to read the last.
+    Narration,
     /// The content of the open inspector.
     Inspector,
     /// Which inspector is open, as that follows the selection, and its content.
@@ -55,6 +57,10 @@ impl Model {
             Derived::Guide => {
                 self.stale.guide = true;
                 self.stale.narration |= is_paused;
+            }
+            Derived::Narration => {
+                self.stale.guide = true;
+                self.stale.narration = true;
             }
             Derived::Inspector => {
                 self.stale.inspector = true;

@@ -4,9 +4,8 @@
 use sim::StoreId;
 use sim::store::Engine;
 
-use super::quick_action::usable_store_count;
 use crate::ClusterView;
-use crate::state::cluster_view::StoreView;
+use crate::state::cluster_view::{StatusInPd, StoreView};
 
 /// The repairs of stopped stores and cut links. Other faults get the cures of the diagnosis.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,14 +16,20 @@ pub struct Repairs {
     /// many of its voters are on stores that nobody has started.
     pub needs_stopped_stores: bool,
     pub can_restore_links: bool,
-    /// Whether a Region needs unsafe recovery, and a TiKV store survives.
+    /// Whether a Region needs unsafe recovery, PD would accept it now, and it can finish.
     pub can_recover: bool,
 }
 
 impl Repairs {
     pub(super) fn from_view(view: &ClusterView) -> Repairs {
         let matrix = &view.matrix;
-        let is_startable = |store: &&StoreView| store.can_start_with_data() && !store.is_gone();
+        // A store of which PD has lost the record registers again, which helps if it has a voter.
+        let has_voter =
+            |id: StoreId| matrix.rows.iter().any(|row| row.voters().any(|voter| voter.store == id));
+        let is_startable = |store: &&StoreView| {
+            store.can_start_with_data() && (!store.is_gone() || has_voter(store.id))
+        };
+
         let is_started = |id: StoreId| {
             matrix.store(id).is_some_and(|store| !store.is_stopped() || store.waits_for_pd())
         };
@@ -41,7 +46,22 @@ impl Repairs {
                 .collect(),
             needs_stopped_stores,
             can_restore_links: matrix.has_cut_link(),
-            can_recover: !matrix.has_majorities() && usable_store_count(view, Engine::TiKv) > 0,
+            can_recover: needs_stopped_stores && is_recovery_possible(view),
         }
     }
+}
+
+/// Whether PD would accept an unsafe recovery of the stopped stores, and would get the reports that
+/// it needs: those of all other stores, of which at least one has to be TiKV.
+fn is_recovery_possible(view: &ClusterView) -> bool {
+    let recovery = &view.pd.recovery;
+    let stores = || view.matrix.stores.iter();
+    let can_name_stores = recovery.can_auto_detect
+        || stores().any(|store| store.is_stopped() && store.pd_status != StatusInPd::Unknown);
+    let is_accepted =
+        recovery.is_offered && can_name_stores && view.pd.is_serving && !view.is_recovering();
+
+    let has_survivor = stores()
+        .any(|store| store.engine == Engine::TiKv && !store.is_stopped() && !store.is_gone());
+    is_accepted && has_survivor && view.matrix.store_unreachable_for_pd().is_none()
 }

@@ -1,7 +1,5 @@
-//! Picks the action that free play suggests next. A cluster with a fault gets a repair, usually a
-//! cure from the diagnosis. Only a healthy one gets a new failure, which leads towards the bug of
-//! tikv#18440: Regions lose their majority, unsafe recovery runs, and the TiFlash replicas are set
-//! again.
+//! Picks the action that free play suggests next. A cluster with a fault gets one of its
+//! [`Repairs`], or a cure from the diagnosis. Only a healthy one gets a new failure.
 
 use commands::Request;
 use diagnosis::simulated::PlayableCure;
@@ -50,8 +48,7 @@ impl Suggestion {
         }
         let candidates = Candidates { views, cures, allowed, is_busy, refused, lang };
 
-        // Restore service first. Starting stopped stores comes later, because it may undo the
-        // failure that leads to the bug.
+        // Stores need PD to start, so PD and the other running nodes are restored first.
         if let Some(action) = candidates.restoring_action() {
             return Suggestion::Do(action);
         }
@@ -65,10 +62,9 @@ impl Suggestion {
             return Suggestion::Watch;
         }
 
-        let urgent_action = candidates
-            .first_step(&[lost_zone_recovery_step])
-            .or_else(|| candidates.first_cure(|cure| cure.restores() && starts_stores(cure)))
-            .or_else(|| {
+        // Starting stores that have their data comes before giving them up.
+        let urgent_action =
+            candidates.first_cure(|cure| cure.restores() && starts_stores(cure)).or_else(|| {
                 let steps = [start_stores_step, reconnect_step, recovery_step, reset_tiflash_step];
                 candidates.first_step(&steps)
             });
@@ -108,25 +104,24 @@ struct Candidates<'a> {
 }
 
 impl Candidates<'_> {
-    /// Whether the action is allowed, and none of its requests is futile.
-    fn is_possible(&self, action: &QuickAction) -> bool {
+    /// Whether the action is allowed, and none of its requests is futile in the cluster of `view`.
+    fn is_possible(&self, action: &QuickAction, view: &ClusterView) -> bool {
         self.allowed.contains(action.kind)
-            && !action.requests.iter().any(|request| self.is_futile(request))
+            && !action.requests.iter().any(|request| self.is_futile(request, view))
     }
 
     /// Whether a request was just refused, or treats a fault that the picture does not show. The
     /// diagnosis knows only what PD knows, which lags behind.
-    fn is_futile(&self, request: &Request) -> bool {
+    fn is_futile(&self, request: &Request, view: &ClusterView) -> bool {
         let can_start = |id: &StoreId| {
-            let mut stores = self.views.iter().filter_map(|view| view.matrix.store(*id));
-            stores.any(|store| store.is_stopped() && !store.has_lost_disk && !store.waits_for_pd())
+            view.matrix.store(*id).is_some_and(|store| {
+                store.is_stopped() && !store.has_lost_disk && !store.waits_for_pd()
+            })
         };
         let is_needless = match request {
             Request::Command(Command::StartStores(ids)) => !ids.iter().all(can_start),
             // Replicas behind a slow link catch up by themselves.
-            Request::Command(Command::Heal(_)) => {
-                self.is_busy && !self.views.iter().any(|view| view.matrix.has_cut_link())
-            }
+            Request::Command(Command::Heal(_)) => self.is_busy && !view.matrix.has_cut_link(),
             Request::Command(_) | Request::Query(_) | Request::Wait(_) => false,
         };
         is_needless || self.refused.contains(&request)
@@ -154,8 +149,11 @@ impl Candidates<'_> {
 
     /// The first of the `steps` that applies to some cluster and is possible.
     fn first_step(&self, steps: &[StepBuilder]) -> Option<QuickAction> {
-        let build = |step: &StepBuilder| self.views.iter().find_map(|view| step(view, self.lang));
-        steps.iter().filter_map(build).find(|action| self.is_possible(action))
+        steps.iter().find_map(|step| {
+            let in_each_cluster =
+                self.views.iter().map(|view| step(view, self.lang).into_iter().collect());
+            self.first_possible(&in_each_cluster.collect::<Vec<_>>())
+        })
     }
 
     /// The first possible cure that satisfies `predicate`, in any cluster.
@@ -163,13 +161,18 @@ impl Candidates<'_> {
         let clusters = self.views.iter().zip(self.cures);
         let actions_by_cluster: Vec<Vec<QuickAction>> =
             clusters.map(|(view, cures)| cures.actions(view, predicate, self.lang)).collect();
+        self.first_possible(&actions_by_cluster)
+    }
 
+    /// The first possible action in the lists of the clusters.
+    fn first_possible(&self, actions_by_cluster: &[Vec<QuickAction>]) -> Option<QuickAction> {
         for (cluster_index, actions) in actions_by_cluster.iter().enumerate() {
-            let Some(action) = actions.iter().find(|action| self.is_possible(action)) else {
+            let view = self.views[cluster_index];
+            let Some(action) = actions.iter().find(|action| self.is_possible(action, view)) else {
                 continue;
             };
-            // Unless all clusters need the cure, apply it only to this one. In another cluster the
-            // same commands could remove working replicas.
+            // Unless all clusters need the action, apply it only to this one. Another could refuse
+            // the same commands, or lose working replicas by them.
             let is_needed_by_all = actions_by_cluster.iter().all(|others| others.contains(action));
             let only_cluster = if is_needed_by_all { None } else { Some(cluster_index) };
             return Some(QuickAction { only_cluster, ..action.clone() });
@@ -200,33 +203,11 @@ fn is_before_recovery(view: &ClusterView) -> bool {
         || !view.matrix.stores.iter().any(StoreView::is_gone)
 }
 
-/// Unsafe recovery, if a Region has lost its majority and a TiKV store survives.
 fn recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     if !Repairs::from_view(view).can_recover {
         return None;
     }
     quick_action::unsafe_recovery(view, lang)
-}
-
-/// Unsafe recovery, if TiKV stores have failed as on the way to the bug: they are merely stopped,
-/// and with two zones all in one of them. After any other failure, starting stores is tried first.
-fn lost_zone_recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    let stores = view.matrix.stores.iter();
-    let stopped: Vec<_> =
-        stores.filter(|store| store.engine == Engine::TiKv && store.is_stopped()).collect();
-    // A recovery would wait in vain for the report of a store that is cut off.
-    if view.matrix.has_cut_link() || stopped.iter().any(|store| store.waits_for_pd()) {
-        return None;
-    }
-    let spans_zones = stopped.windows(2).any(|pair| pair[0].zone != pair[1].zone);
-    let has_lost_disk = stopped.iter().any(|store| store.has_lost_disk);
-    // If the stopped stores are too few to hold a majority of the replicas, the Region has lost its
-    // majority through a membership change.
-    let are_at_least_half = 2 * stopped.len() as u64 >= view.matrix.max_replicas;
-    if !are_at_least_half || has_lost_disk || (spans_zones && view.matrix.zones().len() == 2) {
-        return None;
-    }
-    recovery_step(view, lang)
 }
 
 /// Fails the first zone of a cluster with two zones that has had no recovery.
@@ -258,14 +239,17 @@ fn stop_majority_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 /// Starts the stopped stores that can come back with their data. Unlike the diagnosis's cure, this
 /// needs only a view, so it also serves at an earlier moment.
 fn start_stores_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    let stores = matching_stores(view, |store| store.can_start_with_data() && !store.is_gone())?;
+    let stores = Repairs::from_view(view).startable_stores;
+    if stores.is_empty() {
+        return None;
+    }
     Some(quick_action::start_stores(view, stores, lang))
 }
 
 /// Restores the cut links of started stores. The diagnosis's cure knows neither of links that drop
 /// all messages, nor of those that keep a starting store from PD.
 fn reconnect_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    if !view.matrix.has_cut_link() {
+    if !Repairs::from_view(view).can_restore_links {
         return None;
     }
     quick_action::reconnect(view, lang)

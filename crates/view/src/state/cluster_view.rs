@@ -476,6 +476,10 @@ pub enum MemberRole {
 /// Unsafe recovery, as PD sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecoveryView {
+    /// Whether this release has `unsafe remove-failed-stores`.
+    pub is_offered: bool,
+    /// Whether it has `--auto-detect`, which finds the stores of which PD has no record.
+    pub can_auto_detect: bool,
     pub stage: RecoveryStage,
     /// When the stage began.
     pub since: Millis,

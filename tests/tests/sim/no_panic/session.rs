@@ -138,6 +138,7 @@ impl Session {
             release: "it",
             open_region: None,
             action: None,
+            allows_advice: true,
             view_before_action: None,
         };
         view::guide::Narration::new(&[narrated], lang);

@@ -27,7 +27,11 @@ impl Model {
         }
 
         let scene_step = self.scene_step();
-        if let Some(scene_step) = scene_step {
+        if self.shows_replay_progress() {
+            // The picture hurries through past moments, which must not be told as the present.
+            headline = text!(lang, "replaying-run");
+            sentence.clear();
+        } else if let Some(scene_step) = scene_step {
             self.apply_step_texts(scene_step, &mut headline, &mut sentence);
         } else if self.guide.last_action.is_none() && !self.is_tour_scenario() {
             // Before the first action, the headline introduces the scenario.
@@ -53,6 +57,10 @@ impl Model {
             asked: WhyQuestion { cluster, question },
             mechanism: if is_course { None } else { Some(mechanism) },
         });
+    }
+
+    fn shows_replay_progress(&self) -> bool {
+        self.runs.on_screen().is_replaying() && self.playback.cursor.is_none()
     }
 
     /// The Region whose writes the timeline's bars show: the enlarged one, if it has had any. Bars
@@ -163,6 +171,7 @@ impl Model {
             open_region: self.viewing.chosen_region,
             action: self.narrated_action(cluster),
             view_before_action: frame_before_action.map(|frame| &frame.clusters[cluster]),
+            allows_advice: !self.activity().is_course() && !self.is_in_exercise(),
         }
     }
 

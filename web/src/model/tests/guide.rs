@@ -43,8 +43,10 @@ pub(super) fn watch(model: &mut Model, done: impl Fn(&Model) -> bool) -> Vec<Str
     sentences
 }
 
+/// Clicks the filled button, but gives up stores without a majority instead of starting them.
 fn follow(model: &mut Model) -> Vec<String> {
-    press(model, "suggestion");
+    let has_majorities = model.cluster_view(0).matrix.has_majorities();
+    press(model, if has_majorities { "suggestion" } else { "action:recovery" });
     watch(model, |model| model.guide.bar.suggestion != Some(Suggestion::Watch))
 }
 

@@ -10,6 +10,7 @@ use view::guide::Verdict;
 use crate::model::activity::Activity;
 use crate::model::clock::{MAX_FRAME_MS, PlayMode};
 use crate::model::playback::is_large;
+use crate::model::refresh::Derived;
 use crate::model::{Model, Notice, Update};
 
 /// How often the runs are saved while time passes, in wall-clock milliseconds.
@@ -267,6 +268,7 @@ impl Model {
         if redraw {
             self.drop_previous_run();
             self.select_frame();
+            self.invalidate(Derived::Narration);
         }
         Update { redraw, effects: Vec::new() }
     }

@@ -393,6 +393,7 @@ impl Model {
 
         self.drop_previous_run();
         self.resume_after_replay(after_replay);
+        self.invalidate(Derived::Narration);
         false
     }
 

@@ -24,7 +24,14 @@ pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statem
     } else {
         Mechanism::for_finding(&verdict.leading)
     };
-    Statement { clause, sentence: sentence.text, mechanism, question: sentence.why, urgency }
+    Statement {
+        clause,
+        sentence: sentence.text,
+        advice: sentence.advice,
+        mechanism,
+        question: sentence.why,
+        urgency,
+    }
 }
 
 /// Says that the enlarged Region has ceased to exist, which makes the picture zoom out. `None` if
@@ -53,6 +60,7 @@ pub(super) fn vanished_region(cluster: &NarratedCluster<'_>, lang: Lang) -> Opti
     Some(Statement {
         clause,
         sentence: text!(lang, "now-vanished"),
+        advice: None,
         mechanism: if is_merged { Mechanism::SplitAndMerge } else { Mechanism::UnsafeRecovery },
         question: Some(Question::Event(EventId(index as u64))),
         urgency: Urgency::Degraded,

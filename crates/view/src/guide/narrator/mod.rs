@@ -8,6 +8,7 @@
 mod condition;
 mod elsewhere;
 mod episode;
+mod lost_majority;
 mod mechanism;
 mod sentence;
 
@@ -36,6 +37,8 @@ pub struct NarratedCluster<'a> {
     pub action: Option<LastAction>,
     /// The cluster shortly before that action, which tells old trouble from new.
     pub view_before_action: Option<&'a ClusterView>,
+    /// Whether the narrator may say what to do. During a task, the learner has to find that out.
+    pub allows_advice: bool,
 }
 
 /// The user's last action in one cluster.
@@ -72,6 +75,8 @@ struct Statement {
     /// The headline, without a capital letter or a full stop.
     clause: String,
     sentence: String,
+    /// What the user can do, which follows the sentence.
+    advice: Option<String>,
     mechanism: Mechanism,
     question: Option<Question>,
     urgency: Urgency,
@@ -134,9 +139,16 @@ impl Narration {
         let mut questions = chosen.question.into_iter().chain(command);
         let question = questions.find(|question| question.answer(events).is_some());
 
+        let sentence = match &chosen.advice {
+            Some(advice) if cluster.allows_advice => {
+                text!(lang, "advice-after", sentence = chosen.sentence, advice)
+            }
+            Some(_) | None => chosen.sentence.clone(),
+        };
+
         Narration {
             headline,
-            sentence: with_lost_writes(&chosen.sentence, clusters, cluster, lang),
+            sentence: with_lost_writes(&sentence, clusters, cluster, lang),
             elsewhere: TroubleElsewhere::find(cluster.view, cluster.open_region, lang),
             cluster_index,
             mechanism: chosen.mechanism,
@@ -169,8 +181,8 @@ fn statement(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
         .unwrap_or_else(|| condition::worst_finding(cluster, lang))
 }
 
-/// Adds the lost writes to the `sentence` about the `chosen` cluster, if all `clusters` have lost
-/// equally many. An episode mentions them only if they were lost in its course.
+/// Adds the lost writes to the `sentence` about the `chosen` cluster. An episode mentions them only
+/// if they were lost in its course.
 fn with_lost_writes(
     sentence: &str,
     clusters: &[NarratedCluster<'_>],
@@ -183,8 +195,10 @@ fn with_lost_writes(
         Some(_) => !chosen.view.is_recovering() && episode::has_lost_writes(chosen),
         None => clusters.len() > 1,
     };
-    if count == 0 || !is_same_everywhere || !is_worth_telling {
+    if count == 0 || !is_worth_telling {
         sentence.to_owned()
+    } else if !is_same_everywhere {
+        text!(lang, "now-release-lost", sentence, release = chosen.release, count)
     } else if clusters.len() > 1 {
         text!(lang, "now-all-lost", sentence, count)
     } else {

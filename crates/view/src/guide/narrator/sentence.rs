@@ -10,11 +10,12 @@ use sim::store::{Engine, StoreStatus};
 use sim::{Event, EventId, EventKind as E, RegionId, StoreId, TableId};
 use text::text;
 
-use crate::guide::names::{listed_stores, store_name};
+use super::lost_majority::explain_no_majority;
+use crate::guide::names::store_name;
 use crate::guide::quick_action::usable_store_count;
+use crate::guide::repairs::Repairs;
 use crate::guide::verdict::{Health, LeadingFinding, Verdict, table_names};
-use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd};
-use crate::state::participation::Participation;
+use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd, StoreView};
 use crate::why::Question;
 use crate::words::narration::{TableNames, describe};
 use crate::{ClusterView, Lang};
@@ -27,11 +28,17 @@ const MAX_SEARCHED_EVENTS: usize = 500;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct NarratorSentence {
     pub(super) text: String,
+    /// What the user can do about it.
+    pub(super) advice: Option<String>,
     /// The question that the *Why?* button next to the sentence asks.
     pub(super) why: Option<Question>,
 }
 
 impl NarratorSentence {
+    fn with_advice(self, advice: Option<String>) -> NarratorSentence {
+        NarratorSentence { advice, ..self }
+    }
+
     /// The sentence for a cluster. Events after the time of `view` are ignored. If the picture
     /// shows one Region enlarged (`open_region`), the sentence names no other Region.
     pub(super) fn new(
@@ -81,11 +88,11 @@ fn sentence_for_recent_event(
 }
 
 fn with_question(text: String, why: Question) -> NarratorSentence {
-    NarratorSentence { text, why: Some(why) }
+    NarratorSentence { text, advice: None, why: Some(why) }
 }
 
 fn without_question(text: String) -> NarratorSentence {
-    NarratorSentence { text, why: None }
+    NarratorSentence { text, advice: None, why: None }
 }
 
 /// The leaderless Region that the narrator may name. If the picture shows all Regions, that is
@@ -200,15 +207,18 @@ fn explain_finding(
 ) -> NarratorSentence {
     let name = |store: &StoreId| store_name(view, *store, lang);
     match finding {
-        LeadingFinding::Hopeless => without_question(text!(lang, "now-hopeless")),
+        LeadingFinding::Hopeless => without_question(text!(lang, "now-hopeless"))
+            .with_advice(Some(text!(lang, "advice-backup"))),
         LeadingFinding::Recovering => {
             with_question(describe_recovery_stage(view, lang), Question::Recovery)
+                .with_advice(running_recovery_advice(view, lang))
         }
         LeadingFinding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
             with_question(text!(lang, "now-recovery-failed"), Question::Recovery)
+                .with_advice(failed_recovery_advice(&Repairs::from_view(view), lang))
         }
         LeadingFinding::NoMajority { region, .. } => {
-            explain_no_majority(view, *region, events, lang)
+            explain_no_majority(view, *region, &Repairs::from_view(view), events, lang)
         }
         LeadingFinding::NoLeader { region, .. } => {
             if let Some(leader) =
@@ -258,7 +268,8 @@ fn explain_finding(
         LeadingFinding::Unregistered(store) => with_question(
             text!(lang, "now-unregistered", store = name(store)),
             Question::Record(*store),
-        ),
+        )
+        .with_advice(Some(text!(lang, "advice-restart"))),
         LeadingFinding::OutOfService(store) => {
             without_question(text!(lang, "now-store-out", store = name(store)))
         }
@@ -283,68 +294,6 @@ fn explain_finding(
     }
 }
 
-/// Explains how a Region can regain its majority, which depends on what happened to its voters.
-pub(super) fn explain_no_majority(
-    view: &ClusterView,
-    region: RegionId,
-    events: &[Event],
-    lang: Lang,
-) -> NarratorSentence {
-    // There is a question for each stopped voter, so the list also tells which voters are stopped.
-    let voter_questions = stopped_voter_questions(view, region);
-    let startable = view.matrix.stores.iter().filter(|store| {
-        let is_stopped_voter = voter_questions.contains(&Question::Process(store.id));
-        is_stopped_voter && store.can_start_with_data()
-    });
-    let startable: Vec<StoreId> = startable.map(|store| store.id).collect();
-    let can_start_voter = !startable.is_empty();
-    let waiting_voter = view.matrix.stores.iter().find(|store| {
-        voter_questions.contains(&Question::Process(store.id)) && store.waits_for_pd()
-    });
-    let is_cut = view
-        .matrix
-        .row(region)
-        .is_some_and(|row| row.voters().any(|voter| voter.participation == Participation::CutOff));
-    let text = if let Some(store) = waiting_voter {
-        text!(lang, "now-voter-waits-for-pd", store = store_name(view, store.id, lang))
-    } else if can_start_voter && is_cut {
-        text!(lang, "now-stopped-and-cut")
-    } else if can_start_voter {
-        // More than two stores would only be counted, which does not say which they are.
-        let stores = match startable[..] {
-            [first, second]
-                if view.matrix.row(region).is_some_and(|row| {
-                    row.has_majority(|voter| voter.is_working() || voter.store == first)
-                }) =>
-            {
-                let [first, second] = [first, second].map(|store| store_name(view, store, lang));
-                text!(lang, "guide-either", first, second)
-            }
-            [_] | [_, _] => listed_stores(view, &startable, lang),
-            _ => text!(lang, "guide-stopped-voters"),
-        };
-        text!(lang, "now-no-majority", stores)
-    } else if is_cut {
-        text!(lang, "now-partitioned")
-    } else if voter_questions.is_empty() {
-        text!(lang, "now-voters-silent")
-    } else {
-        text!(lang, "now-voters-lost")
-    };
-
-    // Ask about the voter that stopped last, because its failure cost the Region its majority. A
-    // question's answer is the ID of an event, and later events have higher IDs.
-    let why = voter_questions.into_iter().max_by_key(|question| question.answer(events));
-    NarratorSentence { text, why: why.or(Some(Question::Leader(region))) }
-}
-
-/// The question "Why is this store stopped?" for each stopped store with a voter of `region`.
-fn stopped_voter_questions(view: &ClusterView, region: RegionId) -> Vec<Question> {
-    let voters = view.matrix.row(region).into_iter().flat_map(|row| row.voters());
-    let stopped = voters.filter(|voter| !voter.participation.is_running());
-    stopped.map(|voter| Question::Process(voter.store)).collect()
-}
-
 /// Whether dead learners block a TiFlash replica that was requested after they died. Once a table's
 /// AVAILABLE flag is 1, it returns to 0 only if the replica is set anew. So a table with dead
 /// learners and AVAILABLE = 0 is waiting for a new replica.
@@ -362,13 +311,8 @@ fn has_destroyed_learners(view: &ClusterView) -> bool {
 
 /// Describes what the running unsafe recovery is doing, or which stopped store it is waiting for.
 pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String {
-    for participant in view.pd.recovery.stores.iter() {
-        if participant.progress != PlanProgress::Reported
-            && view.matrix.store(participant.store).is_some_and(|store| store.is_stopped())
-        {
-            let store = store_name(view, participant.store, lang);
-            return text!(lang, "now-report-missing", store);
-        }
+    if let Some(store) = stopped_participant(view) {
+        return text!(lang, "now-report-missing", store = store_name(view, store.id, lang));
     }
     if let Some(store) = view.matrix.store_unreachable_for_pd() {
         return text!(lang, "now-report-blocked", store = store_name(view, store, lang));
@@ -385,6 +329,23 @@ pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String 
             text!(lang, "now-exit-force")
         }
     }
+}
+
+/// A stopped store for whose report the running unsafe recovery waits.
+fn stopped_participant(view: &ClusterView) -> Option<&StoreView> {
+    let participants = view.pd.recovery.stores.iter();
+    let awaited = participants.filter(|participant| participant.progress != PlanProgress::Reported);
+    awaited
+        .filter_map(|participant| view.matrix.store(participant.store))
+        .find(|store| store.is_stopped())
+}
+
+pub(super) fn running_recovery_advice(view: &ClusterView, lang: Lang) -> Option<String> {
+    stopped_participant(view)?.can_start_with_data().then(|| text!(lang, "advice-start-in-time"))
+}
+
+pub(super) fn failed_recovery_advice(repairs: &Repairs, lang: Lang) -> Option<String> {
+    repairs.can_recover.then(|| text!(lang, "advice-recover-again"))
 }
 
 /// Explains why a table lacks TiFlash replicas: the change is held back, the replicas are still

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use sim::command::Halt;
 use sim::pd::steps::OpStep;
+use sim::release::{FailedStoresFrom, OnlineRecovery};
 use sim::{Cluster, PdMemberId, RegionId, StoreId};
 
 use super::{EventCounts, reuse_if_equal, reuse_slice_if_equal};
@@ -108,7 +109,10 @@ fn recovery_view(
     let recovery = cluster.pd().recovery();
     let stores: Vec<StoreProgress> =
         recovery.progress().map(|(store, progress)| StoreProgress { store, progress }).collect();
+    let behaviors = cluster.behaviors();
     RecoveryView {
+        is_offered: behaviors.online_recovery == OnlineRecovery::Staged,
+        can_auto_detect: behaviors.failed_stores_from != FailedStoresFrom::Command,
         stage: recovery.stage(),
         since: counts.stage_since,
         stages: reuse_slice_if_equal(previous.map(|recovery| &recovery.stages), &counts.stages),

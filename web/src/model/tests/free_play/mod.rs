@@ -2,6 +2,7 @@
 //! on (trouble elsewhere), large value and [filled button]. After `UPDATE_EXPECT=1`, read their
 //! changes as prose: each headline has to be true, and a sentence that a person would say.
 
+mod repairs;
 mod second_actions;
 mod visitor;
 
@@ -242,7 +243,7 @@ fn why_answers_the_headline_with_a_mechanism_until_the_next_action() {
 
 #[test]
 fn without_the_slow_link_the_recovery_ends_with_why_the_bug_did_not_strike() {
-    let visitor = after(&["link 5 > Restore the link", "suggestion", "suggestion"]);
+    let visitor = after(&["link 5 > Restore the link", "suggestion", "Unsafe recovery"]);
     let guide = &visitor.model.guide;
     assert_eq!(guide.headline, "Writes work again, and the bug did not strike.");
     assert!(guide.sentence.contains("ahead of the last voter"), "{}", guide.sentence);

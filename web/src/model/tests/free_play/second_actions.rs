@@ -403,7 +403,7 @@ fn a_new_store_that_gets_missing_replicas_is_not_said_to_get_moved_ones() {
     let add_store = "More > Add a TiKV store > Zone dc1";
     let transcript = after(&["store 2 > Scale in", add_store]).transcript;
     assert!(transcript.contains("PD is moving replicas to TiKV 6."), "{transcript}");
-    let transcript = after(&["suggestion", "suggestion", add_store]).transcript;
+    let transcript = after(&["suggestion", "Unsafe recovery", add_store]).transcript;
     assert!(transcript.contains("PD is adding the missing replicas on TiKV 6."), "{transcript}");
 }
 
@@ -418,7 +418,7 @@ fn a_request_for_tiflash_replicas_is_named_during_an_outage() {
 #[test]
 fn writes_are_said_to_work_after_a_recovery_only_when_clients_find_the_region() {
     let mut visitor = after(&["suggestion"]);
-    visitor.click("suggestion");
+    visitor.click("Unsafe recovery");
     let answered = |model: &Model| model.cluster_view(0).writes_to(RegionId(60)).answered;
     let answered_before = answered(&visitor.model);
 
@@ -501,7 +501,7 @@ fn replicas_that_pd_has_added_and_removed_are_counted_apart() {
 fn a_lack_of_tikv_stores_is_not_remarked_on_under_the_progress_of_tiflash() {
     let mut visitor = Visitor::new("Whole cluster");
     visitor.act("suggestion");
-    visitor.act("suggestion");
+    visitor.act("Unsafe recovery");
     let model = &mut visitor.model;
     send(model, ScreenMsg::Resized(Size::new(1_350, 560)).into());
     assert!(!model.cluster_view(1).pd.blocked_repairs.is_empty());

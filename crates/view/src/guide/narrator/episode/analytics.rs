@@ -39,6 +39,9 @@ pub(super) fn failed_stage(episode: &Episode<'_>) -> Option<Statement> {
 /// The outcome in which the `affected` Regions have another TiFlash replica that serves.
 pub(super) fn served_stage(episode: &Episode<'_>, affected: &[&RegionRow]) -> Option<Statement> {
     let Episode { view, lang, ref action_clause, .. } = *episode;
+    if episode.situation.can_query != Some(true) {
+        return None;
+    }
     let other = affected.iter().find_map(|row| view.matrix.serving_tiflash_stores(row).next())?.id;
     Some(Statement::outcome(
         text!(lang, "episode-analytics-go-on", done = action_clause),

@@ -175,6 +175,9 @@ fn caught_up_stage(
     });
 
     if episode.stores(stores).iter().all(|store| store.engine == Engine::TiFlash) {
+        if episode.situation.can_query != Some(true) {
+            return None;
+        }
         let clause = text!(lang, "episode-serves-analytics", stores = names, count);
         let sentence = text!(lang, "episode-learner-follows");
         return Some(Statement::outcome(clause, sentence, Mechanism::TiflashLearners));

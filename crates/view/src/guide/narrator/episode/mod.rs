@@ -261,17 +261,38 @@ impl<'a> Episode<'a> {
 impl Statement {
     /// A stage that passes by itself.
     fn under_way(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
-        Statement { clause, sentence, mechanism, question: None, urgency: Urgency::UnderWay }
+        Statement {
+            clause,
+            sentence,
+            advice: None,
+            mechanism,
+            question: None,
+            urgency: Urgency::UnderWay,
+        }
     }
 
     /// The outcome of an action that has done its job, or has done no harm.
     fn outcome(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
-        Statement { clause, sentence, mechanism, question: None, urgency: Urgency::Healthy }
+        Statement {
+            clause,
+            sentence,
+            advice: None,
+            mechanism,
+            question: None,
+            urgency: Urgency::Healthy,
+        }
     }
 
     /// An outcome that is not the wanted one, and stays until the user acts.
     fn stuck(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
-        Statement { clause, sentence, mechanism, question: None, urgency: Urgency::Stuck }
+        Statement {
+            clause,
+            sentence,
+            advice: None,
+            mechanism,
+            question: None,
+            urgency: Urgency::Stuck,
+        }
     }
 
     fn with_question(self, question: Question) -> Statement {

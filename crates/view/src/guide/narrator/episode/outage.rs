@@ -10,7 +10,7 @@ use super::action::Action;
 use super::blame::Blame;
 use super::replicas::has_member_on;
 use super::{Episode, Mechanism, Statement, Urgency, pd_outage, recovery};
-use crate::guide::narrator::sentence::explain_no_majority;
+use crate::guide::narrator::lost_majority::explain_no_majority;
 use crate::guide::situation::{FailingRegions, Outage, OutageCause, WaitReason};
 use crate::state::cluster_view::SpaceState;
 use crate::state::participation::{Participation, Replica, VoterCount};
@@ -139,6 +139,9 @@ fn no_majority_stage(episode: &Episode<'_>, failing: FailingRegions, blame: Blam
         Some(row) if row.voters().any(|voter| voter.participation == Participation::CutOff) => {
             text!(lang, "episode-no-side-has-majority", done = action_clause)
         }
+        Some(row) if row.voters().count() == 1 => {
+            text!(lang, "episode-only-voter-gone", done = action_clause)
+        }
         Some(row) => {
             let VoterCount { working, total } = row.voter_count();
             text!(lang, "episode-voters-left", done = action_clause, working, total)
@@ -149,12 +152,14 @@ fn no_majority_stage(episode: &Episode<'_>, failing: FailingRegions, blame: Blam
         None => text!(lang, "episode-no-majority", done = action_clause, count = failing.count),
     };
     let events = &episode.cluster.events[..view.event_count];
-    let mut sentence = explain_no_majority(view, failing.first, events, lang);
+    let mut sentence =
+        explain_no_majority(view, failing.first, &episode.situation.repairs, events, lang);
     let mut mechanism = Mechanism::Majority;
     if let Action::MarkDown(stores) = &episode.action
         && view.matrix.row(failing.first).is_some_and(|row| has_member_on(row, stores, view))
     {
         sentence.text = text!(lang, "episode-no-majority-to-rebuild");
+        sentence.advice = None;
         mechanism = Mechanism::DownWithoutMajority;
     } else if is_caused && has_other_outages {
         let count = failing.count;
@@ -163,6 +168,7 @@ fn no_majority_stage(episode: &Episode<'_>, failing: FailingRegions, blame: Blam
     Statement {
         clause,
         sentence: sentence.text,
+        advice: sentence.advice,
         mechanism,
         question: sentence.why,
         urgency: Urgency::NoMajority,

@@ -28,7 +28,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
     let is_running = matches!(episode.action, Action::Tiup { state: TiupState::Running, .. });
     let urgency = if is_running { Urgency::UnderWay } else { Urgency::Degraded };
     let clause = finished_split_clause(episode).unwrap_or_else(|| episode.action_clause.clone());
-    Statement { clause, sentence, mechanism, urgency, question: condition.question }
+    Statement { clause, sentence, advice: None, mechanism, urgency, question: condition.question }
 }
 
 /// Says that a table has split, if the action has asked for that and it has happened.

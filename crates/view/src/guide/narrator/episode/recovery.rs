@@ -2,13 +2,16 @@
 //! TiFlash replicas.
 
 use sim::event::{DestroyReason, RecoveryStage};
+use sim::sorted::SortedSet;
 use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::Lang;
-use crate::guide::narrator::sentence::describe_recovery_stage;
+use crate::guide::narrator::sentence::{
+    describe_recovery_stage, failed_recovery_advice, running_recovery_advice,
+};
 use crate::guide::verdict::dead_learners;
 use crate::state::cluster_view::StoreView;
 use crate::state::links::LinkFault;
@@ -53,6 +56,7 @@ pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
     Statement {
         clause: text!(lang, "verdict-recovering"),
         sentence,
+        advice: running_recovery_advice(view, lang),
         mechanism,
         question: Some(Question::Recovery),
         urgency: Urgency::Recovering,
@@ -72,9 +76,11 @@ pub(super) fn stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<
         };
         let sentence = match episode.view.matrix.store_unreachable_for_pd() {
             Some(store) => text!(lang, "now-report-blocked", store = episode.store_name(store)),
-            None => text!(lang, "episode-recover-again"),
+            None => text!(lang, "episode-recovery-unfinished"),
         };
-        let stage = Statement::stuck(clause, sentence, Mechanism::RecoveryReports);
+        let advice = failed_recovery_advice(&episode.situation.repairs, lang);
+        let stage =
+            Statement { advice, ..Statement::stuck(clause, sentence, Mechanism::RecoveryReports) };
         return Some(stage.with_urgency(Urgency::NoMajority).with_question(Question::Recovery));
     }
 
@@ -104,10 +110,14 @@ fn emptied_stage(episode: &Episode<'_>) -> Option<Statement> {
 /// tikv#18440. `None` if the subject has no such member.
 fn dead_learner_stage(episode: &Episode<'_>) -> Option<Statement> {
     let lang = episode.lang;
-    let (row, store) = dead_learners(episode.view).find(|(row, _)| episode.is_about(row.region))?;
+    let dead: Vec<_> =
+        dead_learners(episode.view).filter(|(row, _)| episode.is_about(row.region)).collect();
+    let (row, store) = *dead.first()?;
+    let count = dead.len();
+    let stores = distinct_store_names(episode, dead.iter().map(|(_, store)| *store));
     let stage = Statement::stuck(
-        text!(lang, "episode-recovered-dead-learner"),
-        text!(lang, "episode-learner-left-listed", store = episode.store_name(store)),
+        text!(lang, "episode-recovered-dead-learner", count),
+        text!(lang, "episode-learner-left-listed", stores, count),
         Mechanism::DeadLearner,
     );
     Some(
@@ -139,8 +149,10 @@ fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
     // Only a visitor who has taken the slow link away is waiting for the bug.
     let has_slow_link =
         view.matrix.faulty_links.iter().any(|link| matches!(link.fault, LinkFault::Slow(_)));
-    Some(if let Some(store) = destroyed_learner_store(episode) {
-        let sentence = text!(lang, "episode-learner-unlisted", store = episode.store_name(store));
+    let destroyed = destroyed_learner_stores(episode);
+    Some(if !destroyed.is_empty() {
+        let stores = distinct_store_names(episode, destroyed.iter().copied());
+        let sentence = text!(lang, "episode-learner-unlisted", stores, count = destroyed.len());
         Statement::outcome(
             text!(lang, "episode-recovered-clean"),
             sentence,
@@ -192,14 +204,20 @@ fn needless_stage(episode: &Episode<'_>, has_forced_elsewhere: bool) -> Statemen
     Statement::outcome(clause, sentence, Mechanism::GiveUp)
 }
 
-/// A TiFlash store on which the recovery has destroyed a learner of the subject.
-fn destroyed_learner_store(episode: &Episode<'_>) -> Option<StoreId> {
-    episode.event_kinds().find_map(|kind| {
+/// The store of each TiFlash learner of the subject that the recovery has destroyed.
+fn destroyed_learner_stores(episode: &Episode<'_>) -> Vec<StoreId> {
+    let stores = episode.event_kinds().filter_map(|kind| {
         let EventKind::PeerDestroyed { region, store, why: DestroyReason::Recovery, .. } = kind
         else {
             return None;
         };
         let is_on_tiflash = episode.view.matrix.store(*store)?.engine == Engine::TiFlash;
         (is_on_tiflash && episode.is_about(*region)).then_some(*store)
-    })
+    });
+    stores.collect()
+}
+
+fn distinct_store_names(episode: &Episode<'_>, stores: impl Iterator<Item = StoreId>) -> String {
+    let distinct: SortedSet<StoreId> = stores.collect();
+    episode.store_names(&distinct.into_iter().collect::<Vec<_>>())
 }

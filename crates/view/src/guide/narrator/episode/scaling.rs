@@ -170,7 +170,14 @@ pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Optio
         .any(|row| is_being_changed(row.region, view) || has_spare_store(row, engine, view));
 
     let is_beginning = episode.has_just_begun() || !leaving.iter().any(is_offline);
-    let sentence = text!(lang, "episode-leaves-when-empty");
+    let mut replicas = remaining.iter().flat_map(|row| row.replicas());
+    let is_serving = leaving.iter().all(|store| !store.is_stopped())
+        && replicas.all(|replica| replica.is_working() || !stores.contains(&replica.store));
+    let sentence = if is_serving {
+        text!(lang, "episode-leaves-when-empty")
+    } else {
+        text!(lang, "episode-rebuilt-from-survivors")
+    };
 
     let stage = if leaving.iter().all(|store| store.is_gone()) {
         let clause = text!(lang, "episode-has-left", stores = names, count = stores.len());
@@ -190,7 +197,11 @@ pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Optio
         episode.awaiting_pd(clause, sentence, Mechanism::ScaleIn)
     } else {
         let clause = text!(lang, "episode-nowhere-to-put", stores = names);
-        let sentence = text!(lang, "episode-stays-offline", engine = engine.name());
+        let sentence = if is_serving {
+            text!(lang, "episode-stays-offline", engine = engine.name())
+        } else {
+            text!(lang, "episode-needs-own-store", engine = engine.name())
+        };
         Statement::stuck(clause, sentence, Mechanism::ScaleIn)
     };
     Some(stage.with_question(Question::Record(stores[0])))
