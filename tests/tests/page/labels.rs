@@ -17,20 +17,20 @@ use view::state::write_counts::WriteCounts;
 use view::{ClusterView, EntityRef, Lang, Projector};
 
 const DESKTOP: Size = Size::new(1_345, 579);
-const STOCK: RegionId = RegionId(60);
-const CLOSE: ZoomLevel = ZoomLevel::Region(STOCK);
+pub(super) const STOCK: RegionId = RegionId(60);
+pub(super) const CLOSE: ZoomLevel = ZoomLevel::Region(STOCK);
 const BOTH_DISTANCES: [ZoomLevel; 2] = [CLOSE, ZoomLevel::Cluster];
 
 /// The front page's cluster, in the release with the bug. TiKV 1 leads Region 60, and TiKV 5 is
 /// behind a slow link.
-struct Play {
+pub(super) struct Play {
     run: Run,
     projector: Projector,
-    view: ClusterView,
+    pub(super) view: ClusterView,
 }
 
 impl Play {
-    fn after(lines: &str) -> Play {
+    pub(super) fn after(lines: &str) -> Play {
         let scenario = library::load("tour-replica").expect("it is in the library");
         let saved = SavedRun::at_start(scenario::Scenario { steps: Vec::new(), ..scenario });
         let run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
@@ -42,11 +42,11 @@ impl Play {
         play
     }
 
-    fn cluster(&self) -> &Cluster {
+    pub(super) fn cluster(&self) -> &Cluster {
         &self.run.clusters()[0].cluster
     }
 
-    fn enter(&mut self, lines: &str) {
+    pub(super) fn enter(&mut self, lines: &str) {
         for line in lines.split(';').filter(|line| !line.is_empty()) {
             self.run.issue(parse(line.trim()).expect(line), ClusterTarget::All);
             self.run.finish_script();
@@ -60,7 +60,7 @@ impl Play {
         }
     }
 
-    fn wait(&mut self, ms: u64) {
+    pub(super) fn wait(&mut self, ms: u64) {
         self.run.advance(self.run.now().after(ms));
         self.view = self.projector.project(&self.run.clusters()[0].cluster);
     }
@@ -71,7 +71,7 @@ impl Play {
         compose(&[input], scene, &PictureFocus::default(), size)
     }
 
-    fn drawing(&self, zoom: ZoomLevel) -> Drawing {
+    pub(super) fn drawing(&self, zoom: ZoomLevel) -> Drawing {
         let drawing =
             Drawing::from_picture(&self.picture(&Scene::with_zoom(zoom), DESKTOP), Lang::En);
         assert_eq!(tests::drawing::faults(&drawing, DESKTOP), [""; 0]);
@@ -79,7 +79,7 @@ impl Play {
     }
 
     /// All texts of the picture, separated by ` | `.
-    fn texts(&self, zoom: ZoomLevel) -> String {
+    pub(super) fn texts(&self, zoom: ZoomLevel) -> String {
         self.drawing(zoom).texts().collect::<Vec<_>>().join(" | ")
     }
 

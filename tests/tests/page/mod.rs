@@ -3,6 +3,7 @@
 mod actions;
 mod advice;
 mod clients;
+mod evidence;
 mod exports;
 mod figure;
 mod first_view;

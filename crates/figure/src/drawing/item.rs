@@ -234,6 +234,7 @@ impl From<Grade> for Color {
     fn from(grade: Grade) -> Color {
         match grade {
             Grade::Good => Color::Whole,
+            Grade::Neutral => Color::Soft,
             Grade::AtRisk => Color::Warn,
             Grade::Broken => Color::Broken,
         }

@@ -73,6 +73,7 @@ pub(super) fn value_and_label(value: Measurement, lang: Lang) -> (String, String
     // `count` is the number that the label needs: for its plural form, or as a store's ID. It is 0
     // where the label needs none.
     let (amount, count) = match value.amount {
+        Amount::Nothing => ("–".to_owned(), 0),
         Amount::Count(count) => (count.to_string(), count),
         Amount::Percent(percent) => (format!("{percent}%"), 0),
         Amount::OutOf(count, wanted) => (format!("{count}/{wanted}"), 0),
@@ -109,6 +110,7 @@ pub(super) fn value_and_label(value: Measurement, lang: Lang) -> (String, String
 pub(super) fn grade_sign(grade: Grade) -> char {
     match grade {
         Grade::Good => '✓',
+        Grade::Neutral => '–',
         Grade::AtRisk => '△',
         Grade::Broken => '✕',
     }

@@ -18,7 +18,7 @@ use super::{application, labels};
 /// Draws the header if the panel has a value, and the other texts in the footer or the gutter.
 pub(super) fn draw(pen: &mut Pen<'_>) {
     if let Some(value) = pen.panel.measurement {
-        draw_background(pen, value.grade);
+        draw_background(pen, value.panel_grade);
         draw_header(pen, value);
     }
     if pen.layout.footer.height > 0.0 {
@@ -28,20 +28,12 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     }
 }
 
-/// Tints the whole panel in the color of its value's grade.
 fn draw_background(pen: &mut Pen<'_>, grade: Grade) {
-    // Amber is brighter than red, and would draw the eye away from the worse panel. So a panel that
-    // is only at risk is gray if another one is broken.
-    let mut values = pen.picture.panels.iter().filter_map(|panel| panel.measurement);
-    let is_beside_worse =
-        grade == Grade::AtRisk && values.any(|value| value.grade == Grade::Broken);
-    let tint = if is_beside_worse { Color::Sunk } else { Color::from(grade).tint() };
+    let tint = if grade == Grade::Neutral { Color::Sunk } else { Color::from(grade).tint() };
 
     let (width, height) = pen.picture.grid.panel_size;
     let area = Area::new(Span { left: 0.0, width }, Band { top: 0.0, height });
-    // The amber tint is toned down to half its strength.
-    let background = pen.draw_rect(("panel", 0, 0), Depth::Panel, area, 1.0, Paint::fill(tint));
-    background.opacity = if tint == Color::WarnTint { 0.5 } else { 1.0 };
+    pen.draw_rect(("panel", 0, 0), Depth::Panel, area, 1.0, Paint::fill(tint));
 }
 
 /// Draws the release and its role (such as "with the bug") on the left, and the value on the right.
@@ -60,8 +52,8 @@ fn draw_header(pen: &mut Pen<'_>, value: Measurement) {
     let beside_release = content.width - pen.text_width(&release, title_font) - em;
     let value_width = draw_value(pen, value, beside_release);
 
-    // The role takes up to two lines below the release.
-    let font = Font::small(value.grade.into()).bold().align_left();
+    // The role takes up to two lines below the release. It is green only in a green panel.
+    let font = Font::small(value.grade.max(value.panel_grade).into()).bold().align_left();
     let max_width = content.width - value_width - 0.5 * em;
     let lines = pen.wrapped(&heading.role, font, max_width, 2);
     let lines = lines.unwrap_or_else(|| vec![pen.ellipsized(&heading.role, font, max_width)]);

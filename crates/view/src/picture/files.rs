@@ -168,7 +168,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
         health: match grade {
             Some(Grade::Broken) => RegionHealth::Broken,
             Some(Grade::AtRisk) => RegionHealth::AtRisk,
-            Some(Grade::Good) | None => RegionHealth::Healthy,
+            Some(Grade::Good | Grade::Neutral) | None => RegionHealth::Healthy,
         },
         accepts_writes: !tables.is_unavailable,
         is_quiet: grade.is_none(),

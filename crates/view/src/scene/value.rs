@@ -20,13 +20,17 @@ use crate::state::participation::VoterCount;
 pub struct Measurement {
     pub measure: ContrastMeasure,
     pub amount: Amount,
-    /// The colour of the value, and of its cluster's panel.
+    /// The colour of the value.
     pub grade: Grade,
+    /// The colour of its cluster's panel, which also depends on whether the application works.
+    pub panel_grade: Grade,
 }
 
 /// A measured quantity or state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Amount {
+    /// The cluster has nothing to measure, such as no table with a TiFlash replica.
+    Nothing,
     Count(u64),
     /// A share, from 0 to 100.
     Percent(u64),
@@ -41,11 +45,13 @@ pub enum Amount {
     Health(Health),
 }
 
-/// The three meanings of green, amber and red.
+/// The meanings of the colours, the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Grade {
     /// Green.
     Good,
+    /// Gray: neither good nor bad news.
+    Neutral,
     /// Amber.
     AtRisk,
     /// Red.
@@ -120,24 +126,25 @@ impl Measurement {
         scene: &Scene,
     ) -> Vec<Measurement> {
         let store = compared_store(views, scene);
-        let value = |view: &&ClusterView| {
-            let (amount, grade) = measure_cluster(measure, view, scene, store);
-            Measurement { measure, amount, grade }
-        };
-        let mut values: Vec<Measurement> = views.iter().map(value).collect();
+        let values: Vec<(Amount, Grade)> =
+            views.iter().map(|view| measure_cluster(measure, view, scene, store)).collect();
 
-        // Compare with a copy, because the loop changes the values.
-        let originals = values.clone();
-        for value in values.iter_mut().filter(|value| value.grade == Grade::Broken) {
-            let is_twice_as_bad = |other: &Measurement| match (value.amount, other.amount) {
+        let mut measurements = Vec::new();
+        for (view, &(amount, mut grade)) in views.iter().zip(&values) {
+            let is_twice_as_bad = |&(other, _): &(Amount, Grade)| match (amount, other) {
                 (Amount::Count(count), Amount::Count(other_count)) => other_count >= 2 * count,
                 _ => false,
             };
-            if measure != ContrastMeasure::Unavailable && originals.iter().any(is_twice_as_bad) {
-                value.grade = Grade::AtRisk;
+            if grade == Grade::Broken
+                && measure != ContrastMeasure::Unavailable
+                && values.iter().any(is_twice_as_bad)
+            {
+                grade = Grade::AtRisk;
             }
+            let panel_grade = panel_grade(grade, view, scene);
+            measurements.push(Measurement { measure, amount, grade, panel_grade });
         }
-        values
+        measurements
     }
 
     /// Counts depend on the luck of elections and timers, so only another grade is a difference.
@@ -150,6 +157,27 @@ impl Measurement {
             }
             _ => self.amount != other.amount,
         }
+    }
+}
+
+/// The colour of a panel whose value has this grade. Red takes a bad value, or failing writes in the
+/// scene. Green is a claim about the whole application, also about what the scene leaves out.
+fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Grade {
+    let rows = || view.matrix.rows.iter().map(|row| &**row);
+    let can_write_everywhere = view.can_write_everywhere();
+    let can_write_in_scene = if rows().all(|row| scene.is_about(row)) {
+        can_write_everywhere
+    } else {
+        rows().filter(|row| scene.is_about(row)).all(|row| view.can_write(row))
+    };
+    let does_application_work = can_write_everywhere && view.can_query_all(rows()) != Some(false);
+
+    if value == Grade::Broken || !can_write_in_scene {
+        Grade::Broken
+    } else if value == Grade::Good && does_application_work {
+        Grade::Good
+    } else {
+        Grade::Neutral
     }
 }
 
@@ -185,12 +213,14 @@ fn measure_cluster(
             if view.is_recovering() {
                 // Report every running recovery as one stage, so that two of them compare equal.
                 (Amount::Stage(RecoveryStage::CollectReport), Grade::Broken)
+            } else if stage == RecoveryStage::Idle {
+                (Amount::Stage(stage), Grade::Neutral)
             } else {
-                (Amount::Stage(stage), Grade::good_if(stage != RecoveryStage::Failed))
+                (Amount::Stage(stage), Grade::good_if(stage == RecoveryStage::Finished))
             }
         }
         ContrastMeasure::Unavailable => {
-            fault_count(rows().filter(|row| !matrix.accepts_writes(row)).count())
+            fault_count(rows().filter(|row| !view.can_write(row)).count())
         }
         ContrastMeasure::Change => {
             let is_held =
@@ -208,12 +238,16 @@ fn measure_cluster(
         }
         ContrastMeasure::Tiflash => {
             let percent = tiflash_tables(view, scene).map(|table| table.progress_bp / 100).min();
+            let in_scene = rows().map(|row| &**row).filter(|row| scene.is_about(row));
             let grade = match percent {
-                None | Some(100..) => Grade::Good,
+                None => Grade::Neutral,
+                // TiDB's figure stays at 100% for a while after the learners have failed.
+                Some(100..) if view.can_query_all(in_scene) == Some(false) => Grade::Neutral,
+                Some(100..) => Grade::Good,
                 Some(0) => Grade::Broken,
                 Some(_) => Grade::AtRisk,
             };
-            (Amount::Percent(percent.unwrap_or(100)), grade)
+            (percent.map_or(Amount::Nothing, Amount::Percent), grade)
         }
         ContrastMeasure::Stopped => {
             let stopped =

@@ -1,0 +1,63 @@
+//! Counts, colors and verdicts give good news, and bad news, only on evidence.
+
+use view::scene::{Amount, ContrastMeasure, Grade, Measurement, Scene};
+use view::state::participation::Participation::{CutOff, Gone, Paused, Stopped, Working};
+
+use super::labels::{Play, STOCK};
+
+fn measure(lines: &str, measure: ContrastMeasure) -> Measurement {
+    Measurement::for_each_cluster(measure, &[&Play::after(lines).view], &Scene::default())[0]
+}
+
+#[test]
+fn each_voter_takes_part_or_has_one_reason_not_to() {
+    // The voters are on TiKV 1, which leads, and on TiKV 2 and 5.
+    for (lines, expected) in [
+        ("", [Working, Working, Working]),
+        ("pause store 2; stop store 5", [Working, Paused, Stopped]),
+        ("stop store 1,2; lose disk of 2", [Stopped, Gone, Working]),
+        ("cut 1 2", [Working, CutOff, Working]),
+        ("cut 2 5", [Working, Working, Working]),
+        ("cut 1 2,5", [CutOff, Working, Working]),
+        ("cut 1 2,5; stop store 2", [CutOff, Stopped, Working]),
+        ("cut 1 5; stop store 2", [CutOff, Stopped, CutOff]),
+        ("drop 100% 1 2", [Working, CutOff, Working]),
+        ("drop 50% 1 2", [Working, Working, Working]),
+        ("drop 100% 1 2 region 40; drop 100% 1 2 region 60", [Working, CutOff, Working]),
+        ("drop 100% 1 2 region 40", [Working, Working, Working]),
+    ] {
+        let play = Play::after(lines);
+        let row = play.view.matrix.row(STOCK).expect("the Region exists");
+        let found: Vec<_> = row.voters().map(|voter| voter.participation).collect();
+        assert_eq!(found, expected, "{lines}");
+    }
+}
+
+#[test]
+fn paused_voters_and_learners_on_tikv_are_no_working_voters() {
+    let learner = "pd-ctl config set replica-schedule-limit 0; pd-ctl config set region-schedule-limit 0; \
+        add store 6 tikv; wait 1s; pd-ctl operator add add-learner 60 6; wait 20s; stop store 2,5";
+    let play = Play::after(learner);
+    let row = play.view.matrix.row(STOCK).expect("the Region exists");
+    assert_eq!((row.replicas().count(), row.voter_count().working), (6, 1));
+
+    assert_eq!(measure("pause store 2,5", ContrastMeasure::Voters).amount, Amount::OutOf(1, 3));
+}
+
+#[test]
+fn a_panel_is_green_only_if_its_value_is_good_and_its_application_works() {
+    use ContrastMeasure::{Lost, Recovery, Tiflash, Unavailable};
+    use Grade::{Broken, Good, Neutral};
+    for (lines, measured, value, panel) in [
+        ("", Unavailable, Good, Good),
+        ("", Recovery, Neutral, Neutral),
+        ("stop store 1,2", Recovery, Neutral, Broken),
+        ("stop store 1,2", Lost, Good, Broken),
+        ("stop pd", Unavailable, Broken, Broken),
+        ("stop store 502,503", Unavailable, Good, Neutral),
+        ("stop store 502,503", Tiflash, Neutral, Neutral),
+    ] {
+        let found = measure(lines, measured);
+        assert_eq!((found.grade, found.panel_grade), (value, panel), "{lines}: {measured:?}");
+    }
+}
