@@ -5,6 +5,9 @@
 verdict-healthy = Healthy
 verdict-degraded = Degraded
 verdict-unavailable = Unavailable
+verdict-balancing = balancing
+verdict-splitting = splitting
+verdict-merging = merging
 verdict-lost = { $count ->
     [one] { $count } write lost
    *[other] { $count } writes lost

@@ -218,6 +218,7 @@ picture-regions = { $count } Regions
 picture-of-table = of table { $table }
 picture-of-table-short = of { $table }
 picture-verdict-cluster = Cluster
+picture-verdict-cluster-note = Cluster, { $note }
 picture-verdict-regions = { $count ->
     [one] { $count } Region
    *[other] { $count } Regions

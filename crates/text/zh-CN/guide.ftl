@@ -5,6 +5,9 @@
 verdict-healthy = 正常
 verdict-degraded = 部分异常
 verdict-unavailable = 不可用
+verdict-balancing = 正在均衡
+verdict-splitting = 正在分裂
+verdict-merging = 正在合并
 verdict-lost = 丢失 { $count } 次写入
 verdict-emptied = { $count } 个 Region 的数据丢失
 verdict-hopeless = 已没有可用的 TiKV store，数据全部丢失

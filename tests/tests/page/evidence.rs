@@ -1,5 +1,7 @@
 //! Counts, colors and verdicts give good news, and bad news, only on evidence.
 
+use view::guide::Health;
+use view::scene::ZoomLevel;
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement, Scene};
 use view::state::participation::Participation::{CutOff, Gone, Paused, Stopped, Working};
 
@@ -59,5 +61,44 @@ fn a_panel_is_green_only_if_its_value_is_good_and_its_application_works() {
     ] {
         let found = measure(lines, measured);
         assert_eq!((found.grade, found.panel_grade), (value, panel), "{lines}: {measured:?}");
+    }
+}
+
+#[test]
+fn routine_work_is_healthy_at_every_event_and_gets_a_quiet_note() {
+    for (lines, note) in [
+        ("pd-ctl operator add split-region 60 --policy=scan", "splitting"),
+        ("pd-ctl operator add merge-region 30 40", "merging"),
+        ("pd-ctl operator add transfer-leader 60 2", "balancing"),
+        ("heal; add store 6 tikv zone dc1", "balancing"),
+        (
+            "add store 504 tiflash; wait 1s; pd-ctl operator add transfer-peer 60 502 504",
+            "balancing",
+        ),
+    ] {
+        let mut play = Play::after(lines);
+        let mut has_note = false;
+        let end = play.view.at.after(90_000);
+        while play.view.at < end {
+            assert_eq!(
+                play.view.findings.health,
+                Health::Healthy,
+                "{lines}: {:?}",
+                play.view.findings
+            );
+            has_note = has_note || play.texts(ZoomLevel::Cluster).contains(note);
+            play.wait_for_event(end);
+        }
+        assert!(has_note, "{lines}");
+    }
+}
+
+#[test]
+fn routine_work_hides_no_fault() {
+    for fault in ["stop store 2", "cut 1 2", "pause store 502"] {
+        let play = Play::after(&format!(
+            "pd-ctl operator add split-region 60 --policy=scan; wait 1s; {fault}; wait 40s"
+        ));
+        assert_ne!(play.view.findings.health, Health::Healthy, "{fault}");
     }
 }

@@ -65,6 +65,11 @@ impl Play {
         self.view = self.projector.project(&self.run.clusters()[0].cluster);
     }
 
+    pub(super) fn wait_for_event(&mut self, limit: sim::Millis) {
+        self.run.advance_to_event(limit);
+        self.wait(0);
+    }
+
     fn picture(&self, scene: &Scene, size: Size) -> Picture {
         let detail = RaftDetail::from_cluster(self.cluster(), &self.view, scene);
         let input = PanelInput { cluster: 0, view: &self.view, detail: &detail, heading: None };

@@ -323,10 +323,13 @@ fn the_headline_blames_an_action_only_if_it_caused_the_state() {
 #[test]
 fn a_region_without_its_first_leader_offers_no_empty_why() {
     let mut visit = Visit::of(library::PLAYGROUND);
+    // The first election takes seconds only behind the slow link.
+    visit.enter("pd-ctl operator add transfer-leader 60 5");
+    visit.wait(20 * SECOND);
     visit.enter("pd-ctl operator add split-region 60 --policy=scan");
     let mut moments = 0;
-    for _ in 0..2_000 {
-        visit.wait(1);
+    for _ in 0..200 {
+        visit.wait(100);
         // This fails if the sentence has a question without an answer.
         visit.sentence(0);
         moments += usize::from(Verdict::from_view(&visit.views[0]).health == Health::Unavailable);

@@ -8,12 +8,16 @@
 
 use sim::health::Health;
 use text::text;
+use view::guide::Verdict;
 use view::picture::{Band, ClickTarget, HiddenRegions, PanelLayout, Span};
 use view::scene::{Grade, Measurement};
 
 use super::item::{Area, Color, ControlRole, Depth, Paint};
 use super::pen::{Font, ItemName, Pen};
 use super::{application, labels};
+
+/// A footer with less room has only the release and the verdict.
+const MIN_EMS_FOR_QUIET_NOTE: f64 = 16.0;
 
 /// Draws the header if the panel has a value, and the other texts in the footer or the gutter.
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -118,7 +122,7 @@ fn draw_gutter(pen: &mut Pen<'_>) {
         // Beside the name "PD", a verdict without its subject would seem to be about PD.
         let subject = match unavailable_region_count(pen) {
             Some(count) => text!(lang, "picture-verdict-regions", count),
-            None => text!(lang, "picture-verdict-cluster"),
+            None => cluster_subject(pen, verdict, max_width),
         };
         let y = layout.pd.middle();
         let subject_font = Font::small(Color::Soft).align_left();
@@ -140,6 +144,15 @@ fn draw_gutter(pen: &mut Pen<'_>) {
             font,
         );
     }
+}
+
+/// The word "Cluster", with the verdict's quiet note. If both do not fit, the note stands alone.
+fn cluster_subject(pen: &Pen<'_>, verdict: &Verdict, max_width: f64) -> String {
+    let Some(note) = verdict.quiet_note(pen.lang) else {
+        return text!(pen.lang, "picture-verdict-cluster");
+    };
+    let both = [text!(pen.lang, "picture-verdict-cluster-note", note)];
+    pen.first_fitting(&both, Font::small(Color::Soft), max_width).unwrap_or(note).to_owned()
 }
 
 /// Draws the worst problem of the hidden Regions at `y`, if they have one, and their number above
@@ -235,6 +248,11 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
             text = pen.ellipsized(&finding, Font::small(color).bold(), max_width);
         }
         notes.push((counted_verdict_name(pen), color, text));
+        if let Some(note) = verdict.quiet_note(lang)
+            && max_width >= MIN_EMS_FOR_QUIET_NOTE * em
+        {
+            notes.push((("quiet-note", 0, 0), Color::Soft, note.to_owned()));
+        }
     }
 
     // The close view of one Region in a contrast says whether writes fail. Otherwise the Region's

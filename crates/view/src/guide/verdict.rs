@@ -12,7 +12,7 @@ use text::text;
 
 use super::quick_action::usable_store_count;
 use crate::state::cluster_view::{PeerCondition, RegionRow, TableView, short_table_name};
-use crate::state::findings::{FindingSummary, Findings};
+use crate::state::findings::{FindingSummary, Findings, RoutineWork};
 use crate::{ClusterView, Lang};
 
 /// The word that the screen shows for a cluster's health.
@@ -35,6 +35,7 @@ pub struct Verdict {
     pub emptied_regions: usize,
     /// The number of Regions that take no writes, for whatever reason.
     unavailable_regions: usize,
+    routine_work: Option<RoutineWork>,
     pub(super) leading: LeadingFinding,
 }
 
@@ -135,6 +136,7 @@ impl Verdict {
             lost_writes: view.totals.lost_writes,
             emptied_regions: view.affected_tables.iter().map(|table| table.empty_regions).sum(),
             unavailable_regions: view.matrix.outages.len(),
+            routine_work: view.findings.routine_work,
             leading,
         }
     }
@@ -186,6 +188,18 @@ impl Verdict {
             LeadingFinding::Other(code) => diagnosis::words::code_name(*code, lang).to_owned(),
             LeadingFinding::None => text!(lang, "verdict-no-findings"),
         }
+    }
+
+    /// A word on the routine work of a healthy cluster, such as `balancing`.
+    pub fn quiet_note(&self, lang: Lang) -> Option<&'static str> {
+        if self.health != Health::Healthy {
+            return None;
+        }
+        Some(lang.text(match self.routine_work? {
+            RoutineWork::Balancing => "verdict-balancing",
+            RoutineWork::Splitting => "verdict-splitting",
+            RoutineWork::Merging => "verdict-merging",
+        }))
     }
 
     /// Whether another verdict leads with the same kind of finding.

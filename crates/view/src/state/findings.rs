@@ -10,6 +10,15 @@ pub struct Findings {
     pub health: Health,
     /// The findings that are more severe than a note, the most important first.
     pub faults: Vec<FindingSummary>,
+    pub routine_work: Option<RoutineWork>,
+}
+
+/// Work that a healthy cluster does, too. It gets a quiet note, and leaves the verdict alone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RoutineWork {
+    Balancing,
+    Splitting,
+    Merging,
 }
 
 /// A finding without its list of Regions.
@@ -27,7 +36,10 @@ pub struct FindingSummary {
 impl Findings {
     /// Summarizes a diagnosis. Findings of the lowest severity (`Note`) are dropped, and each other
     /// finding keeps only its first Region and its number of Regions.
-    pub(crate) fn from_diagnosis(diagnosis: Diagnosis) -> Findings {
+    pub(crate) fn from_diagnosis(
+        diagnosis: Diagnosis,
+        routine_work: Option<RoutineWork>,
+    ) -> Findings {
         let faults = diagnosis
             .findings
             .into_iter()
@@ -40,7 +52,7 @@ impl Findings {
             tables: finding.tables,
             voters: finding.voters,
         });
-        Findings { health: diagnosis.health, faults: summaries.collect() }
+        Findings { health: diagnosis.health, faults: summaries.collect(), routine_work }
     }
 
     pub fn get(&self, code: Code) -> Option<&FindingSummary> {

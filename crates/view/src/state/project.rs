@@ -8,6 +8,7 @@ mod tiflash;
 mod pd;
 mod range_changes;
 mod resolvers;
+mod routine;
 mod rows;
 #[cfg(test)]
 pub(crate) mod testing;
@@ -56,7 +57,8 @@ impl Projector {
             &mut self.row_cache,
             previous_matrix,
         );
-        let (matrix, findings) = diagnose(cluster, matrix, &tables, previous.as_ref());
+        let (matrix, findings) =
+            diagnose(cluster, matrix, &tables, &self.counts, previous.as_ref());
         let violations: Vec<String> =
             cluster.violations().iter().map(ToString::to_string).collect();
         let totals = totals(cluster, &tables, &matrix.rows);
@@ -110,10 +112,13 @@ fn diagnose(
     cluster: &Cluster,
     mut matrix: Rc<ReplicaMatrix>,
     tables: &Rc<[TableView]>,
+    counts: &EventCounts,
     previous: Option<&ClusterView>,
 ) -> (Rc<ReplicaMatrix>, Rc<Findings>) {
-    // Unchanged parts keep their `Rc`, so equal pointers mean that nothing has changed.
+    // Unchanged parts keep their `Rc`, so equal pointers mean that nothing has changed. But routine
+    // work excuses a lagging replica only for a while.
     if let Some(previous) = previous
+        && previous.findings.routine_work.is_none()
         && previous.event_count == cluster.events().len()
         && Rc::ptr_eq(&previous.matrix, &matrix)
         && Rc::ptr_eq(&previous.tables, tables)
@@ -125,6 +130,7 @@ fn diagnose(
     range_changes::correct_facts(cluster, &mut facts);
     tiflash::correct_facts(&mut facts);
     dropped_messages::add_to_facts(cluster, &mut facts);
+    let routine_work = counts.routine.correct_facts(cluster, &matrix, &mut facts);
     let diagnosis = Diagnosis::from_facts(&facts);
     let mut outages = findings::outages(&diagnosis);
     // PD forgets all Regions at the end of a recovery. Until a Region's leader has reported again,
@@ -142,7 +148,10 @@ fn diagnose(
     }
     (
         matrix,
-        reuse_if_equal(previous.map(|view| &view.findings), Findings::from_diagnosis(diagnosis)),
+        reuse_if_equal(
+            previous.map(|view| &view.findings),
+            Findings::from_diagnosis(diagnosis, routine_work),
+        ),
     )
 }
 
@@ -166,6 +175,7 @@ struct EventCounts {
     /// The stages of the latest unsafe recovery, and when the last of them began.
     stages: Vec<RecoveryStage>,
     stage_since: Millis,
+    routine: routine::RoutineHistory,
 }
 
 /// One store's failed lookups of another, and their log lines.
@@ -199,6 +209,7 @@ impl EventCounts {
     /// Adds one event, which wrote `lines` log lines, to the totals.
     fn count_event(&mut self, event: &Event, lines: u64) {
         self.log_lines += lines;
+        self.routine.read_event(event);
         if let EventKind::ResolveFailed { store, target, verdict, .. } = &event.kind {
             let counts = self.failed_lookups.entry((*store, *target)).or_default();
             counts.count += 1;

@@ -213,7 +213,7 @@ impl RowCache {
         }
 
         // Collect the current state of all Regions, and the other inputs of their rows.
-        let surveys = survey_regions(cluster);
+        let surveys = survey_regions(cluster, counts, faulty_links);
         let lacking_tiflash =
             cluster.tidb().tables().flat_map(|table| table.missing_regions.iter().copied());
         let mut builder = RowBuilder {
@@ -338,7 +338,11 @@ struct RegionSurvey<'a> {
 }
 
 /// Collects the state of every Region, in one pass over the running peers.
-fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
+fn survey_regions<'a>(
+    cluster: &'a Cluster,
+    counts: &EventCounts,
+    links: &[FaultyLink],
+) -> SortedMap<RegionId, RegionSurvey<'a>> {
     let mut surveys: SortedMap<RegionId, RegionSurvey<'_>> = SortedMap::new();
     for peer in cluster.stores().flat_map(Store::peers) {
         let survey =
@@ -346,11 +350,16 @@ fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
         survey.add_peer(peer);
     }
 
-    // Only PD knows a Region whose stores have all stopped, or have yet to apply its split.
-    for region in cluster.pd().regions().map(|info| &info.region) {
+    // Only PD knows a Region whose stores have all stopped, or have yet to apply its split. A
+    // learner that a recovery has destroyed does not run either, although its store does.
+    for info in cluster.pd().regions() {
+        let region = &info.region;
         let has_no_running_peer = |member: &Peer| {
-            cluster.store(member.store).is_some_and(|store| !store.is_running())
-                || awaits_split(cluster, region, *member)
+            let Some(store) = cluster.store(member.store) else { return false };
+            let is_dead_learner = member.role == PeerRole::Learner
+                && info.leader.is_some()
+                && store.tombstone_of(region.id) == Some(member.id);
+            !store.is_running() || is_dead_learner || awaits_split(cluster, region, *member)
         };
         if region.peers.iter().all(has_no_running_peer) {
             surveys.entry(region.id).or_insert_with(|| RegionSurvey::new(region));
@@ -367,11 +376,15 @@ fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
     }
 
     for survey in surveys.values_mut() {
-        // During startup, the peer that is about to win the first election counts as the leader.
-        survey.leader = survey.leader.or_else(|| startup::first_leader(cluster, survey.newest));
+        // During startup and routine work, the peer that is about to win counts as the leader.
+        survey.leader = survey
+            .leader
+            .or_else(|| startup::first_leader(cluster, survey.newest))
+            .or_else(|| counts.routine.incoming_leader(cluster, survey.newest, links));
         // Use the leader's configuration, even if another peer has applied a newer one first.
         if let Some(leader) = survey.leader {
             survey.newest = leader.region();
+            add_to_digest(&mut survey.digest, [leader.id().0]);
         }
     }
     surveys.retain(|_, survey| !(survey.lacks_peers() && is_merged_away(cluster, survey.newest)));
