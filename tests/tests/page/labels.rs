@@ -207,7 +207,7 @@ fn a_replica_that_its_leader_cannot_reach_is_falling_behind() {
         play.wait(40 * SECOND);
         for _ in 0..20 {
             let texts = play.texts(CLOSE);
-            assert!(texts.contains("is falling behind"), "{fault}: {texts}");
+            assert!(texts.contains(" behind"), "{fault}: {texts}");
             assert!(!texts.contains("catching up"), "{fault}: {texts}");
             play.wait(10 * SECOND);
         }
@@ -557,8 +557,8 @@ fn the_top_block_says_why_it_is_not_filled() {
     for (lines, missing, uncommitted) in [
         ("", 0, 0),
         ("stop store 2; wait 5s", 0, 1),
-        ("fill disk of 2 to 100%; wait 10s", 1, 1),
-        ("cut 1 <-> 2,5,502,503; wait 5s", 4, 1),
+        ("fill disk of 2 to 100%; wait 10s", 0, 1),
+        ("cut 1 <-> 2,5,502,503; wait 5s", 1, 1),
     ] {
         let texts = Play::after(lines).texts(CLOSE);
         let counts = ["missing", "uncommitted"].map(|word| texts.matches(word).count());
@@ -688,8 +688,7 @@ fn a_follower_in_an_older_term_has_nothing_unconfirmed_if_the_new_leader_has_its
     };
     assert!(log_on(5).term < log_on(2).term);
     assert!(log_on(5).commit_index < log_on(5).last_index);
-    let texts = play.texts(CLOSE);
-    assert!(!texts.contains("unconfirmed"), "{texts}");
+    assert_eq!(log_on(5).own_uncommitted, 0);
 }
 
 #[test]

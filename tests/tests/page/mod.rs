@@ -12,5 +12,6 @@ mod playground;
 mod precheck;
 mod runbook;
 pub(crate) mod site;
+mod still_logs;
 mod tour;
 mod why;

@@ -23,7 +23,7 @@ use view::state::participation::Participation;
 use view::words::flags::store_fault_name;
 
 use super::item::Color;
-use super::region_detail::LogOffset;
+use super::log_summary::LogOffset;
 
 fn texts(keys: &[&'static str], lang: Lang) -> Vec<String> {
     keys.iter().map(|key| lang.text(key).to_owned()).collect()
@@ -433,6 +433,7 @@ pub(super) fn link_fault(fault: LinkFault, lang: Lang) -> Vec<String> {
 /// The wordings of a replica's role or state. `is_renewed` says that it replaces a destroyed one.
 pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<String> {
     let keys: &[&'static str] = match member.state {
+        _ if member.participation == Participation::Paused => &["picture-paused"],
         ReplicaState::Leader => &["picture-leader"],
         ReplicaState::StrandedLeader if member.is_stalled => {
             &["picture-stalled", "picture-stalled-short"]
@@ -472,6 +473,9 @@ pub(super) fn role_note(
         return Some((false, wordings));
     }
 
+    if let Some(LogOffset::BehindBy(count)) = log_offset {
+        return Some((true, vec![text!(lang, "picture-behind-by", count), format!("−{count}")]));
+    }
     if let Some(key) = out_of_reach_note(row, member) {
         return Some((true, texts(&[key], lang)));
     }
@@ -487,8 +491,9 @@ pub(super) fn role_note(
     let keys: &[&'static str] = match (log_offset, member.state) {
         (Some(LogOffset::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
         (Some(LogOffset::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
-        (Some(LogOffset::Behind), _) if member.is_learner => &["picture-behind-short"],
-        (Some(LogOffset::Behind), _) => &["picture-behind", "picture-behind-short"],
+        (Some(_), _) if member.is_learner => &["picture-behind-short"],
+        (Some(_), _) => &["picture-behind", "picture-behind-short"],
+        (None, _) if member.participation == Participation::Paused => &["picture-down-means"],
         (None, ReplicaState::Leader) if !row.accepts_writes => &["picture-leader-commits-none"],
         (None, ReplicaState::Leader) => &["picture-leader-means"],
         (None, ReplicaState::StrandedLeader) if member.is_stalled => &["picture-not-applying"],
@@ -496,9 +501,6 @@ pub(super) fn role_note(
         (None, ReplicaState::ForceLeader) => &["picture-force-leader-means"],
         (None, ReplicaState::Follower | ReplicaState::Leaderless) if member.is_candidate => {
             &["picture-candidate-means"]
-        }
-        (None, ReplicaState::Follower) if member.participation.is_out_of_reach() => {
-            &["picture-leaderless-means"]
         }
         (None, ReplicaState::Follower) => &["picture-follower-means"],
         (None, ReplicaState::Leaderless) => &["picture-leaderless-means"],
@@ -546,8 +548,7 @@ fn out_of_reach_note(row: &Row, member: &RowMember) -> Option<&'static str> {
     let last_index = member.log.map_or(0, |log| log.last_index);
     let is_behind = leader.log.is_some_and(|log| log.commit_index > last_index);
     match (member.participation.is_out_of_reach(), is_behind) {
-        (true, true) => Some("picture-falling-behind"),
-        (true, false) => Some("picture-no-entries"),
+        (true, _) => Some("picture-no-entries"),
         (false, true) => Some("picture-behind-short"),
         (false, false) => None,
     }

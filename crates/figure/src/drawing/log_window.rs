@@ -1,5 +1,5 @@
-//! Chooses the log entries that the stacks in a Region's close view show. All stacks show the same
-//! entries, so that their heights can be compared.
+//! Chooses the log entries that the stacks in a Region's close view show. All replicas that
+//! follow the leader show the same entries, so that their heights can be compared.
 //!
 //! With the layer of Raft's details, a block is any log entry. Otherwise it is a client's write.
 //! The *internal* entries of Raft and TiKV are then left out, because they would pass for writes.
@@ -7,7 +7,7 @@
 use view::picture::{RegionDetail, ReplicaLog, ReplicaState};
 
 /// The index before the first entry of every Region's log. TiKV: `RAFT_INIT_LOG_INDEX`.
-const INIT_LOG_INDEX: u64 = 5;
+pub(super) const INIT_LOG_INDEX: u64 = 5;
 
 /// The indexes of the blocks in a stack of at most `capacity`, from the bottom up to `top_index`.
 pub(super) fn block_indexes(

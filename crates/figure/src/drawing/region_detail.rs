@@ -9,16 +9,16 @@
 
 use text::text;
 use view::EntityRef;
-use view::picture::{
-    Band, ClickTarget, Column, PanelLayout, RegionDetail, ReplicaLog, ReplicaState, RowMember,
-};
+use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, ReplicaState, RowMember};
 use view::scene::{Grade, Layer};
 use view::state::links::LinkFault;
 
 use super::item::{
     Area, Color, ControlRole, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke,
 };
+use super::log_summary::{LogOffset, LogSummary};
 use super::pen::{Font, Pen, straight_curve};
+use super::still_log::StillLog;
 use super::{application, labels, log_window, replica_symbols};
 
 /// The height of a line of a note, in ems.
@@ -110,133 +110,12 @@ fn has_remarks(pen: &Pen<'_>) -> bool {
     pen.picture.panels.iter().any(|panel| {
         let Some(detail) = &panel.region_detail else { return false };
         let logs = LogSummary::new(detail, &panel.columns);
-        detail.row.members.iter().any(|member| shows_terms || logs.log_offset(member).is_some())
+        detail.row.members.iter().any(|member| {
+            shows_terms
+                || logs.log_offset(member).is_some()
+                || member.participation.is_out_of_reach()
+        })
     })
-}
-
-/// The most uncommitted entries that the stacks show without a working leader. A stranded leader
-/// appends ever more. If those filled the stacks, the committed writes would seem to be gone.
-const MAX_STRANDED_BLOCKS: u64 = 3;
-
-/// A summary of all Raft logs of a Region, against which each one is ahead or behind.
-pub(super) struct LogSummary {
-    /// The index of the highest block.
-    top_index: u64,
-    /// The highest index that any replica knows to be committed.
-    committed: u64,
-    /// The last index of the voter that a learner is compared with: the best one that could lead
-    /// next, or under a working leader the slowest.
-    reference_index: Option<u64>,
-    /// Under a working leader, the column of the one learner that the scene is about.
-    focused_learner: Option<usize>,
-    /// The highest term of any replica that answers.
-    highest_term: u64,
-}
-
-/// A log that differs from the others in a way that matters.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum LogOffset {
-    Ahead,
-    Behind,
-}
-
-impl LogSummary {
-    /// Summarizes the logs of a Region's replicas. Only replicas that answer count as live.
-    pub(super) fn new(detail: &RegionDetail, columns: &[Column]) -> LogSummary {
-        let members = &detail.row.members;
-        let logs = || members.iter().filter_map(|member| Some((member, member.log?)));
-        let live = || logs().filter(|(member, _)| !member.state.is_unresponsive());
-        let highest_term = live().map(|(_, log)| log.term).max().unwrap_or(0);
-
-        // A recovery gives up the entries that only the failed replicas have committed.
-        let is_given_up = |member: &RowMember, log: &ReplicaLog| {
-            detail.lost_entries.is_some()
-                && member.state.is_unresponsive()
-                && log.term < highest_term
-        };
-        let all = || logs().filter(|(member, log)| !is_given_up(member, log));
-        let leader = members.iter().find(|member| member.state == ReplicaState::Leader);
-
-        // The stacks reach up to the leader's log, or else to the highest. Entries that a failed
-        // replica has committed count too, to show that the others lack them.
-        let failed = all().filter(|(member, _)| member.state.is_unresponsive());
-        let heights =
-            live().map(|(_, log)| log.drawn_index).chain(failed.map(|(_, log)| log.commit_index));
-        let committed = all().map(|(_, log)| log.commit_index).max().unwrap_or(0);
-        let top_index = match leader.and_then(|leader| leader.log) {
-            Some(log) => log.drawn_index,
-            None => heights.max().unwrap_or(0).min(committed + MAX_STRANDED_BLOCKS),
-        };
-
-        // Without a leader, all learners are compared with the best voter, which could lead next.
-        // Under a leader, only a learner that the scene is about is compared, with the slowest one.
-        let focused_learner =
-            if leader.is_some() { only_learner_in_focus(members, columns) } else { None };
-        let voter_last_indexes =
-            live().filter(|(member, _)| !member.is_learner).map(|(_, log)| log.last_index);
-        let reference_index = match leader {
-            None => voter_last_indexes.max(),
-            Some(_) if focused_learner.is_some() => voter_last_indexes.min(),
-            Some(_) => None,
-        };
-
-        LogSummary { top_index, committed, reference_index, focused_learner, highest_term }
-    }
-
-    /// The voter's last index with which `member` is compared, if the scene compares it at all.
-    fn reference_index_for(&self, member: &RowMember) -> Option<u64> {
-        if self.focused_learner.is_none_or(|column| column == member.column) {
-            self.reference_index
-        } else {
-            None
-        }
-    }
-
-    /// The last index of a member's log that is not at risk of being discarded. Entries are at risk
-    /// if no voter that could lead has them, or if a deposed leader has appended them alone.
-    fn safe_up_to(&self, member: &RowMember, log: &ReplicaLog) -> u64 {
-        const WHOLE_LOG: u64 = u64::MAX;
-        if member.is_learner {
-            // A learner that is not compared with a voter has nothing marked as at risk.
-            let voter_last_index = self.reference_index_for(member);
-            return voter_last_index.unwrap_or(WHOLE_LOG);
-        }
-
-        // A newer leader may overwrite the uncommitted entries of a leader that is cut off from its
-        // majority. Of a voter in an older term, it overwrites those that differ from its own.
-        if member.state == ReplicaState::StrandedLeader {
-            log.commit_index
-        } else if log.term < self.highest_term {
-            log.agreed_index
-        } else {
-            WHOLE_LOG
-        }
-    }
-
-    /// Whether a member's log is ahead (a learner has more than the voter that it is compared with)
-    /// or behind (it lacks committed entries). `None` if neither, if it does not answer, or if
-    /// it is the force leader, whose log is the Region's from now on.
-    pub(super) fn log_offset(&self, member: &RowMember) -> Option<LogOffset> {
-        let log = member.log?;
-        let voter_index = self.reference_index_for(member)?;
-        if member.state.is_unresponsive() || member.state == ReplicaState::ForceLeader {
-            None
-        } else if member.is_learner && log.last_index > voter_index {
-            Some(LogOffset::Ahead)
-        } else {
-            (log.last_index < self.committed).then_some(LogOffset::Behind)
-        }
-    }
-}
-
-/// The column of the one member whose card is not dimmed, if that member is a learner.
-fn only_learner_in_focus(members: &[RowMember], columns: &[Column]) -> Option<usize> {
-    let in_focus: Vec<_> =
-        members.iter().filter(|member| !columns[member.column].is_dimmed).collect();
-    match in_focus[..] {
-        [only] if only.is_learner => Some(only.column),
-        _ => None,
-    }
 }
 
 /// Draws the Region's replicas, if the panel is a close view.
@@ -251,12 +130,20 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     // A card of several stores shows its first (best) member. That of a lost zone shows none.
     for members in detail.row.members.chunk_by(|a, b| a.column == b.column) {
         let member = &members[0];
-        if !pen.panel.columns[member.column].is_lost_zone {
-            draw_replica(pen, detail, member, body, &logs);
-            draw_log_stack(pen, detail, member, body, &logs, &indexes);
-            draw_block_label(pen, detail, member, body, &logs, &indexes);
-            draw_leader_link(pen, detail, member, body);
+        if pen.panel.columns[member.column].is_lost_zone {
+            continue;
         }
+        let still_log = StillLog::new(member, &logs, &indexes);
+        draw_replica(pen, detail, member, body, &logs, still_log);
+        if has_log_stack(member, body) {
+            if let Some(still_log) = still_log {
+                still_log.draw(pen, detail, member, body);
+            } else {
+                draw_log_stack(pen, detail, member, body, &logs, &indexes);
+                draw_block_label(pen, detail, member, body, &logs, &indexes);
+            }
+        }
+        draw_leader_link(pen, detail, member, body);
     }
     draw_lost_writes(pen, detail, body);
     draw_block_legend(pen, detail, body, indexes.len() as u64);
@@ -269,6 +156,7 @@ fn draw_replica(
     member: &RowMember,
     body: ReplicaLayout,
     logs: &LogSummary,
+    still_log: Option<StillLog>,
 ) {
     let card = pen.layout.cards[member.column];
     let region = detail.row.regions[0];
@@ -308,7 +196,11 @@ fn draw_replica(
     if body.role.height > 0.0 {
         draw_role(pen, detail, member, body.role, max_width);
     }
-    draw_note(pen, detail, member, logs.log_offset(member), body.notes, max_width);
+    let log_offset = match still_log {
+        Some(still_log) => still_log.offset(),
+        None => logs.log_offset(member),
+    };
+    draw_note(pen, detail, member, log_offset, body.notes, max_width);
 }
 
 /// Draws a replica's election timer as an arc around its symbol. The timer is shown only once it
@@ -388,7 +280,7 @@ fn draw_note(
 }
 
 /// The number of blocks in a log's stack, and their *pitch*: the distance from one to the next.
-fn stack_size(pen: &Pen<'_>, body: ReplicaLayout) -> (u64, f64) {
+pub(super) fn stack_size(pen: &Pen<'_>, body: ReplicaLayout) -> (u64, f64) {
     let height = body.logs.height - 0.4 * pen.em;
     // A block that shows its index has to be as tall as a line of text.
     let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
@@ -414,9 +306,6 @@ fn draw_log_stack(
     indexes: &[u64],
 ) {
     let Some(log) = member.log else { return };
-    if !has_log_stack(member, body) {
-        return;
-    }
 
     let (_, pitch) = stack_size(pen, body);
     let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
@@ -447,9 +336,7 @@ fn draw_log_stack(
             (Paint::fill(color.tint()), exit)
         };
 
-        // The ID has the Region in its upper 32 bits. When the view changes to another Region, the
-        // blocks are thus replaced, and not animated as if they were the same entries.
-        let entry_id = detail.row.regions[0].0.wrapping_mul(1 << 32).wrapping_add(index);
+        let entry_id = entry_id(detail, index);
         let area = block_area(pen, member, body, level, pitch);
         let block =
             pen.draw_rect(("block", member.store.0, entry_id), Depth::Mark, area, 0.25, paint);
@@ -464,7 +351,13 @@ fn draw_log_stack(
     }
 }
 
-/// Labels the highest missing, uncommitted or amber block of a stack, if its state lasts and the
+/// The ID of a log entry's block. It has the Region in its upper 32 bits. When the view changes to
+/// another Region, the blocks are thus replaced, and not animated as if they were the same entries.
+pub(super) fn entry_id(detail: &RegionDetail, index: u64) -> u64 {
+    detail.row.regions[0].0.wrapping_mul(1 << 32).wrapping_add(index)
+}
+
+/// Labels the highest missing or uncommitted block of a stack, if its state lasts and the
 /// word fits. Each write is missing or uncommitted for a moment, and such a label would flicker.
 fn draw_block_label(
     pen: &mut Pen<'_>,
@@ -476,11 +369,10 @@ fn draw_block_label(
 ) {
     let (Some(log), Some(&top_index)) = (member.log, indexes.last()) else { return };
     let (_, pitch) = stack_size(pen, body);
-    let area_at = |level: usize| block_area(pen, member, body, level as u64, pitch);
-    let top_level = indexes.len() - 1;
+    let area = block_area(pen, member, body, indexes.len() as u64 - 1, pitch);
     let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
-    let has_room = area_at(top_level).band.height >= 0.85 * pen.em && !shows_indexes;
-    if !has_log_stack(member, body) || !has_room || pen.is_contrast() {
+    let has_room = area.band.height >= 0.85 * pen.em && !shows_indexes;
+    if !has_room || pen.is_contrast() {
         return;
     }
 
@@ -489,21 +381,14 @@ fn draw_block_label(
     let lacks_several = top_index > log.last_index + 1;
     let is_commit_late = !detail.row.accepts_writes || detail.commits_slowly;
     let is_uncommitted = top_index > logs.committed && top_index <= log.drawn_index;
-    let at_risk = logs.safe_up_to(member, &log).saturating_add(1)..=log.drawn_index;
-    let highest_at_risk = indexes.iter().rposition(|index| at_risk.contains(index));
-    let (key, level) = if member.state.leads() && is_uncommitted && is_commit_late {
-        ("picture-block-uncommitted", top_level)
-    } else if let Some(level) = highest_at_risk
-        && !member.is_learner
-    {
-        ("picture-block-unconfirmed", level)
+    let key = if member.state.leads() && is_uncommitted && is_commit_late {
+        "picture-block-uncommitted"
     } else if lacks_several && !is_on_slow_link {
-        ("picture-block-missing", top_level)
+        "picture-block-missing"
     } else {
         return;
     };
 
-    let area = area_at(level);
     let name = ("block-label", member.store.0, 0);
     let font = Font::small(Color::Soft);
     pen.draw_first_fitting(name, &[pen.lang.text(key)], area.center(), font, area.span.width);
@@ -549,7 +434,7 @@ fn draw_lost_writes(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayou
 }
 
 /// The area of the block at `level` of a member's stack, counted from the bottom.
-fn block_area(
+pub(super) fn block_area(
     pen: &Pen<'_>,
     member: &RowMember,
     body: ReplicaLayout,
@@ -682,7 +567,7 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
 
     // The legend needs a tall enough stack in the first card to point at.
     let Some(first) = detail.row.members.first() else { return };
-    // A replica that gets no messages has only dashed outlines, and no block to point at.
+    // The blocks of a replica that gets no entries do not show how writes arrive.
     let gets_entries = !first.state.is_unresponsive()
         && !first.participation.is_out_of_reach()
         && !first.is_disk_full

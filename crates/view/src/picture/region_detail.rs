@@ -18,7 +18,7 @@ use crate::ClusterView;
 use crate::state::cluster_view::{Cell, StatusInPd, StoreView};
 use crate::state::participation::Participation;
 
-/// The number of entries at the end of a log whose kind and term are read.
+/// The number of entries at the end of a log whose kind is read.
 const ENTRIES_READ: u64 = u32::BITS as u64;
 
 /// The Region of a close-up.
@@ -81,9 +81,9 @@ pub struct ReplicaLog {
     pub drawn_index: u64,
     /// The index up to which it knows entries to be committed.
     pub commit_index: u64,
-    /// The index up to which its log is known to equal that of the peer with the newest term; at
-    /// least `commit_index`.
-    pub agreed_index: u64,
+    /// The number of entries at the end of its log that it has appended as the leader, and has not
+    /// committed. Another leader may replace them.
+    pub own_uncommitted: u64,
     /// Bit `n` is set if the entry at `last_index - n` is known not to be a client's write.
     internal_entries: u32,
     pub is_candidate: bool,
@@ -203,9 +203,7 @@ impl ReplicaLog {
     }
 
     pub(super) fn for_region(cluster: &Cluster, region: RegionId) -> Vec<ReplicaLog> {
-        let peers = cluster.stores().filter_map(|store| store.peer(region));
-        let newest = peers.max_by_key(|peer| (peer.term(), peer.is_leader(), peer.last_index()));
-        let from_store = |store| ReplicaLog::from_store(store, region, newest);
+        let from_store = |store| ReplicaLog::from_store(cluster, store, region);
         let mut logs: Vec<ReplicaLog> = cluster.stores().filter_map(from_store).collect();
         // A follower's timers also stop between two messages of a leader that is awake. That is no
         // hibernation of the Region.
@@ -218,8 +216,8 @@ impl ReplicaLog {
     }
 
     /// The Raft state of the Region's peer on a store. If the peer does not run, it is read from
-    /// the disk. `newest` is the Region's running peer with the highest term.
-    fn from_store(store: &Store, region: RegionId, newest: Option<&PeerFsm>) -> Option<ReplicaLog> {
+    /// the disk.
+    fn from_store(cluster: &Cluster, store: &Store, region: RegionId) -> Option<ReplicaLog> {
         let disk = store.peer_on_disk(region)?;
         let peer = store.peer(region);
         let role = peer.map(PeerFsm::raft_role);
@@ -231,15 +229,15 @@ impl ReplicaLog {
 
         let last_index = peer.map_or(disk.last_index, PeerFsm::last_index);
         let commit_index = peer.map_or(disk.commit, PeerFsm::commit_index);
-        let shared_index =
-            peer.zip(newest).and_then(|(peer, newest)| last_shared_index(peer, newest));
+        let has_own_uncommitted = last_index > commit_index
+            && peer.is_some_and(|peer| has_appended_last_entry(cluster, peer));
         Some(ReplicaLog {
             store: store.id(),
             term: peer.map_or(disk.term, PeerFsm::term),
             last_index,
             drawn_index: last_index,
             commit_index,
-            agreed_index: shared_index.unwrap_or(0).max(commit_index),
+            own_uncommitted: if has_own_uncommitted { last_index - commit_index } else { 0 },
             internal_entries: peer.map_or(0, internal_entries),
             is_candidate: matches!(role, Some(RaftRole::Candidate | RaftRole::PreCandidate)),
             is_hibernated,
@@ -248,12 +246,23 @@ impl ReplicaLog {
     }
 }
 
-/// The last index at which two logs have the same entry, and so the same entries before it. `None`
-/// if that is not among the last [`ENTRIES_READ`] of the shorter log.
-fn last_shared_index(a: &PeerFsm, b: &PeerFsm) -> Option<u64> {
-    let last = a.last_index().min(b.last_index());
-    let mut indexes = (last.saturating_sub(ENTRIES_READ)..=last).rev();
-    indexes.find(|index| a.term_at(*index).is_some_and(|term| b.term_at(*index) == Some(term)))
+/// Whether a peer was the leader in the term of its last log entry.
+fn has_appended_last_entry(cluster: &Cluster, peer: &PeerFsm) -> bool {
+    let last_term = peer.term_at(peer.last_index());
+    if last_term == Some(peer.term())
+        && let Some(leader) = peer.leader_id()
+    {
+        return leader == peer.id();
+    }
+    let leader = cluster.events().iter().rev().find_map(|event| match event.kind {
+        EventKind::BecameLeader { region, peer: leader, term }
+            if region == peer.region_id() && Some(term) == last_term =>
+        {
+            Some(leader.id)
+        }
+        _ => None,
+    });
+    leader == Some(peer.id())
 }
 
 /// The bits of `ReplicaLog::internal_entries` for a running peer.

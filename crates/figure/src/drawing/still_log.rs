@@ -1,0 +1,117 @@
+//! Draws the Raft log of a replica that does not follow its leader. The other stacks move up with
+//! the leader's log. This one shows the end of the replica's own log, so it changes only when that
+//! log does.
+
+use text::text;
+use view::picture::{RegionDetail, ReplicaLog, RowMember};
+use view::scene::Layer;
+
+use super::item::{Color, Depth, ExitAnimation, Paint, Stroke};
+use super::log_summary::{LogOffset, LogSummary, MAX_STRANDED_BLOCKS};
+use super::log_window::INIT_LOG_INDEX;
+use super::pen::{Font, Pen};
+use super::region_detail::{ReplicaLayout, block_area, entry_id, stack_size};
+use super::replica_symbols;
+
+/// A replica that lacks no more entries than this may merely be behind a slow link.
+const MAX_ENTRIES_IN_FLIGHT: u64 = 5;
+
+#[derive(Clone, Copy)]
+pub(super) struct StillLog {
+    log: ReplicaLog,
+    /// The number of committed entries that it lacks.
+    behind: u64,
+    /// Whether a newer leader will replace its uncommitted entries.
+    is_deposed: bool,
+}
+
+impl StillLog {
+    /// `None` if the member follows its leader closely enough for the stacks' common `indexes`.
+    pub(super) fn new(member: &RowMember, logs: &LogSummary, indexes: &[u64]) -> Option<StillLog> {
+        let log = member.log?;
+        let behind = logs.committed.saturating_sub(log.last_index - log.own_uncommitted);
+        let is_deposed = log.own_uncommitted > 0 && (behind > 0 || log.term < logs.highest_term);
+
+        let receives_nothing =
+            member.participation.is_out_of_reach() || (member.is_disk_full && behind > 0);
+        // A replica that has returned keeps its old log until the leader has found it.
+        let is_far_behind = behind > MAX_ENTRIES_IN_FLIGHT
+            && indexes.first().is_some_and(|lowest| log.last_index < *lowest);
+        let has_entries = log.last_index > INIT_LOG_INDEX;
+        let is_still = receives_nothing || is_deposed || (is_far_behind && has_entries);
+        is_still.then_some(StillLog { log, behind, is_deposed })
+    }
+
+    pub(super) fn offset(self) -> Option<LogOffset> {
+        (self.behind > 0).then_some(LogOffset::BehindBy(self.behind))
+    }
+
+    /// Draws the last committed entries, and above them the first uncommitted ones and their number.
+    pub(super) fn draw(
+        self,
+        pen: &mut Pen<'_>,
+        detail: &RegionDetail,
+        member: &RowMember,
+        body: ReplicaLayout,
+    ) {
+        let log = self.log;
+        let (capacity, pitch) = stack_size(pen, body);
+        let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
+        let last_kept = log.last_index - log.own_uncommitted;
+
+        // The number takes the top places of the stack, if that leaves two for blocks.
+        let label_places = (0.85 * pen.em / pitch).ceil() as u64;
+        let has_label = log.own_uncommitted > 0 && capacity >= label_places + 2;
+        let places = if has_label { capacity - label_places } else { capacity };
+        let top_index =
+            last_kept + log.own_uncommitted.min(MAX_STRANDED_BLOCKS).min(places.div_ceil(2));
+        let newest_first = (INIT_LOG_INDEX + 1..=top_index).rev();
+        let shown = newest_first
+            .filter(|index| shows_indexes || *index > last_kept || !log.is_internal(*index));
+        let indexes: Vec<u64> = shown.take(places as usize).collect();
+
+        let color = replica_symbols::engine_color(member.engine);
+        for (level, &index) in (0..).zip(indexes.iter().rev()) {
+            // An uncommitted block has a name of its own, so that it falls out of the stack instead
+            // of turning into the new leader's entry with the same index.
+            let (name, paint, exit) = if index > last_kept {
+                let exit = if self.is_deposed { ExitAnimation::Fall } else { ExitAnimation::Fade };
+                ("uncommitted-block", Paint::outline(Color::Warn, Stroke::Thick), exit)
+            } else {
+                ("block", Paint::fill(color.tint()), ExitAnimation::Fade)
+            };
+            let id = entry_id(detail, index);
+            let area = block_area(pen, member, body, level, pitch);
+            pen.draw_rect((name, member.store.0, id), Depth::Mark, area, 0.25, paint).exit = exit;
+            if shows_indexes {
+                let font = Font::small(Color::Ink);
+                pen.draw_text(
+                    ("index", member.store.0, id),
+                    &index.to_string(),
+                    area.center(),
+                    font,
+                )
+                .exit = exit;
+            }
+        }
+
+        if has_label {
+            let above_stack = block_area(pen, member, body, indexes.len() as u64, pitch);
+            let position = (above_stack.span.middle(), above_stack.band.bottom() - 0.4 * pen.em);
+            let count = log.own_uncommitted;
+            let wordings = [
+                text!(pen.lang, "picture-uncommitted-count", count),
+                text!(pen.lang, "picture-block-uncommitted"),
+                format!("+{count}"),
+            ];
+            let max_width = pen.layout.cards[member.column].width;
+            pen.draw_first_fitting(
+                ("block-label", member.store.0, 1),
+                &wordings,
+                position,
+                Font::small(Color::Warn),
+                max_width,
+            );
+        }
+    }
+}
