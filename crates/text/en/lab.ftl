@@ -130,6 +130,7 @@ peer-learner = learner
 peer-joint = joint
 peer-pending = pending
 peer-down = down
+peer-gone = gone
 peer-tombstone = destroyed
 invariants-hold = All invariants hold
 invariants-broken = Invariant violated

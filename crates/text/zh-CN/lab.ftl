@@ -127,6 +127,7 @@ peer-learner = learner
 peer-joint = joint
 peer-pending = pending
 peer-down = down
+peer-gone = 已丢失
 peer-tombstone = 已销毁
 invariants-hold = 所有不变量成立
 invariants-broken = 不变量被违反

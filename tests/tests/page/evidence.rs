@@ -1,6 +1,8 @@
 //! Counts, colors and verdicts give good news, and bad news, only on evidence.
 
+use view::Lang;
 use view::guide::Health;
+use view::inspect::members_by_source::members_by_source;
 use view::scene::ZoomLevel;
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement, Scene};
 use view::state::participation::Participation::{CutOff, Gone, Paused, Stopped, Working};
@@ -25,8 +27,8 @@ fn each_voter_takes_part_or_has_one_reason_not_to() {
         ("cut 1 5; stop store 2", [CutOff, Stopped, CutOff]),
         ("drop 100% 1 2", [Working, CutOff, Working]),
         ("drop 50% 1 2", [Working, Working, Working]),
-        ("drop 100% 1 2 region 40; drop 100% 1 2 region 60", [Working, CutOff, Working]),
-        ("drop 100% 1 2 region 40", [Working, Working, Working]),
+        ("drop 100% region 40 1 2; drop 100% region 60 1 2", [Working, CutOff, Working]),
+        ("drop 100% region 40 1 2", [Working, Working, Working]),
     ] {
         let play = Play::after(lines);
         let row = play.view.matrix.row(STOCK).expect("the Region exists");
@@ -101,4 +103,13 @@ fn routine_work_hides_no_fault() {
         ));
         assert_ne!(play.view.findings.health, Health::Healthy, "{fault}");
     }
+}
+
+#[test]
+fn the_inspector_says_why_a_member_takes_no_part() {
+    let play = Play::after("cut 1 2; stop store 502");
+    let row = play.view.matrix.row(STOCK).expect("the Region exists");
+    let members = members_by_source(&play.view.matrix, row, Lang::En);
+    let roles: Vec<_> = members.iter().map(|member| &member.leader).collect();
+    assert_eq!(roles, ["leader", "voter, cut off", "learner, stopped", "voter", "learner"]);
 }

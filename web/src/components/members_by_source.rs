@@ -59,7 +59,7 @@ fn store_row(member: &MemberBySource) -> Html {
     html! {
         <tr class={classes!(member.sources_disagree.then_some("bad"))}>
             <th scope="row">{ member.store.0 }</th>
-            { for [member.leader, &member.pd, member.disk, member.store_status]
+            { for [&*member.leader, &member.pd, member.disk, member.store_status]
                 .into_iter()
                 .map(|word| html! { <td>{ word.to_owned() }</td> }) }
         </tr>

@@ -10,13 +10,14 @@ use crate::Lang;
 use crate::state::cluster_view::{
     Cell, PeerOnDisk, RegionRow, ReplicaMatrix, StatusInPd, StoreView,
 };
+use crate::state::participation::Participation;
 
 /// One row of the table: what each source says about a Region's member on one store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberBySource {
     pub store: StoreId,
-    /// The member's role in the leader's configuration.
-    pub leader: &'static str,
+    /// The member's role in the leader's configuration, and why it takes no part, if it takes none.
+    pub leader: String,
     /// The member's role in PD's Region cache, and whether it is reported as down or pending.
     pub pd: String,
     /// The peer's state on the store's disk.
@@ -81,9 +82,21 @@ fn member_by_source(store: &StoreView, row: &RegionRow, cell: &Cell, lang: Lang)
         PeerOnDisk::Unread => lang.text("store-is-stopped"),
     };
 
+    let leader = cell.member.map_or("–".to_owned(), |peer| {
+        let role = role_name(peer.role, row.leader);
+        let absence_key = match cell.participation {
+            Participation::Working => return role.to_owned(),
+            Participation::Paused => "store-mark-paused",
+            Participation::CutOff => "picture-cut-off",
+            Participation::Stopped => "store-is-stopped",
+            Participation::Gone => "peer-gone",
+        };
+        format!("{role}, {}", lang.text(absence_key))
+    });
+
     MemberBySource {
         store: store.id,
-        leader: cell.member.map_or("–", |peer| role_name(peer.role, row.leader)),
+        leader,
         pd,
         disk,
         store_status: store.pd_status.name(),
