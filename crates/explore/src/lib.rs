@@ -24,6 +24,6 @@ pub use comparison::{
 };
 pub use deciding::DecidingBehaviors;
 pub use host::{ComparisonProgress, ComparisonStage, ExploreProgress, Host, OneCore};
-pub use outcome::{HarmKind, OutcomeFact, RunOutcome};
+pub use outcome::{HarmKind, OutcomeFact, RunOutcome, Settling};
 pub use rerun::Rerun;
 pub use search::{Search, SearchFinding, SearchGoal, step_title};

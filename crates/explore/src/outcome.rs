@@ -212,7 +212,7 @@ const LONGEST_RECOVERY_MS: u64 = 60 * MINUTE;
 
 /// Samples a cluster until its harms stop changing, so that a release that is merely slower gets
 /// the same outcome.
-pub(crate) struct Settling {
+pub struct Settling {
     began: Millis,
     deadline: Millis,
     failed_resolves: u64,
@@ -224,7 +224,7 @@ pub(crate) struct Settling {
 
 impl Settling {
     /// Starts to watch a cluster, after the last action of its run.
-    pub(crate) fn begin(cluster: &Cluster) -> Settling {
+    pub fn begin(cluster: &Cluster) -> Settling {
         let failed_resolves = cluster.failed_resolves();
         let began = cluster.now();
         let deadline = began.after(LONGEST_SETTLING_MS);
@@ -238,14 +238,17 @@ impl Settling {
         }
     }
 
+    pub fn is_steady(&self) -> bool {
+        self.steady_samples >= STEADY_SAMPLES
+    }
+
     /// The time of the next sample; `None` once the cluster has settled or the deadline has passed.
-    pub(crate) fn next_sample_at(&self, now: Millis) -> Option<Millis> {
-        (self.steady_samples < STEADY_SAMPLES && now < self.deadline)
-            .then(|| now.after(SAMPLE_INTERVAL_MS))
+    pub fn next_sample_at(&self, now: Millis) -> Option<Millis> {
+        (!self.is_steady() && now < self.deadline).then(|| now.after(SAMPLE_INTERVAL_MS))
     }
 
     /// Records the cluster's current harms, and counts for how many samples they have been steady.
-    pub(crate) fn take_sample(&mut self, cluster: &Cluster) {
+    pub fn take_sample(&mut self, cluster: &Cluster) {
         let have_lookups_failed = cluster.failed_resolves() > self.failed_resolves;
         self.failed_resolves = cluster.failed_resolves();
         let facts = current_harms(cluster, have_lookups_failed);

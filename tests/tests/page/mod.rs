@@ -7,6 +7,7 @@ mod evidence;
 mod exports;
 mod figure;
 mod first_view;
+mod judgement;
 mod labels;
 mod playground;
 mod precheck;

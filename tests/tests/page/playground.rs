@@ -63,6 +63,24 @@ impl Visit {
         self.views = worlds.map(|(projector, world)| projector.project(&world.cluster)).collect();
     }
 
+    /// After a split or a transfer, the view shows a leader just before it has won. Checks that
+    /// this lasts no longer than about a tenth of a second.
+    fn wait_for_incoming_leaders(&mut self) {
+        for _ in 0..25 {
+            let is_early = self.views.iter().enumerate().any(|(world, view)| {
+                let mut rows = view.matrix.rows.iter();
+                rows.any(|row| {
+                    row.leader.is_some() && self.cluster(world).leader_of(row.region).is_none()
+                })
+            });
+            if !is_early {
+                return;
+            }
+            self.wait(5);
+        }
+        panic!("a leader is shown that is not elected: {}", self.lines());
+    }
+
     fn cluster(&self, world: usize) -> &Cluster {
         &self.run.clusters()[world].cluster
     }
@@ -459,7 +477,7 @@ fn menus_begin_with_the_actions_that_the_cures_name() {
 }
 
 /// What the bar, PD, the stores, the tables and the peers offer, as one list each.
-fn offers(view: &ClusterView, allowed: AllowedActions) -> Vec<Vec<QuickAction>> {
+pub(super) fn offers(view: &ClusterView, allowed: AllowedActions) -> Vec<Vec<QuickAction>> {
     let menu = |entity| top_actions(view, Some(entity), allowed, Lang::En);
     let buttons = ActionBar::new(&[view], allowed).buttons.into_iter();
     let peers = view.matrix.rows.iter().flat_map(|row| {
@@ -771,6 +789,15 @@ fn is_cut(cluster: &Cluster, a: StoreId, b: StoreId) -> bool {
     is_cut_from(a.into(), b.into()) || is_cut_from(b.into(), a.into())
 }
 
+/// Whether a Region has an operator, or has had one or a split within the last 70 seconds.
+fn is_changing(cluster: &Cluster, id: RegionId) -> bool {
+    let events = cluster.events().iter().rev();
+    let mut recent = events.take_while(|event| cluster.now().since(event.at) < 70 * SECOND);
+    cluster.pd().operator(id).is_some() || recent.any(|event| {
+matches!(&event.kind, EventKind::OperatorEnded { region, .. } if *region == id)
+|| matches!(&event.kind, EventKind::RegionSplit { region, new, .. } if new.iter().chain([region]).any(|part| part.id == id)) })
+}
+
 fn check_verdict(verdict: &Verdict, cluster: &Cluster, context: &str) {
     let tables = cluster.tidb().tables();
     let mut issues: Vec<_> =
@@ -786,10 +813,24 @@ fn check_verdict(verdict: &Verdict, cluster: &Cluster, context: &str) {
     issues.retain(|issue| {
         !matches!(issue, HealthIssue::OperatorUnderWay { .. } | HealthIssue::Disagreement { .. })
     });
+    // So do PD's lagging records, for about a minute after a Region has changed.
+    issues.retain(|issue| {
+        let (HealthIssue::PeerPending { region, .. } | HealthIssue::UnknownToPd(region)) = issue
+        else {
+            return true;
+        };
+        !is_changing(cluster, *region)
+    });
     let is_harmed = !issues.is_empty()
-        || !cluster.dead_peers().is_empty()
+        || cluster.dead_peers().iter().any(|(region, _, reason)| {
+            *reason != DeadReason::NoPeerOnStore || !is_changing(cluster, *region)
+        })
         || !cluster.orphaned_resolve_loops().is_empty()
-        || cluster.tidb().tables().any(|table| table.awaits_tiflash());
+        || cluster.tidb().tables().any(|table| {
+            let is_dip =
+                table.available && table.missing_regions.iter().all(|id| is_changing(cluster, *id));
+            table.awaits_tiflash() && !is_dip
+        });
     assert!(!is_harmed || verdict.health != Health::Healthy, "{issues:?}: {context}");
 }
 
@@ -843,6 +884,7 @@ mod random {
                 }
                 for longest in [0, 2 * SECOND, 20 * SECOND, MINUTE] {
                     visit.wait(random.between(0, longest));
+                    visit.wait_for_incoming_leaders();
                     let context = visit.lines();
                     let size = Size::new(2_400, random.one_of(&[420, 1_200]));
                     // The pointer keeps every store's own card, so each mark can be compared.
