@@ -127,6 +127,7 @@ now-stopped-and-cut = Some voters are stopped and others are cut off, and a writ
 now-partitioned = No side of the partition has most of the voters.
 now-voter-waits-for-pd = A write needs most of the voters. { $store } has started, but does not vote until it has reached PD.
 now-voters-silent = A write needs most of the voters, and too few of them answer.
+now-entries-dropped = Too few voters confirm the leader's log entries, because those messages are dropped. Heartbeats still pass, so nobody replaces it.
 now-voters-lost = Too many voters are lost for good.
 now-recovery-failed = Regions still have no majority.
 now-report-missing = PD waits for a report from { $store }, which is stopped.

@@ -84,6 +84,7 @@ now-stopped-and-cut = 有的 Voter 已停止，有的被隔离，而写入需要
 now-partitioned = 网络分区的任何一侧都没有多数 Voter。
 now-voter-waits-for-pd = 写入需要多数 Voter。{ $store } 已经启动，但连上 PD 之前不会参与投票。
 now-voters-silent = 写入需要多数 Voter，但有响应的 Voter 太少。
+now-entries-dropped = 日志复制的消息被丢弃，确认日志的 Voter 太少。心跳仍然畅通，所以 Leader 不会被替换。
 now-voters-lost = 永久丢失的 Voter 太多。
 now-recovery-failed = Region 仍然没有多数派。
 now-report-missing = PD 在等待 { $store } 的报告，但它已停止。

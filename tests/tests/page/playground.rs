@@ -708,8 +708,17 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
     let adds_member = sim::pd::steps::OpStep::AddLearner(member);
     let is_new = machine.tombstone_of(id) != Some(member.id)
         && cluster.pd().operator(id).is_some_and(|operator| operator.steps.contains(&adds_member));
-    let is_cut_off = leader.is_some_and(|leader| is_cut(cluster, leader.store(), store))
-        && has_majority(cluster, id, |_| true);
+    let lacks_address = |from: StoreId, to: StoreId| {
+        let client = cluster.store(from).expect("it is a store").client();
+        let is_unknown = !cluster.pd().stores().contains_key(&to);
+        client.blacklist().any(|listed| listed == to)
+            || (is_unknown && client.connections_to(to).any(|task| task.is_resolve_loop()))
+    };
+    let is_cut_off = leader.map(|leader| leader.store()).is_some_and(|leader| {
+        is_cut(cluster, leader, store)
+            || lacks_address(leader, store)
+            || lacks_address(store, leader)
+    }) && has_majority(cluster, id, |_| true);
     Some(match (dead_reason, member.role) {
         (Some(DeadReason::StoreStopped), _) => ReplicaState::Stopped,
         (Some(DeadReason::NoPeerOnStore), _) if is_unsplit || is_new => ReplicaState::Pending,

@@ -16,6 +16,8 @@ pub struct Repairs {
     /// many of its voters are on stores that nobody has started.
     pub needs_stopped_stores: bool,
     pub can_restore_links: bool,
+    /// The store of a leader whose log entries are dropped on one of its links.
+    pub leader_losing_entries: Option<StoreId>,
     /// Whether a Region needs unsafe recovery, PD would accept it now, and it can finish.
     pub can_recover: bool,
 }
@@ -46,6 +48,11 @@ impl Repairs {
                 .collect(),
             needs_stopped_stores,
             can_restore_links: matrix.has_cut_link(),
+            leader_losing_entries: matrix
+                .rows
+                .iter()
+                .find(|row| row.replicas().any(|replica| replica.are_entries_dropped))
+                .and_then(|row| row.leader),
             can_recover: needs_stopped_stores && is_recovery_possible(view),
         }
     }

@@ -48,6 +48,8 @@ pub enum OutageCause {
     FullDisks,
     /// The leader on this store applies nothing. It still sends heartbeats, so nobody replaces it.
     StalledLeader(StoreId),
+    /// Its leader hears a majority, but its log entries do not arrive there.
+    EntriesDropped,
     /// It has a majority, which has yet to elect a leader.
     Election,
     /// A finding for which the narrator has no story of its own.
@@ -111,6 +113,9 @@ impl OutageCause {
     /// `None` if the health rules find nothing that stops the Region's writes.
     pub(super) fn from_row(row: &RegionRow, view: &ClusterView) -> Option<OutageCause> {
         Some(match *view.matrix.outages.get(&row.region)? {
+            Code::NoMajority | Code::NoLeader if row.do_drops_stop_commits() => {
+                OutageCause::EntriesDropped
+            }
             Code::NoMajority => OutageCause::NoMajority,
             Code::WritesRefused => OutageCause::FullDisks,
             Code::NoLeader => match view.matrix.stalled_leader(row) {

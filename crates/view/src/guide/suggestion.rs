@@ -247,12 +247,13 @@ fn start_stores_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 }
 
 /// Restores the cut links of started stores. The diagnosis's cure knows neither of links that drop
-/// all messages, nor of those that keep a starting store from PD.
+/// messages, nor of those that keep a starting store from PD.
 fn reconnect_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    if !Repairs::from_view(view).can_restore_links {
-        return None;
+    let repairs = Repairs::from_view(view);
+    if repairs.can_restore_links {
+        return quick_action::reconnect(view, lang);
     }
-    quick_action::reconnect(view, lang)
+    quick_action::restore_links(view, repairs.leader_losing_entries?, lang)
 }
 
 /// Adds a store if a scale-in or a lost disk has left too few stores for the replicas. The

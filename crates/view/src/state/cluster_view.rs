@@ -280,6 +280,8 @@ pub struct Cell {
     pub live_condition: PeerCondition,
     /// Whether the member takes part in the Region. `Gone` in a cell without a member.
     pub participation: Participation,
+    /// Whether the member hears its leader, while a fault drops all log entries between the two.
+    pub are_entries_dropped: bool,
 }
 
 impl Cell {

@@ -95,13 +95,11 @@ impl FaultyLink {
         FaultyLink::between(links, a, b).next()
     }
 
-    /// Whether the link between two stores passes no message of a Region, in at least one
-    /// direction. Raft needs both.
-    pub(super) fn is_cut(links: &[FaultyLink], region: RegionId, a: StoreId, b: StoreId) -> bool {
-        a != b && FaultyLink::between(links, a.into(), b.into()).any(|fault| fault.blocks(region))
-    }
-
-    fn between(links: &[FaultyLink], a: Node, b: Node) -> impl Iterator<Item = LinkFault> {
+    pub(super) fn between(
+        links: &[FaultyLink],
+        a: Node,
+        b: Node,
+    ) -> impl Iterator<Item = LinkFault> {
         let ends = sorted_ends(a, b);
         let first = links.partition_point(|link| link.ends < ends);
         links[first..].iter().take_while(move |link| link.ends == ends).map(|link| link.fault)

@@ -18,5 +18,6 @@ pub mod timeline;
 pub mod write_bars;
 pub mod flags;
 pub mod links;
+mod obstacles;
 pub mod participation;
 mod service;

@@ -4,12 +4,14 @@
 //! inspectors read it through [`RegionRow::replicas`], and ask [`RegionRow::has_majority`] instead
 //! of counting votes.
 
+use std::rc::Rc;
+
 use sim::StoreId;
 use sim::health::quorum;
 use sim::region::PeerRole;
 
 use crate::state::cluster_view::{Cell, CellRole, PeerCondition, RegionRow, StoreView};
-use crate::state::links::FaultyLink;
+use crate::state::obstacles::Obstacles;
 
 /// Whether a member of a Region takes part in it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -62,6 +64,8 @@ pub struct Replica {
     /// which can be on TiKV as well as on TiFlash.
     pub is_voter: bool,
     pub participation: Participation,
+    /// See [`Cell::are_entries_dropped`].
+    pub are_entries_dropped: bool,
 }
 
 impl Replica {
@@ -89,7 +93,12 @@ impl Cell {
     pub fn replica(&self) -> Option<Replica> {
         let peer = self.member?;
         let is_voter = peer.role != PeerRole::Learner;
-        Some(Replica { store: peer.store, is_voter, participation: self.participation })
+        Some(Replica {
+            store: peer.store,
+            is_voter,
+            participation: self.participation,
+            are_entries_dropped: self.are_entries_dropped,
+        })
     }
 
     pub fn is_working(&self) -> bool {
@@ -123,6 +132,12 @@ impl RegionRow {
         })
     }
 
+    /// Whether the leader hears a majority, but too few voters get its log entries to commit them.
+    pub fn do_drops_stop_commits(&self) -> bool {
+        self.has_majority(Replica::is_working)
+            && !self.has_majority(|voter| voter.is_working() && !voter.are_entries_dropped)
+    }
+
     /// Whether the working voters would still be a majority if the member on `store` were removed.
     pub fn has_majority_after_removal(&self, store: StoreId) -> bool {
         let mut smaller = (*self.configuration).clone();
@@ -133,13 +148,13 @@ impl RegionRow {
     }
 }
 
-/// Changes the members that `links` cut off from `Working` to `CutOff`.
-pub(super) fn judge_links(row: &mut RegionRow, links: &[FaultyLink]) {
-    if links.is_empty() {
+/// Changes the members that `obstacles` cut off from `Working` to `CutOff`.
+pub(super) fn judge_links(row: &mut RegionRow, obstacles: &Obstacles) {
+    if obstacles.is_empty() {
         return;
     }
     let region = row.region;
-    let is_cut = |a: StoreId, b: StoreId| FaultyLink::is_cut(links, region, a, b);
+    let is_cut = |a: StoreId, b: StoreId| obstacles.is_cut(region, a, b);
     let reaches_majority = |row: &RegionRow, store: StoreId| {
         row.has_majority(|voter| voter.is_working() && !is_cut(store, voter.store))
     };
@@ -150,7 +165,14 @@ pub(super) fn judge_links(row: &mut RegionRow, links: &[FaultyLink]) {
         && row.replica_on(leader).is_some_and(Replica::is_working)
         && (is_forced || reaches_majority(row, leader))
     {
-        mark_cut_off(row, |_, store| is_cut(leader, store));
+        mark_cut_off(row, |_, store| {
+            is_cut(leader, store) || obstacles.lacks_address(leader, store)
+        });
+        for cell in Rc::make_mut(&mut row.cells) {
+            cell.are_entries_dropped = cell.replica().is_some_and(|replica| {
+                replica.is_working() && obstacles.drops_entries(region, leader, replica.store)
+            });
+        }
         return;
     }
 

@@ -129,7 +129,7 @@ fn diagnose(
     let mut facts = startup::facts(cluster);
     range_changes::correct_facts(cluster, &mut facts);
     tiflash::correct_facts(&mut facts);
-    dropped_messages::add_to_facts(cluster, &mut facts);
+    dropped_messages::add_to_facts(cluster, &matrix, &mut facts);
     let routine_work = counts.routine.correct_facts(cluster, &matrix, &mut facts);
     let diagnosis = Diagnosis::from_facts(&facts);
     let mut outages = findings::outages(&diagnosis);

@@ -100,5 +100,8 @@ impl ReplicaMatrix {
 fn applies_new_writes(cell: &Cell, store: &StoreView) -> bool {
     // A member can be down without a fault of its link, if the leader has no address for it.
     let is_heard = cell.live_condition != PeerCondition::Down && !cell.live_condition.is_dead();
-    cell.is_working() && is_heard && !store.faults.contains(&StoreFault::HeldApplier)
+    cell.is_working()
+        && !cell.are_entries_dropped
+        && is_heard
+        && !store.faults.contains(&StoreFault::HeldApplier)
 }

@@ -217,6 +217,11 @@ fn explain_finding(
             with_question(text!(lang, "now-recovery-failed"), Question::Recovery)
                 .with_advice(failed_recovery_advice(&Repairs::from_view(view), lang))
         }
+        LeadingFinding::NoMajority { region, .. } | LeadingFinding::NoLeader { region, .. }
+            if view.matrix.row(*region).is_some_and(|row| row.do_drops_stop_commits()) =>
+        {
+            without_question(text!(lang, "now-entries-dropped"))
+        }
         LeadingFinding::NoMajority { region, .. } => {
             explain_no_majority(view, *region, &Repairs::from_view(view), events, lang)
         }

@@ -25,6 +25,7 @@ use crate::state::cluster_view::{
 };
 use crate::state::flags::{RegionFlag, RegionFlags, StoreFault};
 use crate::state::links::{FaultyLink, link_delays};
+use crate::state::obstacles::Obstacles;
 use crate::state::participation::{Participation, judge_links};
 
 /// The current matrix, which shares its unchanged parts with `previous`.
@@ -46,7 +47,8 @@ pub(super) fn build_matrix(
         &FaultyLink::from_faults(&faults),
     );
     let delays = reuse_slice_if_equal(previous.map(|matrix| &matrix.delays), &link_delays(&faults));
-    let rows = cache.rows(cluster, tables, &stores, &faulty_links, counts);
+    let obstacles = Obstacles::new(&faults, faulty_links.clone(), &failed_lookups, &stores);
+    let rows = cache.rows(cluster, tables, &stores, &obstacles, counts);
 
     let used_percent =
         |store: &StoreView| cluster.disk(store.id).map_or(0, DiskSpace::used_percent);
@@ -157,7 +159,7 @@ struct RowBuilder<'a> {
     store_views: &'a [StoreView],
     /// In the order of `store_views`.
     stores: Vec<&'a Store>,
-    faulty_links: &'a [FaultyLink],
+    obstacles: &'a Obstacles,
     counts: &'a EventCounts,
     /// The index and the name of each table.
     table_names: &'a SortedMap<TableId, (usize, Rc<str>)>,
@@ -178,7 +180,7 @@ pub(super) struct RowCache {
 #[derive(Clone, Debug, PartialEq)]
 struct SharedInputs {
     stores: Rc<[StoreView]>,
-    faulty_links: Rc<[FaultyLink]>,
+    obstacles: Obstacles,
     table_names: SortedMap<TableId, (usize, Rc<str>)>,
     is_startup_over: bool,
 }
@@ -202,25 +204,25 @@ impl RowCache {
         cluster: &Cluster,
         tables: &[TableView],
         stores: &Rc<[StoreView]>,
-        faulty_links: &Rc<[FaultyLink]>,
+        obstacles: &Obstacles,
         counts: &EventCounts,
     ) -> Rc<[Rc<RegionRow>]> {
         // A change of the stores, links or tables invalidates every row.
-        let shared = shared_inputs(cluster, tables, stores, faulty_links);
+        let shared = shared_inputs(cluster, tables, stores, obstacles);
         if self.shared_inputs.as_ref() != Some(&shared) {
             self.rows.values_mut().for_each(|cached| cached.digest = INVALID_DIGEST);
             self.sorted = None;
         }
 
         // Collect the current state of all Regions, and the other inputs of their rows.
-        let surveys = survey_regions(cluster, counts, faulty_links);
+        let surveys = survey_regions(cluster, counts, &obstacles.links);
         let lacking_tiflash =
             cluster.tidb().tables().flat_map(|table| table.missing_regions.iter().copied());
         let mut builder = RowBuilder {
             cluster,
             store_views: stores,
             stores: stores.iter().filter_map(|store| cluster.store(store.id)).collect(),
-            faulty_links,
+            obstacles,
             counts,
             table_names: &shared.table_names,
             regions_lacking_tiflash: SortedSet::new(),
@@ -310,7 +312,7 @@ fn shared_inputs(
     cluster: &Cluster,
     tables: &[TableView],
     stores: &Rc<[StoreView]>,
-    faulty_links: &Rc<[FaultyLink]>,
+    obstacles: &Obstacles,
 ) -> SharedInputs {
     let mut table_names = SortedMap::new();
     // Fill the map with `extend`. `collect` would add a sorting routine to the wasm download.
@@ -319,7 +321,7 @@ fn shared_inputs(
     let is_startup_over = startup::is_startup_over(cluster);
     SharedInputs {
         stores: stores.clone(),
-        faulty_links: faulty_links.clone(),
+        obstacles: obstacles.clone(),
         table_names,
         is_startup_over,
     }
@@ -487,7 +489,13 @@ impl RowBuilder<'_> {
         member: Peer,
     ) -> Option<PeerCondition> {
         let repaired_at = self.counts.repaired_at(member.store);
-        condition_since_report(self.cluster, self.faulty_links, survey.leader?, member, repaired_at)
+        condition_since_report(
+            self.cluster,
+            &self.obstacles.links,
+            survey.leader?,
+            member,
+            repaired_at,
+        )
     }
 
     /// Builds a Region's row. `sort_rows` sets its `index_in_table` later.
@@ -524,7 +532,7 @@ impl RowBuilder<'_> {
             merging_into: survey.merging_into,
             flags: RegionFlags::default(),
         };
-        judge_links(&mut row, self.faulty_links);
+        judge_links(&mut row, self.obstacles);
         row.flags = region_flags(&row, survey, self.is_startup_over);
         row
     }

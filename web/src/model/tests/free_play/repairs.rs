@@ -68,3 +68,15 @@ fn a_slow_undo_does_not_tell_the_moments_that_it_replays() {
     headlines.dedup();
     assert_eq!(headlines, ["Replaying the run…", &outcome]);
 }
+
+#[test]
+fn a_leader_whose_entries_are_all_dropped_takes_no_writes_until_its_links_are_restored() {
+    let mut visitor = after(&[]);
+    type_line(&mut visitor.model, "drop 100% MsgAppend region 60 1 <-> 2,5");
+    visitor.watch();
+    assert!(visitor.model.guide.headline.ends_with("Writes fail."), "{}", visitor.transcript);
+    assert_eq!(visitor.model.guide.pace.awaited, None);
+
+    visitor.act("suggestion");
+    assert!(visitor.model.cluster_view(0).can_write_everywhere(), "{}", visitor.transcript);
+}

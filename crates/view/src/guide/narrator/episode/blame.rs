@@ -49,7 +49,10 @@ impl Blame {
                 leader == *target
             }
             (
-                OutageCause::StalledLeader(_) | OutageCause::Other(_) | OutageCause::Unreported,
+                OutageCause::StalledLeader(_)
+                | OutageCause::EntriesDropped
+                | OutageCause::Other(_)
+                | OutageCause::Unreported,
                 _,
             ) => false,
         };

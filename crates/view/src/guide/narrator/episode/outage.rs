@@ -1,6 +1,7 @@
 //! Words the stage of any episode in which the writes of its subject fail. The episode's situation
 //! says why they fail, and its [`Blame`] whether the headline may name the action as the cause.
 
+use diagnosis::words::code_meaning;
 use sim::command::TableCommand;
 use sim::health::Code;
 use sim::{Command, RegionId, StoreId};
@@ -32,7 +33,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
     Some(match situation.outage? {
         Outage::NoTimestamps => pd_outage::stage(episode),
         Outage::Regions(failing) => regions_stage(episode, failing),
-        Outage::Other(code) => plain_stage(episode, code),
+        Outage::Other(code) => plain_stage(episode, code_meaning(code, episode.lang)),
     })
 }
 
@@ -42,16 +43,18 @@ fn regions_stage(episode: &Episode<'_>, failing: FailingRegions) -> Statement {
         OutageCause::NoMajority => no_majority_stage(episode, failing, blame),
         OutageCause::FullDisks => full_disks_stage(episode, failing.first, blame),
         OutageCause::StalledLeader(leader) => stalled_leader_stage(episode, leader, blame),
+        OutageCause::EntriesDropped => {
+            plain_stage(episode, episode.lang.text("now-entries-dropped"))
+        }
         OutageCause::Election => election_stage(episode, failing, blame),
         OutageCause::Unreported => unreported_stage(episode, failing),
-        OutageCause::Other(code) => plain_stage(episode, code),
+        OutageCause::Other(code) => plain_stage(episode, code_meaning(code, episode.lang)),
     }
 }
 
-/// Says only that writes fail, and what the health rules have found.
-fn plain_stage(episode: &Episode<'_>, code: Code) -> Statement {
-    let sentence = diagnosis::words::code_meaning(code, episode.lang).to_owned();
-    Statement::stuck(unexplained_clause(episode), sentence, Mechanism::Majority)
+/// Says only that writes fail, and the `reason`.
+fn plain_stage(episode: &Episode<'_>, reason: &str) -> Statement {
+    Statement::stuck(unexplained_clause(episode), reason.to_owned(), Mechanism::Majority)
         .with_urgency(Urgency::Outage)
 }
 
