@@ -39,7 +39,8 @@ fn each_voter_takes_part_or_has_one_reason_not_to() {
 
 #[test]
 fn paused_voters_and_learners_on_tikv_are_no_working_voters() {
-    let learner = "pd-ctl config set replica-schedule-limit 0; pd-ctl config set region-schedule-limit 0; \
+    let learner = "pd-ctl config set replica-schedule-limit 0; \
+        pd-ctl config set region-schedule-limit 0; \
         add store 6 tikv; wait 1s; pd-ctl operator add add-learner 60 6; wait 20s; stop store 2,5";
     let play = Play::after(learner);
     let row = play.view.matrix.row(STOCK).expect("the Region exists");

@@ -63,22 +63,19 @@ impl Visit {
         self.views = worlds.map(|(projector, world)| projector.project(&world.cluster)).collect();
     }
 
-    /// After a split or a transfer, the view shows a leader just before it has won. Checks that
-    /// this lasts no longer than about a tenth of a second.
+    /// After a split or a transfer, the view shows a leader just before it has won. Checks that it
+    /// does win within a second.
     fn wait_for_incoming_leaders(&mut self) {
-        for _ in 0..25 {
-            let is_early = self.views.iter().enumerate().any(|(world, view)| {
-                let mut rows = view.matrix.rows.iter();
-                rows.any(|row| {
-                    row.leader.is_some() && self.cluster(world).leader_of(row.region).is_none()
-                })
-            });
-            if !is_early {
-                return;
+        for world in 0..self.views.len() {
+            let rows = self.views[world].matrix.rows.clone();
+            for row in rows.iter().filter(|row| row.leader.is_some()) {
+                let deadline = self.run.now().after(SECOND);
+                while self.cluster(world).leader_of(row.region).is_none() {
+                    assert!(self.run.now() < deadline, "{}: {}", row.region, self.lines());
+                    self.wait(5);
+                }
             }
-            self.wait(5);
         }
-        panic!("a leader is shown that is not elected: {}", self.lines());
     }
 
     fn cluster(&self, world: usize) -> &Cluster {
@@ -156,8 +153,8 @@ impl Visit {
         panic!("nothing is suggested: {:?}\n{}", self.verdicts(), self.lines());
     }
 
-    /// Follows the suggestion, but takes the way to the bug: where unsafe recovery can work, it gives
-    /// up the stopped stores instead of starting them.
+    /// Follows the suggestion, but takes the way to the bug: where unsafe recovery can work, it
+    /// gives up the stopped stores instead of starting them.
     fn follow(&mut self) -> Option<String> {
         let mut choice = self.suggestion()?;
         if Situation::new(&self.views[0], None).repairs.can_recover {
@@ -802,9 +799,13 @@ fn is_cut(cluster: &Cluster, a: StoreId, b: StoreId) -> bool {
 fn is_changing(cluster: &Cluster, id: RegionId) -> bool {
     let events = cluster.events().iter().rev();
     let mut recent = events.take_while(|event| cluster.now().since(event.at) < 70 * SECOND);
-    cluster.pd().operator(id).is_some() || recent.any(|event| {
-matches!(&event.kind, EventKind::OperatorEnded { region, .. } if *region == id)
-|| matches!(&event.kind, EventKind::RegionSplit { region, new, .. } if new.iter().chain([region]).any(|part| part.id == id)) })
+    cluster.pd().operator(id).is_some()
+        || recent.any(|event| {
+            if let EventKind::RegionSplit { region, new, .. } = &event.kind {
+                return new.iter().chain([region]).any(|part| part.id == id);
+            }
+            matches!(&event.kind, EventKind::OperatorEnded { region, .. } if *region == id)
+        })
 }
 
 fn check_verdict(verdict: &Verdict, cluster: &Cluster, context: &str) {

@@ -46,7 +46,8 @@ impl StillLog {
         (self.behind > 0).then_some(LogOffset::BehindBy(self.behind))
     }
 
-    /// Draws the last committed entries, and above them the first uncommitted ones and their number.
+    /// Draws the last committed entries, and above them the first uncommitted ones and their
+    /// number.
     pub(super) fn draw(
         self,
         pen: &mut Pen<'_>,

@@ -160,8 +160,8 @@ impl Measurement {
     }
 }
 
-/// The colour of a panel whose value has this grade. Red takes a bad value, or failing writes in the
-/// scene. Green is a claim about the whole application, also about what the scene leaves out.
+/// The colour of a panel whose value has this grade. Red takes a bad value, or failing writes in
+/// the scene. Green is a claim about the whole application, also about what the scene leaves out.
 fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Grade {
     let rows = || view.matrix.rows.iter().map(|row| &**row);
     let can_write_everywhere = view.can_write_everywhere();

@@ -88,7 +88,8 @@ impl Trial {
         let is_full =
             self.copy.disk(voter.store).is_some_and(|disk| disk.usage() != DiskUsage::Normal);
         let has_partial_loss = self.copy.faults().iter().any(|fault| {
-            matches!(fault, Fault::MessageFaults(_, faults, percent) if *percent < 100 || faults.kind.is_some())
+            let Fault::MessageFaults(_, filter, percent) = fault else { return false };
+            *percent < 100 || filter.kind.is_some()
         });
         self.copy.store(voter.store).is_some_and(|store| store.is_running())
             && (is_full || has_partial_loss)

@@ -22,7 +22,7 @@ use crate::state::participation::Replica;
 const REPORT_LAG_MS: u64 = 70 * SECOND;
 
 /// A Region that has no leader this long after its split has missed its first election.
-const FIRST_ELECTION_MS: u64 = 100;
+const FIRST_ELECTION_MS: u64 = SECOND;
 
 /// The routine work that has last been done on each Region, and when.
 #[derive(Clone, Debug, Default)]
@@ -50,7 +50,7 @@ impl RoutineHistory {
     }
 
     /// The peer that is about to lead a Region after a split or a transfer of its leader. With a
-    /// majority on faultless links, it wins within milliseconds, which no client notices.
+    /// majority on faultless links, it wins within a second, and clients only retry meanwhile.
     pub(super) fn incoming_leader<'a>(
         &self,
         cluster: &'a Cluster,

@@ -3,8 +3,8 @@
 //!
 //! The action only chooses the subject. The episode first computes the subject's [`Situation`].
 //! Each stage words that, with details from the view and from the events since the action, so it is
-//! true however the cluster has reacted. Start reading at [`Episode::stage`], which passes each kind
-//! of action to its module. What no module covers gets the sentence of `plain.rs`.
+//! true however the cluster has reacted. Start reading at [`Episode::stage`], which passes each
+//! kind of action to its module. What no module covers gets the sentence of `plain.rs`.
 
 mod absence;
 mod action;
