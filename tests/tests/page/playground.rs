@@ -695,8 +695,7 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
         Some(is_behind) => (false, is_behind && (is_down || is_pending)),
         None => (is_down, is_pending),
     };
-    let has_peer = machine.peer(id).is_some_and(|peer| peer.id() == member.id);
-    let dead_reason = if is_erased && has_peer { None } else { cluster.dead_reason(id, member) };
+    let dead_reason = cluster.dead_reason(id, member);
     let is_unsplit = machine.tombstone_of(id).is_none()
         && machine.peers().any(|peer| {
             peer.is_initialized() && peer.region_id() != id && peer.region().contains(&region.start)

@@ -78,7 +78,7 @@ pub struct ClusterTotals {
     pub failed_resolves: u64,
     /// Resolve loops that still run although no Region of the store has a member on the target.
     pub orphaned_resolve_loops: usize,
-    /// Members that will never answer.
+    /// Members that cannot answer unless someone intervenes.
     pub dead_peers: usize,
     /// Regions that no peer leads.
     pub leaderless_regions: usize,
@@ -259,7 +259,7 @@ pub struct RegionRow {
     pub occupied_cells: Rc<[usize]>,
     /// Whether TiDB counts it as lacking a TiFlash replica.
     pub lacks_tiflash_replica: bool,
-    /// How many members will never answer.
+    /// How many members are dead.
     pub dead_peers: usize,
     pub merging_into: Option<RegionId>,
     pub flags: RegionFlags,
@@ -362,7 +362,7 @@ pub enum PeerCondition {
 }
 
 impl PeerCondition {
-    /// Whether a member in this condition will never answer.
+    /// Whether a member in this condition is dead, as `Cluster::dead_reason` defines it.
     pub fn is_dead(self) -> bool {
         match self {
             PeerCondition::Well

@@ -63,7 +63,7 @@ fn involves_store(links: &Links, store: StoreId) -> bool {
 pub enum RegionFlag {
     /// No peer leads it.
     Leaderless,
-    /// A member will never answer.
+    /// A member cannot answer unless someone intervenes.
     DeadPeer,
     /// It lacks a TiFlash replica.
     LacksTiFlashReplica,

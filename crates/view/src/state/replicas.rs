@@ -1,7 +1,7 @@
 //! The replicas of each table by store, to check the goals of exercises and the claims of stories.
 //!
 //! A *goal* is a condition that an exercise asks the user to reach, such as a table's TiFlash
-//! replica being available. A *dead* replica is a member that will never answer.
+//! replica being available. A *dead* replica is a member that cannot answer.
 
 use std::rc::Rc;
 

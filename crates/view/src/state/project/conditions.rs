@@ -53,19 +53,14 @@ fn awaits_leader(cluster: &Cluster, region: &Region, member: Peer) -> bool {
     cluster.pd().operator(region.id).is_some_and(is_being_added) && destroyed != Some(member.id)
 }
 
-/// The condition of a member as it is now. `peer` is its running peer, if it has one.
+/// The condition of a member as it is now.
 pub(super) fn live_condition(
     recorded: PeerCondition,
-    peer: Option<&PeerFsm>,
     condition_since_report: impl FnOnce() -> Option<PeerCondition>,
 ) -> PeerCondition {
     let is_reported = matches!(recorded, PeerCondition::Down | PeerCondition::Pending);
     if is_reported {
         return condition_since_report().unwrap_or(recorded);
-    }
-    // A peer works whether or not PD has a record of its store.
-    if recorded == PeerCondition::OnErasedStore && peer.is_some() {
-        return PeerCondition::Well;
     }
     recorded
 }

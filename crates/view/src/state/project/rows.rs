@@ -565,11 +565,9 @@ impl RowBuilder<'_> {
         };
         let mut cell = Cell { member, in_pd, disk, role, ..Cell::default() };
         if let Some(member) = member {
-            let peer = store.peer(newest.id).filter(|peer| peer.id() == member.id);
             cell.condition = recorded_condition(self.cluster, newest, member, in_pd);
-            cell.live_condition = live_condition(cell.condition, peer, || {
-                self.condition_since_report(survey, member)
-            });
+            cell.live_condition =
+                live_condition(cell.condition, || self.condition_since_report(survey, member));
             cell.participation = Participation::from_store(&cell, &self.store_views[store_index]);
         }
         cell
