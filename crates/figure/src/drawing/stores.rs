@@ -410,9 +410,13 @@ fn draw_undrawn_replicas(pen: &mut Pen<'_>, column_index: usize, card: Span) {
 
     let text = text!(lang, "picture-undrawn", count = column.replicas);
     let font = Font::small(text_color(pen, column_index));
-    let lines = pen.wrapped(&text, font, card.width - 0.4 * em, 4).unwrap_or_default();
+    let line_height = PanelLayout::LINE_HEIGHT * em;
+    let max_lines = (layout.body.height / line_height) as usize;
+    let lines =
+        pen.wrapped(&text, font, card.width - 0.4 * em, max_lines.min(4)).unwrap_or_default();
+    let top = layout.body.middle() - lines.len() as f64 * line_height / 2.0;
     for (index, line) in lines.iter().enumerate() {
-        let y = layout.body.middle() + (index as f64 - 1.0) * PanelLayout::LINE_HEIGHT * em;
+        let y = top + (index as f64 + 0.5) * line_height;
         pen.draw_text(("undrawn", card_id(column), index as u64), line, (card.middle(), y), font);
     }
 }
