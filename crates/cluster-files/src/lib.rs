@@ -11,6 +11,7 @@ pub mod errors;
 mod keys;
 mod names;
 mod stores;
+pub mod topology;
 pub mod problem;
 pub mod read;
 mod metadata;
@@ -20,4 +21,6 @@ pub mod mask;
 pub use problem::Problem;
 pub use read::{Reader, decode};
 pub use sim::health::log::{LogMatch, LogMessage};
-pub use snapshot::{Config, LogPosition, RecoveryStage, Snapshot, Store, TiflashProgress};
+pub use snapshot::{
+    Config, LastError, LogPosition, RecoveryStage, Snapshot, Store, TiflashProgress,
+};

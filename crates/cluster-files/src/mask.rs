@@ -58,25 +58,33 @@ fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
     masked
 }
 
-/// The placeholder for the address of a PD member or another TiUP node. On the machine of a store,
-/// it has that store's masked host. Otherwise the host is named after `role` and the address's
-/// position in `all_addresses`, as in `HOST_OF_PD_2`.
-fn masked_node_address(
-    address: &str,
-    role: &str,
-    all_addresses: &BTreeSet<String>,
-    stores: &BTreeMap<StoreId, Store>,
-) -> String {
-    let (host, port) = host_and_port(address);
-    let port = port.parse::<u16>().unwrap_or_default();
-    for store in stores.values() {
-        let (store_host, _) = host_and_port(&store.meta.address);
-        if store_host == host {
-            return format!("HOST_OF_STORE_{}:{port}", store.meta.id);
+/// The placeholder for each host. A store's machine is named after its first store. The others are
+/// numbered in their sorted order, as in `HOST_OF_PD_2` and `HOST_OF_NODE_1`.
+fn masked_hosts(snapshot: &Snapshot) -> BTreeMap<String, String> {
+    let host = |address: &String| host_and_port(address).0.to_owned();
+    let mut masked = BTreeMap::new();
+    for (id, store) in &snapshot.stores {
+        masked.entry(host(&store.meta.address)).or_insert_with(|| format!("HOST_OF_STORE_{id}"));
+    }
+
+    let members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
+    let mut pd_hosts: BTreeSet<String> =
+        members.chain(snapshot.shared_pd_addresses.keys()).map(host).collect();
+    for log_match in &snapshot.log_matches {
+        if log_match.message == LogMessage::PdConnectFailed {
+            pd_hosts.extend(log_match.details.iter().map(host));
         }
     }
-    let number = all_addresses.iter().filter(|other| other.as_str() <= address).count();
-    format!("HOST_OF_{role}_{number}:{port}")
+    let node_hosts =
+        snapshot.nodes.keys().chain(snapshot.topology.nodes.keys()).map(host).collect();
+
+    for (role, mut hosts) in [("PD", pd_hosts), ("NODE", node_hosts)] {
+        hosts.retain(|host| !masked.contains_key(host));
+        for (host, number) in hosts.into_iter().zip(1..) {
+            masked.insert(host, format!("HOST_OF_{role}_{number}"));
+        }
+    }
+    masked
 }
 
 impl Snapshot {
@@ -88,8 +96,7 @@ impl Snapshot {
         // The first two steps need the stores' real addresses.
         self.mask_recovery();
         self.mask_nodes();
-        // These IDs are addresses, and a masked file does not store them.
-        self.tombstone_nodes.clear();
+        self.remove_quotes();
         self.mask_stores();
         self.mask_keys();
         self.mask_tables();
@@ -97,6 +104,14 @@ impl Snapshot {
         self.mask_rule_names();
         self.mask_file_names();
         self
+    }
+
+    /// Removes the quoted lines of logs, which can contain addresses, keys and SQL in any form.
+    fn remove_quotes(&mut self) {
+        self.last_errors.clear();
+        for log_match in &mut self.log_matches {
+            log_match.quote = None;
+        }
     }
 
     /// Replaces the IDs that users gave to placement rules and groups by `rule-1`, `rule-2`, ...
@@ -131,22 +146,12 @@ impl Snapshot {
     }
 
     /// Masks the addresses of PD's members, those that stores failed to reach PD at, and those of
-    /// TiUP's other nodes. A node on the machine of a store keeps a common host with it.
+    /// TiUP's other nodes. Nodes on one machine keep a common host.
     fn mask_nodes(&mut self) {
-        // Collect all addresses first, because they are numbered in their sorted order.
-        let failures = self
-            .log_matches
-            .iter()
-            .filter(|log_match| log_match.message == LogMessage::PdConnectFailed);
-        let mut addresses: BTreeSet<String> =
-            failures.flat_map(|log_match| log_match.details.clone()).collect();
-        addresses.extend(self.pd_members.keys().chain(&self.listed_pd_members).cloned());
-        addresses.extend(self.nodes.keys().cloned());
-
-        // The closure borrows single fields, so that the log matches can be changed below.
+        let hosts = masked_hosts(self);
         let mask = |address: &String| {
-            let role = if self.nodes.contains_key(address) { "NODE" } else { "PD" };
-            masked_node_address(address, role, &addresses, &self.stores)
+            let (host, port) = host_and_port(address);
+            format!("{}:{}", hosts[host], port.parse::<u16>().unwrap_or_default())
         };
 
         let members = self.pd_members.iter().map(|(id, is_up)| (mask(id), *is_up)).collect();
@@ -163,6 +168,15 @@ impl Snapshot {
         self.listed_pd_members = listed;
         self.shared_pd_addresses = shared;
         self.nodes = nodes;
+        self.tombstone_nodes = self.tombstone_nodes.iter().map(mask).collect();
+
+        for (id, mut node) in std::mem::take(&mut self.topology.nodes) {
+            // Any word can stand in the column of roles.
+            if node.role().is_none() {
+                node.role_name = "other".to_owned();
+            }
+            self.topology.nodes.insert(mask(&id), node);
+        }
     }
 
     /// Renames tables to `db.table_ID`. A table and its partitions keep a common name, which has

@@ -8,10 +8,11 @@ use sim::{RegionId, StoreId, TableId};
 
 use crate::errors::{KnownError, separate_store_zero};
 use crate::read::ParsedSettings;
+use crate::topology::Topology;
 use crate::{LogMatch, LogMessage, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 5;
+pub(crate) const FORMAT_VERSION: u64 = 6;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -54,6 +55,10 @@ pub(crate) struct EndLine {
     /// The state of each TiUP node, by its ID.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) nodes: BTreeMap<String, String>,
+    #[serde(default)]
+    pub(crate) topology: Topology,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) has_empty_region_list: bool,
 }
 
 /// A log match whose message is stored as a name and the ID of its store, Region or table.
@@ -71,7 +76,7 @@ pub(crate) struct StoredLogMatch {
 
 /// Each message with its stored name. Those about a store, Region or table get this ID. The common
 /// errors are not here: they are stored under their keys.
-fn named_messages(id: u64) -> [(&'static str, LogMessage); 26] {
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 28] {
     [
         ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
         ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
@@ -95,6 +100,8 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 26] {
         ("starting", LogMessage::Starting),
         ("damaged-file", LogMessage::DamagedFile),
         ("panic", LogMessage::Panic),
+        ("fatal", LogMessage::Fatal),
+        ("no-space-left", LogMessage::NoSpaceLeft),
         ("tiflash-behind", LogMessage::TiflashBehind),
         ("operator-timeout", LogMessage::OperatorTimeout(RegionId(id))),
         ("tombstone-kept", LogMessage::TombstoneKept(StoreId(id))),
@@ -105,7 +112,9 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 26] {
 impl StoredLogMatch {
     /// Converts a log match to its stored form, in which the message is a name and a subject's ID.
     pub(crate) fn from_log_match(log_match: &LogMatch) -> StoredLogMatch {
-        let LogMatch { message, file, count, last_ms, log_end_ms, details } = log_match.clone();
+        // A quoted line can contain anything, so it is never stored.
+        let LogMatch { message, file, count, last_ms, log_end_ms, details, quote: _ } =
+            log_match.clone();
         let id = if let LogMessage::TiflashNotReady(TableId(id)) = message {
             id
         } else if let Some(StoreId(id)) = message.store() {
@@ -133,7 +142,27 @@ impl StoredLogMatch {
             Some((_, message)) => separate_store_zero(message),
             None => KnownError::from_key(&message)?.message(),
         };
-        Some(LogMatch { message, file, count, last_ms, log_end_ms, details })
+        Some(LogMatch { message, file, count, last_ms, log_end_ms, details, quote: None })
+    }
+}
+
+/// Stores the state of a node by its name, for `#[serde(with)]`.
+pub(crate) mod node_status {
+    use serde::{Deserialize, Deserializer, Serializer};
+    use sim::store::StoreStatus;
+
+    pub(crate) fn serialize<S: Serializer>(
+        status: &Option<StoreStatus>,
+        to: S,
+    ) -> Result<S::Ok, S::Error> {
+        to.serialize_str(status.map_or("N/A", StoreStatus::name))
+    }
+
+    pub(crate) fn deserialize<'a, D: Deserializer<'a>>(
+        from: D,
+    ) -> Result<Option<StoreStatus>, D::Error> {
+        let name = String::deserialize(from)?;
+        Ok(StoreStatus::ALL.into_iter().find(|status| status.name() == name))
     }
 }
 

@@ -7,13 +7,14 @@ use sim::disk::DiskSpace;
 use sim::placement::Rule;
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::{SortedMap, SortedSet};
-use sim::store::{StoreMeta, StoreStatus};
+use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{PeerId, RegionId, StoreId, TableId};
 
+use crate::topology::Topology;
 use crate::{LogMatch, Problem};
 
 /// PD's default, used if there is neither a rule nor a Region to go by.
-const DEFAULT_MAX_REPLICAS: u64 = 3;
+pub(crate) const DEFAULT_MAX_REPLICAS: u64 = 3;
 
 /// How many Regions are enough to tell the usual number of voters.
 const SAMPLED_REGIONS: usize = 1_000;
@@ -38,6 +39,7 @@ pub struct Snapshot {
     pub shared_pd_addresses: BTreeMap<String, BTreeSet<u64>>,
     /// Whether only TiUP's rows gave the members, and one of them leads.
     pub shows_pd_leader: bool,
+    pub topology: Topology,
     /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
     pub nodes: BTreeMap<String, StoreStatus>,
     /// The nodes that TiUP lists as Tombstone. Its commands still connect to their machines.
@@ -52,6 +54,8 @@ pub struct Snapshot {
     /// with the newer epoch is kept, as in PD. Regions of which only the peers were given come
     /// last, with empty keys. [`Snapshot::regions_with_ranges`] leaves them out.
     pub regions: Vec<Region>,
+    /// Whether PD's list of all Regions was read, and is empty.
+    pub has_empty_region_list: bool,
     /// How many Regions at the end have no range, since it was not given.
     pub rangeless_region_count: usize,
     /// The peer that leads each Region, as PD last heard.
@@ -99,9 +103,11 @@ pub struct Snapshot {
     pub operators: Option<BTreeMap<RegionId, String>>,
     /// The modeled messages in the logs, and the errors of tools, sorted.
     pub log_matches: Vec<LogMatch>,
+    /// The last error in each log of a store, sorted. Masking removes them.
+    pub last_errors: Vec<LastError>,
     /// How many files had log lines of TiKV, PD or TiDB.
     pub logs_read: usize,
-    /// How many of those show none of the modeled messages at their end.
+    /// How many logs show none of the modeled messages at their end.
     pub quiet_logs: usize,
     /// The position of each replica's Raft log, as `tikv-ctl` printed it on its store.
     pub log_positions: BTreeMap<(RegionId, StoreId), LogPosition>,
@@ -172,6 +178,15 @@ impl Store {
             is_busy: false,
         }
     }
+}
+
+/// The last error in the log of a store, if no successful start follows it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct LastError {
+    pub file: String,
+    /// The engine that has written the log.
+    pub engine: Engine,
+    pub quote: String,
 }
 
 /// A row of `information_schema.tiflash_replica`.

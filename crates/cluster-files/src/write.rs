@@ -80,6 +80,8 @@ impl Snapshot {
             pd_utc_offset_s: self.pd_utc_offset_s,
             quiet_logs: self.quiet_logs.try_into().unwrap_or(u32::MAX),
             nodes: nodes.collect(),
+            topology: self.topology.clone(),
+            has_empty_region_list: self.has_empty_region_list,
         }
     }
 

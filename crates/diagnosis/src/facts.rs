@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use sim::disk::{DiskSpace, GIB};
+use sim::event::RecoveryStage;
 use sim::health::{
     Facts, LeaderState, PeerFacts, RegionFacts, SchedulingFacts, SpaceState, StoreFacts,
     StoreRecordState, TableFacts,
@@ -20,6 +21,7 @@ use sim::tidb::PROGRESS_FULL;
 use sim::{PeerId, Release, ScheduleConfig, StoreId, TableId};
 
 use crate::RecoveryProgress;
+use crate::findings::{balancing, down_nodes, given_up};
 use crate::recovery::tables::TableIds;
 use cluster_files::{Problem, Snapshot, Store};
 
@@ -40,6 +42,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
     let heartbeats = snapshot.stores.values().filter_map(|store| store.last_heartbeat);
     let latest_heartbeat = if is_any_up { heartbeats.max() } else { None };
     let has_log_input = snapshot.logs_read > 0 || !snapshot.log_matches.is_empty();
+    let recovery = RecoveryProgress::facts(snapshot);
 
     Facts {
         // A release too old to be known is treated like the oldest known one.
@@ -60,6 +63,10 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         knows_stores: !snapshot.problems.iter().any(Problem::may_hide_failed_stores),
         knows_tombstones: snapshot.has_tombstones,
         node_states: snapshot.nodes.values().copied().collect(),
+        down_node_roles: down_nodes::unexplained(snapshot).map(|(_, node)| node.role()).collect(),
+        running_given_up_stores: given_up::running_stores(snapshot, recovery.as_ref()),
+        stores_left_empty: balancing::stores_left_empty(snapshot),
+        has_no_regions: has_no_regions(snapshot),
         regions: region_facts(snapshot),
         knows_regions: snapshot.is_complete(),
         has_region_gaps: has_only_gaps(snapshot),
@@ -74,7 +81,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         max_replicas: snapshot.config.max_replicas,
         is_isolation_ignored: is_isolation_ignored(snapshot),
         scheduling: scheduling_facts(snapshot),
-        recovery: RecoveryProgress::facts(snapshot),
+        recovery,
         // Only a simulation knows these two. A real cluster shows them in its logs.
         cut_links: SortedSet::new(),
         dropping_links: SortedSet::new(),
@@ -122,6 +129,18 @@ fn is_isolation_ignored(snapshot: &Snapshot) -> bool {
     snapshot.config.has_placement_rules != Some(false)
         && snapshot.config.isolation_level.as_ref().is_some_and(|level| !level.is_empty())
         && snapshot.rules.iter().any(|rule| rule.is_default() && rule.isolation_level.is_empty())
+}
+
+/// Whether PD itself knows no Region. The stores' counts tell that from a filtered list. A recovery
+/// and a change of PD's leader empty the list only for a moment.
+pub(crate) fn has_no_regions(snapshot: &Snapshot) -> bool {
+    snapshot.has_empty_region_list
+        && snapshot.regions.is_empty()
+        && !snapshot.stores.is_empty()
+        && snapshot.stores.values().all(|store| store.region_count == Some(0))
+        && !has_new_pd_leader(snapshot)
+        && RecoveryProgress::facts(snapshot)
+            .is_none_or(|recovery| recovery.stage == RecoveryStage::Idle)
 }
 
 fn has_new_pd_leader(snapshot: &Snapshot) -> bool {
@@ -378,6 +397,7 @@ fn scheduling_facts(snapshot: &Snapshot) -> SchedulingFacts {
         // `None < Some(false) < Some(true)`, so this is unknown only if both sources are.
         has_evict_leader: is_eviction_listed.max(is_eviction_configured),
         evicted_stores: snapshot.evicted_stores.iter().flatten().copied().collect(),
+        missing_balancers: balancing::missing_balancers(snapshot),
     }
 }
 

@@ -96,7 +96,7 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 42] = [
+const NOT_OURS: [&str; 43] = [
     // What the real tools print and log.
     "tool-output/src/answer/",
     "tool-output/src/log",
@@ -115,6 +115,7 @@ const NOT_OURS: [&str; 42] = [
     "cluster-files/src/read/origin.rs",
     "diagnosis/src/recovery/progress.rs",
     "cluster-files/src/read/log.rs",
+    "cluster-files/src/read/log_errors.rs",
     "sim/src/cluster/tiup/steps.rs",
     "sim/src/pd/rule_commands.rs",
     "sim/src/pd/rules.rs",

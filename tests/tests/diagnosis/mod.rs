@@ -6,9 +6,11 @@ mod plan_commands;
 mod plan_page;
 #[cfg(unix)]
 mod plan_scripts;
+mod all_clear;
 mod archives;
 mod before;
 mod give_up;
+mod given_up;
 mod in_motion;
 mod reported;
 mod incidents;

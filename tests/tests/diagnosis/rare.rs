@@ -72,7 +72,7 @@ fn a_store_that_tiup_shows_as_down_is_not_taken_for_up() {
         let row = format!("tikv-1:20160  tikv  tikv-1  20160/20180  {state}  /data  /tikv");
         Situation::after(FIVE, "wait 1s").with("nodes", &row).health()
     };
-    assert_eq!([shown("Up"), shown("Down")], [Health::Healthy, Health::Unknown]);
+    assert_eq!([shown("Up"), shown("Down")], [Health::Healthy, Health::Degraded]);
 }
 
 #[test]

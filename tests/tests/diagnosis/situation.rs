@@ -40,6 +40,29 @@ impl Situation {
         self
     }
 
+    /// Adds what `tiup cluster display` prints, after a line with its command and these flags.
+    pub(super) fn with_display(mut self, flags: &str) -> Situation {
+        let table = type_line(&mut self.run, "tiup cluster display prod");
+        let table = table.replace("regionscope", "prod");
+        self.with("display.txt", &format!("$ tiup cluster display prod {flags}\n{table}"))
+    }
+
+    /// Leaves out the lines of a file that have this text.
+    pub(super) fn without_lines(mut self, name: &str, part: &str) -> Situation {
+        let (_, text) = self.files.iter_mut().find(|(file, _)| file == name).expect(name);
+        assert!(text.contains(part), "{text}");
+        *text = text.split_inclusive('\n').filter(|line| !line.contains(part)).collect();
+        self
+    }
+
+    /// Replaces the files by their masked file.
+    pub(super) fn masked(mut self) -> Situation {
+        let mut bytes = Vec::new();
+        operator::read(&self.files).masked().write(&mut bytes).expect("memory takes it");
+        self.files.clear();
+        self.with("ticket.txt", &String::from_utf8(bytes).expect("it is text"))
+    }
+
     /// Replaces the first occurrence of a text in the first file that has it.
     #[track_caller]
     pub(super) fn edit(mut self, from: &str, to: &str) -> Situation {

@@ -237,16 +237,21 @@ fn the_masked_files_of_079480ee_have_the_findings_of_their_originals() -> Result
         "store-down",
         "few-replicas",
         "store-panic",
+        "node-down",
         "tool-error",
         "out-of-scope",
     ];
-    let in_display = ["pd-member-down", "store-down"];
+    let in_display = ["pd-member-down", "store-down", "node-down"];
     for (input, expected, has_addresses) in [
         ("snapshot tools-output", &all[..], true),
         ("masked.txt", &all, false),
         ("tools-output/display.txt", &in_display, true),
         ("masked-display.txt", &in_display, false),
     ] {
+        // Masked files of that format do not hold the TiDB server that is Down.
+        let mut expected = expected.to_vec();
+        expected.retain(|code| has_addresses || *code != "node-down");
+
         let report = json_of(&fixtures("079480ee"), &format!("diagnose {input} --json"))?;
         let findings = report["findings"].as_array().context("it lists findings")?;
         let codes: Vec<_> = findings.iter().map(|finding| &finding["code"]).collect();

@@ -260,7 +260,7 @@ mod slow {
             // Problems name their files.
             plan["read"]["problems"].take();
             // Only the snapshot has PD's settings.
-            let settings = ["schedule-limit-zero", "evict-leader"];
+            let settings = ["schedule-limit-zero", "evict-leader", "balancer-missing"];
             let findings = plan["findings"].as_array_mut().expect("it is a list");
             findings.retain(|finding| !settings.iter().any(|code| finding["code"] == *code));
             plan

@@ -10,6 +10,7 @@ use std::io::{self, Read};
 
 use sim::RegionId;
 use sim::placement::Rule;
+use sim::tiup::TiupRole;
 
 use super::encoding::DecodingReader;
 use super::json::{self, Tape};
@@ -24,6 +25,7 @@ use super::tikv_ctl::{self, RaftLogDump};
 use super::tiup::{self, DisplayedNode};
 use super::{Reader, pd, rules, settings};
 use crate::problem::{DamageCause, ExportFault, FileLine, ListKind};
+use crate::topology::DisplayScope;
 use crate::{Problem, RecoveryStage};
 
 /// The state of reading one file. `json_values` and `rows` have more of its methods.
@@ -36,6 +38,10 @@ pub(super) struct FileParser<'a> {
     pub(super) is_cut: bool,
     /// Whether TiUP's table of nodes has begun and not ended.
     is_in_node_table: bool,
+    /// The nodes that the command of that table has asked for.
+    display_scope: DisplayScope,
+    /// Whether a row of that table was read.
+    has_node_rows: bool,
     /// Whether a line is a tool's error.
     has_error: bool,
     /// Whether a line is PD's answer that it lacks a feature.
@@ -79,6 +85,8 @@ pub(super) fn read(
     let mut text = DecodingReader::new(head, input);
     let mut source = ByteSource::new(&mut text);
     match line::binary_kind(head) {
+        // A crash or a rotation can leave zero bytes in a log, whose other lines still count.
+        Some(ContentKind::Binary) if name.ends_with(".log") => file.read_lines(&mut source),
         // UTF-16 looks binary because of its zero bytes.
         Some(kind) if text::Encoding::utf16(head).is_none() => file.note_unused(kind),
         Some(_) | None => file.read_lines(&mut source),
@@ -119,6 +127,8 @@ impl<'a> FileParser<'a> {
             is_used: false,
             is_cut: false,
             is_in_node_table: false,
+            display_scope: DisplayScope::All,
+            has_node_rows: false,
             has_error: false,
             has_missing_feature: false,
             unused_counts: BTreeMap::new(),
@@ -267,24 +277,24 @@ impl<'a> FileParser<'a> {
         line: u64,
     ) {
         let text = &line::without_colours(text);
-        // Track whether a table of `tiup cluster display` is open. If it still is at the end of the
-        // file, it was cut.
-        if tiup::is_table_header(text) || tiup::is_table_footer(text) {
-            self.is_in_node_table = tiup::is_table_header(text);
-        }
+        self.track_node_table(text);
 
         if let Some(count) = table::parse_row_count(text) {
             self.handle_row_count(count, table, line);
-        } else if let Some(node) = DisplayedNode::parse(text) {
-            self.reader.stores.tiup_nodes.insert(node);
+        } else if let Some(row) = DisplayedNode::parse(text) {
+            if row.node.role() == Some(TiupRole::Pd) {
+                self.reader.pd_members.add_tiup_row(&row);
+            }
+            self.reader.stores.tiup_nodes.insert(row);
+            self.has_node_rows = true;
             self.is_used = true;
         } else if let Some(name) = tiup::parse_cluster_name(text) {
             // The greater name wins, so that the order of the files does not matter.
             let cluster_name = &mut self.reader.snapshot.cluster_name;
             *cluster_name = cluster_name.take().max(Some(name));
-        } else if let Some((id, status)) = tiup::parse_pd_member(text) {
-            self.reader.pd_members.add_tiup_row(id, status);
-            self.is_used = true;
+        } else if let Some(version) = tiup::parse_cluster_version(text) {
+            let known = &mut self.reader.snapshot.topology.version;
+            *known = known.take().max(Some(version));
         } else if let Some(parsed) = settings::parse_no_evict_leader(text, &self.origin) {
             self.reader.settings.add(parsed);
             self.is_used = true;
@@ -301,6 +311,31 @@ impl<'a> FileParser<'a> {
             self.origin.handle_line(text);
             self.note_unused(kind);
         }
+    }
+
+    /// Follows the command, the header and the footer of `tiup cluster display`.
+    fn track_node_table(&mut self, text: &str) {
+        if let Some(scope) = tiup::parse_display_command(text) {
+            self.end_node_table();
+            // TiUP may repeat the command line, but not a pipe after it.
+            self.display_scope = self.display_scope.min(scope);
+        } else if tiup::is_table_header(text) {
+            self.is_in_node_table = true;
+        } else if tiup::is_table_footer(text) {
+            self.is_in_node_table = false;
+            self.end_node_table();
+        }
+    }
+
+    /// Records the scope of the rows since the last command. A table that is still open was cut.
+    fn end_node_table(&mut self) {
+        if !std::mem::take(&mut self.has_node_rows) {
+            return;
+        }
+        let asked = std::mem::replace(&mut self.display_scope, DisplayScope::All);
+        let scope = if self.is_in_node_table { DisplayScope::SomeNodes } else { asked };
+        let widest = &mut self.reader.snapshot.topology.scope;
+        *widest = (*widest).max(Some(scope));
     }
 
     /// Handles the line with which MySQL's client ends a result: `3 rows in set`, or `Empty set`.
@@ -402,7 +437,10 @@ impl<'a> FileParser<'a> {
     /// Hands the file's results and problems over to the reader.
     fn finish(mut self) {
         self.finish_regions_from_rows();
-        self.is_used |= self.log.is_read;
+        self.end_node_table();
+        let last_error = self.log.last_error(self.name);
+        let is_log = self.log.is_read || last_error.is_some();
+        self.is_used |= is_log;
 
         // A diagnosis may conclude that a table has no TiFlash replica, or that no rule exists,
         // only from a list that is known to be complete.
@@ -424,7 +462,7 @@ impl<'a> FileParser<'a> {
         reader.snapshot.has_tiflash_replicas |= has_replicas;
         reader.snapshot.has_all_rules |= has_rules;
         reader.snapshot.logs_read += usize::from(log.is_read);
-        let is_log = log.is_read;
+        reader.snapshot.last_errors.extend(last_error);
         let log_matches: Vec<_> = log.finish(name).collect();
         reader.snapshot.quiet_logs += usize::from(is_log && log_matches.is_empty());
         reader.snapshot.log_matches.extend(log_matches);

@@ -16,7 +16,7 @@ use super::line::ContentKind;
 use super::pd_members::PdMemberEntry;
 use super::regions::ParsedRegion;
 use super::table::PrintedRow;
-use super::{pd, settings, tikv_ctl, units};
+use super::{insert_max, pd, settings, tikv_ctl, to_printable, units};
 use crate::errors::KnownError;
 use crate::metadata::{EndLine, FIRST_VERSIONED_FORMAT, FORMAT_VERSION, MetadataLine};
 use crate::problem::{DamageCause, ListKind};
@@ -234,6 +234,8 @@ impl FileParser<'_> {
             self.reader.snapshot.has_tombstones = true;
         }
 
+        self.reader.snapshot.has_empty_region_list |= is_list && self.is_region_answer(value);
+
         let lists = [
             ("stores", ListKind::Stores),
             ("regions", ListKind::Regions),
@@ -260,6 +262,14 @@ impl FileParser<'_> {
             }
         }
         is_list
+    }
+
+    /// Whether an answer may be that of `pd-ctl region`, and not of one of its filters.
+    fn is_region_answer(&self, value: Value<'_>) -> bool {
+        let filters = ["check", "peer", "store", "key", "sibling", "empty", "jq"];
+        value.children().any(|member| member.name() == b"regions")
+            && self.masked_state == MaskedState::Unmasked
+            && !filters.iter().any(|filter| self.origin.mentions(filter))
     }
 
     /// Whether an answer with the count 0 is taken for that of `pd-ctl store check Tombstone`. An
@@ -458,6 +468,16 @@ impl FileParser<'_> {
         snapshot.quiet_logs += end.quiet_logs as usize;
         snapshot.pd_utc_offset_s = snapshot.pd_utc_offset_s.max(end.pd_utc_offset_s);
         snapshot.shows_pd_leader |= end.shows_pd_leader;
+        snapshot.has_empty_region_list |= end.has_empty_region_list;
+
+        let topology = &mut snapshot.topology;
+        topology.scope = topology.scope.max(end.topology.scope);
+        topology.version =
+            topology.version.take().max(end.topology.version.as_deref().map(to_printable));
+        for (id, mut node) in end.topology.nodes {
+            node.role_name = to_printable(&node.role_name);
+            insert_max(&mut topology.nodes, to_printable(&id), node);
+        }
         for (node, state) in end.nodes {
             if let Some(status) = pd::parse_store_status(&state) {
                 snapshot.nodes.insert(node, status);

@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::log_errors::begins_panic;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LineKind {
     /// An empty line, or a Markdown code fence.
@@ -148,6 +150,10 @@ fn find_embedded_value(line: &[u8]) -> Option<LineKind> {
 /// The program whose log this line is from, or `None` if it is not a log line. A log line has a
 /// level in brackets, begins with a date, or is a JSON object that names its caller.
 fn log_kind(text: &str) -> Option<ContentKind> {
+    if begins_panic(text) {
+        return Some(ContentKind::Log);
+    }
+
     // Kubernetes wraps each line in JSON, and `log.format = "json"` makes each an object.
     let is_log_object =
         ["{\"log\"", "{\"level\"", "{\"time\""].iter().any(|prefix| text.starts_with(prefix));
@@ -156,7 +162,7 @@ fn log_kind(text: &str) -> Option<ContentKind> {
         return None;
     }
     let has_caller = is_log_object && text.contains("\"caller");
-    let levels = ["[DEBUG]", "[INFO]", "[WARN]", "[ERROR]", "[FATAL]"];
+    let levels = ["[DEBUG]", "[INFO]", "[WARN]", "[ERROR]", "[FATAL]", "[PANIC]"];
     if !has_caller && !levels.iter().any(|level| text.contains(level)) && !starts_with_date(text) {
         return None;
     }

@@ -9,12 +9,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::{DateTime, date};
+use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
 use super::line::ContentKind;
+use super::log_errors::{self, is_crash_trace, is_fatal};
 use super::{pd_members, to_printable};
 use crate::errors::{KnownError, separate_store_zero};
-use crate::{LogMatch, LogMessage};
+use crate::{LastError, LogMatch, LogMessage};
 
 // The subjects in a message's kind. No real store, Region or table has the ID 0.
 const ANY_STORE: StoreId = StoreId(0);
@@ -50,6 +52,10 @@ pub(super) struct LogScanner {
     start_refusal: Option<LogMessage>,
     /// The time of the last line that had one.
     end_ms: Option<u64>,
+    /// The current line, if the messages that it adds are to quote it.
+    quote: Option<String>,
+    /// The last error of a store since its last successful start.
+    last_error: Option<(Engine, String)>,
 }
 
 /// A summary of the lines with one message.
@@ -58,10 +64,14 @@ struct MatchingLines {
     count: u64,
     last_ms: Option<u64>,
     details: BTreeSet<String>,
+    quote: Option<String>,
 }
 
 impl MatchingLines {
-    fn add(&mut self, time_ms: Option<u64>) {
+    fn add(&mut self, time_ms: Option<u64>, quote: Option<&String>) {
+        if let Some(quote) = quote {
+            self.quote = Some(quote.clone());
+        }
         self.count += 1;
         self.last_ms = time_ms.or(self.last_ms);
     }
@@ -71,7 +81,7 @@ impl MatchingLines {
 const LOOKUP_FAILURES: [fn(StoreId) -> LogMessage; 3] =
     [LogMessage::StoreNotFound, LogMessage::StoreTombstone, LogMessage::ResolveFailed];
 
-/// The kinds of messages that a successful start of TiKV clears.
+/// The kinds of messages that a successful start of a store clears.
 const FAILED_STARTS: [LogMessage; 11] = [
     LogMessage::AddressHeld(ANY_STORE),
     LogMessage::RefusedForLabels,
@@ -89,7 +99,11 @@ const FAILED_STARTS: [LogMessage; 11] = [
 impl LogScanner {
     /// Handles a log line of TiKV, PD or TiDB. Returns whether it is in a known log format.
     pub(super) fn handle_line(&mut self, kind: ContentKind, line: &str) -> bool {
-        let Some(message) = message_text(line) else { return false };
+        let has_fault = self.handle_general_faults(kind, line);
+        let Some(message) = message_text(line) else {
+            self.is_read |= has_fault;
+            return has_fault;
+        };
         let time_ms = parse_time_ms(line);
         self.is_read = true;
         self.end_ms = time_ms.or(self.end_ms);
@@ -101,13 +115,40 @@ impl LogScanner {
         true
     }
 
+    /// Records what counts in any log, whatever the message: a fatal error, a full disk, and a
+    /// store's last error. Returns whether the line shows one of the first two.
+    fn handle_general_faults(&mut self, kind: ContentKind, line: &str) -> bool {
+        let is_fatal = is_fatal(line);
+        let has_no_space = log_errors::reports_no_space(line);
+        self.quote = (is_fatal || has_no_space).then(|| log_errors::quote(line));
+
+        let engine = writing_engine(kind, line);
+        if let Some(engine) = engine
+            && (is_fatal || log_errors::is_error(line))
+        {
+            self.last_error = Some((engine, log_errors::quote(line)));
+        }
+        if has_no_space {
+            self.add_without_subject(LogMessage::NoSpaceLeft, parse_time_ms(line));
+        }
+        if is_fatal && engine.is_some() {
+            self.active.remove(&LogMessage::Starting);
+            self.add_fatal(line, parse_time_ms(line));
+        } else if is_fatal {
+            self.add_without_subject(LogMessage::Fatal, parse_time_ms(line));
+        }
+        is_fatal || has_no_space
+    }
+
     /// Handles a line of TiFlash's own log, or a line outside any log, which may be a tool's error.
     /// Returns whether the line was recognised.
     pub(super) fn handle_other_line(&mut self, kind: ContentKind, line: &str) -> bool {
-        if is_crash_trace(line) {
+        self.quote = None;
+        let has_fault = kind == ContentKind::Log && self.handle_general_faults(kind, line);
+        if has_fault || is_crash_trace(line) {
             let time_ms = parse_time_ms(line);
             self.end_ms = time_ms.or(self.end_ms);
-            self.add_without_subject(LogMessage::Panic, time_ms);
+            self.handle_crash_trace(line, time_ms);
             return true;
         }
         // Outside a log, only the known errors of tools are of interest.
@@ -123,12 +164,24 @@ impl LogScanner {
         self.handle_tiflash_message(message, time_ms).is_some()
     }
 
+    /// Counts a line of a stack trace as a crash. A fatal line says more, so it stays the quote.
+    fn handle_crash_trace(&mut self, line: &str, time_ms: Option<u64>) {
+        if !is_crash_trace(line) || is_fatal(line) {
+            return;
+        }
+        if !self.active.contains_key(&LogMessage::Panic) {
+            self.quote = Some(log_errors::quote(line));
+        }
+        self.add_without_subject(LogMessage::Panic, time_ms);
+    }
+
     /// Records that a TiFlash learner is behind if a read waits for many entries, or times out.
     /// A completed start clears an earlier crash. Returns `None` for any other message.
     /// TiFlash: `Region::waitIndex`, `Server::main`.
     fn handle_tiflash_message(&mut self, message: &str, time_ms: Option<u64>) -> Option<()> {
         if message.contains("tart to wait for terminal signal") {
-            return self.active.remove(&LogMessage::Panic).map(drop);
+            self.clear_on_successful_start();
+            return Some(());
         }
         let (before, after) = message.split_once("wait learner index")?;
         let is_behind = if before.ends_with("need to ") {
@@ -205,6 +258,7 @@ impl LogScanner {
                 self.active.remove(&LogMessage::DiskFull);
             } else if new_usage.starts_with("Al") {
                 // `AlmostFull` or `AlreadyFull`.
+                self.quote = Some(log_errors::quote(line));
                 self.add_without_subject(LogMessage::DiskFull, time_ms);
             }
         } else if starts_with("validate PD endpoints failed") {
@@ -222,12 +276,9 @@ impl LogScanner {
             self.active.remove(&LogMessage::Starting);
         } else if starts_with("TiKV is ready to serve") {
             self.clear_on_restart();
-            self.active.retain(|kind, _| !FAILED_STARTS.contains(kind));
-        } else if is_fatal(line) {
-            self.active.remove(&LogMessage::Starting);
-            self.add_fatal(line, time_ms);
+            self.clear_on_successful_start();
         } else if is_crash_trace(line) {
-            self.add_without_subject(LogMessage::Panic, time_ms);
+            self.handle_crash_trace(line, time_ms);
         } else if line.contains("[<unknown>]") {
             // Older releases of TiFlash name no source file.
             self.handle_tiflash_message(message, time_ms);
@@ -238,13 +289,13 @@ impl LogScanner {
     /// Counts a lookup hint about a store, unless hints about too many other stores are kept.
     fn add_lookup_hint(&mut self, store: StoreId, time_ms: Option<u64>) {
         if self.lookup_hints.len() < MAX_SUBJECTS || self.lookup_hints.contains_key(&store) {
-            self.lookup_hints.entry(store).or_default().add(time_ms);
+            self.lookup_hints.entry(store).or_default().add(time_ms, None);
         } else {
             self.has_overflowed = true;
         }
     }
 
-    /// Records the cause of a FATAL line of TiKV. The detail is the name of a damaged SST file, or
+    /// Records the cause of a store's FATAL line. The detail is the name of a damaged SST file, or
     /// the store's own cluster ID after a mismatch.
     fn add_fatal(&mut self, line: &str, time_ms: Option<u64>) {
         if line.contains("duplicated store address") {
@@ -288,6 +339,7 @@ impl LogScanner {
         } else if starts_with("tikv reports `DiskFull`") {
             let (_, rest) = line.split_once("store_id:")?;
             let store = StoreId(leading_number(rest)?);
+            self.quote = Some(log_errors::quote(line));
             self.add(LogMessage::WriteRefused, store, ANY_STORE, time_ms);
         } else if line.contains("loadStore from PD failed") {
             let store = unknown_store(line)?;
@@ -299,9 +351,12 @@ impl LogScanner {
                 LogMessage::TiflashNotReady(ANY_TABLE),
                 LogMessage::TiflashNotReady(table()?),
             );
+        } else if log_errors::is_pd_or_tidb_ready(message) {
+            self.active.remove(&LogMessage::Fatal);
         } else if is_fatal(line) || starts_with("Welcome to ") {
             // Look for known errors only in FATAL and start-up lines. Other lines repeat the errors
             // of clients, which the files exported from PD explain better.
+            self.quote = None;
             self.add_without_subject(KnownError::find_in_line(line)?.message(), time_ms);
         }
         Some(())
@@ -319,7 +374,7 @@ impl LogScanner {
         let same_kind = self.active.entry(variant(placeholder)).or_default();
         let message = variant(subject);
         if same_kind.len() < MAX_SUBJECTS || same_kind.contains_key(&message) {
-            same_kind.entry(message).or_default().add(time_ms);
+            same_kind.entry(message).or_default().add(time_ms, self.quote.as_ref());
         } else {
             self.has_overflowed = true;
         }
@@ -356,7 +411,7 @@ impl LogScanner {
     /// name or an address, up to `MAX_DETAILS`.
     fn add_with_detail(&mut self, message: LogMessage, detail: Option<&str>, time_ms: Option<u64>) {
         let lines = self.active.entry(message).or_default().entry(message).or_default();
-        lines.add(time_ms);
+        lines.add(time_ms, self.quote.as_ref());
         if lines.details.len() < MAX_DETAILS {
             lines.details.extend(detail.map(to_printable));
         }
@@ -381,6 +436,18 @@ impl LogScanner {
         }
     }
 
+    fn clear_on_successful_start(&mut self) {
+        self.active.retain(|kind, _| !FAILED_STARTS.contains(kind));
+        self.last_error = None;
+    }
+
+    pub(super) fn last_error(&self, file: &str) -> Option<LastError> {
+        let (engine, quote) = self.last_error.clone()?;
+        // TiFlash's proxy is a TiKV, so only the name of its log tells them apart.
+        let engine = if file.contains("tiflash_tikv") { Engine::TiFlash } else { engine };
+        Some(LastError { file: file.to_owned(), engine, quote })
+    }
+
     /// The messages that are active at the end of the file. A store with only lookup hints counts
     /// as not found.
     pub(super) fn finish(self, file: &str) -> impl Iterator<Item = LogMatch> {
@@ -393,16 +460,17 @@ impl LogScanner {
             }
         }
 
-        active.into_iter().map(move |(message, MatchingLines { count, last_ms, details })| {
-            LogMatch {
+        active.into_iter().map(
+            move |(message, MatchingLines { count, last_ms, details, quote })| LogMatch {
                 message: separate_store_zero(message),
                 file: file.to_owned(),
                 count,
                 last_ms,
                 log_end_ms: self.end_ms,
                 details: details.into_iter().collect(),
-            }
-        })
+                quote,
+            },
+        )
     }
 }
 
@@ -458,16 +526,15 @@ fn leading_number(text: &str) -> Option<u64> {
     text[..text.find(|c: char| !c.is_ascii_digit())?].parse().ok()
 }
 
-fn is_fatal(line: &str) -> bool {
-    ["] [FATAL] [", "\"level\":\"FATAL\"", "\\\"level\\\":\\\"FATAL"]
-        .iter()
-        .any(|level| line.contains(level))
-}
-
-/// Whether a line belongs to the trace of a crash: of TiFlash's signal handler, or of a panic of
-/// TiKV whose lines were unfolded.
-fn is_crash_trace(line: &str) -> bool {
-    line.contains("faultSignalHandler") || line.contains("tikv_util::set_panic_hook")
+/// The engine that has written a log line of this `kind`; `None` for any other program.
+fn writing_engine(kind: ContentKind, line: &str) -> Option<Engine> {
+    if kind == ContentKind::TikvLog {
+        // Older releases of TiFlash name no source file.
+        return Some(if line.contains("[<unknown>]") { Engine::TiFlash } else { Engine::TiKv });
+    }
+    let is_tiflash =
+        kind == ContentKind::Log && (line.contains(".cpp:") || line.contains("[thread_id="));
+    is_tiflash.then_some(Engine::TiFlash)
 }
 
 /// The store of which PD says in this line that it has no record.

@@ -17,6 +17,8 @@ mod file;
 mod json;
 mod line;
 mod log;
+mod log_errors;
+mod cut_peers;
 mod pd_members;
 mod new_leader;
 mod origin;
@@ -114,7 +116,7 @@ impl Reader {
         // states, so the stores are merged first, and completed once the Regions are known.
         std::mem::take(&mut self.pd_members).finish(&mut self.snapshot);
         self.stores.merge(&mut self.snapshot);
-        let has_peers_from_sql = self.finish_regions();
+        let regions_from_rows = self.finish_regions();
         self.stores.finish(&mut self.snapshot);
         self.add_log_positions();
 
@@ -123,6 +125,7 @@ impl Reader {
         self.settings.finish(&mut snapshot);
         snapshot.recovery = join_recovery_stages(recoveries);
         snapshot.log_matches.sort();
+        snapshot.last_errors.sort();
 
         // Tables are known from SQL results, from the Regions' keys, and from placement rules.
         add_table_names(&mut snapshot, self.table_names);
@@ -134,9 +137,13 @@ impl Reader {
         let new_leader_problems =
             new_leader::discard_doubtful_states(&mut snapshot, self.earlier_sample.as_ref());
         snapshot.problems.extend(new_leader_problems);
-        snapshot.problems.extend(cross_checks::find_problems(&snapshot));
-        if has_peers_from_sql {
+        if !regions_from_rows.is_empty() {
             snapshot.problems.extend(cross_checks::check_peer_rows(&snapshot));
+            cut_peers::drop_short_regions(&mut snapshot, &regions_from_rows);
+        }
+        snapshot.problems.extend(cross_checks::find_problems(&snapshot));
+        if snapshot.rangeless_region_count > 0 {
+            snapshot.problems.push(Problem::NoRanges { count: snapshot.rangeless_region_count });
         }
         for (kind, mut files) in self.unused_files {
             files.sort();
@@ -148,8 +155,8 @@ impl Reader {
     }
 
     /// Merges the descriptions of Regions into the snapshot, and reports what they lack. Returns
-    /// whether the peers of some Region are known only from the rows of an SQL result.
-    fn finish_regions(&mut self) -> bool {
+    /// the Regions whose peers are known only from the rows of an SQL result.
+    fn finish_regions(&mut self) -> BTreeSet<RegionId> {
         let snapshot = &mut self.snapshot;
 
         // Reduce the descriptions to one for each Region.
@@ -172,7 +179,8 @@ impl Reader {
 
         let without_roles = parsed.iter().filter(|region| !region.has_roles).count();
         let without_status = parsed.iter().filter(|region| !region.has_peer_status).count();
-        let has_peers_from_sql = parsed.iter().any(|region| region.is_from_rows);
+        let from_rows = parsed.iter().filter(|parsed| parsed.is_from_rows);
+        let regions_from_rows = from_rows.map(|parsed| parsed.region.id).collect();
         add_regions(snapshot, parsed);
 
         let problems = contradiction_problems(contradictions, outdated, &self.file_names);
@@ -185,10 +193,7 @@ impl Reader {
         if without_status > 0 {
             snapshot.problems.push(Problem::NoPeerStatus { count: without_status });
         }
-        if snapshot.rangeless_region_count > 0 {
-            snapshot.problems.push(Problem::NoRanges { count: snapshot.rangeless_region_count });
-        }
-        has_peers_from_sql
+        regions_from_rows
     }
 
     /// Adds the Raft log positions that tikv-ctl printed. Its output does not say on which store it

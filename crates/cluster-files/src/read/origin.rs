@@ -68,7 +68,18 @@ pub(super) fn is_command(line: &str) -> bool {
     let line = line.trim_start().to_ascii_lowercase();
     let prefixes = ["»", "$ ", "select ", "mysql ", "curl "];
     let fragments = ["pd-ctl", "tiup ctl", "/pd/api/", "mysql>", "]> ", "> select", "]# ", "]$ "];
-    prefixes.iter().any(|text| line.starts_with(text))
+    // A command that was typed at pd-ctl's own prompt is often copied without it.
+    let bare_commands = [
+        "scheduler show",
+        "scheduler config",
+        "operator show",
+        "config show",
+        "config placement-rules",
+        "store check",
+        "region check",
+        "unsafe remove-failed-stores",
+    ];
+    prefixes.iter().chain(&bare_commands).any(|text| line.starts_with(text))
         || fragments.iter().any(|text| line.contains(text))
         || matches!(line.trim_end(), "select" | "$")
 }

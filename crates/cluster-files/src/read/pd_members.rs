@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::json::Value;
+use super::tiup::DisplayedNode;
 use super::to_printable;
 use crate::Snapshot;
 
@@ -94,11 +95,9 @@ impl PdMemberMerger {
         }
     }
 
-    /// Adds a row of TiUP. The leader's status is `Up|L`, and the dashboard's `Up|UI`.
-    pub(super) fn add_tiup_row(&mut self, id: &str, status: &str) {
-        let has_flag = |flag: &str| status.split('|').any(|part| part == flag);
-        *self.tiup_rows.entry(to_printable(id)).or_insert(true) &= has_flag("Up");
-        self.has_leader_row |= has_flag("L");
+    pub(super) fn add_tiup_row(&mut self, row: &DisplayedNode) {
+        *self.tiup_rows.entry(row.id.clone()).or_insert(true) &= row.node.is_up();
+        self.has_leader_row |= row.is_leader;
     }
 
     /// Moves the members into the snapshot. TiUP's rows stand in if `pd-ctl health` is missing.

@@ -48,11 +48,7 @@ impl StoreMerger {
         let disagreements = self.apply_tiup_nodes(&mut snapshot.stores);
         differing.extend(disagreements.other);
         self.add_unmatched_tiup_nodes(snapshot);
-
-        // Remember TiUP's Tombstone nodes, since its commands still connect to their machines.
-        let removed =
-            self.tiup_nodes.iter().filter(|node| node.status == Some(StoreStatus::Tombstone));
-        snapshot.tombstone_nodes.extend(removed.map(|node| node.id.clone()));
+        self.fill_topology(snapshot);
 
         if !disagreements.about_liveness.is_empty() {
             let stores = disagreements.about_liveness.into_iter().collect();
@@ -62,6 +58,23 @@ impl StoreMerger {
             let stores = differing.into_iter().collect();
             snapshot.problems.push(Problem::StoresDiffer { stores });
         }
+    }
+
+    /// Moves TiUP's rows into the snapshot, where they replace those of a masked file.
+    fn fill_topology(&self, snapshot: &mut Snapshot) {
+        let nodes = &mut snapshot.topology.nodes;
+        if !self.tiup_nodes.is_empty() {
+            nodes.clear();
+        }
+        for row in &self.tiup_nodes {
+            // A node is Up only if all its rows say so.
+            if !row.node.is_up() || !nodes.contains_key(&row.id) {
+                nodes.insert(row.id.clone(), row.node.clone());
+            }
+        }
+
+        let removed = nodes.iter().filter(|(_, node)| node.status == Some(StoreStatus::Tombstone));
+        snapshot.tombstone_nodes = removed.map(|(id, _)| id.clone()).collect();
     }
 
     /// Puts the newest description of each store into the snapshot: the one with the latest
@@ -105,25 +118,26 @@ impl StoreMerger {
         use StoreStatus::{Disconnected, Down, Up};
         let mut disagreements = TiupDisagreements::default();
         let is_tombstone = |status| status == Some(StoreStatus::Tombstone);
-        for node in &self.tiup_nodes {
+        for row in &self.tiup_nodes {
+            let Some(engine) = row.node.engine() else { continue };
             // A new store may have the address of a Tombstone, so prefer any other store.
             let candidates =
-                stores.values_mut().filter(|store| node.has_address(&store.meta.address));
+                stores.values_mut().filter(|store| row.has_address(&store.meta.address));
             let store = candidates.max_by_key(|store| (!is_tombstone(store.status), store.meta.id));
             let Some(store) = store else { continue };
-            store.node = Some(node.id.clone());
+            store.node = Some(row.id.clone());
             // PD gives the engine as a label, so without the labels only TiUP knows it.
             if !store.has_labels {
-                store.meta.engine = node.engine;
+                store.meta.engine = engine;
             }
 
-            let states = store.status.zip(node.status);
+            let states = store.status.zip(row.node.status);
             if let Some((Up, Disconnected | Down) | (Disconnected | Down, Up)) = states {
                 disagreements.about_liveness.insert(store.meta.id);
             } else if states.is_some_and(|(in_pd, in_tiup)| in_pd != in_tiup) {
                 disagreements.other.insert(store.meta.id);
             }
-            store.status = store.status.or(node.status);
+            store.status = store.status.or(row.node.status);
         }
         disagreements
     }
@@ -137,12 +151,12 @@ impl StoreMerger {
         if self.has_complete_list || is_pd_down {
             return snapshot.nodes.clear();
         }
-        for node in &self.tiup_nodes {
-            if let Some(status) = node.status
+        for row in self.tiup_nodes.iter().filter(|row| row.node.engine().is_some()) {
+            if let Some(status) = row.node.status
                 && !matches!(status, StoreStatus::Up | StoreStatus::Tombstone)
-                && snapshot.stores.values().all(|store| !node.has_address(&store.meta.address))
+                && snapshot.stores.values().all(|store| !row.has_address(&store.meta.address))
             {
-                snapshot.nodes.insert(node.id.clone(), status);
+                snapshot.nodes.insert(row.id.clone(), status);
             }
         }
     }

@@ -1,17 +1,42 @@
 //! Parses `tiup cluster display`. It has no store IDs, so it cannot replace PD's list of stores.
 
-use sim::store::{Engine, StoreStatus};
+use sim::store::StoreStatus;
 use sim::tiup::host_and_port;
 
-/// A row of a TiKV or TiFlash node.
+use crate::topology::{DisplayScope, TiupNode};
+
+/// A row of the table of nodes.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct DisplayedNode {
     /// TiUP's ID: the host, and the first of the ports.
     pub(super) id: String,
-    pub(super) engine: Engine,
+    pub(super) node: TiupNode,
     ports: Vec<String>,
-    /// `None` for `N/A`.
-    pub(super) status: Option<StoreStatus>,
+    /// Whether it is PD's leader, whose status is `Up|L`.
+    pub(super) is_leader: bool,
+}
+
+/// The nodes that a command line of `tiup cluster display` asks for; `None` for any other line.
+pub(super) fn parse_display_command(line: &str) -> Option<DisplayScope> {
+    let (program, arguments) = line.split_once(" display")?;
+    if !program.contains("tiup") {
+        return None;
+    }
+    let has_flag = |flag| arguments.split_whitespace().any(|word| word.starts_with(flag));
+    // After a backslash, the next line may have a filter.
+    Some(if has_flag("-N") || has_flag("--node") || arguments.contains(['|', '\\']) {
+        DisplayScope::SomeNodes
+    } else if has_flag("-R") || has_flag("--role") {
+        DisplayScope::SomeRoles
+    } else {
+        DisplayScope::All
+    })
+}
+
+/// Parses the line above the table that names the release, without a suffix such as `-hotfix`.
+pub(super) fn parse_cluster_version(line: &str) -> Option<String> {
+    let version = line.trim().strip_prefix("Cluster version:")?.trim().strip_prefix('v')?;
+    version.split(|c: char| !c.is_ascii_digit() && c != '.').next().map(str::to_owned)
 }
 
 /// Parses the line above the table that names the cluster.
@@ -29,17 +54,6 @@ pub(super) fn is_table_footer(line: &str) -> bool {
     line.trim_start().starts_with("Total nodes:")
 }
 
-/// Parses the row of a PD member into its node ID and its status, which is empty unless it is Up.
-pub(super) fn parse_pd_member(line: &str) -> Option<(&str, &str)> {
-    let mut words = line.split_whitespace();
-    let id = words.next().filter(|id| has_port(id))?;
-    let is_pd_row = words.next() == Some("pd") && words.any(are_ports);
-    if !is_pd_row {
-        return None;
-    }
-    Some((id, words.find(|word| word.starts_with("Up")).unwrap_or_default()))
-}
-
 fn has_port(id: &str) -> bool {
     id.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok())
 }
@@ -49,23 +63,28 @@ fn are_ports(word: &str) -> bool {
 }
 
 impl DisplayedNode {
-    /// Parses the row of a TiKV or TiFlash node. The columns after `Ports` differ between releases
-    /// of TiUP, so the status is the first word there that names one.
+    /// Parses the row of a node. The columns after `Ports` differ between releases of TiUP, so the
+    /// status is the first word there that names one.
     pub(super) fn parse(line: &str) -> Option<DisplayedNode> {
         let mut words = line.split_whitespace();
         let id = words.next().filter(|id| has_port(id))?;
-        let engine = match words.next()? {
-            "tikv" => Engine::TiKv,
-            "tiflash" => Engine::TiFlash,
-            _ => return None,
-        };
-        let ports = words.find(|word| are_ports(word))?;
+        let role_name = super::to_printable(words.next()?);
+        let (host, port) = host_and_port(id);
+        let repeats_host = words.clone().any(|word| word == host);
+        let ports = words.find(|word| are_ports(word) || (repeats_host && *word == port))?;
+
+        let mut flags = words.flat_map(|word| word.split('|'));
         let status = |word: &str| StoreStatus::ALL.into_iter().find(|status| status.name() == word);
+        let node = TiupNode { role_name, status: flags.find_map(status) };
+        // Without a known role, only the column `Host` tells a row from other text.
+        if node.role().is_none() && !repeats_host {
+            return None;
+        }
         Some(DisplayedNode {
             id: super::to_printable(id),
-            engine,
+            node,
             ports: ports.split('/').map(str::to_owned).collect(),
-            status: words.find_map(status),
+            is_leader: flags.any(|flag| flag == "L"),
         })
     }
 

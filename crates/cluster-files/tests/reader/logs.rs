@@ -39,6 +39,7 @@ fn each_format_gives_the_count_and_the_times() {
         last_ms: Some(1_746_497_081_004),
         log_end_ms: Some(1_746_497_082_000),
         details: Vec::new(),
+        quote: None,
     };
     for text in [TIKV, JSON, &of_kubernetes] {
         let snapshot = read(&[("tikv.log", text.repeat(2).as_bytes())]);
@@ -179,7 +180,8 @@ fn a_message_within_another_line_is_not_seen() {
         r#"INFO a.go ["CRUCIAL OPERATION"] [sql="operator timeout"] [region-id=9]"#,
         r#"FATAL a.go ["run server failed"] [error="at lib.rs:7"]"#,
     ];
-    assert_eq!(messages(&lines), []);
+    // The second line is a fatal error of PD, and no panic of TiKV.
+    assert_eq!(messages(&lines), [LogMessage::Fatal]);
 }
 
 #[test]

@@ -11,6 +11,7 @@ use sim::{Command, PdCommand, Release, StoreId};
 use text::{Lang, text};
 
 use cluster_files::read::url_address;
+use cluster_files::topology::TiupNode;
 use cluster_files::{Snapshot, Store};
 
 /// A command whose safety can be checked.
@@ -29,8 +30,11 @@ pub struct ProposedCommand {
 /// The effect of a command, as far as it matters for safety.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum CommandEffect {
-    /// Stops or restarts stores at the same time.
+    /// Stops nodes at the same time.
     Stop(NodeSelection),
+    Start(NodeSelection),
+    /// Stops nodes at the same time, and then starts them, also those that were stopped before.
+    Restart(NodeSelection),
     /// Restarts stores one after the other.
     RollingRestart(NodeSelection),
     /// The same with `--force`: no leader moves first, and a node that fails does not end it.
@@ -44,6 +48,8 @@ pub(super) enum CommandEffect {
     /// Replaces programs or configuration files, and restarts nothing.
     CopyFiles,
     RemoveTombstones,
+    /// Deletes the Tombstones' nodes that TiUP has scaled in, and erases all Tombstones in PD.
+    Prune,
     SetTiflashReplica {
         table: String,
         count: u64,
@@ -86,6 +92,23 @@ impl ProposedCommand {
         let words: Vec<_> = self.line.split_whitespace().collect();
         let is_tiup_cluster = matches!(words[..], ["tiup", component, ..] if !is_ctl(component));
         is_tiup_cluster && words.iter().all(|word| unquoted(word) != name)
+    }
+
+    /// The namespace that a command of kubectl names, unless the files have its Pod there.
+    pub(super) fn other_namespace(&self, snapshot: &Snapshot) -> Option<&str> {
+        let CommandEffect::Restart(NodeSelection::Host(pod)) = &self.effect else { return None };
+        let namespace =
+            unquoted(self.line.split_whitespace().skip_while(|word| *word != "-n").nth(1)?);
+
+        // A Pod's host is `POD.SERVICE.NAMESPACE`, and may go on with `.svc`.
+        let is_named = |address: &String| {
+            is_on_host(pod, address)
+                && host_and_port(address).0.split('.').nth(2) == Some(namespace)
+        };
+        let stores = snapshot.stores.values().map(|store| &store.meta.address);
+        let mut addresses =
+            stores.chain(snapshot.pd_members.keys()).chain(&snapshot.listed_pd_members);
+        if addresses.any(is_named) { None } else { Some(namespace) }
     }
 
     /// The `host:port` of each PD that the command names: with pd-ctl's `-u`, or in a URL of PD's
@@ -145,7 +168,10 @@ fn parse_non_console_command(line: &str) -> Option<CommandEffect> {
 
     // The other commands stop everything on one machine or Pod.
     let host = match words[..] {
-        ["stop" | "restart" | "reboot", "host", host] | ["reboot", host] => host,
+        ["stop", "host", host] => {
+            return Some(CommandEffect::Stop(NodeSelection::Host(host.to_owned())));
+        }
+        ["restart" | "reboot", "host", host] | ["reboot", host] => host,
         ["ssh", login, "reboot"] | ["ssh", login, "sudo", "reboot"] => login.rsplit('@').next()?,
         ["kubectl", "delete", "pod", pod]
         | ["kubectl", "delete", "pod", pod, "-n", _]
@@ -153,17 +179,22 @@ fn parse_non_console_command(line: &str) -> Option<CommandEffect> {
         | ["kubectl", "-n", _, "delete", "pod", pod] => pod,
         _ => return None,
     };
-    Some(CommandEffect::Stop(NodeSelection::Host(host.to_owned())))
+    Some(CommandEffect::Restart(NodeSelection::Host(host.to_owned())))
 }
 
 /// Parses a line as a command of the console, after rewriting the forms that the console lacks into
 /// commands with the same effect on the nodes.
 fn parse_console_equivalent(line: &str, lang: Lang) -> Result<Command, String> {
     let line = match line.split_whitespace().collect::<Vec<_>>()[..] {
-        // The console's `stop` does not record which members of PD it selects. Parse it as
-        // `restart`, which does, and which takes the same nodes away.
-        ["tiup", "cluster", "stop", ref rest @ ..] => {
-            format!("tiup cluster restart {}", rest.join(" "))
+        // The console's `stop` and `start` do not record which members of PD they select. Take
+        // the nodes from `restart`, which does.
+        ["tiup", "cluster", verb @ ("stop" | "start"), ref rest @ ..] => {
+            let restart = format!("tiup cluster restart {}", rest.join(" "));
+            let Command::Tiup(command) = parse_console_equivalent(&restart, lang)? else {
+                return Err(text!(lang, "before-unsupported"));
+            };
+            let action = if verb == "stop" { TiupAction::Stop } else { TiupAction::Start };
+            return Ok(action.on(command.nodes));
         }
         // `patch` restarts nodes as `reload` does, and its `--offline` means `--skip-restart`.
         ["tiup", "cluster", "patch", name, _package, ref flags @ ..] => {
@@ -191,8 +222,10 @@ fn parse_console_equivalent(line: &str, lang: Lang) -> Result<Command, String> {
 #[expect(clippy::wildcard_enum_match_arm, reason = "a few commands out of all")]
 fn effect_of(command: Command) -> Option<CommandEffect> {
     Some(match command {
-        Command::StopStores(stores) | Command::Machine(MachineCommand::Restart(stores)) => {
-            CommandEffect::Stop(NodeSelection::Stores(stores))
+        Command::StopStores(stores) => CommandEffect::Stop(NodeSelection::Stores(stores)),
+        Command::StartStores(stores) => CommandEffect::Start(NodeSelection::Stores(stores)),
+        Command::Machine(MachineCommand::Restart(stores)) => {
+            CommandEffect::Restart(NodeSelection::Stores(stores))
         }
         Command::Pd(PdCommand::DeleteStore(store)) => {
             CommandEffect::ScaleIn(NodeSelection::Stores(vec![store]))
@@ -213,7 +246,9 @@ fn effect_of(command: Command) -> Option<CommandEffect> {
         Command::Tiup(TiupCommand { action, nodes }) => {
             let nodes = NodeSelection::Nodes(nodes);
             match action {
-                TiupAction::Stop | TiupAction::Restart => CommandEffect::Stop(nodes),
+                TiupAction::Stop => CommandEffect::Stop(nodes),
+                TiupAction::Start => CommandEffect::Start(nodes),
+                TiupAction::Restart => CommandEffect::Restart(nodes),
                 TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) => {
                     if rolling.skip_restart {
                         CommandEffect::CopyFiles
@@ -225,8 +260,8 @@ fn effect_of(command: Command) -> Option<CommandEffect> {
                 }
                 TiupAction::ScaleIn { force: false } => CommandEffect::ScaleIn(nodes),
                 TiupAction::ScaleIn { force: true } => CommandEffect::Destroy(nodes),
-                TiupAction::Prune { .. } => CommandEffect::RemoveTombstones,
-                TiupAction::Start | TiupAction::ScaleOut(_) | TiupAction::ScaleOutPd(_) => {
+                TiupAction::Prune { .. } => CommandEffect::Prune,
+                TiupAction::ScaleOut(_) | TiupAction::ScaleOutPd(_) => {
                     return None;
                 }
             }
@@ -292,13 +327,36 @@ impl NodeSelection {
         (stores.into_iter().collect(), unmatched)
     }
 
-    pub(super) fn includes_pd(&self) -> bool {
-        matches!(self, NodeSelection::Nodes(nodes) if nodes.includes_pd())
+    /// Whether it includes the node at a store's address, whatever the store's state.
+    pub(super) fn has_store(&self, store: &Store) -> bool {
+        match self {
+            NodeSelection::Stores(ids) => ids.contains(&store.meta.id),
+            NodeSelection::Nodes(nodes) => nodes
+                .includes(TiupRole::from_engine(store.meta.engine), |id| has_node_id(store, id)),
+            NodeSelection::Host(host) => is_on_host(host, &store.meta.address),
+        }
     }
 
-    /// Whether it selects PD as a whole, and not by the IDs of single members.
-    pub(super) fn is_all_of_pd(&self) -> bool {
-        matches!(self, NodeSelection::Nodes(nodes) if nodes.includes(TiupRole::Pd, |_| false))
+    /// Whether it includes TiUP's node `id`, which runs no store that PD lists.
+    pub(super) fn has_node(&self, id: &str, node: &TiupNode) -> bool {
+        match self {
+            NodeSelection::Stores(_) => false,
+            NodeSelection::Nodes(nodes) => {
+                let (ids, roles) = nodes.filters();
+                (roles.is_empty() || node.role().is_some_and(|role| roles.contains(&role)))
+                    && (ids.is_empty() || ids.iter().any(|named| named == id))
+            }
+            NodeSelection::Host(host) => is_on_host(host, id),
+        }
+    }
+
+    /// Whether it selects every node of a role, and not single ones by their IDs.
+    pub(super) fn is_all_of(&self, role: TiupRole) -> bool {
+        matches!(self, NodeSelection::Nodes(nodes) if nodes.includes(role, |_| false))
+    }
+
+    pub(super) fn includes_pd(&self) -> bool {
+        matches!(self, NodeSelection::Nodes(nodes) if nodes.includes_pd())
     }
 
     pub(super) fn names_tidb(&self) -> bool {

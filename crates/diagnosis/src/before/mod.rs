@@ -11,7 +11,9 @@ mod pd;
 mod capacity;
 pub(crate) mod room;
 mod scale_in;
+mod start;
 mod stop;
+mod tombstones;
 mod topology;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,14 +25,16 @@ use sim::disk::GIB;
 use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
 use sim::sorted::StableSort;
 use sim::store::Engine;
+use sim::tiup::TiupRole;
 use sim::{RegionId, StoreId, TableId};
 
 pub(crate) use self::capacity::capacity_by_group;
 pub use self::intent::ProposedCommand;
 use self::intent::{CommandEffect, NodeSelection};
+use self::start::StartMode;
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
 use crate::cure::deploy::tombstone_warning;
-use crate::findings::{bugs, settings};
+use crate::findings::{given_up, settings};
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::{MajorityVerdict, Report};
 use cluster_files::Snapshot;
@@ -49,7 +53,7 @@ pub enum Safety {
     Safe,
     /// The files do not tell.
     Unknown,
-    /// It would make data unavailable, or could not finish.
+    /// It would make data unavailable, let a given-up store back in, or could not finish.
     Unsafe,
 }
 
@@ -98,13 +102,14 @@ impl SafetyVerdict {
             snapshot,
             facts: &facts,
             unreliable_stores,
+            given_up: given_up::stores(snapshot, facts.recovery.as_ref()),
             accepts_tiflash_pause: intent.accepts_tiflash_pause,
             lang,
             reasons: Vec::new(),
         };
 
         check.check_preconditions(report, intent);
-        check.check_effect(report, &intent.effect);
+        check.check_effect(report, intent);
 
         let mut reasons = check.reasons;
         let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
@@ -154,6 +159,7 @@ struct SafetyCheck<'a> {
     facts: &'a Facts<'a>,
     /// The stores that report to PD but cannot be relied on, each with the finding that says why.
     unreliable_stores: BTreeMap<StoreId, Code>,
+    given_up: BTreeSet<StoreId>,
     accepts_tiflash_pause: bool,
     lang: Lang,
     reasons: Vec<SafetyReason>,
@@ -170,7 +176,9 @@ impl SafetyCheck<'_> {
         } else if !report.allows_all_clear() {
             self.add_reason(Safety::Unknown, text!(lang, "before-unread"));
         }
-        if facts.is_recovering() {
+        // A start takes nothing away, and may be what a recovery or PD is waiting for.
+        let only_starts = matches!(intent.effect, CommandEffect::Start(_));
+        if facts.is_recovering() && !only_starts {
             self.add_reason(Safety::Unsafe, text!(lang, "before-recovering"));
         }
 
@@ -187,6 +195,9 @@ impl SafetyCheck<'_> {
         {
             self.add_reason(Safety::Unknown, text!(lang, "before-other-cluster", name));
         }
+        if let Some(namespace) = intent.other_namespace(snapshot) {
+            self.add_reason(Safety::Unknown, text!(lang, "before-other-namespace", namespace));
+        }
         pd::check_addresses(self, &intent.pd_addresses());
         if let Some((target, current)) = intent.upgrades_to.zip(snapshot.release())
             && target < current
@@ -196,20 +207,24 @@ impl SafetyCheck<'_> {
                 text!(lang, "before-downgrade", own = snapshot.release_name(current)),
             );
         }
-        if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) {
+        if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) && !only_starts
+        {
             self.add_reason(Safety::Unsafe, text!(lang, "before-pd-is-out"));
         }
     }
 
-    /// Runs the checks that are specific to the command's `effect`.
-    fn check_effect(&mut self, report: &Report<'_>, effect: &CommandEffect) {
+    /// Runs the checks that are specific to the command's effect.
+    fn check_effect(&mut self, report: &Report<'_>, intent: &ProposedCommand) {
         let lang = self.lang;
-        match effect {
-            CommandEffect::Stop(nodes) => {
-                self.check_nodes(nodes, stop::check_stop, pd::check_stop);
-                self.mention_tidb(nodes, Safety::Unknown);
+        match &intent.effect {
+            CommandEffect::Stop(nodes) => self.check_stop(report, nodes),
+            CommandEffect::Start(nodes) => start::check_start(self, nodes),
+            CommandEffect::Restart(nodes) => {
+                start::check_started_nodes(self, nodes, StartMode::AtOnce);
+                self.check_stop(report, nodes);
             }
             CommandEffect::RollingRestart(nodes) => {
+                start::check_started_nodes(self, nodes, StartMode::Rolling);
                 self.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
                 // TiDB servers restart one by one, so the answer only mentions them. If the command
                 // restarts nothing else, the answer is unknown.
@@ -220,6 +235,7 @@ impl SafetyCheck<'_> {
             }
             // With `--force`, TiUP moves no leader away first, and goes on after a node has failed.
             CommandEffect::ForcedRollingRestart(nodes) => {
+                start::check_started_nodes(self, nodes, StartMode::Rolling);
                 self.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
                 self.add_reason(Safety::Unsafe, text!(lang, "before-forced-roll"));
             }
@@ -234,10 +250,15 @@ impl SafetyCheck<'_> {
             CommandEffect::UnsafeRecovery(stores) => {
                 self.check_unsafe_recovery(stores, report.plan_verdict())
             }
+            // TiUP: `manager/upgrade.go:Upgrade`.
+            CommandEffect::CopyFiles if intent.upgrades_to.is_some() => {
+                self.add_reason(Safety::Safe, text!(lang, "before-offline-upgrade"))
+            }
             CommandEffect::CopyFiles => {
                 self.add_reason(Safety::Safe, text!(lang, "before-no-restart"))
             }
-            CommandEffect::RemoveTombstones => self.check_tombstone_removal(),
+            CommandEffect::RemoveTombstones => tombstones::check_removal(self),
+            CommandEffect::Prune => tombstones::check_prune(self),
             CommandEffect::SetTiflashReplica { table, count } => {
                 self.check_set_tiflash_replica(table, *count)
             }
@@ -302,6 +323,44 @@ impl SafetyCheck<'_> {
         check_pd(self, nodes);
     }
 
+    /// Checks a command that stops all its `nodes` at the same time.
+    fn check_stop(&mut self, report: &Report<'_>, nodes: &NodeSelection) {
+        self.check_nodes(nodes, stop::check_stop, pd::check_stop);
+        self.mention_tidb(nodes, Safety::Unknown);
+        self.check_other_stopped_nodes(nodes);
+        if settings::suspects_rolling_restart(&report.findings) {
+            self.add_reason(Safety::Unknown, text!(self.lang, "before-rolling"));
+        }
+    }
+
+    /// Checks that one of the TiDB servers that TiUP lists stays Up, and names the stopped nodes
+    /// that are neither stores nor members of PD.
+    fn check_other_stopped_nodes(&mut self, nodes: &NodeSelection) {
+        let SafetyCheck { snapshot, lang, .. } = *self;
+        let listed = || snapshot.topology.nodes.iter();
+        let servers = || listed().filter(|(_, node)| node.role() == Some(TiupRole::Tidb));
+        let keeps_server = servers().any(|(id, node)| node.is_up() && !nodes.has_node(id, node));
+        if servers().next().is_some() && !keeps_server {
+            let ids: Vec<_> = servers().map(|(id, _)| id).collect();
+            self.add_reason(
+                Safety::Unknown,
+                text!(lang, "before-no-tidb-left", nodes = short_list(lang, &ids)),
+            );
+        }
+
+        let others =
+            listed().filter(|(_, node)| matches!(node.role(), Some(TiupRole::Tidb) | None));
+        let stopped = others.filter(|(id, node)| node.is_up() && nodes.has_node(id, node));
+        let stopped: Vec<_> =
+            stopped.map(|(id, node)| format!("{} {id}", node.role_name)).collect();
+        if !stopped.is_empty() {
+            self.add_reason(
+                Safety::Safe,
+                text!(lang, "before-stops-others", nodes = short_list(lang, &stopped)),
+            );
+        }
+    }
+
     /// Says that TiDB servers are not checked, if the command names any. The files do not tell
     /// whether clients can do without them.
     fn mention_tidb(&mut self, nodes: &NodeSelection, safety: Safety) {
@@ -363,41 +422,9 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Checks `store remove-tombstone`. Erasing the records of Tombstones is unsafe while Regions
-    /// have peers on them: other stores would look up their addresses without end.
-    fn check_tombstone_removal(&mut self) {
-        let SafetyCheck { facts, lang, .. } = *self;
-        // A store without a record may be a Tombstone that `pd-ctl store` leaves out.
-        let is_tombstone = |store: StoreId| match facts.stores.get(&store) {
-            Some(store) => store.is_removed(),
-            None => facts.knows_stores && !facts.knows_tombstones,
-        };
-        let mut stores = BTreeSet::new();
-        let mut regions = Vec::new();
-        for region in facts.regions.iter().map(|region_facts| region_facts.region) {
-            for peer in region.peers.iter().filter(|peer| is_tombstone(peer.store)) {
-                stores.insert(peer.store);
-                regions.push(region.id);
-            }
-        }
-        let stores: Vec<_> = stores.into_iter().collect();
-        if !stores.is_empty() {
-            let text =
-                text!(lang, "before-members-on-tombstones", stores = short_list(lang, &stores));
-            self.add_reason_about(Safety::Unsafe, text, &stores, &regions);
-            return;
-        }
-        self.add_reason(Safety::Safe, text!(lang, "before-no-members"));
-
-        // Before the fix for tikv#17875, a Tombstone whose process still runs can start such
-        // lookups too. Advise stopping it, unless there is no Tombstone or the release has the fix.
-        let has_no_tombstones =
-            facts.knows_tombstones && !facts.stores.values().any(|store| store.is_removed());
-        let is_fixed =
-            facts.behaviors.is_some() && bugs::LOOKUP_LOOP.if_affects(self.snapshot).is_none();
-        if !has_no_tombstones && !is_fixed {
-            self.add_reason(Safety::Safe, text!(lang, "before-stop-tombstones"));
-        }
+    /// The given-up stores that PD's list lacks, since it has no Tombstones or they were erased.
+    fn unlisted_given_up_stores(&self) -> Vec<StoreId> {
+        self.given_up.iter().copied().filter(|id| !self.snapshot.stores.contains_key(id)).collect()
     }
 
     /// Checks `ALTER TABLE table SET TIFLASH REPLICA count`.

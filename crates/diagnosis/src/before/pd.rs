@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use sim::tiup::host_and_port;
+use sim::tiup::{TiupRole, host_and_port};
 use text::{short_list, text};
 
 use super::intent::NodeSelection;
@@ -12,7 +12,7 @@ use super::{Safety, SafetyCheck};
 /// Checks a command that stops the selected members at the same time.
 pub(super) fn check_stop(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     // Stopping all of PD is unsafe even if the files do not list its members.
-    if nodes.is_all_of_pd() && check.snapshot.pd_members.is_empty() {
+    if nodes.is_all_of(TiupRole::Pd) && check.snapshot.pd_members.is_empty() {
         return check.add_reason(Safety::Unsafe, text!(check.lang, "before-all-of-pd"));
     }
     let all_at_once = usize::MAX;

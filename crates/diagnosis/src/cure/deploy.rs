@@ -122,7 +122,7 @@ pub(crate) fn tombstone_warning(snapshot: &Snapshot, lang: Lang) -> Option<Strin
 
 /// Whether a silent TiKV store has no member of any Region. An offline repair leaves the stores
 /// that it gives up like that, and does not tell PD.
-fn may_be_given_up(snapshot: &Snapshot, id: StoreId) -> bool {
+pub(crate) fn may_be_given_up(snapshot: &Snapshot, id: StoreId) -> bool {
     let Some(store) = snapshot.stores.get(&id) else { return false };
     store.meta.engine == Engine::TiKv
         && matches!(store.status, Some(StoreStatus::Disconnected | StoreStatus::Down))

@@ -9,10 +9,10 @@ use text::text;
 
 use super::{ExplainContext, Explanation, Prognosis};
 use crate::before::has_healthy_majority;
-use crate::cure::commands::PlannedCommand;
+use crate::cure::commands::{NEW_HOST, NewStore, PlannedCommand};
 
 /// Advises freeing space, and says whether other files or the stores' own data fill the disks.
-/// Dropping tables helps only in the second case.
+/// Dropping tables and adding stores help only in the second case.
 pub(super) fn explain_full_disk(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
@@ -31,7 +31,30 @@ pub(super) fn explain_full_disk(
         text!(lang, "cause-own-data")
     };
     let free = PlannedCommand::FreeDisk(observation.stores.clone());
-    Explanation::new(Prognosis::Stays).because([cause]).cured_by([free])
+    let explanation = Explanation::new(Prognosis::Stays).because([cause]).cured_by([free]);
+    if are_other_files_to_blame || !context.facts.knows_stores {
+        return explanation;
+    }
+    explanation
+        .cured_by(PlannedCommand::scale_out(snapshot, stores_beside(context, &observation.stores)))
+}
+
+/// A new store for each of the `full` ones. It has the same labels on another host, so that the
+/// placement rules let it take that store's replicas.
+fn stores_beside(context: ExplainContext<'_>, full: &[StoreId]) -> Vec<NewStore> {
+    let full = full.iter().filter_map(|id| context.facts.stores.get(id));
+    let mut stores = Vec::new();
+    for (store, number) in full.filter(|store| !store.is_compute).zip(1..) {
+        let mut new = NewStore {
+            engine: store.meta.engine,
+            labels: store.meta.labels.clone().into_iter().collect(),
+        };
+        if let Some(host) = new.labels.get_mut("host") {
+            *host = format!("{NEW_HOST}{number}");
+        }
+        stores.push(new);
+    }
+    stores
 }
 
 /// Advises evicting the leaders from slow stores. Writes do not wait for a slow follower, but only

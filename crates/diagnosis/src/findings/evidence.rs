@@ -12,10 +12,10 @@ use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 
-use super::{ExplainContext, key_gaps, pd_members, settings};
+use super::{ExplainContext, down_nodes, key_gaps, pd_members, settings};
 use crate::RecoveryProgress;
 use cluster_files::errors::KnownError;
-use cluster_files::{Problem, Snapshot};
+use cluster_files::{LastError, Problem, Snapshot};
 
 /// How many lines of one kind are given.
 const MAX_EXAMPLES: usize = 3;
@@ -86,7 +86,15 @@ pub(super) fn collect_evidence(
             let value = snapshot.config.isolation_level.clone().unwrap_or_default();
             vec![text!(lang, "evidence-setting", name = "isolation-level", value)]
         }
-        Code::UnevenStores => per_store(replica_count),
+        Code::NodeDown | Code::OtherNodeDown => {
+            first_lines(down_nodes::evidence(snapshot, observation.code, lang), MAX_LISTED, lang)
+        }
+        Code::BalancerMissing => {
+            let names = context.facts.scheduling.missing_balancers.iter();
+            names.map(|name| text!(lang, "evidence-no-scheduler", name)).collect()
+        }
+        Code::PdNoRegions => vec![text!(lang, "evidence-no-regions")],
+        Code::UnevenStores | Code::EmptyRegions => per_store(replica_count),
         Code::EvictLeader => vec![text!(lang, "evidence-scheduler")],
         Code::NoMajority
         | Code::NoLeader
@@ -99,6 +107,7 @@ pub(super) fn collect_evidence(
         | Code::StartRefused
         | Code::AddressUnusable
         | Code::SharedMachine
+        | Code::GivenUpStoreRuns
         | Code::AddressLookup => first_lines(states(), MAX_LISTED, lang),
         Code::RowsWithoutRegion => {
             first_lines(key_gaps::gap_lines(snapshot, lang).into_iter(), MAX_LISTED, lang)
@@ -108,6 +117,8 @@ pub(super) fn collect_evidence(
         | Code::RegionUnreported
         | Code::RuleUnmet
         | Code::StorePanic
+        | Code::FatalError
+        | Code::NoSpaceLeft
         | Code::PdNotBootstrapped
         | Code::TiflashBehind
         | Code::ToolError
@@ -130,7 +141,29 @@ pub(super) fn collect_evidence(
         .iter()
         .map(|index| describe_log_match(snapshot, &snapshot.log_matches[*index], lang));
     lines.extend(first_lines(log_lines, MAX_LISTED, lang));
+    if observation.code == Code::StoreDown {
+        let errors = last_errors_of_silent_stores(snapshot);
+        let errors = errors
+            .map(|LastError { file, quote, .. }| text!(lang, "evidence-last-error", file, quote));
+        lines.extend(first_lines(errors, MAX_EXAMPLES, lang));
+    }
     lines
+}
+
+/// The last errors of the logs that a silent store may have written. A log does not name its store,
+/// but it shows the engine, and no store connects to itself.
+pub(crate) fn last_errors_of_silent_stores(
+    snapshot: &Snapshot,
+) -> impl Iterator<Item = &LastError> {
+    let silent = snapshot.silent_stores();
+    snapshot.last_errors.iter().filter(move |error| {
+        let connects_to = |id: StoreId| {
+            snapshot.log_matches.iter().any(|log_match| {
+                log_match.file == error.file && log_match.message == LogMessage::ConnectFailed(id)
+            })
+        };
+        silent.iter().any(|id| snapshot.stores[id].meta.engine == error.engine && !connects_to(*id))
+    })
 }
 
 /// Quotes nodes from `tiup cluster display`: the Offline ones for the code `StoreOffline`, and the
@@ -302,12 +335,18 @@ fn describe_log_match(snapshot: &Snapshot, log_match: &LogMatch, lang: Lang) -> 
                 .expect("its table has made the message");
             lang.text(known.key).to_owned()
         }
-        LogMessage::Panic => text!(lang, "log-panic"),
+        LogMessage::NoSpaceLeft => text!(lang, "log-no-space"),
+        LogMessage::Panic | LogMessage::Fatal => text!(lang, "log-panic"),
         LogMessage::OperatorTimeout(region) => text!(lang, "log-operator-timeout", region),
         LogMessage::TombstoneKept(store) => text!(lang, "log-tombstone-kept", store),
         LogMessage::TiflashNotReady(table) => {
             text!(lang, "log-tiflash-not-ready", table = snapshot.table_label(table, lang))
         }
     };
-    text!(lang, "evidence-log", file = log_match.file, count = log_match.count, message)
+    let summary =
+        text!(lang, "evidence-log", file = log_match.file, count = log_match.count, message);
+    match &log_match.quote {
+        Some(quote) => text!(lang, "evidence-quote", summary, quote),
+        None => summary,
+    }
 }

@@ -6,11 +6,14 @@
 //! function returns an `Explanation`. A cure that *gives up* stores is only for the case that their
 //! data is lost for good.
 
+pub(crate) mod balancing;
 pub(crate) mod bugs;
 mod compute_nodes;
 mod disks;
+pub(crate) mod down_nodes;
 pub(crate) mod evidence;
 pub(crate) mod give_up;
+pub(crate) mod given_up;
 mod key_gaps;
 mod pd_members;
 mod ordering;
@@ -284,7 +287,7 @@ impl<'a> ExplainContext<'a> {
     fn specific_summary(self, observation: &HealthFinding) -> Option<String> {
         let HealthFinding { code, stores, .. } = observation;
         if *code == Code::StoreDown {
-            silent_stores::lost_zones(self, stores)
+            silent_stores::lost_zones(self, stores).or_else(|| down_nodes::lost_hosts(self, stores))
         } else if *code == Code::PdMemberDown && pd_members::only_share_addresses(self.snapshot) {
             Some(text!(self.lang, "summary-shared-pd-address"))
         } else if *code == Code::DeadPeer && !compute_nodes::with_peers(self, stores).is_empty() {
@@ -305,7 +308,14 @@ impl<'a> ExplainContext<'a> {
             Code::NoLeader => outages::explain_no_leader(self, observation),
             Code::RegionRefused => outages::explain_region_refused(self, observation),
             Code::RowsWithoutRegion => key_gaps::explain_gaps(self),
-            Code::AddressUnusable | Code::IsolationIgnored => Explanation::new(Prognosis::Stays),
+            Code::AddressUnusable
+            | Code::IsolationIgnored
+            | Code::BalancerMissing
+            | Code::EmptyRegions => Explanation::new(Prognosis::Stays),
+            Code::PdNoRegions => Explanation::new(Prognosis::Unknown)
+                .cured_by([PlannedCommand::by_hand(text!(self.lang, "step-register-stores"))]),
+            Code::GivenUpStoreRuns => given_up::explain_running_stores(self, observation),
+            Code::NodeDown => down_nodes::explain(self),
             Code::StorePanic => silent_stores::explain_crash(self, observation),
             Code::PdNotBootstrapped => tool_errors::explain_not_bootstrapped(self, observation),
             Code::ToolError => tool_errors::explain_tool_errors(self, observation),
@@ -350,6 +360,9 @@ impl<'a> ExplainContext<'a> {
             | Code::MixedReleases
             | Code::SharedMachine
             | Code::PdLeaderNew
+            | Code::FatalError
+            | Code::NoSpaceLeft
+            | Code::OtherNodeDown
             | Code::OutOfScope => Explanation::new(Prognosis::Unknown),
             Code::RegionUnreported => outages::explain_unreported_regions(self, observation),
             Code::OperatorRunning | Code::PastErrors | Code::StoreRestarted => {

@@ -10,14 +10,14 @@ use super::{Finding, Prognosis};
 /// The findings that can cause the one with this code, the likeliest first.
 fn possible_causes(code: Code) -> &'static [Code] {
     use Code::{
-        DeadLearner, DeadPeer, DiskFull, DownPeer, FewReplicas, LimitZero, NetworkFault,
-        PendingPeer, RuleUnmet, SchedulingHalted, StoreBlacklisted, StoreDown, StoreOffline,
-        StoreSlow, TiflashMissing, WritesRefused,
+        DeadLearner, DeadPeer, DiskFull, DownPeer, FewReplicas, GivenUpStoreRuns, LimitZero,
+        NetworkFault, PendingPeer, RuleUnmet, SchedulingHalted, StoreBlacklisted, StoreDown,
+        StoreOffline, StoreSlow, TiflashMissing, WritesRefused,
     };
     if code == WritesRefused {
         &[DiskFull]
     } else if [DownPeer, PendingPeer].contains(&code) {
-        &[NetworkFault, StoreBlacklisted, StoreSlow, DiskFull, StoreOffline]
+        &[GivenUpStoreRuns, NetworkFault, StoreBlacklisted, StoreSlow, DiskFull, StoreOffline]
     } else if [FewReplicas, RuleUnmet, TiflashMissing].contains(&code) {
         &[
             StoreDown,
@@ -33,6 +33,8 @@ fn possible_causes(code: Code) -> &'static [Code] {
     } else if code == StoreDown {
         // A compute node crashes on its peers.
         &[DeadPeer]
+    } else if code == Code::AddressLookup {
+        &[Code::PdNoRegions]
     } else if code == Code::EvictLeader {
         &[StoreSlow]
     } else {
@@ -60,8 +62,8 @@ pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
                 .map(|(_, code)| *code)
         };
         let worst_severity = family().map(Code::severity).max();
-        // The loss of a whole zone goes before findings of the same severity, such as that of a
-        // member of PD in that zone.
+        // The loss of a whole zone or host goes before findings of the same severity, such as that
+        // of a member of PD there.
         let is_lost_zone = root(finding) == Code::StoreDown && has_lost_zone;
         // Lower codes are more important.
         let first_code = family().min();

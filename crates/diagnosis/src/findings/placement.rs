@@ -4,9 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::health::placement::{Hindrance, RepairForecast, Shortfall};
+use sim::health::quorum::has_majority;
 use sim::health::{Facts, RegionFacts, StoreRecordState};
 use sim::limits::MAX_REPLICAS;
 use sim::placement::{LabelConstraint, LabelOp, Rule};
+use sim::release::{RuleSwap, SingleReplica};
 use sim::sorted::StableSort;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId};
@@ -39,6 +41,7 @@ impl PlacementBlockers {
         let mut worst: BTreeMap<(String, String, Vec<StoreId>), Shortfall> = BTreeMap::new();
         let mut kept_peers = Vec::new();
         for region in regions {
+            let can_be_changed = has_majority(region.region, |peer| facts.may_answer(peer));
             // The checker's repairs of a Region can end in several ways. Collect the blockers of
             // all of them.
             for ending in placement.outcomes(region) {
@@ -48,6 +51,10 @@ impl PlacementBlockers {
                     kept_peers.extend(stuck_stores.map(|store| (region.region.id, *store)));
                 }
                 for shortfall in &ending.shortfalls {
+                    // No release repairs a Region without a majority, so that is no bug.
+                    if shortfall.hindrance == Hindrance::Checker && !can_be_changed {
+                        continue;
+                    }
                     let rule = &shortfall.rule;
                     let key = (rule.group.id.clone(), rule.id.clone(), shortfall.leaving.clone());
                     let worst_so_far = worst.entry(key).or_insert_with(|| shortfall.clone());
@@ -73,7 +80,9 @@ impl PlacementBlockers {
     /// Describes the first few distinct shortfalls, and says so if the rules were only assumed.
     pub(crate) fn causes(&self, facts: &Facts<'_>, lang: Lang) -> Vec<String> {
         let mut causes: Vec<String> = Vec::new();
-        for cause in self.shortfalls.iter().map(|shortfall| describe_shortfall(shortfall, lang)) {
+        for cause in
+            self.shortfalls.iter().map(|shortfall| describe_shortfall(shortfall, facts, lang))
+        {
             if causes.len() < MAX_CAUSES && !causes.contains(&cause) {
                 causes.push(cause);
             }
@@ -100,6 +109,15 @@ impl PlacementBlockers {
             stores.extend(low.iter().copied());
         }
         (!stores.is_empty()).then(|| PlannedCommand::FreeDisk(stores.into_iter().collect()))
+    }
+
+    /// The step that needs no new machine, if labels are the only reason for all shortfalls.
+    pub(crate) fn relabel_step(&self, lang: Lang) -> Option<PlannedCommand> {
+        let lacks_labels = |shortfall: &Shortfall| shortfall.hindrance == Hindrance::Constraints;
+        if self.shortfalls.is_empty() || !self.shortfalls.iter().all(lacks_labels) {
+            return None;
+        }
+        Some(PlannedCommand::by_hand(text!(lang, "step-label-or-change-rule")))
     }
 
     /// The stores to add, with the labels that the rules need.
@@ -181,7 +199,7 @@ fn labels_for_new_store(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) ->
 }
 
 /// Says in a sentence why PD cannot meet a rule.
-fn describe_shortfall(shortfall: &Shortfall, lang: Lang) -> String {
+fn describe_shortfall(shortfall: &Shortfall, facts: &Facts<'_>, lang: Lang) -> String {
     let Rule { count, constraints, isolation_level: level, .. } = &shortfall.rule;
     let (group, id) = shortfall.rule.name();
     let rule = format!("{group}/{id}");
@@ -213,7 +231,20 @@ fn describe_shortfall(shortfall: &Shortfall, lang: Lang) -> String {
         Hindrance::LowSpace(stores) => {
             text!(lang, "cause-low-space", stores = short_list(lang, stores))
         }
-        Hindrance::Checker => text!(lang, "cause-checker", rule),
+        Hindrance::Checker => {
+            let behaviors = facts.behaviors.unwrap_or(LATEST.behaviors());
+            let mut issues = Vec::new();
+            if behaviors.rule_swap == RuleSwap::Stuck {
+                issues.push("pd#7185");
+            }
+            if behaviors.single_replica == SingleReplica::Stuck {
+                issues.push("pd#7808");
+            }
+            if issues.is_empty() {
+                return text!(lang, "cause-store-not-chosen", rule);
+            }
+            text!(lang, "cause-checker", rule, issues = short_list(lang, &issues))
+        }
     }
 }
 

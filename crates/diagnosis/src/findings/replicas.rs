@@ -194,19 +194,27 @@ fn explain_too_few_tiflash_stores(
         return Explanation::new(Prognosis::WithOthers).because(causes);
     }
 
-    let store_count = tiflash_store_count(context);
-    let too_many =
-        tables.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(store_count));
-    let fewer_replicas: Vec<_> =
-        too_many.map(|table| table.set_tiflash_step(snapshot, store_count)).collect();
+    let fewer_replicas = fewer_tiflash_replicas(context, tables);
     let more_stores = PlannedCommand::scale_out(snapshot, blockers.new_stores(facts));
     let explanation =
         Explanation::new(Prognosis::Stays).because(causes).cured_by(blockers.free_disks_step());
-    if store_count == 0 {
+    if tiflash_store_count(context) == 0 {
         // A lower count would give up TiFlash altogether, so it is the last choice.
         return explanation.cured_by(more_stores).cured_by(fewer_replicas);
     }
     explanation.cured_by(fewer_replicas).cured_by(more_stores)
+}
+
+/// The steps that lower the TiFlash replica count of `tables` to the number of stores that stay.
+pub(super) fn fewer_tiflash_replicas(
+    context: ExplainContext<'_>,
+    tables: &[NamedTable],
+) -> Vec<PlannedCommand> {
+    let snapshot = context.snapshot;
+    let store_count = tiflash_store_count(context);
+    let too_many =
+        tables.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(store_count));
+    too_many.map(|table| table.set_tiflash_step(snapshot, store_count)).collect()
 }
 
 /// With pd#10924, PD adds a missing learner only after it has moved the Region's peer off an
@@ -260,10 +268,17 @@ pub(super) fn explain_missing_voters(
     }
     // Advice on stores would be premature during an outage, whose cure changes what is needed.
     if !blockers.shortfalls.is_empty() && !has_outage(context) {
+        let mut causes = blockers.causes(facts, lang);
+        let relabel = blockers.relabel_step(lang);
+        if relabel.is_some() {
+            // PD: `NewRegionReplicatedFilter`.
+            causes.push(text!(lang, "cause-rule-stops-balancing"));
+        }
         return Explanation::new(Prognosis::Stays)
-            .because(blockers.causes(facts, lang))
+            .because(causes)
             .cured_by(blockers.free_disks_step())
-            .cured_by(PlannedCommand::scale_out(snapshot, blockers.new_stores(facts)));
+            .cured_by(PlannedCommand::scale_out(snapshot, blockers.new_stores(facts)))
+            .cured_by(relabel);
     }
 
     if let Some(explanation) = waiting_for_others(context, &silent_stores(context, Engine::TiKv)) {
@@ -371,7 +386,8 @@ pub(super) fn explain_down_peer(
     if !context.facts.knows_stores {
         return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
-    if context.has_finding(Code::NetworkFault) || context.has_finding(Code::StoreBlacklisted) {
+    let other_causes = [Code::GivenUpStoreRuns, Code::NetworkFault, Code::StoreBlacklisted];
+    if other_causes.iter().any(|code| context.has_finding(*code)) {
         return Explanation::new(Prognosis::WithOthers);
     }
 
@@ -452,8 +468,13 @@ fn stores_with_working_peers(facts: &Facts<'_>) -> BTreeSet<StoreId> {
 fn explain_lagging_peers(context: ExplainContext<'_>, observation: &HealthFinding) -> Explanation {
     let ExplainContext { facts, lang, .. } = context;
     let explanation = Explanation::new(Prognosis::Unknown);
-    let other_causes =
-        [Code::NetworkFault, Code::StoreBlacklisted, Code::StoreSlow, Code::DiskFull];
+    let other_causes = [
+        Code::GivenUpStoreRuns,
+        Code::NetworkFault,
+        Code::StoreBlacklisted,
+        Code::StoreSlow,
+        Code::DiskFull,
+    ];
     if other_causes.iter().any(|code| context.has_finding(*code)) {
         return explanation;
     }

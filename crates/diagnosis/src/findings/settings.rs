@@ -3,7 +3,7 @@
 use sim::health::{Code, Facts, HealthFinding};
 use text::{Lang, text};
 
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{ExplainContext, Explanation, Finding, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::settings::SchedulingSetting;
 
@@ -46,6 +46,13 @@ pub(super) fn explain_evict_leader(
         Explanation::new(Prognosis::Stays)
     };
     explanation.cured_by(removals)
+}
+
+/// Whether [`explain_evict_leader`] has put the eviction down to a rolling restart that still runs.
+pub(crate) fn suspects_rolling_restart(findings: &[Finding]) -> bool {
+    findings
+        .iter()
+        .any(|finding| finding.code == Code::EvictLeader && finding.prognosis == Prognosis::Usually)
 }
 
 /// The schedule limits that are 0.

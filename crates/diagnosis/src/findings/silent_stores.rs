@@ -10,13 +10,17 @@ use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use text::{short_list, text};
 
-use super::{ExplainContext, Explanation, Prognosis, give_up};
+use super::{ExplainContext, Explanation, Prognosis, give_up, given_up};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::waits::StepWait;
 
 /// Why a start would not bring a store back.
 enum StartObstacle<'a> {
+    /// It was given up, and must not run again.
+    GivenUp,
+    /// It was started, and found its data directory empty.
+    FoundNoData(&'a LogMatch),
     /// TiUP has no such node any more.
     NotDeployed,
     /// A file of its data is damaged.
@@ -39,10 +43,17 @@ pub(super) fn refine_start_cure(context: ExplainContext<'_>, explanation: &mut E
     let mut to_restart = Vec::new();
     let mut to_await = Vec::new();
     let mut causes = Vec::new();
+    let mut must_check_mount = false;
     for &id in stores {
         let store = snapshot.describe_store(id, lang);
         match start_obstacle(context, id) {
             None => to_start.push(id),
+            Some(StartObstacle::GivenUp) => causes.push(text!(lang, "cause-given-up", store)),
+            Some(StartObstacle::FoundNoData(log_match)) => {
+                causes.push(text!(lang, "cause-found-no-data", store, log = log_match.file));
+                must_check_mount = true;
+                to_start.push(id);
+            }
             Some(StartObstacle::NotDeployed) => {
                 causes.push(text!(lang, "cause-not-deployed", store))
             }
@@ -72,7 +83,10 @@ pub(super) fn refine_start_cure(context: ExplainContext<'_>, explanation: &mut E
     explanation.causes.retain(|cause| cause != lang.text("cause-may-serve"));
     explanation.causes.splice(0..0, causes);
 
-    let steps = revival_steps(context, &to_start, to_restart, to_await);
+    let mut steps = revival_steps(context, &to_start, to_restart, to_await);
+    if must_check_mount {
+        steps.insert(0, PlannedCommand::CheckMount);
+    }
     // The cure's later steps assumed that all stores are back, so they are dropped.
     if steps.is_empty() {
         explanation.cures.remove(0);
@@ -110,11 +124,18 @@ fn revival_steps(
 fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObstacle<'_>> {
     let ExplainContext { snapshot, facts, .. } = context;
     let store = snapshot.stores.get(&id)?;
+    if given_up::stores(snapshot, facts.recovery.as_ref()).contains(&id) {
+        return Some(StartObstacle::GivenUp);
+    }
     if is_removed_from_topology(snapshot, store) {
         return Some(StartObstacle::NotDeployed);
     }
 
     let logged = |message| logged_since_heartbeat(snapshot, store, message);
+    if let Some(log_match) = logged(LogMessage::AddressHeld(id)) {
+        return Some(StartObstacle::FoundNoData(log_match));
+    }
+
     let is_member = |address: &String| {
         snapshot.pd_members.contains_key(address) || snapshot.listed_pd_members.contains(address)
     };
@@ -135,6 +156,9 @@ fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObsta
     if !is_only_silent_tikv {
         return None;
     }
+    if let Some(log_match) = logged(LogMessage::DuplicateAddress) {
+        return Some(StartObstacle::FoundNoData(log_match));
+    }
     if let Some(log_match) = logged(LogMessage::DamagedFile) {
         return Some(StartObstacle::Damaged(log_match));
     }
@@ -151,17 +175,9 @@ fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObsta
 /// Whether `scale-in --force` has taken the store's node out of TiUP's topology, which leaves the
 /// store Offline in PD, or in service if PD has refused to delete it.
 fn is_removed_from_topology(snapshot: &Snapshot, store: &Store) -> bool {
-    // A missing node proves something only if TiUP's list is complete. It is taken to be complete
-    // if it has a node for every store that is Up.
-    let mut up =
-        snapshot.stores.values().filter(|other| other.status == Some(StoreStatus::Up)).peekable();
-    let has_all_nodes = up.peek().is_some() && up.all(|other| other.node.is_some());
-    if !has_all_nodes || store.node.is_some() {
-        return false;
-    }
-    let is_silent = matches!(store.status, Some(StoreStatus::Disconnected | StoreStatus::Down));
-    store.status == Some(StoreStatus::Offline)
-        || (is_silent && give_up::has_left_topology(snapshot, store))
+    // Only the stores that are Up can show that a list without its command is not filtered.
+    let is_any_up = snapshot.stores.values().any(|other| other.status == Some(StoreStatus::Up));
+    is_any_up && give_up::has_left_topology(snapshot, store)
 }
 
 /// Finds a `message` that was logged since the store's last heartbeat: older lines cannot tell why

@@ -15,7 +15,7 @@ use text::{short_list, text};
 use super::placement::PlacementBlockers;
 use super::{ExplainContext, Explanation, Prognosis, bugs, give_up, replicas, settings};
 use crate::before;
-use crate::cure::commands::PlannedCommand;
+use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
@@ -67,6 +67,10 @@ fn lost_tiflash_cause(context: ExplainContext<'_>, observation: &HealthFinding) 
     };
     let tables =
         facts.regions.iter().filter(is_unserved).flat_map(|region| facts.tiflash_tables_of(region));
+    // TiDB reads a table from TiKV while its replica is not AVAILABLE.
+    let tables = tables.filter(|table| {
+        snapshot.tiflash_progress.get(&table.id).is_none_or(|row| row.is_available)
+    });
     let tables: Vec<_> =
         tables.map(|table| table.id).collect::<BTreeSet<_>>().into_iter().collect();
     let names = snapshot.table_labels(&tables, lang);
@@ -129,7 +133,7 @@ pub(super) fn explain_offline_stores(
 }
 
 /// Explains a scale-in for whose replicas PD finds no place. The cures delete a leftover TiFlash
-/// rule, or else cancel the scale-in or add stores.
+/// rule, or else cancel the scale-in, add stores, or ask for fewer TiFlash replicas.
 fn explain_blocked_scale_in(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
@@ -155,6 +159,12 @@ fn explain_blocked_scale_in(
         observation.stores.iter().filter(|id| is_stuck(id) && facts.is_running(**id) == Some(true));
     let cancel = can_stay.map(|id| PlannedCommand::cancel_delete(snapshot, *id));
 
+    let rules = blockers.shortfalls.iter().map(|shortfall| &shortfall.rule);
+    let tables =
+        rules.filter(|rule| rule.engine() == Engine::TiFlash).filter_map(|rule| rule.table);
+    let fewer_replicas =
+        replicas::fewer_tiflash_replicas(context, &NamedTable::from_ids(snapshot, tables));
+
     // With pd#10350, PD counts TiFlash stores when it checks that enough TiKV stores are left.
     let lacks_tikv_stores = blockers.shortfalls.iter().any(|shortfall| {
         shortfall.hindrance == Hindrance::TooFewStores && shortfall.rule.is_default()
@@ -165,6 +175,7 @@ fn explain_blocked_scale_in(
         .because(other_causes)
         .cured_by(cancel)
         .cured_by(PlannedCommand::scale_out(snapshot, blockers.new_stores(facts)))
+        .cured_by(fewer_replicas)
         .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_affects(snapshot) } else { None })
 }
 
@@ -202,6 +213,9 @@ pub(super) fn explain_address_lookups(
     observation: &HealthFinding,
 ) -> Explanation {
     let ExplainContext { snapshot, facts, lang, .. } = context;
+    if facts.has_no_regions {
+        return Explanation::new(Prognosis::WithOthers);
+    }
     if !facts.knows_stores || !facts.knows_regions {
         let explanation =
             Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
@@ -324,7 +338,7 @@ impl<'a> ExplainContext<'a> {
         if !self.facts.knows_stores {
             steps.push(PlannedCommand::SaveOutput("pd-ctl store > store.json".to_owned()));
         }
-        if !self.facts.knows_regions && !self.facts.has_lasting_gaps {
+        if !self.facts.knows_regions && !self.facts.has_lasting_gaps && !self.facts.has_no_regions {
             steps.push(PlannedCommand::SaveOutput("pd-ctl region > region.json".to_owned()));
         }
         steps

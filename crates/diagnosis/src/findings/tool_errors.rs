@@ -20,7 +20,11 @@ pub(super) fn explain_tool_errors(
     for index in &observation.log_matches {
         let Some(next) = next_input(snapshot.log_matches[*index].message) else { continue };
         let step = match next {
-            NextInput::Regions if facts.knows_regions || facts.has_lasting_gaps => continue,
+            NextInput::Regions
+                if facts.knows_regions || facts.has_lasting_gaps || facts.has_no_regions =>
+            {
+                continue;
+            }
             NextInput::Stores if facts.knows_stores => continue,
             NextInput::Members | NextInput::Nodes if facts.pd_members.is_some() => continue,
             NextInput::Nodes if is_kubernetes(snapshot) => DeployTask::Display.into_step(snapshot),

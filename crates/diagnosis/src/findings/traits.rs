@@ -45,6 +45,10 @@ impl CodeTraits {
             | Code::SharedMachine
             | Code::IsolationIgnored
             | Code::UnevenStores
+            | Code::NodeDown
+            | Code::OtherNodeDown
+            | Code::BalancerMissing
+            | Code::EmptyRegions
             | Code::RecoveryDamage
             | Code::OperatorTimeout
             | Code::TombstoneKept
@@ -78,6 +82,10 @@ impl CodeTraits {
             | Code::PendingPeer
             | Code::StoreSlow
             | Code::AddressLookup
+            | Code::PdNoRegions
+            | Code::GivenUpStoreRuns
+            | Code::FatalError
+            | Code::NoSpaceLeft
             | Code::StorePanic => {
                 CodeTraits { voters_can_vote: false, is_reproducible: false, cure_restores: false }
             }

@@ -20,7 +20,7 @@ use text::{Lang, text};
 
 use self::sample_diff::SampleDiff;
 use crate::cure::commands::{PlannedCommand, StepTool};
-use crate::findings::evidence::running_releases;
+use crate::findings::evidence::{last_errors_of_silent_stores, running_releases};
 use crate::findings::{ExplainContext, Finding, order_by_cause, outlook};
 use crate::{FailurePlan, Forecast, MajorityVerdict};
 use cluster_files::{Problem, Snapshot};
@@ -103,9 +103,10 @@ impl<'a> Report<'a> {
         // A PD that is not bootstrapped has no stores and no Regions to ask for.
         let is_bootstrapped = diagnosis.finding(Code::PdNotBootstrapped).is_none();
         let subjects = if is_bootstrapped { &diagnosis.unchecked[..] } else { &[] };
-        // Saving the Regions again would not fill a lasting gap.
+        // Saving the Regions again would not fill a lasting gap, or an empty list.
+        let has_all_regions_of_pd = facts.has_lasting_gaps || facts.has_no_regions;
         let can_be_added =
-            |subject: CheckSubject| subject != CheckSubject::Regions || !facts.has_lasting_gaps;
+            |subject: CheckSubject| subject != CheckSubject::Regions || !has_all_regions_of_pd;
         let unchecked = subjects
             .iter()
             .filter(|(subject, _)| can_be_added(*subject))
@@ -228,7 +229,11 @@ impl<'a> Report<'a> {
             });
         }
         parts.push(running_releases(self.snapshot, self.lang));
-        if let count @ 1.. = self.snapshot.quiet_logs {
+        let is_quiet =
+            |file: &str| self.snapshot.log_matches.iter().all(|log_match| log_match.file != file);
+        let quoted =
+            last_errors_of_silent_stores(self.snapshot).filter(|error| is_quiet(&error.file));
+        if let count @ 1.. = self.snapshot.quiet_logs.saturating_sub(quoted.count()) {
             parts.push(text!(self.lang, "diagnosis-quiet-logs", count));
         }
         parts.retain(|part| !part.is_empty());
@@ -269,7 +274,9 @@ impl<'a> Report<'a> {
     /// Whether Regions are in trouble although each is known to have its majority. Unsafe recovery
     /// is tempting then, and would only do harm.
     pub fn keeps_majorities(&self) -> bool {
+        // While a given-up store runs, PD's list may show only one of a Region's two majorities.
         self.faults().any(|finding| !finding.regions.is_empty())
+            && self.faults().all(|finding| finding.code != Code::GivenUpStoreRuns)
             && self.plan_verdict() == MajorityVerdict::NoMajorityLost
     }
 
@@ -316,6 +323,9 @@ fn describe_problems(
     for problem in &snapshot.problems {
         // A lasting gap is a fault of the cluster, and not of the files.
         if has_lasting_gaps && matches!(problem, Problem::Gaps { .. }) {
+            continue;
+        }
+        if *problem == Problem::NoRegions && crate::facts::has_no_regions(snapshot) {
             continue;
         }
         // A PD that is not bootstrapped has no stores and no Regions, so none are missing.

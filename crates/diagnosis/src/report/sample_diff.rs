@@ -14,7 +14,7 @@ use sim::{StoreId, TableId};
 use text::{Lang, rough_duration, text};
 
 use crate::facts::has_lasting_gaps;
-use crate::findings::Finding;
+use crate::findings::{Finding, balancing};
 
 /// A change that is under way in the later sample.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -146,11 +146,12 @@ impl SampleDiff {
     }
 
     /// Adds the Offline stores that still have replicas, and the stores that are filling up to the
-    /// average of their engine.
+    /// average of their engine, or should be.
     fn add_scaling(&mut self, earlier: &Snapshot, later: &Snapshot, lang: Lang) {
         let earlier_counts = replica_counts(earlier);
         let later_counts = replica_counts(later);
         let count = |counts: &BTreeMap<StoreId, u64>, id| counts.get(&id).copied().unwrap_or(0);
+        let unfilled = balancing::unfilled_stores(later);
         for (&id, store) in &later.stores {
             let before = count(&earlier_counts, id);
             let after = count(&later_counts, id);
@@ -167,6 +168,14 @@ impl SampleDiff {
             } else if takes_replicas(store) && is_filling {
                 let what = text!(lang, "motion-scale-out", store = name, before, after, average);
                 let pace = ChangePace::estimate(average - before, average - after, self.elapsed_ms);
+                self.add(OngoingChangeKind::ScaleOut, Some(id), &what, pace, lang);
+            } else if unfilled.contains(&id)
+                && after == before
+                && earlier.stores.get(&id).is_some_and(takes_replicas)
+            {
+                let what = text!(lang, "motion-not-filling", store = name, after, average);
+                let left = average.saturating_sub(after);
+                let pace = ChangePace::estimate(left, left, self.elapsed_ms);
                 self.add(OngoingChangeKind::ScaleOut, Some(id), &what, pace, lang);
             }
         }

@@ -126,8 +126,12 @@ fn check(snapshot: &Snapshot) {
     let written = written(snapshot);
     let mut again = read(&[("again", written.as_bytes())]);
     again.problems = snapshot.problems.clone();
-    // The name of the cluster is never written.
+    // The name of the cluster and the lines of logs are never written.
     again.cluster_name = snapshot.cluster_name.clone();
+    again.last_errors = snapshot.last_errors.clone();
+    for (read, original) in again.log_matches.iter_mut().zip(&snapshot.log_matches) {
+        read.quote = original.quote.clone();
+    }
     // A damaged name may have a dot or a blank where none can be.
     again.table_names = snapshot.table_names.clone();
     again.partitions = snapshot.partitions.clone();

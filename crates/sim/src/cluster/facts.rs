@@ -89,6 +89,10 @@ impl Cluster {
             has_pd_leader: false,
             is_pd_new: false,
             node_states: SortedSet::new(),
+            down_node_roles: Vec::new(),
+            running_given_up_stores: Vec::new(),
+            stores_left_empty: Vec::new(),
+            has_no_regions: false,
             has_region_gaps: false,
             has_lasting_gaps: false,
             is_isolation_ignored: false,
@@ -297,6 +301,8 @@ impl Cluster {
             is_halted: Some(self.pd.halt() == Halt::Halted),
             has_evict_leader: Some(self.pd.evicting_since().is_some()),
             evicted_stores: self.pd.evicted_stores().collect(),
+            // This note is only for a real cluster's files.
+            missing_balancers: Vec::new(),
         }
     }
 

@@ -16,6 +16,7 @@ use crate::base::store::{Engine, StoreMeta, StoreStatus};
 use crate::pd::RuleSet;
 use crate::proto::event::{OperatorName, RecoveryStage};
 use crate::proto::fault::Node;
+use crate::proto::tiup::TiupRole;
 
 /// A cluster at one moment, as far as it is known.
 #[derive(Clone, Debug)]
@@ -42,6 +43,15 @@ pub struct Facts<'a> {
     pub knows_tombstones: bool,
     /// The states that TiUP shows of nodes that are not Up, and not among the stores.
     pub node_states: SortedSet<StoreStatus>,
+    /// The role of each node that TiUP shows as Down or N/A, unless the state of a store or of PD
+    /// explains that. `None` stands for any other role, such as Grafana.
+    pub down_node_roles: Vec<Option<TiupRole>>,
+    /// The stores that were given up, and report to PD all the same.
+    pub running_given_up_stores: Vec<StoreId>,
+    /// The stores that balancing does not fill, because nearly all Regions are empty.
+    pub stores_left_empty: Vec<StoreId>,
+    /// Whether PD has answered that it knows no Region.
+    pub has_no_regions: bool,
     /// The Regions in the order of their keys, then those without a range.
     pub regions: Vec<RegionFacts<'a>>,
     /// Whether the Region list is complete, and includes down and pending peers.
@@ -231,6 +241,8 @@ pub struct SchedulingFacts {
     pub has_evict_leader: Option<bool>,
     /// The stores whose leaders that scheduler is known to evict.
     pub evicted_stores: Vec<StoreId>,
+    /// The names of the balance schedulers that PD is known to lack.
+    pub missing_balancers: Vec<&'static str>,
 }
 
 /// An unsafe recovery, as PD shows it.

@@ -50,6 +50,10 @@ codes! {
     PdNoMajority: "pd-no-majority", Unavailable;
     /// PD knows no cluster: it has lost its data, or no store has ever started.
     PdNotBootstrapped: "pd-not-bootstrapped", Unavailable;
+    /// PD has stores, and no Region has reported to it.
+    PdNoRegions: "pd-no-regions", Unavailable;
+    /// A store that was given up reports to PD.
+    GivenUpStoreRuns: "given-up-store-runs", Degraded;
     /// Unsafe recovery waits for a dead store, or takes far longer than usual.
     RecoveryHangs: "recovery-hangs", Degraded;
     /// Unsafe recovery is running.
@@ -116,6 +120,12 @@ codes! {
     StartRefused: "start-refused", Degraded;
     /// A store's process ended with a fatal error.
     StorePanic: "store-panic", Degraded;
+    /// A log has a fatal error that no other finding covers, and no successful start after it.
+    FatalError: "fatal-error", Degraded;
+    /// A log has a fresh line about a full disk that PD's figures do not show.
+    NoSpaceLeft: "no-space-left", Degraded;
+    /// TiUP shows a PD, TiKV, TiFlash or TiDB node as Down or N/A, and no other finding says why.
+    NodeDown: "node-down", Degraded;
     /// `halt-scheduling` is set.
     SchedulingHalted: "scheduling-halted", Degraded;
     /// A schedule limit is 0.
@@ -138,6 +148,12 @@ codes! {
     IsolationIgnored: "isolation-ignored", Note;
     /// The labels force far more replicas onto some stores than onto others.
     UnevenStores: "uneven-stores", Note;
+    /// PD lacks a scheduler that balances Regions or leaders.
+    BalancerMissing: "balancer-missing", Note;
+    /// Stores stay empty because nearly all Regions are, and PD does not balance those.
+    EmptyRegions: "empty-regions", Note;
+    /// TiUP shows a node of another role, such as Grafana, as Down or N/A.
+    OtherNodeDown: "other-node-down", Note;
     /// A finished unsafe recovery may have left rows and indexes that do not match.
     RecoveryDamage: "recovery-damage", Note;
     /// An operator of PD timed out.

@@ -49,6 +49,10 @@ pub enum LogMessage {
     DamagedFile,
     /// A store ended with any other fatal error.
     Panic,
+    /// A process that is not known to be a store ended with a fatal error or a panic.
+    Fatal,
+    /// The operating system refused a write of any process, because a disk is full.
+    NoSpaceLeft,
     /// An operator of PD timed out.
     OperatorTimeout(RegionId),
     /// PD kept the record of a Tombstone, since Regions still have peers there.
@@ -79,6 +83,8 @@ pub struct LogMatch {
     pub log_end_ms: Option<u64>,
     /// The details of the lines, sorted. Each [`LogMessage`] says what its details are.
     pub details: Vec<String>,
+    /// The last such line, if it is about a fatal error or a full disk. Masking removes it.
+    pub quote: Option<String>,
 }
 
 impl LogMessage {
@@ -108,6 +114,8 @@ impl LogMessage {
             | LogMessage::Starting
             | LogMessage::DamagedFile
             | LogMessage::Panic
+            | LogMessage::Fatal
+            | LogMessage::NoSpaceLeft
             | LogMessage::TiflashBehind
             | LogMessage::NotBootstrapped
             | LogMessage::CommonError(_)

@@ -91,8 +91,7 @@ fn deployed_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<StoreId> {
     deployed.into_iter().map(|store| store.meta.id).collect()
 }
 
-/// Whether `tiup cluster display` lists other stores of this one's engine, but not this one.
+/// Whether `tiup cluster display` lists all nodes of this store's engine, and none for it.
 pub(crate) fn has_left_topology(snapshot: &Snapshot, store: &Store) -> bool {
-    let is_listed = |other: &Store| other.meta.engine == store.meta.engine && other.node.is_some();
-    store.node.is_none() && snapshot.stores.values().any(is_listed)
+    snapshot.is_deployed(store) == Some(false)
 }

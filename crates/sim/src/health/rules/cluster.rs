@@ -30,6 +30,9 @@ pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink
         Some((up, total)) if up < total => sink(Case::new(Code::PdMemberDown)),
         Some(_) | None => {}
     }
+    if cluster.has_no_regions {
+        sink(Case::new(Code::PdNoRegions));
+    }
     if cluster.is_pd_new {
         sink(Case::new(Code::PdLeaderNew));
     }
@@ -160,6 +163,17 @@ pub(super) fn check_stores<'a>(
         if is_running {
             check_disk(id, store, sink);
         }
+    }
+
+    for store in &cluster.running_given_up_stores {
+        sink(Case::on_store(Code::GivenUpStoreRuns, *store));
+    }
+}
+
+/// Reports the nodes that only TiUP shows to be in trouble.
+pub(super) fn check_nodes<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    for role in &cluster.down_node_roles {
+        sink(Case::new(if role.is_some() { Code::NodeDown } else { Code::OtherNodeDown }));
     }
 
     // TiUP's list may show nodes that are not among the stores.

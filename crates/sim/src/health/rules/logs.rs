@@ -145,13 +145,21 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::SnapshotCanceled(_) => (Code::SnapshotCanceled, keeps_repeating(log_match)),
         LogMessage::DiskFull => {
             let mut stores = cluster.stores.values().filter(|store| !store.is_removed());
-            (Code::DiskFull, !cluster.knows_stores || !stores.all(has_room))
+            // PD's figures may be older than the line, and do not cover a separate disk for Raft.
+            if cluster.knows_stores && stores.all(has_room) {
+                (Code::NoSpaceLeft, is_fresh)
+            } else {
+                (Code::DiskFull, true)
+            }
         }
-        LogMessage::WriteRefused(_) => (Code::DiskFull, is_fresh && !target.is_some_and(has_room)),
+        LogMessage::WriteRefused(_) if !target.is_some_and(has_room) => (Code::DiskFull, is_fresh),
+        LogMessage::WriteRefused(_) | LogMessage::NoSpaceLeft => (Code::NoSpaceLeft, is_fresh),
         LogMessage::HeartbeatRefused(_) => (Code::StoreUnregistered, is_fresh && !is_up),
         LogMessage::AddressHeld(holder) => {
             let is_free = cluster.knows_stores && target.is_none_or(StoreFacts::is_removed);
-            (Code::StartRefused, !is_free || is_unknown(holder))
+            // With a free address, PD would accept the store now. Still, its last start has failed.
+            let is_refused = !is_free || is_unknown(holder);
+            (if is_refused { Code::StartRefused } else { Code::FatalError }, true)
         }
         LogMessage::RefusedAsTombstone
         | LogMessage::DuplicateAddress
@@ -164,6 +172,7 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::Starting if may_be_silent() => (Code::StoreDown, true),
         LogMessage::Starting => return None,
         LogMessage::DamagedFile | LogMessage::Panic => (Code::StorePanic, true),
+        LogMessage::Fatal => (Code::FatalError, true),
         LogMessage::TiflashBehind => (Code::TiflashBehind, is_fresh),
         LogMessage::NotBootstrapped if cluster.stores.is_empty() => (Code::PdNotBootstrapped, true),
         LogMessage::NotBootstrapped | LogMessage::CommonError(_) => (Code::ToolError, is_fresh),

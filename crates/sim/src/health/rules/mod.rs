@@ -77,6 +77,7 @@ pub(super) fn check_all<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     regions::check_key_coverage(cluster, sink);
     cluster::check_pd(cluster, has_lost_majority, sink);
     cluster::check_stores(cluster, has_lost_majority, sink);
+    cluster::check_nodes(cluster, sink);
     cluster::check_connections(cluster, sink);
     logs::check_logs(cluster, sink);
     notes::check_notes(cluster, sink);

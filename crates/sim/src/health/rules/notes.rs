@@ -20,6 +20,12 @@ pub(super) fn check_notes<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     if cluster.is_isolation_ignored {
         sink(Case::new(Code::IsolationIgnored));
     }
+    if !cluster.scheduling.missing_balancers.is_empty() {
+        sink(Case::new(Code::BalancerMissing));
+    }
+    for store in &cluster.stores_left_empty {
+        sink(Case::on_store(Code::EmptyRegions, *store));
+    }
     if let Some((_, stores)) = crowded_stores(cluster) {
         for store in stores {
             sink(Case::on_store(Code::UnevenStores, store));

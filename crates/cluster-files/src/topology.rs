@@ -1,0 +1,100 @@
+//! TiUP's topology, as `tiup cluster display` shows it: which nodes are *deployed*, so that a
+//! command of TiUP or a reboot can start them.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use sim::store::{Engine, StoreStatus};
+use sim::tiup::TiupRole;
+
+use crate::{Snapshot, Store};
+
+/// The output of `tiup cluster display`. Masked files store the names of the fields and variants
+/// in this module.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Topology {
+    /// The nodes by their IDs.
+    pub nodes: BTreeMap<String, TiupNode>,
+    /// The scope of the widest output. `None` without any, and in masked files before format 6.
+    pub scope: Option<DisplayScope>,
+    /// The release that TiUP deploys on new nodes.
+    pub version: Option<String>,
+}
+
+/// Which nodes an output lists, the narrowest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum DisplayScope {
+    /// It is cut off, or filtered by `-N` or a pipe.
+    SomeNodes,
+    /// It is filtered by `-R`.
+    SomeRoles,
+    /// No filter is known.
+    All,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct TiupNode {
+    /// TiUP's name of its role, such as `tikv` or `grafana`.
+    pub role_name: String,
+    /// `None` for `N/A`, and for any state that is not understood.
+    #[serde(with = "crate::metadata::node_status")]
+    pub status: Option<StoreStatus>,
+}
+
+impl TiupNode {
+    /// `None` for a role other than PD, TiKV, TiFlash and TiDB.
+    pub fn role(&self) -> Option<TiupRole> {
+        TiupRole::ALL.into_iter().find(|role| role.name() == self.role_name)
+    }
+
+    /// `None` unless the node runs a store.
+    pub fn engine(&self) -> Option<Engine> {
+        match self.role()? {
+            TiupRole::Tikv => Some(Engine::TiKv),
+            TiupRole::Tiflash => Some(Engine::TiFlash),
+            TiupRole::Pd | TiupRole::Tidb => None,
+        }
+    }
+
+    pub fn is_up(&self) -> bool {
+        self.status == Some(StoreStatus::Up)
+    }
+
+    /// Whether it is neither Up nor on its way out of the cluster.
+    pub fn is_down(&self) -> bool {
+        matches!(self.status, None | Some(StoreStatus::Down | StoreStatus::Disconnected))
+    }
+}
+
+impl Snapshot {
+    /// Whether TiUP has a node for the store; `None` if the files do not tell.
+    pub fn is_deployed(&self, store: &Store) -> Option<bool> {
+        if store.node.is_some() {
+            return Some(true);
+        }
+        self.lists_all_nodes(store.meta.engine).then_some(false)
+    }
+
+    /// Whether the files list every node of an engine, so that an unlisted one is not deployed.
+    pub fn lists_all_nodes(&self, engine: Engine) -> bool {
+        let Topology { nodes, scope, .. } = &self.topology;
+        let stores = || self.stores.values().filter(|store| store.meta.engine == engine);
+
+        // A file may lack its command. A filter then shows only in the nodes that must exist.
+        let lacks_up_store =
+            stores().any(|store| store.status == Some(StoreStatus::Up) && store.node.is_none());
+        if *scope == Some(DisplayScope::SomeNodes) || lacks_up_store {
+            return false;
+        }
+        let has_role = |role| nodes.values().any(|node| node.role() == Some(role));
+        let has_all_roles =
+            *scope == Some(DisplayScope::All) && has_role(TiupRole::Pd) && has_role(TiupRole::Tikv);
+        has_all_roles || stores().any(|store| store.node.is_some())
+    }
+
+    /// The store that TiUP's node `id` runs, if PD lists it.
+    pub fn store_of_node(&self, id: &str) -> Option<&Store> {
+        self.stores.values().find(|store| store.node.as_deref() == Some(id))
+    }
+}

@@ -1,0 +1,45 @@
+//! Why PD does not spread the replicas evenly: a scheduler is missing, or the Regions are empty.
+
+use cluster_files::{Snapshot, Store};
+use sim::StoreId;
+use sim::store::{Engine, StoreStatus};
+
+const BALANCERS: [&str; 2] = ["balance-leader-scheduler", "balance-region-scheduler"];
+
+/// From so many Regions on, PD does not balance the empty ones. PD: `isEmptyRegionAllowBalance`.
+const MANY_REGIONS: usize = 100;
+
+/// PD: `EmptyRegionApproximateSize`.
+const EMPTY_REGION_MIB: u64 = 1;
+
+/// The balance schedulers that `scheduler show` does not list; none without that list.
+pub(crate) fn missing_balancers(snapshot: &Snapshot) -> Vec<&'static str> {
+    let Some(running) = &snapshot.schedulers else { return Vec::new() };
+    BALANCERS.into_iter().filter(|name| !running.contains(*name)).collect()
+}
+
+/// The TiKV stores that may take replicas, and have less than a tenth of the average.
+pub(crate) fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
+    let takes_replicas = |store: &&Store| {
+        let is_admitted =
+            !snapshot.has_all_rules || snapshot.rules.iter().any(|rule| rule.admits(&store.meta));
+        store.meta.engine == Engine::TiKv && store.status == Some(StoreStatus::Up) && is_admitted
+    };
+    let stores = snapshot.stores.values().filter(takes_replicas);
+    let counts: Vec<_> =
+        stores.filter_map(|store| Some((store.meta.id, store.region_count?))).collect();
+
+    let total = counts.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
+    let average = total / counts.len().max(1) as u64;
+    counts.into_iter().filter(|(_, count)| *count < average / 10).map(|(id, _)| id).collect()
+}
+
+/// The unfilled stores, if nine in ten Regions are so small that PD does not balance them.
+pub(crate) fn stores_left_empty(snapshot: &Snapshot) -> Vec<StoreId> {
+    let all = snapshot.regions.len();
+    let empty = snapshot.region_sizes_mib.values().filter(|mib| **mib <= EMPTY_REGION_MIB).count();
+    if all < MANY_REGIONS || 10 * empty < 9 * all {
+        return Vec::new();
+    }
+    unfilled_stores(snapshot)
+}

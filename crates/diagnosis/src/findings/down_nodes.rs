@@ -1,0 +1,112 @@
+//! The nodes that TiUP shows as Down or N/A, and the machines on which every node is down.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cluster_files::Snapshot;
+use cluster_files::topology::TiupNode;
+use sim::StoreId;
+use sim::health::Code;
+use sim::tiup::{TiupRole, host_and_port};
+use text::{Lang, short_list, text};
+
+use super::{ExplainContext, Explanation, Prognosis};
+use crate::cure::commands::PlannedCommand;
+
+/// The down nodes, by their IDs, that the findings about stores and PD's members do not cover.
+pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String, &TiupNode)> {
+    let members = &snapshot.pd_members;
+    // TiUP gets the states of stores from PD.
+    let is_pd_down = !members.is_empty() && members.values().all(|is_up| !is_up);
+    let silent = snapshot.silent_stores();
+    let is_explained = move |id: &String, node: &TiupNode| match node.role() {
+        Some(TiupRole::Pd) => members.get(id) == Some(&false),
+        Some(TiupRole::Tikv | TiupRole::Tiflash) => {
+            is_pd_down
+                || snapshot.nodes.contains_key(id)
+                || snapshot.store_of_node(id).is_some_and(|store| silent.contains(&store.meta.id))
+        }
+        Some(TiupRole::Tidb) | None => false,
+    };
+    snapshot
+        .topology
+        .nodes
+        .iter()
+        .filter(move |(id, node)| node.is_down() && !is_explained(id, node))
+}
+
+/// The nodes of the finding `NodeDown`, or else those of `OtherNodeDown`.
+fn nodes_of(snapshot: &Snapshot, code: Code) -> impl Iterator<Item = (&String, &TiupNode)> {
+    unexplained(snapshot).filter(move |(_, node)| node.role().is_some() == (code == Code::NodeDown))
+}
+
+pub(super) fn evidence(
+    snapshot: &Snapshot,
+    code: Code,
+    lang: Lang,
+) -> impl Iterator<Item = String> {
+    nodes_of(snapshot, code).map(move |(id, node)| {
+        let role = &node.role_name;
+        match node.status {
+            Some(status) => text!(lang, "evidence-node-down", role, id, state = status.name()),
+            None => text!(lang, "evidence-node-without-state", role, id),
+        }
+    })
+}
+
+/// Asks for the nodes' logs. No start is advised: a node that PD does not know may hold the data of
+/// a store that was given up.
+pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let nodes = || nodes_of(snapshot, Code::NodeDown);
+    let mut explanation = Explanation::new(Prognosis::Unknown);
+
+    let servers =
+        || snapshot.topology.nodes.values().filter(|node| node.role() == Some(TiupRole::Tidb));
+    if servers().next().is_some() && servers().all(TiupNode::is_down) {
+        explanation.causes.push(text!(lang, "cause-no-tidb"));
+    }
+
+    let without_store = nodes()
+        .filter(|(id, node)| node.engine().is_some() && snapshot.store_of_node(id).is_none());
+    let without_store: Vec<_> = without_store.map(|(id, _)| id).collect();
+    if facts.knows_stores && !without_store.is_empty() {
+        explanation.causes.push(text!(
+            lang,
+            "cause-node-without-store",
+            nodes = short_list(lang, &without_store)
+        ));
+        if let Some((deployed, running)) =
+            snapshot.topology.version.as_deref().zip(snapshot.version())
+            && running.split('-').next() != Some(deployed)
+        {
+            explanation.causes.push(text!(lang, "cause-tiup-release", deployed, running));
+        }
+    }
+
+    let ids: Vec<_> = nodes().map(|(id, _)| id).collect();
+    let note = text!(lang, "step-read-node-logs", nodes = short_list(lang, &ids));
+    explanation.cured_by([PlannedCommand::by_hand(note)])
+}
+
+/// A summary that names the machines of the `silent` stores, if each has several nodes, and all of
+/// them are down.
+pub(super) fn lost_hosts(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<String> {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let stores = facts.stores.values().filter(|store| !store.is_removed());
+    let other_nodes = snapshot.topology.nodes.iter().filter(|(_, node)| node.engine().is_none());
+    let mut is_down: BTreeMap<&String, bool> =
+        other_nodes.map(|(id, node)| (id, node.is_down())).collect();
+    is_down.extend(snapshot.pd_members.iter().map(|(id, is_up)| (id, !is_up)));
+    is_down.extend(stores.map(|store| (&store.meta.address, store.is_silent())));
+
+    let is_lost = |host: &&str| {
+        let mut nodes = is_down.iter().filter(|(address, _)| host_and_port(address).0 == *host);
+        nodes.clone().count() > 1 && nodes.all(|(_, is_down)| *is_down)
+    };
+    let stores = silent.iter().filter_map(|id| facts.stores.get(id));
+    let hosts: BTreeSet<&str> = stores.map(|store| host_and_port(&store.meta.address).0).collect();
+    if !facts.knows_stores || hosts.is_empty() || !hosts.iter().all(is_lost) {
+        return None;
+    }
+    Some(text!(lang, "summary-hosts", hosts = short_list(lang, &hosts.iter().collect::<Vec<_>>())))
+}
