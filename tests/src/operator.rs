@@ -83,6 +83,12 @@ pub fn files(run: &mut Run) -> Vec<(String, String)> {
             *logs.entry(line.file).or_default() += &format!("{line}\n");
         }
     }
+    // TiUP deletes the log of a node that it removes.
+    let nodes = cluster.tiup_nodes(&sim::command::NodeSelector::All);
+    logs.retain(|file, _| match file {
+        LogFile::Store(id) => nodes.iter().any(|node| node.id == *id),
+        LogFile::Pd | LogFile::TiDb => true,
+    });
     let name = |file: LogFile| format!("{}.log", file.to_string().replace(' ', "-"));
     files.extend(logs.into_iter().map(|(file, text)| (name(file), text)));
     files

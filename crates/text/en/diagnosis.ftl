@@ -7,6 +7,7 @@ diagnosis-unknown = Unknown. These files are not enough to judge the cluster’s
 diagnosis-degraded = Degraded: { $finding }
 diagnosis-unavailable = Unavailable: { $finding }
 diagnosis-has-majority = Every Region has its majority. Do not run `unsafe remove-failed-stores`
+diagnosis-only-with-data = A log shows that a store has found no data. Only if its data directory can be brought back: { $advice }
 diagnosis-see-plan = `regionscope plan` with the same files shows what a recovery would lose, table by table
 diagnosis-problems = Problems with the files
 diagnosis-unchecked = Not checked. To check these, add the output of their commands

@@ -7,6 +7,7 @@ diagnosis-unknown = 未知。仅凭这些文件无法判断集群状态
 diagnosis-degraded = 部分异常：{ $finding }
 diagnosis-unavailable = 不可用：{ $finding }
 diagnosis-has-majority = 每个 Region 都有多数派。不要运行 `unsafe remove-failed-stores`
+diagnosis-only-with-data = 日志显示有 store 没有找到数据。只有能找回其数据目录时，以下建议才成立：{ $advice }
 diagnosis-see-plan = 对相同的文件运行 `regionscope plan`，可按表查看恢复会丢失什么
 diagnosis-problems = 文件的问题
 diagnosis-unchecked = 未检查的内容。请添加以下命令的输出

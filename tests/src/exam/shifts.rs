@@ -226,7 +226,8 @@ impl<'a> Site<'a> {
         let has_left =
             |store: &StoreId| cluster(&self.run).given_up_stores().any(|id| id == *store);
         let mut steps = cure.steps.clone();
-        if let Some(DeployTask::Start(stores)) = steps[0].task()
+        let first = steps.iter().find(|step| **step != PlannedCommand::CheckMount);
+        if let Some(DeployTask::Start(stores)) = first.and_then(PlannedCommand::task)
             && stores.iter().any(is_lost)
         {
             let others: Vec<StoreId> = stores.iter().copied().filter(|id| !is_lost(id)).collect();

@@ -2,6 +2,7 @@
 //! files contradict or leave open.
 
 use diagnosis::before::Safety::{Safe, Unknown};
+use diagnosis::report::plan_report::advice;
 use diagnosis::report::sample_diff::{ChangePace, SampleDiff};
 use sim::StoreId;
 use sim::health::{Code, Health};
@@ -146,6 +147,9 @@ fn a_store_that_found_no_data_is_not_promised_to_lose_nothing() {
     let empty = empty.with("a.log", &refusal);
     assert_says(&empty, "TiKV 2 (tikv-2:20160) was started, and found no data");
     assert!(!empty.printed().contains(", and nothing is lost"));
+
+    let plan = advice::headline(&exam::report(&operator::read(&empty.files)));
+    assert!(plan.is_some_and(|line| line.contains("Only if its data directory")));
 }
 
 #[test]

@@ -87,7 +87,7 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("failed-recovery", "Next", "stay Offline"),
         ("forced-scale-in", "remove-failed-stores 4,5", "cluster start CLUSTER_NAME"),
         ("damaged-sst", "000123.sst", "cluster start CLUSTER_NAME"),
-        ("damaged-sst", "pd-ctl store delete 12", "/data/tikv-20160"),
+        ("damaged-sst", "pd-ctl store delete 12", "damaged in /data/tikv-20160"),
         ("tiup-881", "look for PD at pd-1:2379", "no heartbeat for"),
         ("tiup-881", "tiup cluster restart", "cluster start CLUSTER_NAME"),
         ("pd-9858", "data takes 0 GiB, and other files 24 GiB", "DROP TABLE"),
@@ -143,6 +143,7 @@ fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
     assert!(printed(&case("duplicated-address")).contains("check that the data disk is mounted"));
     expect![[r#"
         NoMajority:
+          CheckMount
           Start([StoreId(2), StoreId(3)])
           Await(Up([StoreId(2), StoreId(3)]))
         NoMajority:
@@ -158,6 +159,7 @@ fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
           ScaleOut(TiKv, 2)
           Await(UpCount(3))
         StoreDown:
+          CheckMount
           Start([StoreId(2), StoreId(3)])
           Await(Up([StoreId(2), StoreId(3)]))
         StartRefused:
@@ -171,6 +173,7 @@ fn a_store_with_an_erased_disk_is_deleted() {
     assert!(printed(&case("erased-disks")).contains("pd-ctl store delete 6"));
     expect![[r#"
         StoreDown:
+          CheckMount
           Start([StoreId(1), StoreId(6)])
           Await(Up([StoreId(1), StoreId(6)]))
         StoreDown:

@@ -19,7 +19,11 @@ pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String,
     let is_pd_down = !members.is_empty() && members.values().all(|is_up| !is_up);
     let silent = snapshot.silent_stores();
     let is_explained = move |id: &String, node: &TiupNode| match node.role() {
-        Some(TiupRole::Pd) => members.get(id) == Some(&false),
+        Some(TiupRole::Pd) => match members.get(id) {
+            Some(is_up) => !is_up,
+            // A member that never started keeps all other nodes from joining.
+            None => !snapshot.unstarted_pd_members.is_empty(),
+        },
         Some(TiupRole::Tikv | TiupRole::Tiflash) => {
             is_pd_down
                 || snapshot.nodes.contains_key(id)

@@ -10,6 +10,7 @@ use sim::health::{Code, Health};
 use sim::store::StoreStatus;
 use text::{Lang, text};
 
+use crate::cure::commands::PlannedCommand;
 use crate::findings::Cure;
 use crate::recovery::bring_back::BringBack;
 use crate::recovery::simulation::Chance;
@@ -50,6 +51,9 @@ pub fn headline(report: &Report<'_>) -> Option<String> {
 
     // Qualify the advice if the files are incomplete, or it counts on silent stores to return.
     let mut advice = advice_sentence(report, &living);
+    if counts_on_missing_data(report) {
+        advice = text!(*lang, "diagnosis-only-with-data", advice);
+    }
     if !snapshot.is_complete() && plan.regions.lost() > 0 {
         advice = text!(*lang, "plan-page-partly", advice);
     }
@@ -142,6 +146,13 @@ pub fn live_failed_stores(report: &Report<'_>) -> Vec<StoreId> {
 pub fn is_only_what_if(report: &Report<'_>) -> bool {
     !live_failed_stores(report).is_empty()
         && report.findings.iter().all(|finding| finding.code != Code::NoMajority)
+}
+
+/// Whether the advice is to start stores, one of which has found its data directory empty.
+fn counts_on_missing_data(report: &Report<'_>) -> bool {
+    let outage = report.findings.iter().find(|finding| finding.code == Code::NoMajority);
+    let first_step = outage.and_then(|finding| finding.cures.first()?.steps.first());
+    first_step == Some(&PlannedCommand::CheckMount) && !report.plan.bring_back.sets.is_empty()
 }
 
 /// `store 1`, or `stores 1, 2`.
