@@ -226,11 +226,18 @@ impl Poster {
         }
 
         let cures = [CureCache::from_cluster(cluster, view)];
-        let suggestion =
-            match Suggestion::new(&[view], &cures, AllowedActions::ALL, false, &[], lang) {
-                Suggestion::Do(action) => Some(action.label),
-                Suggestion::Watch | Suggestion::StartOver => None,
-            };
+        let suggestion = match Suggestion::new(
+            &[view],
+            &[cluster],
+            &cures,
+            AllowedActions::ALL,
+            false,
+            &[],
+            lang,
+        ) {
+            Suggestion::Do(action) => Some(action.label),
+            Suggestion::Watch | Suggestion::StartOver => None,
+        };
         PosterTexts { headline: lang.text("guide-intro"), sentence, suggestion }
     }
 }

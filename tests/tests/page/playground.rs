@@ -129,6 +129,7 @@ impl Visit {
             .map(|(at, view)| CureCache::from_cluster(self.cluster(at), view));
         Suggestion::new(
             &views,
+            &(0..views.len()).map(|world| self.cluster(world)).collect::<Vec<_>>(),
             &cures.collect::<Vec<_>>(),
             AllowedActions::ALL,
             is_busy,
@@ -375,6 +376,20 @@ fn a_refused_suggestion_gives_way_to_another() {
     let refused: Vec<_> = start.requests.iter().collect();
     let next = visit.suggested(false, &refused);
     assert!(matches!(&next, Suggestion::Do(it) if it.label == "Run unsafe recovery"), "{next:?}");
+}
+
+#[test]
+fn a_repair_that_the_cluster_would_refuse_is_not_suggested() {
+    let mut visit = Visit::of(library::PLAYGROUND);
+    visit.enter("stop store 502");
+    assert_eq!(visit.suggestion().expect("a store is stopped").label, "Start TiFlash 502");
+
+    visit.enter("pd-ctl config set strictly-match-label true");
+    let next = visit.suggested(false, &[]);
+    assert!(
+        !matches!(&next, Suggestion::Do(action) if action.label.starts_with("Start")),
+        "{next:?}"
+    );
 }
 
 #[test]

@@ -249,8 +249,13 @@ impl Model {
             Suggestion::Watch
         } else {
             let refused = self.refused_requests();
+            // The simulated clusters are at the newest moment, and say nothing about an earlier
+            // one.
+            let live = if self.is_live() { self.run().clusters() } else { &[] };
+            let clusters: Vec<_> = live.iter().map(|simulated| &simulated.cluster).collect();
             Suggestion::new(
                 &views,
+                &clusters,
                 &self.guide.cures,
                 self.allowed_actions,
                 is_busy,

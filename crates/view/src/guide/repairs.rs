@@ -5,15 +5,14 @@ use sim::StoreId;
 use sim::store::Engine;
 
 use crate::ClusterView;
-use crate::state::cluster_view::{StatusInPd, StoreView};
+use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 
 /// The repairs of stopped stores and cut links. Other faults get the cures of the diagnosis.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Repairs {
     /// The stopped stores that can come back with their data.
     pub startable_stores: Vec<StoreId>,
-    /// Whether a Region lacks its majority whatever happens to the links and disks, because too
-    /// many of its voters are on stores that nobody has started.
+    /// Whether some Region has too many voters on stopped stores to form a majority.
     pub needs_stopped_stores: bool,
     pub can_restore_links: bool,
     /// The store of a leader whose log entries are dropped on one of its links.
@@ -23,6 +22,18 @@ pub struct Repairs {
 }
 
 impl Repairs {
+    /// The startable stores whose voters would help a Region: no link to a running voter is cut.
+    pub(super) fn voters_to_start(&self, row: &RegionRow, view: &ClusterView) -> Vec<StoreId> {
+        let is_behind_cut = |id: StoreId| {
+            let working = row.voters().filter(|voter| voter.is_working());
+            working
+                .filter_map(|voter| view.matrix.link_fault(id, voter.store))
+                .any(|fault| fault.blocks(row.region))
+        };
+        let stores = row.voters().map(|voter| voter.store);
+        stores.filter(|id| self.startable_stores.contains(id) && !is_behind_cut(*id)).collect()
+    }
+
     pub(super) fn from_view(view: &ClusterView) -> Repairs {
         let matrix = &view.matrix;
         // A store of which PD has lost the record registers again, which helps if it has a voter.

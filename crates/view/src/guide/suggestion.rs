@@ -6,7 +6,7 @@ use diagnosis::simulated::PlayableCure;
 use sim::event::RecoveryStage;
 use sim::health::Code;
 use sim::store::{Engine, StoreStatus};
-use sim::{Command, StoreId};
+use sim::{Cluster, Command};
 
 use super::allowed::AllowedActions;
 use super::cures::CureCache;
@@ -26,14 +26,16 @@ pub enum Suggestion {
 }
 
 /// Builds one action, or returns `None` if the action does not fit the cluster's state.
-type StepBuilder = fn(&ClusterView, Lang) -> Option<QuickAction>;
+type StepBuilder = fn(&ClusterView, &Repairs, Lang) -> Option<QuickAction>;
 
 impl Suggestion {
-    /// The suggestion for clusters that receive the same commands. `cures` has an entry for each
-    /// view. While the clusters are busy with elections or new replicas (`is_busy`), only urgent
-    /// actions are suggested. Requests that were just `refused` are not suggested again.
+    /// The suggestion for clusters that receive the same commands. `clusters` and `cures` have an
+    /// entry for each view, or none at an earlier moment. While the clusters are busy with
+    /// elections or new replicas (`is_busy`), only urgent actions are suggested. Requests that were
+    /// just `refused` are not suggested again.
     pub fn new(
         views: &[&ClusterView],
+        clusters: &[&Cluster],
         cures: &[CureCache],
         allowed: AllowedActions,
         is_busy: bool,
@@ -46,7 +48,9 @@ impl Suggestion {
         if cures.iter().any(CureCache::is_tiup_busy) {
             return Suggestion::Watch;
         }
-        let candidates = Candidates { views, cures, allowed, is_busy, refused, lang };
+        let repairs = views.iter().map(|view| Repairs::from_view(view)).collect();
+        let candidates =
+            Candidates { views, repairs, clusters, cures, allowed, is_busy, refused, lang };
 
         // Stores need PD to start, so PD and the other running nodes are restored first.
         if let Some(action) = candidates.restoring_action() {
@@ -91,10 +95,12 @@ impl Suggestion {
     }
 }
 
-/// Finds actions that can be suggested for the clusters on screen.
+/// Finds actions that can be suggested for the clusters on screen. The lists of views, repairs,
+/// clusters and cures are in the same order.
 struct Candidates<'a> {
     views: &'a [&'a ClusterView],
-    /// One entry for each view.
+    repairs: Vec<Repairs>,
+    clusters: &'a [&'a Cluster],
     cures: &'a [CureCache],
     allowed: AllowedActions,
     is_busy: bool,
@@ -104,24 +110,35 @@ struct Candidates<'a> {
 }
 
 impl Candidates<'_> {
-    /// Whether the action is allowed, and none of its requests is futile in the cluster of `view`.
-    fn is_possible(&self, action: &QuickAction, view: &ClusterView) -> bool {
+    /// Whether the action is allowed, would be accepted by a cluster, and has no futile request.
+    fn is_possible(&self, action: &QuickAction, cluster_index: usize) -> bool {
+        // Later commands depend on the effect of the first, so only that one can be checked.
+        let is_accepted = match (self.clusters.get(cluster_index), action.requests.first()) {
+            (Some(cluster), Some(Request::Command(command))) => {
+                cluster.resolve(command).and_then(|command| cluster.check_command(&command)).is_ok()
+            }
+            _ => true,
+        };
         self.allowed.contains(action.kind)
-            && !action.requests.iter().any(|request| self.is_futile(request, view))
+            && is_accepted
+            && !action.requests.iter().any(|request| self.is_futile(request, cluster_index))
     }
 
     /// Whether a request was just refused, or treats a fault that the picture does not show. The
     /// diagnosis knows only what PD knows, which lags behind.
-    fn is_futile(&self, request: &Request, view: &ClusterView) -> bool {
-        let can_start = |id: &StoreId| {
-            view.matrix.store(*id).is_some_and(|store| {
-                store.is_stopped() && !store.has_lost_disk && !store.waits_for_pd()
-            })
-        };
+    fn is_futile(&self, request: &Request, cluster_index: usize) -> bool {
+        let matrix = &self.views[cluster_index].matrix;
         let is_needless = match request {
-            Request::Command(Command::StartStores(ids)) => !ids.iter().all(can_start),
+            Request::Command(Command::StartStores(ids)) => {
+                // A cure may first erase a Tombstone's record, so such a store is not ruled out.
+                let mut stores = ids.iter().filter_map(|id| matrix.store(*id));
+                stores
+                    .any(|store| !store.is_stopped() || store.has_lost_disk || store.waits_for_pd())
+            }
             // Replicas behind a slow link catch up by themselves.
-            Request::Command(Command::Heal(_)) => self.is_busy && !view.matrix.has_cut_link(),
+            Request::Command(Command::Heal(_)) => {
+                self.is_busy && !self.repairs[cluster_index].can_restore_links
+            }
             Request::Command(_) | Request::Query(_) | Request::Wait(_) => false,
         };
         is_needless || self.refused.contains(&request)
@@ -132,10 +149,9 @@ impl Candidates<'_> {
     fn restoring_action(&self) -> Option<QuickAction> {
         // Links and disk space are of no use to a Region whose voters are stopped, unless a running
         // recovery waits for a store behind those links.
-        let must_start_stores = self
-            .views
-            .iter()
-            .any(|view| Repairs::from_view(view).needs_stopped_stores && !view.is_recovering());
+        let mut clusters = self.views.iter().zip(&self.repairs);
+        let must_start_stores =
+            clusters.any(|(view, repairs)| repairs.needs_stopped_stores && !view.is_recovering());
         let action = if must_start_stores {
             self.first_cure(|cure| {
                 cure.restores() && !starts_stores(cure) && !repairs_links_or_disks(cure)
@@ -144,14 +160,17 @@ impl Candidates<'_> {
             self.first_cure(|cure| cure.restores() && !starts_stores(cure))
                 .or_else(|| self.first_step(&[reconnect_step]))
         };
-        action.or_else(|| self.first_step(&[quick_action::rebuild_pd]))
+        action.or_else(|| self.first_step(&[|view, _, lang| quick_action::rebuild_pd(view, lang)]))
     }
 
     /// The first of the `steps` that applies to some cluster and is possible.
     fn first_step(&self, steps: &[StepBuilder]) -> Option<QuickAction> {
         steps.iter().find_map(|step| {
-            let in_each_cluster =
-                self.views.iter().map(|view| step(view, self.lang).into_iter().collect());
+            let in_each_cluster = self
+                .views
+                .iter()
+                .zip(&self.repairs)
+                .map(|(view, repairs)| step(view, repairs, self.lang).into_iter().collect());
             self.first_possible(&in_each_cluster.collect::<Vec<_>>())
         })
     }
@@ -167,8 +186,9 @@ impl Candidates<'_> {
     /// The first possible action in the lists of the clusters.
     fn first_possible(&self, actions_by_cluster: &[Vec<QuickAction>]) -> Option<QuickAction> {
         for (cluster_index, actions) in actions_by_cluster.iter().enumerate() {
-            let view = self.views[cluster_index];
-            let Some(action) = actions.iter().find(|action| self.is_possible(action, view)) else {
+            let Some(action) =
+                actions.iter().find(|action| self.is_possible(action, cluster_index))
+            else {
                 continue;
             };
             // Unless all clusters need the action, apply it only to this one. Another could refuse
@@ -203,15 +223,15 @@ fn is_before_recovery(view: &ClusterView) -> bool {
         || !view.matrix.stores.iter().any(StoreView::is_gone)
 }
 
-fn recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    if !Repairs::from_view(view).can_recover {
+fn recovery_step(view: &ClusterView, repairs: &Repairs, lang: Lang) -> Option<QuickAction> {
+    if !repairs.can_recover {
         return None;
     }
     quick_action::unsafe_recovery(view, lang)
 }
 
 /// Fails the first zone of a cluster with two zones that has had no recovery.
-fn fail_zone_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+fn fail_zone_step(view: &ClusterView, _: &Repairs, lang: Lang) -> Option<QuickAction> {
     let [(first_zone, _), _] = view.matrix.zones()[..] else { return None };
     if !is_before_recovery(view) {
         return None;
@@ -221,7 +241,7 @@ fn fail_zone_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 
 /// Stops the stores of most of the first Region's voters, if the cluster has had no recovery and
 /// a voter is left for one.
-fn stop_majority_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+fn stop_majority_step(view: &ClusterView, _: &Repairs, lang: Lang) -> Option<QuickAction> {
     let row = view.matrix.rows.first()?;
     let mut stores = Vec::new();
     for voter in row.voters() {
@@ -238,8 +258,8 @@ fn stop_majority_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 
 /// Starts the stopped stores that can come back with their data. Unlike the diagnosis's cure, this
 /// needs only a view, so it also serves at an earlier moment.
-fn start_stores_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    let stores = Repairs::from_view(view).startable_stores;
+fn start_stores_step(view: &ClusterView, repairs: &Repairs, lang: Lang) -> Option<QuickAction> {
+    let stores = repairs.startable_stores.clone();
     if stores.is_empty() {
         return None;
     }
@@ -248,8 +268,7 @@ fn start_stores_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 
 /// Restores the cut links of started stores. The diagnosis's cure knows neither of links that drop
 /// messages, nor of those that keep a starting store from PD.
-fn reconnect_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    let repairs = Repairs::from_view(view);
+fn reconnect_step(view: &ClusterView, repairs: &Repairs, lang: Lang) -> Option<QuickAction> {
     if repairs.can_restore_links {
         return quick_action::reconnect(view, lang);
     }
@@ -258,7 +277,7 @@ fn reconnect_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 
 /// Adds a store if a scale-in or a lost disk has left too few stores for the replicas. The
 /// diagnosis would rather cancel the scale-in, which is not what the user has set out to do.
-fn add_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+fn add_store_step(view: &ClusterView, _: &Repairs, lang: Lang) -> Option<QuickAction> {
     let needs_successor = |store: &&StoreView| {
         store.pd_status == StatusInPd::Known(StoreStatus::Offline)
             || (store.has_lost_disk && !store.is_gone())
@@ -275,7 +294,7 @@ fn add_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 
 /// Resets the TiFlash replicas if a table wants more than the remaining TiFlash stores can hold.
 /// With this step the operator in tikv#18440 ran into the bug.
-fn reset_tiflash_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+fn reset_tiflash_step(view: &ClusterView, _: &Repairs, lang: Lang) -> Option<QuickAction> {
     let remaining =
         matching_stores(view, |store| store.engine == Engine::TiFlash && !store.is_gone())?;
     let mut counts = view.tables.iter().map(TableView::wanted_replica_count);

@@ -196,6 +196,7 @@ fn suggestion(run: &Run) -> Suggestion {
     let is_busy = false;
     Suggestion::new(
         &views.iter().collect::<Vec<_>>(),
+        &clusters(run).collect::<Vec<_>>(),
         &cures,
         AllowedActions::ALL,
         is_busy,

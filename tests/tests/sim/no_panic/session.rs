@@ -156,6 +156,7 @@ impl Session {
         let cures = [view::guide::CureCache::from_cluster(cluster, &view)];
         view::guide::Suggestion::new(
             &[&view],
+            &[cluster],
             &cures,
             view::guide::AllowedActions::ALL,
             true,

@@ -51,12 +51,12 @@ fn text_and_advice(
     }
 
     // A repair is advised only if it gives the Region its majority back.
-    let voters = row.voters().map(|voter| voter.store);
-    let startable: Vec<StoreId> =
-        voters.filter(|id| repairs.startable_stores.contains(id)).collect();
+    let startable = repairs.voters_to_start(row, view);
     let is_start_enough = has_majority_with(row, &startable);
-    let are_links_enough = row
-        .has_majority(|voter| voter.is_working() || voter.participation == Participation::CutOff);
+    let are_links_enough = repairs.can_restore_links
+        && row.has_majority(|voter| {
+            voter.is_working() || voter.participation == Participation::CutOff
+        });
 
     let (text, advice) = match (is_start_enough, are_links_enough) {
         (true, true) => (text!(lang, "now-stopped-and-cut"), text!(lang, "advice-start-or-links")),

@@ -28,7 +28,9 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
     let is_running = matches!(episode.action, Action::Tiup { state: TiupState::Running, .. });
     let urgency = if is_running { Urgency::UnderWay } else { Urgency::Degraded };
     let clause = finished_split_clause(episode).unwrap_or_else(|| episode.action_clause.clone());
-    Statement { clause, sentence, advice: None, mechanism, urgency, question: condition.question }
+    // The advice on the condition makes sense only after the sentence on it.
+    let advice = if sentence == condition.sentence { condition.advice } else { None };
+    Statement { clause, sentence, advice, mechanism, urgency, question: condition.question }
 }
 
 /// Says that a table has split, if the action has asked for that and it has happened.
