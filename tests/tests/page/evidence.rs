@@ -47,6 +47,8 @@ fn paused_voters_and_learners_on_tikv_are_no_working_voters() {
     assert_eq!((row.replicas().count(), row.voter_count().working), (6, 1));
 
     assert_eq!(measure("pause store 2,5", ContrastMeasure::Voters).amount, Amount::OutOf(1, 3));
+    let fewer_wanted = "stop store 1,2; pd-ctl config set max-replicas 1";
+    assert_eq!(measure(fewer_wanted, ContrastMeasure::Voters).amount, Amount::OutOf(1, 3));
 }
 
 #[test]

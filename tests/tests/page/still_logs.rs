@@ -32,6 +32,7 @@ fn a_replica_that_receives_nothing_keeps_its_blocks_and_says_how_far_behind_it_i
         (1, "cut 1 2,5,502,503,pd"),
         (2, "cut 2 1,5"),
         (2, "pause store 2"),
+        (2, "drop 100% MsgAppend 1 2"),
         (2, "fill disk of 2 to 100%"),
         (502, "cut 502 1,2,5"),
     ] {

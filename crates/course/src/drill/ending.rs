@@ -2,6 +2,7 @@
 //! command.
 
 use scenario::{Attempt, PdSettings, Run};
+use sim::fault::Fault;
 use sim::store::StoreState;
 use sim::{PdMemberId, StoreId};
 
@@ -11,6 +12,7 @@ pub(super) struct Ending {
     attempt: Attempt,
     warning_count: usize,
     settings: PdSettings,
+    faults: Vec<Fault>,
     /// The stores that run, each with its state in PD.
     running_stores: Vec<(StoreId, Option<StoreState>)>,
     running_pd_members: Vec<PdMemberId>,
@@ -29,6 +31,7 @@ impl Ending {
             attempt: run.attempt(0)?,
             warning_count: warnings(run).len(),
             settings: PdSettings::from_cluster(cluster),
+            faults: cluster.faults(),
             running_stores: running.map(with_state).collect(),
             running_pd_members: pd.members().running().collect(),
             tiflash_replicas: cluster.tidb().tables().map(|table| table.replica_count).collect(),
@@ -53,6 +56,7 @@ impl Ending {
             && self.attempt.downtime_ms <= without.attempt.downtime_ms
             && self.attempt.lost_writes <= without.attempt.lost_writes
             && self.settings == without.settings
+            && self.faults == without.faults
             && self.running_stores == without.running_stores
             && self.running_pd_members == without.running_pd_members
             && self.tiflash_replicas == without.tiflash_replicas

@@ -32,8 +32,9 @@ impl StillLog {
         let behind = logs.committed.saturating_sub(log.last_index - log.own_uncommitted);
         let is_deposed = log.own_uncommitted > 0 && (behind > 0 || log.term < logs.highest_term);
 
-        let receives_nothing =
-            member.participation.is_out_of_reach() || (member.is_disk_full && behind > 0);
+        let receives_nothing = member.participation.is_out_of_reach()
+            || member.are_entries_dropped
+            || (member.is_disk_full && behind > 0);
         // A replica that has returned keeps its old log until the leader has found it.
         let is_far_behind = behind > MAX_ENTRIES_IN_FLIGHT
             && indexes.first().is_some_and(|lowest| log.last_index < *lowest);

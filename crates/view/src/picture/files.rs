@@ -154,6 +154,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
                 ReplicaState::Stopped => Participation::Stopped,
                 _ => Participation::Working,
             },
+            are_entries_dropped: false,
             is_harmful: costs_majority || is_dead_on_live_store,
             log: None,
         });

@@ -135,7 +135,7 @@ pub fn region_health(row: &RegionRow, matrix: &ReplicaMatrix) -> RegionHealth {
     }
 
     let mut is_at_risk =
-        row.lacks_tiflash_replica || row.replicas().any(|replica| !replica.is_working());
+        row.lacks_tiflash_replica || row.replicas().any(|replica| !replica.gets_entries());
     for (index, state) in ReplicaState::all_in_row(row, matrix) {
         let store = &matrix.stores[index];
         // PD does not replace a dead member on a running store.

@@ -90,6 +90,8 @@ pub struct RowMember {
     pub link_fault: Option<LinkFault>,
     /// Whether it takes part in its Region. In a group, this is the best state in any Region.
     pub participation: Participation,
+    /// Whether a fault drops all log entries between it and its leader.
+    pub are_entries_dropped: bool,
     /// Whether it does not answer, and that costs the Region its majority or a replica.
     pub is_harmful: bool,
     /// Its Raft log, if the row is one Region and the log is known.
@@ -315,6 +317,7 @@ impl RowSource<'_> {
                     regions.iter().map(|row| fault_from_leader(row)).min().flatten()
                 },
                 participation,
+                are_entries_dropped: cell.are_entries_dropped,
                 is_harmful: state.is_unresponsive() && is_broken && !is_tolerated,
                 log,
             });

@@ -160,8 +160,8 @@ impl Measurement {
     }
 }
 
-/// The colour of a panel whose value has this grade. Red takes a bad value, or failing writes in
-/// the scene. Green is a claim about the whole application, also about what the scene leaves out.
+/// The colour of a panel whose value has this grade. The panel is red if its value is bad, or if
+/// writes in the scene fail. It is green only if the whole application works.
 fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Grade {
     let rows = || view.matrix.rows.iter().map(|row| &**row);
     let can_write_everywhere = view.can_write_everywhere();
@@ -170,11 +170,13 @@ fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Grade {
     } else {
         rows().filter(|row| scene.is_about(row)).all(|row| view.can_write(row))
     };
-    let does_application_work = can_write_everywhere && view.can_query_all(rows()) != Some(false);
 
     if value == Grade::Broken || !can_write_in_scene {
         Grade::Broken
-    } else if value == Grade::Good && does_application_work {
+    } else if value == Grade::Good
+        && can_write_everywhere
+        && view.can_query_all(rows()) != Some(false)
+    {
         Grade::Good
     } else {
         Grade::Neutral
@@ -271,11 +273,21 @@ fn measure_cluster(
         ContrastMeasure::Lookups => sum_failed_lookups(view, |lookup| lookup.count),
         ContrastMeasure::LogLines => sum_failed_lookups(view, |lookup| lookup.logged),
         ContrastMeasure::Voters => {
-            // While PD moves a replica, a Region has one more voter than is wanted.
-            let wanted = matrix.max_replicas;
+            // While PD moves a replica, a Region has more working voters than are wanted. But
+            // voters that do not work are never hidden, however few are wanted.
             let lowest = VoterCount::lowest(rows().map(|row| &**row));
-            let fewest = lowest.map_or(0, |voters| voters.working as u64).min(wanted);
-            (Amount::OutOf(fewest, wanted), Grade::good_if(fewest == wanted))
+            let (working, total) =
+                lowest.map_or((0, 0), |voters| (voters.working as u64, voters.total as u64));
+            let wanted =
+                if working < total { total.max(matrix.max_replicas) } else { matrix.max_replicas };
+            let grade = if working < wanted {
+                Grade::Broken
+            } else if view.can_write_everywhere() {
+                Grade::Good
+            } else {
+                Grade::Neutral
+            };
+            (Amount::OutOf(working.min(wanted), wanted), grade)
         }
         ContrastMeasure::Verdict => {
             (Amount::Health(view.findings.health), view.findings.health.into())

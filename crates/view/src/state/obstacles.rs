@@ -49,22 +49,20 @@ impl Obstacles {
         Obstacles { links, dropped_kinds, missing_addresses }
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        // A link that drops messages is among the faulty links.
-        self.links.is_empty() && self.missing_addresses.is_empty()
+    /// Whether any of them stops messages altogether. Most faults of links only delay them.
+    pub(super) fn can_block(&self) -> bool {
+        self.links.iter().any(|link| link.fault.is_blocking())
+            || !self.dropped_kinds.is_empty()
+            || !self.missing_addresses.is_empty()
     }
 
-    /// Whether the link between two stores passes no message of a Region, in at least one
-    /// direction. Raft needs both.
+    /// Whether no message of a Region passes between two stores, in at least one direction. Raft
+    /// needs both.
     pub(super) fn is_cut(&self, region: RegionId, a: StoreId, b: StoreId) -> bool {
-        a != b
-            && FaultyLink::between(&self.links, a.into(), b.into())
-                .any(|fault| fault.blocks(region))
-    }
-
-    /// Whether one of two stores cannot get the address of the other.
-    pub(super) fn lacks_address(&self, a: StoreId, b: StoreId) -> bool {
-        self.missing_addresses.iter().any(|pair| *pair == (a, b) || *pair == (b, a))
+        let lacks_address =
+            self.missing_addresses.iter().any(|pair| *pair == (a, b) || *pair == (b, a));
+        let mut faults = FaultyLink::between(&self.links, a.into(), b.into());
+        a != b && (lacks_address || faults.any(|fault| fault.blocks(region)))
     }
 
     /// Whether all log entries from a Region's `leader` to a `member` are dropped, or all answers

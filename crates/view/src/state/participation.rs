@@ -24,7 +24,7 @@ pub enum Participation {
     CutOff,
     /// Its store does not run, and can come back with its data.
     Stopped,
-    /// Its data no longer exists, or its store is stopped and may not return.
+    /// Its data no longer exists, or its store is stopped and a Tombstone.
     #[default]
     Gone,
 }
@@ -69,6 +69,11 @@ pub struct Replica {
 }
 
 impl Replica {
+    /// Whether it works, and no fault drops all log entries on their way to it.
+    pub fn gets_entries(self) -> bool {
+        self.is_working() && !self.are_entries_dropped
+    }
+
     pub fn is_working(self) -> bool {
         self.participation == Participation::Working
     }
@@ -134,8 +139,7 @@ impl RegionRow {
 
     /// Whether the leader hears a majority, but too few voters get its log entries to commit them.
     pub fn do_drops_stop_commits(&self) -> bool {
-        self.has_majority(Replica::is_working)
-            && !self.has_majority(|voter| voter.is_working() && !voter.are_entries_dropped)
+        self.has_majority(Replica::is_working) && !self.has_majority(Replica::gets_entries)
     }
 
     /// Whether the working voters would still be a majority if the member on `store` were removed.
@@ -150,7 +154,7 @@ impl RegionRow {
 
 /// Changes the members that `obstacles` cut off from `Working` to `CutOff`.
 pub(super) fn judge_links(row: &mut RegionRow, obstacles: &Obstacles) {
-    if obstacles.is_empty() {
+    if !obstacles.can_block() {
         return;
     }
     let region = row.region;
@@ -160,14 +164,13 @@ pub(super) fn judge_links(row: &mut RegionRow, obstacles: &Obstacles) {
     };
 
     // A force leader works without a majority.
-    let is_forced = row.cells.iter().any(|cell| cell.role == CellRole::ForceLeader);
+    let is_forced =
+        row.occupied_cells.iter().any(|index| row.cells[*index].role == CellRole::ForceLeader);
     if let Some(leader) = row.leader
         && row.replica_on(leader).is_some_and(Replica::is_working)
         && (is_forced || reaches_majority(row, leader))
     {
-        mark_cut_off(row, |_, store| {
-            is_cut(leader, store) || obstacles.lacks_address(leader, store)
-        });
+        mark_cut_off(row, |_, store| is_cut(leader, store));
         for cell in Rc::make_mut(&mut row.cells) {
             cell.are_entries_dropped = cell.replica().is_some_and(|replica| {
                 replica.is_working() && obstacles.drops_entries(region, leader, replica.store)
@@ -180,7 +183,7 @@ pub(super) fn judge_links(row: &mut RegionRow, obstacles: &Obstacles) {
     // stores ran. So an isolated store is cut off, and the stores that it has left behind are not.
     mark_cut_off(row, |row, store| !row.has_majority(|voter| !is_cut(store, voter.store)));
 
-    // A cut between two of the others has no such outer side. It cuts off each end that reaches no
+    // If a link between two remaining members is cut, mark each end that no longer reaches a
     // majority.
     mark_cut_off(row, |row, store| {
         let has_cut = row.voters().any(|voter| voter.is_working() && is_cut(store, voter.store));

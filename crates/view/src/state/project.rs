@@ -15,6 +15,7 @@ pub(crate) mod testing;
 #[cfg(test)]
 mod tests;
 
+use sim::ids::SECOND;
 use sim::sorted::{SortedMap, SortedSet};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -116,9 +117,10 @@ fn diagnose(
     previous: Option<&ClusterView>,
 ) -> (Rc<ReplicaMatrix>, Rc<Findings>) {
     // Unchanged parts keep their `Rc`, so equal pointers mean that nothing has changed. But routine
-    // work excuses a lagging replica only for a while.
+    // work excuses a lagging replica only for a while, so it is checked again each second.
     if let Some(previous) = previous
-        && previous.findings.routine_work.is_none()
+        && (previous.findings.routine_work.is_none()
+            || previous.at.0 / SECOND == cluster.now().0 / SECOND)
         && previous.event_count == cluster.events().len()
         && Rc::ptr_eq(&previous.matrix, &matrix)
         && Rc::ptr_eq(&previous.tables, tables)

@@ -25,7 +25,7 @@ impl ClusterView {
     /// reads from TiFlash only while the table is AVAILABLE. The Region also needs a leader, which
     /// the learner asks for its read index, and a query needs a timestamp from PD.
     pub fn can_query(&self, row: &RegionRow) -> Option<bool> {
-        let table = self.tables.iter().find(|table| Some(table.id) == row.table_id)?;
+        let table = self.tables.get(row.table_index)?;
         if !table.wants_tiflash() || row.is_index {
             return None;
         }
@@ -83,10 +83,11 @@ impl ReplicaMatrix {
         serving.map(|(_, store)| store)
     }
 
-    /// Whether a Region has members on TiFlash, and none of them gets its new writes.
+    /// Whether a Region has members on TiFlash, and none of them serves because of a fault.
+    /// Learners that are all still being built have none.
     pub fn is_tiflash_unresponsive(&self, row: &RegionRow) -> bool {
-        let mut members = self.tiflash_members(row).peekable();
-        members.peek().is_some() && !members.any(|(cell, store)| applies_new_writes(cell, store))
+        self.serving_tiflash_stores(row).next().is_none()
+            && self.tiflash_members(row).any(|(cell, store)| !applies_new_writes(cell, store))
     }
 
     fn tiflash_members<'a>(

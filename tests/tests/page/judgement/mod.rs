@@ -179,6 +179,7 @@ fn check_cluster(view: &ClusterView, cluster: &Cluster, coverage: &mut Coverage)
         ensure!(can_write || value.panel_grade == Grade::Broken, "writes fail under {value:?}");
         ensure!(can_query || value.panel_grade != Grade::Good, "queries fail under {value:?}");
         if let Amount::OutOf(shown, _) = value.amount {
+            ensure!(can_write || value.grade != Grade::Good, "writes fail beside {value:?}");
             let mut confirming =
                 written_rows(view).filter_map(|row| trial.confirming_voters(cluster, row.region));
             ensure!(confirming.all(|voters| shown as usize <= *voters.end()), "{value:?}");

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use commands::has_rows;
 use sim::disk::DiskUsage;
+use sim::health::quorum::has_majority;
 use sim::ids::MINUTE;
 use sim::region::{PeerRole, Region};
 use sim::sorted::SortedMap;
@@ -230,9 +231,7 @@ fn disruption_by_event(cluster: &Cluster, region: &Region, event: &Event) -> Opt
         E::StoreStopped(store) | E::StorePaused(store) | E::StorePanicked { store, .. }
             if voters.contains(store) && (is_recent || !is_working(store)) =>
         {
-            let working_voters = voters.iter().filter(|voter| is_working(voter)).count();
-            let has_majority = 2 * working_voters > voters.len();
-            if has_majority {
+            if has_majority(region, |voter| is_working(&voter.store)) {
                 Some(Disruption::Election(*store, region.id))
             } else {
                 Some(Disruption::Majority(*store, region.id))

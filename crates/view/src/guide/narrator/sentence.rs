@@ -14,6 +14,7 @@ use super::lost_majority::explain_no_majority;
 use crate::guide::names::store_name;
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::repairs::Repairs;
+use crate::guide::situation::OutageCause;
 use crate::guide::verdict::{Health, LeadingFinding, Verdict, table_names};
 use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd, StoreView};
 use crate::why::Question;
@@ -206,6 +207,7 @@ fn explain_finding(
     lang: Lang,
 ) -> NarratorSentence {
     let name = |store: &StoreId| store_name(view, *store, lang);
+    let cause = |region: &RegionId| OutageCause::from_row(view.matrix.row(*region)?, view);
     match finding {
         LeadingFinding::Hopeless => without_question(text!(lang, "now-hopeless"))
             .with_advice(Some(text!(lang, "advice-backup"))),
@@ -218,7 +220,7 @@ fn explain_finding(
                 .with_advice(failed_recovery_advice(&Repairs::from_view(view), lang))
         }
         LeadingFinding::NoMajority { region, .. } | LeadingFinding::NoLeader { region, .. }
-            if view.matrix.row(*region).is_some_and(|row| row.do_drops_stop_commits()) =>
+            if cause(region) == Some(OutageCause::EntriesDropped) =>
         {
             without_question(text!(lang, "now-entries-dropped"))
         }
@@ -226,10 +228,8 @@ fn explain_finding(
             explain_no_majority(view, *region, &Repairs::from_view(view), events, lang)
         }
         LeadingFinding::NoLeader { region, .. } => {
-            if let Some(leader) =
-                view.matrix.row(*region).and_then(|row| view.matrix.stalled_leader(row))
-            {
-                let store = name(&leader.id);
+            if let Some(OutageCause::StalledLeader(leader)) = cause(region) {
+                let store = name(&leader);
                 return without_question(text!(lang, "episode-leader-not-applying", store));
             }
             match leaderless_region_to_name(view, *region, open_region) {

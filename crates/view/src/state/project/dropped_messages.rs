@@ -7,10 +7,32 @@ use sim::health::Facts;
 
 use crate::state::cluster_view::ReplicaMatrix;
 use crate::state::links::{FaultyLink, LinkFault};
+use crate::state::participation::{Participation, Replica};
 
 /// Fills [`Facts::dropping_links`].
 pub(super) fn add_to_facts(cluster: &Cluster, matrix: &ReplicaMatrix, facts: &mut Facts<'_>) {
+    let refused_lookups: Vec<_> = matrix
+        .refused_lookups()
+        .filter(|lookup| matrix.store(lookup.to).is_some_and(|store| !store.is_stopped()))
+        .collect();
     for row in matrix.rows.iter() {
+        // The rules know of failed lookups, but not that these can cost a Region its majority.
+        for lookup in &refused_lookups {
+            let is_cut_off = |store| {
+                row.replica_on(store)
+                    .is_some_and(|replica| replica.participation == Participation::CutOff)
+            };
+            if (is_cut_off(lookup.from) || is_cut_off(lookup.to))
+                && !row.has_majority(Replica::is_working)
+            {
+                facts.dropping_links.insert((
+                    row.region,
+                    lookup.from.min(lookup.to),
+                    lookup.from.max(lookup.to),
+                ));
+            }
+        }
+
         let Some(leader) = row.leader else { continue };
         for replica in row.replicas().filter(|replica| replica.are_entries_dropped) {
             facts.dropping_links.insert((

@@ -9,7 +9,7 @@ use sim::ids::SECOND;
 use sim::pd::steps::OpStep;
 use sim::raftstore::{PeerFsm, RaftRole};
 use sim::region::{Peer, Region};
-use sim::sorted::SortedMap;
+use sim::sorted::{SortedMap, StableSort};
 use sim::store::Engine;
 use sim::{Cluster, Event, EventKind, Millis, RegionId};
 
@@ -92,7 +92,7 @@ impl RoutineHistory {
         matrix: &ReplicaMatrix,
         facts: &mut Facts<'_>,
     ) -> Option<RoutineWork> {
-        let mut worked_on = WorkedOn::new();
+        let mut worked_on = Vec::new();
         for row in matrix.rows.iter() {
             let running = cluster
                 .pd()
@@ -100,9 +100,11 @@ impl RoutineHistory {
                 .and_then(|operator| work_of_operator(operator.name));
             let work = running.or_else(|| self.recent(cluster, row.region, REPORT_LAG_MS));
             if let Some(work) = work {
-                worked_on.insert(row.region, (row, work));
+                worked_on.push((row.region, (&**row, work)));
             }
         }
+        worked_on.stable_sort_by_key(|(region, _)| *region);
+        let worked_on: WorkedOn<'_> = worked_on.into_iter().collect();
 
         let in_regions = correct_regions(cluster, &worked_on, facts);
         let in_tables = correct_tables(cluster, matrix, &worked_on, facts);
