@@ -394,7 +394,7 @@ episode-recovery-needs-silence = PD gives up a store only after 20 seconds witho
 episode-recovery-waits = unsafe recovery is waiting for { $store }
 episode-recovery-not-needed = No Region has lost its majority, so no leader has to be forced. Any failed store is still given up for good.
 episode-recovery-failed = unsafe recovery has failed
-episode-recovery-unfinished = It did not reach its end.
+episode-recovery-unfinished = It stopped before it had finished.
 episode-recovered-empty = { $count ->
     [one] writes work again, but one Region lost its data
    *[other] writes work again, but { $count } Regions lost their data
@@ -567,7 +567,7 @@ mechanism-catch-up = The leader keeps recent writes in a log, and knows how far 
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each replica on another store of the same kind that has none of that Region.
 mechanism-down-without-majority = PD marks a store as Down once it has been silent for a long time, by default 30 minutes, and then wants to replace its replicas. But the voters of a Region have to agree on a new member, which takes a majority.
 mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
-mechanism-member-change = PD only asks for a change of members: the Region's leader writes it to the log, and a majority has to agree. From 7.1.4, 7.5.1 and 8.0, the leader refuses to remove a voter that its majority needs because another has been silent for 40 seconds.
+mechanism-member-change = PD only asks for a change of members: the Region's leader writes it to the log, and a majority has to agree. From 7.1.4, 7.5.1 and 8.0, the leader refuses a removal that would leave no majority of voters that it has heard within the last 40 seconds.
 mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, to empty a store that is leaving, and to even out stores that differ clearly in size.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.

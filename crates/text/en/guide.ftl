@@ -127,7 +127,7 @@ now-stopped-and-cut = Some voters are stopped and others are cut off, and a writ
 now-partitioned = No side of the partition has most of the voters.
 now-voter-waits-for-pd = A write needs most of the voters. { $store } has started, but does not vote until it has reached PD.
 now-voters-silent = A write needs most of the voters, and too few of them answer.
-now-entries-dropped = Too few voters confirm the leader's log entries, because those messages are dropped. Heartbeats still pass, so nobody replaces it.
+now-entries-dropped = Log entries or their replies are dropped, so nothing commits. Heartbeats still pass, so no new leader is elected.
 now-voters-lost = Too many voters are lost for good.
 now-recovery-failed = Regions still have no majority.
 now-report-missing = PD waits for a report from { $store }, which is stopped.
@@ -198,7 +198,7 @@ advice-start-in-time = Start it, or the recovery times out.
 advice-links = Restore the links: no data is lost.
 advice-restart = A restart registers it again.
 advice-recover-or-backup = Only unsafe recovery or a backup is left, and both can lose writes.
-advice-recover-again = Run it again with every failed store, or restore a backup.
+advice-recover-again = Run unsafe recovery again with every failed store, or restore a backup.
 advice-backup = Only a backup helps now; here, you can also undo or start over.
 
 ## Actions

@@ -336,7 +336,7 @@ episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会�
 ## Unsafe recovery
 
 episode-recovery-pending = unsafe recovery 正在等待 PD 发现故障
-episode-recovery-needs-silence = 除非 store 已在下线，否则 PD 要连续 20 秒收不到它的心跳，才允许放弃它。
+episode-recovery-needs-silence = 除非 store 正在下线，否则 PD 要连续 20 秒收不到它的心跳，才允许放弃它。
 episode-recovery-waits = unsafe recovery 正在等待 { $store }
 episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。故障的 store 仍会被永久放弃。
 episode-recovery-failed = unsafe recovery 失败

@@ -84,7 +84,7 @@ now-stopped-and-cut = 有的 Voter 已停止，有的被隔离，而写入需要
 now-partitioned = 网络分区的任何一侧都没有多数 Voter。
 now-voter-waits-for-pd = 写入需要多数 Voter。{ $store } 已经启动，但连上 PD 之前不会参与投票。
 now-voters-silent = 写入需要多数 Voter，但有响应的 Voter 太少。
-now-entries-dropped = 日志复制的消息被丢弃，确认日志的 Voter 太少。心跳仍然畅通，所以 Leader 不会被替换。
+now-entries-dropped = 日志或对日志的确认被丢弃，所以无法提交。心跳仍然畅通，所以也不会选出新的 Leader。
 now-voters-lost = 永久丢失的 Voter 太多。
 now-recovery-failed = Region 仍然没有多数派。
 now-report-missing = PD 在等待 { $store } 的报告，但它已停止。
@@ -146,7 +146,7 @@ advice-start-in-time = 请启动它，否则恢复会超时。
 advice-links = 恢复网络即可，数据不会丢失。
 advice-restart = 重启后它会重新注册。
 advice-recover-or-backup = 只能执行 unsafe recovery 或从备份恢复，两者都可能丢失写入。
-advice-recover-again = 请指定所有故障 store 再执行一次，或从备份恢复。
+advice-recover-again = 请指定所有故障 store，再次执行 unsafe recovery，或从备份恢复。
 advice-backup = 现在只能从备份恢复；在这里也可以撤销或重新开始。
 
 ## Actions

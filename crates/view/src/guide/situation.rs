@@ -113,7 +113,7 @@ impl OutageCause {
     /// `None` if the health rules find nothing that stops the Region's writes.
     pub(super) fn from_row(row: &RegionRow, view: &ClusterView) -> Option<OutageCause> {
         Some(match *view.matrix.outages.get(&row.region)? {
-            Code::NoMajority | Code::NoLeader if row.do_drops_stop_commits() => {
+            Code::NoMajority | Code::NoLeader if row.is_blocked_by_dropped_entries() => {
                 OutageCause::EntriesDropped
             }
             Code::NoMajority => OutageCause::NoMajority,

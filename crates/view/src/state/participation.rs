@@ -138,7 +138,7 @@ impl RegionRow {
     }
 
     /// Whether the leader hears a majority, but too few voters get its log entries to commit them.
-    pub fn do_drops_stop_commits(&self) -> bool {
+    pub fn is_blocked_by_dropped_entries(&self) -> bool {
         self.has_majority(Replica::is_working) && !self.has_majority(Replica::gets_entries)
     }
 

@@ -63,16 +63,16 @@ impl SettingsLog {
     ) -> BTreeSet<usize> {
         let mut requests = BTreeSet::new();
         for current in PdSettings::from_cluster(cluster).0 {
-            if exempt
-                .iter()
-                .any(|command| matches!(command, Command::Pd(command) if sets(command, &current)))
-            {
+            if exempt.iter().any(|command| {
+                let Command::Pd(command) = command else { return false };
+                changes_setting(command, &current)
+            }) {
                 continue;
             }
 
             // The history of a new store's settings begins when the store has joined.
             let mut history = self.0.iter().filter_map(|(request_index, settings)| {
-                let before = settings.0.iter().find(|before| sets(before, &current))?;
+                let before = settings.0.iter().find(|before| changes_setting(before, &current))?;
                 Some((*request_index, before))
             });
             let differs = |(_, before): &(usize, &PdCommand)| **before != current;
@@ -86,7 +86,7 @@ impl SettingsLog {
 }
 
 /// Whether `command` gives any value to `setting`, which is an item of [`PdSettings`].
-fn sets(command: &PdCommand, setting: &PdCommand) -> bool {
+fn changes_setting(command: &PdCommand, setting: &PdCommand) -> bool {
     use PdCommand::{
         AddScheduler, PauseScheduler, RemoveEvictLeader, RemoveScheduler, Set, SetReplication,
         SetStoreLabels, SetStoreLimit, SetStoreWeight,

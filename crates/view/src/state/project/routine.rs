@@ -139,7 +139,7 @@ fn correct_regions(
             listed.pd_mismatch = None;
             is_noticeable = true;
         }
-        for member in members_in_time(cluster, row, work) {
+        for member in members_with_expected_lag(cluster, row, work) {
             if let Some(peer) = facts.peers.get_mut(&member.id)
                 && (peer.is_pending || peer.is_empty)
             {
@@ -191,7 +191,7 @@ fn correct_tables(
 
 /// The members of a Region that are no further behind than its routine `work` explains: they are
 /// new, or need no snapshot. A new leader reports even those as pending until they have answered.
-fn members_in_time(cluster: &Cluster, row: &RegionRow, work: RoutineWork) -> Vec<Peer> {
+fn members_with_expected_lag(cluster: &Cluster, row: &RegionRow, work: RoutineWork) -> Vec<Peer> {
     let operator = cluster
         .pd()
         .operator(row.region)

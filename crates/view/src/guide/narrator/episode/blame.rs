@@ -12,7 +12,7 @@ use crate::why::Question;
 
 /// What an outage is due to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Blame {
+pub(super) enum OutageBlame {
     Action,
     /// The Region failed in the same way before the action.
     EarlierFault,
@@ -20,29 +20,29 @@ pub(super) enum Blame {
     Unknown,
 }
 
-impl Blame {
+impl OutageBlame {
     /// The blame for the first of the `failing` Regions, which stands for all.
-    pub(super) fn new(episode: &Episode<'_>, failing: FailingRegions) -> Blame {
+    pub(super) fn new(episode: &Episode<'_>, failing: FailingRegions) -> OutageBlame {
         if episode.earlier_outage(failing.first) == Some(failing.cause) {
-            return Blame::EarlierFault;
+            return OutageBlame::EarlierFault;
         }
         let matrix = &episode.view.matrix;
-        let Some(row) = matrix.row(failing.first) else { return Blame::Unknown };
-        let mut taken_voters =
-            row.voters().filter(|voter| is_taken_by_action(episode, row, *voter));
+        let Some(row) = matrix.row(failing.first) else { return OutageBlame::Unknown };
+        let mut disabled_voters =
+            row.voters().filter(|voter| is_disabled_by_action(episode, row, *voter));
 
         let is_caused = match (failing.cause, &episode.action) {
             // PD's timeout changes only its own records.
             (_, Action::MarkDown(_)) => false,
             (OutageCause::NoMajority, _) => {
-                taken_voters.next().is_some() || episode.finished_removal(row.region).is_some()
+                disabled_voters.next().is_some() || episode.finished_removal(row.region).is_some()
             }
             (OutageCause::FullDisks, Action::FillDisk { .. }) => true,
             (OutageCause::FullDisks, _) => {
-                taken_voters.any(|voter| !matrix.is_disk_full(voter.store))
+                disabled_voters.any(|voter| !matrix.is_disk_full(voter.store))
             }
             (OutageCause::Election, _) => {
-                taken_voters.any(|voter| row.leader == Some(voter.store))
+                disabled_voters.any(|voter| row.leader == Some(voter.store))
                     || is_caused_by_action(episode, Question::Leader(row.region))
             }
             (OutageCause::StalledLeader(leader), Action::TransferLeader(_, target)) => {
@@ -56,12 +56,12 @@ impl Blame {
                 _,
             ) => false,
         };
-        if is_caused { Blame::Action } else { Blame::Unknown }
+        if is_caused { OutageBlame::Action } else { OutageBlame::Unknown }
     }
 }
 
 /// Whether a voter has ceased to work because of the action.
-fn is_taken_by_action(episode: &Episode<'_>, row: &RegionRow, voter: Replica) -> bool {
+fn is_disabled_by_action(episode: &Episode<'_>, row: &RegionRow, voter: Replica) -> bool {
     if voter.participation.is_out_of_reach() {
         // No event follows from a cut or a pause. But only the user causes these, so it is enough
         // that the voter worked before the action.

@@ -1,5 +1,6 @@
 //! Words the stage of any episode in which the writes of its subject fail. The episode's situation
-//! says why they fail, and its [`Blame`] whether the headline may name the action as the cause.
+//! says why they fail, and its [`OutageBlame`] whether the headline may name the action as the
+//! cause.
 
 use diagnosis::words::code_meaning;
 use sim::command::TableCommand;
@@ -8,7 +9,7 @@ use sim::{Command, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
-use super::blame::Blame;
+use super::blame::OutageBlame;
 use super::replicas::has_member_on;
 use super::{Episode, Mechanism, Statement, Urgency, pd_outage, recovery};
 use crate::guide::narrator::lost_majority::explain_no_majority;
@@ -38,7 +39,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
 }
 
 fn regions_stage(episode: &Episode<'_>, failing: FailingRegions) -> Statement {
-    let blame = Blame::new(episode, failing);
+    let blame = OutageBlame::new(episode, failing);
     match failing.cause {
         OutageCause::NoMajority => no_majority_stage(episode, failing, blame),
         OutageCause::FullDisks => full_disks_stage(episode, failing.first, blame),
@@ -70,10 +71,10 @@ fn unexplained_clause(episode: &Episode<'_>) -> String {
     }
 }
 
-fn full_disks_stage(episode: &Episode<'_>, region: RegionId, blame: Blame) -> Statement {
+fn full_disks_stage(episode: &Episode<'_>, region: RegionId, blame: OutageBlame) -> Statement {
     let clause = match blame {
-        Blame::Action => full_disks_clause(episode, region),
-        Blame::EarlierFault | Blame::Unknown => unexplained_clause(episode),
+        OutageBlame::Action => full_disks_clause(episode, region),
+        OutageBlame::EarlierFault | OutageBlame::Unknown => unexplained_clause(episode),
     };
     let sentence = explain_full_disks(episode, region);
     Statement::stuck(clause, sentence, Mechanism::DiskSpace).with_urgency(Urgency::Outage)
@@ -126,11 +127,15 @@ pub(super) fn removal_clause(episode: &Episode<'_>, region: RegionId) -> Option<
     Some(text!(episode.lang, "done-removed", store))
 }
 
-fn no_majority_stage(episode: &Episode<'_>, failing: FailingRegions, blame: Blame) -> Statement {
+fn no_majority_stage(
+    episode: &Episode<'_>,
+    failing: FailingRegions,
+    blame: OutageBlame,
+) -> Statement {
     let Episode { view, lang, .. } = *episode;
     let removal = removal_clause(episode, failing.first);
     let action_clause = removal.as_ref().unwrap_or(&episode.action_clause);
-    let is_caused = blame == Blame::Action;
+    let is_caused = blame == OutageBlame::Action;
 
     // The picture counts all Regions that take no writes, also those that still have a majority.
     let unavailable = view.matrix.outages.len();
@@ -192,17 +197,17 @@ fn unreported_stage(episode: &Episode<'_>, failing: FailingRegions) -> Statement
         .with_question(Question::Recovery)
 }
 
-fn stalled_leader_stage(episode: &Episode<'_>, leader: StoreId, blame: Blame) -> Statement {
+fn stalled_leader_stage(episode: &Episode<'_>, leader: StoreId, blame: OutageBlame) -> Statement {
     let store = episode.store_name(leader);
     let sentence = text!(episode.lang, "episode-leader-not-applying", store);
     let clause = match blame {
-        Blame::Action => text!(episode.lang, "episode-leads-but-stalled", store),
-        Blame::EarlierFault | Blame::Unknown => unexplained_clause(episode),
+        OutageBlame::Action => text!(episode.lang, "episode-leads-but-stalled", store),
+        OutageBlame::EarlierFault | OutageBlame::Unknown => unexplained_clause(episode),
     };
     Statement::stuck(clause, sentence, Mechanism::Apply).with_urgency(Urgency::Outage)
 }
 
-fn election_stage(episode: &Episode<'_>, failing: FailingRegions, blame: Blame) -> Statement {
+fn election_stage(episode: &Episode<'_>, failing: FailingRegions, blame: OutageBlame) -> Statement {
     let Episode { lang, ref action_clause, .. } = *episode;
     let FailingRegions { first: region, count, .. } = failing;
     let question = Question::Leader(region);
@@ -220,13 +225,13 @@ fn election_stage(episode: &Episode<'_>, failing: FailingRegions, blame: Blame) 
     // The action is not to blame for leaders that were missing before it.
     let had_leaders = episode.earlier_outage_codes().all(|code| code != Code::NoLeader);
     let has_just_lost_leaders =
-        blame == Blame::Action && had_leaders && episode.elapsed_ms() < LEADER_LOST_MS;
+        blame == OutageBlame::Action && had_leaders && episode.elapsed_ms() < LEADER_LOST_MS;
     let (clause, sentence) = if has_just_lost_leaders {
         (
             text!(lang, "episode-leader-lost", done = action_clause, region, count),
             text!(lang, "episode-writes-wait"),
         )
-    } else if blame == Blame::EarlierFault && !is_repair {
+    } else if blame == OutageBlame::EarlierFault && !is_repair {
         (
             text!(lang, "episode-election-goes-on", done = action_clause, region, count),
             text!(lang, "now-election"),
