@@ -81,7 +81,11 @@ pub(super) fn split_stage(
     let lacks_replica = members.any(|(cell, _)| cell.is_working() && !has_data(cell));
     if lacks_replica || !accepts_writes(new) {
         let clause = text!(lang, "episode-split-forming", region, new);
-        let sentence = if accepts_writes(new) {
+        // The picture shows the first leader a moment before it has won.
+        let is_elected = episode
+            .event_kinds()
+            .any(|kind| matches!(kind, EventKind::BecameLeader { region, .. } if *region == new));
+        let sentence = if is_elected {
             text!(lang, "episode-split-reaches-last")
         } else {
             text!(lang, "episode-split-spreads")
