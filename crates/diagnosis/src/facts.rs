@@ -143,7 +143,7 @@ pub(crate) fn has_no_regions(snapshot: &Snapshot) -> bool {
             .is_none_or(|recovery| recovery.stage == RecoveryStage::Idle)
 }
 
-fn has_new_pd_leader(snapshot: &Snapshot) -> bool {
+pub(crate) fn has_new_pd_leader(snapshot: &Snapshot) -> bool {
     snapshot.problems.iter().any(|problem| matches!(problem, Problem::NewLeader { .. }))
 }
 

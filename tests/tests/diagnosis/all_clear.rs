@@ -179,6 +179,14 @@ fn a_missing_balancer_gets_a_note_and_its_scale_out_is_stuck() {
 }
 
 #[test]
+fn a_new_leader_of_pd_has_not_lost_its_schedulers() {
+    let mut new = Situation::after(FIVE, "pd-ctl member leader resign; wait 5s");
+
+    assert!(!type_line(&mut new.run, "pd-ctl scheduler show").contains("balance"));
+    assert!(!new.printed().contains(Code::BalancerMissing.name()));
+}
+
+#[test]
 fn empty_regions_explain_a_store_that_stays_empty() {
     let setup = "store 1,2,3 tikv\ntable db.t regions 120 size 1";
     let added = Situation::after(setup, "add store 4 tikv; wait 2m");

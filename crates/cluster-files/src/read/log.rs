@@ -125,6 +125,7 @@ impl LogScanner {
         let engine = writing_engine(kind, line);
         if let Some(engine) = engine
             && (is_fatal || log_errors::is_error(line))
+            && message_text(line).is_some()
         {
             self.last_error = Some((engine, log_errors::quote(line)));
         }

@@ -4,6 +4,8 @@ use cluster_files::{Snapshot, Store};
 use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
 
+use crate::facts::has_new_pd_leader;
+
 const BALANCERS: [&str; 2] = ["balance-leader-scheduler", "balance-region-scheduler"];
 
 /// From so many Regions on, PD does not balance the empty ones. PD: `isEmptyRegionAllowBalance`.
@@ -15,6 +17,11 @@ const EMPTY_REGION_MIB: u64 = 1;
 /// The balance schedulers that `scheduler show` does not list; none without that list.
 pub(crate) fn missing_balancers(snapshot: &Snapshot) -> Vec<&'static str> {
     let Some(running) = &snapshot.schedulers else { return Vec::new() };
+    // A new leader of PD starts its schedulers only after most Regions have reported.
+    let is_pd_new = has_new_pd_leader(snapshot) || !snapshot.unreported_regions.is_empty();
+    if running.is_empty() && is_pd_new {
+        return Vec::new();
+    }
     BALANCERS.into_iter().filter(|name| !running.contains(*name)).collect()
 }
 
