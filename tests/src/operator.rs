@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use cluster_files::{Reader, Snapshot};
+use diagnosis::cure::checks::StepCheck;
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::gate::with_gates;
 use diagnosis::cure::waits::ExpectedAnswer;
 use scenario::{ConsoleOutcome, Run};
 use sim::Cluster;
@@ -103,11 +105,20 @@ pub fn read<'a>(files: impl IntoIterator<Item = &'a (String, String)>) -> Snapsh
     reader.finish()
 }
 
-/// Types the steps literally, and repeats each wait's query until it gives the promised answer.
+/// Types the steps and their gates literally, and repeats each wait's query until it gives the
+/// promised answer.
 ///
 /// # Errors
 /// The first step that fails, or the first wait that does not end.
 pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), StepError> {
+    follow_without_gates(run, &with_gates(steps))
+}
+
+/// The same for a caller that runs the gates itself.
+pub(crate) fn follow_without_gates(
+    run: &mut Run,
+    steps: &[PlannedCommand],
+) -> Result<(), StepError> {
     // New hosts must differ from those of an earlier cure.
     let hosts = format!("new-{}-", run.issued().len());
     for step in steps {
@@ -125,14 +136,10 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), StepError> 
             (PlannedCommand::CheckTable(_) | PlannedCommand::SaveOutput(_), _) => {}
             (PlannedCommand::ByHand { .. }, _) => {}
             (PlannedCommand::MayFail(_) | PlannedCommand::RecoverAgain(_), _) => {}
+            (PlannedCommand::SeeMemberCures(_) | PlannedCommand::SeeStoreCures(_), _) => {}
             // The new stores get new hosts.
-            (PlannedCommand::FreeAddress(_), _) => {}
-            (PlannedCommand::Check(check), _) => {
-                let answer = type_line(run, &line);
-                if !is_expected(&answer, check.expected()) {
-                    return Err(StepError::Failed { line, answer });
-                }
-            }
+            (PlannedCommand::FreeAddress { .. }, _) => {}
+            (PlannedCommand::Check(check), _) => run_check(run, check, sleep)?,
             (PlannedCommand::CheckMount, _) => {
                 let unmounted = cluster(run).stores().filter(|store| store.is_unmounted());
                 for store in unmounted.map(|store| store.id()).collect::<Vec<_>>() {
@@ -142,7 +149,7 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), StepError> 
             (PlannedCommand::FreeDisk(stores), _) => {
                 stores.iter().try_for_each(|id| enter(run, &format!("fill disk of {id} to 0%")))?;
             }
-            (PlannedCommand::CheckNetwork(_), _) => enter(run, "heal")?,
+            (PlannedCommand::CheckNetwork { .. }, _) => enter(run, "heal")?,
             (PlannedCommand::PauseWrites, _) => {
                 ["load off", "wait 1m"].into_iter().try_for_each(|line| enter(run, line))?;
             }
@@ -150,6 +157,47 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), StepError> 
         }
     }
     Ok(())
+}
+
+/// Types the query of a check. If that takes two samples, `pause` lets the seconds between them
+/// pass.
+///
+/// # Errors
+/// The query with its answer, unless that is the expected one.
+pub fn run_check(
+    run: &mut Run,
+    check: &StepCheck,
+    mut pause: impl FnMut(&mut Run, u64),
+) -> Result<(), StepError> {
+    let line = check.query();
+    // The console has no groups of commands, so `{ …; } | jq -cs '…'` is taken apart.
+    let answer = match line.strip_prefix("{ ").and_then(|rest| rest.split_once("; } | jq -cs ")) {
+        None => type_line(run, &line),
+        Some((commands, filter)) => {
+            let mut output = String::new();
+            for command in commands.split("; ") {
+                match command.strip_prefix("sleep ") {
+                    Some(seconds) => pause(run, seconds.parse().expect("it is a number")),
+                    None => output += &format!("{}\n", type_line(run, command).trim_end()),
+                }
+            }
+            jq::filter(&slurp(&output), filter.trim_matches('\''))
+        }
+    };
+    if is_expected(&answer, check.expected()) {
+        Ok(())
+    } else {
+        Err(StepError::Failed { line, answer })
+    }
+}
+
+pub fn sleep(run: &mut Run, seconds: u64) {
+    type_line(run, &format!("wait {seconds}s"));
+}
+
+/// Joins consecutive answers of pd-ctl into an array, as `jq -s` does.
+pub(crate) fn slurp(answers: &str) -> String {
+    format!("[{}]", answers.replace("}\n{", "},{"))
 }
 
 /// Types the `line` of a step, and goes on after the errors that the step's note foresees.
@@ -169,8 +217,9 @@ fn enter_step(run: &mut Run, step: &PlannedCommand, line: &str) -> Result<(), St
         return if shorter == line { Ok(()) } else { enter_step(run, step, &shorter) };
     }
     let is_deleted = answer.contains("has been removed") || answer.contains("physically destroyed");
-    let is_foreseen = (matches!(step, PlannedCommand::DeleteStore(_)) && is_deleted)
-        || (*step == PlannedCommand::RemoveTombstones && answer.contains("failed stores"))
+    let is_foreseen = (matches!(step, PlannedCommand::DeleteStore(..)) && is_deleted)
+        || (matches!(step, PlannedCommand::RemoveTombstones(_))
+            && answer.contains("failed stores"))
         || matches!(step.task(), Some(DeployTask::StopLost(_)));
     if is_foreseen { Ok(()) } else { result }
 }

@@ -11,6 +11,7 @@ use clap::{ArgGroup, Args};
 use cluster_files::{Reader, Snapshot};
 use diagnosis::Report;
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
+use diagnosis::findings::Finding;
 use diagnosis::report::lines::{Line, LineStyle};
 use diagnosis::report::script::script;
 use sim::Release;
@@ -56,6 +57,11 @@ pub(crate) struct Options {
     /// Muting does not change the answer of --before
     #[arg(long, value_name = "CODE,…", value_delimiter = ',', value_parser = parse_code)]
     mute: Vec<Code>,
+    /// Print the steps that cure the finding CODE, including those that cannot be undone. NUMBER
+    /// selects one of the finding's cures, and defaults to 1
+    #[arg(long, value_name = "CODE[:NUMBER]", value_parser = parse_cure)]
+    #[arg(conflicts_with_all = ["before", "json", "script"])]
+    cure: Option<(Code, usize)>,
     /// Print the commands that cure the finding CODE as a Bash script. NUMBER selects one of the
     /// finding's cures, and defaults to 1
     #[arg(long, value_name = "CODE[:NUMBER]", value_parser = parse_cure)]
@@ -69,8 +75,8 @@ pub(crate) struct Options {
     json: bool,
 }
 
-/// Reads the cluster, and prints its diagnosis, a cure as a script, or the verdict on the command
-/// of `--before`.
+/// Reads the cluster, and prints its diagnosis, one cure, or the verdict on the command of
+/// `--before`.
 pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
 
@@ -95,6 +101,9 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
 
     if let Some((code, number)) = options.script {
         return print_script(&report, code, number);
+    }
+    if let Some((code, number)) = options.cure {
+        return print_cure(&report, code, number);
     }
     let verdict = proposed_command.map(|command| SafetyVerdict::new(&report, &command));
     let mut out = terminal::stdout();
@@ -162,12 +171,30 @@ fn earlier_sample(options: &Options) -> Result<Option<Snapshot>> {
 
 /// Prints a cure of the finding with this `code` as a Bash script. `number` counts from 1.
 fn print_script(report: &Report<'_>, code: Code, number: usize) -> Result<ExitReason> {
-    let finding = report.findings.iter().find(|finding| finding.code == code);
-    let cure = finding.and_then(|finding| finding.cures.get(number - 1));
-    let cure =
-        cure.with_context(|| format!("--script: {} has no cure {number} here", code.name()))?;
-    terminal::print_document(script(cure, report.lang).as_bytes())?;
+    let finding = finding_with_cure(report, code, number, "--script")?;
+    terminal::print_document(script(&finding.cures[number - 1], report.lang).as_bytes())?;
     Ok(ExitReason::AsExpected)
+}
+
+/// Prints the same as numbered steps.
+fn print_cure(report: &Report<'_>, code: Code, number: usize) -> Result<ExitReason> {
+    let finding = finding_with_cure(report, code, number, "--cure")?;
+    let mut out = terminal::stdout();
+    print_lines(&mut out, &diagnosis::report::lines::cure(finding, number - 1, report.lang))?;
+    out.flush()?;
+    Ok(ExitReason::AsExpected)
+}
+
+/// The finding with this `code`, or an error about the `flag` if it has no cure with this `number`.
+fn finding_with_cure<'a>(
+    report: &'a Report<'_>,
+    code: Code,
+    number: usize,
+    flag: &str,
+) -> Result<&'a Finding> {
+    let has_cure = |finding: &&Finding| finding.code == code && number <= finding.cures.len();
+    let finding = report.findings.iter().find(has_cure);
+    finding.with_context(|| format!("{flag}: {} has no cure {number} here", code.name()))
 }
 
 /// Parses the code of a finding, for clap.
@@ -203,10 +230,12 @@ pub(crate) fn print_lines(out: &mut impl Write, lines: &[Line]) -> io::Result<()
                 print_wrapped(out, text, *indent)?;
             }
             LineStyle::Command => writeln!(out, "{margin}{text}")?,
-            LineStyle::CommandWith { note } => {
-                writeln!(out, "{margin}{text}  {DIM}# {note}{DIM:#}")?
+            LineStyle::Comment => {
+                let width = terminal::width().saturating_sub(indent + "# ".len());
+                for part in textwrap::wrap(text, width.max(MIN_TEXT_WIDTH)) {
+                    writeln!(out, "{margin}{DIM}# {part}{DIM:#}")?;
+                }
             }
-            LineStyle::Comment => writeln!(out, "{margin}{DIM}# {text}{DIM:#}")?,
         }
     }
     Ok(())

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use anyhow::Result;
 use clap::{ArgGroup, Args};
 use cluster_files::{Reader, Snapshot};
-use diagnosis::report::lines;
+use diagnosis::report::lines::{self, PrintedCures};
 use diagnosis::report::plan_json::PlanJson;
 use diagnosis::{MajorityVerdict, Report};
 use sim::{Release, StoreId};
@@ -79,7 +79,7 @@ pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
         if report.plan_verdict() == MajorityVerdict::NoMajorityLost
             && report.faults().next().is_some()
         {
-            diagnose::print_lines(&mut out, &lines::findings(&report))?;
+            diagnose::print_lines(&mut out, &lines::findings(&report, PrintedCures::All))?;
         }
     }
     out.flush()?;

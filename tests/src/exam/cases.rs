@@ -109,6 +109,12 @@ impl Case {
         (case, has_zones)
     }
 
+    /// Moves a TiKV store to the machine of a member of PD, unless it shares that of another store.
+    pub(super) fn move_to_member(&mut self, store: u64, member: u64) {
+        let address = format!("10.0.0.{store}:20160");
+        self.setup = self.setup.replace(&address, &format!("pd-{member}:20160"));
+    }
+
     /// Adds a fault of this `kind`, whose commands have `; ` between them, and lets it settle.
     pub(super) fn inject(&mut self, kind: &str, lines: &str) {
         self.lines.extend(lines.split("; ").map(str::to_owned));

@@ -7,6 +7,7 @@
 pub mod busy;
 pub mod cases;
 pub mod gate;
+pub mod returns;
 pub mod shifts;
 pub mod troubles;
 pub mod truth;
@@ -175,7 +176,7 @@ fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(
         // These notes say that Regions, or queries on TiFlash, are unavailable meanwhile. Lost
         // nodes leave before their replacements come, since TiUP cannot scale out beside them. For
         // the same reason, a store whose address is freed stays Offline until the scale-out.
-        let is_announced = matches!(step, PlannedCommand::FreeAddress(_))
+        let is_announced = matches!(step, PlannedCommand::FreeAddress { .. })
             || matches!(
                 step.task(),
                 Some(
@@ -194,7 +195,7 @@ fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(
             // A recovery that has failed is repeated even if every Region has its majority. That
             // gives up no further store, but `--before` calls it needless, so it has its own rate.
             let is_repetition =
-                cure.is_retry && matches!(step, PlannedCommand::RemoveFailedStores(_));
+                cure.is_retry && matches!(step, PlannedCommand::RemoveFailedStores(..));
             let promise = if is_repetition { NEEDED_REPETITION } else { SAFE_STEP };
             score.count(promise, verdict.safety != Safety::Unsafe, || {
                 format!("{name}: {}: {}", verdict.command, verdict.reasons[0].text)

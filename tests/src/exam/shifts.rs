@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 use diagnosis::cure::commands::{NewStore, PlannedCommand};
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::shell;
 use diagnosis::cure::waits::StepWait;
 use diagnosis::findings::{Cure, Finding};
 use diagnosis::report::plan_report::advice;
@@ -301,8 +302,10 @@ impl<'a> Site<'a> {
                 return operator::enter(&mut self.run, &line);
             }
             // A refusal does no harm if the address is free already. Otherwise the scale-out fails.
-            if let PlannedCommand::FreeAddress(_) = step {
+            if let PlannedCommand::FreeAddress { .. } = step {
+                operator::follow(&mut self.run, &step.gate_steps())?;
                 type_line(&mut self.run, &step.command());
+                return Ok(());
             }
         }
         let result = operator::follow(&mut self.run, std::slice::from_ref(step));
@@ -325,7 +328,8 @@ impl<'a> Site<'a> {
         let listed = cluster.pd().regions().filter(|info| info.region.peer_on(lost).is_some());
         let refused: Vec<_> = listed.map(|info| info.region.id).filter(has_survivor).collect();
         for region in refused {
-            let step = PlannedCommand::ForgetRegion { region, from_storage: false };
+            let api = shell::pd_api(&Default::default());
+            let step = PlannedCommand::ForgetRegion { region, from_storage: false, api };
             type_line(&mut self.run, &step.command());
         }
     }

@@ -6,7 +6,7 @@ use sim::{Release, StoreId};
 use super::cases::{Case, RELEASES};
 
 /// Releases without unsafe recovery.
-const OLD_RELEASES: [Release; 3] = [Release::V5_2_4, Release::V5_4_3, Release::V6_0_0];
+pub(super) const OLD_RELEASES: [Release; 3] = [Release::V5_2_4, Release::V5_4_3, Release::V6_0_0];
 
 /// A case, and the circumstances in which it is cured.
 pub struct TroubledCase {
@@ -127,6 +127,6 @@ fn without(stores: &[u64], others: &[u64]) -> Vec<u64> {
     stores.iter().copied().filter(|id| !others.contains(id)).collect()
 }
 
-fn list(stores: &[u64]) -> String {
+pub(super) fn list(stores: &[u64]) -> String {
     stores.iter().map(u64::to_string).collect::<Vec<_>>().join(",")
 }

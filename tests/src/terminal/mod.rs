@@ -12,7 +12,7 @@ use tempfile::TempDir;
 use tool_output::AnswerStatus;
 
 use crate::console::{last_answer, type_line};
-use crate::operator::cluster;
+use crate::operator::{cluster, slurp};
 use crate::project;
 
 /// A script that calls `kubectl` fails its test, and never reaches a real one.
@@ -20,11 +20,7 @@ const TOOLS: [&str; 9] =
     ["pd-ctl", "tiup", "mysql", "curl", "tikv-ctl", "pd-recover", "jq", "sleep", "kubectl"];
 
 /// The ends of the questions of a script and of TiUP, each with the answer that agrees.
-const QUESTIONS: [(&str, &str); 3] = [
-    ("[yes/no] ", "yes"),
-    ("(default=N) ", "y"),
-    ("to continue)\n: ", "Yes, I know my data might be lost."),
-];
+const QUESTIONS: [(&str, &str); 2] = [("[yes/no] ", "yes"), ("(default=N) ", "y")];
 
 /// A script with this many tool calls is taken to be in an endless loop.
 const MAX_CALLS: usize = 1_000;
@@ -126,7 +122,9 @@ impl Call {
         match self.tool.as_str() {
             "sleep" => run_tool(run, &format!("wait {last}s"), 1),
             "jq" => {
-                let answer = jq::filter(&self.input, &last);
+                let is_slurped = self.arguments[0] == "-cs";
+                let input = if is_slurped { slurp(&self.input) } else { self.input };
+                let answer = jq::filter(&input, &last);
                 (if answer.starts_with("jq: ") { 5 } else { 0 }, answer.trim_end().to_owned())
             }
             "pd-ctl" => run_tool(run, &line, 0),

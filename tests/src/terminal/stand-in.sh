@@ -25,13 +25,7 @@ pd-ctl*)
         set -- "$@" "${words[@]}"
     fi
     ;;
-'tiup scale-in')
-    sentence='Yes, I know my data might be lost.'
-    [[ $* != *--force* ]] || ask "(Type \"$sentence\" to continue)\n:" "$sentence"
-    go_on
-    # The last question is only for stores, and not for members of PD.
-    [[ ! ${5:-} =~ :(2016.|9000) ]] || go_on
-    ;;
+'tiup scale-in') [[ $* == *--yes* ]] || go_on ;;
 'tiup stop' | 'tiup restart' | 'tiup reload' | 'tiup upgrade' | 'tiup scale-out') go_on ;;
 esac
 

@@ -4,8 +4,10 @@
 use diagnosis::cure::checks::StepCheck;
 use diagnosis::cure::commands::{PlannedCommand, StepTool};
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::gate::{Gate, with_gates};
 use diagnosis::cure::play::{NotSimulated, StepTranslator, Translation, TranslationError};
 use diagnosis::cure::settings::SchedulingSetting;
+use diagnosis::cure::shell;
 use diagnosis::cure::waits::StepWait;
 use diagnosis::report::lines;
 use scenario::Run;
@@ -19,25 +21,25 @@ use tests::operator::{self, StepError};
 use tests::script::cluster_of;
 use view::Lang;
 
-const THREE: &str = "store 1,2,3 tikv; table db.t regions 2";
-const FOUR: &str = "store 1,2,3,4 tikv; table db.t regions 2";
+pub(super) const THREE: &str = "store 1,2,3 tikv; table db.t regions 2";
+pub(super) const FOUR: &str = "store 1,2,3,4 tikv; table db.t regions 2";
 
 /// The cluster after some lines. Both have `; ` between their parts.
-fn after(cluster: &str, release: Release, lines: &str) -> Run {
+pub(super) fn after(cluster: &str, release: Release, lines: &str) -> Run {
     let scenario = cluster_of("loss", &cluster.replace("; ", "\n"));
     let mut run = Run::from_releases(scenario, &[release], None).expect("it can run");
     type_all(&mut run, &format!("wait 15s; {lines}"));
     run
 }
 
-fn type_all(run: &mut Run, lines: &str) {
+pub(super) fn type_all(run: &mut Run, lines: &str) {
     for line in lines.split("; ") {
         operator::enter(run, line).unwrap_or_else(|error| panic!("{error}"));
     }
 }
 
 /// The steps of the finding's cure that gives up stores.
-fn cure_if_lost(run: &mut Run, code: Code) -> Vec<PlannedCommand> {
+pub(super) fn cure_if_lost(run: &mut Run, code: Code) -> Vec<PlannedCommand> {
     let (_, findings) = exam::diagnose(run);
     let cures = findings.iter().filter(|finding| finding.code == code);
     let cure = cures.flat_map(|finding| &finding.cures).find(|cure| !cure.gives_up.is_empty());
@@ -52,8 +54,8 @@ fn position(steps: &[PlannedCommand], words: &str) -> Option<usize> {
     steps.iter().position(has_words)
 }
 
-fn assert_in_order(steps: &[PlannedCommand], all_words: &[&str]) {
-    let mut rest = steps;
+pub(super) fn assert_in_order(steps: &[PlannedCommand], all_words: &[&str]) {
+    let mut rest = &with_gates(steps)[..];
     for words in all_words {
         let index = position(rest, words).unwrap_or_else(|| panic!("no {words} in {steps:#?}"));
         rest = &rest[index + 1..];
@@ -67,37 +69,34 @@ fn a_node_is_stopped_first_and_checked_just_before_it_is_destroyed() {
     let steps = cure_if_lost(&mut run, Code::StoreDown);
     let check = concat!(
         r#"pd-ctl store --jq='[.stores[].store | select(.address == "tikv-4:20160") | "#,
-        r#"select(.state_name == "Up" or .id != 4)] == []'"#
+        r#"select(.id == 4 | not) | {id, address}] | .[] // true'"#
     );
+    assert!(matches!(steps[0], PlannedCommand::Check(StepCheck::Silent(_))));
+    let silent = &steps[0].command();
     assert_eq!(
-        steps.iter().map(PlannedCommand::command).collect::<Vec<_>>(),
+        with_gates(&steps).iter().map(PlannedCommand::command).collect::<Vec<_>>(),
         [
+            silent,
             check,
             "tiup cluster disable CLUSTER_NAME -N tikv-4:20160",
             "tiup cluster stop CLUSTER_NAME -N tikv-4:20160",
             "pd-ctl config set halt-scheduling false",
             "pd-ctl config set replica-schedule-limit 64",
+            silent,
             "pd-ctl store delete 4",
             r#"pd-ctl store --jq='all(.stores[].store; .id != 4 or .state_name == "Tombstone")'"#,
+            silent,
             check,
             "tiup cluster scale-in CLUSTER_NAME -N tikv-4:20160 --force",
         ]
     );
 
     // Somebody starts the node with an empty disk while the cure is under way.
-    let (until_tombstone, removal) = steps.split_at(7);
+    let (until_tombstone, removal) = steps.split_at(8);
     assert_eq!(operator::follow(&mut run, until_tombstone), Ok(()));
     type_all(&mut run, "lose disk of 4; start store 4; wait 20s");
     let stopped = operator::follow(&mut run, removal);
     assert!(matches!(stopped, Err(StepError::Failed { line, .. }) if line == check));
-}
-
-#[test]
-fn a_store_that_has_come_back_is_not_given_up() {
-    let mut run = after(FOUR, Release::V8_5_8, "stop store 4; wait 40s");
-    let steps = cure_if_lost(&mut run, Code::StoreDown);
-    type_all(&mut run, "start store 4; wait 20s");
-    assert!(operator::follow(&mut run, &steps[..1]).is_err());
 }
 
 #[test]
@@ -120,7 +119,7 @@ fn the_node_of_a_new_store_at_a_lost_address_is_left_alone() {
 fn the_replacement_may_have_the_old_address() {
     let mut run = after(THREE, Release::V7_5_7, "stop store 3; lose disk of 3; wait 40s");
     for step in cure_if_lost(&mut run, Code::StoreDown) {
-        if matches!(step, PlannedCommand::FreeAddress(_) | PlannedCommand::DescribeStores(_)) {
+        if matches!(step, PlannedCommand::FreeAddress { .. } | PlannedCommand::DescribeStores(_)) {
             type_all(&mut run, &step.command().replace("NEW_HOST_1", "tikv-3"));
         } else {
             assert_eq!(operator::follow(&mut run, &[step]), Ok(()));
@@ -199,7 +198,8 @@ fn an_interrupted_offline_repair_is_continued() {
     let steps = cure_if_lost(&mut run, Code::NoMajority);
     assert_in_order(&steps, &["back up", "store/1?force", "store/2?force", "remove-fail-stores"]);
 
-    let deletions = [StoreId(1), StoreId(2)].map(PlannedCommand::DestroyStore);
+    let mut deletions = steps;
+    deletions.retain(|step| matches!(step, PlannedCommand::DestroyStore { .. }));
     assert_eq!(operator::follow(&mut run, &deletions), Ok(()));
     type_all(&mut run, "wait 40s");
     let text = diagnosis_text(&mut run);
@@ -252,7 +252,7 @@ fn the_next_recovery_resets_the_tiflash_replicas_that_an_earlier_one_destroyed()
     for (wait, code) in [("5m", Code::RecoveryHangs), ("13m", Code::NoMajority)] {
         let mut run = after(cluster, Release::V8_5_0, &format!("{loss}; wait {wait}"));
         let steps = cure_if_lost(&mut run, code);
-        let order = ["upgrade", "remove-failed-stores 1,2", "REPLICA 0", "REPLICA 1"];
+        let order = ["--wait-timeout 600", "remove-failed-stores 1,2", "REPLICA 0", "REPLICA 1"];
         assert_in_order(&steps, &order);
     }
 }
@@ -264,9 +264,9 @@ fn a_pod_is_replaced_only_after_its_store_is_a_tombstone() {
     let loss = "pd-ctl config set halt-scheduling true; stop store 1; pd-ctl store delete 1; \
         wait 40s";
     let steps = cure_if_lost(&mut after(cluster, Release::V8_5_8, loss), Code::StoreDown);
-    assert_in_order(&steps, &[r#"== "Tombstone""#, "no living store", "replace these Pods"]);
+    assert_in_order(&steps, &[r#"== "Tombstone""#, "no other store", "replace these Pods"]);
     assert_in_order(&steps, &["with their old volumes", "Until then PD replaces no replicas"]);
-    assert_eq!(steps[0].tool(), StepTool::Manual);
+    assert_eq!(steps[2].tool(), StepTool::Manual);
 }
 
 #[test]
@@ -274,8 +274,8 @@ fn operator_v2_deletes_the_stores_itself() {
     let cluster = "store 1 tikv address a-tikv-0.a-tikv-peer.db:20160; store 2,3 tikv; table db.t";
     let mut run = after(cluster, Release::V8_5_8, "stop store 1; wait 40s");
     let steps = cure_if_lost(&mut run, Code::StoreDown);
-    assert_in_order(&steps, &["no living store", "Delete the TiKV", r#"== "Tombstone""#]);
-    assert_eq!(steps.len(), 4, "Operator also adds the new store: {steps:#?}");
+    assert_in_order(&steps, &["no other store", "Delete the TiKV", r#"== "Tombstone""#]);
+    assert_eq!(steps.len(), 5, "Operator also adds the new store: {steps:#?}");
 
     type_all(&mut run, "stop store 2; wait 40s");
     let steps = cure_if_lost(&mut run, Code::NoMajority);
@@ -310,28 +310,41 @@ fn a_step_reaches_the_simulation_as_it_is_printed_or_says_why_not() {
     let store = StoreId(1);
     let region = RegionId(10);
     let task = |task: DeployTask| task.into_step(&snapshot);
+    let gate = || Gate::for_stores(&snapshot, &[store]);
+    let api = || shell::pd_api(&snapshot);
 
     for step in [
-        PlannedCommand::CancelDelete { store, has_command: false, is_kubernetes: false },
-        PlannedCommand::DeleteStore(store),
-        PlannedCommand::DestroyStore(store),
-        PlannedCommand::RemoveFailedStores(vec![store]),
-        PlannedCommand::AutoDetect,
-        PlannedCommand::DeleteMember(7),
-        PlannedCommand::DeleteTiflashRule(TableId(45)),
-        PlannedCommand::ForgetRegion { region, from_storage: true },
-        PlannedCommand::ForgetRegion { region, from_storage: false },
+        PlannedCommand::CancelDelete {
+            store,
+            has_command: false,
+            is_kubernetes: false,
+            api: api(),
+        },
+        PlannedCommand::DeleteStore(store, gate()),
+        PlannedCommand::DestroyStore { store, api: api(), gate: gate() },
+        PlannedCommand::RemoveFailedStores(vec![store], gate()),
+        PlannedCommand::AutoDetect(gate()),
+        PlannedCommand::DeleteMember(7, Gate::for_unstarted_member(7)),
+        PlannedCommand::delete_tiflash_rule(&snapshot, TableId(45)),
+        PlannedCommand::ForgetRegion { region, from_storage: true, api: api() },
+        PlannedCommand::ForgetRegion { region, from_storage: false, api: api() },
         PlannedCommand::RemovePeer(region, store),
         PlannedCommand::RemoveEvictLeader(Some(store)),
         PlannedCommand::RemoveEvictLeader(None),
         PlannedCommand::SetConfig(SchedulingSetting::RegionLimit),
         PlannedCommand::RemoveTiflashReplicas("db.t".to_owned()),
-        PlannedCommand::RepairOffline { store, failed: vec![StoreId(2)], has_data_dir: true },
-        task(DeployTask::Remove { stores: vec![store], members: Vec::new() }),
+        PlannedCommand::RepairOffline {
+            store,
+            failed: vec![StoreId(2)],
+            has_data_dir: true,
+            data_dir: "/tikv/1/data".to_owned(),
+            gate: gate(),
+        },
+        task(DeployTask::Remove { stores: vec![store], members: Vec::new(), gate: gate() }),
         task(DeployTask::Upgrade(Release::V8_5_8)),
         task(DeployTask::RestartAll),
     ] {
-        let line = step.command().replace("DATA_DIR_OF_STORE_1", "/tikv/1/data");
+        let line = step.command();
         let Ok(Translation::Requests(requests)) = translator.translate(&step) else {
             panic!("{line} is not simulated");
         };
@@ -339,7 +352,7 @@ fn a_step_reaches_the_simulation_as_it_is_printed_or_says_why_not() {
     }
 
     let translate = |step: PlannedCommand| translator.translate(&step);
-    assert_eq!(translate(StepCheck::PdIsEmpty.into()), Ok(Translation::Requests(Vec::new())));
+    assert_eq!(translate(gate().steps().remove(0)), Ok(Translation::Requests(Vec::new())));
     assert_eq!(
         translate(task(DeployTask::Disable(vec![store]))),
         Ok(Translation::Skipped(NotSimulated::Systemd))

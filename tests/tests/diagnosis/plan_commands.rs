@@ -4,9 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_files::{Reader, Snapshot};
-use diagnosis::cure::checks::StepCheck;
 use diagnosis::cure::commands::{NewStore, PlannedCommand};
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::gate::Gate;
 use diagnosis::cure::waits::StepWait;
 use diagnosis::recovery::warning::PlanWarning;
 use diagnosis::report::lines;
@@ -40,7 +40,7 @@ region 30 keys 7480000000000000FF2E00000000000000F8.. leader 4 voters 4 5 6";
 fn every_failed_store_is_named() {
     let mut run = after(CLUSTER, Release::V8_5_7, &["stop store 1,2,70", "wait 30s"]);
     let steps = recover(&mut run);
-    assert!(steps.contains(&PlannedCommand::RemoveFailedStores([1, 2, 70].map(StoreId).into())));
+    assert!(recovers(&steps, "1,2,70"));
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn a_store_that_comes_back_is_started_before_the_others_are_given_up() {
     let steps = recover_without(&mut run, Some(&[1, 2].map(StoreId).into()));
     let command = "tiup cluster start CLUSTER_NAME -N 10.0.0.3:20160";
     assert_eq!(steps[0].command(), command);
-    assert!(steps.contains(&PlannedCommand::RemoveFailedStores([1, 2].map(StoreId).into())));
+    assert!(recovers(&steps, "1,2"));
 }
 
 #[test]
@@ -57,9 +57,13 @@ fn a_store_that_is_being_taken_offline_is_kept_until_the_recovery_is_over() {
     let mut run =
         after(CLUSTER, Release::V8_5_7, &["pd-ctl store delete 6", "stop store 1,2", "wait 30s"]);
     let steps = recover(&mut run);
-    let cancel =
-        PlannedCommand::CancelDelete { store: StoreId(6), has_command: true, is_kubernetes: false };
-    assert!(steps.iter().take_while(|step| !step.gives_up_stores()).any(|step| *step == cancel));
+    let cancel = "pd-ctl store cancel-delete 6";
+    assert!(
+        steps
+            .iter()
+            .take_while(|step| !step.gives_up_stores())
+            .any(|step| step.command() == cancel)
+    );
     let state = run.clusters()[0].cluster.pd().stores()[&StoreId(6)].state;
     assert_eq!(state, StoreState::Up);
 }
@@ -100,13 +104,15 @@ const RECORDS_LOST: [&str; 12] = [
 #[test]
 fn stores_without_a_record_are_detected() {
     let mut run = after(CLUSTER, Release::V8_5_7, &RECORDS_LOST);
+    let gate = Gate::for_stores(&snapshot(&mut run), &[1, 2].map(StoreId));
     let steps = recover(&mut run);
     assert_eq!(
         steps,
         [
+            gate.steps().remove(0),
             DeployTask::FindLost.into_step(&Snapshot::default()),
             PlannedCommand::ShowOperators,
-            PlannedCommand::AutoDetect,
+            PlannedCommand::AutoDetect(gate),
             PlannedCommand::AwaitRecovery(ShowWords::Capitals),
             DeployTask::CheckTopology.into_step(&Snapshot::default()),
         ]
@@ -119,26 +125,26 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
     let mut run = after(CLUSTER, Release::V8_5_7, &[&RECORDS_LOST[..], &then].concat());
     let before = snapshot(&mut run);
     let steps = recover(&mut run);
-    let named = PlannedCommand::RemoveFailedStores([4, 5].map(StoreId).into());
     let listed = [4, 5].map(StoreId).to_vec();
-    let check = PlannedCommand::Check(StepCheck::AddressesUnused {
-        addresses: vec!["10.0.0.4:20160".to_owned(), "10.0.0.5:20160".to_owned()],
-        lost: [1, 2, 4, 5].map(StoreId).into(),
-    });
+    let lost = [1, 2, 4, 5].map(StoreId);
+    let gate = Gate::for_stores(&before, &lost);
+    let node_gate = Gate::for_nodes(&before, &lost, &listed, &[]);
+    let named = PlannedCommand::RemoveFailedStores(listed.clone(), gate.clone());
+
+    assert_eq!(steps[..2], node_gate.steps());
     assert_eq!(
-        steps,
+        steps[2..],
         [
-            check.clone(),
             DeployTask::Disable(listed.clone()).into_step(&before),
             DeployTask::StopLost(listed.clone()).into_step(&before),
             DeployTask::FindLost.into_step(&before),
             PlannedCommand::ShowOperators,
             named,
             PlannedCommand::AwaitRecovery(ShowWords::Capitals),
-            PlannedCommand::AutoDetect,
+            PlannedCommand::AutoDetect(gate),
             PlannedCommand::AwaitRecovery(ShowWords::Capitals),
-            check,
-            DeployTask::Remove { stores: listed, members: Vec::new() }.into_step(&before),
+            DeployTask::Remove { stores: listed, members: Vec::new(), gate: node_gate }
+                .into_step(&before),
             DeployTask::CheckTopology.into_step(&before),
             PlannedCommand::DescribeStores(vec![tikv()]),
             DeployTask::ScaleOut(Engine::TiKv, 1).into_step(&Snapshot::default()),
@@ -193,7 +199,7 @@ fn after_pd_recover() -> Run {
 fn tiflash_replicas_come_back_after_auto_detect() {
     let mut run = after_pd_recover();
     let steps = recover(&mut run);
-    assert!(steps.contains(&PlannedCommand::AutoDetect), "{steps:?}");
+    assert!(recovers(&steps, "--auto-detect"), "{steps:?}");
     for table in (104..=107).map(TableId) {
         assert_eq!(run.clusters()[0].cluster.health_of(HealthScope::Table(table)), [], "{table}");
     }
@@ -213,7 +219,7 @@ fn a_store_without_a_record_gives_every_region_a_leader_again() {
 fn a_dead_offline_store_is_given_up_with_the_others() {
     let lines = ["stop store 1,2", "pd-ctl store delete 2", "wait 1m"];
     let steps = recover(&mut after(CLUSTER, Release::V8_5_7, &lines));
-    assert!(steps.contains(&PlannedCommand::RemoveFailedStores([1, 2].map(StoreId).into())));
+    assert!(recovers(&steps, "1,2"));
 }
 
 /// Three TiKV stores and one of TiFlash: the smallest cluster that can lose its majority.
@@ -282,8 +288,7 @@ fn a_second_recovery_names_the_stores_of_the_first_that_failed() {
     let mut run = after(CLUSTER, Release::V8_5_7, &lines);
     let snapshot = printed(&mut run, "pd-ctl unsafe remove-failed-stores show");
     let steps = PlannedCommand::for_recovery(&snapshot, &FailurePlan::new(&snapshot, None), None);
-    let all = PlannedCommand::RemoveFailedStores([1, 2, 4].map(StoreId).into());
-    assert!(steps.contains(&all) && !steps.contains(&PlannedCommand::AutoDetect), "{steps:?}");
+    assert!(recovers(&steps, "1,2,4") && !recovers(&steps, "--auto-detect"), "{steps:?}");
 }
 
 /// What the page answers to “Can I stop it?”
@@ -364,7 +369,11 @@ fn each_pod_is_named_with_its_namespace_and_no_command_changes_one() {
             DeployTask::Reload(Engine::TiKv, stores.clone()),
             DeployTask::Upgrade(Release::V8_5_8),
             DeployTask::ScaleOut(Engine::TiKv, 1),
-            DeployTask::Remove { stores, members: Vec::new() },
+            DeployTask::Remove {
+                gate: Gate::for_stores(&input, &stores),
+                stores,
+                members: Vec::new(),
+            },
         ] {
             let step = task.into_step(&input);
             let is_query =
@@ -396,7 +405,8 @@ fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
     let printed = |run: &mut Run| {
         let input = operator::read(&operator::files(run));
         let report = Report::new(&input, &ReportOptions::default());
-        [lines::diagnosis(&report), lines::plan(&report)]
+        let cures = lines::findings(&report, lines::PrintedCures::All);
+        [[lines::diagnosis(&report), cures].concat(), lines::plan(&report)]
             .map(|lines| lines.iter().map(|line| format!("{line}\n")).collect::<String>())
     };
     for text in printed(&mut run) {
@@ -416,6 +426,12 @@ fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
         assert!(text.contains("Upgrade to 7.5.8, and run the recovery again"), "{text}");
         assert!(!text.to_lowercase().contains("lost for good"), "{text}");
     }
+}
+
+/// Whether one of the steps is a recovery with this argument.
+fn recovers(steps: &[PlannedCommand], argument: &str) -> bool {
+    let command = format!("pd-ctl unsafe remove-failed-stores {argument}");
+    steps.iter().any(|step| step.command() == command)
 }
 
 fn tikv() -> NewStore {

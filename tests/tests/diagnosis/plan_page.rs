@@ -155,6 +155,8 @@ fn steps_keep_sql_apart_from_the_shell_and_set_apart_what_gives_up_stores() {
     let (safe, rest) = page.split_once("gives-up").expect("the recovery is offered");
     assert!(!safe.contains("remove-failed-stores 1") && rest.contains("remove-failed-stores 1"));
     assert!(!safe.contains("scale-in") && !safe.contains("curl -X DELETE"), "{safe}");
+    let (unfolded, _) = rest.split_once("<details><summary>Show the steps").expect("it is folded");
+    assert!(unfolded.contains("cannot be undone") && !unfolded.contains("<pre"), "{unfolded}");
     let in_order = ["cluster start", "Before a rec", "stores 1", "scale-in CLU", "After a rec"];
     let (_, mut plan) = page.split_once("Recovery plan").expect("a majority is lost");
     for words in in_order {

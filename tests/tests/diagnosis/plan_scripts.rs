@@ -7,6 +7,7 @@ use std::path::Path;
 
 use diagnosis::cure::commands::{PlannedCommand, StepTool};
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::gate::with_gates;
 use diagnosis::cure::waits::StepWait;
 use diagnosis::findings::Cure;
 use diagnosis::report::script::script;
@@ -38,7 +39,8 @@ const KINDS: &str = "AddLearner AddressesUnused AllRegions AutoDetect AwaitRecov
     RemoveEvictLeader RemoveFailedStores RemovePeer RemoveTiflashReplicas RemoveTombstones \
     Removed RepairOffline Repaired ResignLeader Restart RestartAll RetainVolumes SaveOutput \
     ScaleOut ScaleOutPd SetConfig SetTiflashReplica ShowOperators Start StartPd Stop StopLost \
-    StopTiflash TiflashReady Tombstone Up UpCount Upgrade";
+    StopTiflash TiflashReady Tombstone Up UpCount Upgrade Majority MembersDown MemberUnstarted \
+    SeeMemberCures SeeStoreCures Silent";
 
 /// A block of the file.
 struct Case(String);
@@ -105,10 +107,17 @@ impl Case {
     fn cures(&self, cure: &Cure, mut run: Run) -> Result<(), String> {
         let mut by_hand = self.values("by-hand");
         let ended = run_script(&filled_in(cure), &mut run, 40, |run, output| {
+            // The gate follows this question, and only then is the step left to the operator.
+            if output.ends_with("do you want to go on? [yes/no] ") {
+                return true;
+            }
             let step = current_step(cure, output);
             let is_by_hand = step.tool() == StepTool::Manual
                 || step.is_for_tidb_operator()
-                || matches!(step, PlannedCommand::RepairOffline { .. });
+                || matches!(
+                    step,
+                    PlannedCommand::RepairOffline { .. } | PlannedCommand::CheckNetwork { .. }
+                );
             if is_by_hand && !matches!(step, PlannedCommand::MayFail(_)) {
                 type_lines(run, by_hand.next().unwrap_or_default());
             }
@@ -169,7 +178,7 @@ fn type_lines(run: &mut Run, lines: &str) {
     }
 }
 
-fn filled_in(cure: &Cure) -> String {
+pub(super) fn filled_in(cure: &Cure) -> String {
     REPLACEMENTS.iter().fold(script(cure, Lang::En), |text, (from, to)| text.replace(from, to))
 }
 
@@ -235,30 +244,11 @@ fn a_missing_program_stops_the_script_before_its_first_step() {
     let mut run = Run::from_releases(cluster_of("cure", "store 1 tikv"), &[Release::V8_5_8], None)
         .expect("it can run");
     let wait = StepWait::Tombstone(StoreId(1)).into();
-    let script = filled_in(&cure_of(vec![PlannedCommand::DeleteStore(StoreId(1)), wait]));
+    let script = filled_in(&cure_of(vec![PlannedCommand::EvictLeader(StoreId(1)), wait]));
     let script = script.replace("need jq", "need absent-jq");
     let ScriptResult { status, output, calls } = run_script(&script, &mut run, 1, |_, _| true);
     let said = "Nothing was run. First install this program: absent-jq\n";
     assert_eq!((status, calls, output.as_str()), (64, 0, said));
-}
-
-#[test]
-fn a_node_stays_if_one_of_the_questions_of_tiup_is_declined() {
-    for agreed in 1..=3 {
-        let scenario = cluster_of("cure", "store 1,2,3,4 tikv");
-        let mut run = Run::from_releases(scenario, &[Release::V8_5_8], None).expect("it can run");
-        let snapshot = operator::read(&operator::files(&mut run));
-        let remove = DeployTask::Remove { stores: vec![StoreId(4)], members: Vec::new() };
-        let script = filled_in(&cure_of(vec![remove.into_step(&snapshot)]));
-        // The script's own question comes first.
-        let mut asked = 0;
-        let ended = run_script(&script, &mut run, 1, |_, _| {
-            asked += 1;
-            asked <= agreed
-        });
-        assert_eq!((ended.status, ended.calls), (1, 0), "{}", ended.output);
-        assert!(ended.output.contains("or you have declined"), "{}", ended.output);
-    }
 }
 
 mod slow {
@@ -282,7 +272,7 @@ mod slow {
                 }
             }
         }
-        let kinds: BTreeSet<_> = steps.iter().map(kind).collect();
+        let kinds: BTreeSet<_> = with_gates(&steps).iter().map(kind).collect();
         save_for_shellcheck(&cure_of(steps));
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
         let untried: Vec<_> = KINDS.split(' ').filter(|it| !kinds.contains(*it)).collect();

@@ -6,7 +6,7 @@ use sim::health::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::exam::troubles::TroubledCase;
-use tests::exam::{self, Score, busy, gate, shifts, truth};
+use tests::exam::{self, Score, busy, gate, returns, shifts, truth};
 use tests::operator::{self, cluster};
 
 /// A rate is checked only among at least so many seeds. They give about 400 harmless commands.
@@ -78,6 +78,21 @@ fn no_harm_comes_from_a_second_trouble_or_the_next_shift() {
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
     assert!(count < TROUBLED_SEEDS || score.percent(shifts::HEALED) >= 95, "{score}");
+}
+
+#[test]
+#[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
+fn no_cure_hits_a_node_that_has_returned() {
+    let seeds = seeds::range(30, TROUBLED_SEEDS);
+    let count = seeds.end - seeds.start;
+    let mut score = Score::default();
+    seeds.for_each(|seed| returns::examine(seed, &mut score));
+
+    println!("{score}");
+    assert!(score.violations.is_empty(), "{score}");
+    for promise in [returns::PASSES, returns::NAMES_STORE, returns::NAMES_MEMBER] {
+        assert!(count < TROUBLED_SEEDS || score.percent(promise) == 100, "{promise}\n{score}");
+    }
 }
 
 /// Rare cases: a survivor of an offline repair has missed a change of members, a TiFlash learner is

@@ -4,6 +4,7 @@ use cluster_files::{Reader, Snapshot};
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::cure::checks::StepCheck;
 use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::gate::with_gates;
 use diagnosis::report::{json, lines};
 use expect_test::expect;
 use sim::Release;
@@ -19,9 +20,18 @@ fn case(name: &str) -> Snapshot {
     archives::read(Reader::default(), &format!("reported/{name}"))
 }
 
-/// The lines of a report as a terminal has them.
+/// The lines of a report as a terminal has them, followed by those of `--cure` for each folded
+/// cure.
 fn printed(input: &Snapshot) -> String {
-    let lines = lines::diagnosis(&exam::report(input));
+    let report = exam::report(input);
+    let mut lines = lines::diagnosis(&report);
+    for finding in &report.findings {
+        for (index, cure) in finding.cures.iter().enumerate() {
+            if cure.loss().is_some() {
+                lines.extend(lines::cure(finding, index, report.lang));
+            }
+        }
+    }
     lines.iter().map(|line| format!("{}\n", line.text)).collect()
 }
 
@@ -122,19 +132,24 @@ fn cure_steps(name: &str) -> String {
     for finding in exam::report(&input).findings {
         for cure in &finding.cures {
             text += &format!("{:?}:\n", finding.code);
-            for step in &cure.steps {
+            for step in &with_gates(&cure.steps) {
+                if let PlannedCommand::Check(StepCheck::Silent(silence)) = step {
+                    text += &format!("  Silent({:?})\n", silence.stores);
+                    continue;
+                }
                 if let PlannedCommand::Check(StepCheck::AddressesUnused { addresses, .. }) = step {
                     text += &format!("  AddressesUnused({addresses:?})\n");
                     continue;
                 }
                 text += &match step.task() {
+                    _ if step.is_irreversible() => format!("  {}\n", step.command()),
                     Some(task) => format!("  {task:?}\n"),
                     None => format!("  {step:?}\n"),
                 };
             }
         }
     }
-    text.replace("NewStore ", "")
+    text.replace("NewStore ", "").replace("VoterShortage { dead: ", "{ ")
 }
 
 /// Starting the node on another port would register an empty store beside the one with the data.
@@ -145,16 +160,19 @@ fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
         NoMajority:
           CheckMount
           Start([StoreId(2), StoreId(3)])
-          Await(Up([StoreId(2), StoreId(3)]))
+          Await(Majority([StoreId(2), StoreId(3)], [{ [StoreId(2), StoreId(3)], missing: 1 }]))
         NoMajority:
+          Silent([StoreId(2), StoreId(3)])
           AddressesUnused(["10.0.1.2:20160", "10.0.1.3:20160"])
           Disable([StoreId(2), StoreId(3)])
           StopLost([StoreId(2), StoreId(3)])
           ShowOperators
-          RemoveFailedStores([StoreId(2), StoreId(3)])
+          Silent([StoreId(2), StoreId(3)])
+          pd-ctl unsafe remove-failed-stores 2,3
           AwaitRecovery(Capitals)
+          Silent([StoreId(2), StoreId(3)])
           AddressesUnused(["10.0.1.2:20160", "10.0.1.3:20160"])
-          Remove { stores: [StoreId(2), StoreId(3)], members: [] }
+          tiup cluster scale-in CLUSTER_NAME -N 10.0.1.2:20160,10.0.1.3:20160 --force
           DescribeStores([{ engine: TiKv, labels: {} }, { engine: TiKv, labels: {} }])
           ScaleOut(TiKv, 2)
           Await(UpCount(3))
@@ -177,25 +195,31 @@ fn a_store_with_an_erased_disk_is_deleted() {
           Start([StoreId(1), StoreId(6)])
           Await(Up([StoreId(1), StoreId(6)]))
         StoreDown:
+          Silent([StoreId(1), StoreId(6)])
           AddressesUnused(["10.0.1.1:20160", "10.0.1.6:20160"])
           Disable([StoreId(1), StoreId(6)])
           StopLost([StoreId(1), StoreId(6)])
-          DeleteStore(StoreId(1))
-          DeleteStore(StoreId(6))
+          Silent([StoreId(1), StoreId(6)])
+          pd-ctl store delete 1
+          pd-ctl store delete 6
           Await(Tombstone(StoreId(1)))
           Await(Tombstone(StoreId(6)))
+          Silent([StoreId(1), StoreId(6)])
           AddressesUnused(["10.0.1.1:20160", "10.0.1.6:20160"])
-          Remove { stores: [StoreId(1), StoreId(6)], members: [] }
+          tiup cluster scale-in CLUSTER_NAME -N 10.0.1.1:20160,10.0.1.6:20160 --force
         StartRefused:
           CheckMount
         StartRefused:
+          Silent([StoreId(6)])
           AddressesUnused(["10.0.1.6:20160"])
           Disable([StoreId(6)])
           StopLost([StoreId(6)])
-          DeleteStore(StoreId(6))
+          Silent([StoreId(6)])
+          pd-ctl store delete 6
           Await(Tombstone(StoreId(6)))
+          Silent([StoreId(6)])
           AddressesUnused(["10.0.1.6:20160"])
-          Remove { stores: [StoreId(6)], members: [] }
+          tiup cluster scale-in CLUSTER_NAME -N 10.0.1.6:20160 --force
     "#]]
     .assert_eq(&cure_steps("erased-disks"));
 }
@@ -218,7 +242,8 @@ fn a_cure_is_printed_whole_or_as_the_command_for_its_script() {
     let text = printed(&input);
     assert!(steps.len() > 30 && steps.iter().all(|step| text.contains(&step.command())), "{text}");
     report.findings[0].cures[1].steps = vec![steps; 20].concat();
-    assert!(lines::diagnosis(&report).iter().any(|it| it.text.contains("--script no-majority:2")));
+    let lines = lines::findings(&report, lines::PrintedCures::All);
+    assert!(lines.iter().any(|it| it.text.contains("--script no-majority:2")));
 }
 
 #[test]

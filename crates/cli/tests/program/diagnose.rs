@@ -15,14 +15,23 @@ struct Answer {
 /// Diagnoses in the folder of a case. The text and the JSON must end with the same status.
 #[track_caller]
 fn diagnose(case: &str, arguments: &str, status: i32) -> Answer {
-    let [text, json] = ["", "--json"].map(|flag| {
-        let setup = format!("cd ../../../tests/plans/{case}; export COLUMNS=1000");
-        let (code, text) =
-            outcome(&mut regionscope(&setup, &format!("diagnose {arguments} {flag}"), ""));
-        assert_eq!(code, Some(status), "{arguments}\n{text}");
-        text
-    });
+    let [text, json] =
+        ["", "--json"].map(|flag| output(case, &format!("{arguments} {flag}"), status));
     Answer { text, json: serde_json::from_str(&json).unwrap_or_default() }
+}
+
+/// The steps that `--cure` prints.
+#[track_caller]
+fn cure(case: &str, files: &str, cure: &str) -> Answer {
+    Answer { text: output(case, &format!("{files} --cure {cure}"), 0), json: Value::Null }
+}
+
+#[track_caller]
+fn output(case: &str, arguments: &str, status: i32) -> String {
+    let setup = format!("cd ../../../tests/plans/{case}; export COLUMNS=1000");
+    let (code, text) = outcome(&mut regionscope(&setup, &format!("diagnose {arguments}"), ""));
+    assert_eq!(code, Some(status), "{arguments}\n{text}");
+    text
 }
 
 impl Answer {
@@ -93,6 +102,8 @@ fn a_failed_recovery_is_not_repeated_on_the_same_release() {
     let answer = diagnose("repeat-failed-recovery", &files, 1);
     answer.says("The same recovery would fail again");
     assert_eq!(answer.finding("recovery-failed")["fixed_in"], "8.5.2");
+
+    let answer = cure("repeat-failed-recovery", &files, "no-majority:1");
     let [upgrade, again] = ["tiup cluster upgrade", "--auto-detect"].map(|it| answer.text.find(it));
     assert!(upgrade.is_some() && upgrade < again, "{}", answer.text);
 }
@@ -101,7 +112,9 @@ fn a_failed_recovery_is_not_repeated_on_the_same_release() {
 fn a_recovery_adds_the_stores_that_a_placement_policy_needs() {
     let files = format!("{BOTH} tiflash_replica.txt rules.json");
     let answer = diagnose("policy-leaves-one-replica", &files, 1);
-    answer.says("tiup cluster scale-out").says(r#"zone: "z1""#);
+    cure("policy-leaves-one-replica", &files, "no-majority:2")
+        .says("tiup cluster scale-out")
+        .says(r#"zone: "z1""#);
     assert_eq!(answer.json["verdict"], "unavailable");
     // A script that runs `commands` must not give up a store.
     assert!(!answer.finding("no-majority")["commands"].to_string().contains("unsafe"));

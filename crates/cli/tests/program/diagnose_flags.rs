@@ -51,3 +51,15 @@ fn a_flag_accepts_that_an_upgrade_pauses_tiflash() {
     let status = |flags| diagnose("one-tiflash-replica", flags).0;
     assert_eq!([&flags[..2], &flags, &flags[2..]].map(status), [Some(1), Some(0), Some(64)]);
 }
+
+#[test]
+fn an_irreversible_cure_is_printed_on_request() {
+    let (_, report) = diagnose("store-down", &[]);
+    assert!(report.contains("`--cure store-down:2`") && !report.contains("--force"), "{report}");
+
+    let (status, steps) = diagnose("store-down", &["--cure", "store-down:2"]);
+    assert!(status == Some(0) && steps.contains("Only if") && steps.contains("--force"), "{steps}");
+
+    assert_eq!(diagnose("store-down", &["--cure", "store-down:3"]).0, Some(64));
+    assert_eq!(diagnose("store-down", &["--cure", "store-down", "--json"]).0, Some(64));
+}

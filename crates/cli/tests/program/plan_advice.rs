@@ -186,7 +186,7 @@ fn a_recovery_names_a_dead_offline_store_or_is_withheld() {
     );
     for case in [silent, destroyed] {
         let plan = case.plan(BOTH, 1);
-        plan.says("remove-failed-stores 1,2,6 ").omits("cancel-delete");
+        plan.says("remove-failed-stores 1,2,6\n").omits("cancel-delete");
         assert_eq!(plan.json["majority_lost"], json!([1010, 1020]));
         case.plan("store.json region.json --failed 1,2", 1).withholds_recovery();
     }

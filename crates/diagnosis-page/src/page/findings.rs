@@ -21,13 +21,15 @@ const MAX_UNFOLDED: usize = 500;
 impl ReportPage<'_> {
     pub(super) fn findings(&self) -> Html {
         let findings = &self.report.findings;
+        let has_cures = findings.iter().any(|finding| !finding.cures.is_empty());
         html! {
             if !findings.is_empty() {
                 <section class="part">
                     <h2>{ self.lang.text("plan-page-findings") }</h2>
                     { for findings.iter().map(|finding| self.finding(finding)) }
-                    if findings.iter().any(|finding| !finding.cures.is_empty()) {
-                        { self.tiup_ctl_hint() }
+                    // The steps of a recovery are followed by these notes already.
+                    if has_cures && self.report.recovery_steps.is_empty() {
+                        { self.notes_on_steps() }
                     }
                 </section>
             }

@@ -69,7 +69,7 @@ impl ReportPage<'_> {
             <section class="more">
                 <h3>{ title }</h3>
                 { self.cure_block(&cure, CureId::Recovery, heading) }
-                { self.tiup_ctl_hint() }
+                { self.notes_on_steps() }
             </section>
         }
     }

@@ -2,6 +2,8 @@
 //! that copies it.
 
 use diagnosis::cure::commands::{PlannedCommand, StepTool};
+use diagnosis::cure::listing::general_notes;
+use diagnosis::cure::shell;
 use diagnosis::findings::Cure;
 use figure::terms;
 use real_cluster::CureId;
@@ -14,16 +16,26 @@ use super::{ReportPage, sentence};
 const MAX_UNSCROLLED_LINES: usize = 8;
 
 impl ReportPage<'_> {
-    /// A cure's numbered steps under a heading. One that cannot be undone is styled as a warning.
+    /// A cure's numbered steps under a heading. One that cannot be undone is styled as a warning,
+    /// and begins folded.
     pub(super) fn cure_block(&self, cure: &Cure, id: CureId, heading: String) -> Html {
         let lang = self.lang;
         let steps = cure.numbered_steps(lang).into_iter().zip(1..);
-        let is_irreversible =
-            !cure.gives_up.is_empty() || cure.steps.iter().any(PlannedCommand::is_irreversible);
+        let steps =
+            html! { <ol>{ for steps.map(|(steps, number)| step_item(steps, number, lang)) }</ol> };
+        let is_irreversible = !cure.gives_up.is_empty() || cure.loss().is_some();
         html! {
             <div class={classes!("cure", is_irreversible.then_some("gives-up"))}>
                 { self.cure_heading(id, heading) }
-                <ol>{ for steps.map(|(steps, number)| step_item(steps, number, lang)) }</ol>
+                if let Some(loss) = cure.loss() {
+                    <p>{ sentence(loss.text(lang), lang) }</p>
+                    <details>
+                        <summary>{ lang.text("cure-show-steps") }</summary>
+                        { steps }
+                    </details>
+                } else {
+                    { steps }
+                }
             </div>
         }
     }
@@ -44,14 +56,22 @@ impl ReportPage<'_> {
         }
     }
 
-    /// A hint on how to run pd-ctl through TiUP, if the cluster's version is known.
-    pub(super) fn tiup_ctl_hint(&self) -> Html {
+    /// The notes for all steps on the page, and how to run pd-ctl through TiUP if the cluster's
+    /// version is known.
+    pub(super) fn notes_on_steps(&self) -> Html {
+        let cures = self.report.findings.iter().flat_map(|finding| &finding.cures);
+        let steps = cures.flat_map(|cure| &cure.steps).chain(&self.report.recovery_steps);
+        let note = |note| html! { <p class="aside">{ sentence(note, self.lang) }</p> };
+        let url = shell::pd_url(self.snapshot);
         html! {
-            if let Some(version) = diagnosis::cure::shell::version(self.snapshot) {
-                <p class="aside">
-                    { terms::with_code(&text!(self.lang, "plan-page-tiup-ctl", version)) }
-                </p>
-            }
+            <>
+                { for general_notes(steps, self.lang).into_iter().map(note) }
+                if let Some(version) = shell::version(self.snapshot) {
+                    <p class="aside">
+                        { terms::with_code(&text!(self.lang, "plan-page-tiup-ctl", version, url)) }
+                    </p>
+                }
+            </>
         }
     }
 }
@@ -65,8 +85,23 @@ fn step_item(commands: &[PlannedCommand], number: usize, lang: Lang) -> Html {
     html! {
         <li class={classes!(first.is_irreversible().then_some("final"))}>
             <p>{ note_with_link(&first.instruction(lang), first, lang) }</p>
+            if first.gate().is_some() {
+                <div class="gate">
+                    { for first.gate_steps().iter().map(|check| gate_check(check, lang)) }
+                </div>
+                if first.tool() != StepTool::Manual { <p>{ lang.text("step-after-gate") }</p> }
+            }
             { command_block(&lines, first.tool(), Some(label), lang) }
         </li>
+    }
+}
+
+fn gate_check(check: &PlannedCommand, lang: Lang) -> Html {
+    html! {
+        <>
+            <p>{ sentence(&text!(lang, "step-gate", check = check.note(lang)), lang) }</p>
+            { command_block(&[check.command()], check.tool(), None, lang) }
+        </>
     }
 }
 

@@ -1,74 +1,147 @@
 //! Checks that guard harmful steps, in case the cluster differs from what the files showed. Unlike
 //! a wait, a check runs its query once, and a wrong answer ends the cure.
+//!
+//! pd-ctl ends with the status 0 after an error, so only the expected answer passes. A check of
+//! nodes prints each node that is in the way as a JSON object.
 
-use cluster_files::Snapshot;
 use sim::StoreId;
-use text::Lang;
+use text::{Lang, text};
 
-use super::shell;
+use super::shell::jq_is_any_of;
 use super::waits::ExpectedAnswer;
+
+/// The time between two samples of the heartbeats. A running store reports twice within it.
+const SAMPLE_GAP_S: u64 = 25;
 
 /// A condition without which a cure must not go on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StepCheck {
-    /// PD has no store at these addresses but the lost ones, and none of those is Up.
-    AddressesUnused { addresses: Vec<String>, lost: Vec<StoreId> },
+    Silent(Silence),
+    /// PD has no store at these addresses but the lost ones.
+    AddressesUnused {
+        addresses: Vec<String>,
+        lost: Vec<StoreId>,
+    },
+    /// PD lists members with these client addresses, and shows them as unhealthy.
+    MembersDown(Vec<String>),
+    /// The same for the member with this ID, which has no address yet.
+    MemberUnstarted(u64),
     /// PD has erased the Tombstones of these stores.
     Erased(Vec<StoreId>),
-    /// The PD at `PD_ADDRESS` serves no cluster. `pd-recover` overwrites any cluster ID other than
-    /// the one that it is given. PD: `pd-recover/main.go:recoverFromNewPDCluster`.
-    PdIsEmpty,
+    /// The PD at this URL serves no cluster. `pd-recover` overwrites any cluster ID other than the
+    /// one that it is given. PD: `pd-recover/main.go:recoverFromNewPDCluster`.
+    PdIsEmpty(String),
+}
+
+/// The check that stores still send no heartbeats. It takes two samples, and holds both against the
+/// time of the files, because each simpler test lets a living store pass:
+///
+/// - The state of a running Offline store is never Up.
+/// - A new leader of PD shows an old heartbeat for each store that has not reported to it yet.
+/// - The heartbeat of a store that was back until the cure stopped it does not advance.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Silence {
+    pub stores: Vec<StoreId>,
+    /// Those that are Tombstones or have no record. `pd-ctl store` must not list them again.
+    pub(super) removed: Vec<StoreId>,
+    /// The newest heartbeat in the files, in Unix seconds. The operator's clock plays no part.
+    pub(super) files_time_s: Option<u64>,
+    /// Whether another store's heartbeat has to advance, which proves that PD hears the stores.
+    pub(super) others_report: bool,
 }
 
 impl StepCheck {
-    /// The check that the nodes of `stores` run no store other than a `lost` one.
-    pub(crate) fn addresses_unused(
-        snapshot: &Snapshot,
-        stores: &[StoreId],
-        lost: &[StoreId],
-    ) -> StepCheck {
-        let address = |id: &StoreId| shell::store_address(&snapshot.stores[id].meta);
-        let addresses = stores.iter().map(address).collect();
-        StepCheck::AddressesUnused { addresses, lost: lost.to_vec() }
-    }
-
     /// The command that has to give the answer of [`StepCheck::expected`].
     pub fn query(&self) -> String {
-        let is_none_of = |stores: &[StoreId]| {
-            stores.iter().map(|id| format!(".id != {id}")).collect::<Vec<_>>().join(" and ")
-        };
         match self {
+            StepCheck::Silent(silence) => silence.query(),
             // `pd-ctl store` leaves out the Tombstones.
             StepCheck::AddressesUnused { addresses, lost } => {
-                let tests = addresses.iter().map(|address| format!(r#".address == "{address}""#));
-                let has_address = tests.collect::<Vec<_>>().join(" or ");
-                let may_live = format!(r#".state_name == "Up" or {}"#, is_none_of(lost));
-                let living =
-                    format!(".stores[].store | select({has_address}) | select({may_live})");
-                format!("pd-ctl store --jq='[{living}] == []'")
+                let quoted = addresses.iter().map(|address| format!(r#""{address}""#));
+                let has_address = jq_is_any_of(".address", quoted);
+                let is_lost = jq_is_any_of(".id", lost);
+                let others =
+                    format!(".stores[].store | select({has_address}) | select({is_lost} | not)");
+                format!("pd-ctl store --jq='[{others} | {{id, address}}] | .[] // true'")
+            }
+            StepCheck::MembersDown(addresses) => {
+                let quoted = addresses.iter().map(|address| format!(r#""{address}""#));
+                let has_address = jq_is_any_of(".", quoted);
+                let is_member = format!(r#"any(.client_urls[]? | split("/")[2]; {has_address})"#);
+                unhealthy_members_query(&is_member, addresses.len())
+            }
+            StepCheck::MemberUnstarted(id) => {
+                unhealthy_members_query(&format!(".member_id == {id}"), 1)
             }
             StepCheck::Erased(stores) => {
-                let are_gone = format!("all(.stores[]?.store; {})", is_none_of(stores));
+                let are_gone =
+                    format!("all(.stores[]?.store; {} | not)", jq_is_any_of(".id", stores));
                 format!("pd-ctl store --state Tombstone --jq='{are_gone}'")
             }
-            StepCheck::PdIsEmpty => "pd-ctl -u http://PD_ADDRESS:2379 store".to_owned(),
+            StepCheck::PdIsEmpty(url) => format!("pd-ctl -u {url} store"),
         }
     }
 
     /// The answer that lets the cure go on.
     pub fn expected(&self) -> ExpectedAnswer {
         match self {
-            StepCheck::AddressesUnused { .. } | StepCheck::Erased(_) => ExpectedAnswer::True,
-            StepCheck::PdIsEmpty => ExpectedAnswer::Says("not bootstrapped"),
+            StepCheck::Silent(_)
+            | StepCheck::AddressesUnused { .. }
+            | StepCheck::MembersDown(_)
+            | StepCheck::MemberUnstarted(_)
+            | StepCheck::Erased(_) => ExpectedAnswer::True,
+            StepCheck::PdIsEmpty(_) => ExpectedAnswer::Says("not bootstrapped"),
         }
     }
 
-    /// Says what is checked, and what to do after another answer.
-    pub(super) fn note(&self, lang: Lang) -> &'static str {
-        lang.text(match self {
-            StepCheck::AddressesUnused { .. } => "step-check-addresses",
-            StepCheck::Erased(_) => "step-check-erased",
-            StepCheck::PdIsEmpty => "step-check-pd-empty",
-        })
+    /// Says what is checked, and which answer lets the cure go on.
+    pub(super) fn note(&self, lang: Lang) -> String {
+        match self {
+            StepCheck::Silent(_) => text!(lang, "step-check-silent", seconds = SAMPLE_GAP_S),
+            StepCheck::AddressesUnused { .. } => text!(lang, "step-check-addresses"),
+            StepCheck::MembersDown(_) | StepCheck::MemberUnstarted(_) => {
+                text!(lang, "step-check-members")
+            }
+            StepCheck::Erased(_) => text!(lang, "step-check-erased"),
+            StepCheck::PdIsEmpty(_) => text!(lang, "step-check-pd-empty"),
+        }
     }
+}
+
+impl Silence {
+    /// The command that prints the stores that have returned. Without any, it prints `true`, or
+    /// `false` if the samples prove nothing.
+    fn query(&self) -> String {
+        // PD omits a heartbeat of 0. jq 1.6 rounds nanoseconds, so whole seconds are compared.
+        let samples = "map([.stores[].store | .beat = ((.last_heartbeat // 0) / 1e9 | floor)]) \
+            as [$old, $new]";
+        let live = "[$new[] | select(. as $now | \
+            all($old[]; .id != $now.id or .beat < $now.beat))] as $live";
+
+        let mut is_back = match self.files_time_s {
+            Some(second) => format!(".beat > {second}"),
+            None => r#".state_name == "Up""#.to_owned(),
+        };
+        if !self.removed.is_empty() {
+            is_back = format!("{is_back} or {}", jq_is_any_of(".id", &self.removed));
+        }
+        let is_lost = jq_is_any_of(".id", &self.stores);
+        let returned = format!(
+            "[$live[], ($old[], $new[] | select({is_back})) | select({is_lost}) | {{id, address}}]"
+        );
+
+        let proof = if self.others_report { "$live" } else { "$new" };
+        let answer = format!("unique[] // ($old != [] and {proof} != [])");
+        format!(
+            "{{ pd-ctl store; sleep {SAMPLE_GAP_S}; pd-ctl store; }} | \
+             jq -cs '{samples} | {live} | {returned} | {answer}'"
+        )
+    }
+}
+
+/// The command that prints the healthy ones among `count` members of PD. Without any, it prints
+/// whether PD lists them all: one that it knows under another address may be running.
+fn unhealthy_members_query(is_member: &str, count: usize) -> String {
+    let healthy = "map(select(.health != false) | {name, client_urls})[]";
+    format!("pd-ctl health | jq -c 'map(select({is_member})) | {healthy} // (length >= {count})'")
 }

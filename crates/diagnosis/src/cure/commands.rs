@@ -15,7 +15,9 @@ use text::{Lang, short_list, text};
 
 use crate::cure::checks::StepCheck;
 use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
+use crate::cure::gate::Gate;
 use crate::cure::settings::SchedulingSetting;
+use crate::cure::shell;
 use crate::cure::traits::Program;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
 use crate::recovery::forecast::FailureRisk;
@@ -25,12 +27,11 @@ use cluster_files::Snapshot;
 /// The placeholder for the host of a new store, which its number follows.
 pub const NEW_HOST: &str = "NEW_HOST_";
 
-pub(crate) const PD_API_URL: &str = "http://PD_ADDRESS:2379/pd/api/v1";
-
 /// How PD is rebuilt, from a surviving member or from none.
 const PD_RECOVER_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/pd-recover";
 
-/// One step for the operator.
+/// One step for the operator. One that cannot be undone holds its [`Gate`]. A field `api` is the
+/// URL of PD's API.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PlannedCommand {
     /// A step of TiUP or of TiDB Operator.
@@ -42,17 +43,18 @@ pub enum PlannedCommand {
         has_command: bool,
         /// Whether TiDB Operator would delete the store again.
         is_kubernetes: bool,
+        api: String,
     },
     /// Takes a dead store offline.
-    DeleteStore(StoreId),
+    DeleteStore(StoreId, Gate),
     /// Takes a dead store offline for good. PD marks it as physically destroyed.
-    DestroyStore(StoreId),
+    DestroyStore { store: StoreId, api: String, gate: Gate },
     /// The request of `DestroyStore`, as an optional step: it lets a new store take the address.
-    FreeAddress(StoreId),
+    FreeAddress { store: StoreId, api: String, gate: Gate },
     /// Warns that TiDB Operator v2 deletes the volumes of a Tombstone, and says how to keep them.
     RetainVolumes,
     /// Erases the records of the Tombstones.
-    RemoveTombstones,
+    RemoveTombstones(Gate),
     /// Shows the operators that run. PD does not cancel them when a recovery begins (pd#10908).
     ShowOperators,
     /// Says why the recovery that follows may fail.
@@ -60,9 +62,9 @@ pub enum PlannedCommand {
     /// Says how to go on after a failed recovery: with an upgrade first, if a bug was the cause.
     RecoverAgain(Option<Release>),
     /// Gives up these stores, all at once. Tombstones among them are accepted.
-    RemoveFailedStores(Vec<StoreId>),
+    RemoveFailedStores(Vec<StoreId>, Gate),
     /// Gives up the stores that PD has no record of, which no command can name.
-    AutoDetect,
+    AutoDetect(Gate),
     /// Waits until PD says, in these words, that the recovery has finished.
     AwaitRecovery(ShowWords),
     /// Ends a recovery, which only the present leader of PD knows of.
@@ -72,11 +74,15 @@ pub enum PlannedCommand {
     /// Writes the topology file of the new member of PD with this number.
     DescribeMember(usize),
     /// Deletes a member of PD, by its ID in etcd.
-    DeleteMember(u64),
+    DeleteMember(u64, Gate),
+    /// Points to the cures for these members of PD, which are down on other hosts than the stores.
+    SeeMemberCures(Vec<String>),
+    /// Points to the cures for these stores, at whose machines TiUP's scale-out would fail.
+    SeeStoreCures(Vec<StoreId>),
     /// Checks that PD has not merely started on another directory.
     CheckPdData,
     /// Gives an empty PD the cluster ID that the stores hold.
-    RecoverPd(u64),
+    RecoverPd { cluster_id: u64, url: String, gate: Gate },
     /// Points to the guide for a PD of which most members have lost their data.
     RebuildPd,
     /// Lets a stopped store forget these failed ones, as releases before 6.1 recover.
@@ -86,11 +92,13 @@ pub enum PlannedCommand {
         failed: Vec<StoreId>,
         /// Whether tikv-ctl has `--data-dir`, as it does from 5.1.
         has_data_dir: bool,
+        data_dir: String,
+        gate: Gate,
     },
     /// Asks a store whether it has a Region, by this command.
     FindRegion(String),
     /// Deletes the placement rule for the TiFlash replicas of a table.
-    DeleteTiflashRule(TableId),
+    DeleteTiflashRule { table: TableId, api: String },
     /// Removes a Region's peer on a store.
     RemovePeer(RegionId, StoreId),
     /// Adds a learner to a Region.
@@ -100,6 +108,7 @@ pub enum PlannedCommand {
         region: RegionId,
         /// Whether it is deleted from PD's storage too, as it can be from 7.3.
         from_storage: bool,
+        api: String,
     },
     /// Restores the default of a setting of PD.
     SetConfig(SchedulingSetting),
@@ -132,7 +141,13 @@ pub enum PlannedCommand {
     /// Frees disk space. No command of the cluster does that.
     FreeDisk(Vec<StoreId>),
     /// Repairs the network to these stores.
-    CheckNetwork(Vec<StoreId>),
+    CheckNetwork {
+        stores: Vec<StoreId>,
+        /// The command that connects to them.
+        command: String,
+        /// The command that connects to another store, if the files have one that is Up.
+        command_back: Option<String>,
+    },
     /// Stops the application's writes for a while.
     PauseWrites,
     /// A step that only the operator can carry out, or judge the result of.
@@ -203,7 +218,35 @@ impl PlannedCommand {
             store,
             has_command: pd_supports(snapshot, PdCommands::CancelDelete),
             is_kubernetes: is_kubernetes(snapshot),
+            api: shell::pd_api(snapshot),
         }
+    }
+
+    /// Deletes a Region from PD, as far as the cluster's release can.
+    pub fn forget_region(snapshot: &Snapshot, region: RegionId) -> PlannedCommand {
+        let from_storage = pd_supports(snapshot, PdCommands::DeleteStoredRegion);
+        PlannedCommand::ForgetRegion { region, from_storage, api: shell::pd_api(snapshot) }
+    }
+
+    pub fn delete_tiflash_rule(snapshot: &Snapshot, table: TableId) -> PlannedCommand {
+        PlannedCommand::DeleteTiflashRule { table, api: shell::pd_api(snapshot) }
+    }
+
+    /// Tries the connections between these stores and the others.
+    pub(crate) fn check_network(snapshot: &Snapshot, stores: &[StoreId]) -> PlannedCommand {
+        let connect = |id: &StoreId| shell::connect_command(snapshot, *id);
+        let mut others = snapshot.stores.iter().filter(|(id, _)| !stores.contains(id));
+        let other = others.find(|(_, store)| store.status == Some(StoreStatus::Up));
+        PlannedCommand::CheckNetwork {
+            stores: stores.to_vec(),
+            command: stores.iter().map(connect).collect::<Vec<_>>().join("; "),
+            command_back: other.map(|(id, _)| connect(id)),
+        }
+    }
+
+    /// Whether two steps are of one kind, and have the same gate or none.
+    pub fn is_alike(&self, other: &PlannedCommand) -> bool {
+        std::mem::discriminant(self) == std::mem::discriminant(other) && self.gate() == other.gate()
     }
 
     /// The steps that add stores and wait until they are Up; none if there are no stores.
@@ -339,7 +382,7 @@ impl PlannedCommand {
         if let PlannedCommand::Deploy(deployed) = self {
             return deployed.link();
         }
-        let is_of_pd = matches!(self, PlannedCommand::RecoverPd(_) | PlannedCommand::RebuildPd);
+        let is_of_pd = matches!(self, PlannedCommand::RecoverPd { .. } | PlannedCommand::RebuildPd);
         is_of_pd.then_some(PD_RECOVER_GUIDE)
     }
 
@@ -370,47 +413,48 @@ impl PlannedCommand {
             Self::Deploy(DeployStep { command, .. })
             | Self::SaveOutput(command)
             | Self::ByHand { command, .. }
+            | Self::CheckNetwork { command, .. }
             | Self::FindRegion(command) => command.clone(),
             Self::CancelDelete { store, has_command: true, .. } => {
                 format!("pd-ctl store cancel-delete {store}")
             }
-            Self::CancelDelete { store, has_command: false, .. } => {
-                format!("curl -X POST '{PD_API_URL}/store/{store}/state?state=Up'")
+            Self::CancelDelete { store, has_command: false, api, .. } => {
+                format!("curl -X POST '{api}/store/{store}/state?state=Up'")
             }
-            Self::DeleteStore(store) => format!("pd-ctl store delete {store}"),
+            Self::DeleteStore(store, _) => format!("pd-ctl store delete {store}"),
             // pd-ctl has no command for it. PD: `server/api/store.go:DeleteStore`.
-            Self::DestroyStore(store) | Self::FreeAddress(store) => {
-                format!("curl -X DELETE '{PD_API_URL}/store/{store}?force=true'")
+            Self::DestroyStore { store, api, .. } | Self::FreeAddress { store, api, .. } => {
+                format!("curl -X DELETE '{api}/store/{store}?force=true'")
             }
-            Self::RemoveTombstones => "pd-ctl store remove-tombstone".to_owned(),
+            Self::RemoveTombstones(_) => "pd-ctl store remove-tombstone".to_owned(),
             Self::ShowOperators => "pd-ctl operator show".to_owned(),
-            Self::RemoveFailedStores(stores) => {
+            Self::RemoveFailedStores(stores, _) => {
                 format!("pd-ctl unsafe remove-failed-stores {}", List(stores))
             }
-            Self::AutoDetect => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
+            Self::AutoDetect(_) => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
             Self::AwaitRecovery(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
             Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
             Self::DescribeStores(stores) => write_topology(stores),
             Self::DescribeMember(number) => {
                 format!("echo 'pd_servers: [{{host: {NEW_HOST}PD_{number}}}]' > scale-out.yml")
             }
-            Self::DeleteMember(id) => format!("pd-ctl member delete id {id}"),
-            Self::RecoverPd(id) => {
-                let ids = format!("--cluster-id {id} --alloc-id ALLOC_ID");
-                format!("pd-recover --endpoints http://PD_ADDRESS:2379 {ids}")
+            Self::DeleteMember(id, _) => format!("pd-ctl member delete id {id}"),
+            Self::RecoverPd { cluster_id, url, .. } => {
+                let ids = format!("--cluster-id {cluster_id} --alloc-id ALLOC_ID");
+                format!("pd-recover --endpoints {url} {ids}")
             }
-            Self::RepairOffline { store, failed, has_data_dir } => {
+            Self::RepairOffline { failed, has_data_dir, data_dir, .. } => {
                 // Older releases take the RocksDB directory inside the data directory.
                 let (flag, subdirectory) =
                     if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
                 format!(
-                    "tikv-ctl {flag} DATA_DIR_OF_STORE_{store}{subdirectory} unsafe-recover \
+                    "tikv-ctl {flag} {data_dir}{subdirectory} unsafe-recover \
                      remove-fail-stores -s {} --all-regions",
                     List(failed)
                 )
             }
-            Self::DeleteTiflashRule(table) => {
-                format!("curl -X DELETE {PD_API_URL}/config/rule/tiflash/table-{table}-r")
+            Self::DeleteTiflashRule { table, api } => {
+                format!("curl -X DELETE {api}/config/rule/tiflash/table-{table}-r")
             }
             Self::RemovePeer(region, store) => {
                 format!("pd-ctl operator add remove-peer {region} {store}")
@@ -418,9 +462,9 @@ impl PlannedCommand {
             Self::AddLearner(region, store) => {
                 format!("pd-ctl operator add add-learner {region} {store}")
             }
-            Self::ForgetRegion { region, from_storage } => {
+            Self::ForgetRegion { region, from_storage, api } => {
                 let place = if *from_storage { "storage" } else { "cache" };
-                format!("curl -X DELETE {PD_API_URL}/admin/{place}/region/{region}")
+                format!("curl -X DELETE {api}/admin/{place}/region/{region}")
             }
             Self::SetConfig(setting) => Request::Command(setting.command().into()).to_string(),
             Self::EvictLeader(store) => {
@@ -444,7 +488,8 @@ impl PlannedCommand {
             Self::Check(check) => check.query(),
             Self::FreeDisk(_)
             | Self::RetainVolumes
-            | Self::CheckNetwork(_)
+            | Self::SeeMemberCures(_)
+            | Self::SeeStoreCures(_)
             | Self::CheckMount
             | Self::PauseWrites
             | Self::MayFail(_)
@@ -469,19 +514,19 @@ impl PlannedCommand {
                 return text!(lang, "step-keep-pod", store);
             }
             Self::CancelDelete { .. } => "step-cancel-delete",
-            Self::DeleteStore(_) => "step-delete",
-            Self::DestroyStore(_) => "step-destroy",
-            Self::FreeAddress(_) => "step-free-address",
+            Self::DeleteStore(..) => "step-delete",
+            Self::DestroyStore { .. } => "step-destroy",
+            Self::FreeAddress { .. } => "step-free-address",
             Self::RetainVolumes => "step-retain-volumes",
-            Self::RemoveTombstones => "step-erase-tombstones",
+            Self::RemoveTombstones(_) => "step-erase-tombstones",
             Self::ShowOperators => "step-show-operators",
             Self::MayFail(risk) => return risk.text(lang),
             Self::RecoverAgain(Some(release)) => {
                 return text!(lang, "step-upgrade-and-recover", release = release.last_patch());
             }
             Self::RecoverAgain(None) => "step-recover-again",
-            Self::RemoveFailedStores(_) => "step-remove-failed-stores",
-            Self::AutoDetect => "step-auto-detect",
+            Self::RemoveFailedStores(..) => "step-remove-failed-stores",
+            Self::AutoDetect(_) => "step-auto-detect",
             Self::AwaitRecovery(_) => "step-show",
             Self::ResignLeader => "step-resign",
             Self::DescribeStores(stores) if stores.iter().any(|new| !new.labels.is_empty()) => {
@@ -489,13 +534,15 @@ impl PlannedCommand {
             }
             Self::DescribeStores(_) => "step-topology",
             Self::DescribeMember(_) => "step-pd-topology",
-            Self::DeleteMember(_) => "step-delete-member",
+            Self::DeleteMember(..) => "step-delete-member",
             Self::CheckPdData => "step-check-pd-data",
-            Self::RecoverPd(_) => return text!(lang, "step-recover-pd", link = PD_RECOVER_GUIDE),
+            Self::RecoverPd { .. } => {
+                return text!(lang, "step-recover-pd", link = PD_RECOVER_GUIDE);
+            }
             Self::RebuildPd => return text!(lang, "step-rebuild-pd", link = PD_RECOVER_GUIDE),
             Self::RepairOffline { .. } => "step-repair-offline",
             Self::FindRegion(_) => "step-find-region",
-            Self::DeleteTiflashRule(_) => "step-delete-rule",
+            Self::DeleteTiflashRule { .. } => "step-delete-rule",
             Self::RemovePeer(..) => "step-remove-peer",
             Self::AddLearner(..) => "step-add-learner",
             Self::ForgetRegion { from_storage: true, .. } => "step-forget",
@@ -513,14 +560,21 @@ impl PlannedCommand {
             Self::RemoveTiflashReplicas(_) => "step-remove-tiflash-replicas",
             Self::CheckTable(_) => "step-check-table",
             Self::Await(wait) => return wait.note(lang).to_owned(),
-            Self::Check(check) => return check.note(lang).to_owned(),
+            Self::Check(check) => return check.note(lang),
             Self::SaveOutput(_) => "step-save",
             Self::CheckMount => "step-check-mount",
             Self::FreeDisk(stores) => {
                 return text!(lang, "step-free-disk", stores = short_list(lang, stores));
             }
-            Self::CheckNetwork(stores) => {
-                return text!(lang, "step-check-network", stores = short_list(lang, stores));
+            Self::CheckNetwork { stores, command_back, .. } => {
+                let back = command_back.as_deref().unwrap_or("nc -zv -w 5 HOST PORT");
+                return text!(lang, "step-check-network", stores = short_list(lang, stores), back);
+            }
+            Self::SeeMemberCures(members) => {
+                return text!(lang, "step-see-member-cures", members = short_list(lang, members));
+            }
+            Self::SeeStoreCures(stores) => {
+                return text!(lang, "step-see-store-cures", stores = short_list(lang, stores));
             }
             Self::PauseWrites => "step-pause-writes",
             Self::ByHand { note, .. } => return note.clone(),
@@ -656,34 +710,4 @@ impl NamedTable {
             labels: labels.cloned().unwrap_or_default(),
         }
     }
-}
-
-/// A step in a list of commands that may be copied as a whole.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ListedCommand {
-    pub command: String,
-    /// The step's purpose.
-    pub note: String,
-    /// Whether it is printed as a comment, so that pasting all lines does not run it.
-    pub is_commented_out: bool,
-}
-
-/// The steps as a list of commands that is safe to paste into a shell as a whole. A step is
-/// commented out if it cannot be undone, follows such a step, a check or a wait, or is not for a
-/// shell.
-pub fn list_commands(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand> {
-    let mut commands = Vec::new();
-    // Once a step needs the operator's attention, no later one may run by being pasted.
-    let mut must_pause = false;
-    for step in steps {
-        let is_commented_out =
-            must_pause || step.is_irreversible() || step.tool() != StepTool::Shell;
-        let is_check = matches!(step, PlannedCommand::Check(_));
-        must_pause |= is_check || step.is_wait() || step.is_irreversible();
-
-        let tool = if step.tool() == StepTool::Sql { "[SQL] " } else { "" };
-        let note = format!("{tool}{}", step.instruction(lang));
-        commands.push(ListedCommand { command: step.command(), note, is_commented_out });
-    }
-    commands
 }

@@ -11,8 +11,14 @@ use sim::{Release, StoreId};
 use text::{Lang, text};
 
 use super::commands::PlannedCommand;
+use super::gate::Gate;
 use super::shell;
 use super::waits::StepWait;
+
+/// How long an upgrade waits for each node. TiUP's default is 120 s, but a TiFlash store with a
+/// learner of a Region without a leader waits 240 s before it serves. TiFlash v7.5.7:
+/// `ReadIndex.cpp`, `TMTContext.cpp`.
+const UPGRADE_WAIT_S: u64 = 600;
 
 /// A request to the cluster's deployment tool.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,6 +53,7 @@ pub enum DeployTask {
         stores: Vec<StoreId>,
         /// Members of PD, by their client addresses.
         members: Vec<String>,
+        gate: Gate,
     },
     /// Show the nodes and their states.
     Display,
@@ -72,6 +79,8 @@ pub struct DeployStep {
     pub operator: Option<OperatorGuide>,
     /// The text key of a warning that the files call for, which follows the step's note.
     pub(crate) caution: Option<&'static str>,
+    /// Whether the cure can go on if the task fails for some of its nodes.
+    pub(crate) may_fail_partly: bool,
 }
 
 /// The Pods, guide and wait that stand in for a command in a cluster of TiDB Operator.
@@ -168,6 +177,7 @@ impl DeployTask {
                 caution: self.caution(snapshot),
                 task: self,
                 operator: None,
+                may_fail_partly: false,
             },
             Deployment::OperatorV1 => self.for_operator(snapshot, false),
             Deployment::OperatorV2 => self.for_operator(snapshot, true),
@@ -181,7 +191,7 @@ impl DeployTask {
         {
             return Some("caution-maybe-given-up");
         }
-        if let DeployTask::Remove { stores, members } = self
+        if let DeployTask::Remove { stores, members, .. } = self
             && !is_kubernetes(snapshot)
             && !shares_machines(snapshot, stores, members)
         {
@@ -208,12 +218,13 @@ impl DeployTask {
             DeployTask::RestartAll => format!("tiup cluster restart {name}"),
             DeployTask::Reload(_, stores) => on_nodes("reload", stores, &[]),
             DeployTask::Upgrade(release) => {
-                format!("tiup cluster upgrade {name} v{}", release.last_patch())
+                let version = release.last_patch();
+                format!("tiup cluster upgrade {name} v{version} --wait-timeout {UPGRADE_WAIT_S}")
             }
             DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd => {
                 format!("tiup cluster scale-out {name} scale-out.yml")
             }
-            DeployTask::Remove { stores, members } => {
+            DeployTask::Remove { stores, members, .. } => {
                 on_nodes("scale-in", stores, members) + " --force"
             }
             DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => {
@@ -272,7 +283,13 @@ impl DeployTask {
             is_v2,
         };
         let caution = self.caution(snapshot);
-        DeployStep { task: self, command: commands.join("; "), operator: Some(operator), caution }
+        DeployStep {
+            task: self,
+            command: commands.join("; "),
+            operator: Some(operator),
+            caution,
+            may_fail_partly: false,
+        }
     }
 
     /// The kubectl commands that show the state of the `pods`, one for each namespace. Only the

@@ -5,11 +5,14 @@
 //! TiDB Operator, [`waits`] the conditions to wait for, [`checks`] those that must hold already,
 //! [`settings`] the settings of PD that cures restore, [`shell`] the quoting of text from the
 //! files, and [`play`] the translation of steps for a simulated cluster. [`traits`] classifies
-//! every step.
+//! every step, and [`gate`] guards those that cannot be undone. [`listing`] prepares steps for
+//! reading.
 
 pub mod checks;
 pub mod commands;
 pub mod deploy;
+pub mod gate;
+pub mod listing;
 pub mod play;
 pub mod settings;
 pub mod shell;

@@ -82,13 +82,13 @@ impl StepTranslator<'_> {
                 one(PdCommand::CancelDeleteStore(*store))
             }
             Step::CancelDelete { store, has_command: false, .. } => one(PdCommand::UpStore(*store)),
-            Step::DeleteStore(store) => one(PdCommand::DeleteStore(*store)),
-            Step::DestroyStore(store) => one(PdCommand::DestroyStore(*store)),
-            Step::RemoveTombstones => one(PdCommand::RemoveTombstone),
-            Step::RemoveFailedStores(stores) => one(recovery_command(stores)),
-            Step::AutoDetect => one(recovery_command(&[])),
+            Step::DeleteStore(store, _) => one(PdCommand::DeleteStore(*store)),
+            Step::DestroyStore { store, .. } => one(PdCommand::DestroyStore(*store)),
+            Step::RemoveTombstones(_) => one(PdCommand::RemoveTombstone),
+            Step::RemoveFailedStores(stores, _) => one(recovery_command(stores)),
+            Step::AutoDetect(_) => one(recovery_command(&[])),
             Step::ResignLeader => one(PdCommand::ResignPdLeader),
-            Step::DeleteMember(id) => one(PdCommand::DeleteMember(MemberKey::Id(*id))),
+            Step::DeleteMember(id, _) => one(PdCommand::DeleteMember(MemberKey::Id(*id))),
             Step::SetConfig(setting) => one(setting.command()),
             Step::EvictLeader(store) => {
                 one(PdCommand::AddScheduler(Scheduler::EvictLeader(*store)))
@@ -99,13 +99,13 @@ impl StepTranslator<'_> {
             Step::RemoveEvictLeader(None) => one(PdCommand::RemoveEvictLeader),
             &Step::RemovePeer(region, store) => one(AddOperator::RemovePeer { region, store }),
             &Step::AddLearner(region, store) => one(AddOperator::AddLearner { region, store }),
-            Step::ForgetRegion { region, from_storage: true } => {
+            Step::ForgetRegion { region, from_storage: true, .. } => {
                 one(PdCommand::DeleteRegionStorage(*region))
             }
-            Step::ForgetRegion { region, from_storage: false } => {
+            Step::ForgetRegion { region, from_storage: false, .. } => {
                 one(PdCommand::DeleteRegionCache(*region))
             }
-            Step::DeleteTiflashRule(table) => one(PdCommand::Rules(RuleChange::Delete {
+            Step::DeleteTiflashRule { table, .. } => one(PdCommand::Rules(RuleChange::Delete {
                 group: "tiflash".to_owned(),
                 id: format!("table-{table}-r"),
             })),
@@ -117,8 +117,10 @@ impl StepTranslator<'_> {
             Step::FreeDisk(stores) => stores.iter().copied().map(empty_disk).collect(),
 
             // The simulation gives each new store a new host, so no address has to be freed.
-            Step::FreeAddress(_)
-            | Step::CheckNetwork(_)
+            Step::FreeAddress { .. }
+            | Step::CheckNetwork { .. }
+            | Step::SeeMemberCures(_)
+            | Step::SeeStoreCures(_)
             | Step::CheckMount
             | Step::CheckPdData
             | Step::MayFail(_)
@@ -126,7 +128,7 @@ impl StepTranslator<'_> {
             Step::RetainVolumes => return Ok(Translation::Skipped(NotSimulated::Kubernetes)),
             Step::DescribeMember(_) => return Ok(Translation::Skipped(NotSimulated::PdMachines)),
             // For `pd-recover`, a person has to find an ID that the old PD has not reached.
-            Step::PauseWrites | Step::ByHand { .. } | Step::RecoverPd(_) | Step::RebuildPd => {
+            Step::PauseWrites | Step::ByHand { .. } | Step::RecoverPd { .. } | Step::RebuildPd => {
                 return Ok(Translation::Blocked(NotSimulated::Manual));
             }
         };
@@ -193,6 +195,7 @@ impl StepTranslator<'_> {
     fn wait_requests(&self, wait: &StepWait) -> Requests {
         let conditions = match wait {
             StepWait::Up(stores)
+            | StepWait::Majority(stores, _)
             | StepWait::Restarted(stores, _)
             | StepWait::Upgraded(stores, _) => vec![Condition::Running(stores.clone())],
             // These follow a command whose own requests wait for the nodes.

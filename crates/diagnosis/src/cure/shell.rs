@@ -1,10 +1,13 @@
 //! Shell commands that contain text from the files. Operators paste them, and the files may come
 //! from someone else, so text that a shell would interpret is replaced by a placeholder.
 
+use std::fmt::Display;
+
 use sim::store::{Engine, StoreMeta, StoreStatus};
-use sim::tiup::node_id;
+use sim::tiup::{host_and_port, node_id};
 use sim::{RegionId, StoreId};
 
+use super::deploy::is_kubernetes;
 use cluster_files::{Problem, Snapshot, Store, mask};
 
 /// The end of a TiFlash store's address in PD, if it has the default port.
@@ -30,6 +33,49 @@ pub(super) fn plain_or<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
     if is_plain(text) { text } else { placeholder }
 }
 
+/// The client address of a member of PD, or a placeholder.
+pub(super) fn member_address(address: &str) -> String {
+    plain_or(address, "ADDRESS_OF_MEMBER").to_owned()
+}
+
+/// The URL of a healthy member of PD, or one with a placeholder. A Pod's address resolves only
+/// inside Kubernetes.
+pub fn pd_url(snapshot: &Snapshot) -> String {
+    let healthy = snapshot.pd_members.iter().find(|(address, is_up)| **is_up && is_plain(address));
+    match healthy {
+        Some((address, _)) if !is_kubernetes(snapshot) => format!("http://{address}"),
+        Some(_) | None => "http://PD_ADDRESS:2379".to_owned(),
+    }
+}
+
+/// The URL below which PD's API is.
+pub fn pd_api(snapshot: &Snapshot) -> String {
+    format!("{}/pd/api/v1", pd_url(snapshot))
+}
+
+/// A store's data directory, or a placeholder.
+pub(crate) fn data_dir(_snapshot: &Snapshot, store: StoreId) -> String {
+    format!("DATA_DIR_OF_STORE_{store}")
+}
+
+/// The command that tries to connect to the port at which a store answers other stores.
+pub(super) fn connect_command(snapshot: &Snapshot, id: StoreId) -> String {
+    let address = snapshot.stores.get(&id).map(|store| debug_address(snapshot, &store.meta));
+    let (host, port) = host_and_port(address.as_deref().unwrap_or_default());
+    let host = host.trim_matches(['[', ']']);
+    match port.parse::<u16>() {
+        Ok(port) if is_plain(host) => format!("nc -zv -w 5 {host} {port}"),
+        Ok(_) | Err(_) => format!("nc -zv -w 5 HOST_OF_STORE_{id} PORT"),
+    }
+}
+
+/// A condition of jq: whether the `field` has one of the `values`.
+pub(super) fn jq_is_any_of(field: &str, values: impl IntoIterator<Item = impl Display>) -> String {
+    let tests: Vec<String> =
+        values.into_iter().map(|value| format!("{field} == {value}")).collect();
+    if tests.is_empty() { "false".to_owned() } else { tests.join(" or ") }
+}
+
 /// The name from `tiup cluster display`, or a placeholder.
 pub(super) fn cluster_name(snapshot: &Snapshot) -> &str {
     plain_or(snapshot.cluster_name.as_deref().unwrap_or_default(), "CLUSTER_NAME")
@@ -52,11 +98,11 @@ pub(super) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[Strin
             mask::address_placeholder(*id)
         }
     };
-    let members = members.iter().map(|id| plain_or(id, "ADDRESS_OF_MEMBER").to_owned());
+    let members = members.iter().map(|id| member_address(id));
     stores.iter().map(node).chain(members).collect::<Vec<_>>().join(",")
 }
 
-/// The address at which a store answers tikv-ctl.
+/// The address at which a store answers other stores and tikv-ctl.
 fn debug_address(snapshot: &Snapshot, store: &StoreMeta) -> String {
     let given = snapshot.stores.get(&store.id).and_then(|store| store.peer_address.as_deref());
     match given {

@@ -1,18 +1,21 @@
 //! The one table that classifies the steps of cures. Its matches are exhaustive and have no
-//! defaults, so a new step is neither harmless nor run by a script until its row says so.
+//! defaults, so a new step is neither harmless nor run by a script until its row says so. A row
+//! can call a step irreversible only by naming its gate, or by leaving it to the operator.
 
 use sim::store::Engine;
+use text::Lang;
 
 use super::checks::StepCheck;
 use super::commands::PlannedCommand;
 use super::deploy::{DeployStep, DeployTask};
+use super::gate::Gate;
 use super::waits::StepWait;
 
 /// The properties of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StepTraits {
+pub struct StepTraits<'a> {
     pub program: Program,
-    pub effect: Effect,
+    pub effect: Effect<'a>,
     pub script_mode: ScriptMode,
     /// Whether a simulation made from the cluster's files has what the step acts on. It lacks the
     /// stores' memory and the traces of earlier events.
@@ -37,12 +40,14 @@ pub enum Program {
 
 /// What a step does to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect {
+pub enum Effect<'a> {
     /// It only waits, checks or shows something.
     Looks,
     /// Its change can be undone, or the cluster rebuilds what it removes.
     Changes,
-    Irreversible(Loss),
+    Irreversible(Loss, &'a Gate),
+    /// It is irreversible, and no PD could answer a gate. No script runs it.
+    Ungated(Loss),
 }
 
 /// What an irreversible step costs, the gravest first.
@@ -103,10 +108,24 @@ const ERASED: Success = Success::Prints("Success!|failed stores");
 const NO_REPLICA: Success =
     Success::Prints(r#"NOT_FOUND|NotFound|Tombstone|"region_infos": \{\}|^$"#);
 
+impl Loss {
+    /// Says what is lost, and that this cannot be undone.
+    pub fn text(self, lang: Lang) -> &'static str {
+        lang.text(match self {
+            Loss::Writes => "loses-writes",
+            Loss::Stores => "loses-stores",
+            Loss::NodeData => "loses-node-data",
+            Loss::PdData => "loses-pd-data",
+            Loss::Tombstones => "loses-tombstones",
+            Loss::Membership => "loses-membership",
+        })
+    }
+}
+
 impl PlannedCommand {
     /// Classifies the step.
-    pub fn traits(&self) -> StepTraits {
-        use Effect::{Changes, Irreversible, Looks};
+    pub fn traits(&self) -> StepTraits<'_> {
+        use Effect::{Changes, Irreversible, Looks, Ungated};
         use Program::{Curl, Manual, PdCtl, PdRecover, Shell, Sql, TikvCtl};
         use ScriptMode::{AskAndRun, Run, Show};
         use Success::{Answer, FileWritten, Prints, Status};
@@ -136,35 +155,48 @@ impl PlannedCommand {
             | Self::RemoveEvictLeader(_) => (PdCtl, Changes, Run(ACCEPTED), true),
             Self::ResignLeader => (PdCtl, Changes, Run(ACCEPTED), false),
             Self::ForgetRegion { .. } => (Curl, Changes, Run(Status), false),
-            Self::DeleteTiflashRule(_) => (Curl, Changes, AskAndRun(Status), false),
+            Self::DeleteTiflashRule { .. } => (Curl, Changes, AskAndRun(Status), false),
             Self::SetTiflashReplica { .. } | Self::RemoveTiflashReplicas(_) => {
                 (Sql, Changes, Run(Status), true)
             }
             Self::DescribeStores(_) | Self::DescribeMember(_) => {
                 (Shell, Changes, Run(FileWritten), true)
             }
-            Self::ByHand { command, .. } => (shell_or_manual(command), Changes, Show, true),
+            Self::ByHand { command, .. } | Self::CheckNetwork { command, .. } => {
+                (shell_or_manual(command), Changes, Show, true)
+            }
             Self::RetainVolumes
             | Self::MayFail(_)
             | Self::RecoverAgain(_)
             | Self::CheckPdData
             | Self::FreeDisk(_)
-            | Self::CheckNetwork(_)
+            | Self::SeeMemberCures(_)
+            | Self::SeeStoreCures(_)
             | Self::PauseWrites => (Manual, Changes, Show, true),
 
-            Self::DeleteStore(_) => (PdCtl, Irreversible(Loss::Stores), Run(DELETED), true),
-            Self::DestroyStore(_) => (Curl, Irreversible(Loss::Stores), Run(Status), true),
-            Self::FreeAddress(_) => (Curl, Irreversible(Loss::Stores), Show, true),
-            Self::RemoveFailedStores(_) | Self::AutoDetect => {
-                (PdCtl, Irreversible(Loss::Writes), Run(ACCEPTED), true)
+            Self::DeleteStore(_, gate) => {
+                (PdCtl, Irreversible(Loss::Stores, gate), Run(DELETED), true)
             }
-            Self::RepairOffline { .. } => (TikvCtl, Irreversible(Loss::Writes), Show, true),
-            Self::RemoveTombstones => (PdCtl, Irreversible(Loss::Tombstones), Run(ERASED), false),
-            Self::DeleteMember(_) => (PdCtl, Irreversible(Loss::Membership), Run(ACCEPTED), false),
-            Self::RecoverPd(_) => {
-                (PdRecover, Irreversible(Loss::PdData), Run(Prints("recover success")), true)
+            Self::DestroyStore { gate, .. } => {
+                (Curl, Irreversible(Loss::Stores, gate), Run(Status), true)
             }
-            Self::RebuildPd => (Manual, Irreversible(Loss::PdData), Show, true),
+            Self::FreeAddress { gate, .. } => (Curl, Irreversible(Loss::Stores, gate), Show, true),
+            Self::RemoveFailedStores(_, gate) | Self::AutoDetect(gate) => {
+                (PdCtl, Irreversible(Loss::Writes, gate), Run(ACCEPTED), true)
+            }
+            Self::RepairOffline { gate, .. } => {
+                (TikvCtl, Irreversible(Loss::Writes, gate), Show, true)
+            }
+            Self::RemoveTombstones(gate) => {
+                (PdCtl, Irreversible(Loss::Tombstones, gate), Run(ERASED), false)
+            }
+            Self::DeleteMember(_, gate) => {
+                (PdCtl, Irreversible(Loss::Membership, gate), Run(ACCEPTED), false)
+            }
+            Self::RecoverPd { gate, .. } => {
+                (PdRecover, Irreversible(Loss::PdData, gate), Run(Prints("recover success")), true)
+            }
+            Self::RebuildPd => (Manual, Ungated(Loss::PdData), Show, true),
         };
         StepTraits { program, effect, script_mode, is_reproducible }
     }
@@ -173,8 +205,20 @@ impl PlannedCommand {
     pub fn loss(&self) -> Option<Loss> {
         match self.traits().effect {
             Effect::Looks | Effect::Changes => None,
-            Effect::Irreversible(loss) => Some(loss),
+            Effect::Irreversible(loss, _) | Effect::Ungated(loss) => Some(loss),
         }
+    }
+
+    pub fn gate(&self) -> Option<&Gate> {
+        match self.traits().effect {
+            Effect::Looks | Effect::Changes | Effect::Ungated(_) => None,
+            Effect::Irreversible(_, gate) => Some(gate),
+        }
+    }
+
+    /// The checks to run directly before the step; none unless it has a gate.
+    pub fn gate_steps(&self) -> Vec<PlannedCommand> {
+        self.gate().map(Gate::steps).unwrap_or_default()
     }
 
     pub fn is_irreversible(&self) -> bool {
@@ -193,7 +237,7 @@ impl PlannedCommand {
 }
 
 /// The rows for the tasks of TiUP and TiDB Operator.
-fn deploy_traits(step: &DeployStep) -> StepTraits {
+fn deploy_traits(step: &DeployStep) -> StepTraits<'_> {
     use Effect::{Changes, Irreversible, Looks};
     use ScriptMode::{AskAndRun, Run, Show};
     use Success::{Answer, Reviewed, Status, StatusOrAsk};
@@ -201,6 +245,9 @@ fn deploy_traits(step: &DeployStep) -> StepTraits {
     let (effect, tiup_mode, is_reproducible) = match &step.task {
         DeployTask::Display => (Looks, Run(Status), false),
         DeployTask::CheckTopology | DeployTask::FindLost => (Looks, Run(Reviewed), false),
+        DeployTask::Start(_) if step.may_fail_partly => {
+            (Changes, Run(StatusOrAsk("script-started-partly")), true)
+        }
         DeployTask::Start(_)
         | DeployTask::StopTiflash(_)
         | DeployTask::ScaleOut(..)
@@ -216,8 +263,8 @@ fn deploy_traits(step: &DeployStep) -> StepTraits {
         DeployTask::Disable(_) | DeployTask::StopLost(_) => {
             (Changes, Run(StatusOrAsk("script-unreachable")), true)
         }
-        DeployTask::Remove { .. } => {
-            (Irreversible(Loss::NodeData), Run(StatusOrAsk("script-removed-already")), true)
+        DeployTask::Remove { gate, .. } => {
+            (Irreversible(Loss::NodeData, gate), Run(StatusOrAsk("script-removed-already")), true)
         }
     };
 
@@ -236,6 +283,7 @@ fn deploy_traits(step: &DeployStep) -> StepTraits {
 fn wait_program(wait: &StepWait) -> Program {
     match wait {
         StepWait::Up(_)
+        | StepWait::Majority(..)
         | StepWait::UpCount(_)
         | StepWait::Restarted(..)
         | StepWait::Upgraded(..)
@@ -252,8 +300,12 @@ fn wait_program(wait: &StepWait) -> Program {
 
 fn check_program(check: &StepCheck) -> Program {
     match check {
-        StepCheck::AddressesUnused { .. } | StepCheck::Erased(_) => Program::PdCtlWithJq,
-        StepCheck::PdIsEmpty => Program::PdCtl,
+        StepCheck::AddressesUnused { .. }
+        | StepCheck::Silent(_)
+        | StepCheck::MembersDown(_)
+        | StepCheck::MemberUnstarted(_)
+        | StepCheck::Erased(_) => Program::PdCtlWithJq,
+        StepCheck::PdIsEmpty(_) => Program::PdCtl,
     }
 }
 

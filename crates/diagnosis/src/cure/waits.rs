@@ -3,12 +3,13 @@
 
 use std::collections::BTreeSet;
 
+use sim::health::quorum::VoterShortage;
 use sim::region::Key;
 use sim::store::{Engine, StoreStatus};
 use sim::{PeerId, RegionId, StoreId, TableId};
 use text::{Lang, text};
 
-use super::shell;
+use super::shell::{self, jq_is_any_of};
 use cluster_files::Snapshot;
 
 /// A condition that a cure waits for.
@@ -16,6 +17,8 @@ use cluster_files::Snapshot;
 pub enum StepWait {
     /// PD shows these stores as Up.
     Up(Vec<StoreId>),
+    /// Enough of these stores report to PD again to end each of the shortages.
+    Majority(Vec<StoreId>, Vec<VoterShortage>),
     /// At least so many stores are Up.
     UpCount(usize),
     /// These stores are Up, and have started after this second of Unix time.
@@ -126,19 +129,16 @@ impl StepWait {
     /// The command to repeat until it gives the answer of [`StepWait::until`].
     pub fn query(&self) -> String {
         // Pieces of jq filters.
-        let is_any_of = |field: &str, stores: &[StoreId]| {
-            let tests: Vec<String> = stores.iter().map(|id| format!("{field} == {id}")).collect();
-            if tests.is_empty() { "false".to_owned() } else { tests.join(" or ") }
-        };
         let up = r#".stores[].store | select(.state_name == "Up")"#;
         let all_up = |stores: &[StoreId], test: &str| {
-            let selected = is_any_of(".id", stores);
+            let selected = jq_is_any_of(".id", stores);
             let count = stores.len();
             format!("pd-ctl store --jq='[{up} | select({selected}){test}] | length == {count}'")
         };
 
         match self {
             StepWait::Up(stores) => all_up(stores, ""),
+            StepWait::Majority(_, shortages) => majority_query(shortages),
             StepWait::Restarted(stores, second) => {
                 all_up(stores, &format!(" | select(.start_timestamp > {second})"))
             }
@@ -171,7 +171,7 @@ impl StepWait {
                     format!(r#".start_key < "{to}" and (.end_key == "" or .end_key > "{from}")"#)
                 };
                 let regions = ranges.iter().map(overlaps).collect::<Vec<_>>().join(" or ");
-                let learners = format!(".peers[] | select({})", is_any_of(".store_id", stores));
+                let learners = format!(".peers[] | select({})", jq_is_any_of(".store_id", stores));
                 format!("pd-ctl region --jq='[.regions[] | select({regions}) | {learners}] == []'")
             }
             StepWait::TiflashReady(table) => {
@@ -190,6 +190,7 @@ impl StepWait {
             | StepWait::Restarted(..)
             | StepWait::Upgraded(..)
             | StepWait::Members(_)
+            | StepWait::Majority(..)
             | StepWait::Tombstone(_)
             | StepWait::Repaired(_)
             | StepWait::Removed(..)
@@ -204,9 +205,10 @@ impl StepWait {
     /// Regions is costly for PD.
     pub(super) fn deadline(&self) -> Deadline {
         let (minutes, interval_s, next_step) = match self {
-            StepWait::Up(_) | StepWait::UpCount(_) | StepWait::Members(_) => {
-                (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-read-logs")
-            }
+            StepWait::Up(_)
+            | StepWait::UpCount(_)
+            | StepWait::Majority(..)
+            | StepWait::Members(_) => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-read-logs"),
             StepWait::Removed(..) => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-diagnose"),
             StepWait::Repaired(_) => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-repair"),
             StepWait::NoRecovery => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-restart-pd"),
@@ -229,6 +231,7 @@ impl StepWait {
             | StepWait::Restarted(..)
             | StepWait::Upgraded(..) => "wait-up",
             StepWait::Members(_) => "wait-members",
+            StepWait::Majority(..) => "wait-majority",
             StepWait::Tombstone(_) => "wait-tombstone",
             StepWait::Repaired(_) => "wait-repaired",
             StepWait::Removed(..) => "wait-removed",
@@ -238,6 +241,18 @@ impl StepWait {
             StepWait::NoRecovery => "wait-no-recovery",
         })
     }
+}
+
+/// The query of [`StepWait::Majority`]. An Offline store never shows as Up, so it counts as back if
+/// its heartbeat is at most 20 s older than that of a store that is Up.
+fn majority_query(shortages: &[VoterShortage]) -> String {
+    let has_ended = |VoterShortage { dead, missing }: &VoterShortage| {
+        format!("(map(select({})) | length >= {missing})", jq_is_any_of(".id", dead))
+    };
+    let have_ended = shortages.iter().map(has_ended).collect::<Vec<_>>().join(" and ");
+    let now = r#"(map(select(.state_name == "Up").last_heartbeat) | max // infinite) as $now"#;
+    let reporting = "map(select(.last_heartbeat > $now - 20e9))";
+    format!("pd-ctl store --jq='[.stores[].store] | {now} | {reporting} | {have_ended}'")
 }
 
 impl Deadline {

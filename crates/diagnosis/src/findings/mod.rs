@@ -38,6 +38,7 @@ pub(crate) use self::ordering::order_by_cause;
 pub use self::traits::CodeTraits;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, tombstone_warning};
+use crate::cure::traits::Loss;
 use crate::{FailurePlan, Forecast};
 use cluster_files::Snapshot;
 
@@ -128,11 +129,15 @@ impl Finding {
 }
 
 impl Cure {
+    /// The gravest loss among the steps; `None` if all can be undone.
+    pub fn loss(&self) -> Option<Loss> {
+        self.steps.iter().filter_map(PlannedCommand::loss).min()
+    }
+
     /// Groups the steps for numbering: consecutive commands of one kind share a number.
     pub fn numbered_steps(&self, lang: Lang) -> Vec<&[PlannedCommand]> {
-        let is_alike = |a: &PlannedCommand, b: &PlannedCommand| {
-            std::mem::discriminant(a) == std::mem::discriminant(b) && a.note(lang) == b.note(lang)
-        };
+        let is_alike =
+            |a: &PlannedCommand, b: &PlannedCommand| a.is_alike(b) && a.note(lang) == b.note(lang);
         self.steps.chunk_by(is_alike).collect()
     }
 
@@ -148,7 +153,7 @@ impl Cure {
 
         if self.is_retry {
             text!(lang, "cure-again")
-        } else if self.steps.iter().any(|step| matches!(step, PlannedCommand::RecoverPd(_))) {
+        } else if self.steps.iter().any(|step| matches!(step, PlannedCommand::RecoverPd { .. })) {
             text!(lang, "cure-if-pd-empty")
         } else if given_up_count > 0 && replaces_pd_members {
             text!(lang, "cure-if-machines-lost", stores)
@@ -156,6 +161,10 @@ impl Cure {
             text!(lang, "cure-if-lost", count = given_up_count, stores)
         } else if replaces_pd_members {
             text!(lang, "cure-if-pd-lost")
+        } else if self.loss() == Some(Loss::Tombstones) {
+            text!(lang, "cure-if-mistaken-tombstone")
+        } else if self.loss() == Some(Loss::Membership) {
+            text!(lang, "cure-if-not-joining")
         } else {
             lang.text(if index == 0 { "cure-first" } else { "cure-instead" }).to_owned()
         }
@@ -233,6 +242,12 @@ impl<'a> ExplainContext<'a> {
         let mut explanation = compute_nodes::explain(self, observation)
             .unwrap_or_else(|| self.explanation(observation));
         silent_stores::refine_start_cure(self, &mut explanation);
+        if observation.code == Code::NoMajority
+            && let Some(cure) = explanation.cures.first_mut()
+            && cure.loss().is_none()
+        {
+            outages::await_only_majority(self, cure);
+        }
         let Explanation { mut causes, prognosis, mut cures, bug } = explanation;
         let prognosis = outlook::require_evidence(self, observation, prognosis);
 
@@ -348,7 +363,7 @@ impl<'a> ExplainContext<'a> {
             Code::StoreDown => stores::explain_down_stores(self, observation),
             Code::OfflineAtRisk => stores::explain_offline_at_risk(self, observation),
             Code::StoreOffline => stores::explain_offline_stores(self, observation),
-            Code::NetworkFault => stores::explain_network_fault(observation),
+            Code::NetworkFault => stores::explain_network_fault(self, observation),
             Code::StoreBlacklisted => stores::explain_blacklisted_store(self),
             Code::AddressLookup => stores::explain_address_lookups(self, observation),
             Code::SchedulingHalted => settings::explain_halted_scheduling(),

@@ -10,14 +10,15 @@ use text::{short_list, text};
 use crate::words::obstacle_text;
 use sim::StoreId;
 use sim::event::RecoveryStage;
+use sim::health::quorum::{self, VoterShortage};
 use sim::health::{Code, Facts, HealthFinding, PdMismatch, StoreRecordState};
-use sim::release::PdCommands;
 use sim::store::{Engine, StoreStatus};
 
 use super::{Cure, ExplainContext, Explanation, Prognosis, bugs, give_up, settings};
 use crate::cure::checks::StepCheck;
-use crate::cure::commands::{NamedTable, PlannedCommand, pd_supports};
+use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::DeployTask;
+use crate::cure::gate::Gate;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
@@ -67,6 +68,47 @@ pub(super) fn explain_no_majority(
     explanation.bug =
         explanation.bug.or(bugs::bug_in_recovery(snapshot, context.facts.recovery.as_ref()));
     with_recovery_cure(context, explanation)
+}
+
+/// Lets a cure that ends by starting stores wait only until the Regions have their majority, so
+/// that it does not fail at a store that no Region needs.
+pub(super) fn await_only_majority(context: ExplainContext<'_>, cure: &mut Cure) {
+    let (start, wait_count) = match &mut cure.steps[..] {
+        [.., PlannedCommand::Deploy(start), PlannedCommand::Await(StepWait::Up(_))] => (start, 1),
+        // Stores that are all Offline have no wait.
+        [.., PlannedCommand::Deploy(start)] => (start, 0),
+        _ => return,
+    };
+    let DeployTask::Start(stores) = start.task.clone() else { return };
+
+    let shortages = shortages_to_end(context, &stores);
+    start.may_fail_partly = stores.len() > 1;
+    cure.steps.truncate(cure.steps.len() - wait_count);
+    cure.steps.push(StepWait::Majority(stores, shortages).into());
+}
+
+/// With more distinct shortages than this, the query would be unreadable.
+const MAX_AWAITED_SHORTAGES: usize = 20;
+
+/// The distinct shortages of voters, as far as the `started` stores can end them. In place of none
+/// or too many, it returns one that takes all of these stores.
+fn shortages_to_end(context: ExplainContext<'_>, started: &[StoreId]) -> Vec<VoterShortage> {
+    let is_dead = |store| !context.plan.recovery.is_alive(store) || started.contains(&store);
+    let mut distinct = BTreeSet::new();
+    for region in &context.snapshot.regions {
+        let (_, shortages) = quorum::quorum_state(region, is_dead);
+        for VoterShortage { mut dead, missing } in shortages {
+            dead.retain(|store| started.contains(store));
+            if !dead.is_empty() {
+                distinct.insert(VoterShortage { missing: missing.min(dead.len()), dead });
+            }
+        }
+    }
+
+    if distinct.is_empty() || distinct.len() > MAX_AWAITED_SHORTAGES {
+        return vec![VoterShortage { dead: started.to_vec(), missing: started.len() }];
+    }
+    distinct.into_iter().collect()
 }
 
 /// The observation's stores that may come back with their data: failed ones that are not marked as
@@ -173,11 +215,10 @@ fn readmit_steps(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<Planned
     let ExplainContext { snapshot, facts, .. } = context;
     // PD erases all Tombstones at once, and then no longer refuses the stores that were given up.
     let given_up = facts.recovery.as_ref().map_or(&[][..], |recovery| &recovery.named_stores);
-    let mut steps = give_up::keep_stopped_steps(snapshot, given_up);
+    let mut steps = give_up::keep_stopped_steps(snapshot, given_up, &[]);
     steps.extend(settings::unblocking_steps(facts));
 
     // PD keeps a Tombstone on which it knows a Region. PD: `cluster.go:RemoveTombStoneRecords`.
-    let from_storage = pd_supports(snapshot, PdCommands::DeleteStoredRegion);
     for region_facts in regions_on(facts, stores) {
         // A simulated cluster also names Regions that PD does not know, and refuses to delete.
         if matches!(
@@ -186,9 +227,13 @@ fn readmit_steps(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<Planned
         ) {
             continue;
         }
-        steps.push(PlannedCommand::ForgetRegion { region: region_facts.region.id, from_storage });
+        steps.push(PlannedCommand::forget_region(snapshot, region_facts.region.id));
     }
-    steps.extend([PlannedCommand::RemoveTombstones, StepCheck::Erased(stores.to_vec()).into()]);
+    let gate = Gate::for_stores(snapshot, &[given_up, stores].concat());
+    steps.extend([
+        PlannedCommand::RemoveTombstones(gate),
+        StepCheck::Erased(stores.to_vec()).into(),
+    ]);
 
     steps.extend(PlannedCommand::start_stores(snapshot, stores));
     steps.extend(context.task_on_running_stores(Engine::TiKv, DeployTask::Restart));
@@ -240,7 +285,6 @@ fn forget_region_steps(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Vec<PlannedCommand> {
-    let from_storage = pd_supports(context.snapshot, PdCommands::DeleteStoredRegion);
     // In a simulation, the observation names the Regions that PD refuses, and their facts name the
     // stale ones. Without such facts, as for a real log, its Regions are the stale ones themselves.
     let mut stale = BTreeSet::new();
@@ -252,7 +296,10 @@ fn forget_region_steps(
     if stale.is_empty() {
         stale.extend(&observation.regions);
     }
-    stale.into_iter().map(|region| PlannedCommand::ForgetRegion { region, from_storage }).collect()
+    stale
+        .into_iter()
+        .map(|region| PlannedCommand::forget_region(context.snapshot, region))
+        .collect()
 }
 
 /// Advises deleting the stale Region for which PD refuses the heartbeats of another.

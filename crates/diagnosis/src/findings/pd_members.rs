@@ -1,13 +1,16 @@
 //! The cures for PD itself: members that are down or lost, and a PD that has lost its data.
 
 use cluster_files::Snapshot;
+use sim::StoreId;
 use sim::health::Code;
+use sim::tiup::host_and_port;
 use text::text;
 
 use super::{ExplainContext, Explanation, Prognosis};
-use crate::cure::checks::StepCheck;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::gate::Gate;
+use crate::cure::shell;
 use crate::cure::waits::StepWait;
 
 /// The client addresses of the members that are down.
@@ -24,13 +27,21 @@ pub(super) fn only_share_addresses(snapshot: &Snapshot) -> bool {
 }
 
 /// The members that are down, if the others have the majority that it takes to replace them.
-pub(super) fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
+fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
     let down = down_members(snapshot);
     let up = snapshot.pd_members.len() - down.len();
     // Members without an address of their own count towards the size of the cluster, but may have
     // no vote to give.
     let not_up = down.len() + snapshot.hidden_pd_member_count();
     if up > not_up { down } else { Vec::new() }
+}
+
+/// The replaceable members that share a host with one of the `lost` stores, and the others.
+pub(super) fn split_by_host(snapshot: &Snapshot, lost: &[StoreId]) -> (Vec<String>, Vec<String>) {
+    let stores = lost.iter().filter_map(|id| snapshot.stores.get(id));
+    let hosts: Vec<&str> = stores.map(|store| host_and_port(&store.meta.address).0).collect();
+    let members = replaceable_members(snapshot).into_iter();
+    members.partition(|address| hosts.contains(&host_and_port(address).0))
 }
 
 /// Advises starting the members that are down, or else replacing them: one that has lost its data
@@ -60,12 +71,12 @@ pub(super) fn explain_down_members(context: ExplainContext<'_>) -> Explanation {
     Explanation::new(Prognosis::Stays)
         .because(causes)
         .cured_by(steps)
-        .cured_by(lost_members_cure(context, down))
+        .cured_by(lost_members_cure(context, &down))
 }
 
 /// The steps for the case that the `down` members are lost for good; none if this finding cannot
 /// offer any.
-fn lost_members_cure(context: ExplainContext<'_>, down: Vec<String>) -> Vec<PlannedCommand> {
+fn lost_members_cure(context: ExplainContext<'_>, down: &[String]) -> Vec<PlannedCommand> {
     let snapshot = context.snapshot;
     // Without a majority, PD cannot change its members, and has to be built anew.
     if context.has_finding(Code::PdNoMajority) {
@@ -75,24 +86,34 @@ fn lost_members_cure(context: ExplainContext<'_>, down: Vec<String>) -> Vec<Plan
         return Vec::new();
     }
     if is_kubernetes(snapshot) {
-        return vec![
-            DeployTask::ScaleOutPd.into_step(snapshot),
-            StepWait::Members(snapshot.pd_members.len()).into(),
-        ];
+        let mut steps = Gate::for_members(down).steps();
+        steps.push(DeployTask::ScaleOutPd.into_step(snapshot));
+        steps.push(StepWait::Members(snapshot.pd_members.len()).into());
+        return steps;
     }
 
-    // If stores are lost too, TiUP's scale-out would fail at their machines. The cure for those
-    // stores removes their nodes, and replaces PD's members as well.
-    if context.has_finding(Code::StoreDown) || context.has_finding(Code::NoMajority) {
+    // A member on the machine of a lost store is replaced by the cure for that store.
+    let silent = &context.plan.failed;
+    let (_, members) = split_by_host(snapshot, silent);
+    if members.is_empty() {
         return Vec::new();
     }
-    let additions = add_member_steps(snapshot, down.len());
-    let removal = DeployTask::Remove { stores: Vec::new(), members: down }.into_step(snapshot);
-    [vec![removal], additions].concat()
+
+    let gate = Gate::for_members(&members);
+    let mut steps = Vec::new();
+    if !silent.is_empty() {
+        steps.extend(gate.steps());
+        steps.push(PlannedCommand::SeeStoreCures(silent.clone()));
+    }
+    let additions = add_member_steps(snapshot, members.len());
+    steps.push(DeployTask::Remove { stores: Vec::new(), members, gate }.into_step(snapshot));
+    steps.extend(additions);
+    steps
 }
 
 fn delete_unstarted_steps(snapshot: &Snapshot) -> Vec<PlannedCommand> {
-    snapshot.unstarted_pd_members.iter().copied().map(PlannedCommand::DeleteMember).collect()
+    let delete = |id: &u64| PlannedCommand::DeleteMember(*id, Gate::for_unstarted_member(*id));
+    snapshot.unstarted_pd_members.iter().map(delete).collect()
 }
 
 /// The steps that add `count` members with TiUP in place of removed ones. etcd takes one at a time,
@@ -105,7 +126,7 @@ pub(super) fn add_member_steps(snapshot: &Snapshot, count: usize) -> Vec<Planned
     for number in 1..=count {
         steps.push(PlannedCommand::DescribeMember(number));
         steps.push(DeployTask::ScaleOutPd.into_step(snapshot));
-        let members_left = snapshot.pd_members.len() - count;
+        let members_left = snapshot.pd_members.len() - down_members(snapshot).len();
         steps.push(StepWait::Members(members_left + number).into());
     }
     steps
@@ -115,9 +136,10 @@ pub(super) fn add_member_steps(snapshot: &Snapshot, count: usize) -> Vec<Planned
 /// the `cluster_id` that the stores hold, and their reports restore the rest. A PD that started on
 /// the wrong directory looks the same, so that is checked first.
 pub(super) fn explain_lost_pd_data(context: ExplainContext<'_>, cluster_id: u64) -> Explanation {
+    let url = shell::pd_url(context.snapshot);
+    let gate = Gate::for_empty_pd(&url);
     Explanation::new(Prognosis::Stays).cured_by([PlannedCommand::CheckPdData]).cured_by([
-        StepCheck::PdIsEmpty.into(),
-        PlannedCommand::RecoverPd(cluster_id),
+        PlannedCommand::RecoverPd { cluster_id, url, gate },
         DeployTask::RestartAll.into_step(context.snapshot),
         StepWait::AllRegions.into(),
     ])

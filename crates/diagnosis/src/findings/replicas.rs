@@ -41,7 +41,7 @@ pub(super) fn explain_dead_learner(
     let mut network_check = Vec::new();
     if !is_proven && !facts.knows_logs {
         explanation.causes.push(text!(lang, "cause-maybe-network"));
-        network_check.push(PlannedCommand::CheckNetwork(observation.stores.clone()));
+        network_check.push(PlannedCommand::check_network(context.snapshot, &observation.stores));
     }
 
     let is_dead =
@@ -401,7 +401,7 @@ pub(super) fn explain_down_peer(
     {
         explanation.causes.push(text!(lang, "cause-just-started"));
     }
-    let mut steps = vec![PlannedCommand::CheckNetwork(observation.stores.clone())];
+    let mut steps = vec![PlannedCommand::check_network(context.snapshot, &observation.stores)];
     if stores().any(|store| store.meta.engine == Engine::TiFlash) {
         explanation.causes.push(text!(lang, "cause-down-learner"));
         let search = "grep 'tombstone peer' tiflash_tikv.log > destroyed.log";
@@ -495,7 +495,7 @@ fn explain_lagging_peers(context: ExplainContext<'_>, observation: &HealthFindin
     }
     explanation
         .because([text!(lang, "cause-voters-behind", stores = short_list(lang, &stores))])
-        .cured_by([PlannedCommand::CheckNetwork(stores)])
+        .cured_by([PlannedCommand::check_network(context.snapshot, &stores)])
 }
 
 /// Explains peers that are behind, or whose snapshots keep being canceled.

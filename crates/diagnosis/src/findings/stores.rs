@@ -20,9 +20,12 @@ use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
 
-pub(super) fn explain_network_fault(observation: &HealthFinding) -> Explanation {
+pub(super) fn explain_network_fault(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
     Explanation::new(Prognosis::Stays)
-        .cured_by([PlannedCommand::CheckNetwork(observation.stores.clone())])
+        .cured_by([PlannedCommand::check_network(context.snapshot, &observation.stores)])
 }
 
 /// Explains stores that are down. The first cure starts them. The second, for stores that are lost
@@ -149,7 +152,11 @@ fn explain_blocked_scale_in(
     if !leftover.is_empty() {
         return Explanation::new(Prognosis::Stays)
             .because([text!(lang, "cause-leftover-rule", tables = short_list(lang, &leftover))])
-            .cured_by(leftover.into_iter().map(PlannedCommand::DeleteTiflashRule));
+            .cured_by(
+                leftover
+                    .into_iter()
+                    .map(|table| PlannedCommand::delete_tiflash_rule(snapshot, table)),
+            );
     }
 
     // Only a store that still runs can stay in the cluster.

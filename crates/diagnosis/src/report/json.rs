@@ -13,6 +13,7 @@ use super::sample_diff::{ChangePace, SampleDiff};
 use crate::Report;
 use crate::before::SafetyVerdict;
 use crate::cure::commands::PlannedCommand;
+use crate::cure::gate::with_gates;
 use crate::findings::{Cure, Finding, Prognosis};
 
 const FORMAT: u32 = 1;
@@ -98,7 +99,8 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
     // A user's script may run `commands` without anybody reading them, so that field never holds a
     // cure that gives up a store.
     let harmless_cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty());
-    let commands = harmless_cure.iter().flat_map(|cure| &cure.steps).map(PlannedCommand::command);
+    let commands =
+        harmless_cure.iter().flat_map(|cure| with_gates(&cure.steps)).map(|step| step.command());
     json!({
         "code": finding.code.name(),
         "severity": finding.code.severity().name(),
@@ -137,7 +139,7 @@ fn cure_json(cure: &Cure, lang: Lang) -> Value {
             "if_late": step.deadline().map(|deadline| deadline.text(lang)),
         })
     };
-    let steps = Value::from_iter(cure.steps.iter().map(step));
+    let steps = Value::from_iter(with_gates(&cure.steps).iter().map(step));
     json!({"gives_up": store_ids(&cure.gives_up), "steps": steps})
 }
 

@@ -12,8 +12,9 @@ use unicode_width::UnicodeWidthStr;
 
 use crate::Report;
 use crate::before::SafetyVerdict;
-use crate::cure::commands::{ListedCommand, PlannedCommand, StepTool};
+use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::deploy::DeployTask;
+use crate::cure::listing::{ListedCommand, general_notes};
 use crate::findings::{Cure, Finding};
 use crate::report::plan_report::{self, PlanReport, PlanSection, advice};
 
@@ -37,6 +38,8 @@ const ITEM_INDENT: usize = 4;
 const COMMAND_INDENT: usize = 6;
 /// A command below a numbered step, in line with the step's text.
 const STEP_COMMAND_INDENT: usize = 7;
+/// A command of the gate of a numbered step.
+const CHECK_COMMAND_INDENT: usize = 9;
 
 /// The space between the headings and the text of a table, in columns.
 const COLUMN_GAP: usize = 2;
@@ -62,8 +65,6 @@ pub enum LineStyle {
     Beside { heading: String },
     /// It is there to be copied, and never wrapped.
     Command,
-    /// It is a command, followed by a comment of the shell that says what it is for.
-    CommandWith { note: String },
     /// It is a comment of the shell among commands.
     Comment,
 }
@@ -79,10 +80,17 @@ impl fmt::Display for Line {
             LineStyle::Beside { heading } => {
                 write!(f, "{heading}{}{text}", &margin[heading.width()..])
             }
-            LineStyle::CommandWith { note } => write!(f, "{margin}{text}  # {note}"),
             LineStyle::Comment => write!(f, "{margin}# {text}"),
         }
     }
+}
+
+/// Which cures are printed with their steps. The others get a summary.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PrintedCures {
+    All,
+    /// Those without an irreversible step.
+    Reversible,
 }
 
 #[derive(Default)]
@@ -155,7 +163,7 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
         }
     }
 
-    lines.lines.extend(findings(report));
+    lines.lines.extend(findings(report, PrintedCures::Reversible));
     add_missing_input(&mut lines, report);
     lines.lines
 }
@@ -255,13 +263,21 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
 
     let step = &cure.steps[0];
     let is_premature = finding.is_cure_premature();
-    let note = if is_premature { finding.outlook(lang).to_owned() } else { step.instruction(lang) };
+    // Neither an irreversible command nor its gate is printed unasked.
+    let is_folded = step.is_irreversible() || matches!(step, PlannedCommand::Check(_));
+    let note = if is_premature {
+        finding.outlook(lang).to_owned()
+    } else if is_folded {
+        text!(lang, "cure-read-first", code = finding.code.name())
+    } else {
+        step.instruction(lang)
+    };
     lines.add(
         BODY_INDENT,
         LineStyle::Prose,
         text!(lang, "diagnosis-next", finding = finding.summary(lang), note),
     );
-    if is_premature {
+    if is_premature || is_folded {
         return;
     }
     if step.tool() != StepTool::Manual {
@@ -287,23 +303,51 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
 }
 
 /// The findings, each after an empty line.
-pub fn findings(report: &Report<'_>) -> Vec<Line> {
+pub fn findings(report: &Report<'_>, printed: PrintedCures) -> Vec<Line> {
     let mut lines = Lines::default();
     for (index, finding) in report.findings.iter().enumerate() {
         // Routine work of PD only distracts during an outage.
         if report.health == Health::Unavailable && finding.code == Code::OperatorRunning {
             continue;
         }
-        add_finding(&mut lines, finding, &report.findings[..index], report.lang);
+        add_finding(&mut lines, finding, report.lang);
+        add_cures(&mut lines, finding, &report.findings[..index], printed, report.lang);
+    }
+
+    let cures = report.findings.iter().flat_map(|finding| &finding.cures);
+    let cures = cures.filter(|cure| printed == PrintedCures::All || cure.loss().is_none());
+    for note in general_notes(cures.flat_map(|cure| &cure.steps), report.lang) {
+        lines.add(NO_INDENT, LineStyle::Prose, "");
+        lines.add(NO_INDENT, LineStyle::Prose, note);
     }
     lines.lines
 }
 
-/// The recovery plan. The commands come last, so that their risks are read first.
+/// The cure with this `index` among those of a finding, with all its steps.
+pub fn cure(finding: &Finding, index: usize, lang: Lang) -> Vec<Line> {
+    let cure = &finding.cures[index];
+    let mut lines = Lines::default();
+    let title = format!("[{}] {}", finding.code.name(), finding.summary(lang));
+    lines.add(NO_INDENT, LineStyle::Heading, title);
+    if let Some(loss) = cure.loss() {
+        lines.add(BODY_INDENT, LineStyle::Prose, loss.text(lang));
+    }
+    for note in general_notes(cure.steps.iter(), lang) {
+        lines.add(BODY_INDENT, LineStyle::Prose, note);
+    }
+
+    lines.add(BODY_INDENT, LineStyle::Heading, format!("{}:", cure.heading(index, lang)));
+    add_steps(&mut lines, cure, lang);
+    lines.lines
+}
+
+/// The recovery plan. Its answer comes first, and the commands last, after their risks.
 pub fn plan(report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
     let plan_report = PlanReport::from_report(report);
     let mut lines = Lines::default();
+    lines.add(NO_INDENT, LineStyle::Heading, advice::answer(report));
+    lines.add(NO_INDENT, LineStyle::Prose, "");
 
     // The opening facts are a table, with their headings in the left column.
     let widest_heading = plan_report.facts.iter().map(|fact| fact.heading.width()).max();
@@ -325,26 +369,36 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
         }
     }
 
-    add_plan_commands(&mut lines, plan_report.commands_heading, plan_report.commands, lang);
+    add_plan_commands(&mut lines, plan_report.commands_heading, plan_report.commands, report);
     lines.lines
 }
 
 /// Adds the plan's commands so that they can be pasted into a shell as a whole: those that must not
 /// run with the others are commented out, and a step without a command is only a comment.
-fn add_plan_commands(lines: &mut Lines, heading: &str, commands: Vec<ListedCommand>, lang: Lang) {
+fn add_plan_commands(
+    lines: &mut Lines,
+    heading: &str,
+    commands: Vec<ListedCommand>,
+    report: &Report<'_>,
+) {
+    let lang = report.lang;
     if !commands.is_empty() {
         lines.heading(heading);
     }
     if commands.iter().any(|command| command.is_commented_out) {
         lines.add(BODY_INDENT, LineStyle::Comment, lang.text("commands-wait"));
     }
-    for ListedCommand { command, note, is_commented_out } in commands {
-        if command.is_empty() {
-            lines.add(BODY_INDENT, LineStyle::Comment, note);
-            continue;
+    for note in general_notes(report.recovery_steps.iter(), lang) {
+        lines.add(BODY_INDENT, LineStyle::Comment, note);
+    }
+
+    for group in commands.chunk_by(|first, next| first.note == next.note) {
+        lines.add(NO_INDENT, LineStyle::Prose, "");
+        lines.add(BODY_INDENT, LineStyle::Comment, &group[0].note);
+        for listed in group.iter().filter(|listed| !listed.command.is_empty()) {
+            let mark = if listed.is_commented_out { "#     " } else { "" };
+            lines.add(BODY_INDENT, LineStyle::Command, format!("{mark}{}", listed.command));
         }
-        let command = if is_commented_out { format!("# {command}") } else { command };
-        lines.add(BODY_INDENT, LineStyle::CommandWith { note }, command);
     }
 }
 
@@ -377,9 +431,8 @@ pub fn verdict(verdict: &SafetyVerdict, report: &Report<'_>) -> Vec<Line> {
     lines.lines
 }
 
-/// Adds one finding in full: what it affects, its evidence and causes, and its cures. A cure
-/// that one of the `earlier` findings has too is not printed again.
-fn add_finding(lines: &mut Lines, finding: &Finding, earlier: &[Finding], lang: Lang) {
+/// Adds what a finding affects, its evidence and its causes.
+fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     let Finding { code, stores, regions, tables, .. } = finding;
     let is_note = code.severity() == Severity::Note;
     let note = if is_note { format!("{}: ", text!(lang, "severity-note")) } else { String::new() };
@@ -413,23 +466,53 @@ fn add_finding(lines: &mut Lines, finding: &Finding, earlier: &[Finding], lang: 
             &format!("`regionscope contrast {incident}`"),
         );
     }
+}
 
+/// Adds a finding's cures. One that an `earlier` finding has too is not printed again.
+fn add_cures(
+    lines: &mut Lines,
+    finding: &Finding,
+    earlier: &[Finding],
+    printed: PrintedCures,
+    lang: Lang,
+) {
     for (index, cure) in finding.cures.iter().enumerate() {
-        match earlier.iter().find(|other| other.cures.contains(cure)) {
-            Some(other) => {
-                let reference = text!(lang, "diagnosis-same-cure", code = other.code.name());
-                lines.labeled(&cure.heading(index, lang), &reference);
-            }
-            None => add_cure(lines, *code, cure, index, lang),
+        let heading = cure.heading(index, lang);
+        let has_cure = |other: &&Finding| other.cures.iter().any(|known| acts_alike(known, cure));
+        if let Some(loss) = cure.loss()
+            && printed == PrintedCures::Reversible
+        {
+            let flag = format!("--cure {}:{}", finding.code.name(), index + 1);
+            lines.add(BODY_INDENT, LineStyle::Heading, format!("{heading}:"));
+            lines.add(
+                ITEM_INDENT,
+                LineStyle::Prose,
+                text!(lang, "cure-folded", loss = loss.text(lang), flag),
+            );
+        } else if let Some(other) = earlier.iter().find(has_cure) {
+            lines.labeled(&heading, &text!(lang, "diagnosis-same-cure", code = other.code.name()));
+        } else {
+            add_cure(lines, finding.code, cure, index, lang);
         }
     }
-    if *code == Code::NoMajority {
+    if finding.code == Code::NoMajority {
         lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "diagnosis-see-plan"));
     }
 }
 
-/// Adds the cure with this `index` among those of a finding, as numbered steps. Consecutive
-/// commands of one kind share a number.
+/// Whether two cures are equal, or only start the same stores and wait.
+fn acts_alike(first: &Cure, second: &Cure) -> bool {
+    let only_starts = |cure: &Cure| {
+        matches!(cure.steps[0].task(), Some(DeployTask::Start(_)))
+            && cure.steps[1..].iter().all(|step| matches!(step, PlannedCommand::Await(_)))
+    };
+    first == second
+        || (only_starts(first)
+            && only_starts(second)
+            && first.steps[0].task() == second.steps[0].task())
+}
+
+/// Adds the cure with this `index` among those of a finding.
 fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang) {
     lines.add(BODY_INDENT, LineStyle::Heading, format!("{}:", cure.heading(index, lang)));
     // A cure that is too long to print is replaced by the command that writes it as a script.
@@ -446,7 +529,12 @@ fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang
             format!("regionscope diagnose FILES {script}"),
         );
     }
+    add_steps(lines, cure, lang);
+}
 
+/// Adds a cure's numbered steps, each with its gate. Consecutive commands of one kind share a
+/// number.
+fn add_steps(lines: &mut Lines, cure: &Cure, lang: Lang) {
     for (steps, number) in cure.numbered_steps(lang).into_iter().zip(1..) {
         let first = &steps[0];
         let tool = match first.tool() {
@@ -459,6 +547,14 @@ fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang
             LineStyle::Prose,
             format!("{number}. {tool}{}", first.instruction(lang)),
         );
+        for check in first.gate_steps() {
+            let note = text!(lang, "step-gate", check = check.note(lang));
+            lines.add(STEP_COMMAND_INDENT, LineStyle::Prose, note);
+            lines.add(CHECK_COMMAND_INDENT, LineStyle::Command, check.command());
+        }
+        if first.gate().is_some() && first.tool() != StepTool::Manual {
+            lines.add(STEP_COMMAND_INDENT, LineStyle::Prose, lang.text("step-after-gate"));
+        }
         for command in steps.iter().map(PlannedCommand::command) {
             if !command.is_empty() {
                 lines.add(STEP_COMMAND_INDENT, LineStyle::Command, command);

@@ -6,6 +6,7 @@ use serde::Serialize;
 use sim::health::Code;
 use sim::{RegionId, StoreId};
 
+use crate::cure::gate::with_gates;
 use crate::findings::Finding;
 use crate::recovery::forecast::{Forecast, Frequency, LossCounts};
 use crate::recovery::simulation::TiflashRepair;
@@ -197,7 +198,7 @@ impl PlanJson<'_> {
         let lacking =
             report.findings.iter().filter(is_of_tiflash).flat_map(|finding| &finding.table_ids);
         let lacking: BTreeSet<u64> = lacking.map(|id| id.0).collect();
-        let steps = report.recovery_steps.iter();
+        let steps = with_gates(&report.recovery_steps).into_iter();
         let withheld = PlanWarning::blocking_recovery(plan);
 
         PlanJson {

@@ -14,7 +14,8 @@ use sim::{StoreId, TableId};
 use text::{Lang, short_list, text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::cure::commands::{self, ListedCommand, PD_API_URL, PlannedCommand};
+use crate::cure::commands::PlannedCommand;
+use crate::cure::listing::{ListedCommand, list_commands};
 use crate::cure::shell;
 use crate::recovery::bring_back::BringBack;
 use crate::recovery::forecast::{Forecast, Frequency};
@@ -117,7 +118,7 @@ impl PlanReport {
             afterwards = Some(builder.afterwards_section().in_capitals());
         }
 
-        let commands = commands::list_commands(steps, lang);
+        let commands = list_commands(steps, lang);
         // The heading warns that the commands give up stores, unless a failed recovery has given
         // them up already.
         let gives_up =
@@ -408,10 +409,11 @@ impl SectionBuilder<'_> {
     /// The commands that delete a stale Region from PD: from its storage since 7.3, and from its
     /// cache before. If the version is unknown, both are given. PD: `server/api/router.go`.
     fn delete_region_lines(&self) -> Vec<SectionLine> {
+        let api = shell::pd_api(self.snapshot);
         let line = |key, place: &str| SectionLine {
             text: self.lang.text(key).to_owned(),
             rest: Vec::new(),
-            command: Some(format!("curl -X DELETE {PD_API_URL}/admin/{place}/region/REGION_ID")),
+            command: Some(format!("curl -X DELETE {api}/admin/{place}/region/REGION_ID")),
         };
 
         // Go by the version number, since the simulation treats 7.2 to 7.4 as the release 7.1.
@@ -505,7 +507,7 @@ impl SectionBuilder<'_> {
         // Ask for the steps without a forecast. With one, there would be no steps if the simulated
         // recovery always fails, and this section still has to name the command.
         let steps = PlannedCommand::for_recovery(self.snapshot, plan, None);
-        if steps.contains(&PlannedCommand::AutoDetect) {
+        if steps.iter().any(|step| matches!(step, PlannedCommand::AutoDetect(_))) {
             lines.push(lang.text("report-auto-detect").to_owned());
         }
 

@@ -1,19 +1,22 @@
 //! Writes a *cure*, the steps that end a finding, as a Bash script. The script waits where the cure
 //! waits, and stops at the first failure with its reason. It runs only commands that the tests run
 //! against a simulated cluster, and shows the others. Its functions (`need`, `step`, `run`,
-//! `expect`, `check`, `await`, `confirm`, `sql`, `stop`) are defined in `script.sh`.
+//! `expect`, `check`, `await`, `confirm`, `say`, `sql`, `stop`) are defined in `script.sh`.
 
 use std::collections::BTreeSet;
 
-use text::Lang;
+use text::{Lang, text};
 
 use crate::cure::commands::{PlannedCommand, StepTool};
-use crate::cure::traits::{Program, ScriptMode, Success};
+use crate::cure::gate::with_gates;
+use crate::cure::traits::{Effect, Program, ScriptMode, Success};
 use crate::cure::waits::ExpectedAnswer;
 use crate::findings::Cure;
 
 /// The variables of `script.sh` that hold its messages, with the keys of those.
-const MESSAGES: [(&str, &str); 8] = [
+const MESSAGES: [(&str, &str); 10] = [
+    ("returned", "script-returned"),
+    ("way_on", "script-way-on"),
     ("missing", "script-missing"),
     ("stopped", "script-stopped"),
     ("declined", "script-declined"),
@@ -37,9 +40,19 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
 
     // The steps form the function `cure`, which is called after the startup checks.
     lines.push("cure() {".to_owned());
+    let condition = cure.heading(0, lang);
+    // A first step that has a gate asks by itself.
+    if let Some(loss) = cure.loss()
+        && cure.steps[0].gate().is_none()
+    {
+        let question = [say(&condition), say(loss.text(lang)), confirm("script-condition", lang)];
+        lines.extend(question.map(|line| format!("    {line}")));
+    }
     for (steps, number) in cure.numbered_steps(lang).into_iter().zip(1..) {
         lines.push(format!("    step {number} {}", shell_quote(&steps[0].note(lang))));
-        lines.extend(group_lines(steps, lang).into_iter().map(|line| format!("    {line}")));
+        lines.extend(
+            group_lines(steps, &condition, lang).into_iter().map(|line| format!("    {line}")),
+        );
     }
     lines.push("}\n".to_owned());
 
@@ -53,11 +66,11 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
 /// a placeholder is left, or a variable or a program that a command needs is missing.
 fn startup_checks(cure: &Cure, lang: Lang) -> Vec<String> {
     let mut lines = Vec::new();
-    let executed: Vec<_> =
-        cure.steps.iter().filter(|step| step.traits().script_mode != ScriptMode::Show).collect();
+    let mut executed = with_gates(&cure.steps);
+    executed.retain(|step| success_if_run(step).is_some());
 
     // The script searches the text of its own function `cure` for the placeholders.
-    let unfilled: BTreeSet<_> = executed.iter().flat_map(|step| placeholders(step)).collect();
+    let unfilled: BTreeSet<_> = executed.iter().flat_map(placeholders).collect();
     if !unfilled.is_empty() {
         // The pattern has `[C]LUSTER_NAME` for `CLUSTER_NAME`, so that it stays as it is when the
         // operator replaces that word throughout the script.
@@ -69,7 +82,7 @@ fn startup_checks(cure: &Cure, lang: Lang) -> Vec<String> {
         lines.push("[[ -z $left ]] || exit 64".to_owned());
     }
 
-    let programs: BTreeSet<_> = executed.iter().flat_map(|step| needed_programs(step)).collect();
+    let programs: BTreeSet<_> = executed.iter().flat_map(needed_programs).collect();
     lines.extend(programs.into_iter().map(|program| format!("need {program}")));
     lines
 }
@@ -91,36 +104,78 @@ fn needed_programs(step: &PlannedCommand) -> &'static [&'static str] {
     }
 }
 
-/// The script's lines for consecutive steps of one kind, with the confirmations around them.
-fn group_lines(steps: &[PlannedCommand], lang: Lang) -> Vec<String> {
-    let confirm = |key| format!("confirm {}", shell_quote(lang.text(key)));
-    let first = &steps[0];
+/// How the script tells that a step has worked; `None` if it leaves the step to the operator.
+fn success_if_run(step: &PlannedCommand) -> Option<Success> {
+    let traits = step.traits();
+    match (traits.effect, traits.script_mode) {
+        (Effect::Ungated(_), _) | (_, ScriptMode::Show) => None,
+        (_, ScriptMode::Run(success) | ScriptMode::AskAndRun(success)) => Some(success),
+    }
+}
+
+/// The script's lines for consecutive steps of one kind, with the questions around them.
+fn group_lines(steps: &[PlannedCommand], condition: &str, lang: Lang) -> Vec<String> {
+    let traits = steps[0].traits();
+    let commands = steps.iter().map(script_command).filter(|command| !command.is_empty());
+    let shown: Vec<String> = commands.map(|command| say(&format!("    {command}"))).collect();
+
     let mut lines = Vec::new();
-    let mode = first.traits().script_mode;
-    let (ScriptMode::Run(success) | ScriptMode::AskAndRun(success)) = mode else {
-        // Show the commands, if there are any, and leave them to the operator.
-        let commands =
-            steps.iter().map(PlannedCommand::command).filter(|command| !command.is_empty());
-        lines.extend(commands.map(|command| format!("echo {}", shell_quote(&command))));
-        lines.push(confirm(if lines.is_empty() { "script-go-on" } else { "script-by-hand" }));
+    if let Effect::Irreversible(loss, gate) = traits.effect {
+        lines.extend([say(condition), say(loss.text(lang))]);
+        lines.push(say(&text!(lang, "script-nodes", nodes = lang.list(gate.nodes()))));
+        lines.extend(shown.clone());
+        lines.push(confirm("script-condition", lang));
+        // The answer may take an hour, so the gate follows it.
+        for check in gate.steps() {
+            lines.push(say(&check.note(lang)));
+            lines.extend(query_lines(&check, &check.command(), lang));
+        }
+    } else if let ScriptMode::AskAndRun(_) = traits.script_mode {
+        lines.push(confirm("script-go-on", lang));
+    }
+
+    let Some(success) = success_if_run(&steps[0]) else {
+        let question = if steps[0].gate().is_some() {
+            "script-by-hand-now"
+        } else if shown.is_empty() {
+            "script-go-on"
+        } else {
+            "script-by-hand"
+        };
+        lines.extend(shown);
+        lines.push(confirm(question, lang));
         return lines;
     };
-
-    if first.is_irreversible() || mode == ScriptMode::AskAndRun(success) {
-        lines.push(confirm("script-go-on"));
-    }
     for step in steps {
         lines.extend(step_lines(step, success, lang));
     }
     if success == Success::Reviewed {
-        lines.push(confirm("script-go-on"));
+        lines.push(confirm("script-go-on", lang));
     }
     lines
 }
 
+fn say(text: &str) -> String {
+    format!("say {}", shell_quote(text))
+}
+
+/// The line that asks the question with this text key.
+fn confirm(key: &'static str, lang: Lang) -> String {
+    format!("confirm {}", shell_quote(lang.text(key)))
+}
+
+/// A step's command as the script runs it. After a gate, TiUP must not ask again: a node could
+/// return while the question waits. TiUP: `manager/scale_in.go`, `skipConfirm`.
+fn script_command(step: &PlannedCommand) -> String {
+    if step.gate().is_some() && step.traits().program == Program::Tiup {
+        return format!("{} --yes", step.command());
+    }
+    step.command()
+}
+
 /// The script's lines for one step that it runs itself.
 fn step_lines(step: &PlannedCommand, success: Success, lang: Lang) -> Vec<String> {
-    let mut command = step.command();
+    let mut command = script_command(step);
     if step.tool() == StepTool::Sql {
         command = format!("sql {}", shell_quote(&command));
     }
@@ -129,7 +184,7 @@ fn step_lines(step: &PlannedCommand, success: Success, lang: Lang) -> Vec<String
         Success::Answer => return query_lines(step, &command, lang),
         Success::Status | Success::Reviewed => format!("run {command}"),
         Success::StatusOrAsk(key) => {
-            format!("{command} || confirm {}", shell_quote(lang.text(key)))
+            format!("{command} || {}", confirm(key, lang))
         }
         // The file would also catch what `run` prints.
         Success::FileWritten => format!("{command} || stop \"$failed\""),

@@ -8,6 +8,7 @@ set -euo pipefail
 
 # TEXTS
 if_late=
+number=1
 
 # need COMMAND: ends the script unless the program in the first word is installed.
 need() {
@@ -42,6 +43,7 @@ confirm() {
     read -r reply || reply=no
     [[ $reply == yes ]] || stop "$declined"
 }
+say() { printf '%s\n' "$@"; }
 run() {
     printf '$ %s\n' "$*"
     "$@" || stop "$failed"
@@ -57,12 +59,17 @@ expect() {
     [[ $answer =~ $1 ]] || stop "$unexpected"
 }
 
-# check PATTERN: stops unless the answer of `query` has PATTERN.
+# check PATTERN: stops unless the answer of `query` has PATTERN. A check of nodes prints those that
+# have returned, each as a line of JSON.
 check() {
-    local answer
-    answer=$(query) || :
+    local answer status=0
+    answer=$(query) || status=$?
     printf '%s\n' "$answer"
-    [[ $answer =~ $1 ]] || stop "$unexpected"
+    [[ ! $answer =~ $1 ]] || return 0
+    [[ $answer != '{"'* ]] || stop "$returned"$'\n'"$answer"$'\n'"$way_on"
+    # jq does not repeat the error of PD that it could not parse.
+    ((status == 0)) || pd-ctl health || :
+    stop "$unexpected"$'\n'"$way_on"
 }
 
 # await MINUTES SECONDS PATTERN [FAILURE]: repeats `query` every SECONDS until its answer has

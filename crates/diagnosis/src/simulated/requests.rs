@@ -67,10 +67,10 @@ impl CureTranslator<'_> {
             requests.extend(self.translate(&DeployTask::Start(stores).into_step(self.snapshot))?);
             return Some(requests);
         }
-        if let PlannedCommand::Await(StepWait::Up(stores)) = step {
+        if let PlannedCommand::Await(StepWait::Up(stores) | StepWait::Majority(stores, _)) = step {
             return self.translate(&StepWait::Up(returning(stores)?).into());
         }
-        if let PlannedCommand::CheckNetwork(stores) = step {
+        if let PlannedCommand::CheckNetwork { stores, .. } = step {
             return Some(self.heal_requests(stores));
         }
         if let PlannedCommand::FreeDisk(stores) = step {

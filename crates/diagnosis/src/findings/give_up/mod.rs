@@ -1,13 +1,14 @@
 //! The one procedure that *gives up* stores: takes them out of the cluster for good. Every cure for
 //! lost stores uses it, and so does the recovery plan. In order, it:
 //!
-//! 1. keeps the nodes stopped;
+//! 1. checks that the stores are still lost, and keeps their nodes stopped;
 //! 2. restores the settings that would keep PD from replacing replicas;
 //! 3. lets PD drain the stores ([`drain_steps`]), or recovers the Regions that have lost their
 //!    majority ([`recovery_steps`]). Either way, it adds the stores that the replicas need;
-//! 4. removes the nodes from the deployment, once PD shows that no living store has their address.
+//! 4. removes the nodes from the deployment.
 //!
-//! The stores end as Tombstones, which PD refuses and no diagnosis starts.
+//! Each irreversible step repeats the check as its gate. The stores end as Tombstones, which PD
+//! refuses and no diagnosis starts.
 //!
 //! A [`GiveUpPlan`] holds all decisions, and [`steps`] lists its steps. [`majority`] plans the two
 //! kinds of recovery, [`new_stores`] finds the stores to add, and [`nodes`] has the steps for the
@@ -51,8 +52,10 @@ struct GiveUpPlan<'a> {
     deployment: Deployment,
     /// The stores to give up.
     stores: Vec<StoreId>,
-    /// The members of PD that are replaced together with the stores.
+    /// The members of PD that are lost with the stores' machines, and are replaced too.
     members: Vec<String>,
+    /// The members that are down elsewhere. The loss of a store says nothing about those.
+    other_members: Vec<String>,
     /// The silent stores that are kept. Every such store has to take part in a recovery.
     start_first: Vec<StoreId>,
     method: Method,
@@ -109,9 +112,9 @@ impl<'a> GiveUpPlan<'a> {
     ) -> GiveUpPlan<'a> {
         let deployment = Deployment::from_snapshot(snapshot);
         // Under TiDB Operator, the members of PD have a cure of their own.
-        let members = match deployment {
-            Deployment::Tiup => pd_members::replaceable_members(snapshot),
-            Deployment::OperatorV1 | Deployment::OperatorV2 => Vec::new(),
+        let (members, other_members) = match deployment {
+            Deployment::Tiup => pd_members::split_by_host(snapshot, &stores),
+            Deployment::OperatorV1 | Deployment::OperatorV2 => (Vec::new(), Vec::new()),
         };
 
         // Operator v2 creates an instance for each that is deleted. tidb-operator v2.0.1:
@@ -133,6 +136,7 @@ impl<'a> GiveUpPlan<'a> {
             deployment,
             stores,
             members,
+            other_members,
             start_first: Vec::new(),
             method,
             new_stores,

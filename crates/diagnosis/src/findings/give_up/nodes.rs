@@ -5,26 +5,31 @@ use cluster_files::{Snapshot, Store};
 use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
 
-use crate::cure::checks::StepCheck;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::gate::Gate;
 
 /// The steps that keep the nodes of `lost` stores from running. systemd restarts a failed node
 /// every 15 s, and starts it at boot (TiUP: `system.service.tpl`). A node with an empty disk would
 /// then register as a new store as soon as the old one is a Tombstone.
 ///
 /// Kubernetes cannot keep a single Pod stopped, so there the step is left to the operator.
-pub(crate) fn keep_stopped_steps(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<PlannedCommand> {
-    let mut steps = Vec::new();
-    if is_kubernetes(snapshot) {
-        if !lost.is_empty() {
-            steps.push(DeployTask::StopLost(lost.to_vec()).into_step(snapshot));
-        }
-        return steps;
+///
+/// The gate comes first, also for the `members` of PD that are lost with the stores. Once a store
+/// that had returned is stopped, a new leader of PD shows no heartbeat from its return.
+pub(crate) fn keep_stopped_steps(
+    snapshot: &Snapshot,
+    lost: &[StoreId],
+    members: &[String],
+) -> Vec<PlannedCommand> {
+    if lost.is_empty() {
+        return Vec::new();
     }
     let deployed = deployed_stores(snapshot, lost);
-    if !deployed.is_empty() {
-        steps.push(StepCheck::addresses_unused(snapshot, &deployed, lost).into());
+    let mut steps = Gate::for_nodes(snapshot, lost, &deployed, members).steps();
+    if is_kubernetes(snapshot) {
+        steps.push(DeployTask::StopLost(lost.to_vec()).into_step(snapshot));
+        return steps;
     }
 
     // Each engine gets its own commands. If a machine is dead, TiUP still tries the other nodes of
@@ -52,11 +57,9 @@ pub(super) fn removal_steps(
 ) -> Vec<PlannedCommand> {
     let stores = deployed_stores(snapshot, lost);
     let mut steps = Vec::new();
-    if !stores.is_empty() {
-        steps.push(StepCheck::addresses_unused(snapshot, &stores, lost).into());
-    }
     if !stores.is_empty() || !members.is_empty() {
-        steps.push(DeployTask::Remove { stores, members }.into_step(snapshot));
+        let gate = Gate::for_nodes(snapshot, lost, &stores, &members);
+        steps.push(DeployTask::Remove { stores, members, gate }.into_step(snapshot));
     }
     if !is_kubernetes(snapshot) && has_unlisted(snapshot, lost) {
         steps.push(DeployTask::CheckTopology.into_step(snapshot));

@@ -10,6 +10,8 @@ use super::majority::awaits_learners;
 use super::{GiveUpPlan, Method, OfflineRepair, OnlineRecovery, Removal, is_in_service, nodes};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, Deployment};
+use crate::cure::gate::Gate;
+use crate::cure::shell;
 use crate::cure::waits::StepWait;
 use crate::findings::{pd_members, settings};
 
@@ -38,7 +40,7 @@ impl GiveUpPlan<'_> {
         if !self.start_first.is_empty() {
             steps.extend(PlannedCommand::start_stores(self.snapshot, &self.start_first));
         }
-        steps.extend(nodes::keep_stopped_steps(self.snapshot, &self.stores));
+        steps.extend(nodes::keep_stopped_steps(self.snapshot, &self.stores, &self.members));
         steps.extend(settings::unblocking_steps(facts));
         if self.removal == Removal::BeforeUpgrade {
             steps.extend(self.removal_steps());
@@ -54,7 +56,9 @@ impl GiveUpPlan<'_> {
     fn online_steps(&self, recovery: &OnlineRecovery) -> Vec<PlannedCommand> {
         let snapshot = self.snapshot;
         let mut steps = Vec::new();
-        if self.removal == Removal::ByOperator {
+        // The addresses do not rule out Operator v2: from v2.1, they can have the form of v1.
+        // tidb-operator v2.1.0-beta.6: `pkg/apiutil/core/v1alpha1/cluster.go`.
+        if self.deployment != Deployment::Tiup {
             steps.push(PlannedCommand::RetainVolumes);
         }
         if let Some(release) = recovery.upgrade {
@@ -76,9 +80,9 @@ impl GiveUpPlan<'_> {
                     continue;
                 }
                 RecoveryStep::RemoveFailedStores(stores) => {
-                    PlannedCommand::RemoveFailedStores(stores.clone())
+                    PlannedCommand::RemoveFailedStores(stores.clone(), self.gate())
                 }
-                RecoveryStep::AutoDetect => PlannedCommand::AutoDetect,
+                RecoveryStep::AutoDetect => PlannedCommand::AutoDetect(self.gate()),
             };
             // PD does not cancel running operators, so look at them before the first recovery.
             if !steps.iter().any(PlannedCommand::is_recovery) {
@@ -97,20 +101,27 @@ impl GiveUpPlan<'_> {
             steps.push(DeployTask::StopTiflash(repair.paused_tiflash.clone()).into_step(snapshot));
         }
         steps.push(DeployTask::Stop(repair.survivors.clone()).into_step(snapshot));
+        let gate = Gate::for_offline_repair(snapshot, &self.stores);
 
         // tikv-ctl does not tell PD of the repair. If the lost stores started again, their peers
         // would form a second majority. So mark them as destroyed before it: then no diagnosis
         // advises starting them, even if the operator stops halfway. That cannot be undone, so it
         // follows the survivors' backup.
         for store in self.store_ids(holds_its_address) {
-            steps.push(PlannedCommand::DestroyStore(store));
+            let api = shell::pd_api(snapshot);
+            steps.push(PlannedCommand::DestroyStore { store, api, gate: gate.clone() });
         }
 
         // tikv-ctl takes `--data-dir` since 5.1. An unknown release is assumed to be recent.
         let has_data_dir = snapshot.is_older_than((5, 1)) != Some(true);
         for &store in &repair.survivors {
-            let failed = self.stores.clone();
-            steps.push(PlannedCommand::RepairOffline { store, failed, has_data_dir });
+            steps.push(PlannedCommand::RepairOffline {
+                store,
+                failed: self.stores.clone(),
+                has_data_dir,
+                data_dir: shell::data_dir(snapshot, store),
+                gate: gate.clone(),
+            });
         }
 
         steps.extend(PlannedCommand::start_stores(snapshot, &repair.survivors));
@@ -125,7 +136,8 @@ impl GiveUpPlan<'_> {
         let is_drain = matches!(self.method, Method::Drain);
         if is_drain && self.deployment == Deployment::Tiup && !self.new_stores.is_empty() {
             for store in self.store_ids(holds_its_address) {
-                steps.push(PlannedCommand::FreeAddress(store));
+                let api = shell::pd_api(self.snapshot);
+                steps.push(PlannedCommand::FreeAddress { store, api, gate: self.gate() });
             }
         }
 
@@ -141,7 +153,7 @@ impl GiveUpPlan<'_> {
         // tidb-operator v2.0.1: `common/store_offline.go:TaskOfflineStore`.
         if self.deployment != Deployment::OperatorV2 {
             for store in self.store_ids(is_in_service) {
-                steps.push(PlannedCommand::DeleteStore(store));
+                steps.push(PlannedCommand::DeleteStore(store, self.gate()));
             }
         }
         // Stores that were Offline before have to be waited for too.
@@ -164,6 +176,10 @@ impl GiveUpPlan<'_> {
     /// The steps that remove the nodes, and replace the members of PD among them.
     fn removal_steps(&self) -> Vec<PlannedCommand> {
         let mut steps = nodes::removal_steps(self.snapshot, &self.stores, self.members.clone());
+        // Only now can TiUP replace other members, and the next steps may need their machines.
+        if !self.other_members.is_empty() {
+            steps.push(PlannedCommand::SeeMemberCures(self.other_members.clone()));
+        }
         steps.extend(pd_members::add_member_steps(self.snapshot, self.members.len()));
         steps
     }
@@ -172,6 +188,11 @@ impl GiveUpPlan<'_> {
     fn tombstone_waits(&self, wait: fn(StoreId) -> StepWait) -> Vec<PlannedCommand> {
         let draining = self.store_ids(|store| store.status != Some(StoreStatus::Tombstone));
         draining.into_iter().map(|store| wait(store).into()).collect()
+    }
+
+    /// The gate covers all stores, whichever a step names: any of them may restore a majority.
+    fn gate(&self) -> Gate {
+        Gate::for_stores(self.snapshot, &self.stores)
     }
 
     fn paused_tiflash(&self) -> &[StoreId] {

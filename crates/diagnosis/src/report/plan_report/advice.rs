@@ -64,6 +64,12 @@ pub fn headline(report: &Report<'_>) -> Option<String> {
     Some(advice)
 }
 
+/// The first line of a plan: the advice on a recovery, or else whether a majority is lost.
+pub(crate) fn answer(report: &Report<'_>) -> String {
+    let key = if has_majorities(report) { "plan-page-healthy" } else { "plan-page-not-enough" };
+    headline(report).unwrap_or_else(|| report.lang.text(key).to_owned())
+}
+
 /// The first step of the most important cure that gives up no store, or the command whose output
 /// the verdict still needs. The latter comes first if the health is unknown.
 pub fn next_step(report: &Report<'_>) -> Option<NextStep> {

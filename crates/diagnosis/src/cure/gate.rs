@@ -1,0 +1,123 @@
+//! A *gate* asks PD whether the reason for an irreversible step still holds, because the files may
+//! be hours old by then. PD itself is no guard: it accepts the recovery of a running Offline store,
+//! and deletes a healthy member.
+
+use cluster_files::Snapshot;
+use sim::StoreId;
+use sim::store::StoreStatus;
+
+use super::checks::{Silence, StepCheck};
+use super::commands::PlannedCommand;
+use super::shell;
+
+/// The checks that run directly before an irreversible step. There is at least one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Gate {
+    checks: Vec<StepCheck>,
+    /// The nodes that the step concerns, as a script names them before it asks.
+    nodes: Vec<String>,
+}
+
+impl Gate {
+    /// The gate of a step that relies on the silence of the `lost` stores.
+    pub fn for_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Gate {
+        Gate::from_silence(snapshot, silence(snapshot, lost))
+    }
+
+    /// The same once an offline repair has stopped the survivors, so that no store reports.
+    pub fn for_offline_repair(snapshot: &Snapshot, lost: &[StoreId]) -> Gate {
+        Gate::from_silence(snapshot, Silence { others_report: false, ..silence(snapshot, lost) })
+    }
+
+    /// The gate of a step that names nodes by their addresses: those of the `deployed` among the
+    /// `lost` stores, and these `members` of PD.
+    pub fn for_nodes(
+        snapshot: &Snapshot,
+        lost: &[StoreId],
+        deployed: &[StoreId],
+        members: &[String],
+    ) -> Gate {
+        // The slow check comes first, so that the answers of the others are fresh.
+        let mut checks = vec![StepCheck::Silent(silence(snapshot, lost))];
+        let mut nodes = store_names(snapshot, deployed);
+        if !deployed.is_empty() {
+            let address = |id: &StoreId| shell::store_address(&snapshot.stores[id].meta);
+            let addresses = deployed.iter().map(address).collect();
+            checks.push(StepCheck::AddressesUnused { addresses, lost: lost.to_vec() });
+        }
+        if !members.is_empty() {
+            let gate = Gate::for_members(members);
+            checks.extend(gate.checks);
+            nodes.extend(gate.nodes);
+        }
+        Gate { checks, nodes }
+    }
+
+    /// The gate of a step that removes the members of PD with these client addresses.
+    pub fn for_members(members: &[String]) -> Gate {
+        let addresses: Vec<String> = members.iter().map(|id| shell::member_address(id)).collect();
+        let nodes = addresses.iter().map(|address| format!("PD {address}")).collect();
+        Gate { checks: vec![StepCheck::MembersDown(addresses)], nodes }
+    }
+
+    /// The gate of a step that deletes a member of PD that has never started.
+    pub fn for_unstarted_member(id: u64) -> Gate {
+        Gate { checks: vec![StepCheck::MemberUnstarted(id)], nodes: vec![format!("PD {id}")] }
+    }
+
+    /// The gate of `pd-recover` for the PD at this URL.
+    pub fn for_empty_pd(url: &str) -> Gate {
+        Gate {
+            checks: vec![StepCheck::PdIsEmpty(url.to_owned())],
+            nodes: vec![format!("PD {url}")],
+        }
+    }
+
+    fn from_silence(snapshot: &Snapshot, silence: Silence) -> Gate {
+        let nodes = store_names(snapshot, &silence.stores);
+        Gate { checks: vec![StepCheck::Silent(silence)], nodes }
+    }
+
+    /// The checks as steps, in their order.
+    pub fn steps(&self) -> Vec<PlannedCommand> {
+        self.checks.iter().cloned().map(PlannedCommand::Check).collect()
+    }
+
+    pub(crate) fn nodes(&self) -> &[String] {
+        &self.nodes
+    }
+}
+
+/// The `steps` as a flat list, in which the checks of each gate precede its step. Consecutive steps
+/// of one kind pass their gate once.
+pub fn with_gates(steps: &[PlannedCommand]) -> Vec<PlannedCommand> {
+    let mut all = Vec::new();
+    for group in steps.chunk_by(PlannedCommand::is_alike) {
+        all.extend(group[0].gate_steps());
+        all.extend_from_slice(group);
+    }
+    all
+}
+
+fn silence(snapshot: &Snapshot, lost: &[StoreId]) -> Silence {
+    let is_removed = |id: &StoreId| {
+        snapshot.stores.get(id).is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
+    };
+    Silence {
+        stores: lost.to_vec(),
+        removed: lost.iter().copied().filter(is_removed).collect(),
+        files_time_s: snapshot.now_ms.map(|ms| ms / 1_000),
+        others_report: true,
+    }
+}
+
+/// Names that read alike in all languages, such as `TiKV 4 (10.0.1.4:20160)`.
+fn store_names(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<String> {
+    let name = |id: &StoreId| match snapshot.stores.get(id) {
+        Some(store) => {
+            format!("{} {id} ({})", store.meta.engine.name(), shell::store_address(&store.meta))
+        }
+        None => format!("store {id}"),
+    };
+    stores.iter().map(name).collect()
+}

@@ -1,0 +1,196 @@
+//! No irreversible command is printed unasked, or runs before PD has confirmed its reason. The exam
+//! lets nodes return at random moments, too.
+
+use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::gate::Gate;
+use diagnosis::report::{json, lines};
+use serde_json::{Value, json};
+use sim::health::Code;
+use sim::{Release, StoreId};
+use tests::terminal::run_script;
+use tests::{exam, operator};
+use view::Lang;
+
+use super::give_up::{FOUR, THREE, after, assert_in_order, cure_if_lost, type_all};
+use super::plan_scripts::filled_in;
+use super::situation::{FIVE, Situation};
+
+const STORE_1: &str = r#"{"id":1,"address":"tikv-1:20160"}"#;
+
+/// What the filter of a gate's first check prints for this input.
+fn answer(gate: &Gate, input: &Value) -> String {
+    let command = gate.steps()[0].command();
+    jq::filter(&input.to_string(), command.split('\'').nth(1).expect("the filter is quoted"))
+}
+
+/// `pd-ctl store` with the Offline stores 1 and 2, whose heartbeats are at these seconds.
+fn sample(seconds: [u64; 2]) -> Value {
+    let store = |(second, id): (u64, u64)| {
+        json!({"store": {
+            "id": id,
+            "address": format!("tikv-{id}:20160"),
+            "state_name": "Offline",
+            "last_heartbeat": second * 1_000_000_000,
+        }})
+    };
+    json!({"count": 2, "stores": Value::from_iter(seconds.into_iter().zip(1..).map(store))})
+}
+
+/// Files from second 1,000, in which store 1 has been silent for 100 seconds.
+fn files() -> cluster_files::Snapshot {
+    operator::read(&[("store.json".to_owned(), sample([900, 1_000]).to_string())])
+}
+
+#[test]
+fn two_samples_tell_a_dead_store_from_one_that_has_returned() {
+    let gate = Gate::for_stores(&files(), &[StoreId(1)]);
+
+    for (case, first, second, expected) in [
+        ("dead", [900, 2_000], [900, 2_020], "true"),
+        ("dead, with a new leader", [900, 2_000], [700, 2_020], "true"),
+        ("back", [2_000, 2_000], [2_020, 2_020], STORE_1),
+        ("back, just after a new leader", [700, 800], [2_020, 2_020], STORE_1),
+        ("back, just before a new leader", [2_000, 2_000], [700, 2_020], STORE_1),
+        ("back, and stopped again", [1_500, 2_000], [1_500, 2_020], STORE_1),
+        ("PD hears no store", [900, 2_000], [900, 2_000], "false"),
+    ] {
+        assert_eq!(answer(&gate, &json!([sample(first), sample(second)])), expected, "{case}");
+    }
+}
+
+#[test]
+fn without_times_in_the_files_the_samples_are_compared() {
+    let mut files = files();
+    files.now_ms = None;
+    let gate = Gate::for_stores(&files, &[StoreId(1)]);
+
+    assert_eq!(answer(&gate, &json!([sample([900, 2_000]), sample([900, 2_020])])), "true");
+    assert_eq!(answer(&gate, &json!([sample([900, 2_000]), sample([920, 2_020])])), STORE_1);
+}
+
+#[test]
+fn a_store_without_a_record_passes_only_while_it_has_none() {
+    let mut files = files();
+    files.stores.remove(&StoreId(1));
+    let samples = json!([sample([0, 2_000]), sample([0, 2_020])]);
+
+    assert_eq!(answer(&Gate::for_stores(&files, &[StoreId(9)]), &samples), "true");
+    assert_eq!(answer(&Gate::for_stores(&files, &[StoreId(1)]), &samples), STORE_1);
+}
+
+#[test]
+fn no_gate_passes_on_a_missing_or_empty_answer() {
+    let stopped = sample([900, 1_000]);
+    let empty = json!({"count": 0, "stores": []});
+    let gate = Gate::for_offline_repair(&files(), &[StoreId(1)]);
+    assert_eq!(answer(&gate, &json!([stopped, stopped])), "true");
+
+    for samples in
+        [json!([]), json!([stopped]), json!([stopped, empty]), json!([stopped, "no leader"])]
+    {
+        assert_ne!(answer(&gate, &samples), "true", "{samples}");
+    }
+
+    let gate = Gate::for_members(&["pd-2:2379".to_owned()]);
+    let member = |url: &str| json!([{"client_urls": [url], "health": false}]);
+    assert_eq!(answer(&gate, &member("https://pd-2:2379")), "true");
+    assert_eq!(answer(&gate, &member("http://pd-2:23790")), "false");
+}
+
+#[test]
+fn a_store_that_returns_while_the_script_asks_is_kept() {
+    for (cluster, stores, command) in [
+        (FOUR, "1", "pd-ctl store delete 1"),
+        (THREE, "1", "tiup cluster scale-in prod -N tikv-1:20160 --force --yes"),
+        (THREE, "1,2", "pd-ctl unsafe remove-failed-stores 1,2"),
+    ] {
+        let mut run = after(cluster, Release::V8_5_8, &format!("stop store {stores}; wait 40s"));
+        let (_, findings) = exam::diagnose(&mut run);
+
+        let mut question = String::new();
+        let ended = run_script(&filled_in(&findings[0].cures[1]), &mut run, 1, |run, output| {
+            if output.contains(command) {
+                question = output.rsplit("\n\n").take(1).collect();
+                type_all(run, "start store 1; wait 1h");
+            }
+            true
+        });
+
+        assert!(question.contains("Only if") && question.contains("TiKV 1 (tikv-1:20160)"));
+        let way_on = format!("{STORE_1}\nSave the files and diagnose again. If a node keeps");
+        assert!(ended.status == 1 && ended.output.contains(&way_on), "{}", ended.output);
+        assert_eq!(
+            exam::diagnose(&mut run).1.iter().find(|finding| finding.stores.contains(&StoreId(1))),
+            None
+        );
+    }
+}
+
+#[test]
+fn a_declined_removal_leaves_the_node_alone() {
+    let mut run = after(THREE, Release::V8_5_8, "stop store 1; wait 40s");
+    let (_, findings) = exam::diagnose(&mut run);
+
+    let script = filled_in(&findings[0].cures[1]);
+    let ended = run_script(&script, &mut run, 1, |_, output| !output.contains("--force"));
+
+    assert!(ended.status == 1 && ended.output.contains("was not yes"), "{}", ended.output);
+    assert!(operator::cluster(&run).stores().all(|store| !store.has_lost_disk()));
+}
+
+#[test]
+fn a_member_of_pd_goes_with_a_store_only_if_they_share_a_host() {
+    for (host, nodes, member_cures) in
+        [("pd-3", "pd-3:20160,pd-3:2379", 1), ("tikv-1", "tikv-1:20160", 2)]
+    {
+        let cluster = format!("store 1 tikv address {host}:20160\nstore 2,3 tikv\ntable db.t");
+        let situation = Situation::after(&cluster, "stop store 1; stop pd 3; wait 2m");
+
+        let steps = &situation.finding(Code::StoreDown).cures[1].steps;
+        assert_in_order(steps, &[&format!("-N {nodes} --force")]);
+        assert_eq!(situation.finding(Code::PdMemberDown).cures.len(), member_cures);
+    }
+}
+
+#[test]
+fn the_report_folds_an_irreversible_cure_and_the_other_outputs_keep_it() {
+    let situation = Situation::after(FIVE, "stop store 1,2; wait 1m");
+    let input = operator::read(&situation.files);
+    let report = exam::report(&input);
+    let text = situation.printed();
+    assert!(text.contains("are lost. To see the steps, add `--cure no-majority:2`"), "{text}");
+    assert_eq!(text.matches("`jq`").count(), 1, "{text}");
+
+    let joined = |lines: Vec<lines::Line>| lines.iter().map(ToString::to_string).collect();
+    let outputs: [String; 3] = [
+        joined(lines::cure(&report.findings[0], 1, Lang::En)),
+        joined(lines::plan(&report)),
+        json::diagnosis(&report, None).to_string(),
+    ];
+    assert!(outputs[1].starts_with("Start store 1 or store 2, and nothing is lost"));
+    for command in ["remove-failed-stores 1,2", "cluster scale-in"] {
+        assert!(!text.contains(command), "{text}");
+        assert!(outputs.iter().all(|output| output.contains(command)), "{command}");
+    }
+    for output in outputs {
+        assert_eq!(output.matches("sleep 25").count(), 3, "{output}");
+    }
+}
+
+#[test]
+fn an_only_cure_is_folded_too() {
+    let unstarted = r#"[{"member_id": 7, "client_urls": null, "health": false}]"#;
+    let text = Situation::after(FIVE, "wait 1s").with("member.json", unstarted).printed();
+
+    assert!(text.contains("`--cure pd-member-down:1` prints its steps"), "{text}");
+    assert!(!text.contains("member delete"), "{text}");
+}
+
+#[test]
+fn a_recovery_warns_of_operator_v2_whatever_the_addresses_look_like() {
+    let pod = "db-tikv-x7k2q1.db-tikv-peer.ns.svc.cluster.local:20160";
+    let cluster = format!("store 1 tikv address {pod}; store 2,3 tikv; table db.t");
+    let mut run = after(&cluster, Release::V8_5_8, "stop store 1,2; wait 40s");
+
+    assert!(cure_if_lost(&mut run, Code::NoMajority).contains(&PlannedCommand::RetainVolumes));
+}
