@@ -122,7 +122,7 @@ pub(crate) fn follow_without_gates(
     // New hosts must differ from those of an earlier cure.
     let hosts = format!("new-{}-", run.issued().len());
     for step in steps {
-        let mut line = step.command().replace("NEW_HOST_", &hosts);
+        let mut line = without_comment(&step.command()).replace("NEW_HOST_", &hosts);
         for store in cluster(run).stores() {
             let placeholder = format!("ADDRESS_OF_STORE_{}", store.id());
             line = replace_word(&line, &placeholder, &store.meta().address);
@@ -157,6 +157,11 @@ pub(crate) fn follow_without_gates(
         }
     }
     Ok(())
+}
+
+/// A command as a shell passes it on.
+pub fn without_comment(command: &str) -> &str {
+    command.split_once(" # ").map_or(command, |(command, _)| command)
 }
 
 /// Types the query of a check. If that takes two samples, `pause` lets the seconds between them

@@ -166,6 +166,7 @@ impl Snapshot {
         }
         self.pd_members = members;
         self.listed_pd_members = listed;
+        self.pd_uses_tls = false;
         self.shared_pd_addresses = shared;
         self.nodes = nodes;
         self.tombstone_nodes = self.tombstone_nodes.iter().map(mask).collect();
@@ -175,6 +176,7 @@ impl Snapshot {
             if node.role().is_none() {
                 node.role_name = "other".to_owned();
             }
+            node.data_dir = None;
             self.topology.nodes.insert(mask(&id), node);
         }
     }

@@ -39,6 +39,8 @@ pub struct Snapshot {
     pub shared_pd_addresses: BTreeMap<String, BTreeSet<u64>>,
     /// Whether only TiUP's rows gave the members, and one of them leads.
     pub shows_pd_leader: bool,
+    /// Whether a file shows that PD serves HTTPS. Masked files do not keep it.
+    pub pd_uses_tls: bool,
     pub topology: Topology,
     /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
     pub nodes: BTreeMap<String, StoreStatus>,

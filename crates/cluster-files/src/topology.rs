@@ -40,6 +40,9 @@ pub struct TiupNode {
     /// `None` for `N/A`, and for any state that is not understood.
     #[serde(with = "crate::metadata::node_status")]
     pub status: Option<StoreStatus>,
+    /// The column `Data Dir`. Masking removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub data_dir: Option<String>,
 }
 
 impl TiupNode {

@@ -177,7 +177,7 @@ cause-damaged = { $store } cannot start with its data: { $log } shows a damaged 
 cause-replace = No restart repairs a damaged file. Replace the store: PD copies its replicas from the other voters. Keep its data until every Region has a leader
 cause-starting = { $store } is starting, which can take many minutes after heavy writes. Do not restart it. If TiUP has timed out, wait until the store has started, and repeat the TiUP command with a longer `--wait-timeout`
 cause-old-pd = The stores look for PD at { $addresses }, where PD has no member. A store reads PD’s addresses again when it restarts. If it still uses the old addresses then, `tiup cluster reload` writes the current ones
-cause-unstarted = No other member can join until `pd-ctl member delete id { $id }` has removed the member that never started. Then clear the new node’s data, and add members one at a time
+cause-unstarted = No other member can join until the member { $id }, which never started, is deleted. Then clear the new node’s data, and add members one at a time
 cause-tombstone-nodes = TiUP still lists these nodes as Tombstone: { $nodes }. If the machine of such a node is gone, first scale the node in with `--force`. Otherwise TiUP fails at that machine when it scales out, reloads or upgrades
 cause-no-cluster-id = If PD has lost its data, `pd-recover` needs the old cluster ID, which these logs lack. A store logs that ID when PD refuses to let it start. Restart one store, and add its log
 cause-pd-lost-data = The stores belong to the cluster { $id }, so PD has lost its data. `pd-recover` restores that cluster ID in PD. Do not delete the stores’ data
@@ -209,7 +209,7 @@ step-label-or-change-rule = If an existing store is meant for these replicas, gi
 step-read-node-logs = Check the machines of these nodes, and diagnose again with their logs: { $nodes }
 step-register-stores = Compare `pd-ctl store` with the deployment. Start or restart each store that PD lacks, so that it registers, but none that was given up. Diagnose again two minutes later
 step-reset-policy = First reset the placement policy, with `ALTER TABLE … PLACEMENT POLICY=DEFAULT` or `ALTER RANGE global PLACEMENT POLICY=DEFAULT`. Then scale the compute nodes in, wait until PD has removed their peers, and deploy them again ({ $link })
-step-check-shared-address = Compare the `peer_urls` of the members that share a client URL. If one is gone, remove it with `pd-ctl member delete id ID`. Otherwise give each its own `advertise-client-urls`
+step-check-shared-address = Compare the `peer_urls` of the members that share a client URL. If one is gone for good, delete that member by its ID. Otherwise give each its own `advertise-client-urls`
 step-find-keys = List the Regions of each store, and search the resulting files for a Region that has the missing keys
 step-repair-keys = If a store has such a Region, keep its data: it may have the only copy of these rows, and needs an offline repair. The lists cover only the running TiKV stores. Stopped stores, TiFlash and the disks of given-up stores may still have the rows. Only if none of those has them either, create an empty Region for the keys. Both repairs are done with tikv-ctl ({ $link })
 step-read-store-logs = Read the logs of these stores, whose peers stay pending or down: { $stores }. Look for snapshots that fail or are never applied

@@ -40,6 +40,7 @@ report-alone = Regions that regain their majority if only this store comes back:
 report-bring-back-some = DO NOT RECOVER YET. Bring back as many of these stores as you can, starting at the top
 report-bring-back-unlisted = DO NOT RECOVER YET. Bring back the stores that still have their data. Do not start a store that an earlier recovery has removed
 report-bring-back-none = NO FAILED STORE CAN GIVE A REGION ITS MAJORITY AGAIN BY ITSELF
+report-unstartable = These stores cannot or must not be started: { $stores }. `regionscope diagnose` says why
 report-what-if = What if these stores stopped: { $stores }
 report-what-if-alive = These stores are sending heartbeats now. { $count ->
     [0] Every Region would keep its majority
@@ -170,8 +171,8 @@ warn-no-leader = The files show no leader for { $count ->
 } with a majority on living stores: { $regions }. After a restart, PD learns the leaders from heartbeats. Save the whole output of `pd-ctl region` again in two minutes. If the leaders are still missing, check in TiKV’s logs whether the stores reach each other and PD
 warn-data-in-doubt = All living TiKV replicas of these Regions are down or pending: { $regions }. These replicas may lack more than the latest writes, or have no data at all. What a recovery does to these Regions was not simulated
 warn-beyond-return = { $regions ->
-    [one] One Region stays without a majority even if every failed store comes back
-   *[other] { $regions } Regions stay without a majority even if every failed store comes back
+    [one] One Region stays without a majority even if every store that can be started comes back
+   *[other] { $regions } Regions stay without a majority even if every store that can be started comes back
 }
 warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: those stores hold TiDB’s definitions of all tables. Start failed stores again, or restore a backup
 warn-outside-emptied = If the failed stores are gone for good, all data of { $count ->

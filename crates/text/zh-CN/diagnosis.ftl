@@ -168,7 +168,7 @@ cause-damaged = { $store } 无法用现有数据启动：{ $log } 显示有文�
 cause-replace = 重启无法修复损坏的文件。请替换该 store，PD 会从其他 Voter 复制它的副本。在所有 Region 都有 Leader 之前，请保留其数据
 cause-starting = { $store } 正在启动，大量写入之后这可能需要很多分钟。请不要重启它。如果 TiUP 已经超时，请在启动完成后加大 `--wait-timeout` 并重新执行命令
 cause-old-pd = 这些 store 尝试通过 { $addresses } 连接 PD，但那里没有 PD 成员。重启后会重新读取地址；如果地址不变，`tiup cluster reload` 会写入当前的地址
-cause-unstarted = 在用 `pd-ctl member delete id { $id }` 删除该成员之前，其他成员都无法加入。删除后请清空新节点的数据，再逐个添加成员
+cause-unstarted = 删除从未启动的成员 { $id } 之前，其他成员都无法加入。删除后请清空新节点的数据，再逐个添加成员
 cause-tombstone-nodes = TiUP 的拓扑中仍有这些 Tombstone 节点：{ $nodes }。如果其中某个节点的机器已丢失，请先将它强制缩容，否则 TiUP 在扩容、reload 或升级时会因连不上它而失败
 cause-no-cluster-id = 如果 PD 丢失了数据，`pd-recover` 需要原来的集群 ID，而这些日志中没有。store 启动时若被 PD 拒绝，会把它写入日志，因此请重启一个 store，并提供其日志
 cause-pd-lost-data = 这些 store 属于集群 { $id }，说明 PD 丢失了数据。`pd-recover` 可以恢复该集群 ID。不要删除 store 的数据
@@ -200,7 +200,7 @@ step-label-or-change-rule = 如果这些副本应放在某个现有 store 上，
 step-read-node-logs = 检查这些节点所在的机器，并加上它们的日志重新诊断：{ $nodes }
 step-register-stores = 对照部署检查 `pd-ctl store` 的输出。启动或重启 PD 中缺少的 store，让它们完成注册，但不要启动已被放弃的 store。两分钟后重新诊断
 step-reset-policy = 先用 `ALTER TABLE … PLACEMENT POLICY=DEFAULT` 或 `ALTER RANGE global PLACEMENT POLICY=DEFAULT` 重置放置策略。然后缩容计算节点，等 PD 移除其上的 peer 后再重新部署（{ $link }）
-step-check-shared-address = 比较 client URL 相同的各成员的 `peer_urls`。如果某个成员已不存在，用 `pd-ctl member delete id ID` 将其删除；否则为每个成员设置各自的 `advertise-client-urls`
+step-check-shared-address = 比较共用同一 client URL 的各成员的 `peer_urls`。如果其中某个已永久丢失，请按 ID 删除该成员；否则请为每个成员设置各自的 `advertise-client-urls`
 step-find-keys = 列出每个 store 上的 Region，并在这些文件中查找包含缺失 key 的 Region
 step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它可能是这些行仅存的副本，需要离线修复。这些文件只涵盖正在运行的 TiKV store：已停止的 store、TiFlash 以及已放弃的 store 的磁盘上仍可能有这些行。只有这些地方也都没有时，才为这些 key 创建空 Region。两种修复都用 tikv-ctl 完成（{ $link }）
 step-read-store-logs = 查看这些 store 的日志，其上的 peer 一直处于 pending 或 down 状态：{ $stores }。重点查找失败或始终未应用的快照

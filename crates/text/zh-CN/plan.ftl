@@ -22,6 +22,7 @@ report-alone = 每个 store 单独恢复运行时，重新拥有多数派的有�
 report-bring-back-some = 先不要执行恢复。请尽可能让故障 store 恢复运行，从第一个开始
 report-bring-back-unlisted = 先不要执行恢复。请启动数据仍在的 store，但不要启动已被之前的恢复移除的 store
 report-bring-back-none = 没有任何故障 STORE 能单独使 REGION 重新拥有多数派
+report-unstartable = 以下 store 无法启动或不应启动：{ $stores }。原因见 `regionscope diagnose`
 report-what-if = 假如这些 store 停止运行：{ $stores }
 report-what-if-alive = PD 目前能收到它们的心跳。{ $count ->
     [0] 所有 Region 仍会有多数派
@@ -118,7 +119,7 @@ warn-with-witness = 以下 Region 已失去多数派，仍在运行的副本中�
 warn-majority-in-doubt = 以下 Region 所在的 store 仍在运行，但 PD 显示其中有 peer 处于 down 状态：{ $regions }。请在一分钟后重新保存文件。如果这些 peer 仍处于 down 状态，这些 Region 就没有多数派，而 `unsafe remove-failed-stores` 也无济于事：它放弃的是 store，而不是单个 peer
 warn-no-leader = 有 { $count } 个 Region 的多数派位于存活的 store 上，但文件中没有它们的 leader：{ $regions }。PD 重启后要通过心跳才能得知 leader，请两分钟后重新保存 `pd-ctl region` 的完整输出。如果仍然没有 leader，请在 TiKV 日志中检查各 store 之间以及与 PD 的连接
 warn-data-in-doubt = 以下 Region 仍在运行的 TiKV 副本全部处于 down 或 pending 状态：{ $regions }。它们缺少的可能不只是最近的写入，甚至可能没有任何数据。恢复对它们的影响未经模拟
-warn-beyond-return = 即使所有故障 store 都恢复运行，仍有 { $regions } 个 Region 没有多数派
+warn-beyond-return = 即使所有能启动的 store 都恢复运行，仍有 { $regions } 个 Region 没有多数派
 warn-metadata-lost = 如果故障 store 永久丢失，整个数据库都会丢失：TiDB 所有表的定义都保存在其中。请重新启动故障 store，或者从备份中恢复数据
 warn-outside-emptied = 如果故障 store 永久丢失，则不属于任何表的 { $count } 个 Region 的数据会全部丢失。TiDB 所有表的定义可能就在其中
 warn-search-stopped = 故障 store 的组合过多，无法找出需要恢复运行的最小一组

@@ -184,11 +184,16 @@ fn no_diagnosis_starts_the_stores_of_an_offline_repair() {
     assert!(truth::Service::from_cluster(cluster).is_whole);
 }
 
-/// The text of `diagnose`, for files that include TiUP's topology.
-fn diagnosis_text(run: &mut Run) -> String {
+/// The usual files, and TiUP's topology.
+fn files_with_topology(run: &mut Run) -> Vec<(String, String)> {
     let mut files = operator::files(run);
     files.push(("topology.txt".to_owned(), type_line(run, "tiup cluster display prod")));
-    let input = operator::read(&files);
+    files
+}
+
+/// The text of `diagnose` for those.
+fn diagnosis_text(run: &mut Run) -> String {
+    let input = operator::read(&files_with_topology(run));
     lines::diagnosis(&exam::report(&input)).iter().map(|line| format!("{line}\n")).collect()
 }
 
@@ -228,6 +233,43 @@ fn a_node_that_has_left_the_topology_is_not_started() {
     type_all(&mut run, "tiup cluster scale-in prod -N tikv-3:20160 --force; wait 40s");
     let text = diagnosis_text(&mut run);
     assert!(!text.contains("tiup cluster start") && text.contains("TiUP cannot start"), "{text}");
+}
+
+#[test]
+fn the_plan_starts_no_node_that_has_left_the_topology() {
+    let removal = "tiup cluster scale-in prod -N tikv-2:20160 --force";
+    let mut run = after(THREE, Release::V7_5_7, &format!("stop store 1,2; {removal}; wait 40s"));
+
+    let input = operator::read(&files_with_topology(&mut run));
+    let plan = exam::report(&input).plan;
+
+    assert_eq!(plan.bring_back.sets, [[StoreId(1)]]);
+    assert_eq!(plan.unstartable, [StoreId(2)]);
+}
+
+#[test]
+fn commands_have_the_address_of_pd_and_the_data_directory_if_those_are_usable() {
+    let mut run = after(THREE, Release::V5_4_3, "stop store 1,2; wait 40s");
+    let files = files_with_topology(&mut run);
+    let steps_after_edit = |from: &str, to: &str| {
+        let edited = files.iter().map(|(name, text)| (name.clone(), text.replace(from, to)));
+        exam::report(&operator::read(&edited.collect::<Vec<_>>())).recovery_steps
+    };
+
+    for (from, to, expected) in [
+        ("pd-1", "pd-0", "http://pd-0:2379/pd/api"),
+        ("tikv-3", "host-c", "--all-regions # host-c:20160"),
+        ("http://", "https://", "https://PD_ADDRESS"),
+        ("Total nodes:", "TLS encryption: enabled\nTotal nodes:", "https://PD_ADDRESS"),
+        ("/tikv/3/data", "/ssd/tikv-3", "--data-dir /ssd/tikv-3 "),
+        ("/tikv/3/data", "/ssd/$HOME", "DATA_DIR_OF_STORE_3"),
+        ("/tikv/3/data", "/my disk/tikv", "DATA_DIR_OF_STORE_3"),
+    ] {
+        assert_in_order(&steps_after_edit(from, to), &[expected]);
+    }
+
+    let masked = operator::read(&files).masked();
+    assert_in_order(&exam::report(&masked).recovery_steps, &["DATA_DIR_OF_STORE_3"]);
 }
 
 #[test]
@@ -338,6 +380,7 @@ fn a_step_reaches_the_simulation_as_it_is_printed_or_says_why_not() {
             failed: vec![StoreId(2)],
             has_data_dir: true,
             data_dir: "/tikv/1/data".to_owned(),
+            address: "tikv-1:20160".to_owned(),
             gate: gate(),
         },
         task(DeployTask::Remove { stores: vec![store], members: Vec::new(), gate: gate() }),
@@ -348,7 +391,11 @@ fn a_step_reaches_the_simulation_as_it_is_printed_or_says_why_not() {
         let Ok(Translation::Requests(requests)) = translator.translate(&step) else {
             panic!("{line} is not simulated");
         };
-        assert_eq!(Ok(&requests[0]), scenario::parse(&line).as_ref(), "{line}");
+        assert_eq!(
+            Ok(&requests[0]),
+            scenario::parse(operator::without_comment(&line)).as_ref(),
+            "{line}"
+        );
     }
 
     let translate = |step: PlannedCommand| translator.translate(&step);

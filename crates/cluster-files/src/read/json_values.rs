@@ -486,11 +486,17 @@ impl FileParser<'_> {
 
         // PD members of known health, members of unknown health, and those that never started.
         for (address, is_up) in end.pd_members {
-            let member = PdMemberEntry::Started { address, id: None, is_up: Some(is_up) };
+            let member =
+                PdMemberEntry::Started { address, id: None, is_up: Some(is_up), uses_tls: false };
             self.reader.pd_members.add(member);
         }
         for address in end.listed_pd_members {
-            self.reader.pd_members.add(PdMemberEntry::Started { address, id: None, is_up: None });
+            self.reader.pd_members.add(PdMemberEntry::Started {
+                address,
+                id: None,
+                is_up: None,
+                uses_tls: false,
+            });
         }
         for id in end.unstarted_pd_members {
             self.reader.pd_members.add(PdMemberEntry::Unstarted(id));

@@ -16,6 +16,7 @@ pub(super) enum PdMemberEntry {
         id: Option<u64>,
         /// Its health, if the entry has one.
         is_up: Option<bool>,
+        uses_tls: bool,
     },
     /// Only the member's ID. A member publishes its name and its client address when it starts.
     Unstarted(u64),
@@ -30,7 +31,12 @@ impl PdMemberEntry {
             return id.map(PdMemberEntry::Unstarted);
         };
         let is_up = value.get("health").and_then(Value::text).map(|text| text == b"true");
-        Some(PdMemberEntry::Started { address: url_address(&url).to_owned(), id, is_up })
+        Some(PdMemberEntry::Started {
+            address: url_address(&url).to_owned(),
+            id,
+            is_up,
+            uses_tls: url.starts_with("https://"),
+        })
     }
 }
 
@@ -52,6 +58,7 @@ pub(super) struct PdMemberMerger {
     /// Whether each PD node is Up, from `tiup cluster display`.
     tiup_rows: BTreeMap<String, bool>,
     has_leader_row: bool,
+    uses_tls: bool,
 }
 
 impl PdMemberMerger {
@@ -82,6 +89,7 @@ impl PdMemberMerger {
 
     /// Records an entry of pd-ctl. A member counts as Up only while all its entries say so.
     pub(super) fn add(&mut self, member: PdMemberEntry) {
+        self.uses_tls |= matches!(member, PdMemberEntry::Started { uses_tls: true, .. });
         match member {
             PdMemberEntry::Started { address, is_up: Some(is_up), .. } => {
                 *self.health.entry(to_printable(&address)).or_insert(true) &= is_up;
@@ -124,5 +132,6 @@ impl PdMemberMerger {
         snapshot.listed_pd_members = listed;
         snapshot.unstarted_pd_members = unstarted;
         snapshot.shared_pd_addresses = self.shared;
+        snapshot.pd_uses_tls |= self.uses_tls;
     }
 }

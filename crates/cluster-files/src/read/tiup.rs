@@ -54,6 +54,18 @@ pub(super) fn is_table_footer(line: &str) -> bool {
     line.trim_start().starts_with("Total nodes:")
 }
 
+/// Whether this is the line above the table that TiUP prints for a cluster with TLS.
+pub(super) fn shows_tls(line: &str) -> bool {
+    line.trim().strip_prefix("TLS encryption:").is_some_and(|value| value.contains("enabled"))
+}
+
+/// The column `Data Dir` of a row. Only the `Deploy Dir` right after it shows that it is whole.
+fn parse_data_dir(row: &str) -> Option<String> {
+    let mut words = row.split_whitespace().skip_while(|word| !word.starts_with('/'));
+    let data_dir = words.next()?;
+    words.next()?.starts_with('/').then(|| super::to_printable(data_dir))
+}
+
 fn has_port(id: &str) -> bool {
     id.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok())
 }
@@ -75,7 +87,8 @@ impl DisplayedNode {
 
         let mut flags = words.flat_map(|word| word.split('|'));
         let status = |word: &str| StoreStatus::ALL.into_iter().find(|status| status.name() == word);
-        let node = TiupNode { role_name, status: flags.find_map(status) };
+        let node =
+            TiupNode { role_name, status: flags.find_map(status), data_dir: parse_data_dir(line) };
         // Without a known role, only the column `Host` tells a row from other text.
         if node.role().is_none() && !repeats_host {
             return None;

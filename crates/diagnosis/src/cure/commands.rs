@@ -93,6 +93,8 @@ pub enum PlannedCommand {
         /// Whether tikv-ctl has `--data-dir`, as it does from 5.1.
         has_data_dir: bool,
         data_dir: String,
+        /// The store's address. Stores on different machines often have the same directory.
+        address: String,
         gate: Gate,
     },
     /// Asks a store whether it has a Region, by this command.
@@ -443,13 +445,13 @@ impl PlannedCommand {
                 let ids = format!("--cluster-id {cluster_id} --alloc-id ALLOC_ID");
                 format!("pd-recover --endpoints {url} {ids}")
             }
-            Self::RepairOffline { failed, has_data_dir, data_dir, .. } => {
+            Self::RepairOffline { failed, has_data_dir, data_dir, address, .. } => {
                 // Older releases take the RocksDB directory inside the data directory.
                 let (flag, subdirectory) =
                     if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
                 format!(
                     "tikv-ctl {flag} {data_dir}{subdirectory} unsafe-recover \
-                     remove-fail-stores -s {} --all-regions",
+                     remove-fail-stores -s {} --all-regions # {address}",
                     List(failed)
                 )
             }

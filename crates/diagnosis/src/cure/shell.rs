@@ -39,8 +39,11 @@ pub(super) fn member_address(address: &str) -> String {
 }
 
 /// The URL of a healthy member of PD, or one with a placeholder. A Pod's address resolves only
-/// inside Kubernetes.
+/// inside Kubernetes, and with TLS the operator has to add certificates to the command.
 pub fn pd_url(snapshot: &Snapshot) -> String {
+    if snapshot.pd_uses_tls {
+        return "https://PD_ADDRESS:2379".to_owned();
+    }
     let healthy = snapshot.pd_members.iter().find(|(address, is_up)| **is_up && is_plain(address));
     match healthy {
         Some((address, _)) if !is_kubernetes(snapshot) => format!("http://{address}"),
@@ -54,8 +57,13 @@ pub fn pd_api(snapshot: &Snapshot) -> String {
 }
 
 /// A store's data directory, or a placeholder.
-pub(crate) fn data_dir(_snapshot: &Snapshot, store: StoreId) -> String {
-    format!("DATA_DIR_OF_STORE_{store}")
+pub(crate) fn data_dir(snapshot: &Snapshot, store: StoreId) -> String {
+    let node = snapshot.stores.get(&store).and_then(|store| store.node.as_ref());
+    let path = node.and_then(|id| snapshot.topology.nodes.get(id)?.data_dir.as_ref());
+    match path {
+        Some(path) if is_plain(&path.replace('/', "")) => path.clone(),
+        Some(_) | None => format!("DATA_DIR_OF_STORE_{store}"),
+    }
 }
 
 /// The command that tries to connect to the port at which a store answers other stores.
@@ -82,7 +90,7 @@ pub(super) fn cluster_name(snapshot: &Snapshot) -> &str {
 }
 
 /// TiUP's IDs of these stores and members of PD, as `-N` takes them.
-pub(super) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> String {
+pub(crate) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> String {
     let node = |id: &StoreId| {
         let Some(store) = snapshot.stores.get(id) else { return mask::address_placeholder(*id) };
         if let Some(node) = &store.node {

@@ -23,7 +23,7 @@ mod tool_errors;
 pub(crate) mod placement;
 mod replicas;
 pub(crate) mod settings;
-mod silent_stores;
+pub(crate) mod silent_stores;
 mod refused_starts;
 mod stores;
 mod traits;

@@ -4,7 +4,7 @@
 use cluster_files::{Snapshot, Store};
 use sim::StoreId;
 use sim::health::log::{LogMatch, LogMessage};
-use sim::health::{Code, HealthFinding};
+use sim::health::{Code, Facts, HealthFinding};
 use sim::ids::HOUR;
 use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreMeta, StoreStatus};
@@ -44,9 +44,12 @@ pub(super) fn refine_start_cure(context: ExplainContext<'_>, explanation: &mut E
     let mut to_await = Vec::new();
     let mut causes = Vec::new();
     let mut must_check_mount = false;
+    let has_failed =
+        context.has_finding(Code::StorePanic) || context.has_finding(Code::StartRefused);
     for &id in stores {
         let store = snapshot.describe_store(id, lang);
-        match start_obstacle(context, id) {
+        match start_obstacle(snapshot, context.facts, id) {
+            Some(StartObstacle::Starting) if has_failed => to_start.push(id),
             None => to_start.push(id),
             Some(StartObstacle::GivenUp) => causes.push(text!(lang, "cause-given-up", store)),
             Some(StartObstacle::FoundNoData(log_match)) => {
@@ -120,9 +123,27 @@ fn revival_steps(
     steps
 }
 
+/// Whether the files leave hope that a silent store comes back with its data.
+pub(crate) fn can_come_back(snapshot: &Snapshot, facts: &Facts<'_>, id: StoreId) -> bool {
+    match start_obstacle(snapshot, facts, id) {
+        Some(StartObstacle::GivenUp | StartObstacle::NotDeployed | StartObstacle::Damaged(_)) => {
+            false
+        }
+        Some(
+            StartObstacle::FoundNoData(_)
+            | StartObstacle::Starting
+            | StartObstacle::StalePdAddresses(_),
+        )
+        | None => true,
+    }
+}
+
 /// Why starting the silent store `id` would not help, if the files show a reason.
-fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObstacle<'_>> {
-    let ExplainContext { snapshot, facts, .. } = context;
+fn start_obstacle<'a>(
+    snapshot: &'a Snapshot,
+    facts: &Facts<'_>,
+    id: StoreId,
+) -> Option<StartObstacle<'a>> {
     let store = snapshot.stores.get(&id)?;
     if given_up::stores(snapshot, facts.recovery.as_ref()).contains(&id) {
         return Some(StartObstacle::GivenUp);
@@ -167,9 +188,7 @@ fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObsta
     // started several times, or long ago, was killed or hangs.
     let start = logged(LogMessage::Starting)?;
     let lasted_ms = facts.now_ms?.saturating_sub(start.last_ms?);
-    let has_failed =
-        context.has_finding(Code::StorePanic) || context.has_finding(Code::StartRefused);
-    (start.count == 1 && lasted_ms < HOUR && !has_failed).then_some(StartObstacle::Starting)
+    (start.count == 1 && lasted_ms < HOUR).then_some(StartObstacle::Starting)
 }
 
 /// Whether `scale-in --force` has taken the store's node out of TiUP's topology, which leaves the

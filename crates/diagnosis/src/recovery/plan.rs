@@ -13,6 +13,7 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::cure::deploy::is_kubernetes;
+use crate::findings::silent_stores::can_come_back;
 use crate::recovery::bring_back::{BringBack, NoSetReason, ShortagePatterns};
 use crate::recovery::tables::{self, OutsideLoss, TableLoss};
 use crate::recovery::tolerance::{self, FailureLevel};
@@ -43,6 +44,8 @@ pub struct FailurePlan {
     /// Unlisted stores that [`FailurePlan::bring_back`] counts on, because the listed ones are not
     /// enough. PD lets a store without a record register again. Ascending. PD: `checkStore`.
     pub may_return: Vec<StoreId>,
+    /// The failed stores that PD would take back, but that cannot or must not be started.
+    pub unstartable: Vec<StoreId>,
     /// How many Regions are in each state.
     pub regions: RegionCounts,
     /// The Regions in [`QuorumState::MajorityLost`], ascending.
@@ -161,6 +164,7 @@ impl FailurePlan {
             // The rest is filled in below.
             can_repair_offline: false,
             may_return: Vec::new(),
+            unstartable: Vec::new(),
             regions: RegionCounts::default(),
             majority_lost: Vec::new(),
             all_voters_lost: Vec::new(),
@@ -327,7 +331,10 @@ impl FailurePlan {
         let can_return = |id: &StoreId| {
             facts.stores.get(id).map_or(facts.stores.is_empty(), |store| !store.is_removed())
         };
-        let mut returnable: Vec<StoreId> = self.failed.iter().copied().filter(can_return).collect();
+        let accepted = self.failed.iter().copied().filter(can_return);
+        let (mut returnable, unstartable): (Vec<StoreId>, _) =
+            accepted.partition(|id| can_come_back(snapshot, facts, *id));
+        self.unstartable = unstartable;
         self.bring_back = BringBack::new(shortages, &returnable);
         if !matches!(self.bring_back.no_set_reason, Some(NoSetReason::StoresGoneForGood { .. })) {
             return;

@@ -15,6 +15,7 @@ use crate::before::SafetyVerdict;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::deploy::DeployTask;
 use crate::cure::listing::{ListedCommand, general_notes};
+use crate::cure::waits::StepWait;
 use crate::findings::{Cure, Finding};
 use crate::report::plan_report::{self, PlanReport, PlanSection, advice};
 
@@ -500,16 +501,17 @@ fn add_cures(
     }
 }
 
-/// Whether two cures are equal, or only start the same stores and wait.
+/// Whether two cures are equal, apart from how many of the stores that they start have to return.
 fn acts_alike(first: &Cure, second: &Cure) -> bool {
-    let only_starts = |cure: &Cure| {
-        matches!(cure.steps[0].task(), Some(DeployTask::Start(_)))
-            && cure.steps[1..].iter().all(|step| matches!(step, PlannedCommand::Await(_)))
+    let awaits_stores = |step: &PlannedCommand| {
+        matches!(step, PlannedCommand::Await(StepWait::Up(_) | StepWait::Majority(..)))
     };
-    first == second
-        || (only_starts(first)
-            && only_starts(second)
-            && first.steps[0].task() == second.steps[0].task())
+    let is_same = |(a, b): (&PlannedCommand, &PlannedCommand)| {
+        a == b
+            || (a.task().is_some() && a.task() == b.task())
+            || (awaits_stores(a) && awaits_stores(b))
+    };
+    first.steps.len() == second.steps.len() && first.steps.iter().zip(&second.steps).all(is_same)
 }
 
 /// Adds the cure with this `index` among those of a finding.

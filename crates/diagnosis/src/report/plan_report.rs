@@ -475,6 +475,10 @@ impl SectionBuilder<'_> {
             vec![self.store_name(id), address.unwrap_or_default(), regained]
         });
         lines.extend(self.align_rows(rows.collect()));
+        if !plan.unstartable.is_empty() {
+            let stores = short_list(lang, &plan.unstartable);
+            lines.push(text!(lang, "report-unstartable", stores).into());
+        }
 
         // Last, after an empty line, the commands that start them.
         let start_again = crate::bring_back_steps(self.snapshot, plan);

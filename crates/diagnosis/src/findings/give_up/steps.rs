@@ -120,6 +120,7 @@ impl GiveUpPlan<'_> {
                 failed: self.stores.clone(),
                 has_data_dir,
                 data_dir: shell::data_dir(snapshot, store),
+                address: shell::node_ids(snapshot, &[store], &[]),
                 gate: gate.clone(),
             });
         }
