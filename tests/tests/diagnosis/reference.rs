@@ -12,7 +12,7 @@ A *finding* is one fault or remark in the report of [`diagnose`](diagnose.md). T
 each finding, and gives the steps that repair it in your cluster's release.
 
 Each finding has one of the codes below. The report shows the code in brackets, as in
-`[store-down]`, and the flags `--mute` and `--script` take it as their argument. A code never
+`[store-down]`, and `--mute`, `--cure` and `--script` take it as their argument. A code never
 changes its meaning, but later releases of RegionScope may add codes.
 
 The most severe finding decides the [verdict](diagnosis-rules.md#verdicts). The severities are:
