@@ -180,6 +180,13 @@ impl Console {
         let mut read_result = Ok(());
         let lines = std::iter::from_fn(|| limited::read_line(&mut input).transpose());
         let lines = lines.map_while(|line| line.map_err(|error| read_result = Err(error)).ok());
+        // A script may have commented a command out on purpose, so this is a note and no failure.
+        let lines = lines.inspect(|line| {
+            if scenario::is_commented_command(line) {
+                let hint = Lang::En.text("console-comment");
+                terminal::print_note(&format!("{}\n{hint}", line.trim()));
+            }
+        });
         for line in split_pasted(lines) {
             // The input may be endless, so stop without a verdict once nobody reads the output.
             if terminal::is_closed() {

@@ -71,6 +71,8 @@ const NEAREST: &[(&str, &str)] = &[
     ("tiup cluster meta|pull|push|rename|replay|rotatessh|template|tls", "tiup cluster display"),
     ("tiup cluster check|deploy", "tiup cluster scale-out … …"),
     ("tiup cluster edit-config|show-config", "pd-ctl config show"),
+    ("tiup cluster audit …", "tiup cluster audit"),
+    ("tiup-cluster", "tiup cluster …"),
     ("tiup cluster patch", "tiup cluster reload …"),
     ("vi|vim|nano", "echo '…' > …"),
     ("br", "SELECT COUNT(*) FROM …;"),

@@ -13,10 +13,12 @@ pub fn split_pasted(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator
     join_continued_lines(lines).flat_map(split_statements)
 }
 
-/// Whether a text is one command behind a `#`, which may have been copied as the prompt of root.
+/// Whether a text has only comments, of which one is a command. Its `#` may have been copied as the
+/// prompt of root.
 pub fn is_commented_command(text: &str) -> bool {
-    let line = text.trim().strip_prefix('#').unwrap_or_default();
-    !line.contains('\n') && crate::parse(line.trim()).is_ok()
+    let mut comments = text.lines().filter_map(|line| line.trim().strip_prefix('#'));
+    comments.any(|comment| crate::parse(comment.trim()).is_ok())
+        && split_pasted(text.lines()).next().is_none()
 }
 
 /// Splits SQL into its statements. Any other command is returned whole.
@@ -207,6 +209,7 @@ mod tests {
     #[test]
     fn a_command_behind_the_prompt_of_root_is_told_from_a_comment() {
         assert!(is_commented_command("# pd-ctl member "));
+        assert!(is_commented_command("# pd-ctl member\n# pd-ctl store | grep Down"));
         for text in ["# look at the stores", "pd-ctl member", "#", "# store\nstore"] {
             assert!(!is_commented_command(text), "{text}");
         }

@@ -1,5 +1,5 @@
 //! The part of YAML that topology files use: maps and lists, indented or in brackets. Every scalar
-//! is read as a string.
+//! is read as a string. Anchors, tags and multi-line strings are not supported.
 
 use serde_json::{Map, Value};
 
@@ -33,14 +33,14 @@ fn parse_block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
     // A line that is no `key: value` entry is a value of its own.
     if first.starts_with(['{', '[']) || split_entry(first).is_none() {
         let (_, line) = lines.pop()?;
-        return parse_inline(line, depth);
+        return parse_value(line, lines, depth);
     }
     parse_map(lines, indent, depth)
 }
 
 /// Whether a line, without its indentation, begins an item of a list.
 fn is_item(line: &str) -> bool {
-    line.starts_with("- ")
+    line == "-" || line.starts_with("- ")
 }
 
 /// Pops and parses the list items with this `indent` from the top of the stack `lines`.
@@ -52,7 +52,11 @@ fn parse_list(lines: &mut Vec<(usize, &str)>, indent: usize, depth: usize) -> Op
         // Put the item back without its dash, indented to where its text begins. It then lines up
         // with its further lines, and can be parsed like any other block.
         let item = line[1..].trim_start();
-        lines.push((indent + line.len() - item.len(), item));
+        let begins_below =
+            item.is_empty() && lines.last().is_some_and(|(next_indent, _)| *next_indent > indent);
+        if !begins_below {
+            lines.push((indent + line.len() - item.len(), item));
+        }
         items.push(parse_block(lines, depth + 1)?);
     }
     Some(items.into())
@@ -71,16 +75,38 @@ fn parse_map(lines: &mut Vec<(usize, &str)>, indent: usize, depth: usize) -> Opt
         let value = if value.is_empty() && lines.last().is_some_and(is_nested) {
             parse_block(lines, depth + 1)?
         } else {
-            parse_inline(value, depth)?
+            parse_value(value, lines, depth)?
         };
         map.insert(key, value);
     }
     Some(map.into())
 }
 
+/// Parses the value that begins with `first`. While its brackets are open, it continues with the
+/// top of the stack `lines`.
+fn parse_value(first: &str, lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
+    let mut text = first.to_owned();
+    if first.starts_with(['{', '[']) {
+        let mut nesting = Nesting::default();
+        first.chars().for_each(|character| nesting.read(character));
+        // An apostrophe in a plain scalar looks like an open quote, and must not swallow lines.
+        while nesting.depth > 0 && nesting.quote.is_none() {
+            let (_, line) = lines.pop()?;
+            line.chars().for_each(|character| nesting.read(character));
+            text.push(' ');
+            text.push_str(line);
+        }
+    }
+    parse_inline(&text, depth)
+}
+
 /// Parses a value on one line: `[…]`, `{…}` or a scalar.
 fn parse_inline(text: &str, depth: usize) -> Option<Value> {
     if depth >= MAX_DEPTH {
+        return None;
+    }
+    // A map or list behind an anchor or a tag would otherwise be misread as a string.
+    if text.starts_with(['&', '!']) && text.ends_with(['}', ']']) {
         return None;
     }
     if let Some(list) = text.strip_prefix('[') {
@@ -95,24 +121,44 @@ fn parse_inline(text: &str, depth: usize) -> Option<Value> {
     split_items(map.strip_suffix('}')?).map(parse_entry).collect()
 }
 
-/// Splits at the commas outside of brackets and quotes.
-fn split_items(text: &str) -> impl Iterator<Item = &str> {
-    let mut depth = 0;
-    let mut quote = None;
-    let parts = text.split(move |character| {
-        match (quote, character) {
-            (None, '"' | '\'') => quote = Some(character),
-            (None, '[' | '{') => depth += 1,
-            (None, ']' | '}') => depth -= 1,
-            _ if quote == Some(character) => quote = None,
+/// The brackets and the quotation mark that are open at some point of a text.
+#[derive(Default)]
+struct Nesting {
+    depth: i32,
+    quote: Option<char>,
+}
+
+impl Nesting {
+    fn read(&mut self, character: char) {
+        match (self.quote, character) {
+            (None, '"' | '\'') => self.quote = Some(character),
+            (None, '[' | '{') => self.depth += 1,
+            (None, ']' | '}') => self.depth -= 1,
+            _ if self.quote == Some(character) => self.quote = None,
             _ => {}
         }
-        character == ',' && depth == 0 && quote.is_none()
+    }
+}
+
+/// Splits at the commas outside of brackets and quotes.
+fn split_items(text: &str) -> impl Iterator<Item = &str> {
+    let mut nesting = Nesting::default();
+    let parts = text.split(move |character| {
+        nesting.read(character);
+        character == ',' && nesting.depth == 0 && nesting.quote.is_none()
     });
     parts.map(str::trim).filter(|part| !part.is_empty())
 }
 
 fn split_entry(text: &str) -> Option<(String, &str)> {
+    // After a quoted key, the colon needs no space, as in JSON.
+    for quote in ['"', '\''] {
+        if let Some((key, rest)) = text.strip_prefix(quote).and_then(|rest| rest.split_once(quote))
+            && let Some(value) = rest.trim_start().strip_prefix(':')
+        {
+            return Some((key.to_owned(), value.trim()));
+        }
+    }
     let (key, value) = text.split_once(": ").or_else(|| Some((text.strip_suffix(':')?, "")))?;
     Some((scalar(key), value.trim()))
 }
@@ -124,6 +170,14 @@ fn scalar(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn compact_keys_lone_dashes_and_brackets_over_several_lines_are_read() {
+        let expected = serde_json::json!({"a": [{"b": "1"}], "c": "2"});
+        for list in [r#"[{"b":"1"}]"#, "\n  -\n    b: 1", "[\n  { # first\n  b: 1 },\n]"] {
+            assert_eq!(parse(&format!("a: {list}\nc: 2")).as_ref(), Some(&expected), "{list}");
+        }
+    }
 
     #[test]
     fn indented_and_bracketed_forms_are_the_same() {

@@ -192,6 +192,7 @@ expect-hex-key = a key in hexadecimal
 expect-rule-role = the `role` `voter`, `leader`, `follower` or `learner`
 expect-label-op = the `op` `in`, `notIn`, `exists` or `notExists`
 expect-topology = a topology with `tikv_servers` or `tiflash_servers`, and a `host` for each node
+expect-yaml = valid YAML without anchors (`&`, `*`), tags (`!`) or multi-line strings
 expect-topology-file = a topology file, such as `scale-out.yml`
 expect-rules = a list of rules for `save`, one bundle for `rule-bundle set`, or a list of bundles for `rule-bundle save`
 expect-decimal = a number with at most three decimals, such as `0.8`

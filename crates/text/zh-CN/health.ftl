@@ -186,6 +186,7 @@ expect-hex-key = 十六进制的 key
 expect-rule-role = `role` 的取值 `voter`、`leader`、`follower` 或 `learner`
 expect-label-op = `op` 的取值 `in`、`notIn`、`exists` 或 `notExists`
 expect-topology = 包含 `tikv_servers` 或 `tiflash_servers` 的拓扑，且每个节点都有 `host`
+expect-yaml = 不含锚点（`&`、`*`）、标签（`!`）和多行字符串的有效 YAML
 expect-topology-file = 拓扑文件，例如 `scale-out.yml`
 expect-rules = 规则列表（用于 `save`）、单个 bundle（用于 `rule-bundle set`）或 bundle 列表（用于 `rule-bundle save`）
 expect-decimal = 最多三位小数的数字，例如 `0.8`

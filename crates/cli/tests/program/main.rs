@@ -12,6 +12,7 @@ mod snapshot;
 
 // These rely on Linux's `/dev/full`, resource limits and tools.
 #[cfg(target_os = "linux")]
+mod console;
 mod course;
 #[cfg(target_os = "linux")]
 mod ctrl_c;

@@ -1,0 +1,14 @@
+//! `regionscope console` with its commands from a pipe.
+
+use crate::outcome;
+use crate::shell::{CAPS, regionscope};
+
+#[test]
+fn a_command_behind_a_bare_prompt_of_root_gets_a_note_and_is_not_run() {
+    let input = "# look at the stores\n# pd-ctl store | grep state_name\n";
+
+    let (status, text) = outcome(&mut regionscope(CAPS, "console", input));
+
+    assert!(text.starts_with("# pd-ctl store | grep state_name\n`#` begins a comment"), "{text}");
+    assert_eq!((status, text.lines().count()), (Some(0), 2), "{text}");
+}
