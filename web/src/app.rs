@@ -367,14 +367,10 @@ impl App {
         }
     }
 
-    /// Starts the worker for a task on a run file. Its reports come back as messages; those of a
-    /// release comparison also say how many milliseconds it has taken so far.
+    /// Starts the worker for a task on a run file. Its reports come back as messages.
     fn start_worker(&self, task: WorkerTask, run_file: &str) {
-        let start_ms = effects::now_ms();
         let on_reports = self.send.reform(move |batch| match task {
-            WorkerTask::CompareReleases => {
-                ComparisonMsg::Reports(batch, (effects::now_ms() - start_ms) as u64).into()
-            }
+            WorkerTask::CompareReleases => ComparisonMsg::Reports(batch).into(),
             WorkerTask::Search => SearchMsg::Reports(batch).into(),
         });
         effects::workers::start(task, run_file, move |batch| on_reports.emit(batch));

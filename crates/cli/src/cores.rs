@@ -32,7 +32,7 @@ impl ParallelHost {
         }
     }
 
-    fn progress_line(&self) -> std::sync::MutexGuard<'_, ProgressLine> {
+    pub(crate) fn progress_line(&self) -> std::sync::MutexGuard<'_, ProgressLine> {
         self.line.lock().expect("nothing panics with the lock")
     }
 }
@@ -76,12 +76,8 @@ impl Host for ParallelHost {
     /// Shows the progress of a comparison or of a search on the terminal's progress line.
     fn report_progress(&self, progress: explore::ExploreProgress<'_>) {
         let text = match progress {
-            // A comparison words its own progress, including the time.
-            explore::ExploreProgress::Played(comparison) => {
-                self.progress_line()
-                    .show_throttled(|waited_ms| comparison.text(waited_ms as u64, Lang::En));
-                return;
-            }
+            explore::ExploreProgress::Played(comparison) => comparison.text(Lang::En),
+            explore::ExploreProgress::LinePlayed(_) => return,
             explore::ExploreProgress::Tried { .. } => {
                 let try_count = self.try_count.fetch_add(1, Ordering::Relaxed) + 1;
                 format!("try {try_count}")

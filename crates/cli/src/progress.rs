@@ -69,6 +69,13 @@ impl ProgressLine {
         }
     }
 
+    /// Prints lines that stay on the terminal, above the progress line.
+    pub(crate) fn print_above(&self, lines: &str) {
+        if self.is_terminal {
+            self.draw(&format!("{lines}\n"));
+        }
+    }
+
     /// Erases the terminal's current line, and writes `text` in its place.
     fn draw(&self, text: &str) {
         let mut stderr = anstream::stderr().lock();

@@ -4,6 +4,8 @@
 //! *boundary* is a pair of releases between which the outcome changes, and its *deciding behaviors*
 //! are the simulated differences between those releases that cause the change.
 
+mod provisional;
+
 use std::io::{self, Write};
 
 use anyhow::Result;
@@ -18,9 +20,9 @@ use sim::{Millis, Release};
 use view::Lang;
 
 use crate::ExitReason;
-use crate::cores::ParallelHost;
 use crate::source::{self, ScenarioSource};
 use crate::terminal::{self, BOLD};
+use provisional::ComparisonHost;
 
 /// The version of the JSON format of `releases` and `search`.
 pub(crate) const JSON_FORMAT: u64 = 1;
@@ -53,7 +55,8 @@ pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
     let scenario = saved.scenario.clone();
 
     // Warn before a long wait, and then play the run in all releases.
-    let rerun = Rerun::from_saved(saved);
+    let mut rerun = Rerun::from_saved(saved);
+    rerun.own_release = user_release;
     let Millis(duration_ms) = rerun.min_duration();
     let hours = duration_ms / (60 * MINUTE);
     if hours >= LONG_RUN_HOURS {
@@ -63,7 +66,7 @@ pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
             Release::ALL.len()
         ));
     }
-    let comparison = Comparison::from_rerun(&rerun, &ParallelHost::new());
+    let comparison = Comparison::from_rerun(&rerun, &ComparisonHost::new(&scenario, user_release));
     let questions = comparison.questions(&scenario);
     // There is always a first question. It gets the full answer, and the others a summary.
     let main_question = &questions[0];

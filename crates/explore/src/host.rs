@@ -1,8 +1,9 @@
 //! The services a comparison or search needs from the program or web worker running it: threads, a
 //! signal to stop, and a way to show progress.
 
-use text::{Lang, rough_duration, text};
+use text::{Lang, text};
 
+use crate::Comparison;
 use crate::script::ScriptAction;
 
 /// The environment of a comparison or a search. It affects no result, except where a search stops.
@@ -30,6 +31,9 @@ impl Host for OneCore {}
 #[derive(Clone, Copy, Debug)]
 pub enum ExploreProgress<'a> {
     Played(ComparisonProgress),
+    /// Another line of releases was played, beginning with the user's own. The comparison has all
+    /// lines so far, for a [`ProvisionalComparison`](crate::ProvisionalComparison).
+    LinePlayed(&'a Comparison),
     /// A sequence was tried.
     Tried {
         actions: &'a [ScriptAction],
@@ -57,51 +61,16 @@ pub enum ComparisonStage {
     Seeds,
 }
 
-/// The time left is only estimated after this long. An earlier estimate would be poor.
-const ESTIMATE_AFTER_MS: u64 = 2_000;
-
 impl ComparisonProgress {
-    /// The count of finished plays, and the time left, extrapolated from the `waited_ms` so far.
-    pub fn text(self, waited_ms: u64, lang: Lang) -> String {
+    /// The count of finished plays. The time left cannot be estimated from it: some plays are
+    /// cached, and the results of one stage decide how long the next is.
+    pub fn text(self, lang: Lang) -> String {
         // The texts call the total `of`, as in "3 of 40".
         let ComparisonProgress { stage, done, total: of } = self;
-        // In the second stage, `waited_ms` includes the first, which played each release once.
-        let (count, earlier_plays) = match stage {
-            ComparisonStage::Releases => (text!(lang, "releases-played", done, of), 0),
-            ComparisonStage::Seeds => {
-                (text!(lang, "releases-checked", done, of), sim::Release::ALL.len())
-            }
-        };
-
-        // Assume that the remaining plays take as long on average as the finished ones.
-        let remaining_plays = (of - done) as u64;
-        let finished_plays = (earlier_plays + done).max(1) as u64;
-        let left_ms = waited_ms * remaining_plays / finished_plays;
-        if waited_ms < ESTIMATE_AFTER_MS || left_ms < sim::ids::SECOND {
-            return count;
-        }
-
-        let left = rough_duration(left_ms);
         match stage {
-            ComparisonStage::Releases => text!(lang, "releases-then-seeds", count, left),
-            ComparisonStage::Seeds => text!(lang, "releases-left", count, left),
+            ComparisonStage::Releases => text!(lang, "releases-played", done, of),
+            ComparisonStage::Seeds if done < of => text!(lang, "releases-checked", done, of),
+            ComparisonStage::Seeds => text!(lang, "releases-finding-causes"),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_time_left_follows_from_the_pace_so_far() {
-        let text =
-            |stage, done, of, ms| ComparisonProgress { stage, done, total: of }.text(ms, Lang::En);
-        assert_eq!(text(ComparisonStage::Releases, 5, 55, 900), "5 of 55 releases");
-        let first = "11 of 55 releases, about 40 s until the check with other seeds";
-        assert_eq!(text(ComparisonStage::Releases, 11, 55, 10_000), first);
-        let waited = 1_000 * (sim::Release::ALL.len() as u64 + 10);
-        let second = "10 of 40 plays with other seeds, about 30 s left";
-        assert_eq!(text(ComparisonStage::Seeds, 10, 40, waited), second);
     }
 }

@@ -11,6 +11,7 @@
 mod comparison;
 mod deciding;
 mod host;
+mod idle_time;
 mod outcome;
 mod outcome_cache;
 mod reduce;
@@ -20,7 +21,8 @@ pub mod shrink;
 mod rerun;
 
 pub use comparison::{
-    AnswerBar, AnswerRow, Boundary, Comparison, HarmQuestion, ReleaseAnswer, ReleaseGroup, is_lts,
+    AnswerBar, AnswerRow, Boundary, Comparison, HarmQuestion, ProvisionalComparison, ReleaseAnswer,
+    ReleaseGroup, is_lts,
 };
 pub use deciding::DecidingBehaviors;
 pub use host::{ComparisonProgress, ComparisonStage, ExploreProgress, Host, OneCore};

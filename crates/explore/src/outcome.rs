@@ -195,10 +195,10 @@ impl RunOutcome {
 }
 
 /// The time between two samples of a cluster that is settling.
-const SAMPLE_INTERVAL_MS: u64 = 30 * SECOND;
+pub(crate) const SAMPLE_INTERVAL_MS: u64 = 30 * SECOND;
 
 /// The consecutive samples that must agree. They span a minute, in which each Region reports once.
-const STEADY_SAMPLES: usize = 3;
+pub(crate) const STEADY_SAMPLES: usize = 3;
 
 /// The longest time that a cluster gets to settle, unless a recovery is under way. It covers the
 /// ten minutes after which a leader reports a peer as down.
@@ -275,7 +275,7 @@ impl Settling {
     }
 }
 
-fn is_recovering(cluster: &Cluster) -> bool {
+pub(crate) fn is_recovering(cluster: &Cluster) -> bool {
     cluster.pd().recovery().stage().is_running()
 }
 

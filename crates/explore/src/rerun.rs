@@ -4,8 +4,9 @@
 use scenario::{ClusterConfig, Replay, Request, Run, RunRecord, SavedRun, Scenario, Wait};
 use sim::config_error::ConfigError;
 use sim::sorted::SortedSet;
-use sim::{Cluster, EquivalentBehaviors, Millis, Refusal, ReleaseBehaviors, Setup};
+use sim::{Cluster, EquivalentBehaviors, Millis, Refusal, Release, ReleaseBehaviors, Setup};
 
+use crate::idle_time::{ProgressWatch, play_until_at_rest};
 use crate::outcome::Settling;
 use crate::script::ScriptAction;
 use crate::{HarmKind, OutcomeFact, RunOutcome};
@@ -40,8 +41,11 @@ impl PlayResult {
 pub struct Rerun {
     scenario: Scenario,
     record: RunRecord,
-    /// Whether the run continues until every wait of the scenario has ended.
+    /// Whether the run consists of the scenario's steps, and not of recorded inputs. It then lasts
+    /// until every wait has ended, but may skip the idle time after that.
     awaits_script: bool,
+    /// The release that the user runs. A comparison plays its line first.
+    pub own_release: Release,
 }
 
 impl Rerun {
@@ -50,7 +54,10 @@ impl Rerun {
         let SavedRun { scenario, mut record, .. } = saved;
         let awaits_script = record.start_all_steps(&scenario);
         record.keep_clusters(1);
-        Rerun { scenario, record, awaits_script }
+        let own_release = record.clusters.first().map_or(scenario.releases[0], |config| {
+            config.release.unwrap_or_else(|| Release::closest_to_behaviors(&config.behaviors))
+        });
+        Rerun { scenario, record, awaits_script, own_release }
     }
 
     /// Plays all steps of a story, but not the idle time between the last step and its `end`.
@@ -64,22 +71,23 @@ impl Rerun {
     }
 
     /// The minimum simulated time that the run takes in each release: its recorded length, or the
-    /// sum of its steps' fixed waits if they are still to be played and take longer.
+    /// sum of its steps' fixed waits if they are still to be played.
     pub fn min_duration(&self) -> Millis {
+        if !self.awaits_script {
+            return self.record.until;
+        }
         let mut waited = Millis::ZERO;
-        if self.awaits_script {
-            let steps = self.scenario.steps.iter().filter(|step| !step.optional);
-            for line in steps.flat_map(|step| &step.lines) {
-                if let Request::Wait(Wait::For(ms)) = line.request {
-                    waited = waited.after(ms);
-                }
+        let steps = self.scenario.steps.iter().filter(|step| !step.optional);
+        for line in steps.flat_map(|step| &step.lines) {
+            if let Request::Wait(Wait::For(ms)) = line.request {
+                waited = waited.after(ms);
             }
         }
-        waited.max(self.record.until)
+        waited
     }
 
     /// The outcome in one release, with the run's own seed.
-    pub fn outcome(&self, release: sim::Release) -> RunOutcome {
+    pub fn outcome(&self, release: Release) -> RunOutcome {
         self.play(release.behaviors(), 0).outcome
     }
 }
@@ -95,9 +103,14 @@ impl Playable for Rerun {
         };
         let begun = Replay::begin(self.scenario.clone(), record);
         let (mut run, mut replay) = begun.expect("a run that was opened can be replayed");
+        let mut watch = ProgressWatch::default();
         while let Some(until) = replay.perform_due_inputs(&mut run) {
+            if self.awaits_script && run.is_idle() {
+                break;
+            }
             // Advance a minute at a time, to stop early if the release lacks a command.
             run.advance(until.min(run.now().after(sim::ids::MINUTE)));
+            watch.observe(&run.clusters()[0].cluster);
             if let Some(command) = unsupported_command(&run) {
                 return PlayResult::new(
                     &run.clusters()[0].cluster,
@@ -105,12 +118,14 @@ impl Playable for Rerun {
                 );
             }
         }
+        let mut facts_at_rest = None;
         if self.awaits_script {
             run.finish_script();
+            facts_at_rest = play_until_at_rest(&mut run, self.record.until, watch);
         }
 
         // Let the cluster settle, so that only lasting harms count.
-        let mut facts = settle(&mut run);
+        let mut facts = facts_at_rest.unwrap_or_else(|| settle(&mut run));
         let cluster = &run.clusters()[0].cluster;
         if let Some(command) = unsupported_command(&run) {
             return PlayResult::new(cluster, RunOutcome::NotApplicable(command));

@@ -32,6 +32,15 @@ impl ReleaseChart<'_> {
     /// The first question with its answers, and the others in a menu. `intro` precedes the first
     /// question in its heading.
     pub fn html(&self, questions: &[QuestionView], intro: &str) -> Html {
+        self.chart(questions, intro, "strip")
+    }
+
+    /// The chart of a comparison that is still running, marked as provisional.
+    pub fn provisional_html(&self, question: QuestionView) -> Html {
+        self.chart(&[question], self.lang.text("releases-provisional"), "strip-provisional")
+    }
+
+    fn chart(&self, questions: &[QuestionView], intro: &str, test_id: &'static str) -> Html {
         let lang = self.lang;
         // Chinese has no spaces between sentences.
         let space = if intro.is_empty() || lang == Lang::Zh { "" } else { " " };
@@ -44,7 +53,7 @@ impl ReleaseChart<'_> {
             html! { <option selected={index == 0}>{ question.text.as_str() }</option> }
         });
         html! {
-            <div class="strip" data-testid="strip">
+            <div class="strip" data-testid={test_id}>
                 <div class="strip-head">
                     { for headings }
                     if questions.len() > 1 {
@@ -74,7 +83,7 @@ impl ReleaseChart<'_> {
                 <div class="strip-rows">
                     { for question.rows.iter().map(|row| self.row(row)) }
                 </div>
-                { self.details(question) }
+                if !question.releases_by_answer.is_empty() { { self.details(question) } }
             </>
         }
     }

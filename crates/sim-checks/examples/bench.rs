@@ -9,9 +9,10 @@
 
 use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
+use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
-use explore::{Comparison, OneCore, Rerun, Search, SearchGoal};
+use explore::{Comparison, ExploreProgress, Host, OneCore, Rerun, Search, SearchGoal};
 use raft::eraftpb::{ConfState, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode};
@@ -48,6 +49,20 @@ fn main() {
     bench_exploring();
 }
 
+/// A host with one thread, which records the time until a comparison's first provisional answer.
+struct FirstAnswerTimer {
+    started_at: Instant,
+    elapsed: OnceLock<Duration>,
+}
+
+impl Host for FirstAnswerTimer {
+    fn report_progress(&self, progress: ExploreProgress<'_>) {
+        if let ExploreProgress::LinePlayed(_) = progress {
+            self.elapsed.get_or_init(|| self.started_at.elapsed());
+        }
+    }
+}
+
 /// Measures comparing all releases, and the search for differences. Both run on one core, so that
 /// the figures do not depend on how many a machine has.
 fn bench_exploring() {
@@ -59,11 +74,14 @@ fn bench_exploring() {
     };
     let one_run_s = median((0..RUNS).map(|_| time(one_run)).collect()).as_secs_f64();
     let rerun = Rerun::from_saved(SavedRun::at_start(incident));
-    let comparison_s = time(|| drop(Comparison::from_rerun(&rerun, &OneCore))).as_secs_f64();
-    println!(
-        "releases\t{:.0} x one run ({comparison_s:.1} s against {one_run_s:.2} s)",
-        comparison_s / one_run_s
-    );
+    let host = FirstAnswerTimer { started_at: Instant::now(), elapsed: OnceLock::new() };
+    let whole = time(|| drop(Comparison::from_rerun(&rerun, &host)));
+    let provisional = *host.elapsed.get().expect("a line was played");
+    for (row, elapsed) in [("releases", whole), ("releases-provisional", provisional)] {
+        let seconds = elapsed.as_secs_f64();
+        let runs = seconds / one_run_s;
+        println!("{row}\t{runs:.0} x one run ({seconds:.1} s against {one_run_s:.2} s)");
+    }
 
     const TRIES: u64 = 960;
     let cluster = library::load(library::PLAYGROUND).expect("it is in the library");

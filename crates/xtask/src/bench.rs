@@ -29,13 +29,18 @@ struct Budget {
     limit: &'static str,
 }
 
-const BUDGETS: [Budget; 26] = [
+const BUDGETS: [Budget; 27] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1300 KB" },
     Budget { row: "idle", description: "main thread while the front page only runs", limit: "8%" },
     Budget { row: "serve", description: "serve, until it has the front page", limit: "0.5 s" },
     Budget { row: "incident", description: "the incident, 10 min, one cluster, native", limit: "" },
-    Budget { row: "releases", description: "releases tikv-18440, one core", limit: "80 x one run" },
+    Budget { row: "releases", description: "releases tikv-18440, one core", limit: "60 x one run" },
+    Budget {
+        row: "releases-provisional",
+        description: "the same until its provisional answer",
+        limit: "8 x one run",
+    },
     Budget { row: "tries", description: "tries of a search, one core", limit: "" },
     Budget { row: "wasm", description: "wasm against native, same run", limit: "" },
     Budget {

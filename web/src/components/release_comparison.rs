@@ -1,44 +1,45 @@
 //! The release comparison: how the visitor's run ends in every release. A worker computes it.
 
+use explore::ComparisonProgress;
 use figure::release_chart::{ReleaseChart, ReleaseClick};
 use scenario::ClusterConfig;
 use sim::Release;
+use text::Lang;
 use yew::{Callback, Html, html};
 
 use super::with_inline_code;
 use crate::model::release_comparison::{COMPARISON_ID, ComparisonMsg, ComparisonState};
 use crate::model::{Model, Msg};
 
-/// The comparison's section: the outcome in each release, or the worker's progress.
+/// The comparison's section: the outcome in each release, or in those played so far.
 pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let session = model.runs.on_screen();
+    let scenario = session.run().scenario();
+
+    // A cluster with custom behaviors counts as the release that is most like it.
+    let release = |config: &ClusterConfig| {
+        config.release.unwrap_or_else(|| Release::closest_to_behaviors(&config.behaviors))
+    };
+    let shown: Vec<_> = session.behaviors().iter().map(release).collect();
+    let choose = send.reform(|release| ComparisonMsg::Choose(release).into());
+    let on_click = ReleaseClick::Button(choose);
+    let chart = ReleaseChart { on_click, root: library_root(model), lang };
+
     let (status_key, content) = match &model.comparison.state {
         ComparisonState::Waiting => ("releases-outdated", Html::default()),
-        ComparisonState::Running(report) => {
-            // Until the worker's first report, the bar is empty.
-            let (done, total) =
-                report.map_or((0, 1), |(progress, _)| (progress.done, progress.total));
-            let label = report.map(|(progress, waited_ms)| progress.text(waited_ms, lang));
-            let progress_bar = html! {
-                <p data-testid="releases-progress">
-                    <progress value={done.to_string()} max={total.to_string()}
-                        aria-labelledby="strip-title" />
-                    { label.unwrap_or_default() }
-                </p>
+        ComparisonState::Running(running) => {
+            let (status_key, answers) = match &running.provisional {
+                Some(provisional) => {
+                    let question = provisional.question_view(scenario, &shown, lang);
+                    ("releases-provisional-note", chart.provisional_html(question))
+                }
+                None => ("releases-working", Html::default()),
             };
-            ("releases-working", progress_bar)
+            (status_key, html! { <>{ progress_bar(running.progress, lang) }{ answers }</> })
         }
         ComparisonState::Done(comparison) => {
-            // A cluster with custom behaviors counts as the release that is most like it.
-            let release = |config: &ClusterConfig| {
-                config.release.unwrap_or_else(|| Release::closest_to_behaviors(&config.behaviors))
-            };
-            let shown: Vec<_> = session.behaviors().iter().map(release).collect();
-            let choose = send.reform(|release| ComparisonMsg::Choose(release).into());
-            let on_click = ReleaseClick::Button(choose);
-            let chart = ReleaseChart { on_click, root: library_root(model), lang };
-            let questions = comparison.question_views(session.run().scenario(), &shown, lang);
+            let questions = comparison.question_views(scenario, &shown, lang);
             let no_intro = "";
             ("releases-hint", chart.html(&questions, no_intro))
         }
@@ -51,6 +52,18 @@ pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
             <p role="status">{ with_inline_code(lang.text(status_key)) }</p>
             { content }
         </section>
+    }
+}
+
+fn progress_bar(progress: Option<ComparisonProgress>, lang: Lang) -> Html {
+    // Until the worker's first report, the bar is empty.
+    let (done, total) = progress.map_or((0, 1), |progress| (progress.done, progress.total));
+    html! {
+        <p data-testid="releases-progress">
+            <progress value={done.to_string()} max={total.to_string()}
+                aria-labelledby="strip-title" />
+            { progress.map(|progress| progress.text(lang)).unwrap_or_default() }
+        </p>
     }
 }
 

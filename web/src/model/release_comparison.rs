@@ -4,7 +4,7 @@
 
 use std::cell::OnceCell;
 
-use explore::{Comparison, ComparisonProgress};
+use explore::{Comparison, ComparisonProgress, ProvisionalComparison};
 use scenario::{RecordedInput, RunInput, RunRecord};
 use sim::ids::MINUTE;
 use sim::{Millis, Release};
@@ -23,8 +23,8 @@ const RECOMPARE_EVERY_MS: u64 = 10 * MINUTE;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ComparisonMsg {
     Open,
-    /// A batch of reports from the worker, this many milliseconds after it got the run.
-    Reports(String, u64),
+    /// A batch of reports from the worker.
+    Reports(String),
     /// Show this release beside the first cluster.
     Choose(Release),
     /// The same for the first act of the tour, whatever is on the screen.
@@ -37,10 +37,32 @@ pub(crate) enum ComparisonState {
     /// The run has changed, and the worker gets it when its last action is over.
     #[default]
     Waiting,
-    /// The worker's last report of its progress, and after how many milliseconds it came.
-    Running(Option<(ComparisonProgress, u64)>),
+    Running(RunningComparison),
     Done(Comparison),
     Failed,
+}
+
+/// What the worker has reported so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct RunningComparison {
+    pub(crate) progress: Option<ComparisonProgress>,
+    pub(crate) provisional: Option<ProvisionalComparison>,
+}
+
+impl ComparisonState {
+    fn apply_report(&mut self, report: ComparisonReport) {
+        // Reports that arrive after the worker was stopped are outdated.
+        let ComparisonState::Running(running) = self else { return };
+        match report {
+            ComparisonReport::Progress(progress) => running.progress = Some(progress),
+            ComparisonReport::Provisional(played) => match &mut running.provisional {
+                Some(provisional) => provisional.update(played),
+                None => running.provisional = Some(ProvisionalComparison::new(played)),
+            },
+            ComparisonReport::Compared(comparison) => *self = ComparisonState::Done(comparison),
+            ComparisonReport::Failed => *self = ComparisonState::Failed,
+        }
+    }
 }
 
 #[derive(Debug, Default)]
@@ -105,17 +127,9 @@ impl Model {
                 effects.extend(self.sync_comparison());
                 effects.push(Effect::Focus(COMPARISON_ID.into()));
             }
-            ComparisonMsg::Reports(batch, waited_ms) => {
+            ComparisonMsg::Reports(batch) => {
                 for report in ComparisonReport::parse_batch(&batch) {
-                    // Reports that arrive after the worker was stopped are outdated.
-                    let ComparisonState::Running(_) = self.comparison.state else { break };
-                    self.comparison.state = match report {
-                        ComparisonReport::Progress(progress) => {
-                            ComparisonState::Running(Some((progress, waited_ms)))
-                        }
-                        ComparisonReport::Compared(comparison) => ComparisonState::Done(comparison),
-                        ComparisonReport::Failed => ComparisonState::Failed,
-                    };
+                    self.comparison.state.apply_report(report);
                 }
             }
             ComparisonMsg::Choose(release) => effects = self.show_release_beside(release),
@@ -186,7 +200,7 @@ impl Model {
             inputs: record.inputs.clone(),
             intervals: length_in_intervals(record),
         });
-        self.comparison.state = ComparisonState::Running(None);
+        self.comparison.state = ComparisonState::Running(RunningComparison::default());
         Some(Effect::StartWorker(WorkerTask::CompareReleases, self.saved_run().to_short_file()))
     }
 }

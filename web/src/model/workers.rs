@@ -30,6 +30,8 @@ impl WorkerTask {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ComparisonReport {
     Progress(ComparisonProgress),
+    /// The lines of releases that have been played so far.
+    Provisional(Comparison),
     Compared(Comparison),
     Failed,
 }
@@ -42,6 +44,7 @@ impl fmt::Display for ComparisonReport {
                     if *stage == ComparisonStage::Releases { "played" } else { "checked" };
                 write!(f, "{keyword}\n{done} {total}")
             }
+            ComparisonReport::Provisional(played) => write!(f, "provisional\n{played}"),
             ComparisonReport::Compared(comparison) => write!(f, "compared\n{comparison}"),
             ComparisonReport::Failed => f.write_str("failed"),
         }
@@ -71,6 +74,7 @@ impl ComparisonReport {
         match keyword {
             "played" => progress(ComparisonStage::Releases),
             "checked" => progress(ComparisonStage::Seeds),
+            "provisional" => Comparison::parse(content).map(ComparisonReport::Provisional),
             "compared" => Comparison::parse(content).map(ComparisonReport::Compared),
             "failed" => Some(ComparisonReport::Failed),
             _ => None,
@@ -87,6 +91,7 @@ impl<P: Fn(String) + Sync> Host for ComparisonWorker<P> {
     fn report_progress(&self, progress: ExploreProgress<'_>) {
         let report = match progress {
             ExploreProgress::Played(played) => ComparisonReport::Progress(played),
+            ExploreProgress::LinePlayed(played) => ComparisonReport::Provisional(played.clone()),
             ExploreProgress::Tried { .. } | ExploreProgress::Shrinking(_) => return,
         };
         (self.post)(report.to_string());

@@ -1,9 +1,11 @@
 //! `regionscope releases` and `search`: their JSON, their exit statuses, and real clusters.
 
+use std::process::Command;
+
 use serde_json::Value;
 
-use crate::outcome;
 use crate::shell::{CAPS, regionscope};
+use crate::{PROGRAM, outcome};
 
 const SCALE_IN: &str = "scenario three\nend 1m\nstore 1,2,3 tikv\ntable a.b\n\
                         step\n    wait 20s\n    pd-ctl store delete 3\n";
@@ -39,6 +41,21 @@ mod slow {
         let start =
             "Is a stuck scale-in avoided?\nNot in 5.4.3. Yes from 6.1.0 on, so install 8.5.8";
         assert!(text.starts_with(start), "{text}");
+        assert!(!text.contains("Provisional"), "a pipe gets only the final answer: {text}");
+    }
+
+    #[test]
+    fn releases_gives_a_terminal_a_provisional_answer_on_standard_error() {
+        let call = r#"echo "$SCENARIO" | "$PROGRAM" releases - --tikv 5.4.3 > /dev/null"#;
+        let mut terminal = Command::new("script");
+        terminal.args(["--quiet", "--command", &format!("{CAPS}; {call}"), "/dev/null"]);
+        terminal.envs([("SHELL", "/bin/sh"), ("PROGRAM", PROGRAM), ("SCENARIO", SCALE_IN)]);
+
+        let (_, screen) = outcome(&mut terminal);
+
+        let answer = "Provisional: Is a stuck scale-in avoided?\r\nNot in 5.4.3.\r\n";
+        assert_eq!(screen.matches(answer).count(), 1, "{screen}");
+        assert!(!screen.contains("8.5"), "{screen}");
     }
 
     #[test]

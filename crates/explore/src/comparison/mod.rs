@@ -4,24 +4,21 @@
 //! neighboring releases whose facts differ because of a release behavior, and not because of the
 //! seed. Start at [`Comparison`]; `question.rs` turns it into a yes-or-no question per release.
 
+mod plays;
+mod provisional;
 mod question;
 mod question_views;
 mod rows;
 mod words;
 mod text_format;
 
-use std::sync::atomic::{AtomicUsize, Ordering};
-
 use sim::Release;
 use sim::sorted::{SortedMap, SortedSet, StableSort};
 
-use crate::deciding::SEED_COUNT;
 use crate::outcome_cache::OutcomeCache;
 use crate::rerun::Playable;
-use crate::{
-    ComparisonProgress, ComparisonStage, DecidingBehaviors, ExploreProgress, Host, OutcomeFact,
-    Rerun, RunOutcome,
-};
+use crate::{DecidingBehaviors, Host, OutcomeFact, Rerun, RunOutcome};
+pub use provisional::ProvisionalComparison;
 pub use question::{HarmQuestion, ReleaseAnswer};
 pub use rows::{AnswerBar, AnswerRow, is_lts};
 
@@ -69,7 +66,7 @@ type FactsWithSeedDependence = SortedMap<OutcomeFact, bool>;
 impl Comparison {
     /// Plays the run in each release, and with more seeds wherever the outcome changes.
     pub fn from_rerun(rerun: &Rerun, host: &impl Host) -> Comparison {
-        Comparison::from_playable(rerun, host)
+        Comparison::from_playable(rerun, rerun.own_release, host)
     }
 
     /// The comparison for the tour's first act, as recorded by `site --sides`. It is built in
@@ -79,22 +76,17 @@ impl Comparison {
     }
 
     /// Plays the run in each release, finds the boundaries, and groups the releases by outcome.
-    fn from_playable(run: &impl Playable, host: &impl Host) -> Comparison {
+    fn from_playable(run: &impl Playable, own_release: Release, host: &impl Host) -> Comparison {
         // Play every release with the run's own seed.
         let cache = OutcomeCache::new(run);
-        play_all(
-            &cache,
-            ComparisonStage::Releases,
-            &Release::ALL.map(|release| (release, 0)),
-            host,
-        );
+        plays::play_releases(&cache, own_release, host);
         let outcomes = Release::ALL.map(|release| (release, cache.outcome(release.behaviors(), 0)));
         // A release that lacks a command of the run has no facts to compare.
         let applicable: Vec<_> =
             outcomes.iter().filter(|(_, outcome)| outcome.facts().is_some()).collect();
 
         // Where neighbors differ, play the other seeds too, to rule out chance.
-        play_all(&cache, ComparisonStage::Seeds, &confirmation_jobs(&applicable), host);
+        plays::play_other_seeds(&cache, &applicable, host);
 
         // Find the boundaries of each fact separately, because one fact may differ by chance and
         // another because of a behavior.
@@ -278,51 +270,6 @@ impl Comparison {
     }
 }
 
-/// The (release, seed index) jobs that tell a real difference from an effect of the seed: all other
-/// seeds, for each release whose outcome differs from a neighbor's.
-fn confirmation_jobs(outcomes: &[&(Release, RunOutcome)]) -> Vec<(Release, u64)> {
-    let mut releases = Vec::new();
-    for pair in outcomes.windows(2) {
-        let (older, older_outcome) = pair[0];
-        let (newer, newer_outcome) = pair[1];
-        if older_outcome != newer_outcome {
-            releases.extend([*older, *newer]);
-        }
-    }
-    releases.dedup();
-
-    let other_seeds = |release| (1..SEED_COUNT as u64).map(move |seed_index| (release, seed_index));
-    releases.into_iter().flat_map(other_seeds).collect()
-}
-
-/// Caches the outcome of each (release, seed index) job, and reports progress to the host.
-fn play_all(
-    cache: &OutcomeCache<'_, impl Playable>,
-    stage: ComparisonStage,
-    jobs: &[(Release, u64)],
-    host: &impl Host,
-) {
-    // Neighboring releases often share a cached outcome, which two threads would both compute.
-    // Interleaving the two halves of the list keeps the threads far apart.
-    let (first_half, second_half) = jobs.split_at(jobs.len().div_ceil(2));
-    let mut interleaved = Vec::new();
-    for (index, job) in first_half.iter().enumerate() {
-        interleaved.push(job);
-        interleaved.extend(second_half.get(index));
-    }
-
-    let finished = AtomicUsize::new(0);
-    host.map(&interleaved, |(release, seed_index)| {
-        cache.outcome(release.behaviors(), *seed_index);
-        let done = finished.fetch_add(1, Ordering::Relaxed) + 1;
-        host.report_progress(ExploreProgress::Played(ComparisonProgress {
-            stage,
-            done,
-            total: jobs.len(),
-        }));
-    });
-}
-
 /// Consecutive releases with no boundary for one fact between them.
 struct ReleaseSpan {
     releases: Vec<Release>,
@@ -367,7 +314,7 @@ mod tests {
     }
 
     fn boundary_to_8_5_5(run: Rigged) -> DecidingBehaviors {
-        let boundaries = Comparison::from_playable(&run, &OneCore).boundaries;
+        let boundaries = Comparison::from_playable(&run, Release::V8_5_2, &OneCore).boundaries;
         boundaries.into_iter().find(|it| it.to == Release::V8_5_5).expect("it is one").behaviors
     }
 
@@ -376,7 +323,8 @@ mod tests {
         let lucky = Rigged(|behaviors, turn| {
             is_new(ReleaseBehavior::DownMembers, behaviors) == (turn % 2 == 0)
         });
-        let Comparison { groups, boundaries } = Comparison::from_playable(&lucky, &OneCore);
+        let Comparison { groups, boundaries } =
+            Comparison::from_playable(&lucky, Release::V8_5_2, &OneCore);
         assert_eq!(
             (groups.len(), groups[0].seed_dependent_facts.len(), boundaries),
             (1, 1, Vec::new())

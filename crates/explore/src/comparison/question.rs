@@ -26,6 +26,8 @@ pub struct HarmQuestion<'a> {
     pub(super) asked_facts: SortedSet<&'a OutcomeFact>,
     /// The facts that all releases share.
     pub(super) common_facts: SortedSet<&'a OutcomeFact>,
+    /// Whether the comparison is unfinished. It then has no boundaries, and may lack releases.
+    pub(super) is_provisional: bool,
 }
 
 /// One release's answer to a [`HarmQuestion`], in the order from good to bad.
@@ -68,8 +70,7 @@ impl Comparison {
     /// The main question, then the others that releases answer differently, the worst harm first.
     /// There is always at least one.
     pub fn questions<'a>(&'a self, scenario: &'a Scenario) -> Vec<HarmQuestion<'a>> {
-        let all_facts = self.groups.iter().filter_map(|group| group.outcome.facts()).flatten();
-        let harms: SortedSet<_> = all_facts.filter(|fact| fact.is_harm()).collect();
+        let harms = self.harms();
         let common = self.common_facts();
         let differing: SortedSet<_> = harms.difference(&common).copied().collect();
         let question_about =
@@ -79,6 +80,7 @@ impl Comparison {
                 harm_kind: Some(kind),
                 asked_facts: facts_asked_about(kind, candidates),
                 common_facts: common.clone(),
+                is_provisional: false,
             };
 
         // Ask about each kind of harm that some release avoids.
@@ -98,10 +100,17 @@ impl Comparison {
                     harm_kind: None,
                     asked_facts: harms,
                     common_facts: common,
+                    is_provisional: false,
                 },
             });
         }
         questions
+    }
+
+    /// The harms that any release has.
+    pub(super) fn harms(&self) -> SortedSet<&OutcomeFact> {
+        let all_facts = self.groups.iter().filter_map(|group| group.outcome.facts()).flatten();
+        all_facts.filter(|fact| fact.is_harm()).collect()
     }
 
     /// The first release with the fix of a story's own harm, in the line of the advised release.
@@ -112,7 +121,7 @@ impl Comparison {
 }
 
 /// The facts among `candidates` that make the answer No to a question about one kind of harm.
-fn facts_asked_about<'a>(
+pub(super) fn facts_asked_about<'a>(
     kind: HarmKind,
     candidates: &SortedSet<&'a OutcomeFact>,
 ) -> SortedSet<&'a OutcomeFact> {
@@ -147,11 +156,20 @@ impl<'a> HarmQuestion<'a> {
         let answer = self.group_answer(group);
         if answer == ReleaseAnswer::Yes
             && blacklists_unknown_stores(release)
-            && self.reverted_fix().is_some()
+            && self.is_about_reverted_fix()
         {
             return ReleaseAnswer::Reverted;
         }
         answer
+    }
+
+    /// Whether the reverted fix ends the harm in question. Until the deciding behaviors are known,
+    /// that is assumed of the harm that the fix was made for.
+    fn is_about_reverted_fix(&self) -> bool {
+        if self.is_provisional {
+            return self.harm_kind == Some(HarmKind::Lookups);
+        }
+        self.reverted_fix().is_some()
     }
 
     /// Whether some release can play the run, and ends it without the harm in question.
@@ -181,8 +199,8 @@ impl<'a> HarmQuestion<'a> {
         }
     }
 
-    /// The worst kind of harm in `sorted_facts` that not all releases have, if it is worse than the
-    /// harm in question.
+    /// The worst kind of harm in `sorted_facts` that not all releases have, if it is at least as
+    /// bad as the harm in question.
     fn worse_harm_among(&self, sorted_facts: &[&OutcomeFact]) -> Option<HarmKind> {
         let asked_kind = self.harm_kind?;
         let worst = sorted_facts.iter().copied().find(|fact| !self.common_facts.contains(fact))?;
@@ -190,7 +208,7 @@ impl<'a> HarmQuestion<'a> {
         // When asking whether a recovery ends, one that ends by failing is no plain Yes either.
         let ends_by_failing =
             asked_kind == HarmKind::RecoveryStuck && worst.kind == HarmKind::RecoveryFailed;
-        (worst.kind < asked_kind || ends_by_failing).then_some(worst.kind)
+        (worst.kind <= asked_kind || ends_by_failing).then_some(worst.kind)
     }
 
     /// The release that fixed the harm in the line of `release`: the one before it has the harm,

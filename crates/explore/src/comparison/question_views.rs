@@ -60,7 +60,7 @@ fn question_view(question: &HarmQuestion<'_>, shown: &[Release], lang: Lang) -> 
     }
 }
 
-fn row_view(row: AnswerRow, lang: Lang) -> RowView {
+pub(super) fn row_view(row: AnswerRow, lang: Lang) -> RowView {
     let bars = row.bars.iter().map(|bar| BarView {
         answer: answer_view(bar.answer, lang),
         span: bar.span(lang),

@@ -60,6 +60,9 @@ impl<'a> HarmQuestion<'a> {
     pub fn rows(&self, shown: &[Release]) -> Vec<AnswerRow> {
         let mut releases = Release::ALL.to_vec();
         releases.retain(|release| is_lts(release) || shown.contains(release));
+        if self.is_provisional {
+            releases.retain(|release| self.comparison.group(*release).is_some());
+        }
 
         let is_same_lts_line =
             |release: &Release, next: &Release| is_lts(release) && release.line() == next.line();

@@ -77,7 +77,7 @@ impl HarmQuestion<'_> {
     }
 
     /// A sentence with the answer of the release that the reader runs.
-    fn answer_sentence(&self, present: Release, lang: Lang) -> String {
+    pub(super) fn answer_sentence(&self, present: Release, lang: Lang) -> String {
         let release = release_name(present, lang);
         match self.answer(present) {
             ReleaseAnswer::Yes => {

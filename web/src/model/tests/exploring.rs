@@ -5,7 +5,7 @@ use std::sync::Mutex;
 use explore::ReleaseAnswer;
 
 use super::*;
-use crate::model::release_comparison::{ComparisonMsg, ComparisonState};
+use crate::model::release_comparison::{ComparisonMsg, ComparisonState, RunningComparison};
 use crate::model::workers::{ComparisonReport, WorkerTask, run_worker_task};
 
 /// The reports of the worker that these effects start, as one batch.
@@ -44,7 +44,7 @@ mod slow {
         type_line(&mut model, "pd-ctl store delete 3");
         let reports =
             batch(model.update(ComparisonMsg::Open.into()).effects, WorkerTask::CompareReleases);
-        send(&mut model, ComparisonMsg::Reports(reports.clone(), 0).into());
+        send(&mut model, ComparisonMsg::Reports(reports.clone()).into());
         let ComparisonState::Done(comparison) = &model.comparison.state else {
             panic!("{:?}", model.comparison.state)
         };
@@ -63,11 +63,38 @@ mod slow {
         // The answer goes while the action is under way, and a late report does not bring it back.
         type_line(&mut model, "wait 5m");
         model.sync_comparison();
-        send(&mut model, ComparisonMsg::Reports(reports, 0).into());
+        send(&mut model, ComparisonMsg::Reports(reports).into());
         assert_eq!(model.comparison.state, ComparisonState::Waiting);
         super::super::classroom::until(&mut model, |model| {
-            model.comparison.state == ComparisonState::Running(None)
+            model.comparison.state == ComparisonState::Running(RunningComparison::default())
         });
+    }
+
+    #[test]
+    fn the_provisional_chart_begins_with_the_own_line_and_keeps_its_question() {
+        let mut model = three_stores();
+        type_line(&mut model, "pd-ctl store delete 3");
+        let reports =
+            batch(model.update(ComparisonMsg::Open.into()).effects, WorkerTask::CompareReleases);
+
+        let mut charts = Vec::new();
+        for report in reports.split('\u{c}') {
+            send(&mut model, ComparisonMsg::Reports(report.to_owned()).into());
+            if let ComparisonState::Running(running) = &model.comparison.state
+                && let Some(provisional) = &running.provisional
+            {
+                let scenario = model.run().scenario();
+                charts.push(provisional.question_view(scenario, &[Release::V5_4_3], model.lang));
+            }
+        }
+
+        let first_rows: Vec<_> = charts[0].rows.iter().map(|row| row.name.as_str()).collect();
+        assert_eq!(first_rows, ["5.4"]);
+        assert!(charts[charts.len() - 1].rows[0].name.starts_with("8.5"));
+        for chart in &charts {
+            assert_eq!(chart.text, "Is a stuck scale-in avoided?");
+            assert_eq!(chart.summary, "Not in 5.4.3.");
+        }
     }
 
     #[test]
@@ -79,7 +106,7 @@ mod slow {
                 matches!(effects[0], Effect::StartWorker(WorkerTask::CompareReleases, _)),
                 "{effects:?}"
             );
-            send(&mut model, ComparisonMsg::Reports("failed".to_owned(), 0).into());
+            send(&mut model, ComparisonMsg::Reports("failed".to_owned()).into());
             assert_eq!(
                 (model.sync_comparison(), &model.comparison.state),
                 (None, &ComparisonState::Failed)
