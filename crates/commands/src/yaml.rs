@@ -13,7 +13,8 @@ pub(crate) fn parse(text: &str) -> Option<Value> {
     let lines = text.lines().map(|line| shell::split_at(line, '#').map_or(line, |(line, _)| line));
     let lines = lines.map(|line| (line.len() - line.trim_start().len(), line.trim()));
     // A stack of each line's indentation and text, with the next line on top.
-    let mut lines: Vec<_> = lines.filter(|(_, line)| !["", "---"].contains(line)).rev().collect();
+    let mut lines: Vec<_> =
+        lines.filter(|(_, line)| !["", "---", "..."].contains(line)).rev().collect();
     let document = parse_block(&mut lines, 0)?;
     lines.is_empty().then_some(document)
 }
@@ -175,7 +176,11 @@ mod tests {
     fn compact_keys_lone_dashes_and_brackets_over_several_lines_are_read() {
         let expected = serde_json::json!({"a": [{"b": "1"}], "c": "2"});
         for list in [r#"[{"b":"1"}]"#, "\n  -\n    b: 1", "[\n  { # first\n  b: 1 },\n]"] {
-            assert_eq!(parse(&format!("a: {list}\nc: 2")).as_ref(), Some(&expected), "{list}");
+            assert_eq!(
+                parse(&format!("---\na: {list}\nc: 2\n...")).as_ref(),
+                Some(&expected),
+                "{list}"
+            );
         }
     }
 
