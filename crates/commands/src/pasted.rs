@@ -70,6 +70,8 @@ fn join_continued_lines(
             // `cat > FILE <<EOF` takes all following lines up to its closing word.
             if let Some((file, end)) = here_document(line) {
                 let body = lines.by_ref().map(|line| line.as_ref().trim_end().to_owned());
+                // `echo` would take the marker that begins a YAML document for a flag.
+                let body = body.skip_while(|line| line == "---");
                 let body: Vec<String> = body.take_while(|line| line.trim() != end).collect();
                 return Some(format!("echo -e {} > {file}", shell::quoted(&body.join("\\n"))));
             }
@@ -213,6 +215,13 @@ mod tests {
         for text in ["# look at the stores", "pd-ctl member", "#", "# store\nstore"] {
             assert!(!is_commented_command(text), "{text}");
         }
+    }
+
+    #[test]
+    fn a_here_document_can_begin_with_the_marker_of_yaml() {
+        let text = "cat > f <<EOF\n---\npd_servers: [{host: a}]\nEOF";
+        let commands: Vec<String> = split_pasted(text.lines()).collect();
+        assert_eq!(commands, ["echo -e 'pd_servers: [{host: a}]' > f"]);
     }
 
     #[test]
