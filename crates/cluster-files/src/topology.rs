@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
 
@@ -25,7 +26,7 @@ pub struct Topology {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DisplayScope {
-    /// It is cut off, or filtered by `-N` or a pipe.
+    /// Rows may be missing, or it is filtered by a pipe or by any flag but `-R`.
     SomeNodes,
     /// It is filtered by `-R`.
     SomeRoles,
@@ -70,6 +71,11 @@ impl TiupNode {
     }
 }
 
+/// Orders the stores that have had one address: Tombstones first, and then by age.
+pub(crate) fn succession_order(store: &Store) -> (bool, StoreId) {
+    (store.status != Some(StoreStatus::Tombstone), store.meta.id)
+}
+
 impl Snapshot {
     /// Whether TiUP has a node for the store; `None` if the files do not tell.
     pub fn is_deployed(&self, store: &Store) -> Option<bool> {
@@ -77,6 +83,17 @@ impl Snapshot {
             return Some(true);
         }
         self.lists_all_nodes(store.meta.engine).then_some(false)
+    }
+
+    /// Whether a node with this store's data may still be deployed. Of several stores with one
+    /// address, only the last has the node.
+    pub fn may_have_node(&self, store: &Store) -> bool {
+        let is_successor = |other: &Store| {
+            !store.meta.address.is_empty()
+                && other.meta.address == store.meta.address
+                && succession_order(other) > succession_order(store)
+        };
+        self.is_deployed(store) != Some(false) && !self.stores.values().any(is_successor)
     }
 
     /// Whether the files list every node of an engine, so that an unlisted one is not deployed.

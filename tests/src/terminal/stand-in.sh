@@ -25,8 +25,8 @@ pd-ctl*)
         set -- "$@" "${words[@]}"
     fi
     ;;
-'tiup scale-in') [[ $* == *--yes* ]] || go_on ;;
-'tiup stop' | 'tiup restart' | 'tiup reload' | 'tiup upgrade' | 'tiup scale-out') go_on ;;
+'tiup scale-in' | 'tiup stop') [[ $* == *--yes* ]] || go_on ;;
+'tiup restart' | 'tiup reload' | 'tiup upgrade' | 'tiup scale-out') go_on ;;
 esac
 
 printf '%s\0' '' "$#" "$tool" "$input" "$@" >&3

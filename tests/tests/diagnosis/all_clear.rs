@@ -95,6 +95,13 @@ fn a_fatal_line_is_quoted_until_a_successful_start_but_never_in_masked_output() 
         (line("PANIC", "a.go", "secret"), &pd),
         (format!("{json}\n"), &tidb),
         ("panic: secret\n".to_owned(), &tidb),
+        ("2026-01-02T03:04:05Z panic: secret\n".to_owned(), &tidb),
+        ("[pod/a/tidb] panic: secret\n".to_owned(), &format!("[pod/a/tidb] {tidb}")),
+        ("run_tidb.sh[1]: fatal error: secret\n".to_owned(), &tidb),
+        ("{\"level\":\"fatal\",\"msg\":\"secret\"}\n".to_owned(), &pd),
+        ("2025.05.06 10:00:30.1 [ 1 ] <Fatal> secret\n".to_owned(), &tiflash),
+        ("fatal runtime error: secret\n".to_owned(), &tikv),
+        ("thread 'x' panicked at secret.rs:1\n".to_owned(), &tikv),
         (line("FATAL", "a.rs", "secret"), &tikv),
         (line("FATAL", "a.cpp", "secret"), &tiflash),
     ] {
@@ -109,8 +116,41 @@ fn a_fatal_line_is_quoted_until_a_successful_start_but_never_in_masked_output() 
     let after_zeros = format!("\0\0\n{}", line("FATAL", "a.go", "x"));
     assert_eq!(sound().with("a.log", &after_zeros).health(), Health::Degraded);
 
-    let quoted = line("WARN", "a.go", "INSERT INTO logs VALUES ('[1] [FATAL] [x]')");
+    let quoted = line("WARN", "a.go", "INSERT INTO logs VALUES ('[1] [FATAL] [x]: panic: y')");
     assert_eq!(sound().with("a.log", &quoted).health(), Health::Healthy);
+}
+
+#[test]
+fn the_start_of_one_node_does_not_clear_the_crash_of_another() {
+    let fatal = line("FATAL", "a.rs", "boom");
+    let start = line("INFO", "a.rs", "TiKV is ready to serve");
+
+    for [a, b] in [["==> a <==\n", "==> b <==\n"], ["[pod/a/tikv] ", "[pod/b/tikv] "]] {
+        let log = format!("{a}{fatal}{b}{start}");
+        assert_eq!(sound().with("logs", &log).health(), Health::Degraded, "{log}");
+        assert_eq!(sound().with("logs", &format!("{log}{a}{start}")).health(), Health::Healthy);
+    }
+
+    let pd_and_tikv = line("FATAL", "a.go", "boom") + &start;
+    assert_eq!(sound().with("logs", &pd_and_tikv).health(), Health::Degraded);
+}
+
+#[test]
+fn a_full_disk_without_a_time_is_as_old_as_the_next_line() {
+    let full = "Error: No space left on device\n";
+    let old = line("INFO", "a.go", "x").replace(" 10:", " 09:");
+
+    let log = format!("{old}{full}{old}");
+    assert_eq!(sound().with("paste", &log).health(), Health::Healthy);
+    assert_eq!(sound().with("paste", &(log + full)).health(), Health::Degraded);
+}
+
+#[test]
+fn no_stop_counts_on_a_store_that_tiup_shows_without_a_state() {
+    let row = row("tikv", "tikv-1", "N/A").replace("4000", "20160");
+    let situation = Situation::after(THREE, "wait 1s").with("nodes", &row);
+
+    situation.answers("stop store 2", Unknown, "does not show them as Up: tikv-1:20160");
 }
 
 #[test]
@@ -229,11 +269,16 @@ fn a_filtered_display_proves_no_scale_in() {
         let stopped = Situation::after(THREE, "stop store 1; wait 1m");
         stopped.with_display(flags).without_lines("display.txt", "tikv-1:20160")
     };
+    assert_says(&shown(""), "tiup cluster start");
 
-    for flags in ["-N tikv-2:20160,tikv-3:20160", "--node=tikv-2:20160", "| grep -v Disc"] {
+    // TiUP counts only the rows that it prints.
+    let shown = |flags| shown(flags).edit("Total nodes: 7", "Total nodes: 6");
+    for flags in
+        ["-N tikv-2:20160,tikv-3:20160", "--node=tikv-2:20160", "| grep -v Disc", "--status Up"]
+    {
         assert_says(&shown(flags).masked(), "tiup cluster start");
     }
-    for flags in ["", "-R tikv"] {
+    for flags in ["", "-R tikv", "--uptime"] {
         assert_says(&shown(flags), "TiUP cannot start TiKV 1");
     }
 }

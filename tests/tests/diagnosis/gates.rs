@@ -3,7 +3,9 @@
 
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::gate::Gate;
+use diagnosis::cure::traits::Loss;
 use diagnosis::report::{json, lines};
+use scenario::{Run, library};
 use serde_json::{Value, json};
 use sim::health::Code;
 use sim::{Release, StoreId};
@@ -193,4 +195,100 @@ fn a_recovery_warns_of_operator_v2_whatever_the_addresses_look_like() {
     let mut run = after(&cluster, Release::V8_5_8, "stop store 1,2; wait 40s");
 
     assert!(cure_if_lost(&mut run, Code::NoMajority).contains(&PlannedCommand::RetainVolumes));
+}
+
+#[test]
+fn no_gate_passes_in_another_cluster() {
+    let gate = Gate::for_stores(&files(), &[StoreId(1)]);
+
+    for (field, value) in [("id", json!(7)), ("address", json!("other:20160"))] {
+        let mut samples = [sample([900, 2_000]), sample([900, 2_020])];
+        for sample in &mut samples {
+            sample["stores"][1]["store"][field] = value.clone();
+        }
+        assert_eq!(answer(&gate, &json!(samples)), "false", "{field}");
+    }
+}
+
+/// A cluster with a stopped store, and the script that gives it up.
+fn script_for_lost_store() -> (Run, String) {
+    let mut run = after(THREE, Release::V8_5_8, "stop store 1; wait 40s");
+    let script = filled_in(&exam::diagnose(&mut run).1[0].cures[1]);
+    (run, script)
+}
+
+#[test]
+fn no_question_lies_between_the_gate_and_the_stop() {
+    let (mut run, script) = script_for_lost_store();
+    let script = script.replace("tiup cluster disable", "false");
+
+    // Only the question before the gate is answered with yes.
+    let ended = run_script(&script, &mut run, 1, |_, output| !output.contains("still silent"));
+
+    assert!(ended.output.contains("TiUP has failed"), "{}", ended.output);
+    assert!(ended.output.contains("Stopped cluster"), "{}", ended.output);
+}
+
+#[test]
+fn a_declined_optional_step_is_skipped() {
+    let (mut run, script) = script_for_lost_store();
+
+    let ended = run_script(&script, &mut run, 40, |_, output| {
+        !output.rsplit("\n\n").take(1).any(|step| step.contains("force=true"))
+    });
+
+    assert!(ended.status == 0 && ended.output.contains("force=true"), "{}", ended.output);
+}
+
+#[test]
+fn a_failed_query_passes_no_check() {
+    let (mut run, script) = script_for_lost_store();
+    let script = script.replacen("query() {", "query() { echo true; return 1;", 1);
+
+    let ended = run_script(&script, &mut run, 1, |_, _| true);
+
+    assert!(ended.output.contains("Stopped in step 1."), "{}", ended.output);
+}
+
+#[test]
+fn replacing_a_pod_of_pd_is_irreversible() {
+    let situation = Situation::after(FIVE, "stop pd 3; wait 1m")
+        .edit("tikv-1:20160", "a-tikv-0.a-tikv-peer.db.svc:20160");
+
+    let cure = &situation.finding(Code::PdMemberDown).cures[1];
+
+    assert_eq!(cure.loss(), Some(Loss::NodeData));
+    assert_eq!(cure.steps[0].gate(), Some(&Gate::for_members(&["pd-3:2379".to_owned()])));
+    assert!(cure.steps[0].note(Lang::En).contains("empty volume"));
+}
+
+#[test]
+fn every_other_tombstone_stays_stopped_when_one_is_let_back_in() {
+    let incident = library::load("live-store-tombstone").expect("it is in the library");
+    let mut run = Run::from_releases(incident, &[Release::V8_5_8], None).expect("it can run");
+    for _ in 0..4 {
+        run.start_next_step();
+        run.finish_script();
+    }
+    let earlier = r#"{"store":{"id":99,"address":"old:3930","state_name":"Tombstone",
+        "labels":[{"key":"engine","value":"tiflash"}]},"status":{}}"#;
+    let situation = Situation { files: operator::files(&mut run), run }.with("old.json", earlier);
+
+    let steps = &situation.finding(Code::RegionUnreported).cures[0].steps;
+
+    assert_in_order(
+        steps,
+        &["stop CLUSTER_NAME -N old:", "that the files lack", "remove-tombstone"],
+    );
+}
+
+#[test]
+fn a_tombstone_that_the_files_lack_is_not_erased() {
+    let mut run = after(FOUR, Release::V8_5_8, "pd-ctl store delete 4; wait 10m");
+    let files = operator::read(&operator::files(&mut run));
+
+    for (known, passes) in [(4, true), (9, false)] {
+        let gate = Gate::for_tombstones(&files, &[StoreId(known)]);
+        assert_eq!(operator::follow(&mut run, &gate.steps()).is_ok(), passes);
+    }
 }

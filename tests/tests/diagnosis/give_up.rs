@@ -112,7 +112,10 @@ fn the_node_of_a_new_store_at_a_lost_address_is_left_alone() {
         &steps,
         &["remove-failed-stores 1,2,4", "-N tikv-2:20160,tikv-4:20160 --force"],
     );
-    assert_eq!(position(&steps, "tikv-1:20160"), None);
+
+    // The check of silence may name the new store, as a survivor.
+    assert!(matches!(steps[0], PlannedCommand::Check(StepCheck::Silent(_))));
+    assert_eq!(position(&steps[1..], "tikv-1:20160"), None);
 }
 
 #[test]
@@ -209,7 +212,7 @@ fn an_interrupted_offline_repair_is_continued() {
     type_all(&mut run, "wait 40s");
     let text = diagnosis_text(&mut run);
     assert!(text.contains("follow the steps under [no-majority]"), "{text}");
-    assert!(text.contains("Continue the recovery") && !text.contains("still has its"), "{text}");
+    assert!(text.contains("this cure continues it") && !text.contains("still has its"), "{text}");
 }
 
 #[test]

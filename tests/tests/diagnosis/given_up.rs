@@ -52,7 +52,7 @@ fn prune_is_the_safe_end_of_an_ordinary_scale_in() {
     Situation::after(SETUP, "tiup cluster scale-in prod -N tikv-1:20160; wait 10m")
         .without_logs()
         .with_display("")
-        .answers(PRUNE, Safe, "only the nodes that TiUP has scaled in")
+        .answers(PRUNE, Safe, "Safe only if you scaled in all of these with TiUP: tikv-1:20160")
         .answers(ERASE, Unsafe, "tiup cluster prune");
 }
 
@@ -88,6 +88,7 @@ fn given_up_stores_that_run_again_are_stopped_and_not_started_again() {
     let finding = split.finding(Code::GivenUpStoreRuns);
     assert_eq!(finding.stores, [StoreId(1), StoreId(2)]);
     assert!(!split.printed().contains("Every Region has its majority"));
+    split.answers("stop store 1,2", Unsafe, "must be stopped anyway");
 
     operator::follow(&mut split.run, &finding.cures[0].steps).expect("the cure runs");
     assert_eq!(cluster(&split.run).stores().filter(|store| store.is_running()).count(), 3);
@@ -105,4 +106,15 @@ fn a_list_of_stores_from_before_the_recovery_shows_no_return() {
     let mixed = Situation::after(SETUP, "wait 1s").without("recovery.json").with("show", &show);
 
     assert!(!mixed.printed().contains(Code::GivenUpStoreRuns.name()));
+}
+
+#[test]
+fn a_recovery_that_names_no_store_may_have_given_up_any_tombstone() {
+    let unnamed = recovered("wait 1s")
+        .edit("Failed stores 1, 2", "auto detect mode with no specified Failed stores");
+    unnamed.answers(START, Unknown, "still deployed");
+
+    let shown = unnamed.with_display("");
+    shown.answers(PRUNE, Unknown, "--auto-detect");
+    shown.answers("ssh tikv-1 sudo reboot", Unknown, "may have been given up");
 }

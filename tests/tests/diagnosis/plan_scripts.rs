@@ -40,7 +40,7 @@ const KINDS: &str = "AddLearner AddressesUnused AllRegions AutoDetect AwaitRecov
     Removed RepairOffline Repaired ResignLeader Restart RestartAll RetainVolumes SaveOutput \
     ScaleOut ScaleOutPd SetConfig SetTiflashReplica ShowOperators Start StartPd Stop StopLost \
     StopTiflash TiflashReady Tombstone Up UpCount Upgrade Majority MembersDown MemberUnstarted \
-    SeeMemberCures SeeStoreCures Silent";
+    SeeMemberCures SeeStoreCures Silent NoOtherTombstones";
 
 /// A block of the file.
 struct Case(String);

@@ -16,7 +16,7 @@ use super::encoding::DecodingReader;
 use super::json::{self, Tape};
 use super::json_values::{AnswerContents, MaskedState};
 use super::line::{self, ContentKind, LineKind};
-use super::log::LogScanner;
+use super::log_sources::LogSources;
 use super::origin::{self, AnswerOrigin};
 use super::regions::ParsedRegion;
 use super::source::ByteSource;
@@ -40,8 +40,8 @@ pub(super) struct FileParser<'a> {
     is_in_node_table: bool,
     /// The nodes that the command of that table has asked for.
     display_scope: DisplayScope,
-    /// Whether a row of that table was read.
-    has_node_rows: bool,
+    /// How many rows of that table were read.
+    node_rows: usize,
     /// Whether a line is a tool's error.
     has_error: bool,
     /// Whether a line is PD's answer that it lacks a feature.
@@ -70,7 +70,7 @@ pub(super) struct FileParser<'a> {
     pub(super) recovery: Vec<RecoveryStage>,
     pub(super) dump: RaftLogDump,
     pub(super) masked_state: MaskedState,
-    pub(super) log: LogScanner,
+    pub(super) logs: LogSources,
 }
 
 /// Reads a plain file to its end. `head` is a copy of the first bytes of `input`.
@@ -128,7 +128,7 @@ impl<'a> FileParser<'a> {
             is_cut: false,
             is_in_node_table: false,
             display_scope: DisplayScope::All,
-            has_node_rows: false,
+            node_rows: 0,
             has_error: false,
             has_missing_feature: false,
             unused_counts: BTreeMap::new(),
@@ -145,7 +145,7 @@ impl<'a> FileParser<'a> {
             recovery: Vec::new(),
             dump: RaftLogDump::default(),
             masked_state: MaskedState::Unmasked,
-            log: LogScanner::default(),
+            logs: LogSources::default(),
         }
     }
 
@@ -197,7 +197,9 @@ impl<'a> FileParser<'a> {
                     });
                 }
                 LineKind::Other(kind @ (ContentKind::TikvLog | ContentKind::PdLog)) => {
-                    if !self.log.handle_line(kind, &source.take_line()) {
+                    let text = source.take_line();
+                    self.logs.track_source(&text);
+                    if !self.logs.current().handle_line(kind, &text) {
                         self.note_unused(kind);
                     }
                 }
@@ -278,6 +280,7 @@ impl<'a> FileParser<'a> {
     ) {
         let text = &line::without_colours(text);
         self.track_node_table(text);
+        self.logs.track_source(text);
 
         if let Some(count) = table::parse_row_count(text) {
             self.handle_row_count(count, table, line);
@@ -286,7 +289,7 @@ impl<'a> FileParser<'a> {
                 self.reader.pd_members.add_tiup_row(&row);
             }
             self.reader.stores.tiup_nodes.insert(row);
-            self.has_node_rows = true;
+            self.node_rows += 1;
             self.is_used = true;
         } else if let Some(name) = tiup::parse_cluster_name(text) {
             // The greater name wins, so that the order of the files does not matter.
@@ -300,7 +303,7 @@ impl<'a> FileParser<'a> {
         } else if let Some(parsed) = settings::parse_no_evict_leader(text, &self.origin) {
             self.reader.settings.add(parsed);
             self.is_used = true;
-        } else if self.log.handle_other_line(kind, text) {
+        } else if self.logs.current().handle_other_line(kind, text, self.name) {
             self.origin.end_answer();
             self.is_used = true;
         } else {
@@ -318,24 +321,26 @@ impl<'a> FileParser<'a> {
     /// Follows the command, the header and the footer of `tiup cluster display`.
     fn track_node_table(&mut self, text: &str) {
         if let Some(scope) = tiup::parse_display_command(text) {
-            self.end_node_table();
+            self.end_node_table(None);
             // TiUP may repeat the command line, but not a pipe after it.
             self.display_scope = self.display_scope.min(scope);
         } else if tiup::is_table_header(text) {
             self.is_in_node_table = true;
-        } else if tiup::is_table_footer(text) {
+        } else if let Some(total) = tiup::parse_total_nodes(text) {
             self.is_in_node_table = false;
-            self.end_node_table();
+            self.end_node_table(Some(total));
         }
     }
 
-    /// Records the scope of the rows since the last command. A table that is still open was cut.
-    fn end_node_table(&mut self) {
-        if !std::mem::take(&mut self.has_node_rows) {
+    /// Records the scope of the rows since the last command. Only the footer's `total` shows that
+    /// none is missing.
+    fn end_node_table(&mut self, total: Option<usize>) {
+        let rows = std::mem::take(&mut self.node_rows);
+        if rows == 0 {
             return;
         }
         let asked = std::mem::replace(&mut self.display_scope, DisplayScope::All);
-        let scope = if self.is_in_node_table { DisplayScope::SomeNodes } else { asked };
+        let scope = if total == Some(rows) { asked } else { DisplayScope::SomeNodes };
         let widest = &mut self.reader.snapshot.topology.scope;
         *widest = (*widest).max(Some(scope));
     }
@@ -439,10 +444,8 @@ impl<'a> FileParser<'a> {
     /// Hands the file's results and problems over to the reader.
     fn finish(mut self) {
         self.finish_regions_from_rows();
-        self.end_node_table();
-        let last_error = self.log.last_error(self.name);
-        let is_log = self.log.is_read || last_error.is_some();
-        self.is_used |= is_log;
+        self.end_node_table(None);
+        self.is_used |= self.logs.has_log();
 
         // A diagnosis may conclude that a table has no TiFlash replica, or that no rule exists,
         // only from a list that is known to be complete.
@@ -455,19 +458,15 @@ impl<'a> FileParser<'a> {
         if let Some(fault) = fault {
             problems.push(Problem::FailedExport { file: self.name.to_owned(), fault });
         }
-        if self.log.has_overflowed {
+        if self.logs.has_overflowed() {
             problems.push(Problem::Dropped { file: self.name.to_owned() });
         }
 
-        let FileParser { name, reader, log, dump, .. } = self;
+        let FileParser { name, reader, logs, dump, .. } = self;
         reader.snapshot.problems.extend(problems);
         reader.snapshot.has_tiflash_replicas |= has_replicas;
         reader.snapshot.has_all_rules |= has_rules;
-        reader.snapshot.logs_read += usize::from(log.is_read);
-        reader.snapshot.last_errors.extend(last_error);
-        let log_matches: Vec<_> = log.finish(name).collect();
-        reader.snapshot.quiet_logs += usize::from(is_log && log_matches.is_empty());
-        reader.snapshot.log_matches.extend(log_matches);
+        logs.finish(name, &mut reader.snapshot);
         reader.recoveries.push(self.recovery);
         if !dump.logs.is_empty() {
             reader.dumps.push((name.to_owned(), dump));

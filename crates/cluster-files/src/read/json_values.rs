@@ -152,7 +152,7 @@ impl FileParser<'_> {
             None => value.string().and_then(|text| KnownError::find_in_line(&text)),
         };
         if let Some(known) = known {
-            self.log.add_without_subject(known.message(), None);
+            self.logs.current().add_without_subject(known.message(), None);
             return true;
         }
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::log_errors::begins_panic;
+use super::log_errors::{begins_panic, is_fatal};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LineKind {
@@ -155,15 +155,17 @@ fn log_kind(text: &str) -> Option<ContentKind> {
     }
 
     // Kubernetes wraps each line in JSON, and `log.format = "json"` makes each an object.
-    let is_log_object =
-        ["{\"log\"", "{\"level\"", "{\"time\""].iter().any(|prefix| text.starts_with(prefix));
+    let is_log_object = ["{\"log\"", "{\"level\"", "{\"time\"", "{\"ts\""]
+        .iter()
+        .any(|prefix| text.starts_with(prefix));
     // Other JSON may quote a log level in its strings, and is still no log.
     if text.starts_with(['{', '"']) && !is_log_object {
         return None;
     }
     let has_caller = is_log_object && text.contains("\"caller");
     let levels = ["[DEBUG]", "[INFO]", "[WARN]", "[ERROR]", "[FATAL]", "[PANIC]"];
-    if !has_caller && !levels.iter().any(|level| text.contains(level)) && !starts_with_date(text) {
+    let has_level = levels.iter().any(|level| text.contains(level)) || is_fatal(text);
+    if !has_caller && !has_level && !starts_with_date(text) {
         return None;
     }
 
@@ -182,6 +184,11 @@ fn log_kind(text: &str) -> Option<ContentKind> {
     let positions =
         markers.into_iter().filter_map(|(marker, kind)| Some((text.find(marker)?, kind)));
     Some(positions.min().map_or(ContentKind::Log, |(_, kind)| kind))
+}
+
+/// Splits a line of `kubectl logs --prefix` into `POD/CONTAINER` and the rest.
+pub(super) fn split_pod_prefix(line: &str) -> Option<(&str, &str)> {
+    line.strip_prefix("[pod/")?.split_once("] ")
 }
 
 /// Whether a line begins with a year and a month, such as `2025/05/`.

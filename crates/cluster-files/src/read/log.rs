@@ -12,7 +12,7 @@ use jiff::civil::{DateTime, date};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
-use super::line::ContentKind;
+use super::line::{ContentKind, split_pod_prefix};
 use super::log_errors::{self, is_crash_trace, is_fatal};
 use super::{pd_members, to_printable};
 use crate::errors::{KnownError, separate_store_zero};
@@ -35,7 +35,7 @@ const FAR_BEHIND_ENTRIES: u64 = 1_000;
 /// Failed connections to one store within this time count as one failure.
 const SAME_FAILURE_MS: u64 = 1_000;
 
-/// The messages that are active at the current line of one file.
+/// The messages that are active at the current line of one log.
 #[derive(Default)]
 pub(super) struct LogScanner {
     /// Whether a line in one of the two formats was read.
@@ -56,6 +56,8 @@ pub(super) struct LogScanner {
     quote: Option<String>,
     /// The last error of a store since its last successful start.
     last_error: Option<(Engine, String)>,
+    /// Whether an active `Fatal` is of PD or TiDB, so that the start of a store does not clear it.
+    has_pd_or_tidb_fatal: bool,
 }
 
 /// A summary of the lines with one message.
@@ -106,13 +108,26 @@ impl LogScanner {
         };
         let time_ms = parse_time_ms(line);
         self.is_read = true;
-        self.end_ms = time_ms.or(self.end_ms);
+        self.advance_time(time_ms);
         if kind == ContentKind::TikvLog {
             self.handle_tikv_message(message, line, time_ms);
         } else {
             self.handle_pd_or_tidb_message(message, line, time_ms);
         }
         true
+    }
+
+    /// Notes the time of a line. An earlier line about a full disk that had no time of its own is
+    /// at least that old.
+    fn advance_time(&mut self, time_ms: Option<u64>) {
+        self.end_ms = time_ms.or(self.end_ms);
+        if let Some(lines) = self.no_space_lines() {
+            lines.last_ms = lines.last_ms.or(time_ms);
+        }
+    }
+
+    fn no_space_lines(&mut self) -> Option<&mut MatchingLines> {
+        self.active.get_mut(&LogMessage::NoSpaceLeft)?.get_mut(&LogMessage::NoSpaceLeft)
     }
 
     /// Records what counts in any log, whatever the message: a fatal error, a full disk, and a
@@ -130,12 +145,17 @@ impl LogScanner {
             self.last_error = Some((engine, log_errors::quote(line)));
         }
         if has_no_space {
+            // A line without a time must not seem as old as the previous one.
+            if let Some(lines) = self.no_space_lines() {
+                lines.last_ms = None;
+            }
             self.add_without_subject(LogMessage::NoSpaceLeft, parse_time_ms(line));
         }
         if is_fatal && engine.is_some() {
             self.active.remove(&LogMessage::Starting);
             self.add_fatal(line, parse_time_ms(line));
         } else if is_fatal {
+            self.has_pd_or_tidb_fatal |= !log_errors::may_be_of_store(line);
             self.add_without_subject(LogMessage::Fatal, parse_time_ms(line));
         }
         is_fatal || has_no_space
@@ -143,12 +163,14 @@ impl LogScanner {
 
     /// Handles a line of TiFlash's own log, or a line outside any log, which may be a tool's error.
     /// Returns whether the line was recognised.
-    pub(super) fn handle_other_line(&mut self, kind: ContentKind, line: &str) -> bool {
+    pub(super) fn handle_other_line(&mut self, kind: ContentKind, line: &str, file: &str) -> bool {
         self.quote = None;
-        let has_fault = kind == ContentKind::Log && self.handle_general_faults(kind, line);
+        // What a program prints to standard error has no log format.
+        let is_in_log = kind == ContentKind::Log || self.end_ms.is_some() || file.ends_with(".log");
+        let has_fault = is_in_log && self.handle_general_faults(kind, line);
         if has_fault || is_crash_trace(line) {
             let time_ms = parse_time_ms(line);
-            self.end_ms = time_ms.or(self.end_ms);
+            self.advance_time(time_ms);
             self.handle_crash_trace(line, time_ms);
             return true;
         }
@@ -161,7 +183,7 @@ impl LogScanner {
 
         let Some(message) = message_text(line) else { return false };
         let time_ms = parse_time_ms(line);
-        self.end_ms = time_ms.or(self.end_ms);
+        self.advance_time(time_ms);
         self.handle_tiflash_message(message, time_ms).is_some()
     }
 
@@ -354,6 +376,7 @@ impl LogScanner {
             );
         } else if log_errors::is_pd_or_tidb_ready(message) {
             self.active.remove(&LogMessage::Fatal);
+            self.has_pd_or_tidb_fatal = false;
         } else if is_fatal(line) || starts_with("Welcome to ") {
             // Look for known errors only in FATAL and start-up lines. Other lines repeat the errors
             // of clients, which the files exported from PD explain better.
@@ -439,7 +462,14 @@ impl LogScanner {
 
     fn clear_on_successful_start(&mut self) {
         self.active.retain(|kind, _| !FAILED_STARTS.contains(kind));
+        if !self.has_pd_or_tidb_fatal {
+            self.active.remove(&LogMessage::Fatal);
+        }
         self.last_error = None;
+    }
+
+    pub(super) fn is_log(&self) -> bool {
+        self.is_read || self.last_error.is_some()
     }
 
     pub(super) fn last_error(&self, file: &str) -> Option<LastError> {
@@ -496,6 +526,7 @@ fn pd_member_address(line: &str) -> Option<&str> {
 
 /// The part of a log line from its message on. Kubernetes puts a backslash before each quote.
 fn message_text(line: &str) -> Option<&str> {
+    let line = split_pod_prefix(line).map_or(line, |(_, rest)| rest);
     let is_json = line.trim_start().starts_with('{');
     // The second form is a JSON log that Kubernetes has wrapped in JSON again.
     let split_at_message =

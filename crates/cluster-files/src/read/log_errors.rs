@@ -9,7 +9,8 @@ const MAX_QUOTED_CHARS: usize = 400;
 
 /// Whether a line has a level at which the process ends, or begins a panic.
 pub(super) fn is_fatal(line: &str) -> bool {
-    has_level(line, "FATAL") || has_level(line, "PANIC") || begins_panic(line)
+    let levels = ["FATAL", "Fatal", "fatal", "PANIC", "panic"];
+    levels.iter().any(|level| has_level(line, level)) || begins_panic(line)
 }
 
 pub(super) fn is_error(line: &str) -> bool {
@@ -22,18 +23,43 @@ fn has_level(line: &str, level: &str) -> bool {
     if !line.contains(level) {
         return false;
     }
-    let Some((before, _)) = line.split_once(level) else { return false };
+    let Some((before, after)) = line.split_once(level) else { return false };
     let is_in_message = before.contains("] [\"");
-    let openings = ["[", "\"level\":\"", "\\\"level\\\":\\\""];
-    !is_in_message && openings.iter().any(|opening| before.ends_with(opening))
+    let openings = ["[", "<", "\"level\": \"", "\"level\":\"", "\\\"level\\\":\\\""];
+    let is_whole_word = after.starts_with([']', '>', '"', '\\']);
+    !is_in_message && is_whole_word && openings.iter().any(|opening| before.ends_with(opening))
 }
 
 /// Whether a line begins what the runtime of Go or Rust prints to standard error at a crash.
 pub(super) fn begins_panic(line: &str) -> bool {
+    output_begins_with(line, "panic: ")
+        || output_begins_with(line, "fatal error: ")
+        || begins_rust_panic(line)
+}
+
+fn begins_rust_panic(line: &str) -> bool {
+    output_begins_with(line, "fatal runtime error: ")
+        || (output_begins_with(line, "thread '") && line.contains(" panicked at "))
+}
+
+/// Whether a fatal line without a source file has a form that neither PD nor TiDB prints.
+pub(super) fn may_be_of_store(line: &str) -> bool {
+    begins_rust_panic(line) || line.contains("<Fatal>")
+}
+
+/// Whether a program's own output begins with these words. A collector of logs, such as journald,
+/// may have put a time or a name before it.
+fn output_begins_with(line: &str, words: &str) -> bool {
+    if !line.contains(words) {
+        return false;
+    }
     let line = line.trim_start().trim_start_matches("{\"log\":\"");
-    line.starts_with("panic: ")
-        || line.starts_with("fatal error: ")
-        || (line.starts_with("thread '") && line.contains(" panicked at "))
+    let Some((prefix, _)) = line.split_once(words) else { return false };
+
+    let is_message_or_cell =
+        prefix.contains('"') || prefix.contains("] [") || prefix.starts_with('|');
+    let is_collectors = prefix.contains([':', ']', '|']) && prefix.ends_with([' ', '\t', ':']);
+    prefix.is_empty() || (is_collectors && !is_message_or_cell)
 }
 
 /// Whether a line belongs to the trace of a crash: of TiFlash's signal handler, or of a panic of

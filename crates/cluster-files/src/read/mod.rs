@@ -18,6 +18,7 @@ mod json;
 mod line;
 mod log;
 mod log_errors;
+mod log_sources;
 mod cut_peers;
 mod pd_members;
 mod new_leader;

@@ -10,6 +10,7 @@ use sim::store::{Engine, StoreStatus};
 
 use super::pd;
 use super::tiup::DisplayedNode;
+use crate::topology::succession_order;
 use crate::{Problem, Snapshot, Store};
 
 /// The stores on whose state `tiup cluster display` disagrees with PD.
@@ -117,13 +118,12 @@ impl StoreMerger {
     fn apply_tiup_nodes(&self, stores: &mut BTreeMap<StoreId, Store>) -> TiupDisagreements {
         use StoreStatus::{Disconnected, Down, Up};
         let mut disagreements = TiupDisagreements::default();
-        let is_tombstone = |status| status == Some(StoreStatus::Tombstone);
         for row in &self.tiup_nodes {
             let Some(engine) = row.node.engine() else { continue };
             // A new store may have the address of a Tombstone, so prefer any other store.
             let candidates =
                 stores.values_mut().filter(|store| row.has_address(&store.meta.address));
-            let store = candidates.max_by_key(|store| (!is_tombstone(store.status), store.meta.id));
+            let store = candidates.max_by_key(|store| succession_order(store));
             let Some(store) = store else { continue };
             store.node = Some(row.id.clone());
             // PD gives the engine as a label, so without the labels only TiUP knows it.

@@ -5,6 +5,17 @@ use sim::tiup::host_and_port;
 
 use crate::topology::{DisplayScope, TiupNode};
 
+/// The flags of `tiup cluster display` that are known to leave out no node.
+const UNFILTERING_FLAGS: [&str; 7] = [
+    "--uptime",
+    "--process",
+    "--numa",
+    "--manage-host",
+    "--status-timeout",
+    "--ssh",
+    "--ssh-timeout",
+];
+
 /// A row of the table of nodes.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct DisplayedNode {
@@ -22,15 +33,24 @@ pub(super) fn parse_display_command(line: &str) -> Option<DisplayScope> {
     if !program.contains("tiup") {
         return None;
     }
-    let has_flag = |flag| arguments.split_whitespace().any(|word| word.starts_with(flag));
     // After a backslash, the next line may have a filter.
-    Some(if has_flag("-N") || has_flag("--node") || arguments.contains(['|', '\\']) {
-        DisplayScope::SomeNodes
-    } else if has_flag("-R") || has_flag("--role") {
+    if arguments.contains(['|', '\\']) {
+        return Some(DisplayScope::SomeNodes);
+    }
+    let flags = arguments.split_whitespace().filter(|word| word.starts_with('-'));
+    Some(flags.map(scope_of_flag).min().unwrap_or(DisplayScope::All))
+}
+
+/// The nodes that are listed despite a flag. An unknown flag may leave out any node.
+fn scope_of_flag(flag: &str) -> DisplayScope {
+    let name = flag.split_once('=').map_or(flag, |(name, _)| name);
+    if UNFILTERING_FLAGS.contains(&name) {
+        DisplayScope::All
+    } else if name.starts_with("-R") || name == "--role" {
         DisplayScope::SomeRoles
     } else {
-        DisplayScope::All
-    })
+        DisplayScope::SomeNodes
+    }
 }
 
 /// Parses the line above the table that names the release, without a suffix such as `-hotfix`.
@@ -49,9 +69,10 @@ pub(super) fn is_table_header(line: &str) -> bool {
     line.split_whitespace().take(3).eq(["ID", "Role", "Host"])
 }
 
-/// Whether the line is the one below that table. Without it, rows may be missing.
-pub(super) fn is_table_footer(line: &str) -> bool {
-    line.trim_start().starts_with("Total nodes:")
+/// Parses the line below that table, which says how many rows TiUP has printed.
+pub(super) fn parse_total_nodes(line: &str) -> Option<usize> {
+    let count = line.trim_start().strip_prefix("Total nodes:")?.trim_start();
+    count.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
 /// Whether this is the line above the table that TiUP prints for a cluster with TLS.

@@ -34,7 +34,8 @@ use self::intent::{CommandEffect, NodeSelection};
 use self::start::StartMode;
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
 use crate::cure::deploy::tombstone_warning;
-use crate::findings::{given_up, settings};
+use crate::findings::given_up::GivenUpStores;
+use crate::findings::{down_nodes, settings};
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::{MajorityVerdict, Report};
 use cluster_files::Snapshot;
@@ -102,7 +103,7 @@ impl SafetyVerdict {
             snapshot,
             facts: &facts,
             unreliable_stores,
-            given_up: given_up::stores(snapshot, facts.recovery.as_ref()),
+            given_up: GivenUpStores::new(snapshot, facts.recovery.as_ref()),
             accepts_tiflash_pause: intent.accepts_tiflash_pause,
             lang,
             reasons: Vec::new(),
@@ -159,7 +160,7 @@ struct SafetyCheck<'a> {
     facts: &'a Facts<'a>,
     /// The stores that report to PD but cannot be relied on, each with the finding that says why.
     unreliable_stores: BTreeMap<StoreId, Code>,
-    given_up: BTreeSet<StoreId>,
+    given_up: GivenUpStores<'a>,
     accepts_tiflash_pause: bool,
     lang: Lang,
     reasons: Vec<SafetyReason>,
@@ -187,6 +188,12 @@ impl SafetyCheck<'_> {
         for finding in doubt::findings_without_location(&report.findings) {
             let finding = finding.summary(lang);
             self.add_reason(Safety::Unknown, text!(lang, "before-unplaced", finding));
+        }
+
+        let disputed = down_nodes::disputed(snapshot);
+        if !disputed.is_empty() && !only_starts {
+            let nodes = short_list(lang, &disputed);
+            self.add_reason(Safety::Unknown, text!(lang, "before-disputed", nodes));
         }
 
         // The command must be for the cluster of the files, and must not downgrade it.
@@ -217,7 +224,10 @@ impl SafetyCheck<'_> {
     fn check_effect(&mut self, report: &Report<'_>, intent: &ProposedCommand) {
         let lang = self.lang;
         match &intent.effect {
-            CommandEffect::Stop(nodes) => self.check_stop(report, nodes),
+            CommandEffect::Stop(nodes) => {
+                self.check_stop(report, nodes);
+                self.mention_required_stop(nodes);
+            }
             CommandEffect::Start(nodes) => start::check_start(self, nodes),
             CommandEffect::Restart(nodes) => {
                 start::check_started_nodes(self, nodes, StartMode::AtOnce);
@@ -333,6 +343,19 @@ impl SafetyCheck<'_> {
         }
     }
 
+    /// Says that the running given-up stores among the `nodes` have to stop, whatever the answer.
+    fn mention_required_stop(&mut self, nodes: &NodeSelection) {
+        let (mut stores, _unmatched) = nodes.resolve_stores(self.snapshot);
+        stores.retain(|store| self.facts.running_given_up_stores.contains(store));
+        if let Some(worst) = self.reasons.iter().map(|reason| reason.safety).max()
+            && !stores.is_empty()
+        {
+            let text =
+                text!(self.lang, "before-stop-anyway", stores = self.describe_stores(&stores));
+            self.add_reason_about(worst, text, &stores, NO_REGIONS);
+        }
+    }
+
     /// Checks that one of the TiDB servers that TiUP lists stays Up, and names the stopped nodes
     /// that are neither stores nor members of PD.
     fn check_other_stopped_nodes(&mut self, nodes: &NodeSelection) {
@@ -420,11 +443,6 @@ impl SafetyCheck<'_> {
                 self.add_reason(Safety::Unknown, text!(lang, "before-gives-up"));
             }
         }
-    }
-
-    /// The given-up stores that PD's list lacks, since it has no Tombstones or they were erased.
-    fn unlisted_given_up_stores(&self) -> Vec<StoreId> {
-        self.given_up.iter().copied().filter(|id| !self.snapshot.stores.contains_key(id)).collect()
     }
 
     /// Checks `ALTER TABLE table SET TIFLASH REPLICA count`.

@@ -8,7 +8,7 @@ use text::{short_list, text};
 
 use super::intent::NodeSelection;
 use super::{NO_REGIONS, Safety, SafetyCheck};
-use crate::cure::deploy::may_be_given_up;
+use crate::findings::given_up::{GivenUp, Suspicion};
 
 /// How a command starts its nodes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -56,7 +56,7 @@ fn check_unlisted_stores(
     is_routine: impl Fn(Engine) -> bool,
 ) {
     let snapshot = check.snapshot;
-    let unlisted = check.unlisted_given_up_stores();
+    let unlisted = check.given_up.unlisted();
     let mut without_store = 0;
     let mut started = Vec::new();
     for (id, node) in &snapshot.topology.nodes {
@@ -81,20 +81,18 @@ fn check_unlisted_stores(
     // A whole role may include nodes that no file lists.
     let has_unseen_nodes =
         nodes.is_all_of(TiupRole::Tikv) && !snapshot.lists_all_nodes(Engine::TiKv);
-    let do_unlisted_count = check.facts.knows_tombstones || !is_routine(Engine::TiKv);
-    if has_unseen_nodes && do_unlisted_count && !unlisted.is_empty() {
+    // If PD's list has no Tombstones, the stores that it lacks are taken for such.
+    let are_exempt_tombstones = is_routine(Engine::TiKv) && !check.facts.knows_tombstones;
+    if has_unseen_nodes && !are_exempt_tombstones && check.given_up.judge_unlisted() != GivenUp::No
+    {
         check.add_reason(Safety::Unknown, text!(check.lang, "before-deployment-unknown"));
     }
 }
 
 /// Whether the command may start this very store, and not just a successor at its address.
 fn is_started(snapshot: &Snapshot, nodes: &NodeSelection, store: &Store) -> bool {
-    let is_successor =
-        |other: &Store| other.meta.address == store.meta.address && other.meta.id > store.meta.id;
-    let has_node = || {
-        snapshot.is_deployed(store) != Some(false) && !snapshot.stores.values().any(is_successor)
-    };
-    nodes.has_store(store) && (matches!(nodes, NodeSelection::Stores(_)) || has_node())
+    nodes.has_store(store)
+        && (matches!(nodes, NodeSelection::Stores(_)) || snapshot.may_have_node(store))
 }
 
 /// Adds the reason against starting a store, if there is one.
@@ -106,27 +104,28 @@ fn check_store(
 ) {
     let SafetyCheck { snapshot, lang, .. } = *check;
     let id = store.meta.id;
-    let is_given_up = check.given_up.contains(&id);
+    let given_up = check.given_up.judge(id);
     let is_tombstone = store.status == Some(StoreStatus::Tombstone);
     if is_tombstone && is_routine {
         return;
     }
     // From 6.1 on, an offline repair is too rare to hold up a routine command.
-    let is_suspect = may_be_given_up(snapshot, id)
+    let is_suspect = given_up == GivenUp::Maybe(Suspicion::OfflineRepair)
         && (!is_routine || snapshot.is_older_than((6, 1)) != Some(false));
 
     // The record of a Tombstone usually outlasts its node.
     let is_reboot = matches!(nodes, NodeSelection::Host(_));
     let is_named = !is_reboot && !nodes.is_all_of(TiupRole::from_engine(store.meta.engine));
-    let has_node = !is_tombstone || is_named || store.node.is_some();
+    let is_surely_deployed = !is_tombstone || is_named || store.node.is_some();
 
+    let may_be_auto_detected = given_up == GivenUp::Maybe(Suspicion::AutoDetect);
     let store = check.describe_stores(&[id]);
-    let (safety, text) = if is_given_up && has_node {
+    let (safety, text) = if given_up == GivenUp::Yes && is_surely_deployed {
         (Safety::Unsafe, text!(lang, "before-starts-given-up", store))
-    } else if is_given_up {
-        return check.add_reason(Safety::Unknown, text!(lang, "before-deployment-unknown"));
-    } else if is_tombstone && has_node && !is_reboot {
+    } else if is_tombstone && is_surely_deployed && (!is_reboot || may_be_auto_detected) {
         (Safety::Unknown, text!(lang, "before-starts-tombstone", store))
+    } else if given_up == GivenUp::Yes || may_be_auto_detected {
+        return check.add_reason(Safety::Unknown, text!(lang, "before-deployment-unknown"));
     } else if is_suspect {
         (Safety::Unknown, text!(lang, "before-starts-suspect", store))
     } else {

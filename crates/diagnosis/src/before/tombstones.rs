@@ -5,18 +5,18 @@ use std::collections::BTreeSet;
 
 use cluster_files::{Snapshot, Store};
 use sim::StoreId;
-use sim::event::RecoveryStage;
 use sim::store::{Engine, StoreStatus};
 use text::{short_list, text};
 
 use super::{NO_REGIONS, Safety, SafetyCheck};
 use crate::findings::bugs;
+use crate::findings::given_up::GivenUp;
 
 /// Checks `store remove-tombstone`. Any deployed Tombstone may have been given up, since a new
 /// leader of PD has forgotten the recoveries before it.
 pub(super) fn check_removal(check: &mut SafetyCheck<'_>) {
     let SafetyCheck { snapshot, lang, .. } = *check;
-    check_members(check);
+    check_peers_on_tombstones(check);
     check_unknown_deployment(check);
 
     let nodes: Vec<_> = deployed_nodes(snapshot).into_iter().collect();
@@ -30,20 +30,28 @@ pub(super) fn check_removal(check: &mut SafetyCheck<'_>) {
 /// records of all Tombstones. TiUP: `operation/destroy.go:DestroyClusterTombstone`.
 pub(super) fn check_prune(check: &mut SafetyCheck<'_>) {
     let SafetyCheck { snapshot, lang, .. } = *check;
-    check_members(check);
-    check_unknown_deployment(check);
-
-    let is_given_up = |id: &&String| match snapshot.store_of_node(id) {
-        Some(store) => check.given_up.contains(&store.meta.id),
-        None => !check.facts.knows_tombstones && !check.unlisted_given_up_stores().is_empty(),
+    let judge = |node: &String| match snapshot.store_of_node(node) {
+        Some(store) => check.given_up.judge(store.meta.id),
+        None if check.facts.knows_tombstones => GivenUp::No,
+        None => check.given_up.judge_unlisted(),
     };
-    let nodes: Vec<_> = deployed_nodes(snapshot).into_iter().filter(is_given_up).collect();
-    if nodes.is_empty() {
-        check.add_reason(Safety::Safe, text!(lang, "before-prunes"));
+    let deployed: Vec<_> = deployed_nodes(snapshot).into_iter().collect();
+    let given_up: Vec<_> = deployed.iter().filter(|node| judge(node) == GivenUp::Yes).collect();
+
+    let nodes = short_list(lang, &deployed);
+    let (safety, text) = if deployed.is_empty() {
+        (Safety::Safe, text!(lang, "before-prunes-unlisted"))
+    } else if !given_up.is_empty() {
+        (Safety::Unsafe, text!(lang, "before-prunes-given-up", nodes = short_list(lang, &given_up)))
+    } else if deployed.iter().any(|node| judge(node) != GivenUp::No) {
+        (Safety::Unknown, text!(lang, "before-prunes-suspect", nodes))
     } else {
-        let text = text!(lang, "before-prunes-given-up", nodes = short_list(lang, &nodes));
-        check.add_reason(Safety::Unsafe, text);
-    }
+        (Safety::Safe, text!(lang, "before-prunes", nodes))
+    };
+    check.add_reason(safety, text);
+
+    check_peers_on_tombstones(check);
+    check_unknown_deployment(check);
 }
 
 fn tombstones(snapshot: &Snapshot) -> impl Iterator<Item = &Store> {
@@ -64,14 +72,13 @@ fn check_unknown_deployment(check: &mut SafetyCheck<'_>) {
     let mut stores: Vec<StoreId> = in_doubt.map(|store| store.meta.id).collect();
     let may_have_others = !facts.knows_tombstones && !snapshot.lists_all_nodes(Engine::TiKv);
     if may_have_others {
-        stores.extend(check.unlisted_given_up_stores());
+        stores.extend(check.given_up.unlisted());
     } else if stores.is_empty() {
         return;
     }
 
-    // PD shows only the latest recovery, and one with `--auto-detect` names no store.
-    let has_recovery = facts.recovery.iter().any(|recovery| recovery.stage != RecoveryStage::Idle);
-    if has_recovery || stores.iter().any(|id| check.given_up.contains(id)) {
+    let given_up = &check.given_up;
+    if given_up.has_recovery || stores.iter().any(|id| given_up.judge(*id) != GivenUp::No) {
         check.add_reason_about(
             Safety::Unknown,
             text!(lang, "before-deployment-unknown"),
@@ -85,7 +92,7 @@ fn check_unknown_deployment(check: &mut SafetyCheck<'_>) {
 
 /// Erasing the records of Tombstones is unsafe while Regions have peers on them: other stores would
 /// look up their addresses without end.
-fn check_members(check: &mut SafetyCheck<'_>) {
+fn check_peers_on_tombstones(check: &mut SafetyCheck<'_>) {
     let SafetyCheck { facts, lang, .. } = *check;
     // A store without a record may be a Tombstone that `pd-ctl store` leaves out.
     let is_tombstone = |store: StoreId| match facts.stores.get(&store) {

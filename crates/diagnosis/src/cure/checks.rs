@@ -26,6 +26,8 @@ pub enum StepCheck {
     MembersDown(Vec<String>),
     /// The same for the member with this ID, which has no address yet.
     MemberUnstarted(u64),
+    /// PD has no Tombstones but these.
+    NoOtherTombstones(Vec<StoreId>),
     /// PD has erased the Tombstones of these stores.
     Erased(Vec<StoreId>),
     /// The PD at this URL serves no cluster. `pd-recover` overwrites any cluster ID other than the
@@ -47,7 +49,17 @@ pub struct Silence {
     /// The newest heartbeat in the files, in Unix seconds. The operator's clock plays no part.
     pub(super) files_time_s: Option<u64>,
     /// Whether another store's heartbeat has to advance, which proves that PD hears the stores.
-    pub(super) others_report: bool,
+    pub(super) needs_live_store: bool,
+    /// `None` if the files list no store that stays.
+    pub(super) survivor: Option<Survivor>,
+}
+
+/// A store that PD has to list. Without it, the lost stores would seem silent in any other cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Survivor {
+    pub(super) id: StoreId,
+    /// `None` if the files have only a placeholder.
+    pub(super) address: Option<String>,
 }
 
 impl StepCheck {
@@ -73,6 +85,10 @@ impl StepCheck {
             StepCheck::MemberUnstarted(id) => {
                 unhealthy_members_query(&format!(".member_id == {id}"), 1)
             }
+            StepCheck::NoOtherTombstones(stores) => {
+                let are_known = format!("all(.stores[]?.store; {})", jq_is_any_of(".id", stores));
+                format!("pd-ctl store --state Tombstone --jq='{are_known}'")
+            }
             StepCheck::Erased(stores) => {
                 let are_gone =
                     format!("all(.stores[]?.store; {} | not)", jq_is_any_of(".id", stores));
@@ -89,6 +105,7 @@ impl StepCheck {
             | StepCheck::AddressesUnused { .. }
             | StepCheck::MembersDown(_)
             | StepCheck::MemberUnstarted(_)
+            | StepCheck::NoOtherTombstones(_)
             | StepCheck::Erased(_) => ExpectedAnswer::True,
             StepCheck::PdIsEmpty(_) => ExpectedAnswer::Says("not bootstrapped"),
         }
@@ -102,6 +119,7 @@ impl StepCheck {
             StepCheck::MembersDown(_) | StepCheck::MemberUnstarted(_) => {
                 text!(lang, "step-check-members")
             }
+            StepCheck::NoOtherTombstones(_) => text!(lang, "step-check-tombstones"),
             StepCheck::Erased(_) => text!(lang, "step-check-erased"),
             StepCheck::PdIsEmpty(_) => text!(lang, "step-check-pd-empty"),
         }
@@ -130,12 +148,25 @@ impl Silence {
             "[$live[], ($old[], $new[] | select({is_back})) | select({is_lost}) | {{id, address}}]"
         );
 
-        let proof = if self.others_report { "$live" } else { "$new" };
-        let answer = format!("unique[] // ($old != [] and {proof} != [])");
+        let heard = if self.needs_live_store { "$live" } else { "$new" };
+        let mut proof = format!("$old != [] and {heard} != []");
+        if let Some(survivor) = &self.survivor {
+            proof = format!("{proof} and any($new[]; {})", survivor.jq_condition());
+        }
+        let answer = format!("unique[] // ({proof})");
         format!(
             "{{ pd-ctl store; sleep {SAMPLE_GAP_S}; pd-ctl store; }} | \
              jq -cs '{samples} | {live} | {returned} | {answer}'"
         )
+    }
+}
+
+impl Survivor {
+    fn jq_condition(&self) -> String {
+        match &self.address {
+            Some(address) => format!(r#".id == {} and .address == "{address}""#, self.id),
+            None => format!(".id == {}", self.id),
+        }
     }
 }
 

@@ -246,9 +246,13 @@ impl PlannedCommand {
         }
     }
 
-    /// Whether two steps are of one kind, and have the same gate or none.
-    pub fn is_alike(&self, other: &PlannedCommand) -> bool {
-        std::mem::discriminant(self) == std::mem::discriminant(other) && self.gate() == other.gate()
+    pub(crate) fn is_same_kind(&self, other: &PlannedCommand) -> bool {
+        std::mem::discriminant(self) == std::mem::discriminant(other)
+    }
+
+    /// Whether one pass of this step's gate also covers the `next` step.
+    pub(crate) fn shares_gate(&self, next: &PlannedCommand) -> bool {
+        self.gate().is_some() && self.gate() == next.gate() && self.is_same_kind(next)
     }
 
     /// The steps that add stores and wait until they are Up; none if there are no stores.

@@ -14,6 +14,8 @@ use super::commands::PlannedCommand;
 use super::gate::Gate;
 use super::shell;
 use super::waits::StepWait;
+use crate::RecoveryProgress;
+use crate::findings::given_up::{GivenUp, GivenUpStores, Suspicion};
 
 /// How long an upgrade waits for each node. TiUP's default is 120 s, but a TiFlash store with a
 /// learner of a Region without a leader waits 240 s before it serves. TiFlash v7.5.7:
@@ -129,16 +131,6 @@ pub(crate) fn tombstone_warning(snapshot: &Snapshot, lang: Lang) -> Option<Strin
     Some(text!(lang, "cause-tombstone-nodes", nodes))
 }
 
-/// Whether a silent TiKV store has no member of any Region. An offline repair leaves the stores
-/// that it gives up like that, and does not tell PD.
-pub(crate) fn may_be_given_up(snapshot: &Snapshot, id: StoreId) -> bool {
-    let Some(store) = snapshot.stores.get(&id) else { return false };
-    store.meta.engine == Engine::TiKv
-        && matches!(store.status, Some(StoreStatus::Disconnected | StoreStatus::Down))
-        && !snapshot.regions.is_empty()
-        && snapshot.regions.iter().all(|region| region.peer_on(id).is_none())
-}
-
 /// Whether a store or a member of PD that stays in the cluster is on a machine of these `stores` or
 /// `members`.
 fn shares_machines(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> bool {
@@ -186,10 +178,13 @@ impl DeployTask {
 
     /// The text key of the warning that the task needs in this cluster.
     fn caution(&self, snapshot: &Snapshot) -> Option<&'static str> {
-        if let DeployTask::Start(stores) = self
-            && stores.iter().any(|store| may_be_given_up(snapshot, *store))
-        {
-            return Some("caution-maybe-given-up");
+        if let DeployTask::Start(stores) = self {
+            let given_up = GivenUpStores::new(snapshot, RecoveryProgress::facts(snapshot).as_ref());
+            return stores.iter().find_map(|store| match given_up.judge(*store) {
+                GivenUp::Maybe(Suspicion::OfflineRepair) => Some("caution-maybe-given-up"),
+                GivenUp::Maybe(Suspicion::AutoDetect) => Some("caution-maybe-auto-detected"),
+                GivenUp::Yes | GivenUp::No => None,
+            });
         }
         if let DeployTask::Remove { stores, members, .. } = self
             && !is_kubernetes(snapshot)
@@ -255,8 +250,9 @@ impl DeployTask {
             DeployTask::Upgrade(_) => {
                 (Vec::new(), Some("upgrade-a-tidb-cluster"), Some(StepWait::upgraded(snapshot)))
             }
-            DeployTask::ScaleOut(..) => (Vec::new(), Some("scale-a-tidb-cluster"), None),
-            DeployTask::ScaleOutPd => (Vec::new(), Some("maintain-a-kubernetes-node"), None),
+            DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd => {
+                (Vec::new(), Some("scale-a-tidb-cluster"), None)
+            }
             DeployTask::Stop(stores)
             | DeployTask::StopTiflash(stores)
             | DeployTask::Disable(stores)
@@ -401,7 +397,10 @@ impl DeployStep {
             DeployTask::ScaleOut(engine, count) => {
                 text!(lang, "step-more-pods", engine = engine.name(), count, link)
             }
-            DeployTask::ScaleOutPd => text!(lang, "step-replace-pd-pod", link),
+            DeployTask::ScaleOutPd => text!(lang, "step-scale-out-pd"),
+            DeployTask::Remove { stores, .. } if stores.is_empty() => {
+                text!(lang, "step-replace-pd-pod", link)
+            }
             DeployTask::Remove { .. } if operator.is_v2 => {
                 text!(lang, "step-delete-instances", pods, link)
             }

@@ -4,9 +4,9 @@
 
 use cluster_files::Snapshot;
 use sim::StoreId;
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
 
-use super::checks::{Silence, StepCheck};
+use super::checks::{Silence, StepCheck, Survivor};
 use super::commands::PlannedCommand;
 use super::shell;
 
@@ -26,7 +26,14 @@ impl Gate {
 
     /// The same once an offline repair has stopped the survivors, so that no store reports.
     pub fn for_offline_repair(snapshot: &Snapshot, lost: &[StoreId]) -> Gate {
-        Gate::from_silence(snapshot, Silence { others_report: false, ..silence(snapshot, lost) })
+        Gate::from_silence(snapshot, Silence { needs_live_store: false, ..silence(snapshot, lost) })
+    }
+
+    /// The gate of a step that erases all Tombstones, of which the cure accounts for the `known`.
+    pub fn for_tombstones(snapshot: &Snapshot, known: &[StoreId]) -> Gate {
+        let mut gate = Gate::for_stores(snapshot, known);
+        gate.checks.push(StepCheck::NoOtherTombstones(known.to_vec()));
+        gate
     }
 
     /// The gate of a step that names nodes by their addresses: those of the `deployed` among the
@@ -92,7 +99,7 @@ impl Gate {
 /// of one kind pass their gate once.
 pub fn with_gates(steps: &[PlannedCommand]) -> Vec<PlannedCommand> {
     let mut all = Vec::new();
-    for group in steps.chunk_by(PlannedCommand::is_alike) {
+    for group in steps.chunk_by(PlannedCommand::shares_gate) {
         all.extend(group[0].gate_steps());
         all.extend_from_slice(group);
     }
@@ -107,8 +114,24 @@ fn silence(snapshot: &Snapshot, lost: &[StoreId]) -> Silence {
         stores: lost.to_vec(),
         removed: lost.iter().copied().filter(is_removed).collect(),
         files_time_s: snapshot.now_ms.map(|ms| ms / 1_000),
-        others_report: true,
+        needs_live_store: true,
+        survivor: survivor(snapshot, lost),
     }
+}
+
+/// A store that stays in the cluster, if possible a TiKV store that is Up. Of those it is the
+/// newest, since most clusters have the same lowest IDs.
+fn survivor(snapshot: &Snapshot, lost: &[StoreId]) -> Option<Survivor> {
+    let kept = snapshot.stores.values().filter(|store| {
+        !lost.contains(&store.meta.id) && store.status != Some(StoreStatus::Tombstone)
+    });
+    let store = kept.max_by_key(|store| {
+        (store.status == Some(StoreStatus::Up), store.meta.engine == Engine::TiKv, store.meta.id)
+    })?;
+
+    let address = shell::store_address(&store.meta);
+    let is_placeholder = address.contains("_OF_");
+    Some(Survivor { id: store.meta.id, address: if is_placeholder { None } else { Some(address) } })
 }
 
 /// Names that read alike in all languages, such as `TiKV 4 (10.0.1.4:20160)`.

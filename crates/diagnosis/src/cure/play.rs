@@ -158,6 +158,9 @@ impl StepTranslator<'_> {
                 return Ok(Translation::Skipped(NotSimulated::Systemd));
             }
             DeployTask::ScaleOutPd => return Ok(Translation::Skipped(NotSimulated::PdMachines)),
+            DeployTask::Remove { stores, .. } if stores.is_empty() => {
+                return Ok(Translation::Skipped(NotSimulated::PdMachines));
+            }
 
             DeployTask::Remove { .. } if is_kubernetes && !deployed.is_operator_v2() => {
                 return Ok(Translation::Skipped(NotSimulated::Kubernetes));
@@ -172,9 +175,6 @@ impl StepTranslator<'_> {
                 return Ok(Translation::Blocked(NotSimulated::Kubernetes));
             }
 
-            DeployTask::Remove { stores, .. } if stores.is_empty() => {
-                return Ok(Translation::Skipped(NotSimulated::PdMachines));
-            }
             DeployTask::Remove { stores, .. } => {
                 run_tiup(TiupAction::ScaleIn { force: true }.on(self.nodes(stores)?))
             }

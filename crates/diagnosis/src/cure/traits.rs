@@ -74,9 +74,11 @@ pub enum ScriptMode {
     Run(Success),
     /// It asks first, because the note tells the operator to decide or do something.
     AskAndRun(Success),
-    /// It leaves the step to the operator: the command is typed on another machine, is optional,
-    /// or cannot be tested in the simulation, which has no indexes, log files or Kubernetes.
+    /// It leaves the step to the operator: the command is typed on another machine, or cannot be
+    /// tested in the simulation, which has no indexes, log files or Kubernetes.
     Show,
+    /// Like `Show`, but the operator may decline the irreversible step, and go on with the next.
+    Offer,
 }
 
 /// How a script tells that a command has worked.
@@ -127,7 +129,7 @@ impl PlannedCommand {
     pub fn traits(&self) -> StepTraits<'_> {
         use Effect::{Changes, Irreversible, Looks, Ungated};
         use Program::{Curl, Manual, PdCtl, PdRecover, Shell, Sql, TikvCtl};
-        use ScriptMode::{AskAndRun, Run, Show};
+        use ScriptMode::{AskAndRun, Offer, Run, Show};
         use Success::{Answer, FileWritten, Prints, Status};
 
         let (program, effect, script_mode, is_reproducible) = match self {
@@ -180,7 +182,7 @@ impl PlannedCommand {
             Self::DestroyStore { gate, .. } => {
                 (Curl, Irreversible(Loss::Stores, gate), Run(Status), true)
             }
-            Self::FreeAddress { gate, .. } => (Curl, Irreversible(Loss::Stores, gate), Show, true),
+            Self::FreeAddress { gate, .. } => (Curl, Irreversible(Loss::Stores, gate), Offer, true),
             Self::RemoveFailedStores(_, gate) | Self::AutoDetect(gate) => {
                 (PdCtl, Irreversible(Loss::Writes, gate), Run(ACCEPTED), true)
             }
@@ -304,6 +306,7 @@ fn check_program(check: &StepCheck) -> Program {
         | StepCheck::Silent(_)
         | StepCheck::MembersDown(_)
         | StepCheck::MemberUnstarted(_)
+        | StepCheck::NoOtherTombstones(_)
         | StepCheck::Erased(_) => Program::PdCtlWithJq,
         StepCheck::PdIsEmpty(_) => Program::PdCtl,
     }

@@ -6,6 +6,7 @@ use cluster_files::Snapshot;
 use cluster_files::topology::TiupNode;
 use sim::StoreId;
 use sim::health::Code;
+use sim::store::StoreStatus;
 use sim::tiup::{TiupRole, host_and_port};
 use text::{Lang, short_list, text};
 
@@ -36,6 +37,15 @@ pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String,
         .nodes
         .iter()
         .filter(move |(id, node)| node.is_down() && !is_explained(id, node))
+}
+
+/// Those of them whose store or member PD counts on. The files do not tell which side is right.
+pub(crate) fn disputed(snapshot: &Snapshot) -> Vec<&String> {
+    let is_up_in_pd = |id: &&String| match snapshot.store_of_node(id) {
+        Some(store) => store.status != Some(StoreStatus::Tombstone),
+        None => snapshot.pd_members.get(*id) == Some(&true),
+    };
+    unexplained(snapshot).map(|(id, _)| id).filter(is_up_in_pd).collect()
 }
 
 /// The nodes of the finding `NodeDown`, or else those of `OtherNodeDown`.

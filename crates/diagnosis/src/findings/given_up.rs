@@ -8,7 +8,7 @@ use cluster_files::Snapshot;
 use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::{HealthFinding, RecoveryFacts};
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
 use text::{short_list, text};
 
 use super::{ExplainContext, Explanation, Prognosis};
@@ -17,11 +17,86 @@ use crate::before::has_healthy_majority;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::facts::regions_on;
 
-/// The given-up stores, whether PD still lists them or not.
-pub(crate) fn stores(snapshot: &Snapshot, recovery: Option<&RecoveryFacts>) -> BTreeSet<StoreId> {
-    let destroyed = snapshot.stores.values().filter(|store| store.is_destroyed);
-    let named = recovery.into_iter().flat_map(|recovery| &recovery.named_stores);
-    destroyed.map(|store| store.meta.id).chain(named.copied()).collect()
+/// Whether a store was given up.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum GivenUp {
+    Yes,
+    Maybe(Suspicion),
+    /// Nothing in the files suggests it.
+    No,
+}
+
+/// A way to give up a store that leaves no record of its ID.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Suspicion {
+    /// A recovery with `--auto-detect` gives up the Tombstones and the stores without a record.
+    AutoDetect,
+    /// An offline repair leaves its stores silent and without any peer, and does not tell PD.
+    OfflineRepair,
+}
+
+/// Decides which stores were given up.
+pub(crate) struct GivenUpStores<'a> {
+    snapshot: &'a Snapshot,
+    /// The stores that were certainly given up, whether PD still lists them or not.
+    pub(crate) certain: BTreeSet<StoreId>,
+    /// Whether the files show a recovery. PD shows only the latest, so others may have preceded it.
+    pub(crate) has_recovery: bool,
+    /// Whether that recovery has not named its stores.
+    has_unnamed: bool,
+}
+
+impl<'a> GivenUpStores<'a> {
+    pub(crate) fn new(snapshot: &'a Snapshot, recovery: Option<&RecoveryFacts>) -> Self {
+        let destroyed = snapshot.stores.values().filter(|store| store.is_destroyed);
+        let named = recovery.map_or(&[][..], |recovery| &recovery.named_stores);
+        let has_recovery = recovery.is_some_and(|recovery| recovery.stage != RecoveryStage::Idle);
+        GivenUpStores {
+            snapshot,
+            certain: destroyed.map(|store| store.meta.id).chain(named.iter().copied()).collect(),
+            has_recovery,
+            has_unnamed: has_recovery && named.is_empty(),
+        }
+    }
+
+    pub(crate) fn judge(&self, id: StoreId) -> GivenUp {
+        let store = self.snapshot.stores.get(&id);
+        let is_removed = store.is_none_or(|store| store.status == Some(StoreStatus::Tombstone));
+        if self.certain.contains(&id) {
+            GivenUp::Yes
+        } else if is_removed && self.has_unnamed {
+            GivenUp::Maybe(Suspicion::AutoDetect)
+        } else if self.is_silent_without_peers(id) {
+            GivenUp::Maybe(Suspicion::OfflineRepair)
+        } else {
+            GivenUp::No
+        }
+    }
+
+    /// Whether any store that PD's list lacks was given up.
+    pub(crate) fn judge_unlisted(&self) -> GivenUp {
+        if !self.unlisted().is_empty() {
+            GivenUp::Yes
+        } else if self.has_unnamed {
+            GivenUp::Maybe(Suspicion::AutoDetect)
+        } else {
+            GivenUp::No
+        }
+    }
+
+    /// The given-up stores that PD's list lacks, since it has no Tombstones or they were erased.
+    pub(crate) fn unlisted(&self) -> Vec<StoreId> {
+        self.certain.iter().copied().filter(|id| !self.snapshot.stores.contains_key(id)).collect()
+    }
+
+    fn is_silent_without_peers(&self, id: StoreId) -> bool {
+        let Snapshot { stores, regions, .. } = self.snapshot;
+        let Some(store) = stores.get(&id) else { return false };
+        store.meta.engine == Engine::TiKv
+            && matches!(store.status, Some(StoreStatus::Disconnected | StoreStatus::Down))
+            && !regions.is_empty()
+            && regions.iter().all(|region| region.peer_on(id).is_none())
+    }
 }
 
 /// The given-up stores that report to PD.
@@ -38,12 +113,12 @@ pub(crate) fn running_stores(
             }
         })
     };
-    let recovery = recovery.filter(|recovery| !are_stores_older(snapshot, recovery));
-    stores(snapshot, recovery).into_iter().filter(reports).collect()
+    let recovery = recovery.filter(|recovery| !store_list_predates(snapshot, recovery));
+    GivenUpStores::new(snapshot, recovery).certain.into_iter().filter(reports).collect()
 }
 
 /// Whether the list of stores is known to be from before the end of the recovery.
-fn are_stores_older(snapshot: &Snapshot, recovery: &RecoveryFacts) -> bool {
+fn store_list_predates(snapshot: &Snapshot, recovery: &RecoveryFacts) -> bool {
     let has_times = recovery.stage == RecoveryStage::Finished && snapshot.pd_utc_offset_s.is_some();
     recovery.stage.is_running()
         || (has_times && RecoveryProgress::finished_ms_ago(snapshot).is_none())

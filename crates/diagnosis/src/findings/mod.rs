@@ -136,23 +136,25 @@ impl Cure {
 
     /// Groups the steps for numbering: consecutive commands of one kind share a number.
     pub fn numbered_steps(&self, lang: Lang) -> Vec<&[PlannedCommand]> {
-        let is_alike =
-            |a: &PlannedCommand, b: &PlannedCommand| a.is_alike(b) && a.note(lang) == b.note(lang);
-        self.steps.chunk_by(is_alike).collect()
+        let share_number = |a: &PlannedCommand, b: &PlannedCommand| match (a.gate(), b.gate()) {
+            (None, None) => a.is_same_kind(b) && a.note(lang) == b.note(lang),
+            (Some(_), _) | (_, Some(_)) => a.shares_gate(b),
+        };
+        self.steps.chunk_by(share_number).collect()
     }
 
     /// The cure's heading, which says when to use it: the loss that it is meant for, or else
     /// whether it is the first choice. `index` is its position among the finding's cures.
     pub fn heading(&self, index: usize, lang: Lang) -> String {
         let replaces_pd_members = self.steps.iter().any(|step| {
-            matches!(step.task(), Some(DeployTask::ScaleOutPd))
+            matches!(step.task(), Some(DeployTask::Remove { members, .. }) if !members.is_empty())
                 || *step == PlannedCommand::RebuildPd
         });
         let given_up_count = self.gives_up.len();
         let stores = short_list(lang, &self.gives_up);
 
         if self.is_retry {
-            text!(lang, "cure-again")
+            text!(lang, "cure-again", stores)
         } else if self.steps.iter().any(|step| matches!(step, PlannedCommand::RecoverPd { .. })) {
             text!(lang, "cure-if-pd-empty")
         } else if given_up_count > 0 && replaces_pd_members {

@@ -14,6 +14,7 @@ use sim::health::quorum::{self, VoterShortage};
 use sim::health::{Code, Facts, HealthFinding, PdMismatch, StoreRecordState};
 use sim::store::{Engine, StoreStatus};
 
+use super::given_up::GivenUpStores;
 use super::{Cure, ExplainContext, Explanation, Prognosis, bugs, give_up, settings};
 use crate::cure::checks::StepCheck;
 use crate::cure::commands::{NamedTable, PlannedCommand};
@@ -214,8 +215,15 @@ pub(super) fn explain_unreported_regions(
 fn readmit_steps(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<PlannedCommand> {
     let ExplainContext { snapshot, facts, .. } = context;
     // PD erases all Tombstones at once, and then no longer refuses the stores that were given up.
-    let given_up = facts.recovery.as_ref().map_or(&[][..], |recovery| &recovery.named_stores);
-    let mut steps = give_up::keep_stopped_steps(snapshot, given_up, &[]);
+    // Any other Tombstone may be one of those, since PD shows only the latest recovery.
+    let mut removed = GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain;
+    let tombstones = facts.stores.values().filter(|store| store.is_removed());
+    removed.extend(tombstones.map(|store| store.meta.id));
+    let others: Vec<_> = removed.into_iter().filter(|id| !stores.contains(id)).collect();
+    let known = [&others, stores].concat();
+
+    let mut steps = vec![StepCheck::NoOtherTombstones(known.clone()).into()];
+    steps.extend(give_up::keep_stopped_steps(snapshot, &others, &[]));
     steps.extend(settings::unblocking_steps(facts));
 
     // PD keeps a Tombstone on which it knows a Region. PD: `cluster.go:RemoveTombStoneRecords`.
@@ -229,7 +237,7 @@ fn readmit_steps(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<Planned
         }
         steps.push(PlannedCommand::forget_region(snapshot, region_facts.region.id));
     }
-    let gate = Gate::for_stores(snapshot, &[given_up, stores].concat());
+    let gate = Gate::for_tombstones(snapshot, &known);
     steps.extend([
         PlannedCommand::RemoveTombstones(gate),
         StepCheck::Erased(stores.to_vec()).into(),

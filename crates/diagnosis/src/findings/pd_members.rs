@@ -86,10 +86,13 @@ fn lost_members_cure(context: ExplainContext<'_>, down: &[String]) -> Vec<Planne
         return Vec::new();
     }
     if is_kubernetes(snapshot) {
-        let mut steps = Gate::for_members(down).steps();
-        steps.push(DeployTask::ScaleOutPd.into_step(snapshot));
-        steps.push(StepWait::Members(snapshot.pd_members.len()).into());
-        return steps;
+        // The Pods join again by themselves once their members and volumes are deleted.
+        let gate = Gate::for_members(down);
+        let remove = DeployTask::Remove { stores: Vec::new(), members: down.to_vec(), gate };
+        return vec![
+            remove.into_step(snapshot),
+            StepWait::Members(snapshot.pd_members.len()).into(),
+        ];
     }
 
     // A member on the machine of a lost store is replaced by the cure for that store.

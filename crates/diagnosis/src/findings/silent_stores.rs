@@ -145,7 +145,7 @@ fn start_obstacle<'a>(
     id: StoreId,
 ) -> Option<StartObstacle<'a>> {
     let store = snapshot.stores.get(&id)?;
-    if given_up::stores(snapshot, facts.recovery.as_ref()).contains(&id) {
+    if given_up::GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain.contains(&id) {
         return Some(StartObstacle::GivenUp);
     }
     if is_removed_from_topology(snapshot, store) {

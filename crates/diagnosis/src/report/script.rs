@@ -1,7 +1,7 @@
 //! Writes a *cure*, the steps that end a finding, as a Bash script. The script waits where the cure
 //! waits, and stops at the first failure with its reason. It runs only commands that the tests run
 //! against a simulated cluster, and shows the others. Its functions (`need`, `step`, `run`,
-//! `expect`, `check`, `await`, `confirm`, `say`, `sql`, `stop`) are defined in `script.sh`.
+//! `expect`, `check`, `await`, `ask`, `confirm`, `say`, `sql`, `stop`) are defined in `script.sh`.
 
 use std::collections::BTreeSet;
 
@@ -40,7 +40,7 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
 
     // The steps form the function `cure`, which is called after the startup checks.
     lines.push("cure() {".to_owned());
-    let condition = cure.heading(0, lang);
+    let condition = text!(lang, "script-condition-line", condition = cure.heading(0, lang));
     // A first step that has a gate asks by itself.
     if let Some(loss) = cure.loss()
         && cure.steps[0].gate().is_none()
@@ -48,11 +48,12 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
         let question = [say(&condition), say(loss.text(lang)), confirm("script-condition", lang)];
         lines.extend(question.map(|line| format!("    {line}")));
     }
+    let mut follows_check = false;
     for (steps, number) in cure.numbered_steps(lang).into_iter().zip(1..) {
         lines.push(format!("    step {number} {}", shell_quote(&steps[0].note(lang))));
-        lines.extend(
-            group_lines(steps, &condition, lang).into_iter().map(|line| format!("    {line}")),
-        );
+        let group = group_lines(steps, &condition, follows_check, lang);
+        lines.extend(group.iter().map(|line| format!("    {line}")));
+        follows_check = matches!(steps[0], PlannedCommand::Check(_));
     }
     lines.push("}\n".to_owned());
 
@@ -108,15 +109,25 @@ fn needed_programs(step: &PlannedCommand) -> &'static [&'static str] {
 fn success_if_run(step: &PlannedCommand) -> Option<Success> {
     let traits = step.traits();
     match (traits.effect, traits.script_mode) {
-        (Effect::Ungated(_), _) | (_, ScriptMode::Show) => None,
+        (Effect::Ungated(_), _) | (_, ScriptMode::Show | ScriptMode::Offer) => None,
         (_, ScriptMode::Run(success) | ScriptMode::AskAndRun(success)) => Some(success),
     }
 }
 
 /// The script's lines for consecutive steps of one kind, with the questions around them.
-fn group_lines(steps: &[PlannedCommand], condition: &str, lang: Lang) -> Vec<String> {
+fn group_lines(
+    steps: &[PlannedCommand],
+    condition: &str,
+    follows_check: bool,
+    lang: Lang,
+) -> Vec<String> {
     let traits = steps[0].traits();
-    let commands = steps.iter().map(script_command).filter(|command| !command.is_empty());
+    let is_optional = traits.script_mode == ScriptMode::Offer;
+    let is_gated = follows_check || steps[0].gate().is_some();
+    let commands = steps
+        .iter()
+        .map(|step| script_command(step, is_gated))
+        .filter(|command| !command.is_empty());
     let shown: Vec<String> = commands.map(|command| say(&format!("    {command}"))).collect();
 
     let mut lines = Vec::new();
@@ -124,7 +135,11 @@ fn group_lines(steps: &[PlannedCommand], condition: &str, lang: Lang) -> Vec<Str
         lines.extend([say(condition), say(loss.text(lang))]);
         lines.push(say(&text!(lang, "script-nodes", nodes = lang.list(gate.nodes()))));
         lines.extend(shown.clone());
-        lines.push(confirm("script-condition", lang));
+        if is_optional {
+            lines.push(format!("if ask {}; then", shell_quote(lang.text("script-optional"))));
+        } else {
+            lines.push(confirm("script-condition", lang));
+        }
         // The answer may take an hour, so the gate follows it.
         for check in gate.steps() {
             lines.push(say(&check.note(lang)));
@@ -144,10 +159,28 @@ fn group_lines(steps: &[PlannedCommand], condition: &str, lang: Lang) -> Vec<Str
         };
         lines.extend(shown);
         lines.push(confirm(question, lang));
+        if is_optional {
+            lines.push("fi".to_owned());
+        }
         return lines;
     };
-    for step in steps {
-        lines.extend(step_lines(step, success, lang));
+    lines.extend(run_lines(steps, success, is_gated, lang));
+    lines
+}
+
+/// The lines that run consecutive steps of one kind. Any question follows the last of them, so that
+/// none lies between a gate and a command.
+fn run_lines(
+    steps: &[PlannedCommand],
+    success: Success,
+    is_gated: bool,
+    lang: Lang,
+) -> Vec<String> {
+    let mut lines: Vec<_> =
+        steps.iter().flat_map(|step| step_lines(step, success, is_gated, lang)).collect();
+    if let Success::StatusOrAsk(key) = success {
+        lines.insert(0, "has_failed=no".to_owned());
+        lines.push(format!("[[ $has_failed == no ]] || {}", confirm(key, lang)));
     }
     if success == Success::Reviewed {
         lines.push(confirm("script-go-on", lang));
@@ -166,16 +199,16 @@ fn confirm(key: &'static str, lang: Lang) -> String {
 
 /// A step's command as the script runs it. After a gate, TiUP must not ask again: a node could
 /// return while the question waits. TiUP: `manager/scale_in.go`, `skipConfirm`.
-fn script_command(step: &PlannedCommand) -> String {
-    if step.gate().is_some() && step.traits().program == Program::Tiup {
+fn script_command(step: &PlannedCommand, is_gated: bool) -> String {
+    if is_gated && step.traits().program == Program::Tiup {
         return format!("{} --yes", step.command());
     }
     step.command()
 }
 
 /// The script's lines for one step that it runs itself.
-fn step_lines(step: &PlannedCommand, success: Success, lang: Lang) -> Vec<String> {
-    let mut command = script_command(step);
+fn step_lines(step: &PlannedCommand, success: Success, is_gated: bool, lang: Lang) -> Vec<String> {
+    let mut command = script_command(step, is_gated);
     if step.tool() == StepTool::Sql {
         command = format!("sql {}", shell_quote(&command));
     }
@@ -183,9 +216,7 @@ fn step_lines(step: &PlannedCommand, success: Success, lang: Lang) -> Vec<String
     let line = match success {
         Success::Answer => return query_lines(step, &command, lang),
         Success::Status | Success::Reviewed => format!("run {command}"),
-        Success::StatusOrAsk(key) => {
-            format!("{command} || {}", confirm(key, lang))
-        }
+        Success::StatusOrAsk(_) => format!("{command} || has_failed=yes"),
         // The file would also catch what `run` prints.
         Success::FileWritten => format!("{command} || stop \"$failed\""),
         Success::Prints(pattern) => format!("expect {} {command}", shell_quote(pattern)),

@@ -37,12 +37,13 @@ stop() {
     printf '\n%s\n%s\n' "$1" "${stopped/\%/$number}" >&2
     exit 1
 }
-confirm() {
+ask() {
     local reply
     printf '%s [yes/no] ' "$1"
     read -r reply || reply=no
-    [[ $reply == yes ]] || stop "$declined"
+    [[ $reply == yes ]]
 }
+confirm() { ask "$1" || stop "$declined"; }
 say() { printf '%s\n' "$@"; }
 run() {
     printf '$ %s\n' "$*"
@@ -59,13 +60,13 @@ expect() {
     [[ $answer =~ $1 ]] || stop "$unexpected"
 }
 
-# check PATTERN: stops unless the answer of `query` has PATTERN. A check of nodes prints those that
-# have returned, each as a line of JSON.
+# check PATTERN: stops unless `query` succeeds and its answer has PATTERN. A check of nodes prints
+# those that have returned, each as a line of JSON.
 check() {
     local answer status=0
     answer=$(query) || status=$?
     printf '%s\n' "$answer"
-    [[ ! $answer =~ $1 ]] || return 0
+    if ((status == 0)) && [[ $answer =~ $1 ]]; then return; fi
     [[ $answer != '{"'* ]] || stop "$returned"$'\n'"$answer"$'\n'"$way_on"
     # jq does not repeat the error of PD that it could not parse.
     ((status == 0)) || pd-ctl health || :

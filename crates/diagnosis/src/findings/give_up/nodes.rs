@@ -3,7 +3,7 @@
 
 use cluster_files::{Snapshot, Store};
 use sim::StoreId;
-use sim::store::{Engine, StoreStatus};
+use sim::store::Engine;
 
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
@@ -74,24 +74,8 @@ fn has_unlisted(snapshot: &Snapshot, lost: &[StoreId]) -> bool {
 
 /// Those of the `lost` stores that still have a node of their own, one for each address.
 fn deployed_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<StoreId> {
-    let mut deployed: Vec<&Store> = Vec::new();
-    for store in lost.iter().filter_map(|id| snapshot.stores.get(id)) {
-        let has_address = |other: &Store| {
-            !store.meta.address.is_empty() && other.meta.address == store.meta.address
-        };
-        let is_successor = |other: &Store| {
-            has_address(other)
-                && other.status != Some(StoreStatus::Tombstone)
-                && !lost.contains(&other.meta.id)
-        };
-        if !has_left_topology(snapshot, store)
-            && !snapshot.stores.values().any(is_successor)
-            && !deployed.iter().any(|other| has_address(other))
-        {
-            deployed.push(store);
-        }
-    }
-    deployed.into_iter().map(|store| store.meta.id).collect()
+    let listed = lost.iter().filter_map(|id| snapshot.stores.get(id));
+    listed.filter(|store| snapshot.may_have_node(store)).map(|store| store.meta.id).collect()
 }
 
 /// Whether `tiup cluster display` lists all nodes of this store's engine, and none for it.

@@ -1,0 +1,63 @@
+//! Keeps apart the logs of several nodes in one file, so that the start of one node does not clear
+//! the crash of another. A *source* is a file that a header of `tail` names, or a container that
+//! `kubectl logs --prefix` names.
+
+use std::collections::BTreeMap;
+
+use super::line::split_pod_prefix;
+use super::log::LogScanner;
+use crate::Snapshot;
+
+/// A scanner for each source in one file.
+#[derive(Default)]
+pub(super) struct LogSources {
+    /// Empty until a line names a source.
+    current_name: String,
+    current: LogScanner,
+    others: BTreeMap<String, LogScanner>,
+}
+
+impl LogSources {
+    /// Switches to the source that the line names, if any.
+    pub(super) fn track_source(&mut self, line: &str) {
+        let header = || line.trim().strip_prefix("==> ")?.strip_suffix(" <==");
+        let Some(name) = split_pod_prefix(line).map(|(pod, _)| pod).or_else(header) else { return };
+        if name == self.current_name {
+            return;
+        }
+
+        let next = self.others.remove(name).unwrap_or_default();
+        let previous = std::mem::replace(&mut self.current, next);
+        let previous_name = std::mem::replace(&mut self.current_name, name.to_owned());
+        self.others.insert(previous_name, previous);
+    }
+
+    pub(super) fn current(&mut self) -> &mut LogScanner {
+        &mut self.current
+    }
+
+    pub(super) fn has_log(&self) -> bool {
+        self.scanners().any(LogScanner::is_log)
+    }
+
+    pub(super) fn has_overflowed(&self) -> bool {
+        self.scanners().any(|scanner| scanner.has_overflowed)
+    }
+
+    fn scanners(&self) -> impl Iterator<Item = &LogScanner> {
+        self.others.values().chain([&self.current])
+    }
+
+    /// Adds each source to the snapshot as a log of its own.
+    pub(super) fn finish(self, file: &str, snapshot: &mut Snapshot) {
+        for scanner in self.others.into_values().chain([self.current]) {
+            let is_log = scanner.is_log();
+            snapshot.logs_read += usize::from(scanner.is_read);
+            snapshot.last_errors.extend(scanner.last_error(file));
+
+            let log_matches: Vec<_> = scanner.finish(file).collect();
+            snapshot.quiet_logs += usize::from(is_log && log_matches.is_empty());
+            snapshot.log_matches.extend(log_matches);
+        }
+    }
+}
