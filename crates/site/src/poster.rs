@@ -11,7 +11,8 @@ use figure::{staging, terms};
 use scenario::{FIRST_ELECTIONS, Run, SavedRun, Scenario, library};
 use text::Lang;
 use view::guide::{
-    ActionBar, AllowedActions, CureCache, NarratedCluster, Narration, Suggestion, Verdict,
+    ActionBar, AllowedActions, CureCache, Experiment, NarratedCluster, Narration, Suggestion,
+    Verdict,
 };
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::Scene;
@@ -226,15 +227,11 @@ impl Poster {
         }
 
         let cures = [CureCache::from_cluster(cluster, view)];
-        let suggestion = match Suggestion::new(
-            &[view],
-            &[cluster],
-            &cures,
-            AllowedActions::ALL,
-            false,
-            &[],
-            lang,
-        ) {
+        let allowed = AllowedActions::ALL;
+        let experiments = || Experiment::all(view, scene.region(), &[], allowed, lang);
+        let suggestion = Suggestion::new(&[view], &[cluster], &cures, allowed, false, &[], lang)
+            .or_experiment(&[view], experiments);
+        let suggestion = match suggestion {
             Suggestion::Do(action) => Some(action.label),
             Suggestion::Watch | Suggestion::StartOver => None,
         };

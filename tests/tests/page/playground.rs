@@ -14,9 +14,9 @@ use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
 use sim::{Cluster, Command, DeadReason, EventId, EventKind, RegionId, StoreId};
 use view::guide::{
-    ActionBar, ActionKind, AllowedActions, Awaited, BarButton, CureCache, Health, LastAction,
-    NarratedCluster, Narration, QuickAction, Situation, Suggestion, Verdict, continues_action,
-    top_actions,
+    ActionBar, ActionKind, AllowedActions, Awaited, BarButton, CureCache, Experiment, Health,
+    LastAction, NarratedCluster, Narration, QuickAction, Situation, Suggestion, Verdict,
+    continues_action, top_actions,
 };
 use view::picture::{
     Column, FaultBadge, Panel, PanelInput, PdActivity, Picture, PictureFocus, RaftDetail,
@@ -89,6 +89,7 @@ impl Visit {
             kind: ActionKind::Fail,
             requests,
             only_cluster: None,
+            disabled_reason: None,
         });
     }
 
@@ -136,6 +137,16 @@ impl Visit {
             refused,
             Lang::En,
         )
+        .or_experiment(&views, || self.experiment_towards_bug())
+    }
+
+    /// Only the last experiment, the loss of a majority, and only until stores are given up.
+    fn experiment_towards_bug(&self) -> Vec<Experiment> {
+        let view = &self.views[0];
+        if view.matrix.stores.iter().any(|store| store.is_gone()) {
+            return Vec::new();
+        }
+        Experiment::all(view, None, &[], AllowedActions::ALL, Lang::En).pop().into_iter().collect()
     }
 
     /// Waits for the next suggestion. `None` when nothing is left.
@@ -495,13 +506,17 @@ pub(super) fn offers(view: &ClusterView, allowed: AllowedActions) -> Vec<Vec<Qui
     let peers = view.matrix.rows.iter().flat_map(|row| {
         view.matrix.members(row).map(|(_, lane)| EntityRef::Peer(row.region, lane.id))
     });
-    vec![
+    let mut menus: Vec<Vec<QuickAction>> = vec![
         buttons.flat_map(|it| it.actions(view, None, allowed, Lang::En)).flatten().collect(),
         menu(EntityRef::Pd),
         view.matrix.stores.iter().flat_map(|lane| menu(EntityRef::Store(lane.id))).collect(),
         view.tables.iter().flat_map(|table| menu(EntityRef::Table(table.id))).collect(),
         peers.flat_map(menu).collect(),
-    ]
+    ];
+    for menu in &mut menus {
+        menu.retain(|action| action.disabled_reason.is_none());
+    }
+    menus
 }
 
 /// The episode of the last action can be explained, is told in short sentences, and calls no

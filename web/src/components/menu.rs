@@ -1,7 +1,7 @@
 //! The context menu: its actions, each with the commands that it runs, or a note such as a refusal.
 
 use scenario::Request;
-use view::control::actions::{Care, MenuAction};
+use view::control::actions::Care;
 use view::{EntityRef, Lang};
 use yew::{
     Callback, Component, Context, Html, KeyboardEvent, PointerEvent, Properties, classes, html,
@@ -50,7 +50,7 @@ impl Component for MenuBox {
         html! {
             <>
                 // A note has no veil: the press that closes it also reaches the button below.
-                if menu.note.is_none() {
+                if !menu.items.is_empty() {
                     <div class="menu-veil"
                         onclick={send_on_event(send, MenuMsg::Close.into())}></div>
                 }
@@ -66,9 +66,12 @@ impl Component for MenuBox {
                         <button type="button" class="quiet" aria-label={lang.text("close")}
                             onclick={send_on_event(send, MenuMsg::Close.into())}>{ "✕" }</button>
                     </p>
-                    if let Some(current_note) = &menu.note {
-                        { menu_note(current_note, &menu.title, *lang, send) }
+                    if let (Some(note), []) = (&menu.note, &*menu.items) {
+                        { menu_note(note, &menu.title, *lang, send) }
                     } else {
+                        if let Some(note) = &menu.note {
+                            <p class="menu-note" data-testid="note">{ &note.text }</p>
+                        }
                         <div class="menu" id="menu" role="menu" tabindex="0" aria-label={label}
                             aria-activedescendant={item_id(menu.highlighted)}
                             onkeydown={send_if_some(send, handle_key)}>
@@ -150,12 +153,8 @@ fn menu_group(
 fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>) -> Html {
     let item = &menu.items[index];
     let is_active = menu.highlighted == index;
-    let (is_disabled, is_dangerous) = match item {
-        MenuItem::Action(action) => {
-            (action.disabled_reason.is_some(), action.care == Care::Dangerous)
-        }
-        _ => (false, false),
-    };
+    let is_disabled = item.disabled_reason().is_some();
+    let is_dangerous = matches!(item, MenuItem::Action(action) if action.care == Care::Dangerous);
     let class = classes!(
         "menu-item",
         is_active.then_some("active"),
@@ -169,24 +168,34 @@ fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>)
             onmouseenter={send_on_event(send, MenuMsg::Highlight(index).into())}
             onclick={send_on_event(send, MenuMsg::Choose(Some(index)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
-            { item_detail(item) }
+            { item_detail(item, lang) }
         </div>
     }
 }
 
 /// The text after an item's label: an arrow if it opens a submenu, the reason if it is disabled,
-/// or else the commands that it runs.
-fn item_detail(item: &MenuItem) -> Html {
+/// an experiment's question, or else the commands that it runs.
+fn item_detail(item: &MenuItem, lang: Lang) -> Html {
+    if let Some(reason) = item.disabled_reason() {
+        return html! { <em>{ reason.to_owned() }</em> };
+    }
     match item {
         // The item opens a submenu of zones.
         _ if item.request_needing_zone().is_some() => html! { <b aria-hidden="true">{ "›" }</b> },
-        MenuItem::Action(MenuAction { disabled_reason: Some(reason), .. }) => {
-            html! { <em>{ reason }</em> }
-        }
+        MenuItem::Experiment(experiment) => html! {
+            <>
+                if experiment.is_tried {
+                    <b class="menu-tried">{ lang.text("experiment-tried") }</b>
+                }
+                <span class="menu-question">{ experiment.question }</span>
+            </>
+        },
         MenuItem::Action(action) => html! { <code>{ action.request.to_string() }</code> },
         MenuItem::Quick(action) | MenuItem::InZone(action) => command_lines(&action.requests),
         MenuItem::OpenRegion(..) | MenuItem::Edit(..) => Html::default(),
-        MenuItem::More(_) | MenuItem::Related(..) => html! { <b aria-hidden="true">{ "›" }</b> },
+        MenuItem::More(_) | MenuItem::OtherFailures(..) | MenuItem::Related(..) => {
+            html! { <b aria-hidden="true">{ "›" }</b> }
+        }
     }
 }
 

@@ -15,9 +15,10 @@ use std::rc::Rc;
 
 use figure::action_bar::SuggestedButton;
 use scenario::{ConsoleOutcome, Request};
-use sim::RegionId;
+use sim::{Millis, RegionId};
 use view::guide::{
-    ActionBar, Awaited, CureCache, Mechanism, Suggestion, TroubleElsewhere, Verdict,
+    ActionBar, Awaited, CureCache, Experiment, ExperimentKind, Mechanism, Suggestion,
+    TroubleElsewhere, Verdict,
 };
 
 use super::side_panel::WhyQuestion;
@@ -262,11 +263,38 @@ impl Model {
                 &refused,
                 self.lang,
             )
+            .or_experiment(&views, || self.experiments(self.shown_clusters()[0]))
         };
         // Before the first action there is nothing to start over from.
         let is_pointless = suggestion == Suggestion::StartOver && self.guide.last_action.is_none();
         bar.suggestion = (!is_pointless).then_some(suggestion);
         bar
+    }
+
+    /// The experiments for a cluster. Which of them are tried is read from the run's inputs up to
+    /// the shown moment.
+    pub(super) fn experiments(&self, cluster: usize) -> Vec<Experiment> {
+        let session = self.runs.on_screen();
+        let open_region = self.viewing.scene.region();
+        let mut tried = Vec::new();
+        for issued in session.run().issued().iter().filter(|issued| {
+            issued.at <= self.shown_at() && issued.outcomes.contains(&Some(ConsoleOutcome::Done))
+        }) {
+            let just_before = Millis(issued.at.0.saturating_sub(1));
+            let Some(frame) = session.timeline().frame_at(just_before) else { continue };
+            tried.extend(ExperimentKind::from_request(
+                &issued.request,
+                &frame.clusters[cluster],
+                open_region,
+            ));
+        }
+        Experiment::all(
+            self.cluster_view(cluster),
+            open_region,
+            &tried,
+            self.allowed_actions,
+            self.lang,
+        )
     }
 
     /// Whether the last action's outcome is still to come. After a long time it is no longer

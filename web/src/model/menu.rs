@@ -8,7 +8,9 @@ use scenario::Request;
 use sim::{RegionId, StoreId};
 use view::control::actions::{MenuAction, entity_name};
 use view::control::zones;
-use view::guide::{ActionKind, QuickAction, store_group_actions, top_actions, zone_or_store_names};
+use view::guide::{
+    ActionKind, Experiment, QuickAction, store_group_actions, top_actions, zone_or_store_names,
+};
 use view::{ClusterView, EntityRef, Lang};
 
 use super::InputSubmission;
@@ -104,6 +106,9 @@ pub(crate) struct ContextMenu {
 pub(crate) enum MenuItem {
     /// A quick action that fits the entity's state.
     Quick(QuickAction),
+    Experiment(Experiment),
+    /// Shows the failures that are no experiments, and their repairs.
+    OtherFailures(Vec<QuickAction>, &'static str),
     /// The previously chosen action, in one zone.
     InZone(QuickAction),
     /// Opens the previously chosen action in the palette, to be edited.
@@ -123,22 +128,26 @@ impl MenuItem {
         match self {
             MenuItem::Action(action) => &action.label,
             MenuItem::Quick(action) | MenuItem::InZone(action) => &action.label,
-            MenuItem::OpenRegion(_, label) | MenuItem::More(label) | MenuItem::Edit(_, label) => {
-                label
-            }
+            MenuItem::Experiment(experiment) => &experiment.action.label,
+            MenuItem::OtherFailures(_, label)
+            | MenuItem::OpenRegion(_, label)
+            | MenuItem::More(label)
+            | MenuItem::Edit(_, label) => label,
             MenuItem::Related(_, name) => name,
         }
     }
 
-    fn is_enabled(&self) -> bool {
+    pub(crate) fn disabled_reason(&self) -> Option<&str> {
         match self {
-            MenuItem::Action(action) => action.disabled_reason.is_none(),
-            MenuItem::Quick(_)
-            | MenuItem::InZone(_)
+            MenuItem::Action(action) => action.disabled_reason,
+            MenuItem::Quick(action)
+            | MenuItem::InZone(action)
+            | MenuItem::Experiment(Experiment { action, .. }) => action.disabled_reason,
+            MenuItem::OtherFailures(..)
             | MenuItem::Edit(..)
             | MenuItem::OpenRegion(..)
             | MenuItem::More(_)
-            | MenuItem::Related(..) => true,
+            | MenuItem::Related(..) => None,
         }
     }
 
@@ -148,6 +157,8 @@ impl MenuItem {
             MenuItem::Quick(action) if action.requests.len() == 1 => &action.requests[0],
             MenuItem::Action(action) if action.disabled_reason.is_none() => &action.request,
             MenuItem::Quick(_)
+            | MenuItem::Experiment(_)
+            | MenuItem::OtherFailures(..)
             | MenuItem::Action(_)
             | MenuItem::InZone(_)
             | MenuItem::Edit(..)
@@ -246,6 +257,25 @@ impl Overlays {
         self.show_menu(None, title.into(), items, place, lang);
     }
 
+    /// Opens a menu of experiments, which has the `others` under "More".
+    pub(super) fn show_experiments(
+        &mut self,
+        title: &str,
+        experiments: Vec<Experiment>,
+        mut others: Vec<QuickAction>,
+        place: MenuAnchor,
+        lang: Lang,
+    ) {
+        others.retain(|other| {
+            experiments.iter().all(|experiment| experiment.action.label != other.label)
+        });
+        let mut items: Vec<MenuItem> = experiments.into_iter().map(MenuItem::Experiment).collect();
+        if !others.is_empty() {
+            items.push(MenuItem::OtherFailures(others, lang.text("guide-more")));
+        }
+        self.show_menu(None, title.into(), items, place, lang);
+    }
+
     pub(super) fn show_note(&mut self, title: String, note: MenuNote, place: MenuAnchor) {
         self.menu = Some(ContextMenu { title, place, note: Some(note), ..ContextMenu::default() });
     }
@@ -264,7 +294,10 @@ impl Overlays {
             entity,
             title,
             // A disabled item is listed with its reason, but not highlighted.
-            highlighted: items.iter().position(MenuItem::is_enabled).unwrap_or_default(),
+            highlighted: items
+                .iter()
+                .position(|item| item.disabled_reason().is_none())
+                .unwrap_or_default(),
             note: items.is_empty().then(|| MenuNote::plain(lang.text("bar-nothing"))),
             items: items.into(),
             place,
@@ -329,7 +362,14 @@ impl Overlays {
         }
 
         match item {
-            MenuItem::Quick(action) | MenuItem::InZone(action) => {
+            _ if item.disabled_reason().is_some() => MenuRequest::Redraw,
+            MenuItem::OtherFailures(actions, _) => {
+                self.show_quick_actions(&title, actions, place, context.lang);
+                MenuRequest::Redraw
+            }
+            MenuItem::Quick(action)
+            | MenuItem::InZone(action)
+            | MenuItem::Experiment(Experiment { action, .. }) => {
                 // An action for a single cluster goes to the one whose picture was clicked.
                 let only = action.only_cluster.is_some().then_some(place.cluster);
                 MenuRequest::Submit(InputSubmission::Click {
@@ -344,7 +384,6 @@ impl Overlays {
                 MenuRequest::Redraw
             }
             MenuItem::Related(other, _) => self.open_menu(other, place, context),
-            MenuItem::Action(action) if action.disabled_reason.is_some() => MenuRequest::Redraw,
             MenuItem::Action(action) if runs_as_click(&action, context) => {
                 let requests = vec![action.request];
                 MenuRequest::Submit(InputSubmission::Click { requests, only: None, place })

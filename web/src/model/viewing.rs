@@ -202,10 +202,16 @@ impl SceneChooser {
 
         match msg {
             ViewMsg::OneRegion => {
-                // Prefer the Region of the scene or step, then the selected one, then the worst.
+                // Prefer the Region of the scene or step, then the selected one, then one in which
+                // writes can be watched, and then the worst.
                 let selected_region = selected.and_then(EntityRef::region);
                 let worst = || worst_region(&frame.clusters.iter().collect::<Vec<_>>());
-                let preferred = [self.scene.region(), self.base_scene.region(), selected_region];
+                let preferred = [
+                    self.scene.region(),
+                    self.base_scene.region(),
+                    selected_region,
+                    frame.clusters[0].first_written_region(),
+                ];
                 let region = preferred.into_iter().flatten().find(|id| has_region(frame, *id));
                 self.overrides.zoom = region.or_else(worst).map(ZoomLevel::Region);
             }

@@ -201,7 +201,11 @@ fn draw_name_beside_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color
     let name = column.name();
 
     // The switch takes about 2.2 ems. What it and the name leave free is split into two margins.
-    let margin = ((card.width - pen.text_width(&name, font) - 2.3 * em) / 2.0).min(0.7 * em);
+    let name_width = pen.text_width(&name, font);
+    let free = card.width - name_width - 2.3 * em;
+    let has_arrow = shows_menu_arrows(pen) && free >= (MENU_ARROW_WIDTH + 0.3) * em;
+    let arrow_width = if has_arrow { MENU_ARROW_WIDTH * em } else { 0.0 };
+    let margin = ((free - arrow_width) / 2.0).min(0.7 * em);
     let switch_span = Span { left: card.right() - margin - 2.2 * em, width: 2.2 * em + margin };
     let name_span = Span { left: card.left, width: switch_span.left - card.left };
 
@@ -211,6 +215,9 @@ fn draw_name_beside_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color
         (card.left + margin, band.middle()),
         font.align_left(),
     );
+    if has_arrow {
+        draw_menu_arrow(pen, column, (card.left + margin + name_width, band.middle()), color);
+    }
     add_store_button(pen, column, Area::new(name_span, band));
     draw_switch(pen, column, (switch_span.left + 1.15 * em, band.middle()), switch_span);
 }
@@ -228,7 +235,7 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
     let small = Font::small(color).bold();
     let number = pen.ellipsized(&column.id_label(), small, max_width);
 
-    if pen.layout.name_layout == NameLayout::Stacked {
+    let name_width = if pen.layout.name_layout == NameLayout::Stacked {
         // The two halves of the host get a line each, or else the engine and the store's number.
         let engine = column.engine.map_or("", |engine| engine.name());
         let halves = column.host.as_deref().and_then(|host| split_host(pen, host, small, card));
@@ -238,17 +245,53 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
         let upper_item = ("engine", card_id(column), 0);
         pen.draw_first_fitting(upper_item, &[upper], above, Font::small(color), upper_width);
         pen.draw_text(name_item, lower, (x, y), small);
-    } else if !pen.draw_first_fitting(name_item, &[column.name()], (x, y), normal, max_width) {
+        pen.text_width(lower, small)
+    } else if pen.draw_first_fitting(name_item, &[column.name()], (x, y), normal, max_width) {
+        pen.text_width(&column.name(), normal)
+    } else {
         // The name is too wide at normal size: set it small, or show only the host or the number.
         let mut wordings = vec![column.name()];
         wordings.extend(column.host.clone());
         wordings.push(number);
-        pen.draw_first_fitting(name_item, &wordings, (x, y), small, max_width.max(1.5 * em));
+        match pen.first_fitting(&wordings, small, max_width.max(1.5 * em)) {
+            Some(name) => {
+                pen.draw_text(name_item, name, (x, y), small);
+                pen.text_width(name, small)
+            }
+            None => card.width,
+        }
+    };
+    let name_end = x + name_width / 2.0;
+    if shows_menu_arrows(pen) && name_end + MENU_ARROW_WIDTH * em <= card.right() {
+        draw_menu_arrow(pen, column, (name_end, y), color);
     }
 
     let name_band = Band { top: band.top, height: y + 0.55 * em - band.top };
     add_store_button(pen, column, Area::new(card, name_band));
     draw_switch(pen, column, (x, switch_y), card);
+}
+
+/// The room that the arrow after a store's name takes, in ems.
+const MENU_ARROW_WIDTH: f64 = 0.65;
+
+/// Whether the stores' names are marked as menus. An authored scene keeps the eye on its subject.
+fn shows_menu_arrows(pen: &Pen<'_>) -> bool {
+    !pen.picture.scene.is_authored && !pen.picture.is_from_files
+}
+
+/// Draws a small downward arrow after a name that ends at this point.
+fn draw_menu_arrow(pen: &mut Pen<'_>, column: &Column, (name_end, y): Point, color: Color) {
+    let size = 0.19 * pen.em;
+    let tip = (name_end + 2.0 * size, y + 0.6 * size);
+    for (index, side) in [(0, -size), (1, size)] {
+        let paint = Paint::outline(color, Stroke::Thin);
+        pen.draw_line(
+            ("menu-arrow", card_id(column), index),
+            (tip.0 + side, tip.1 - size),
+            tip,
+            paint,
+        );
+    }
 }
 
 /// Splits a host after a hyphen or a dot, so that both halves fit into a card. The upper half is

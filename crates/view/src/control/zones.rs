@@ -28,6 +28,7 @@ pub fn actions_by_zone(
             kind,
             requests: vec![with_zone(request, zone)?],
             only_cluster: None,
+            disabled_reason: None,
         })
     };
     // Stores without a zone label form the zone with the empty name, which is not offered.

@@ -4,7 +4,7 @@ use sim::RegionId;
 use sim::store::Engine;
 
 use super::allowed::{ActionKind, AllowedActions};
-use super::quick_action::{self, QuickAction, matching_stores, usable_store_count};
+use super::quick_action::{self, QuickAction, matching_stores, tiflash_store_count};
 use super::suggestion::Suggestion;
 use crate::state::cluster_view::StoreView;
 use crate::{ClusterView, Lang};
@@ -126,7 +126,7 @@ fn failure_menu(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
 
 /// The action that resets the TiFlash replicas, and one for each replica count that fits.
 fn tiflash_menu(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
-    let max_count = usable_store_count(view, Engine::TiFlash).min(MAX_LISTED as u64);
+    let max_count = tiflash_store_count(view).min(MAX_LISTED as u64);
     let tables = quick_action::tiflash_tables(view);
     let set_counts =
         (0..=max_count).map(|count| quick_action::set_tiflash(view, &tables, count, lang));
@@ -142,7 +142,7 @@ fn more_menu(view: &ClusterView, open_region: Option<RegionId>, lang: Lang) -> V
 
     let mut actions = Vec::new();
     if let Some(row) = target {
-        actions.extend(quick_action::write_row(view, row.region, lang));
+        actions.push(quick_action::write_row(view, row.region, lang));
     }
     actions.push(quick_action::add_stores(view, Engine::TiKv, 1, lang));
     actions.push(quick_action::add_stores(view, Engine::TiFlash, 1, lang));

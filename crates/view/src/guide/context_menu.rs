@@ -10,14 +10,12 @@ use text::text;
 
 use super::allowed::{ActionKind, AllowedActions};
 use super::quick_action::{
-    self, QuickAction, command_request, matching_stores, usable_store_count,
+    self, QuickAction, command_request, matching_stores, tiflash_store_count,
 };
 use crate::state::cluster_view::{CellRole, StatusInPd, StoreView};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef, Lang};
 
-/// The most actions that a menu shows first.
-const MAX_TOP_ACTIONS: usize = 6;
 /// The highest TiFlash replica count that a table's menu offers.
 const MAX_OFFERED_TIFLASH_REPLICAS: u64 = 2;
 
@@ -37,7 +35,6 @@ pub fn top_actions(
         Some(EntityRef::Peer(region, store)) => peer_actions(view, region, store, lang),
     };
     actions.retain(|action| allowed.contains(action.kind));
-    actions.truncate(MAX_TOP_ACTIONS);
     actions
 }
 
@@ -91,36 +88,31 @@ fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     actions
 }
 
-/// The actions that apply to a store in its current state, in the order of the menu.
+/// The actions in a store's menu.
 fn store_actions(view: &ClusterView, id: StoreId, lang: Lang) -> Vec<QuickAction> {
     let Some(store) = view.matrix.store(id) else { return Vec::new() };
-    let is_running = !store.is_stopped();
+    let if_running = |action: QuickAction| {
+        action.disabled_if(store.is_stopped(), lang.text("disabled-store-stopped"))
+    };
+    let has_left = store.is_stopped() && !store.can_return();
+    let if_member =
+        |action: QuickAction| action.disabled_if(has_left, lang.text("disabled-store-gone"));
 
     let mut actions = Vec::new();
-    if is_running || store.can_return() {
-        actions.extend(quick_action::toggle_stores(view, &[id], lang));
-    }
-    if is_running {
-        actions.push(quick_action::restart_store(view, id, lang));
-    }
+    actions.extend(quick_action::toggle_stores(view, &[id], lang).map(if_member));
+    actions.push(if_running(quick_action::restart_store(view, id, lang)));
     if view.matrix.link_faults_of(id).any(LinkFault::is_blocking) {
         actions.extend(quick_action::reconnect(view, lang));
     }
-    if is_running {
-        actions.push(isolate_store(view, id, lang));
-    }
-    if !store.has_lost_disk && !store.is_gone() {
-        actions.push(lose_disk(store, lang));
-    }
-    actions.extend(scale_in_step(store, lang));
-    if is_running {
-        actions.push(fill_or_free_disk(store, lang));
-    }
+    actions.push(if_running(isolate_store(view, id, lang)));
+    actions.push(if_member(lose_disk(store, lang)));
+    actions.push(scale_in_step(store, lang));
+    actions.push(if_running(fill_or_free_disk(store, lang)));
     actions
 }
 
 /// The action that cuts a store's links to PD and to all other stores.
-fn isolate_store(view: &ClusterView, id: StoreId, lang: Lang) -> QuickAction {
+pub(super) fn isolate_store(view: &ClusterView, id: StoreId, lang: Lang) -> QuickAction {
     let others = view.matrix.stores.iter().map(|store| store.id).filter(|other| *other != id);
     let to = others.map(Node::Store).chain([Node::Pd]).collect();
     let links = Links { from: vec![id.into()], to, both_ways: true };
@@ -135,29 +127,30 @@ fn lose_disk(store: &StoreView, lang: Lang) -> QuickAction {
     }
     requests.push(command_request(Command::LoseDisk(store.id)));
     QuickAction::new(text!(lang, "choice-lose-disk"), ActionKind::Fail, requests)
+        .disabled_if(store.has_lost_disk, lang.text("disabled-disk-lost"))
 }
 
 /// The scale-in action that fits the store's status in PD: start the scale-in, cancel it, or remove
-/// the tombstone. `None` if PD has no record of the store.
-fn scale_in_step(store: &StoreView, lang: Lang) -> Option<QuickAction> {
+/// the tombstone.
+fn scale_in_step(store: &StoreView, lang: Lang) -> QuickAction {
     let (label_key, command): (_, Command) = match store.pd_status {
-        StatusInPd::Unknown => return None,
         StatusInPd::Known(StoreStatus::Tombstone) => {
             ("command-remove-tombstone", PdCommand::RemoveTombstone.into())
         }
         StatusInPd::Known(StoreStatus::Offline) => {
             ("choice-cancel-scale-in", PdCommand::CancelDeleteStore(store.id).into())
         }
-        StatusInPd::Known(_) => {
+        StatusInPd::Known(_) | StatusInPd::Unknown => {
             let node = NodeSelector::At(vec![node_id(store.engine, &store.address)]);
             ("choice-scale-in", TiupAction::ScaleIn { force: false }.on(node))
         }
     };
-    Some(QuickAction::from_command(lang.text(label_key).to_owned(), ActionKind::Scale, command))
+    QuickAction::from_command(lang.text(label_key).to_owned(), ActionKind::Scale, command)
+        .disabled_if(store.pd_status == StatusInPd::Unknown, lang.text("disabled-no-record"))
 }
 
 /// The action that fills a store's disk with other files, or removes them if there are some.
-fn fill_or_free_disk(store: &StoreView, lang: Lang) -> QuickAction {
+pub(super) fn fill_or_free_disk(store: &StoreView, lang: Lang) -> QuickAction {
     let (label_key, percent) =
         if store.has_other_files { ("choice-free-disk", 0) } else { ("choice-fill-disk", 100) };
     let command = Command::Machine(MachineCommand::FillDisk { store: store.id, percent });
@@ -171,11 +164,11 @@ fn table_actions(view: &ClusterView, id: TableId, lang: Lang) -> Vec<QuickAction
 
     let mut actions = Vec::new();
     if let Some(row) = first_row {
-        actions.extend(quick_action::write_row(view, row.region, lang));
+        actions.push(quick_action::write_row(view, row.region, lang));
     }
     actions.extend(quick_action::remove_dead_learners(view, Some(id), lang));
     // Offer each TiFlash replica count that the stores can hold, except the current one.
-    for count in 0..=usable_store_count(view, Engine::TiFlash).min(MAX_OFFERED_TIFLASH_REPLICAS) {
+    for count in 0..=tiflash_store_count(view).min(MAX_OFFERED_TIFLASH_REPLICAS) {
         if count != table.replica_count {
             actions.push(quick_action::set_tiflash(view, &[table], count, lang));
         }
@@ -187,10 +180,7 @@ fn table_actions(view: &ClusterView, id: TableId, lang: Lang) -> Vec<QuickAction
 }
 
 fn region_actions(view: &ClusterView, region: RegionId, lang: Lang) -> Vec<QuickAction> {
-    let mut actions = Vec::new();
-    actions.extend(quick_action::write_row(view, region, lang));
-    actions.push(split_region(region, lang));
-    actions
+    vec![quick_action::write_row(view, region, lang), split_region(region, lang)]
 }
 
 fn split_region(region: RegionId, lang: Lang) -> QuickAction {
@@ -214,27 +204,30 @@ fn peer_actions(
 
     let mut actions = Vec::new();
     if let Some((cell, _)) = member {
-        let can_lead =
-            cell.role == CellRole::Voter && cell.participation.is_running() && row.leader.is_some();
-        if can_lead {
+        if cell.role == CellRole::Voter {
             let transfer = AddOperator::TransferLeader { region, store };
-            actions.push(add_operator("choice-lead", transfer));
+            actions.push(
+                add_operator("choice-lead", transfer)
+                    .disabled_if(
+                        !cell.participation.is_running(),
+                        lang.text("disabled-replica-absent"),
+                    )
+                    .disabled_if(row.leader.is_none(), lang.text("disabled-no-leader")),
+            );
         }
-        // A Region's last member cannot be removed.
-        if view.matrix.members(row).count() > 1 {
-            let mut remove =
-                add_operator("choice-remove", AddOperator::RemovePeer { region, store });
-            // A destroyed peer is removed only in the cluster of `view` (index 0), because the same
-            // peer may be healthy in a cluster that it is compared with.
-            if cell.is_destroyed() {
-                remove.only_cluster = Some(0);
-            }
-            actions.push(remove);
+        let mut remove = add_operator("choice-remove", AddOperator::RemovePeer { region, store });
+        // A destroyed peer is removed only in the cluster of `view` (index 0), because the same
+        // peer may be healthy in a cluster that it is compared with.
+        if cell.is_destroyed() {
+            remove.only_cluster = Some(0);
         }
+        actions.push(
+            remove.disabled_if(row.replicas().count() == 1, lang.text("disabled-last-member")),
+        );
         if cell.is_destroyed() {
             actions.extend(quick_action::remove_dead_learners(view, row.table_id, lang));
         }
     }
-    actions.extend(quick_action::write_row(view, region, lang));
+    actions.push(quick_action::write_row(view, region, lang));
     actions
 }

@@ -13,6 +13,7 @@ mod bar;
 mod quick_action;
 mod cures;
 mod context_menu;
+mod experiment;
 mod names;
 mod narrator;
 mod repairs;
@@ -26,6 +27,7 @@ pub use awaited::{Awaited, Highlight};
 pub use bar::{ActionBar, BarButton};
 pub use context_menu::{store_group_actions, top_actions};
 pub use cures::CureCache;
+pub use experiment::{Experiment, ExperimentKind};
 pub use names::zone_or_store_names;
 pub use narrator::{LastAction, Mechanism, NarratedCluster, Narration, TroubleElsewhere};
 pub use quick_action::{

@@ -1,7 +1,7 @@
 //! Quick actions: the actions of free play that take one click, and the commands that each runs.
 //!
 //! Most functions here build one action from the cluster's current view, and return `None` if the
-//! action does not apply. Nothing runs until the user clicks.
+//! cluster has nothing for it to act on. Nothing runs until the user clicks.
 
 use commands::{ClusterMeasure, Condition, Request, Wait};
 use sim::command::MachineCommand;
@@ -36,11 +36,21 @@ pub struct QuickAction {
     /// The index of the only cluster that the action applies to, among the views that it was built
     /// from. `None` means all clusters.
     pub only_cluster: Option<usize>,
+    /// Why the action does not apply now. Its menu still lists it, with this reason.
+    pub disabled_reason: Option<&'static str>,
 }
 
 impl QuickAction {
     pub(super) fn new(label: String, kind: ActionKind, requests: Vec<Request>) -> QuickAction {
-        QuickAction { label, kind, requests, only_cluster: None }
+        QuickAction { label, kind, requests, only_cluster: None, disabled_reason: None }
+    }
+
+    /// Disables the action if `condition` holds. Of several reasons, the first stays.
+    pub(super) fn disabled_if(mut self, condition: bool, reason: &'static str) -> QuickAction {
+        if condition {
+            self.disabled_reason.get_or_insert(reason);
+        }
+        self
     }
 
     /// An action that consists of one command.
@@ -156,6 +166,11 @@ pub(super) fn usable_store_count(view: &ClusterView, engine: Engine) -> u64 {
     running.filter(|store| store.engine == engine && !is_leaving(store)).count() as u64
 }
 
+/// The number of TiFlash stores, also those that are out of service.
+pub(super) fn tiflash_store_count(view: &ClusterView) -> u64 {
+    view.matrix.stores.iter().filter(|store| store.engine == Engine::TiFlash).count() as u64
+}
+
 pub(super) fn stop_stores(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) -> QuickAction {
     let label = text!(lang, "choice-stop", stores = zone_or_store_names(view, &ids, lang));
     QuickAction::from_command(label, ActionKind::Switch, Command::StopStores(ids))
@@ -205,14 +220,15 @@ pub(super) fn restart_store(view: &ClusterView, id: StoreId, lang: Lang) -> Quic
     )
 }
 
-/// The action that stops the running stores and PD members of a zone. `None` if no store runs
-/// there.
+/// The action that stops the running stores and PD members of a zone.  
 pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<QuickAction> {
     // Stores without a zone label have the empty zone, which is no zone to fail.
     if zone.is_empty() {
         return None;
     }
-    let running_stores = matching_stores(view, |store| store.zone == zone && !store.is_stopped())?;
+    let running_stores = matching_stores(view, |store| store.zone == zone && !store.is_stopped())
+        .unwrap_or_default();
+    let is_stopped = running_stores.is_empty();
     let mut requests = vec![command_request(Command::StopStores(running_stores))];
 
     let pd_members = view.pd.running_members().filter(|member| *member.zone == *zone);
@@ -220,7 +236,9 @@ pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Qu
     if !member_ids.is_empty() {
         requests.push(command_request(PdCommand::StopMembers(member_ids)));
     }
-    Some(QuickAction::new(text!(lang, "choice-fail-zone", zone), ActionKind::Fail, requests))
+    let action =
+        QuickAction::new(text!(lang, "choice-fail-zone", zone), ActionKind::Fail, requests);
+    Some(action.disabled_if(is_stopped, lang.text("disabled-zone-stopped")))
 }
 
 /// The action that restores all cut links, or `None` if none is cut. A slow link stays slow.
@@ -348,7 +366,9 @@ pub(super) fn set_tiflash(
 ) -> QuickAction {
     let requests = tables.iter().map(|table| set_tiflash_request(table, count)).collect();
     let label = text!(lang, "choice-tiflash-for", count, tables = tables_name(view, tables, lang));
+    let lacks_stores = count > usable_store_count(view, Engine::TiFlash);
     QuickAction::new(label, ActionKind::Tiflash, requests)
+        .disabled_if(lacks_stores, lang.text("disabled-few-tiflash"))
 }
 
 /// The action that sets 0 TiFlash replicas and immediately sets each table's count again, as far as
@@ -400,13 +420,11 @@ pub(super) fn add_stores(
 }
 
 /// The action that rebuilds PD without its store records. It then restarts the running stores, so
-/// that they register again. `None` unless PD is serving and some store is running.
+/// that they register again. `None` if no store is running.
 pub(super) fn lose_store_records(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    if !view.pd.is_serving {
-        return None;
-    }
     let requests = pd_recover_requests(view, PdCommand::RecoverPd)?;
-    Some(QuickAction::new(text!(lang, "choice-lose-records"), ActionKind::Pd, requests))
+    let action = QuickAction::new(text!(lang, "choice-lose-records"), ActionKind::Pd, requests);
+    Some(action.disabled_if(!view.pd.is_serving, lang.text("disabled-pd-silent")))
 }
 
 /// The action that gives a PD that has started with empty disks the cluster's ID back. `None` for
@@ -453,21 +471,21 @@ pub(super) fn remove_dead_learners(
     let label = text!(lang, "choice-remove-learners");
     // Only for the cluster of `view` (index 0): in another one, the same stores may hold working
     // replicas.
-    Some(QuickAction { label, kind: ActionKind::Region, requests, only_cluster: Some(0) })
+    Some(QuickAction {
+        only_cluster: Some(0),
+        ..QuickAction::new(label, ActionKind::Region, requests)
+    })
 }
 
-/// The action that writes one row to a Region. `None` while PD gives TiDB no timestamps, because an
-/// application could not write then.
-pub(super) fn write_row(view: &ClusterView, region: RegionId, lang: Lang) -> Option<QuickAction> {
-    if !view.pd.gives_timestamps {
-        return None;
-    }
+/// The action that writes one row to a Region. An application needs a timestamp from PD for that.
+pub(super) fn write_row(view: &ClusterView, region: RegionId, lang: Lang) -> QuickAction {
     let put = TikvTest::Request { region, request: ClientRequest::Put };
-    Some(QuickAction::from_command(
+    QuickAction::from_command(
         text!(lang, "choice-write"),
         ActionKind::Write,
         Command::TikvTest(put),
-    ))
+    )
+    .disabled_if(!view.pd.gives_timestamps, lang.text("disabled-pd-silent"))
 }
 
 /// The Region that a request writes one row to.

@@ -1,15 +1,15 @@
 //! Picks the action that free play suggests next. A cluster with a fault gets one of its
-//! [`Repairs`], or a cure from the diagnosis. Only a healthy one gets a new failure.
+//! [`Repairs`], or a cure from the diagnosis. Only a healthy one gets an [`Experiment`].
 
 use commands::Request;
 use diagnosis::simulated::PlayableCure;
-use sim::event::RecoveryStage;
 use sim::health::Code;
 use sim::store::{Engine, StoreStatus};
 use sim::{Cluster, Command};
 
 use super::allowed::AllowedActions;
 use super::cures::CureCache;
+use super::experiment::Experiment;
 use super::quick_action::{self, QuickAction, matching_stores, usable_store_count};
 use super::repairs::Repairs;
 use super::verdict::{Health, Verdict};
@@ -86,13 +86,33 @@ impl Suggestion {
         if is_busy {
             return Suggestion::Watch;
         }
-        let action = if views.iter().all(|view| view.findings.health == Health::Healthy) {
-            candidates.first_step(&[fail_zone_step, stop_majority_step])
-        } else {
-            candidates.first_step(&[add_store_step]).or_else(|| candidates.first_cure(|_| true))
-        };
+        if are_all_healthy(views) {
+            return Suggestion::StartOver;
+        }
+        let action =
+            candidates.first_step(&[add_store_step]).or_else(|| candidates.first_cure(|_| true));
         action.map_or(Suggestion::StartOver, Suggestion::Do)
     }
+
+    /// Lets healthy clusters go through the `experiments` that are not tried yet, before they start
+    /// over.
+    pub fn or_experiment(
+        self,
+        views: &[&ClusterView],
+        experiments: impl FnOnce() -> Vec<Experiment>,
+    ) -> Suggestion {
+        if self != Suggestion::StartOver || !are_all_healthy(views) {
+            return self;
+        }
+        let next = experiments()
+            .into_iter()
+            .find(|experiment| !experiment.is_tried && experiment.action.disabled_reason.is_none());
+        next.map_or(self, |experiment| Suggestion::Do(experiment.action))
+    }
+}
+
+fn are_all_healthy(views: &[&ClusterView]) -> bool {
+    views.iter().all(|view| view.findings.health == Health::Healthy)
 }
 
 /// Finds actions that can be suggested for the clusters on screen. The lists of views, repairs,
@@ -217,43 +237,11 @@ fn repairs_links_or_disks(cure: &PlayableCure) -> bool {
     matches!(cure.code, Code::NetworkFault | Code::DiskFull | Code::LowSpace)
 }
 
-/// Whether the cluster has yet to go through an unsafe recovery that gives up stores.
-fn is_before_recovery(view: &ClusterView) -> bool {
-    view.pd.recovery.stage == RecoveryStage::Idle
-        || !view.matrix.stores.iter().any(StoreView::is_gone)
-}
-
 fn recovery_step(view: &ClusterView, repairs: &Repairs, lang: Lang) -> Option<QuickAction> {
     if !repairs.can_recover {
         return None;
     }
     quick_action::unsafe_recovery(view, lang)
-}
-
-/// Fails the first zone of a cluster with two zones that has had no recovery.
-fn fail_zone_step(view: &ClusterView, _: &Repairs, lang: Lang) -> Option<QuickAction> {
-    let [(first_zone, _), _] = view.matrix.zones()[..] else { return None };
-    if !is_before_recovery(view) {
-        return None;
-    }
-    quick_action::fail_zone(view, first_zone, lang)
-}
-
-/// Stops the stores of most of the first Region's voters, if the cluster has had no recovery and
-/// a voter is left for one.
-fn stop_majority_step(view: &ClusterView, _: &Repairs, lang: Lang) -> Option<QuickAction> {
-    let row = view.matrix.rows.first()?;
-    let mut stores = Vec::new();
-    for voter in row.voters() {
-        if row.has_majority(|other| stores.contains(&other.store)) {
-            break;
-        }
-        stores.push(voter.store);
-    }
-    if stores.len() == row.voters().count() || !is_before_recovery(view) {
-        return None;
-    }
-    Some(quick_action::stop_stores(view, stores, lang))
 }
 
 /// Starts the stopped stores that can come back with their data. Unlike the diagnosis's cure, this

@@ -39,6 +39,15 @@ impl ClusterView {
         self.tables.iter().any(|table| Some(table.id) == table_id && table.is_written)
     }
 
+    /// The first Region with rows of a table that clients write to.
+    pub fn first_written_region(&self) -> Option<RegionId> {
+        let is_written =
+            |index: usize| self.tables.get(index).is_some_and(|table| table.is_written);
+        let row =
+            self.matrix.rows.iter().find(|row| !row.is_index && is_written(row.table_index))?;
+        Some(row.region)
+    }
+
     /// The Regions that clients are writing to. Empty if there are too many to count their writes.
     pub(super) fn written_regions(&self) -> impl Iterator<Item = RegionId> {
         let counted = self.writes_by_region.iter().map(|(region, _)| *region);

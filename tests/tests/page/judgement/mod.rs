@@ -72,6 +72,9 @@ fn random_action(view: &ClusterView, random: &mut Prng) -> Vec<Request> {
             Lang::En,
         ));
     }
+    for menu in &mut menus {
+        menu.retain(|action| action.disabled_reason.is_none());
+    }
     menus.retain(|menu| !menu.is_empty());
     let menu = random.one_of(&menus);
     random.one_of(&menu).requests

@@ -209,7 +209,7 @@ mod slow {
     }
 
     #[test]
-    fn cluster_without_a_course_runs_and_loses_its_majority_by_one_suggestion() {
+    fn cluster_without_a_course_runs_and_survives_its_first_experiment() {
         let mut model = page();
         send(&mut model, Msg::OpenScenario("own-cluster".into()));
         replay(&mut model);
@@ -222,8 +222,7 @@ mod slow {
                 model.cluster_view(0).matrix.stores.iter().filter(|lane| lane.is_stopped());
             (stopped.count(), model.cluster_view(0).totals.leaderless_regions)
         };
-        // Its fifth Region is hibernated, and nobody writes to it.
-        assert_eq!(next(&mut model), (2, 4), "one of three voters is not enough");
+        assert_eq!(next(&mut model), (1, 0), "two of three voters elect a new leader");
     }
 
     #[test]

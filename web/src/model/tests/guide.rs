@@ -9,7 +9,7 @@ use super::*;
 use crate::model::guide::GuideMsg;
 use crate::model::menu::MenuMsg;
 
-fn playground() -> Model {
+pub(super) fn playground() -> Model {
     let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
     let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
     model.mode = LayoutMode::Playground;
@@ -43,10 +43,19 @@ pub(super) fn watch(model: &mut Model, done: impl Fn(&Model) -> bool) -> Vec<Str
     sentences
 }
 
-/// Clicks the filled button, but gives up stores without a majority instead of starting them.
+/// Takes the way to the bug: fails the zone, gives up its stores, and then follows the filled
+/// button.
 fn follow(model: &mut Model) -> Vec<String> {
-    let has_majorities = model.cluster_view(0).matrix.has_majorities();
-    press(model, if has_majorities { "suggestion" } else { "action:recovery" });
+    match model.guide.history.actions.len() {
+        0 => {
+            press(model, "action:fail");
+            let menu = model.overlays.menu.as_ref().expect("the button has a menu");
+            let index = menu.items.iter().position(|item| item.label() == "Fail zone dc1");
+            send(model, crate::model::menu::MenuMsg::Choose(index).into());
+        }
+        1 => press(model, "action:recovery"),
+        _ => press(model, "suggestion"),
+    }
     watch(model, |model| model.guide.bar.suggestion != Some(Suggestion::Watch))
 }
 
@@ -68,7 +77,9 @@ fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
 fn each_suggestion_is_one_undo_and_the_warm_up_is_none() {
     let mut model = playground();
     let mut before = Vec::new();
-    while matches!(model.guide.bar.suggestion, Some(Suggestion::Do(_))) {
+    while before.is_empty()
+        || model.frame.clusters.iter().any(|view| !view.findings.faults.is_empty())
+    {
         before.push(model.run().record().inputs.len());
         follow(&mut model);
         assert!(model.overlays.menu.is_none() && before.len() <= 7, "{:?}", model.overlays.menu);

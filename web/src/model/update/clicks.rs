@@ -5,7 +5,7 @@ use figure::action_bar::{OTHER_ACTIONS_BUTTON, SUGGESTION_BUTTON, ZOOM_BUTTONS};
 use sim::StoreId;
 use text::text;
 use view::EntityRef;
-use view::guide::{ActionKind, Suggestion, restore_links, toggle_stores};
+use view::guide::{ActionKind, BarButton, Suggestion, restore_links, toggle_stores};
 use view::picture::ClickTarget;
 use view::state::cluster_view::LookupState;
 use view::why::Question;
@@ -113,6 +113,10 @@ impl Model {
         match button.actions(view, self.viewing.scene.region(), self.allowed_actions, self.lang) {
             Err(reason) => {
                 self.overlays.show_note(label.to_owned(), MenuNote::plain(reason), place)
+            }
+            Ok(others) if button == BarButton::Fail => {
+                let experiments = self.experiments(place.cluster);
+                self.overlays.show_experiments(label, experiments, others, place, self.lang);
             }
             Ok(actions) if button.has_menu() => {
                 self.overlays.show_quick_actions(label, actions, place, self.lang);

@@ -2,6 +2,7 @@
 //! on (trouble elsewhere), large value and [filled button]. After `UPDATE_EXPECT=1`, read their
 //! changes as prose: each headline has to be true, and a sentence that a person would say.
 
+mod experiments;
 mod repairs;
 mod second_actions;
 mod visitor;
@@ -243,7 +244,8 @@ fn why_answers_the_headline_with_a_mechanism_until_the_next_action() {
 
 #[test]
 fn without_the_slow_link_the_recovery_ends_with_why_the_bug_did_not_strike() {
-    let visitor = after(&["link 5 > Restore the link", "suggestion", "Unsafe recovery"]);
+    let visitor =
+        after(&["link 5 > Restore the link", "Fail something > Fail zone dc1", "Unsafe recovery"]);
     let guide = &visitor.model.guide;
     assert_eq!(guide.headline, "Writes work again, and the bug did not strike.");
     assert!(guide.sentence.contains("ahead of the last voter"), "{}", guide.sentence);
@@ -303,6 +305,8 @@ mod slow {
             for item in open.items.iter() {
                 let requests = if let MenuItem::Quick(action) = item {
                     action.requests.clone()
+                } else if let MenuItem::Experiment(experiment) = item {
+                    experiment.action.requests.clone()
                 } else if let MenuItem::Action(action) = item
                     && action.disabled_reason.is_none()
                 {
@@ -317,7 +321,10 @@ mod slow {
                     lines.push(format!("{path} > {}{zone}", item.label()));
                 }
             }
-            let more = open.items.iter().position(|item| matches!(item, MenuItem::More(_)));
+            let more = open
+                .items
+                .iter()
+                .position(|item| matches!(item, MenuItem::More(_) | MenuItem::OtherFailures(..)));
             let Some(more) = more else { break };
             send(&mut visitor.model, MenuMsg::Choose(Some(more)).into());
             path.push_str(" > More");

@@ -403,7 +403,8 @@ fn a_new_store_that_gets_missing_replicas_is_not_said_to_get_moved_ones() {
     let add_store = "More > Add a TiKV store > Zone dc1";
     let transcript = after(&["store 2 > Scale in", add_store]).transcript;
     assert!(transcript.contains("PD is moving replicas to TiKV 6."), "{transcript}");
-    let transcript = after(&["suggestion", "Unsafe recovery", add_store]).transcript;
+    let transcript =
+        after(&["Fail something > Fail zone dc1", "Unsafe recovery", add_store]).transcript;
     assert!(transcript.contains("PD is adding the missing replicas on TiKV 6."), "{transcript}");
 }
 
@@ -417,7 +418,7 @@ fn a_request_for_tiflash_replicas_is_named_during_an_outage() {
 
 #[test]
 fn writes_are_said_to_work_after_a_recovery_only_when_clients_find_the_region() {
-    let mut visitor = after(&["suggestion"]);
+    let mut visitor = after(&["Fail something > Fail zone dc1"]);
     visitor.click("Unsafe recovery");
     let answered = |model: &Model| model.cluster_view(0).writes_to(RegionId(60)).answered;
     let answered_before = answered(&visitor.model);
@@ -433,7 +434,7 @@ fn writes_are_said_to_work_after_a_recovery_only_when_clients_find_the_region() 
 
 #[test]
 fn a_zone_is_called_disconnected_only_when_pd_has_noticed_all_of_it() {
-    let transcript = after(&["Fail something > Fail zone dc2"]).transcript;
+    let transcript = after(&["Fail something > More > Fail zone dc2"]).transcript;
     let noticed: Vec<_> = transcript.lines().filter(|line| line.contains("PD lists")).collect();
     assert_eq!(noticed.len(), 1, "{transcript}");
     assert!(noticed[0].contains("TiKV 5 and TiFlash 503 as Disconnected"), "{transcript}");
@@ -500,7 +501,7 @@ fn replicas_that_pd_has_added_and_removed_are_counted_apart() {
 #[test]
 fn a_lack_of_tikv_stores_is_not_remarked_on_under_the_progress_of_tiflash() {
     let mut visitor = Visitor::new("Whole cluster");
-    visitor.act("suggestion");
+    visitor.act("Fail something > Fail zone dc1");
     visitor.act("Unsafe recovery");
     let model = &mut visitor.model;
     send(model, ScreenMsg::Resized(Size::new(1_350, 560)).into());
