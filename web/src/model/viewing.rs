@@ -6,7 +6,7 @@
 //! A *measure* is a quantity in which the clusters differ. The picture shows it in large type.
 
 use figure::staging::{self, ShownPanels};
-use scenario::{Scenario, Step};
+use scenario::{ConsoleOutcome, IssuedRequest, Scenario, Step};
 use sim::ids::SECOND;
 use sim::{Millis, RegionId, StoreId};
 use view::guide::Verdict;
@@ -125,6 +125,15 @@ impl SplitSearch {
     fn measure_at(&self, moment: Millis) -> Option<ContrastMeasure> {
         self.measures.iter().rfind(|(at, _)| *at <= moment).map(|(_, measure)| *measure)
     }
+}
+
+/// Whether, by this moment, a cluster has carried out a command that another has refused or was not
+/// sent. One picture would then hide what the command does.
+fn has_one_sided_command(session: &Session, moment: Millis) -> bool {
+    let is_done = |outcome: &Option<ConsoleOutcome>| *outcome == Some(ConsoleOutcome::Done);
+    session.run().issued().iter().any(|IssuedRequest { at, outcomes, .. }| {
+        *at <= moment && outcomes.iter().any(is_done) && !outcomes.iter().all(is_done)
+    })
 }
 
 fn are_alike(frame: &Frame) -> bool {
@@ -350,7 +359,8 @@ impl SceneChooser {
         }
 
         // Clusters that have once been shown side by side stay so.
-        let have_split = self.split.split_at.is_some_and(|split_at| shown_at >= split_at);
+        let have_split = self.split.split_at.is_some_and(|split_at| shown_at >= split_at)
+            || has_one_sided_command(session, shown_at);
         let last_step_showed_all = cues.last_step.is_some_and(|step| {
             SceneStep { step, is_done: true }.sides_in(session) == ShownPanels::All
         });

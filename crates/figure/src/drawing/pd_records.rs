@@ -111,21 +111,31 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         labels::store_status(column, is_about_records, pen.lang)
     };
 
+    let has_plain_state = |column: &Column| !column.is_report_overdue && column.pd_belief.is_none();
+    let shows_plain_state =
+        columns.iter().any(|column| has_plain_state(column) && state(column).is_some());
+
     let mut labels = Vec::new();
     for (first, last) in equal_ranges(columns, state) {
         let column = &columns[first];
         let Some((color, mut wordings)) = state(column) else { continue };
 
         // A highlighted label has a line to its card. Any other label has to name its stores, or a
-        // reader would take "Down" in PD's bar for the state of PD itself. A belief names no
-        // store, or it would read as that store's belief and not as PD's.
-        let is_plain_state = !column.is_report_overdue && column.pd_belief.is_none();
-        if is_plain_state && !is_highlighted(pen, column) {
+        // reader would take "Down" in PD's bar for the state of PD itself.
+        if has_plain_state(column) && !is_highlighted(pen, column) {
             let named =
                 labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
             // The bare state is the last resort, except for a removed store in a side-by-side view.
             let allows_bare_state = !pen.is_contrast() || labels::can_return(column);
             wordings = if allows_bare_state { [named, wordings].concat() } else { named };
+        }
+        // A belief would seem to contradict a state beside it, unless it names its own stores. Only
+        // its shortest wording can follow a name, as in "store 2: Up?".
+        if column.pd_belief.is_some()
+            && shows_plain_state
+            && let Some(shortest) = wordings.pop()
+        {
+            wordings = labels::status_with_store_names(&columns[first..=last], &shortest, pen.lang);
         }
         let cards = pen.layout.cards[first].through(pen.layout.cards[last]);
         let font = if is_about_states { Font::normal(color) } else { Font::small(color) };

@@ -2,6 +2,8 @@
 //! a menu, or explains what was clicked.
 
 use figure::action_bar::{OTHER_ACTIONS_BUTTON, SUGGESTION_BUTTON, ZOOM_BUTTONS};
+use figure::staging::ShownPanels;
+use scenario::ClusterTarget;
 use sim::StoreId;
 use text::text;
 use view::EntityRef;
@@ -24,6 +26,13 @@ impl Model {
         point: Option<(i32, i32)>,
     ) -> Update {
         self.note_user_activity();
+        // While commands go to one cluster only, a click must not act on the other picture.
+        if let Some(ClusterTarget::One(chosen)) = &mut self.console.target
+            && self.viewing.sides != ShownPanels::Shared
+        {
+            *chosen = cluster;
+        }
+
         let place = MenuAnchor { point, button: None, cluster };
         match target {
             // A power switch stops or starts its stores.

@@ -510,3 +510,19 @@ fn a_lack_of_tikv_stores_is_not_remarked_on_under_the_progress_of_tiflash() {
     let texts = drawing.texts().collect::<Vec<_>>().join(" | ");
     assert!(texts.contains("50%") && !texts.contains("No spare TiKV store"), "{texts}");
 }
+
+#[test]
+fn a_command_for_one_cluster_shows_both_and_the_next_click_acts_on_its_own_picture() {
+    let mut visitor = after(&[]);
+    send(&mut visitor.model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
+    visitor.click("switch 1");
+    assert_eq!(visitor.model.shown_clusters(), [0, 1]);
+
+    // The visitor clicks in the first cluster's picture.
+    visitor.click("switch 2");
+    let stopped = |cluster| {
+        let stores = visitor.model.cluster_view(cluster).matrix.stores.iter();
+        stores.filter(|store| store.is_stopped()).map(|store| store.id.0).collect::<Vec<_>>()
+    };
+    assert_eq!([stopped(0), stopped(1)], [[2], [1]]);
+}
