@@ -4,7 +4,7 @@
 use commands::{Condition, holds, live_tiflash_replicas};
 use sim::ids::{MINUTE, SECOND};
 use sim::sorted::SortedSet;
-use sim::store::StoreState;
+use sim::store::{Engine, StoreState};
 use sim::tidb::Table;
 use sim::{Cluster, DeadReason, Millis};
 use text::{Lang, text};
@@ -296,8 +296,7 @@ fn current_harms(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<Outc
         let name = &table.name;
         add_if(HarmKind::LostWrites, name, stats.lost_in_table(table.id) > 0);
         add_if(HarmKind::Unavailable, name, !holds(&Condition::Writable(name.clone()), cluster));
-        let is_missing = table.awaits_tiflash() || lacks_live_learners(cluster, table);
-        add_if(HarmKind::TiflashMissing, name, is_missing);
+        add_if(HarmKind::TiflashMissing, name, lacks_tiflash_replica(cluster, table));
     }
 
     // The harms of the cluster as a whole.
@@ -342,7 +341,21 @@ fn dead_member_subjects(cluster: &Cluster) -> Vec<String> {
     subjects
 }
 
-/// Whether a Region of the table has fewer live TiFlash replicas than configured.
-fn lacks_live_learners(cluster: &Cluster, table: &Table) -> bool {
-    table.replica_count > 0 && live_tiflash_replicas(cluster, table.id) < table.replica_count
+/// Whether a Region of the table has fewer live TiFlash replicas than configured, or TiDB still
+/// waits for one.
+fn lacks_tiflash_replica(cluster: &Cluster, table: &Table) -> bool {
+    if table.replica_count > 0 && live_tiflash_replicas(cluster, table.id) < table.replica_count {
+        return true;
+    }
+
+    // `PROGRESS` leaves out the replicas on an Offline store, although they still work. Only some
+    // releases update it for an available table, and those would seem to have lost a replica.
+    let is_tiflash_leaving =
+        cluster.pd().stores().values().any(|store| {
+            store.meta.engine == Engine::TiFlash && store.state == StoreState::Offline
+        });
+    if is_tiflash_leaving && table.available {
+        return table.held_replica_count.is_some();
+    }
+    table.awaits_tiflash()
 }

@@ -286,6 +286,21 @@ mod slow {
     }
 
     #[test]
+    fn a_replica_on_a_store_that_cannot_leave_is_missing_in_no_release() {
+        let file = "scenario leaving\nend 3m\nstore 1,2,3 tikv\nstore 9,10 tiflash\n\
+                    table a.b tiflash 2 available\nstep\nwait 30s\npd-ctl store delete 9";
+        let run = Rerun::from_saved(SavedRun::at_start(
+            Scenario::parse("leaving", file).expect("it is sound"),
+        ));
+        for release in [Release::V6_5_3, Release::V8_5_8] {
+            let outcome = run.outcome(release);
+            let facts = outcome.facts().expect("the release has the command");
+            let kinds: Vec<_> = facts.iter().map(|fact| fact.kind).collect();
+            assert_eq!(kinds, [HarmKind::StuckStore], "{release}");
+        }
+    }
+
+    #[test]
     fn a_reduced_cluster_keeps_its_regions_on_their_stores() {
         let file = "scenario large\nstore 1,2,3,4,5,6 tikv\ntable a.b regions 90";
         let cluster = Scenario::parse("large", file).expect("it is a scenario");
