@@ -103,8 +103,18 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let mut entries: Vec<_> = column.cache.iter().collect();
     entries.stable_sort_by_key(|entry| Some(entry.target) != looked_up);
 
-    for (index, entry) in entries.into_iter().take(max_lines).enumerate() {
-        let center = (card.middle(), top + (index as f64 + 0.5) * line_height);
+    // If some entries do not fit, the last line counts them, unless it is the only line.
+    let line_center = |index: usize| (card.middle(), top + (index as f64 + 0.5) * line_height);
+    let mut shown = max_lines;
+    if entries.len() > max_lines && max_lines > 1 {
+        shown -= 1;
+        let more = format!("+{}", entries.len() - shown);
+        let name = ("entries-left", card_id(column), 0);
+        pen.draw_text(name, &more, line_center(shown), Font::small_label(Color::Soft));
+    }
+
+    for (index, entry) in entries.into_iter().take(shown).enumerate() {
+        let center = line_center(index);
         let area = Area::centered_at(center, max_width + 0.2 * em, 0.9 * line_height);
         let color = entry_color(entry, Some(entry.target) == looked_up);
         let font = Font::small_label(color);
