@@ -2,7 +2,7 @@
 
 use view::Lang;
 use view::words::glossary;
-use yew::{Component, Context, Html, Properties, html};
+use yew::{Html, Properties, component, html, use_state_eq};
 
 /// The popover's element ID, which buttons name in `popovertarget`.
 pub(crate) const POPOVER_ID: &str = "glossary";
@@ -13,30 +13,24 @@ pub(crate) struct Props {
     pub(crate) is_lab: bool,
 }
 
-pub(crate) struct Glossary;
-
-impl Component for Glossary {
-    type Message = ();
-    type Properties = Props;
-
-    fn create(_ctx: &Context<Self>) -> Glossary {
-        Glossary
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let lang = ctx.props().lang;
-        html! {
-            <section id={POPOVER_ID} class="sheet glossary" popover="auto" role="dialog"
-                aria-label={lang.text("glossary")} data-testid="glossary">
-                <div class="sheet-head">
-                    <h2>{ lang.text("glossary") }</h2>
-                    <button type="button" popovertarget={POPOVER_ID} popovertargetaction="hide">
-                        { lang.text("close") }
-                    </button>
-                </div>
-                { glossary_entries(lang, ctx.props().is_lab) }
-            </section>
-        }
+/// The glossary's popover. Its many entries enter the document when it is first opened.
+#[component]
+pub(crate) fn Glossary(props: &Props) -> Html {
+    let Props { lang, is_lab } = *props;
+    let was_opened = use_state_eq(|| false);
+    let setter = was_opened.setter();
+    html! {
+        <section id={POPOVER_ID} class="sheet glossary" popover="auto" role="dialog"
+            aria-label={lang.text("glossary")} data-testid="glossary"
+            ontoggle={move |_| setter.set(true)}>
+            <div class="sheet-head">
+                <h2>{ lang.text("glossary") }</h2>
+                <button type="button" popovertarget={POPOVER_ID} popovertargetaction="hide">
+                    { lang.text("close") }
+                </button>
+            </div>
+            if *was_opened { { glossary_entries(lang, is_lab) } }
+        </section>
     }
 }
 
