@@ -26,8 +26,9 @@ pub fn open_lab(browser: &Browser) -> Result<()> {
 /// Shows the lab's further tools, and leaves the focus where it is.
 pub fn show_tools(browser: &Browser) -> Result<()> {
     browser.test_id("tools")?;
-    browser
-        .run("document.querySelector('[data-testid=tools][aria-expanded=false]')?.click()", &[])?;
+    let open_all = "const closed = document.querySelectorAll('.tool-menu input:not(:checked)');
+        closed.forEach(box => box.click())";
+    browser.run(open_all, &[])?;
     browser.test_id("speed").map(drop)
 }
 

@@ -8,7 +8,9 @@
 #![allow(clippy::wildcard_enum_match_arm, reason = "these matches only decide what is drawn")]
 
 mod overlays;
-mod members_by_source;
+mod fold;
+mod indented_json;
+mod inspector_rows;
 mod build;
 mod classroom;
 mod console;

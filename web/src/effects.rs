@@ -180,8 +180,9 @@ fn document_has(selector: &str) -> bool {
 
 /// Closes the `<details>` panels that are open over or beside the page, and returns whether there
 /// were any. If the focus was inside a panel, it moves to that panel's summary.
-fn close_open_details() -> bool {
-    // The behaviors, the layers, the last action's commands, and an exercise's solutions.
+pub(crate) fn close_open_details() -> bool {
+    // The behaviors, the menus of layers and tools, the last action's commands, and an exercise's
+    // solutions.
     let selector = "details:is(.knobs, .layers, .ran, .turn .to-try)[open]";
     let first_open = || document()?.query_selector(selector).ok()?;
     let was_open = first_open().is_some();
@@ -302,12 +303,5 @@ pub(crate) fn scroll_to_child(id: &str, child: &str) {
         let offset =
             child.get_bounding_client_rect().top() - element.get_bounding_client_rect().top();
         element.scroll_by_with_x_and_y(0.0, offset);
-    }
-}
-
-/// Scrolls an element to its end.
-pub(crate) fn scroll_to_end(id: &str) {
-    if let Some(element) = element_by_id(id) {
-        element.set_scroll_top(element.scroll_height());
     }
 }

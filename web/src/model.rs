@@ -47,7 +47,7 @@ pub(crate) mod story_frame;
 pub(crate) mod tour;
 mod update;
 pub(crate) mod viewing;
-mod clusters;
+pub(crate) mod clusters;
 
 use sim::sorted::SortedSet;
 use std::rc::Rc;
@@ -549,7 +549,10 @@ impl Model {
     /// different between the clusters, queried by the scenario, or simply the first.
     pub(crate) fn focused_region(&self) -> Option<RegionId> {
         let region_of = |entity: Option<EntityRef>| entity.and_then(EntityRef::region);
-        if let Some(region) = region_of(self.selected).or(region_of(self.hovered)) {
+        let pointed_at = region_of(self.selected).or(region_of(self.hovered));
+        if let Some(region) =
+            pointed_at.or(self.side_panel.pinned_region).or(self.viewing.scene.region())
+        {
             return Some(region);
         }
 

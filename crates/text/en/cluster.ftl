@@ -119,7 +119,7 @@ menu-process = Process, disk and clock
 
 ## Tabs of the side panel
 
-tab-story = Recent events
+tab-story = Events
 tab-region = Region
 tab-store = Store
 tab-pd = PD

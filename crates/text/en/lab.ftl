@@ -24,7 +24,10 @@ lab-story = The real incident
 lab-close = Close the lab
 lab-open = Open the lab
 lab-tools = Tools
-lab-tools-hint = Behaviors, filter, heatmap, table, speed, branches and bookmarks
+lab-tool-build = Build a cluster, find a command
+lab-tool-behaviors = Behaviors of each release
+lab-tool-filter = Filter, heatmap and table
+lab-tool-time = Speed, branches and bookmarks
 settings = Settings
 contrast = Contrast
 motion = Motion
@@ -36,6 +39,7 @@ cluster-with-bug = with the bug
 cluster-fixed = with the fix
 release = Release
 release-custom = Custom
+release-others = Previews and branches
 release-same = { $given } behaves like { $known }.
 release-newer = { $given } is newer than the releases known here. It is simulated as { $known }.
 release-not-recorded = The changes in { $given } are not recorded here. It is simulated as { $known }.
@@ -120,9 +124,10 @@ to-newest = Latest
 console = Console
 console-shrink = Shrink
 console-grow = Enlarge
-console-hint = pd-ctl store · pd-ctl operator show · faults · metrics · help
+console-hint = Type a command, or help
 console-clusters = Run in
 console-run = Run
+console-other-run = The run was rewound or replaced here
 peer-leader = leader
 peer-force-leader = force leader
 peer-voter = voter
@@ -185,8 +190,8 @@ download-waiting = Waiting for a download. The page continues as soon as it has 
 try-again = Try again
 jq-shortened = … The lab shows at most { $lines } lines or { $characters } characters of a filter’s output.
 runs-of-other-scenarios = Runs of other scenarios
-cluster-copy = Duplicate this cluster
-cluster-remove = Remove this cluster
+cluster-copy = Duplicate
+cluster-remove = Remove
 cluster-removed = The cluster was removed
 cluster-restore = Restore it
 shortcuts-one-character = Single-key shortcuts
@@ -215,8 +220,8 @@ key-keys = Keyboard shortcuts
 ## Inspectors
 
 inspect-inspectors = Details
-inspect-pin = Stay on this inspector when something is selected
-inspect-show = Show
+inspect-pin = Stay on this inspector and its Region
+inspect-pin-short = Pin
 inspect-range = Table and key range
 inspect-start-key = start key
 inspect-end-key = end key
@@ -272,7 +277,7 @@ inspect-never = never
 inspect-ago = ago
 inspect-regions = Regions
 inspect-resolver = Address cache and connections
-inspect-age = cached for
+inspect-age = Age of each cached address
 inspect-connection = connection
 inspect-queued = queued messages
 inspect-connected = connected
@@ -334,6 +339,73 @@ inspect-holds = holds
 inspect-broken = violated
 inspect-not-now = not yet
 inspect-as-of = State as of
+inspect-members = Members
+inspect-pd-thinks = PD thinks
+inspect-up-to-date = up to date
+inspect-same = The same in { $clusters }
+inspect-both = { $first } and { $second }
+inspect-differs = The releases differ
+inspect-differs-in-folds = The releases differ only in the folded details
+inspect-not-listed = not listed
+inspect-on-disk = on disk, not running
+inspect-cache-empty = The cache is empty.
+inspect-fold-sources = What the leader, PD and each disk list
+inspect-fold-raft = Terms, votes and log indexes
+inspect-fold-keys = Keys and size
+inspect-fold-regions = Its Regions
+inspect-fold-process = Address, labels and heartbeat
+inspect-fold-repairs = Repairs and operators
+inspect-fold-service = Members and settings
+inspect-fold-output = The output of pd-ctl
+inspect-fold-replicas = Replicas by Region and by store
+inspect-fold-rule = Placement rule and health check
+inspect-similar-events = { $count ->
+    [one] { $count } similar event
+   *[other] { $count } similar events
+}
+summary-region-of = Region { $region } of { $table }
+summary-absent = It does not exist at this moment.
+summary-voters = { $total ->
+    [one] { $working } of { $total } voter
+   *[other] { $working } of { $total } voters
+}
+summary-leads = { $leader } leads, with { $voters } working.
+summary-leads-in-vain = Writes fail. { $leader } is the leader, with { $voters } working.
+summary-no-leader-yet = No leader is elected yet, with { $voters } working.
+summary-no-majority = It has no leader. With { $voters } working, there is no majority to elect one.
+summary-store = { $count ->
+    [one] { $process }, and { $record }. It is a member of { $count } Region, and leads { $leaders }.
+   *[other] { $process }, and { $record }. It is a member of { $count } Regions, and leads { $leaders }.
+}
+summary-store-runs = It runs
+summary-store-waits = It is starting
+summary-store-stopped = It is stopped
+summary-store-paused = It is paused
+summary-store-lost-disk = It has lost its disk
+summary-store-status = PD shows it as { $status }
+summary-store-no-record = PD has no record of it
+summary-store-no-pd = PD does not answer
+summary-pd-down = PD does not serve, so it repairs and moves nothing.
+summary-pd-recovers = PD serves, and runs an unsafe recovery.
+summary-pd-repairs-off = PD serves, but a setting keeps it from repairing Regions.
+summary-pd-blocked = PD serves, but cannot make every repair that is needed.
+summary-pd-idle = PD serves, and is moving no replica or leader.
+summary-pd-operators = { $count ->
+    [one] PD serves, and runs { $count } operator.
+   *[other] PD serves, and runs { $count } operators.
+}
+summary-recovery-idle = PD knows of no unsafe recovery.
+summary-recovery-finished = The last unsafe recovery has finished.
+summary-recovery-failed = The last unsafe recovery has failed.
+summary-recovery-runs = An unsafe recovery is running: { $stage }.
+summary-tables-unready = TiFlash replicas are not ready for { $tables }.
+summary-tables-none = No Region needs a TiFlash replica.
+summary-tables-ready = TiDB shows all TiFlash replicas as ready, and queries work.
+summary-tables-failing = TiDB shows all TiFlash replicas as ready, but some queries fail.
+summary-writable = Clients can write to every Region.
+summary-not-writable = Clients cannot write to every Region.
+summary-safe = No safety invariant has been violated.
+summary-violated = A safety invariant has been violated.
 
 ## Region graph
 

@@ -120,7 +120,7 @@ menu-look = 查询
 
 ## Tabs of the side panel
 
-tab-story = 最近的事件
+tab-story = 事件
 tab-region = Region
 tab-store = Store
 tab-pd = PD

@@ -1,10 +1,11 @@
 //! The inspectors: the tabs of the side panel that show a Region, a store, PD and so on in detail.
 //!
 //! [`inspect`] builds the open tab's content for one cluster, as plain data: a list of blocks, each
-//! a small table with a heading. Each tab has its own submodule. [`merged`] merges the blocks of
+//! a small table with a heading. One is shown, and the others are folded. Each tab has its own
+//! submodule. [`Summary`] is the sentence above the blocks, and [`merged`] merges the content of
 //! several compared clusters.
 
-pub mod members_by_source;
+mod members;
 mod clients;
 mod invariants;
 mod pd;
@@ -13,6 +14,7 @@ mod recovery;
 mod region;
 pub mod merged;
 mod store;
+mod summary;
 mod tab;
 mod tables;
 #[cfg(test)]
@@ -20,13 +22,14 @@ mod tests;
 
 use sim::{Cluster, RegionId, StoreId, TableId};
 
-pub use merged::{MergedBlock, MergedRow, merge_blocks};
+pub use merged::{MergedBlock, MergedRow, merge_blocks, merge_summaries};
+pub use summary::Summary;
 pub use tab::Tab;
 use text::text;
 
-use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
+use crate::{ClusterView, Lang};
 
 /// The most rows that a long block shows. A note gives the number of the others.
 const MAX_ROWS: usize = 60;
@@ -44,6 +47,8 @@ pub struct InspectorFocus {
 pub struct InspectorBlock {
     /// Unique within an inspector, because blocks of different clusters are matched by it.
     pub heading: String,
+    /// The title of the fold that holds the block. `None` for the tab's main table.
+    pub fold: Option<&'static str>,
     /// The titles of the columns after the label. Empty if each row has a single value.
     pub columns: Vec<String>,
     pub rows: Vec<InspectorRow>,
@@ -69,6 +74,8 @@ pub struct InspectorRow {
 pub struct InspectorCell {
     pub text: String,
     pub tone: Tone,
+    /// The glossary's explanation of a term in the text.
+    pub tooltip: Option<&'static str>,
 }
 
 /// Whether a value is good or bad. Each tone except `Plain` also has a symbol, so that color is
@@ -105,6 +112,11 @@ impl InspectorBlock {
     fn with_columns(heading: impl Into<String>, columns: &[&str]) -> InspectorBlock {
         let columns = columns.iter().map(|column| (*column).to_owned()).collect();
         InspectorBlock { columns, ..InspectorBlock::new(heading) }
+    }
+
+    /// Puts the block into a fold. Adjacent blocks with the same title share one.
+    fn folded(self, title: &'static str) -> InspectorBlock {
+        InspectorBlock { fold: Some(title), ..self }
     }
 
     /// Appends a row with a single value.
@@ -147,11 +159,11 @@ impl InspectorRow {
 }
 
 fn plain_cell(text: impl ToString) -> InspectorCell {
-    InspectorCell { text: text.to_string(), tone: Tone::Plain }
+    toned_cell(text, Tone::Plain)
 }
 
 fn toned_cell(text: impl ToString, tone: Tone) -> InspectorCell {
-    InspectorCell { text: text.to_string(), tone }
+    InspectorCell { text: text.to_string(), tone, tooltip: None }
 }
 
 /// A plain cell with the value, or with a dash for `None`.
@@ -165,6 +177,12 @@ fn comma_list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
     if items.is_empty() { "–".to_owned() } else { items.join(", ") }
 }
 
+/// A store's name, such as `TiKV 5`. An ID that no machine has is only a `store`.
+fn store_label(cluster: &Cluster, id: StoreId) -> String {
+    let kind = cluster.store(id).map_or("store", |store| store.meta().engine.name());
+    format!("{kind} {id}")
+}
+
 /// A duration in whole seconds, such as `12 s`.
 fn format_seconds(ms: u64) -> String {
     format!("{} s", ms / sim::ids::SECOND)
@@ -175,12 +193,15 @@ fn format_seconds(ms: u64) -> String {
 pub fn inspect(
     tab: Tab,
     cluster: &Cluster,
+    view: &ClusterView,
     focus: InspectorFocus,
     lang: Lang,
 ) -> Vec<InspectorBlock> {
     match tab {
         Tab::Story | Tab::Log => Vec::new(),
-        Tab::Region => focus.region.map_or_else(Vec::new, |id| region::blocks(cluster, id, lang)),
+        Tab::Region => {
+            focus.region.map_or_else(Vec::new, |id| region::blocks(cluster, view, id, lang))
+        }
         Tab::Store => focus.store.map_or_else(Vec::new, |id| store::blocks(cluster, id, lang)),
         Tab::Pd => pd::blocks(cluster, lang),
         Tab::Recovery => recovery::blocks(cluster, lang),

@@ -98,8 +98,8 @@ fn after_the_story_commands_go_to_the_cluster_to_be_repaired_and_its_text_is_see
     browser
         .wait_until("the exercise", || Ok(browser.count("[data-testid=exercise-outcome]")? == 1))?;
     let target = browser.test_id("exercise-target")?.text()?;
-    ensure!(target == "Your commands run in A.", "{target}");
-    ensure!(browser.find(".console-head [aria-pressed=true]")?.text()? == "A");
+    ensure!(target == "Your commands run in 8.5.2.", "{target}");
+    ensure!(browser.test_id("console-target")?.property("value")? == "0");
     ensure!(browser.find(".turn .open")?.text()?.ends_with("0 of 5 Regions"), "no progress");
     let is_cut = "const it = document.querySelector('.caption');
         return it.clientHeight < it.scrollHeight;";

@@ -38,12 +38,16 @@ fn the_incident_plays_without_a_request_and_ends_as_on_the_command_line() -> Res
     has_native_fingerprints(&browser)?;
     browser.type_all("inspector", "tables")?;
     browser.find("#sheet[data-tab=tables] .facts")?;
-    // A table in which the clusters differ has a row for each, with its letter.
+    // A table in which the clusters differ has a column for each, with its release.
     let missing = "const rows = document.querySelector('#sheet table').tBodies[0].rows;
         return [...rows].filter(row => row.querySelector('.bad'))
-            .map(row => `${row.cells[0].textContent} ${row.cells[1].textContent}`).sort()";
+            .map(row => `${row.cells[0].textContent} `
+                + row.querySelector('.by-release > :has(.bad) b').textContent).sort()";
     let missing = browser.execute(missing, &[])?;
-    ensure!(missing == json!(["tpcc.order_line A", "tpcc.stock A"]), "not available: {missing}");
+    ensure!(
+        missing == json!(["tpcc.order_line 8.5.2", "tpcc.stock 8.5.2"]),
+        "not available: {missing}"
+    );
     wait_for_text(&browser, "[data-testid=outcome]", "block TiFlash for stock and order_line")?;
     show_whole_clusters(&browser)?;
     browser.find("[data-world='0'] [data-mark=dead]")?;

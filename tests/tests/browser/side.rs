@@ -55,7 +55,7 @@ const CUT_OFF: &str = "const all = selector => [...document.querySelectorAll(sel
         ...all('.instruments, .instrument-list, .facts .scroll')
             .filter(it => it.scrollWidth > it.clientWidth + 1),
         ...all('.prompt, .time-bar').filter(it => it.getBoundingClientRect().bottom > 768),
-        ...all('.beliefs').filter(it => it.getBoundingClientRect().bottom > list.bottom),
+        ...all('.in-brief').filter(it => it.getBoundingClientRect().bottom > list.bottom),
     ].map(it => it.textContent.slice(0, 60))";
 
 #[test]
@@ -93,4 +93,37 @@ fn back_and_forward_lead_between_playground_and_lab() -> Result<()> {
     ensure!(browser.execute("return window.isSameDocument", &[])? == true, "the page was left");
     tests::page::reload(&browser)?;
     is_lab(true)
+}
+
+#[test]
+fn a_fold_has_its_tables_only_while_it_is_open() -> Result<()> {
+    let browser = Browser::open()?;
+    browser.test_id("inspect-region")?.click()?;
+    browser.wait_for_count("#sheet table", 1)?;
+    browser.focus("#sheet summary")?;
+    browser.press(ENTER)?;
+    browser.wait_for_count("#sheet table", 4)?;
+    browser.press(ENTER)?;
+    browser.wait_for_count("#sheet table", 1)
+}
+
+#[test]
+fn json_is_indented_from_its_first_line_and_copied_as_the_tool_prints_it() -> Result<()> {
+    let browser = Browser::open()?;
+    browser.type_all("console-input", "pd-ctl region")?;
+    browser.focus("#console-input")?;
+    browser.press(ENTER)?;
+    browser.find("#last-answer .indented")?;
+    let script = "const answer = document.querySelector('#last-answer pre');
+        const top = element => element.getBoundingClientRect().top;
+        getSelection().selectAllChildren(answer);
+        return {
+            showsFirstLine: top(answer) >= top(document.querySelector('#answers')),
+            breaksLines: answer.offsetHeight > 10 * answer.children.length,
+            copy: getSelection().toString().slice(0, 10),
+        }";
+    let seen = browser.execute(script, &[])?;
+    ensure!(seen["showsFirstLine"] == true && seen["breaksLines"] == true, "{seen}");
+    ensure!(seen["copy"].as_str().is_some_and(|copy| copy.starts_with(r#"{"count":"#)), "{seen}");
+    Ok(())
 }

@@ -37,7 +37,8 @@ fn requests_that_were_given_up_are_shown_by_tidb_s_error() {
     world.wait(5 * SECOND);
     world.ask("stop store 1,2");
     world.wait(90 * SECOND);
-    let blocks = inspect(Tab::Metrics, &world.cluster, InspectorFocus::default(), Lang::En);
+    let view = view::Projector::default().project(&world.cluster);
+    let blocks = inspect(Tab::Metrics, &world.cluster, &view, InspectorFocus::default(), Lang::En);
     let mut rows = blocks.iter().flat_map(|block| &block.rows);
     let row = rows.find(|row| row.label == "ERROR 9005").expect("it is shown");
     let cells: Vec<&str> = row.cells.iter().map(|cell| cell.text.as_str()).collect();

@@ -1,8 +1,6 @@
 //! Counts, colors and verdicts give good news, and bad news, only on evidence.
 
-use view::Lang;
 use view::guide::Health;
-use view::inspect::members_by_source::members_by_source;
 use view::scene::ZoomLevel;
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement, Scene};
 use view::state::participation::Participation::{CutOff, Gone, Paused, Stopped, Working};
@@ -109,10 +107,7 @@ fn routine_work_hides_no_fault() {
 }
 
 #[test]
-fn the_inspector_says_why_a_member_takes_no_part() {
-    let play = Play::after("cut 1 2; stop store 502");
-    let row = play.view.matrix.row(STOCK).expect("the Region exists");
-    let members = members_by_source(&play.view.matrix, row, Lang::En);
-    let roles: Vec<_> = members.iter().map(|member| &member.leader).collect();
-    assert_eq!(roles, ["leader", "voter, cut off", "learner, stopped", "voter", "learner"]);
+fn a_belief_of_pd_names_its_store_beside_the_state_of_another() {
+    let texts = Play::after("stop store 1; wait 30s; stop store 2").texts(ZoomLevel::Cluster);
+    assert!(texts.contains("1: Disconnected") && texts.contains("2: Up?"), "{texts}");
 }

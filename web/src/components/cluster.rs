@@ -1,7 +1,8 @@
 //! The clusters on the screen: their picture, heatmap or table, the controls of the view, and each
-//! cluster's release. Compared clusters are named by letters: A, B, C and D.
+//! cluster's release.
 
 use std::rc::Rc;
+use text::text;
 
 use figure::action_bar::zoom_switch;
 use scenario::ClusterTarget;
@@ -16,6 +17,7 @@ use super::monitoring::monitoring;
 use super::region_table::RegionTable;
 use super::{send_if_some, send_on_event};
 use crate::effects;
+use crate::model::clusters::cluster_letter;
 use crate::model::guide::GuideMsg;
 use crate::model::viewing::ViewMsg;
 use crate::model::{Model, Msg, RegionDisplay};
@@ -44,7 +46,7 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
     let cluster_section = |index: usize| {
         let view = model.cluster_view(index);
         let rows = model.filter.rows[index].clone();
-        let heading = format!("{} · {}", cluster_letter(index), release_name(model, index));
+        let heading = model.cluster_name(index);
         html! {
             <section key={index} aria-label={heading.clone()}
                 data-testid={format!("world-{index}")}>
@@ -81,7 +83,7 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             <button type="button" aria-pressed={model.shown_clusters().contains(&index).to_string()}
                 data-testid={format!("side-{index}")}
                 onclick={send_on_event(send, ViewMsg::ShowCluster(index).into())}>
-                { release_name(model, index) }
+                { model.cluster_name(index) }
             </button>
         }
     };
@@ -158,7 +160,7 @@ fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
 /// dropdowns are hidden while the action bar is collapsed to its suggested action.
 pub(crate) fn release_pickers(model: &Model, send: &Callback<Msg>) -> Html {
     if model.activity().is_course() {
-        return html! { <span>{ "TiKV " }{ release_name(model, 0) }</span> };
+        return html! { <span>{ "TiKV " }{ model.cluster_name(0) }</span> };
     }
     if model.has_folded_actions() {
         return Html::default();
@@ -194,14 +196,7 @@ fn ReleasePicker(props: &ReleaseProps) -> Html {
             <select {onchange}
                 aria-label={format!("{} {}", lang.text("release"), cluster_letter(index))}
                 data-testid={format!("release-{index}")} data-release={chosen.map(Release::name)}>
-                // A browser ignores `selected` on an option that the user has once picked. The key
-                // changes with the selection, so that Yew recreates the option.
-                { for Release::ALL.into_iter().map(|release| html! {
-                    <option key={format!("{release} {}", chosen == Some(release))}
-                        value={release.name()} selected={chosen == Some(release)}>
-                        { format!("TiKV {}", release.range()) }
-                    </option>
-                }) }
+                { release_options(chosen, lang) }
                 if chosen.is_none() {
                     <option value="" selected=true>{ lang.text("release-custom") }</option>
                 }
@@ -210,26 +205,50 @@ fn ReleasePicker(props: &ReleaseProps) -> Html {
     }
 }
 
-/// A cluster's release, such as `8.5.2`, or "Custom" for behaviors that no release has.
-pub(crate) fn release_name(model: &Model, cluster: usize) -> &'static str {
-    let release = model.runs.on_screen().behaviors()[cluster].release;
-    release.map_or(model.lang.text("release-custom"), Release::name)
+/// The releases by line, newest first. Previews and branches belong to no line, and come last.
+fn release_options(chosen: Option<Release>, lang: Lang) -> Html {
+    let newest_first = || Release::ALL.into_iter().rev();
+    let mut lines: Vec<&str> = newest_first().filter_map(Release::line).collect();
+    lines.dedup();
+    let group = |line: Option<&'static str>| {
+        html! {
+            <optgroup label={line.unwrap_or(lang.text("release-others"))}>
+                // A browser ignores `selected` on an option that the user has once picked. The key
+                // changes with the selection, so that Yew recreates the option.
+                { for newest_first().filter(|release| release.line() == line).map(|release| html! {
+                    <option key={format!("{release} {}", chosen == Some(release))}
+                        value={release.name()} selected={chosen == Some(release)}>
+                        { format!("TiKV {}", release.range()) }
+                    </option>
+                }) }
+            </optgroup>
+        }
+    };
+    lines.into_iter().map(Some).chain([None]).map(group).collect()
 }
 
-/// The clusters that a command is for: `A + B`, or `A`.
-pub(crate) fn target_letters(model: &Model) -> String {
+/// The clusters that a command is for, such as `8.5.2 and 8.5.8`.
+pub(crate) fn target_names(model: &Model) -> String {
     match model.target_clusters() {
-        ClusterTarget::All => all_cluster_letters(model.frame.clusters.len()),
-        ClusterTarget::One(cluster) => cluster_letter(cluster),
+        ClusterTarget::All => joined_names(&model.cluster_names(), model.lang),
+        ClusterTarget::One(cluster) => model.cluster_name(cluster),
     }
 }
 
-/// The letters of the first `count` clusters, such as `A + B`.
-pub(crate) fn all_cluster_letters(count: usize) -> String {
-    (0..count).map(cluster_letter).collect::<Vec<_>>().join(" + ")
+pub(crate) fn joined_names(names: &[String], lang: Lang) -> String {
+    match names {
+        [first, second] => text!(lang, "inspect-both", first, second),
+        _ => lang.list(names),
+    }
 }
 
-/// The letter that names the cluster at `index`: A, B, C …
-pub(crate) fn cluster_letter(index: usize) -> String {
-    char::from(b'A' + u8::try_from(index % 26).unwrap_or(0)).to_string()
+/// The names of `clusters`, to stand before a text that applies only to them. Empty if they are all
+/// the clusters.
+pub(crate) fn cluster_prefix(all_names: &[String], clusters: &[usize]) -> Html {
+    if clusters.len() >= all_names.len() {
+        return Html::default();
+    }
+    let names: Vec<_> =
+        clusters.iter().filter_map(|cluster| all_names.get(*cluster)).cloned().collect();
+    html! { <b>{ names.join(", ") }{ ": " }</b> }
 }

@@ -5,7 +5,8 @@ use scenario::{ClusterTarget, Completion};
 use view::Lang;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
-use super::cluster::{all_cluster_letters, cluster_letter};
+use super::cluster::joined_names;
+use super::indented_json::{IndentedJson, is_worth_indenting};
 use super::inspectors::why_button;
 use super::overlays::selection_menu_button;
 use super::send_on_event;
@@ -26,8 +27,7 @@ pub(crate) struct Props {
     pub(crate) held: Option<String>,
     /// The key of the field's placeholder.
     pub(crate) hint: &'static str,
-    /// The number of compared clusters.
-    pub(crate) worlds: usize,
+    pub(crate) cluster_names: Vec<String>,
     /// The clusters that a command is sent to.
     pub(crate) target: ClusterTarget,
     pub(crate) send: Callback<Msg>,
@@ -53,8 +53,7 @@ impl Component for ConsolePanel {
 
     /// The heading with its buttons, the past commands with their output, and the command line.
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, console, worlds: cluster_count, target, send, held: selection, .. } =
-            ctx.props();
+        let Props { lang, console, cluster_names, send, held: selection, .. } = ctx.props();
         // The entries of the last command go into a status region, which screen readers announce.
         let entry_count = console.entries.len();
         let latest_start = console.last_answer_start.unwrap_or(entry_count).min(entry_count);
@@ -66,8 +65,8 @@ impl Component for ConsolePanel {
                 aria-label={lang.text("console")}>
                 <div class="console-head">
                     <h3>{ lang.text("console") }</h3>
-                    if *cluster_count > 1 {
-                        { target_buttons(*cluster_count, *target, *lang, send) }
+                    if cluster_names.len() > 1 {
+                        { target_picker(ctx.props()) }
                     }
                     { for selection.iter().map(|name| selection_menu_button(name, *lang, send)) }
                     <button type="button" class="quiet" data-testid="console-size"
@@ -99,16 +98,10 @@ impl Component for ConsolePanel {
         }
     }
 
-    /// Scrolls to the last command's output, and to the highlighted completion. Output that is read
-    /// from the top is shown from its first line; any other is scrolled to its end.
+    /// Scrolls to the first line of the last command's output, and to the highlighted completion.
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        let Console { entries, last_answer_start, completions, .. } = &ctx.props().console;
-        let latest_entry = last_answer_start.and_then(|index| entries.get(index));
-        if latest_entry.is_some_and(|entry| entry.is_read_from_top) {
-            effects::scroll_to_child("answers", "last-answer");
-        } else {
-            effects::scroll_to_end("answers");
-        }
+        effects::scroll_to_child("answers", "last-answer");
+        let completions = &ctx.props().console.completions;
 
         if let Some(index) = completions.as_ref().and_then(|list| list.highlighted) {
             effects::scroll_into_view(&completion_id(index));
@@ -231,37 +224,31 @@ fn handle_key(event: KeyboardEvent, has_completions: bool, has_highlighted: bool
     Some(Msg::Console(msg))
 }
 
-/// The buttons that choose where commands are sent: to all clusters, or to one of them.
-fn target_buttons(
-    cluster_count: usize,
-    chosen: ClusterTarget,
-    lang: Lang,
-    send: &Callback<Msg>,
-) -> Html {
+/// The dropdown that chooses where commands are sent: to all clusters, or to one of them.
+fn target_picker(props: &Props) -> Html {
+    let Props { lang, cluster_names, target: chosen, send, .. } = props;
+    // An option's value is its cluster's index, or empty for all clusters.
+    let onchange = send.reform(|event: yew::Event| {
+        let index = effects::target_value(&event).parse();
+        Msg::Console(ConsoleMsg::SetTarget(index.map_or(ClusterTarget::All, ClusterTarget::One)))
+    });
+    let option = |target: ClusterTarget, value: String, label: &str| {
+        // The key changes with the selection, because a browser ignores `selected` on an option
+        // that the user has once picked.
+        let selected = target == *chosen;
+        let key = format!("{value} {selected}");
+        html! { <option {key} {value} {selected}>{ label }</option> }
+    };
     html! {
-        <div class="segments" role="group" aria-label={lang.text("console-clusters")}>
-            { target_button(ClusterTarget::All, all_cluster_letters(cluster_count), chosen, send) }
-            { for (0..cluster_count).map(|cluster| {
-                target_button(ClusterTarget::One(cluster), cluster_letter(cluster), chosen, send)
-            }) }
-        </div>
-    }
-}
-
-/// The toggle button that sends commands to `target`. It is pressed if that is the `chosen` one.
-fn target_button(
-    target: ClusterTarget,
-    label: String,
-    chosen: ClusterTarget,
-    send: &Callback<Msg>,
-) -> Html {
-    let pressed = chosen == target;
-    html! {
-        <button type="button" class={classes!(pressed.then_some("on"))}
-            aria-pressed={pressed.to_string()}
-            onclick={send_on_event(send, Msg::Console(ConsoleMsg::SetTarget(target)))}>
-            { label }
-        </button>
+        <label class="console-target">
+            { lang.text("console-clusters") }
+            <select data-testid="console-target" {onchange}>
+                { option(ClusterTarget::All, String::new(), &joined_names(cluster_names, *lang)) }
+                { for cluster_names.iter().enumerate().map(|(cluster, name)| {
+                    option(ClusterTarget::One(cluster), cluster.to_string(), name)
+                }) }
+            </select>
+        </label>
     }
 }
 
@@ -271,7 +258,7 @@ fn console_entry(entry: &ConsoleEntry, why_id: String, lang: Lang, send: &Callba
     html! {
         <div {class}>
             <span class="asked">
-                if let Some(cluster) = entry.cluster { <b>{ cluster_letter(cluster) }</b> }
+                if let Some(name) = &entry.cluster_name { <b>{ name }</b> }
                 { "» " }{ command_line(entry) }
             </span>
             { entry_output(entry) }
@@ -279,6 +266,9 @@ fn console_entry(entry: &ConsoleEntry, why_id: String, lang: Lang, send: &Callba
                 <p class="right">{ with_inline_code(&hint.text(true, lang)) }</p>
             }
             { for entry.why.map(|asked| why_button(why_id, asked, &entry.line, lang, send)) }
+            if entry.is_last_of_run {
+                <p class="divider">{ lang.text("console-other-run") }</p>
+            }
         </div>
     }
 }
@@ -293,6 +283,9 @@ fn entry_output(entry: &ConsoleEntry) -> Html {
     }
     if entry.is_table() {
         return html! { <pre class="columns" tabindex="0">{ &entry.text }</pre> };
+    }
+    if is_worth_indenting(&entry.text) {
+        return html! { <IndentedJson json={entry.text.clone()} /> };
     }
     let lines = entry.text.split_inclusive('\n');
     // A single line needs no element of its own, and too many would slow down each key press.

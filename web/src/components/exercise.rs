@@ -13,7 +13,7 @@ use view::words::phrases;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use super::classroom::{lesson_card, link_field, next_lesson_link};
-use super::cluster::{cluster_letter, target_letters};
+use super::cluster::target_names;
 use super::steps::step_buttons;
 use super::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
@@ -32,7 +32,7 @@ pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -
             { lang.text("site-exercise") }{ " · " }{ with_inline_code(exercise.title.get(lang)) }
             // With several clusters, name the one in which the exercise is judged.
             if model.frame.clusters.len() > 1 {
-                { " " }<span class="letter">{ cluster_letter(0) }</span>
+                { " · " }{ model.cluster_name(0) }
             }
         </h2>
     };
@@ -61,7 +61,7 @@ pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -
                 </ul>
                 if model.frame.clusters.len() > 1 {
                     <p data-testid="exercise-target">
-                        { text!(lang, "exercise-target", clusters = target_letters(model)) }
+                        { text!(lang, "exercise-target", clusters = target_names(model)) }
                     </p>
                 }
                 <div role="status" data-testid="exercise-outcome">

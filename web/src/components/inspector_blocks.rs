@@ -1,53 +1,100 @@
-//! An inspector's content: blocks of rows, with all compared clusters in one table. A row on which
-//! the clusters agree appears once. Otherwise each variant has a line, with its clusters' letters.
+//! An inspector's content for all compared clusters: its heading, its sentence, its main table and
+//! its folds. What the clusters share appears once.
 
 use std::rc::Rc;
 
+use text::text;
 use view::Lang;
-use view::inspect::{InspectorRow, MergedBlock, MergedRow, Tone};
-use yew::{Callback, Component, Context, Html, Properties, classes, html};
+use view::inspect::{MergedBlock, Summary};
+use yew::{Callback, Html, Properties, classes, component, html};
 
-use super::cluster::cluster_letter;
+use super::cluster::{cluster_prefix, joined_names};
+use super::fold::Fold;
+use super::inspector_rows::table_row;
 use super::inspectors::why_button;
-use super::send_on_event;
 use crate::model::Msg;
 use crate::model::side_panel::WhyQuestion;
 
-#[derive(PartialEq, Properties)]
+#[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
+    /// Each version of the sentence, with the indexes of the clusters that have it.
+    pub(crate) summaries: Rc<Vec<(Vec<usize>, Summary)>>,
     pub(crate) blocks: Rc<Vec<MergedBlock>>,
-    /// The number of compared clusters.
-    pub(crate) worlds: usize,
+    pub(crate) cluster_names: Vec<String>,
     pub(crate) send: Callback<Msg>,
 }
 
-/// A value of at most so many characters stays on one line.
-const MAX_UNWRAPPED_CHARS: usize = 9;
-
-/// An inspector's blocks.
-pub(crate) struct InspectorBlocks;
-
-impl Component for InspectorBlocks {
-    type Message = ();
-    type Properties = Props;
-
-    fn create(_ctx: &Context<Self>) -> InspectorBlocks {
-        InspectorBlocks
+#[component]
+pub(crate) fn InspectorBlocks(props: &Props) -> Html {
+    let mut fold_titles: Vec<&'static str> =
+        props.blocks.iter().filter_map(|block| block.fold).collect();
+    fold_titles.dedup();
+    let fold = |title: &'static str| {
+        let props = props.clone();
+        let content = Callback::from(move |()| blocks_in(&props, Some(title)));
+        html! { <Fold key={title} {title} {content} /> }
+    };
+    html! {
+        <section class="panel facts">
+            if let Some((_, summary)) = props.summaries.first() {
+                <h3>{ &summary.heading }</h3>
+            }
+            if props.cluster_names.len() > 1 {
+                <p class="mute">{ comparison_text(props) }</p>
+            }
+            <div class="in-brief" data-testid="inspector-summary">
+                { for props.summaries.iter().map(|(clusters, summary)| {
+                    sentence(props, clusters, summary)
+                }) }
+            </div>
+            <div>{ blocks_in(props, None) }</div>
+            <div>{ for fold_titles.into_iter().map(fold) }</div>
+        </section>
     }
+}
 
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let props = ctx.props();
-        let blocks = props.blocks.iter().enumerate();
-        html! { <>{ for blocks.map(|(index, block)| block_section(props, index, block)) }</> }
+/// Says whether the clusters differ, and whether that can be seen without opening a fold.
+fn comparison_text(props: &Props) -> String {
+    let differing = || props.blocks.iter().filter(|block| block.differs());
+    if props.summaries.len() > 1 || differing().any(|block| block.fold.is_none()) {
+        text!(props.lang, "inspect-differs")
+    } else if differing().next().is_some() {
+        text!(props.lang, "inspect-differs-in-folds")
+    } else {
+        text!(props.lang, "inspect-same", clusters = joined_names(&props.cluster_names, props.lang))
     }
+}
+
+fn sentence(props: &Props, clusters: &[usize], summary: &Summary) -> Html {
+    let why = summary.why.zip(clusters.first()).map(|(question, &cluster)| {
+        let asked = WhyQuestion { cluster, question };
+        why_button(
+            format!("why-summary-{cluster}"),
+            asked,
+            &summary.sentence,
+            props.lang,
+            &props.send,
+        )
+    });
+    html! {
+        <p>{ cluster_prefix(&props.cluster_names, clusters) }{ &summary.sentence }{ for why }</p>
+    }
+}
+
+/// The blocks of the fold with this title, or those outside the folds.
+fn blocks_in(props: &Props, fold: Option<&str>) -> Html {
+    let blocks = props.blocks.iter().enumerate().filter(|(_, block)| block.fold == fold);
+    blocks.map(|(index, block)| block_section(props, index, block)).collect()
 }
 
 /// A block's heading, its table, its notes, and the tool output that belongs to it.
 fn block_section(props: &Props, block_index: usize, block: &MergedBlock) -> Html {
     html! {
-        <section class="panel facts" key={block.heading.clone()}>
-            <h3>{ &block.heading }</h3>
+        <div key={block.heading.clone()}>
+            if block.fold != Some(block.heading.as_str()) {
+                <h4>{ &block.heading }</h4>
+            }
             if !block.rows.is_empty() {
                 <div class="scroll">
                     <table class={classes!(block.columns.is_empty().then_some("few"))}>
@@ -56,30 +103,30 @@ fn block_section(props: &Props, block_index: usize, block: &MergedBlock) -> Html
                         }
                         <tbody>
                             { for block.rows.iter().enumerate().map(|(row_index, row)| {
-                                row_variants(props, &format!("why-{block_index}-{row_index}"), row)
+                                let why_id = format!("why-{block_index}-{row_index}");
+                                table_row(props, &why_id, &block.columns, row)
                             }) }
                         </tbody>
                     </table>
                 </div>
             }
             { for block.notes.iter().map(|(clusters, note)| html! {
-                <p class="mute">{ cluster_letters(props, clusters) }{ note }</p>
+                <p class="mute">{ cluster_prefix(&props.cluster_names, clusters) }{ note }</p>
             }) }
             { for block.tool_outputs.iter().map(|(clusters, code)| html! {
                 <div class="tool">
-                    { cluster_letters(props, clusters) }
+                    { cluster_prefix(&props.cluster_names, clusters) }
                     <pre tabindex="0" aria-label={block.heading.clone()}>{ code }</pre>
                 </div>
             }) }
-        </section>
+        </div>
     }
 }
 
-/// The table's head. The empty cells are above the labels, the letters and the *Why?* buttons.
+/// The table's head. The empty cells are above the labels and the *Why?* buttons.
 fn column_headings(block: &MergedBlock) -> Html {
     html! {
         <thead><tr>
-            <td></td>
             <td></td>
             { for block.columns.iter().map(|column| match column.is_empty() {
                 true => html! { <td></td> },
@@ -87,87 +134,5 @@ fn column_headings(block: &MergedBlock) -> Html {
             }) }
             <td></td>
         </tr></thead>
-    }
-}
-
-/// A table row for each variant of `merged`, under one label. `id_prefix` begins the IDs of their
-/// *Why?* buttons.
-fn row_variants(props: &Props, id_prefix: &str, merged: &MergedRow) -> Html {
-    let class = classes!(merged.differs.then_some("apart"));
-    let variants = merged.versions.iter().enumerate();
-    let table_rows = variants.map(|(index, (clusters, row))| {
-        let letters =
-            if merged.differs { cluster_letters(props, clusters) } else { Html::default() };
-        html! {
-            <tr class={class.clone()}>
-                if index == 0 {
-                    <th scope="row" rowspan={merged.versions.len().to_string()}>
-                        { row_label(props, row) }
-                    </th>
-                }
-                <td class="of">{ letters }</td>
-                { for row.cells.iter().map(value_cell) }
-                <td class="asks">
-                    { row_why_button(props, format!("{id_prefix}-{index}"), clusters, row) }
-                </td>
-            </tr>
-        }
-    });
-    table_rows.collect()
-}
-
-/// A table cell with the value's text. A good, bad or busy value also has a color and a symbol.
-fn value_cell(value: &view::inspect::InspectorCell) -> Html {
-    let tone_class = match value.tone {
-        Tone::Plain => "",
-        Tone::Good => "good",
-        Tone::Bad => "bad",
-        Tone::Busy => "busy",
-    };
-    let is_short = value.text.chars().count() <= MAX_UNWRAPPED_CHARS;
-    let class = classes!(tone_class, is_short.then_some("short"));
-    html! {
-        <td {class}>
-            if value.tone != Tone::Plain {
-                <span class="tone" aria-hidden="true">{ value.tone.symbol() }</span>
-            }
-            { &value.text }
-        </td>
-    }
-}
-
-/// A row's label. If the row is about an entity, the label is a button that selects it.
-fn row_label(props: &Props, row: &InspectorRow) -> Html {
-    match row.entity {
-        Some(entity) => html! {
-            <button type="button" class="link"
-                onclick={send_on_event(&props.send, Msg::Select(Some(entity)))}
-                onmouseenter={send_on_event(&props.send, Msg::Hover(Some(entity)))}
-                onmouseleave={send_on_event(&props.send, Msg::Hover(None))}>
-                // Let a long table name wrap after its database.
-                { for row.label.split_inclusive('.').map(|part| html! { <>{ part }<wbr /></> }) }
-            </button>
-        },
-        None => html! { &row.label },
-    }
-}
-
-/// The row's *Why?* button, if it has a question. It asks about the first of `clusters`.
-fn row_why_button(props: &Props, id: String, clusters: &[usize], row: &InspectorRow) -> Html {
-    let (Some(question), Some(&cluster)) = (row.why, clusters.first()) else {
-        return Html::default();
-    };
-    why_button(id, WhyQuestion { cluster, question }, &row.label, props.lang, &props.send)
-}
-
-/// The letters of `clusters`, such as "AC". Empty if these are all the clusters.
-fn cluster_letters(props: &Props, clusters: &[usize]) -> Html {
-    if clusters.len() == props.worlds {
-        return Html::default();
-    }
-    html! {
-        <span class="who" title={props.lang.text("clusters-diverge")}>
-            { clusters.iter().map(|cluster| cluster_letter(*cluster)).collect::<String>() }
-        </span>
     }
 }

@@ -1,9 +1,8 @@
 //! The lab's inspectors (events, log, Region, metrics and others), of which one is shown at a time,
-//! and the dropdown that chooses it.
+//! and the tabs that choose it.
 
 use view::Lang;
 use view::inspect::Tab;
-use view::inspect::members_by_source::{MemberBySource, members_by_source};
 use view::words::clock::Elapsed;
 use yew::{Callback, Event, Html, Properties, classes, component, html};
 
@@ -11,7 +10,6 @@ use super::deferred::Deferred;
 use super::inspector_blocks::InspectorBlocks;
 use super::just_happened::JustHappened;
 use super::log::LogPanel;
-use super::members_by_source::MembersTable;
 use super::monitoring::monitoring;
 use super::send_if_some;
 use super::send_on_event;
@@ -19,7 +17,7 @@ use crate::effects;
 use crate::model::side_panel::SidePanelMsg;
 use crate::model::{Model, Msg};
 
-/// The inspector's dropdown, and below it the open inspector.
+/// The tabs, and below them the open inspector.
 pub(crate) fn inspector_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let open = model.side_panel.tab;
@@ -50,7 +48,11 @@ struct InspectorPickerProps {
     send: Callback<Msg>,
 }
 
-/// The dropdown that chooses the inspector, and the button that pins the open one.
+/// The inspectors that have a tab of their own.
+const MAIN_TABS: [Tab; 4] = [Tab::Story, Tab::Region, Tab::Store, Tab::Pd];
+
+/// The tabs of the main inspectors, a dropdown with all of them, and the button that pins the open
+/// one.
 #[component]
 fn InspectorPicker(props: &InspectorPickerProps) -> Html {
     let InspectorPickerProps { open, pinned, lang, ref send } = *props;
@@ -64,25 +66,33 @@ fn InspectorPicker(props: &InspectorPickerProps) -> Html {
             .find(|tab| tab.tag() == tag)
             .map(|tab| Msg::SidePanel(SidePanelMsg::Open(*tab)))
     });
-    let hint = lang.text("inspect-pin");
+    let is_main = MAIN_TABS.contains(&open);
     html! {
         <div class="inspector-head">
-            <label for="inspector">{ lang.text("inspect-show") }</label>
-            <select id="inspector" data-testid="inspector" {onchange}>
-                // A browser ignores `selected` on an option that the user has once picked. The key
-                // changes with the selection, so that Yew recreates the option.
-                { for Tab::ALL.iter().map(|tab| html! {
-                    <option key={format!("{} {}", tab.tag(), *tab == open)} value={tab.tag()}
-                        selected={*tab == open}>{ lang.text(tab.title_key()) }</option>
-                }) }
-            </select>
+            { for MAIN_TABS.map(|tab| html! {
+                <button type="button" class={classes!("tab", (tab == open).then_some("open"))}
+                    aria-pressed={(tab == open).to_string()}
+                    data-testid={format!("inspect-{}", tab.tag())}
+                    onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::Open(tab)))}>
+                    { lang.text(tab.title_key()) }
+                </button>
+            }) }
+            <span class={classes!("tab", "more-tabs", (!is_main).then_some("open"))}>
+                <span aria-hidden="true">{ lang.text("guide-more") }</span>
+                <select id="inspector" data-testid="inspector" {onchange}
+                    aria-label={lang.text("guide-more")}>
+                    // A browser ignores `selected` on an option that the user has once picked. The
+                    // key changes with the selection, so that Yew recreates the option.
+                    { for Tab::ALL.iter().map(|tab| html! {
+                        <option key={format!("{} {}", tab.tag(), *tab == open)} value={tab.tag()}
+                            selected={*tab == open}>{ lang.text(tab.title_key()) }</option>
+                    }) }
+                </select>
+            </span>
             <button type="button" class={classes!("pin", pinned.then_some("on"))}
-                aria-pressed={pinned.to_string()} aria-label={hint} title={hint}
-                data-testid="pin"
+                aria-pressed={pinned.to_string()} title={lang.text("inspect-pin")} data-testid="pin"
                 onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::TogglePin))}>
-                <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true">
-                    <path class="glyph" d="M4 1h4v4l2 2v1H6.6v3.2L6 12l-.6-.8V8H2V7l2-2z" />
-                </svg>
+                { lang.text("inspect-pin-short") }
             </button>
         </div>
     }
@@ -91,20 +101,16 @@ fn InspectorPicker(props: &InspectorPickerProps) -> Html {
 /// The content of the open inspector. Most consist only of the model's blocks of rows.
 fn inspector_content(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let above_blocks = match open {
-        Tab::Story => {
-            return html! {
-                <JustHappened {lang} items={model.side_texts.events.clone()}
-                    nothing={no_events_text(model)}
-                    divergence={model.side_texts.divergence.clone()} send={send.clone()} />
-            };
-        }
-        Tab::Log => return log_panel(model, send),
-        Tab::Region => members_table(model),
-        Tab::Metrics => monitoring(model),
-        _ => Html::default(),
-    };
-    html! { <>{ above_blocks }{ inspector_blocks(model, send) }</> }
+    match open {
+        Tab::Story => html! {
+            <JustHappened {lang} items={model.side_texts.events.clone()}
+                nothing={no_events_text(model)} cluster_names={model.cluster_names()}
+                divergence={model.side_texts.divergence.clone()} send={send.clone()} />
+        },
+        Tab::Log => log_panel(model, send),
+        Tab::Metrics => html! { <>{ inspector_blocks(model, send) }{ monitoring(model) }</> },
+        _ => inspector_blocks(model, send),
+    }
 }
 
 /// The text that says what to do while there are no events yet.
@@ -126,35 +132,17 @@ fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
                 </p>
             }
             <InspectorBlocks {lang} blocks={model.side_panel.blocks.clone()}
-                worlds={model.frame.clusters.len()}
+                summaries={model.side_panel.summaries.clone()} cluster_names={model.cluster_names()}
                 send={send.clone()} />
         </>
     }
-}
-
-fn members_table(model: &Model) -> Html {
-    html! {
-        <MembersTable lang={model.lang} region={model.focused_region()}
-            worlds={members_in_each_cluster(model)} />
-    }
-}
-
-/// For each cluster, what each source says about the members of the focused Region.
-fn members_in_each_cluster(model: &Model) -> Vec<Vec<MemberBySource>> {
-    let Some(region) = model.focused_region() else {
-        return Vec::new();
-    };
-    let members = |view: &view::ClusterView| match view.matrix.row(region) {
-        Some(row) => members_by_source(&view.matrix, row, model.lang),
-        None => Vec::new(),
-    };
-    model.frame.clusters.iter().map(members).collect()
 }
 
 pub(super) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let lines: Vec<_> = model.frame.clusters.iter().map(|view| view.log_lines).collect();
     html! {
         <LogPanel lang={model.lang} filter={model.settings.log_filter} {lines}
+            cluster_names={model.cluster_names()}
             logs={model.side_texts.logs.clone()} send={send.clone()} />
     }
 }

@@ -10,7 +10,6 @@ use yew::{Callback, Event, Html, Properties, classes, component, html};
 
 use super::behaviors::BehaviorPanel;
 use super::build::build_button;
-use super::cluster::cluster_letter;
 use super::console::ConsolePanel;
 use super::deferred::Deferred;
 use super::exercise::exercise_panel;
@@ -21,7 +20,7 @@ use super::send_on_event;
 use super::steps::step_navigation;
 use super::why::why_panel;
 use crate::effects;
-use crate::model::side_panel::SidePanelMsg;
+use crate::model::side_panel::{SidePanelMsg, Tool};
 use crate::model::{ClusterMsg, LayoutMode, Model, Msg, Preference, RegionDisplay};
 
 /// Whether the page has the side panel. Without it, an answer to *Why?* is an overlay.
@@ -42,7 +41,7 @@ pub(super) fn console_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let selection = if is_course { None } else { Some(model.selection_name()) };
     html! {
         <ConsolePanel lang={model.lang} console={model.console.clone()} held={selection} {hint}
-            worlds={model.frame.clusters.len()} target={model.target_clusters()}
+            cluster_names={model.cluster_names()} target={model.target_clusters()}
             send={send.clone()} />
     }
 }
@@ -76,8 +75,6 @@ fn setup_section(model: &Model, send: &Callback<Msg>) -> Html {
     // that it holds only a sample of a real cluster.
     let has_opening = model.is_paused_at_start() || model.custom_title().is_some();
     let opening = model.run().scenario().opening.get(model.lang);
-    let lang = model.lang;
-    let shows_tools = model.side_panel.shows_tools;
     // The filter bar stays visible without the tools while a filter hides Regions, or while the
     // heatmap or table is shown: the bar has the switch back to the picture.
     let is_view_changed =
@@ -86,15 +83,22 @@ fn setup_section(model: &Model, send: &Callback<Msg>) -> Html {
         <div class="setup">
             <div class="setup-row">
                 { scenario_picker(model, send) }
-                <button type="button" class={classes!("toggle", shows_tools.then_some("on"))}
-                    aria-expanded={shows_tools.to_string()} title={lang.text("lab-tools-hint")}
-                    data-testid="tools"
-                    onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::ToggleTools))}>
-                    { lang.text("lab-tools") }
-                </button>
+                { tool_menu(model, send) }
             </div>
-            if shows_tools { { lab_tools(model, send) } }
-            if shows_tools || is_view_changed {
+            if model.side_panel.shows(Tool::Build) {
+                <div class="setup-row">
+                    { build_button(model, send) }
+                    { palette_button(model.lang, send) }
+                </div>
+            }
+            if model.side_panel.shows(Tool::Behaviors) {
+                <div class="cluster-tools">
+                    { for (0..model.frame.clusters.len()).map(|index| {
+                        cluster_tools(model, index, send)
+                    }) }
+                </div>
+            }
+            if model.side_panel.shows(Tool::Filter) || is_view_changed {
                 { filter_bar(model, view_switch(model, send), send) }
             }
             if has_opening && !opening.is_empty() { <p data-testid="opening">{ opening }</p> }
@@ -103,20 +107,30 @@ fn setup_section(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The lab's tools other than the console: the build forms, the palette, and each cluster's tools.
-fn lab_tools(model: &Model, send: &Callback<Msg>) -> Html {
+/// The menu that opens and closes each tool. It closes after a choice, or it would cover the tool.
+fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
+    let item = |tool: Tool, label_key: &'static str| {
+        let onchange = send.reform(move |_| {
+            effects::close_open_details();
+            Msg::SidePanel(SidePanelMsg::ToggleTool(tool))
+        });
+        html! {
+            <label>
+                <input type="checkbox" checked={model.side_panel.shows(tool)} {onchange} />
+                { model.lang.text(label_key) }
+            </label>
+        }
+    };
     html! {
-        <>
-            <div class="setup-row">
-                { build_button(model, send) }
-                { palette_button(model.lang, send) }
+        <details class="layers tool-menu">
+            <summary data-testid="tools">{ model.lang.text("lab-tools") }</summary>
+            <div>
+                { item(Tool::Build, "lab-tool-build") }
+                { item(Tool::Behaviors, "lab-tool-behaviors") }
+                { item(Tool::Filter, "lab-tool-filter") }
+                { item(Tool::Time, "lab-tool-time") }
             </div>
-            <div class="cluster-tools">
-                { for (0..model.frame.clusters.len()).map(|index| {
-                    cluster_tools(model, index, send)
-                }) }
-            </div>
-        </>
+        </details>
     }
 }
 
@@ -174,24 +188,23 @@ fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let cluster_count = model.frame.clusters.len();
     let behaviors = model.runs.on_screen().behaviors()[index].behaviors;
-    let button = |key: &'static str, symbol: &'static str, id: &str, msg: ClusterMsg| {
+    let button = |key: &'static str, id: &str, msg: ClusterMsg| {
         html! {
-            <button type="button" class="quiet" title={lang.text(key)} aria-label={lang.text(key)}
-                data-testid={format!("{id}-{index}")}
+            <button type="button" class="quiet" data-testid={format!("{id}-{index}")}
                 onclick={send_on_event(send, Msg::Clusters(msg))}>
-                { symbol }
+                { lang.text(key) }
             </button>
         }
     };
     html! {
-        <div key={index} role="group" aria-label={cluster_letter(index)}>
-            <span class="letter">{ cluster_letter(index) }</span>
+        <div key={index} role="group" aria-label={model.cluster_name(index)}>
+            <b>{ model.cluster_name(index) }</b>
             <BehaviorPanel world={index} {lang} {behaviors} send={send.clone()} />
             if cluster_count < MAX_CLUSTERS {
-                { button("cluster-copy", "+", "copy-world", ClusterMsg::Copy(index)) }
+                { button("cluster-copy", "copy-world", ClusterMsg::Copy(index)) }
             }
             if cluster_count > 1 {
-                { button("cluster-remove", "✕", "remove-world", ClusterMsg::Remove(index)) }
+                { button("cluster-remove", "remove-world", ClusterMsg::Remove(index)) }
             }
             { invariant_lamp(model, index) }
         </div>

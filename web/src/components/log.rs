@@ -6,7 +6,6 @@ use tool_output::log::Level;
 use view::Lang;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
-use super::cluster::cluster_letter;
 use super::send_on_event;
 use crate::model::side_texts::LogEntry;
 use crate::model::{LogFilter, Msg, Preference};
@@ -18,6 +17,7 @@ pub(crate) struct Props {
     pub(crate) logs: Rc<Vec<Vec<LogEntry>>>,
     /// The number of lines in each cluster's log.
     pub(crate) lines: Vec<u64>,
+    pub(crate) cluster_names: Vec<String>,
     pub(crate) send: Callback<Msg>,
 }
 
@@ -46,7 +46,7 @@ impl Component for LogPanel {
                 <div class="log" tabindex="0" role="log" aria-live="off"
                     aria-label={props.lang.text("log")}>
                     { for logs.map(|(cluster, (log, line_count))| {
-                        cluster_log(props.lang, cluster, log, *line_count)
+                        cluster_log(props.lang, &props.cluster_names[cluster], log, *line_count)
                     }) }
                 </div>
             </section>
@@ -66,12 +66,12 @@ fn filter_button(props: &Props, filter: LogFilter, label_key: &'static str) -> H
     }
 }
 
-/// One cluster's log, headed by its letter and its number of lines.
-fn cluster_log(lang: Lang, cluster: usize, log: &[LogEntry], line_count: u64) -> Html {
+/// One cluster's log, headed by its name and its number of lines.
+fn cluster_log(lang: Lang, name: &str, log: &[LogEntry], line_count: u64) -> Html {
     html! {
-        <div class="world-log" key={cluster}>
+        <div class="world-log" key={name}>
             <h4>
-                <span class="letter">{ cluster_letter(cluster) }</span><small>{ line_count }</small>
+                <b>{ name }</b><small>{ line_count }</small>
             </h4>
             if log.is_empty() {
                 <p class="mute">{ lang.text("log-empty") }</p>

@@ -5,7 +5,6 @@ use view::Lang;
 use view::monitoring::{Chart, ChartLine, HEIGHT, WIDTH, Window};
 use yew::{Component, Context, Html, Properties, classes, html};
 
-use super::cluster::{cluster_letter, release_name};
 use super::with_inline_code;
 use crate::model::Model;
 
@@ -18,7 +17,7 @@ pub(crate) fn monitoring(model: &Model) -> Html {
             <div key={index}>
                 if clusters.len() > 1 {
                     <h3>
-                        { format!("{} · {}", cluster_letter(index), release_name(model, index)) }
+                        { model.cluster_name(index) }
                     </h3>
                 }
                 <Dashboard lang={model.lang} {window} />

@@ -4,7 +4,7 @@
 use view::Lang;
 use yew::{Callback, Html, html};
 
-use super::cluster::target_letters;
+use super::cluster::target_names;
 use super::instruments::has_side_panel;
 use super::lab_history::LabHistory;
 use super::menu::MenuBox;
@@ -70,7 +70,7 @@ fn replay_progress(model: &Model) -> Html {
 /// All overlays that are currently open.
 pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let target = target_letters(model);
+    let target = target_names(model);
     html! {
         <>
             { replay_progress(model) }

@@ -6,7 +6,7 @@ use figure::screen::{Screen, screen};
 use view::guide::AllowedActions;
 use yew::{Callback, Html, classes, html};
 
-use super::cluster::{cluster_display, release_name, release_pickers, view_choices};
+use super::cluster::{cluster_display, release_pickers, view_choices};
 use super::deferred::Deferred;
 use super::difference_search::search_dialog;
 use super::glossary::Glossary;
@@ -176,7 +176,7 @@ fn announcement(model: &Model) -> String {
             if is_paused { format!("{}. ", verdict.finding_text(lang)) } else { String::new() };
         format!(
             "{}: {}. {finding}",
-            release_name(model, index),
+            model.cluster_name(index),
             view::guide::health_text(verdict.health, lang)
         )
     };

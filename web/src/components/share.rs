@@ -6,7 +6,6 @@ use text::{Lang, text};
 use view::export::share::{LINK_LIMIT, describe_link_length};
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
-use super::cluster::{cluster_letter, release_name};
 use super::send_on_event;
 use crate::effects::share as files;
 use crate::model::share::{
@@ -243,10 +242,7 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
                                 onclick={send_on_event(
                                     send, Msg::Share(ShareMsg::SetExportCluster(cluster))
                                 )}>
-                                if model.mode == LayoutMode::Lab {
-                                    { cluster_letter(cluster) }{ " " }
-                                }
-                                { release_name(model, cluster) }
+                                { model.cluster_name(cluster) }
                             </button>
                         }
                     }) }

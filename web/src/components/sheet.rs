@@ -9,10 +9,10 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Event, Html, classes, html};
 
 use super::build::build_forms;
-use super::cluster::cluster_letter;
 use super::glossary;
 use super::send_on_event;
 use crate::effects;
+use crate::model::clusters::cluster_letter;
 use crate::model::history::{Bookmark, BranchRow};
 use crate::model::runs::StoredRun;
 use crate::model::{

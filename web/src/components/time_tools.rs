@@ -9,6 +9,7 @@ use super::{send_if_some, send_on_event};
 use crate::effects;
 use crate::model::clock::{AUTO_SPEED, QuietMode, SPEEDS};
 use crate::model::guide::GuideMsg;
+use crate::model::side_panel::Tool;
 use crate::model::{
     BookmarkMsg, BranchMsg, Model, Msg, SeekTarget, SheetKind, StepUnit, TimeDirection,
 };
@@ -21,7 +22,7 @@ const FORWARD_ICON: &str = "M4 3 L11 8 L4 13 Z M11 3 H13 V13 H11 Z";
 
 /// The row under the timeline, while the lab shows its tools.
 pub(super) fn time_tools(model: &Model, send: &Callback<Msg>) -> Html {
-    if !model.side_panel.shows_tools {
+    if !model.side_panel.shows(Tool::Time) {
         return Html::default();
     }
     let on_redo = send_on_event(send, Msg::Branch(BranchMsg::Redo));

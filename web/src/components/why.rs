@@ -11,7 +11,6 @@ use view::words::clock::Elapsed;
 use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
-use super::cluster::release_name;
 use super::log;
 use super::send_on_event;
 use super::{send_if_some, with_inline_code};
@@ -25,8 +24,7 @@ const LOG_LINES: usize = 3;
 /// The panel with the answer to the open question, if there is one.
 pub(super) fn why_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(answer) = model.side_panel.why_answer.clone() else { return Html::default() };
-    let cluster_count = model.frame.clusters.len();
-    let releases: Vec<_> = (0..cluster_count).map(|cluster| release_name(model, cluster)).collect();
+    let releases = model.cluster_names();
     let asked_about = answer.narrated.as_ref().map(|(headline, _)| headline);
     let is_outdated = asked_about.is_some_and(|headline| *headline != model.guide.headline);
     html! { <WhyPanel lang={model.lang} {answer} {is_outdated} {releases} send={send.clone()} /> }
@@ -40,7 +38,7 @@ struct Props {
     /// because the visitor may still be reading it.
     is_outdated: bool,
     /// The release of each cluster.
-    releases: Vec<&'static str>,
+    releases: Vec<String>,
     send: Callback<Msg>,
 }
 
@@ -147,7 +145,7 @@ fn cluster_switch(props: &Props) -> Html {
                         onclick={send_on_event(
                             &props.send, Msg::SidePanel(SidePanelMsg::AskInCluster(cluster))
                         )}>
-                        { *release }
+                        { release }
                     </button>
                 }
             }) }

@@ -1,8 +1,9 @@
 //! Changes the clusters that a run compares: their releases and behaviors, and their number. Each
 //! change edits the run's record, and replays the run from it.
 
-use scenario::{ClusterConfig, ClusterTarget, MAX_CLUSTERS, RunInput, RunRecord};
+use scenario::{ClusterConfig, ClusterTarget, MAX_CLUSTERS, Run, RunInput, RunRecord};
 use sim::Release;
+use view::Lang;
 use view::words::behavior::{ReleaseBehavior, release_with_behaviors};
 
 use super::session::AfterReplay;
@@ -17,6 +18,16 @@ pub(crate) enum ClusterMsg {
 }
 
 impl Model {
+    pub(crate) fn cluster_name(&self, cluster: usize) -> String {
+        cluster_name(self.runs.on_screen().run(), cluster, self.lang)
+    }
+
+    pub(crate) fn cluster_names(&self) -> Vec<String> {
+        (0..self.runs.on_screen().run().clusters().len())
+            .map(|cluster| self.cluster_name(cluster))
+            .collect()
+    }
+
     /// Adds or removes a cluster, and replays the run.
     pub(super) fn handle_clusters(&mut self, msg: ClusterMsg) -> Update {
         let mut record = self.runs.current.record().into_owned();
@@ -146,6 +157,27 @@ fn single_cluster(input: &mut RunInput) -> Option<&mut usize> {
         | RunInput::Issue { target: ClusterTarget::All, .. }
         | RunInput::NameCause(_) => None,
     }
+}
+
+/// A cluster's release, or "Custom" for behaviors that no release has, followed by its suffix.
+pub(super) fn cluster_name(run: &Run, cluster: usize, lang: Lang) -> String {
+    let release = run.clusters()[cluster].release;
+    let name = release.map_or(lang.text("release-custom"), sim::Release::name);
+    format!("{name}{}", cluster_suffix(run, cluster))
+}
+
+/// The letter that tells a cluster from others of its release, as in ` (B)`. Otherwise empty.
+pub(super) fn cluster_suffix(run: &Run, cluster: usize) -> String {
+    let release = run.clusters()[cluster].release;
+    if run.clusters().iter().filter(|other| other.release == release).count() == 1 {
+        return String::new();
+    }
+    format!(" ({})", cluster_letter(cluster))
+}
+
+/// The letter that names the cluster at `index`: A, B, C …
+pub(crate) fn cluster_letter(index: usize) -> String {
+    char::from(b'A' + u8::try_from(index % 26).unwrap_or(0)).to_string()
 }
 
 #[cfg(test)]

@@ -208,6 +208,9 @@ impl Console {
         if self.entries.iter().any(|entry| entry.why.is_some()) {
             Rc::make_mut(&mut self.entries).iter_mut().for_each(|entry| entry.why = None);
         }
+        if let Some(last) = Rc::make_mut(&mut self.entries).last_mut() {
+            last.is_last_of_run = true;
+        }
     }
 
     pub(crate) fn add_to_history(&mut self, line: &str) {

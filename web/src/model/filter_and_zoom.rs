@@ -11,6 +11,7 @@ use view::picture::heat::{self, RowRange};
 use view::state::cluster_view::{RegionRow, ReplicaMatrix};
 use view::state::flags::RegionFlag;
 
+use super::side_panel::Tool;
 use super::{Effect, Model, Update};
 
 /// The ID of the filter's text field.
@@ -128,7 +129,7 @@ impl Model {
             FilterMsg::FocusFilter => {
                 // The field is among the lab's tools, which have to be open to take the focus.
                 self.open_lab();
-                self.side_panel.shows_tools = true;
+                self.side_panel.open_tools.insert(Tool::Filter);
                 return Update {
                     redraw: true,
                     effects: vec![Effect::Focus(FILTER_FIELD_ID.to_owned())],

@@ -202,14 +202,6 @@ impl Model {
         })
     }
 
-    /// A cluster's release, or its letter if it has a mixture of behaviors.
-    pub(super) fn cluster_name(&self, cluster: usize) -> String {
-        match self.runs.on_screen().run().clusters()[cluster].release {
-            Some(release) => release.to_string(),
-            None => char::from(b'A' + cluster as u8).into(),
-        }
-    }
-
     /// Whether the action bar suggests an action. A scenario with steps offers its next step
     /// instead, and a suggestion would give an exercise away.
     fn has_suggestions(&self) -> bool {

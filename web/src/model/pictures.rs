@@ -14,6 +14,7 @@ use view::picture::{Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Tr
 use view::scene::Scene;
 use view::state::timeline::Frame;
 
+use super::clusters::cluster_suffix;
 use super::{LayoutMode, Model, RegionDisplay};
 
 /// One frame of the picture, as the component draws it.
@@ -339,11 +340,7 @@ impl Model {
             let release = releases[cluster];
             let spec = ended_step.and_then(|step| staging::spec_for_release(step, release));
             let mut heading = staging::panel_heading(scenario, spec, release, self.lang);
-            // The console tells the clusters apart by letters.
-            if self.mode == LayoutMode::Lab && clusters.len() > 1 {
-                heading.release =
-                    format!("{} · {}", char::from(b'A' + cluster as u8), heading.release);
-            }
+            heading.release += &cluster_suffix(session.run(), cluster);
             // A panel that stands for all clusters names no release.
             let heading = (self.viewing.sides != ShownPanels::Shared).then_some(heading);
             PanelInput { cluster, view: self.cluster_view(cluster), detail, heading }

@@ -8,6 +8,7 @@ use sim::sorted::SortedSet;
 use view::inspect::Tab;
 use view::state::cluster_view::differing_rows;
 
+use super::side_panel::Tool;
 use super::{LayoutMode, Model};
 
 /// A part of the state that is computed from the rest.
@@ -79,6 +80,7 @@ impl Model {
     /// Recomputes the stale parts of the derived state. Later parts depend on earlier ones.
     pub(crate) fn refresh(&mut self) {
         let stale = std::mem::take(&mut self.stale);
+        let old_region = self.viewing.scene.region();
         if stale.rows {
             self.refresh_differences();
             self.filter.update_rows(&self.frame.clusters, &self.differing_regions);
@@ -94,7 +96,7 @@ impl Model {
                 self.update_past_replay();
             }
         }
-        if stale.inspector {
+        if stale.inspector || self.viewing.scene.region() != old_region {
             self.refresh_side_panel();
         }
     }
@@ -150,7 +152,7 @@ impl Model {
         // The lab has a tab for the log. Elsewhere, the log comes with the console.
         let shows_log = if is_lab { self.side_panel.tab == Tab::Log } else { self.has_console() };
         let session = self.runs.on_screen();
-        if is_lab && self.side_panel.shows_tools {
+        if is_lab && self.side_panel.shows(Tool::Time) {
             self.side_texts.update_markers(session, &self.frame, self.lang);
         }
         if is_lab && self.side_panel.tab == Tab::Story {

@@ -3,9 +3,10 @@
 
 use std::rc::Rc;
 
-use sim::{EventId, Millis};
+use sim::sorted::SortedSet;
+use sim::{EventId, Millis, RegionId};
 use view::guide::Mechanism;
-use view::inspect::{self, InspectorFocus, MergedBlock, Tab};
+use view::inspect::{self, InspectorFocus, MergedBlock, Summary, Tab};
 use view::why::{CausePath, Question, WhySummary};
 use view::words::narration::TableNames;
 use view::{EntityRef, Lang};
@@ -16,7 +17,7 @@ use super::side_texts::{LogEntry, connection_log};
 use super::{Effect, LayoutMode, Model, SeekTarget, Update};
 
 /// How often an inspector is rebuilt while time passes, in wall-clock milliseconds.
-const REBUILD_INTERVAL_MS: f64 = 200.0;
+const REBUILD_INTERVAL_MS: f64 = 250.0;
 
 /// The ID of the narrator's *Why?* button.
 pub(crate) const NARRATOR_WHY_ID: &str = "why-sentence";
@@ -24,7 +25,7 @@ pub(crate) const NARRATOR_WHY_ID: &str = "why-sentence";
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum SidePanelMsg {
     Open(Tab),
-    ToggleTools,
+    ToggleTool(Tool),
     /// Keep the inspector open whatever is selected, or stop doing so.
     TogglePin,
     /// Ask *Why?*. The string is the ID of the element to which the focus returns afterwards.
@@ -36,6 +37,18 @@ pub(crate) enum SidePanelMsg {
     CloseWhy,
     /// Go to a moment, and select the entity that it is about.
     Visit(Millis, Option<EntityRef>),
+}
+
+/// An entry of the lab's menu of tools. A tool takes room only while it is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Tool {
+    /// The forms that build a cluster, and the palette.
+    Build,
+    Behaviors,
+    /// The filter, the heatmap and the table.
+    Filter,
+    /// The speed, branches and bookmarks.
+    Time,
 }
 
 /// A *Why?* question about one of the clusters.
@@ -69,8 +82,11 @@ pub(crate) struct WhyAnswer {
 pub(crate) struct SidePanel {
     pub(crate) tab: Tab,
     pub(crate) pinned: bool,
-    /// Whether the lab shows its further tools: behaviors, views, the filter and those of time.
-    pub(crate) shows_tools: bool,
+    /// The Region that was inspected when the inspector was pinned.
+    pub(super) pinned_region: Option<RegionId>,
+    pub(crate) open_tools: SortedSet<Tool>,
+    /// Each version of the inspector's sentence, with the indexes of the clusters that have it.
+    pub(crate) summaries: Rc<Vec<(Vec<usize>, Summary)>>,
     /// The inspector's content, for all clusters.
     pub(crate) blocks: Rc<Vec<MergedBlock>>,
     /// The moment that the content describes.
@@ -85,6 +101,10 @@ pub(crate) struct SidePanel {
 }
 
 impl SidePanel {
+    pub(crate) fn shows(&self, tool: Tool) -> bool {
+        self.open_tools.contains(&tool)
+    }
+
     /// Drops the answer and the cache key, which belonged to another run.
     pub(super) fn forget_run(&mut self) {
         self.why_answer = None;
@@ -144,8 +164,17 @@ impl Model {
                 self.side_panel.skip_throttle();
                 self.invalidate(Derived::Inspector);
             }
-            SidePanelMsg::ToggleTools => self.side_panel.shows_tools = !self.side_panel.shows_tools,
-            SidePanelMsg::TogglePin => self.side_panel.pinned = !self.side_panel.pinned,
+            SidePanelMsg::ToggleTool(tool) => {
+                if !self.side_panel.open_tools.remove(&tool) {
+                    self.side_panel.open_tools.insert(tool);
+                }
+            }
+            SidePanelMsg::TogglePin => {
+                self.side_panel.pinned = !self.side_panel.pinned;
+                self.side_panel.pinned_region =
+                    self.focused_region().filter(|_| self.side_panel.pinned);
+                self.invalidate(Derived::Inspector);
+            }
             SidePanelMsg::AskWhy(asked, opener) => {
                 self.answer_why(asked, opener);
                 effects.push(Effect::Focus("why-close".to_owned()));
@@ -241,16 +270,23 @@ impl Model {
         let focus = self.inspector_focus();
         // At an earlier moment, the replayed copy of the run is inspected.
         let run = self.past_replay.ready_run().unwrap_or(self.runs.on_screen().run());
-        let clusters = || run.clusters().iter().map(|simulated| &simulated.cluster);
+        let clusters =
+            || run.clusters().iter().map(|simulated| &simulated.cluster).zip(&self.frame.clusters);
 
         // A cluster's fingerprint stands for its state, so equal inputs give the same content.
-        let fingerprints = clusters().map(|cluster| cluster.fingerprint()).collect();
+        let fingerprints = clusters()
+            .flat_map(|(cluster, view)| [cluster.fingerprint(), view.fingerprint])
+            .collect();
         let inputs = Some((tab, focus, self.lang, fingerprints));
         if self.side_panel.made_from == inputs {
             return;
         }
-        let blocks: Vec<_> =
-            clusters().map(|cluster| inspect::inspect(tab, cluster, focus, self.lang)).collect();
+        let blocks: Vec<_> = clusters()
+            .map(|(cluster, view)| inspect::inspect(tab, cluster, view, focus, self.lang))
+            .collect();
+        let summaries = clusters()
+            .filter_map(|(cluster, view)| Summary::new(tab, cluster, view, focus, self.lang));
+        self.side_panel.summaries = Rc::new(inspect::merge_summaries(summaries));
         self.side_panel.blocks = Rc::new(inspect::merge_blocks(&blocks));
         self.side_panel.content_at = run.now();
         self.side_panel.made_from = inputs;

@@ -2,8 +2,10 @@
 //! logs, and the labels of the timeline's markers. They are cached, and rebuilt only when their
 //! inputs change. A *frame* holds the views of all clusters at the shown moment.
 
+use std::mem::discriminant;
 use std::rc::Rc;
 
+use sim::ids::SECOND;
 use sim::sorted::StableSort;
 use sim::{Event, EventId, EventKind, Millis, StoreId};
 use tool_output::log::{self, Level, RepeatedLine};
@@ -16,8 +18,10 @@ use super::side_panel::WhyQuestion;
 use super::{LogFilter, Session};
 use view::state::timeline::{Frame, MarkerKind, TimelineMarker};
 
-/// The number of events that are listed.
+/// The number of rows in the list of events.
 const MAX_EVENT_ITEMS: usize = 14;
+/// Events of one kind share a row if they happen within this time.
+const SAME_ROW_MS: u64 = 5 * SECOND;
 /// The number of log entries that are shown for each cluster.
 const MAX_LOG_ENTRIES: usize = 16;
 
@@ -52,6 +56,8 @@ pub(crate) struct EventItem {
     pub(crate) importance: Importance,
     /// The question of its *Why?* button; `None` for an event without a cause.
     pub(crate) why: Option<WhyQuestion>,
+    /// The earlier events that share its row.
+    pub(crate) similar: Vec<EventItem>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -169,43 +175,75 @@ fn failure_text(
     Some(describe(session.events(cluster).get(index)?, &names, lang).text)
 }
 
-/// The most recent notable events of all clusters, newest first. An event that happened in several
-/// clusters at the same moment is listed once.
-fn recent_events(session: &Session, frame: &Frame, lang: Lang) -> Vec<EventItem> {
-    let mut listed: Vec<(&Event, EventItem)> = Vec::new();
-    for (cluster, view) in frame.clusters.iter().enumerate() {
-        let events = session.events(cluster);
-        let names = TableNames::from_tables(&view.tables);
-        for index in listable_events(session, cluster, view.event_count) {
-            let event = &events[index];
-            let is_same = |(other, _): &&mut (&Event, EventItem)| {
-                other.at == event.at && other.kind == event.kind
-            };
-            // An event that another cluster has had, too, only adds this cluster to its item.
-            if let Some((_, item)) = listed.iter_mut().find(is_same) {
-                if !item.clusters.contains(&cluster) {
-                    item.clusters.push(cluster);
-                }
-                continue;
-            }
+/// An event, and all the clusters in which it happened at the same moment.
+struct SharedEvent<'a> {
+    event: &'a Event,
+    /// Its ID in the first of `clusters`.
+    id: EventId,
+    clusters: Vec<usize>,
+}
 
-            let sentence = describe(event, &names, lang);
-            let why = WhyQuestion { cluster, question: Question::Event(EventId(index as u64)) };
-            let item = EventItem {
-                at: event.at,
-                clusters: vec![cluster],
-                text: sentence.text,
-                importance: sentence.importance,
-                why: (!event.causes.is_empty()).then_some(why),
-            };
-            listed.push((event, item));
-        }
+impl SharedEvent<'_> {
+    /// Whether an `earlier` event belongs in this one's row. Each command has a row of its own.
+    fn shares_row_with(&self, earlier: &SharedEvent<'_>) -> bool {
+        discriminant(&self.event.kind) == discriminant(&earlier.event.kind)
+            && !matches!(self.event.kind, EventKind::Commanded(_))
+            && self.clusters == earlier.clusters
+            && self.event.at.since(earlier.event.at) <= SAME_ROW_MS
     }
 
-    let mut items: Vec<EventItem> = listed.into_iter().map(|(_, item)| item).collect();
-    items.stable_sort_by_key(|item| std::cmp::Reverse(item.at));
-    items.truncate(MAX_EVENT_ITEMS);
-    items
+    fn to_item(&self, frame: &Frame, lang: Lang) -> EventItem {
+        let cluster = self.clusters[0];
+        let names = TableNames::from_tables(&frame.clusters[cluster].tables);
+        let sentence = describe(self.event, &names, lang);
+        let why = WhyQuestion { cluster, question: Question::Event(self.id) };
+        EventItem {
+            at: self.event.at,
+            clusters: self.clusters.clone(),
+            text: sentence.text,
+            importance: sentence.importance,
+            why: (!self.event.causes.is_empty()).then_some(why),
+            similar: Vec::new(),
+        }
+    }
+}
+
+/// The rows of the list of events, newest first.
+fn recent_events(session: &Session, frame: &Frame, lang: Lang) -> Vec<EventItem> {
+    let mut rows: Vec<(SharedEvent<'_>, EventItem)> = Vec::new();
+    for event in shared_events(session, frame) {
+        if let Some((_, row)) = rows.iter_mut().find(|(newest, _)| newest.shares_row_with(&event)) {
+            row.similar.push(event.to_item(frame, lang));
+        } else if rows.len() < MAX_EVENT_ITEMS {
+            let item = event.to_item(frame, lang);
+            rows.push((event, item));
+        }
+    }
+    rows.into_iter().map(|(_, item)| item).collect()
+}
+
+/// The most recent notable events of all clusters, newest first.
+fn shared_events<'a>(session: &'a Session, frame: &Frame) -> Vec<SharedEvent<'a>> {
+    let mut listed: Vec<SharedEvent<'a>> = Vec::new();
+    for (cluster, view) in frame.clusters.iter().enumerate() {
+        for index in listable_events(session, cluster, view.event_count) {
+            let event = &session.events(cluster)[index];
+            let same = listed
+                .iter_mut()
+                .find(|other| other.event.at == event.at && other.event.kind == event.kind);
+            match same {
+                Some(same) if same.clusters.contains(&cluster) => {}
+                Some(same) => same.clusters.push(cluster),
+                None => listed.push(SharedEvent {
+                    event,
+                    id: EventId(index as u64),
+                    clusters: vec![cluster],
+                }),
+            }
+        }
+    }
+    listed.stable_sort_by_key(|shared| std::cmp::Reverse(shared.event.at));
+    listed
 }
 
 /// The indices of the newest notable events among a cluster's first `event_count`, newest first.
@@ -215,8 +253,8 @@ fn listable_events(
     cluster: usize,
     event_count: usize,
 ) -> impl Iterator<Item = usize> {
-    // Equal events merge into one item, so a cluster supplies more events than the list has items.
-    const MAX_EVENTS_PER_CLUSTER: usize = 2 * MAX_EVENT_ITEMS;
+    // Many events can share a row, so a cluster supplies more events than the list has rows.
+    const MAX_EVENTS_PER_CLUSTER: usize = 10 * MAX_EVENT_ITEMS;
     let events = session.events(cluster);
     let newest_first = session.notable(cluster, event_count).iter().rev().copied();
     newest_first.filter(move |index| !repeats_command(events, *index)).take(MAX_EVENTS_PER_CLUSTER)

@@ -9,7 +9,7 @@ use view::inspect::Tab;
 use view::why::Question;
 
 use super::share::Address;
-use super::side_panel::WhyQuestion;
+use super::side_panel::{Tool, WhyQuestion};
 use super::*;
 
 const TICK: Msg = Msg::Seek(SeekTarget::Step(StepUnit::Second, TimeDirection::Forward));
@@ -280,11 +280,11 @@ fn holding_a_thing_opens_its_inspector_and_letting_go_the_one_before() {
 #[test]
 fn the_lab_opens_without_its_tools_and_the_key_of_the_filter_shows_them() {
     let mut model = page();
-    assert!(!model.side_panel.shows_tools);
+    assert!(!model.side_panel.shows(Tool::Filter));
     send(&mut model, Msg::Filter(FilterMsg::FocusFilter));
-    assert!(model.side_panel.shows_tools);
-    send(&mut model, Msg::SidePanel(SidePanelMsg::ToggleTools));
-    assert!(!model.side_panel.shows_tools);
+    assert!(model.side_panel.shows(Tool::Filter));
+    send(&mut model, Msg::SidePanel(SidePanelMsg::ToggleTool(Tool::Filter)));
+    assert!(!model.side_panel.shows(Tool::Filter));
 }
 
 #[test]

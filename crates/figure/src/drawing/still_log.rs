@@ -29,7 +29,7 @@ impl StillLog {
     /// `None` if the member follows its leader closely enough for the stacks' common `indexes`.
     pub(super) fn new(member: &RowMember, logs: &LogSummary, indexes: &[u64]) -> Option<StillLog> {
         let log = member.log?;
-        let behind = logs.committed.saturating_sub(log.last_index - log.own_uncommitted);
+        let behind = log.entries_behind(logs.committed);
         let is_deposed = log.own_uncommitted > 0 && (behind > 0 || log.term < logs.highest_term);
 
         let receives_nothing = member.participation.is_out_of_reach()

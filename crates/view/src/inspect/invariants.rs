@@ -12,7 +12,8 @@ pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
     let unmet = invariants::liveness_violations(cluster);
     let safety =
         invariants_block(InvariantKind::Safety, "inspect-safety", cluster.violations(), lang);
-    vec![safety, invariants_block(InvariantKind::Liveness, "inspect-liveness", &unmet, lang)]
+    let liveness = invariants_block(InvariantKind::Liveness, "inspect-liveness", &unmet, lang);
+    vec![liveness, safety.folded(lang.text("inspect-safety"))]
 }
 
 /// The block with a row for each invariant of one `kind`. A violated invariant shows its first

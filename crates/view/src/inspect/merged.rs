@@ -2,12 +2,14 @@
 //! clusters is shown once. Each version of a row, note or tool output is stored as a pair: the
 //! indexes of the clusters that have this version, and the version itself.
 
-use super::{InspectorBlock, InspectorRow};
+use super::{InspectorBlock, InspectorRow, Summary};
 
 /// The blocks with the same heading from all clusters, merged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MergedBlock {
     pub heading: String,
+    /// See [`InspectorBlock::fold`].
+    pub fold: Option<&'static str>,
     /// The columns after the label; empty where each row is one fact.
     pub columns: Vec<String>,
     /// The rows, in the order of the first cluster that has them.
@@ -16,6 +18,14 @@ pub struct MergedBlock {
     pub notes: Vec<(Vec<usize>, String)>,
     /// Each distinct tool output, with the indexes of the clusters that have it.
     pub tool_outputs: Vec<(Vec<usize>, String)>,
+}
+
+impl MergedBlock {
+    pub fn differs(&self) -> bool {
+        self.rows.iter().any(|row| row.differs)
+            || self.notes.len() > 1
+            || self.tool_outputs.len() > 1
+    }
 }
 
 /// The rows with the same label from all clusters, merged.
@@ -33,25 +43,48 @@ impl MergedRow {
         let (_, first_version) = &self.versions[0];
         &first_version.label
     }
+
+    /// Whether all clusters that have the row show the same in this column.
+    pub fn shares_column(&self, column: usize) -> bool {
+        let mut cells = self.versions.iter().map(|(_, row)| row.cells.get(column));
+        let first = cells.next().flatten();
+        cells.all(|cell| cell == first)
+    }
+}
+
+/// Each distinct summary, with the indexes of the clusters that have it.
+pub fn merge_summaries(by_cluster: impl Iterator<Item = Summary>) -> Vec<(Vec<usize>, Summary)> {
+    let mut versions = Vec::new();
+    for (cluster_index, summary) in by_cluster.enumerate() {
+        add_version(&mut versions, cluster_index, &summary);
+    }
+    versions
 }
 
 /// Merges the blocks of all clusters. Blocks are matched by heading, and rows by label.
 pub fn merge_blocks(blocks_by_cluster: &[Vec<InspectorBlock>]) -> Vec<MergedBlock> {
     let mut merged: Vec<MergedBlock> = Vec::new();
     for (cluster_index, blocks) in blocks_by_cluster.iter().enumerate() {
+        // A new block goes right after this cluster's previous one, and so stays in its fold.
+        let mut insert_at = 0;
         for block in blocks {
             let existing = merged.iter().position(|other| other.heading == block.heading);
             let index = existing.unwrap_or_else(|| {
-                merged.push(MergedBlock {
-                    heading: block.heading.clone(),
-                    columns: block.columns.clone(),
-                    rows: Vec::new(),
-                    notes: Vec::new(),
-                    tool_outputs: Vec::new(),
-                });
-                merged.len() - 1
+                merged.insert(
+                    insert_at,
+                    MergedBlock {
+                        heading: block.heading.clone(),
+                        fold: block.fold,
+                        columns: block.columns.clone(),
+                        rows: Vec::new(),
+                        notes: Vec::new(),
+                        tool_outputs: Vec::new(),
+                    },
+                );
+                insert_at
             });
             merge_block(&mut merged[index], cluster_index, block);
+            insert_at = index + 1;
         }
     }
 

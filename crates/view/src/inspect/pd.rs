@@ -2,26 +2,28 @@
 //! and store records.
 
 use sim::pd::leader::PdState;
-use sim::region::{Peer, Region};
+use sim::region::{Peer, PeerRole, Region};
 use sim::{Cluster, RegionId};
 
 use super::store::{heartbeat_cell, status_cell};
-use super::{InspectorBlock, Tone, comma_list, format_seconds, plain_cell, toned_cell};
+use super::{
+    InspectorBlock, Tone, comma_list, format_seconds, plain_cell, store_label, toned_cell,
+};
 use crate::Lang;
-use crate::inspect::members_by_source::role_letter;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
 use crate::words::phrases;
 
 /// The blocks of the PD tab, in the order in which they are shown.
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
+    let repairs = lang.text("inspect-fold-repairs");
     vec![
-        service_block(cluster, lang),
-        repairs_block(cluster, lang),
-        operators_block(cluster, lang),
-        cache_block(cluster, lang),
-        rules_block(cluster, lang),
         stores_block(cluster, lang),
+        repairs_block(cluster, lang).folded(repairs),
+        operators_block(cluster, lang).folded(repairs),
+        cache_block(cluster, lang).folded(lang.text("inspect-cache")),
+        rules_block(cluster, lang).folded(lang.text("inspect-rules")),
+        service_block(cluster, lang).folded(lang.text("inspect-fold-service")),
     ]
 }
 
@@ -176,12 +178,12 @@ fn repairs_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     );
     for region in cluster.region_ids() {
         for (peer, reason) in cluster.pd().blockages(region) {
-            let member = format!("{}{}", peer.store, role_letter(peer.role));
+            let member = store_label(cluster, peer.store);
             let cells = vec![
                 plain_cell(peer.id),
                 toned_cell(phrases::describe_blocked_reason(reason, lang), Tone::Bad),
             ];
-            let row = block.add_row(format!("{region} · {member}"), cells);
+            let row = block.add_row(format!("Region {region} · {member}"), cells);
             row.link_to(EntityRef::Peer(region, peer.store)).add_question(Question::Repair(region));
         }
     }
@@ -199,7 +201,7 @@ fn stores_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
             heartbeat_cell(record, cluster.now(), lang),
             plain_cell(cluster.pd().region_count_on(*id)),
         ];
-        let row = block.add_row(format!("store {id}"), cells);
+        let row = block.add_row(store_label(cluster, *id), cells);
         row.link_to(EntityRef::Store(*id)).add_question(Question::Record(*id));
     }
     let mut block = block.truncated(lang);
@@ -223,4 +225,14 @@ pub(super) fn with_note_if_empty(mut block: InspectorBlock, lang: Lang) -> Inspe
         block.note = Some(lang.text("inspect-nothing").to_owned());
     }
     block
+}
+
+/// A letter for a role: V, L, I (incoming voter), D (demoting voter).
+fn role_letter(role: PeerRole) -> &'static str {
+    match role {
+        PeerRole::Voter => "V",
+        PeerRole::Learner => "L",
+        PeerRole::IncomingVoter => "I",
+        PeerRole::DemotingVoter => "D",
+    }
 }

@@ -5,10 +5,14 @@ use sim::sorted::SortedSet;
 
 use sim::raftstore::{ForceLeaderPhase, PeerFsm, ProgressState, RaftRole};
 use sim::region::{Peer, PeerRole, Region};
-use sim::{Cluster, PeerId, RegionId, StoreId};
+use sim::{Cluster, RegionId};
 
-use super::{InspectorBlock, Tone, cell_or_dash, comma_list, plain_cell, toned_cell};
+use super::{
+    InspectorBlock, InspectorCell, Tone, cell_or_dash, comma_list, plain_cell, store_label,
+    toned_cell,
+};
 use crate::Lang;
+use crate::picture::ReplicaLog;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
 
@@ -32,7 +36,7 @@ pub(super) fn peers_block(cluster: &Cluster, region: &Region, lang: Lang) -> Ins
         let store = cluster.store(id);
         let peer = store.and_then(|store| store.peer(region.id));
         let cells = match peer {
-            Some(peer) => running_peer_cells(peer, lang),
+            Some(peer) => running_peer_cells(cluster, peer, lang),
             None => {
                 let is_running = store.is_some_and(|store| store.is_running());
                 let reason_key = if is_running { "inspect-no-peer" } else { "inspect-not-running" };
@@ -42,7 +46,7 @@ pub(super) fn peers_block(cluster: &Cluster, region: &Region, lang: Lang) -> Ins
                 cells
             }
         };
-        let row = block.add_row(format!("store {id}"), cells);
+        let row = block.add_row(store_label(cluster, id), cells);
         row.link_to(EntityRef::Peer(region.id, id));
         if peer.is_none() {
             row.add_question(Question::Member(region.id, id));
@@ -53,7 +57,7 @@ pub(super) fn peers_block(cluster: &Cluster, region: &Region, lang: Lang) -> Ins
 
 /// The cells for a running peer: its role and flags, term, vote, log range, and applied and commit
 /// indexes.
-fn running_peer_cells(peer: &PeerFsm, lang: Lang) -> Vec<super::InspectorCell> {
+fn running_peer_cells(cluster: &Cluster, peer: &PeerFsm, lang: Lang) -> Vec<InspectorCell> {
     let role = match peer.raft_role() {
         RaftRole::Follower if is_learner(peer) => "Learner",
         RaftRole::Follower => "Follower",
@@ -69,7 +73,9 @@ fn running_peer_cells(peer: &PeerFsm, lang: Lang) -> Vec<super::InspectorCell> {
             ForceLeaderPhase::ForceLeader => "ForceLeader",
         });
     }
-    if peer.is_hibernated() {
+    let logs = ReplicaLog::for_region(cluster, peer.region_id());
+    let is_hibernated = logs.iter().any(|log| log.store == peer.store() && log.is_hibernated);
+    if is_hibernated {
         role_and_flags.push(lang.text("inspect-asleep"));
     }
     if peer.has_pending_conf() {
@@ -81,10 +87,15 @@ fn running_peer_cells(peer: &PeerFsm, lang: Lang) -> Vec<super::InspectorCell> {
 
     let is_in_transition = peer.force_leader().is_some() || !peer.is_initialized();
     let tone = if is_in_transition { Tone::Busy } else { Tone::Plain };
+    let tooltip = is_hibernated.then(|| lang.text("term-hibernate"));
+    let vote = peer.vote().map(|id| match peer.region().peer(id) {
+        Some(member) => store_label(cluster, member.store),
+        None => format!("peer {id}"),
+    });
     vec![
-        toned_cell(role_and_flags.join(", "), tone),
+        InspectorCell { tooltip, ..toned_cell(role_and_flags.join(", "), tone) },
         plain_cell(peer.term()),
-        cell_or_dash(peer.vote()),
+        cell_or_dash(vote),
         plain_cell(format!("{}–{}", peer.first_index(), peer.last_index())),
         plain_cell(format!("{}/{}", peer.applied_index(), peer.commit_index())),
     ]
@@ -128,8 +139,8 @@ pub(super) fn progress_block(
             plain_cell(flags.join(" ")),
         ];
         let label = match leader.region().peer(progress.peer) {
-            Some(member) => format!("{} @ {}", member.id, member.store),
-            None => progress.peer.to_string(),
+            Some(member) => store_label(cluster, member.store),
+            None => format!("peer {}", progress.peer),
         };
         block.add_row(label, cells);
     }
@@ -137,11 +148,15 @@ pub(super) fn progress_block(
 }
 
 /// The block that lists voters and learners. In a joint state it lists both sets of voters.
-pub(super) fn configuration_block(region: &Region, lang: Lang) -> InspectorBlock {
+pub(super) fn configuration_block(
+    cluster: &Cluster,
+    region: &Region,
+    lang: Lang,
+) -> InspectorBlock {
     let mut block = InspectorBlock::new(lang.text("inspect-configuration"));
     let members_with = |roles: &[PeerRole]| {
         let members = region.peers.iter().filter(|peer| roles.contains(&peer.role));
-        comma_list(members.map(peer_label))
+        comma_list(members.map(|peer| peer_label(cluster, peer)))
     };
     if region.in_joint_state() {
         let incoming = members_with(&[PeerRole::Voter, PeerRole::IncomingVoter]);
@@ -155,8 +170,7 @@ pub(super) fn configuration_block(region: &Region, lang: Lang) -> InspectorBlock
     block
 }
 
-/// A peer's ID and its store, such as `52894 @ 5`.
-fn peer_label(peer: &Peer) -> String {
-    let (PeerId(id), StoreId(store)) = (peer.id, peer.store);
-    format!("{id} @ {store}")
+/// A peer's store and its ID, such as `TiKV 5 (peer 52894)`.
+pub(super) fn peer_label(cluster: &Cluster, peer: &Peer) -> String {
+    format!("{} (peer {})", store_label(cluster, peer.store), peer.id)
 }

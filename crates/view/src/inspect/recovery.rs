@@ -8,7 +8,7 @@ use sim::pd::unsafe_recovery::StoreProgress;
 use tool_output::WallClock;
 use tool_output::answer;
 
-use super::{InspectorBlock, Tone, comma_list, plain_cell, toned_cell};
+use super::{InspectorBlock, Tone, comma_list, plain_cell, store_label, toned_cell};
 use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
@@ -16,7 +16,11 @@ use crate::words::clock::Elapsed;
 use crate::words::phrases;
 
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
-    vec![stages_block(cluster, lang), plans_block(cluster, lang), show_output_block(cluster)]
+    vec![
+        stages_block(cluster, lang),
+        plans_block(cluster, lang).folded(lang.text("inspect-plans")),
+        show_output_block(cluster).folded(lang.text("inspect-fold-output")),
+    ]
 }
 
 /// The block with the recovery's current stage, its history, the failed stores, and its error or
@@ -92,7 +96,7 @@ fn plans_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
             };
             let plan = plan_summary(recovery.plans().get(&id), lang);
             let cells = vec![plain_cell(plan), toned_cell(lang.text(progress_key), tone)];
-            block.add_row(format!("store {id}"), cells).link_to(EntityRef::Store(id));
+            block.add_row(store_label(cluster, id), cells).link_to(EntityRef::Store(id));
         }
     }
     super::pd::with_note_if_empty(block, lang)

@@ -5,26 +5,36 @@ use sim::region::{Key, Region, RegionEpoch};
 use sim::{Cluster, RegionId};
 
 use super::{
-    InspectorBlock, Tone, cell_or_dash, comma_list, format_seconds, plain_cell, raft, toned_cell,
+    InspectorBlock, Tone, cell_or_dash, comma_list, format_seconds, members, plain_cell, raft,
+    store_label, toned_cell,
 };
-use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
 use crate::words::phrases;
+use crate::{ClusterView, Lang};
 
-/// The tab's blocks for a Region. If no store has a peer of it, there is only a note.
-pub(super) fn blocks(cluster: &Cluster, id: RegionId, lang: Lang) -> Vec<InspectorBlock> {
-    let Some(newest) = cluster.newest_region(id).cloned() else {
-        let mut block = InspectorBlock::new(format!("Region {id}"));
-        block.note = Some(lang.text("inspect-no-peer").to_owned());
-        return vec![block];
+/// The tab's blocks for a Region. There are none if no store has a peer of it.
+pub(super) fn blocks(
+    cluster: &Cluster,
+    view: &ClusterView,
+    id: RegionId,
+    lang: Lang,
+) -> Vec<InspectorBlock> {
+    let (Some(newest), Some(row)) = (cluster.newest_region(id), view.matrix.row(id)) else {
+        return Vec::new();
     };
-    let mut blocks =
-        vec![overview_block(cluster, &newest, lang), raft::peers_block(cluster, &newest, lang)];
-    blocks.extend(raft::progress_block(cluster, id, lang));
-    blocks.push(raft::configuration_block(&newest, lang));
-    blocks.push(epochs_block(cluster, &newest, lang));
-    blocks.push(pd_block(cluster, id, lang));
+    let sources = lang.text("inspect-fold-sources");
+    let raft_state = lang.text("inspect-fold-raft");
+    let mut blocks = vec![
+        members::members_block(cluster, &view.matrix, row, lang),
+        members::sources_block(cluster, &view.matrix, row, lang).folded(sources),
+        raft::configuration_block(cluster, newest, lang).folded(sources),
+        epochs_block(cluster, newest, lang).folded(sources),
+        raft::peers_block(cluster, newest, lang).folded(raft_state),
+    ];
+    blocks.extend(raft::progress_block(cluster, id, lang).map(|block| block.folded(raft_state)));
+    blocks.push(pd_block(cluster, id, lang).folded(lang.text("inspect-pd-plans")));
+    blocks.push(overview_block(cluster, newest, lang).folded(lang.text("inspect-fold-keys")));
     blocks
 }
 
@@ -53,7 +63,8 @@ fn overview_block(cluster: &Cluster, region: &Region, lang: Lang) -> InspectorBl
             if leader.rows() > 0 {
                 block.add_fact(lang.text("inspect-rows"), plain_cell(leader.rows()));
             }
-            let value = format!("store {} · term {}", leader.store(), leader.term());
+            let value =
+                format!("{} · term {}", store_label(cluster, leader.store()), leader.term());
             let row = block.add_fact(lang.text("inspect-epoch-leader"), plain_cell(value));
             row.link_to(EntityRef::Peer(region.id, leader.store()))
                 .add_question(Question::Leader(region.id));
@@ -97,7 +108,7 @@ fn epochs_block(cluster: &Cluster, newest: &Region, lang: Lang) -> InspectorBloc
     block.add_fact(lang.text("inspect-epoch-pd"), in_pd);
     for store in cluster.stores() {
         if let Some(region) = store.region_on_disk(id) {
-            let row = block.add_fact(format!("store {}", store.id()), epoch_cell(region.epoch));
+            let row = block.add_fact(store_label(cluster, store.id()), epoch_cell(region.epoch));
             row.link_to(EntityRef::Store(store.id()));
         }
     }
@@ -114,7 +125,7 @@ fn pd_block(cluster: &Cluster, id: RegionId, lang: Lang) -> InspectorBlock {
         return block;
     };
 
-    let leader = info.leader.map(|leader| format!("store {}", leader.store));
+    let leader = info.leader.map(|leader| store_label(cluster, leader.store));
     block.add_fact(lang.text("inspect-epoch-leader"), cell_or_dash(leader));
     let age = format_seconds(cluster.now().since(info.last_heartbeat));
     block.add_fact(
@@ -125,9 +136,12 @@ fn pd_block(cluster: &Cluster, id: RegionId, lang: Lang) -> InspectorBlock {
     let peers_cell = |peers: Vec<String>| {
         if peers.is_empty() { plain_cell("–") } else { toned_cell(comma_list(peers), Tone::Bad) }
     };
-    let down = info.down_peers.iter().map(|(peer, age)| format!("{} ({age} s)", peer.store));
+    let down = info
+        .down_peers
+        .iter()
+        .map(|(peer, age)| format!("{} ({age} s)", store_label(cluster, peer.store)));
     block.add_fact(lang.text("inspect-down-peers"), peers_cell(down.collect()));
-    let pending = info.pending_peers.iter().map(|peer| peer.store.to_string());
+    let pending = info.pending_peers.iter().map(|peer| store_label(cluster, peer.store));
     block.add_fact(lang.text("inspect-pending-peers"), peers_cell(pending.collect()));
     add_rule_fit_rows(&mut block, cluster, info, lang);
 
@@ -140,7 +154,8 @@ fn pd_block(cluster: &Cluster, id: RegionId, lang: Lang) -> InspectorBlock {
             .add_question(Question::Operator(id));
     }
     for (peer, reason) in pd.blockages(id) {
-        let label = format!("{} · store {}", lang.text("inspect-blocked"), peer.store);
+        let label =
+            format!("{} · {}", lang.text("inspect-blocked"), store_label(cluster, peer.store));
         let value = toned_cell(phrases::describe_blocked_reason(reason, lang), Tone::Bad);
         block.add_fact(label, value).add_question(Question::Repair(id));
     }
@@ -153,14 +168,13 @@ fn add_rule_fit_rows(block: &mut InspectorBlock, cluster: &Cluster, info: &Regio
     let Some(fit) = cluster.pd().fit(info) else { return };
     for rule_fit in &fit.rule_fits {
         let rule = rule_fit.rule;
-        let stores = comma_list(rule_fit.peers.iter().map(|peer| peer.store));
+        let stores = comma_list(rule_fit.peers.iter().map(|peer| store_label(cluster, peer.store)));
         let tone = if rule_fit.is_satisfied() { Tone::Good } else { Tone::Bad };
         let value = toned_cell(format!("{}/{} · {stores}", rule_fit.peers.len(), rule.count), tone);
         block.add_fact(format!("{} {}", lang.text("inspect-fit"), rule.id), value);
     }
     if !fit.orphans.is_empty() {
-        let orphans =
-            comma_list(fit.orphans.iter().map(|peer| format!("{} @ {}", peer.id, peer.store)));
+        let orphans = comma_list(fit.orphans.iter().map(|peer| raft::peer_label(cluster, peer)));
         block.add_fact(lang.text("inspect-orphans"), toned_cell(orphans, Tone::Bad));
     }
 }

@@ -10,7 +10,7 @@ use sim::{Cluster, Millis, RegionId, StoreId};
 
 use super::{
     InspectorBlock, InspectorCell, Tone, cell_or_dash, comma_list, format_seconds, plain_cell,
-    toned_cell,
+    store_label, toned_cell,
 };
 use crate::Lang;
 use crate::state::entity::EntityRef;
@@ -22,22 +22,21 @@ const MAX_LISTED_REGIONS: usize = 40;
 
 /// The tab's blocks for a store. For an ID that no machine has, there is only PD's record.
 pub(super) fn blocks(cluster: &Cluster, id: StoreId, lang: Lang) -> Vec<InspectorBlock> {
-    let mut blocks = Vec::new();
-    if let Some(store) = cluster.store(id) {
-        blocks.push(process_block(cluster, store, lang));
-    }
-    blocks.push(record_block(cluster, id, lang));
-    if let Some(store) = cluster.store(id) {
-        blocks.push(resolver_block(cluster, store, lang));
-        blocks.push(peers_block(cluster, store, lang));
-    }
-    blocks
+    let Some(store) = cluster.store(id) else { return vec![record_block(cluster, id, lang)] };
+    let process = lang.text("inspect-fold-process");
+    vec![
+        resolver_block(cluster, store, lang),
+        cache_ages_block(cluster, store, lang).folded(lang.text("inspect-age")),
+        peers_block(cluster, store, lang).folded(lang.text("inspect-fold-regions")),
+        process_block(cluster, store, lang).folded(process),
+        record_block(cluster, id, lang).folded(process),
+    ]
 }
 
 /// The block on the store's process: whether it runs, its injected faults, its address and labels.
 fn process_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBlock {
     let id = store.id();
-    let mut block = InspectorBlock::new(format!("store {id} · {}", store.meta().engine.name()));
+    let mut block = InspectorBlock::new(store_label(cluster, id));
     let (state_key, tone) = match (store.is_running(), cluster.is_paused(id)) {
         (true, true) => ("inspect-stalled", Tone::Bad),
         (true, false) => ("inspect-running", Tone::Good),
@@ -106,11 +105,10 @@ pub(super) fn heartbeat_cell(record: &StoreRecord, now: Millis, lang: Lang) -> I
     }
 }
 
-/// The block with a row for each store that `store` talks to: the cached address, its age, and the
+/// The block with a row for each store that `store` talks to: the cached address, and the
 /// state of the connection.
 fn resolver_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBlock {
-    let columns =
-        [lang.text("inspect-address"), lang.text("inspect-age"), lang.text("inspect-connection")];
+    let columns = [lang.text("inspect-address"), lang.text("inspect-connection")];
     let mut block = InspectorBlock::with_columns(lang.text("inspect-resolver"), &columns);
 
     // List every store that is blacklisted, has a cached address, or has a connection.
@@ -121,24 +119,29 @@ fn resolver_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBloc
 
     for target in targets {
         let cached = store.resolver().entries().find(|(id, _)| *id == target);
-        let age = match cached.map(|(_, entry)| cluster.now().since(entry.resolved_at)) {
-            Some(age_ms) if age_ms < REFRESH_MS => plain_cell(format_seconds(age_ms)),
-            // The address is old enough to be looked up again.
-            Some(age_ms) => toned_cell(format_seconds(age_ms), Tone::Busy),
-            None => plain_cell("–"),
-        };
         let address = cell_or_dash(cached.map(|(_, entry)| &entry.address));
         let (state, is_lookup_failing) = connection_cell(cluster, store, target, lang);
-        let row = block.add_row(format!("→ {target}"), vec![address, age, state]);
+        let row = block.add_row(store_label(cluster, target), vec![address, state]);
         row.link_to(EntityRef::Store(target));
         if is_lookup_failing {
             row.add_question(Question::Resolve(store.id(), target));
         }
     }
     if block.rows.is_empty() {
-        block.note = Some(lang.text("inspect-nothing").to_owned());
+        block.note = Some(lang.text("inspect-cache-empty").to_owned());
     }
     block
+}
+
+/// The block with the age of each cached address. One that is due for a new lookup is marked.
+fn cache_ages_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBlock {
+    let mut block = InspectorBlock::new(lang.text("inspect-age"));
+    for (target, entry) in store.resolver().entries() {
+        let age_ms = cluster.now().since(entry.resolved_at);
+        let tone = if age_ms < REFRESH_MS { Tone::Plain } else { Tone::Busy };
+        block.add_fact(store_label(cluster, target), toned_cell(format_seconds(age_ms), tone));
+    }
+    super::pd::with_note_if_empty(block, lang)
 }
 
 /// Describes the worst of the connections from `store` to `target`. The flag says whether the
@@ -211,12 +214,22 @@ fn peers_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBlock {
         cluster.region_ids().filter(|region| store.tombstone_of(*region).is_some()).collect();
 
     let mut block = InspectorBlock::new(lang.text("inspect-peers"));
-    block.add_fact(lang.text("inspect-leads"), regions_cell(&leaders));
-    block.add_fact(lang.text("inspect-voters"), regions_cell(&voters));
-    block.add_fact(lang.text("inspect-learners"), regions_cell(&learners));
+    let is_waiting_on_disk =
+        |region: &RegionId| !store.is_running() && store.region_on_disk(*region).is_some();
+    if store.is_running() {
+        block.add_fact(lang.text("inspect-leads"), regions_cell(&leaders));
+        block.add_fact(lang.text("inspect-voters"), regions_cell(&voters));
+        block.add_fact(lang.text("inspect-learners"), regions_cell(&learners));
+    } else {
+        let on_disk: Vec<RegionId> = cluster.region_ids().filter(is_waiting_on_disk).collect();
+        block.add_fact(lang.text("inspect-on-disk"), regions_cell(&on_disk));
+    }
     block.add_fact(lang.text("inspect-tombstones"), regions_cell(&tombstones));
 
-    let dead_peers = cluster.dead_peers().into_iter().filter(|(_, peer, _)| peer.store == id);
+    let dead_peers = cluster
+        .dead_peers()
+        .into_iter()
+        .filter(|(region, peer, _)| peer.store == id && !is_waiting_on_disk(region));
     let with_dead_peer: Vec<RegionId> = dead_peers.map(|(region, _, _)| region).collect();
     if let Some(first) = with_dead_peer.first() {
         let value = InspectorCell { tone: Tone::Bad, ..regions_cell(&with_dead_peer) };

@@ -10,7 +10,7 @@ use sim::tidb::Table;
 use sim::{Cluster, RegionId, StoreId, TableId};
 use text::text;
 
-use super::{InspectorBlock, Tone, comma_list, plain_cell, toned_cell};
+use super::{InspectorBlock, Tone, comma_list, plain_cell, store_label, toned_cell};
 use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
@@ -25,10 +25,12 @@ pub(super) fn blocks(cluster: &Cluster, focus: Option<TableId>, lang: Lang) -> V
     let Some(table) = table.or_else(|| cluster.tidb().tables().next()) else { return blocks };
 
     let learners = learners_by_region(cluster, table);
-    blocks.push(regions_block(table, &learners, lang));
-    blocks.push(stores_block(cluster, table, &learners, lang));
-    blocks.push(rule_block(cluster, table, lang));
-    blocks.push(health_block(cluster, table, lang));
+    let replicas = lang.text("inspect-fold-replicas");
+    blocks.push(regions_block(table, &learners, lang).folded(replicas));
+    blocks.push(stores_block(cluster, table, &learners, lang).folded(replicas));
+    let rule = lang.text("inspect-fold-rule");
+    blocks.push(rule_block(cluster, table, lang).folded(rule));
+    blocks.push(health_block(cluster, table, lang).folded(rule));
     blocks
 }
 
@@ -36,7 +38,7 @@ pub(super) fn blocks(cluster: &Cluster, focus: Option<TableId>, lang: Lang) -> V
 /// of Regions that lack a replica.
 fn overview_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     // The zero-width space lets the long title wrap.
-    let columns = ["REPLICA_\u{200b}COUNT", "AVAILABLE", "PROGRESS", lang.text("inspect-missing")];
+    let columns = ["replica_\u{200b}count", "available", "progress", lang.text("inspect-missing")];
     let mut block = InspectorBlock::with_columns("information_schema.tiflash_replica", &columns);
     for table in cluster.tidb().tables() {
         // A held replica count is a new one that waits for the table's health check to pass.
@@ -170,14 +172,14 @@ fn stores_block(
             let dead_peers = text!(lang, "headline-dead-peers", count = dead);
             toned_cell(format!("{share} · {dead_peers}"), Tone::Bad)
         };
-        block.add_fact(format!("store {id}"), value).link_to(EntityRef::Store(id));
+        block.add_fact(store_label(cluster, id), value).link_to(EntityRef::Store(id));
     }
     super::pd::with_note_if_empty(block, lang)
 }
 
 /// The block with PD's placement rule for the table's TiFlash replicas.
 fn rule_block(cluster: &Cluster, table: &Table, lang: Lang) -> InspectorBlock {
-    let mut block = InspectorBlock::new(lang.text("inspect-rule"));
+    let mut block = InspectorBlock::new(format!("{} · {}", lang.text("inspect-rule"), table.name));
     match cluster.pd().tiflash_rule(table.id) {
         Some(rule) => {
             let id = format!("{}/{}", rule.group.id, rule.id);

@@ -4,6 +4,7 @@ use sim::{RegionId, StoreId};
 use tool_output::test_clusters;
 
 use super::*;
+use crate::Projector;
 
 fn focus() -> InspectorFocus {
     InspectorFocus { region: Some(RegionId(20)), store: Some(StoreId(4)), table: Some(TableId(45)) }
@@ -28,7 +29,7 @@ fn printed(blocks: &[InspectorBlock], heading: &str, label: &str) -> String {
 }
 
 fn of(tab: Tab, cluster: &Cluster) -> Vec<InspectorBlock> {
-    inspect(tab, cluster, focus(), Lang::En)
+    inspect(tab, cluster, &Projector::default().project(cluster), focus(), Lang::En)
 }
 
 #[test]
@@ -38,7 +39,10 @@ fn every_inspector_speaks_both_languages_and_no_row_is_there_twice() {
     {
         for tab in Tab::ALL {
             for lang in Lang::ALL {
-                let blocks = inspect(*tab, &cluster, focus(), lang);
+                let blocks =
+                    inspect(*tab, &cluster, &Projector::default().project(&cluster), focus(), lang);
+                let shown = blocks.iter().filter(|block| block.fold.is_none());
+                assert_eq!(shown.count(), blocks.len().min(1), "{tab:?} shows one table");
                 assert_eq!(blocks.is_empty(), matches!(tab, Tab::Story | Tab::Log), "{tab:?}");
                 for block in &blocks {
                     for (at, row) in block.rows.iter().enumerate() {
@@ -64,31 +68,34 @@ fn every_inspector_speaks_both_languages_and_no_row_is_there_twice() {
 fn a_region_shows_raft_and_the_leaders_progress() {
     let blocks = of(Tab::Region, &test_clusters::healthy());
     assert_eq!(printed(&blocks, "Table and key range", "table"), "test.t");
-    assert_eq!(printed(&blocks, "Table and key range", "leader"), "store 1 · term 6");
-    let leader = printed(&blocks, "Raft state", "store 1");
-    assert_eq!(leader, "Leader, hibernated | 6 | 21 | 6–6 | 6/6");
+    assert_eq!(printed(&blocks, "Table and key range", "leader"), "TiKV 1 · term 6");
+    let leader = printed(&blocks, "Raft state", "TiKV 1");
+    assert_eq!(leader, "Leader, hibernated | 6 | TiKV 1 | 6–6 | 6/6");
     assert_eq!(
-        printed(&blocks, "Raft state", "store 4"),
+        printed(&blocks, "Raft state", "TiFlash 4"),
         "Learner, hibernated | 6 | – | 6–6 | 6/6"
     );
-    assert_eq!(printed(&blocks, "Progress tracked", "24 @ 4"), "6 | 7 | Replicate | ");
-    assert_eq!(printed(&blocks, "Configuration", "voters"), "21 @ 1, 22 @ 2, 23 @ 3");
-    assert_eq!(printed(&blocks, "Scheduling by PD", "rule table-45-r"), "✓1/1 · 4");
+    assert_eq!(printed(&blocks, "Progress tracked", "TiFlash 4"), "6 | 7 | Replicate | ");
+    assert_eq!(
+        printed(&blocks, "Configuration", "voters"),
+        "TiKV 1 (peer 21), TiKV 2 (peer 22), TiKV 3 (peer 23)"
+    );
+    assert_eq!(printed(&blocks, "Scheduling by PD", "rule table-45-r"), "✓1/1 · TiFlash 4");
 }
 
 #[test]
 fn a_lost_learner_shows_wherever_it_is_missed() {
     let cluster = hour_later();
     let blocks = of(Tab::Region, &cluster);
-    assert!(printed(&blocks, "Raft state", "store 4").starts_with("✗not running"));
-    assert!(printed(&blocks, "Scheduling by PD", "down").starts_with("✗4"));
-    assert!(printed(&blocks, "Scheduling by PD", "repair blocked · store 4").starts_with('✗'));
+    assert!(printed(&blocks, "Raft state", "TiFlash 4").starts_with("✗not running"));
+    assert!(printed(&blocks, "Scheduling by PD", "down").starts_with("✗TiFlash 4"));
+    assert!(printed(&blocks, "Scheduling by PD", "repair blocked · TiFlash 4").starts_with('✗'));
     let blocks = of(Tab::Store, &cluster);
-    assert_eq!(printed(&blocks, "store 4", "Process"), "✗stopped");
+    assert_eq!(printed(&blocks, "TiFlash 4", "Process"), "✗stopped");
     assert_eq!(printed(&blocks, "State in PD", "state"), "✗Down");
-    assert_eq!(printed(&blocks, "Peers", "missing peers"), "✗1 · 20");
+    assert_eq!(printed(&blocks, "Peers", "on disk, not running"), "1 · 20");
     let blocks = of(Tab::Pd, &cluster);
-    assert!(printed(&blocks, "Blocked repairs", "20 · 4L").starts_with("24 | ✗"));
+    assert!(printed(&blocks, "Blocked repairs", "Region 20 · TiFlash 4").starts_with("24 | ✗"));
     assert_eq!(printed(&blocks, "Placement rules", "default"), "3 voter · TiKV | ✓2/2");
     let blocks = of(Tab::Tables, &cluster);
     assert!(printed(&blocks, "TiFlash replicas by Region", "20").starts_with("✗4 (dead)"));
@@ -119,7 +126,7 @@ fn what_is_asked_about_a_row_is_answered_by_what_happened() {
 fn a_recovery_is_shown_stage_by_stage_with_each_stores_plan() {
     let blocks = of(Tab::Recovery, &test_clusters::tombstones());
     assert!(printed(&blocks, "Stages", "state").starts_with("…CollectReport"));
-    assert_eq!(printed(&blocks, "Plans", "store 1"), "report only | not sent");
+    assert_eq!(printed(&blocks, "Plans", "TiKV 1"), "report only | not sent");
     let shown = blocks.last().and_then(|block| block.tool_output.as_deref()).unwrap_or_default();
     assert!(shown.contains("Unsafe recovery enters collect report stage"), "{shown}");
     let blocks = of(Tab::Recovery, &test_clusters::healthy());

@@ -202,7 +202,12 @@ impl ReplicaLog {
         depth < ENTRIES_READ && self.internal_entries >> depth & 1 == 1
     }
 
-    pub(super) fn for_region(cluster: &Cluster, region: RegionId) -> Vec<ReplicaLog> {
+    /// How many of the entries up to the index `committed` it lacks.
+    pub fn entries_behind(&self, committed: u64) -> u64 {
+        committed.saturating_sub(self.last_index - self.own_uncommitted)
+    }
+
+    pub(crate) fn for_region(cluster: &Cluster, region: RegionId) -> Vec<ReplicaLog> {
         let from_store = |store| ReplicaLog::from_store(cluster, store, region);
         let mut logs: Vec<ReplicaLog> = cluster.stores().filter_map(from_store).collect();
         // A follower's timers also stop between two messages of a leader that is awake. That is no

@@ -13,8 +13,7 @@ use tool_output::{Answer, AnswerStatus};
 use view::control::actions;
 use view::export::summary::ClusterSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
-use view::inspect::members_by_source;
-use view::inspect::{InspectorFocus, Tab, inspect};
+use view::inspect::{InspectorFocus, Summary, Tab, inspect};
 use view::picture::{self, PanelInput, RaftDetail, Size, Traffic, heat};
 use view::scene::{Scene, ZoomLevel};
 use view::state::replicas::ReplicasByTable;
@@ -165,9 +164,6 @@ impl Session {
         );
         ReplicasByTable::from_view(&view);
         heat::cells(&matrix.rows, &Default::default());
-        for row in matrix.rows.iter() {
-            members_by_source::members_by_source(matrix, row, lang);
-        }
         for form in view::control::forms::FORMS {
             drop(form.request(&form.initial_values(&view), &view));
         }
@@ -205,7 +201,10 @@ impl Session {
         ] {
             actions::actions(view, entity, lang);
         }
-        for block in Tab::ALL.iter().flat_map(|tab| inspect(*tab, cluster, focus, lang)) {
+        for tab in Tab::ALL {
+            Summary::new(*tab, cluster, view, focus, lang);
+        }
+        for block in Tab::ALL.iter().flat_map(|tab| inspect(*tab, cluster, view, focus, lang)) {
             self.explain(block.rows.iter().cycle().nth(nth).and_then(|row| row.why));
         }
     }

@@ -8,6 +8,7 @@ use view::Lang;
 use view::why::Question;
 use view::why::refused::{RefusalHint, full_width_hint, question, refusal_hint};
 
+use crate::model::clusters::cluster_name;
 use crate::model::side_panel::WhyQuestion;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,13 +16,15 @@ pub(crate) struct ConsoleEntry {
     pub(crate) line: String,
     /// The index of the cluster that answered; `None` if all targeted clusters answered the same.
     pub(crate) cluster: Option<usize>,
+    /// That cluster's name when it answered, if the run has several clusters.
+    pub(crate) cluster_name: Option<String>,
     pub(crate) text: String,
     /// The filter that jq has yet to apply to `text`.
     pub(crate) jq_filter: Option<String>,
     /// The line filters, such as `grep`, that follow jq in the pipe.
     pub(crate) line_filters: Vec<LineFilter>,
-    /// Whether the console shows its beginning, and not its end, where it does not fit.
-    pub(crate) is_read_from_top: bool,
+    /// Whether the run was rewound or replaced after this entry.
+    pub(crate) is_last_of_run: bool,
     pub(crate) kind: EntryKind,
     /// The column of the line's syntax error, in characters from 1.
     pub(crate) error_column: Option<usize>,
@@ -51,7 +54,8 @@ impl ConsoleEntry {
             text,
             jq_filter: None,
             line_filters: Vec::new(),
-            is_read_from_top: false,
+            is_last_of_run: false,
+            cluster_name: None,
             kind,
             error_column: None,
             why: None,
@@ -99,6 +103,11 @@ pub(crate) fn answer_entries(run: &Run, issued: usize, lang: Lang) -> Vec<Consol
         entries.truncate(1);
         entries[0].cluster = None;
     }
+    if run.clusters().len() > 1 {
+        for entry in &mut entries {
+            entry.cluster_name = entry.cluster.map(|cluster| cluster_name(run, cluster, lang));
+        }
+    }
     entries
 }
 
@@ -140,8 +149,6 @@ fn cluster_entry(
     if *query == Query::Help {
         entry.text.insert_str(0, &lesson_help(&run.scenario().real_commands(), lang));
     }
-    // Tables and help texts are shown from their first line, and other long answers from their end.
-    entry.is_read_from_top = entry.is_table() || matches!(query, Query::Help | Query::HelpOn(_));
     // A query that PD cannot answer gets a *Why?* about PD.
     if query.asks_pd() && pd_unavailable_error(cluster).is_some() {
         entry.why = Some(ask_why(Question::Pd));

@@ -184,5 +184,4 @@ fn help_begins_with_the_commands_of_the_lesson() {
     let lines: Vec<&str> = entry.text.lines().collect();
     assert_eq!(lines[0], "Real commands that are used here");
     assert!(lines[1].starts_with("  tiup cluster display") && lines.len() < 20, "{lines:?}");
-    assert!(entry.is_read_from_top);
 }

@@ -3,6 +3,7 @@
 //! changes as prose: each headline has to be true, and a sentence that a person would say.
 
 mod experiments;
+mod inspectors;
 mod repairs;
 mod second_actions;
 mod visitor;

@@ -1,0 +1,124 @@
+//! A row of an inspector's table. Where the clusters differ, the row is marked, and has a column
+//! for each of them.
+
+use view::inspect::{InspectorCell, InspectorRow, MergedRow, Tone};
+use yew::{Html, classes, html};
+
+use super::inspector_blocks::Props;
+use super::inspectors::why_button;
+use super::send_on_event;
+use crate::model::Msg;
+use crate::model::side_panel::WhyQuestion;
+
+/// A value of at most so many characters stays on one line.
+const MAX_UNWRAPPED_CHARS: usize = 10;
+
+/// `titles` are those of the table's columns. `why_id` begins the IDs of the *Why?* buttons.
+pub(super) fn table_row(
+    props: &Props,
+    why_id: &str,
+    titles: &[String],
+    merged: &MergedRow,
+) -> Html {
+    let (clusters, row) = &merged.versions[0];
+    html! {
+        <tr class={classes!(merged.differs.then_some("apart"))}>
+            <th scope="row">{ row_label(props, row) }</th>
+            if merged.differs {
+                <td colspan={(row.cells.len() + 1).to_string()}>
+                    { cluster_columns(props, why_id, titles, merged) }
+                </td>
+            } else {
+                { for row.cells.iter().map(|cell| html! { <td>{ value(cell) }</td> }) }
+                <td class="asks">{ row_why_button(props, why_id.to_owned(), clusters[0], row) }</td>
+            }
+        </tr>
+    }
+}
+
+/// A column for each cluster with the values that differ, and below them the shared values.
+fn cluster_columns(props: &Props, why_id: &str, titles: &[String], merged: &MergedRow) -> Html {
+    let version_in = |cluster| {
+        let version = merged.versions.iter().find(|(clusters, _)| clusters.contains(&cluster));
+        version.map(|(_, row)| row)
+    };
+    let is_in_all = (0..props.cluster_names.len()).all(|cluster| version_in(cluster).is_some());
+    let (_, first) = &merged.versions[0];
+    let (shared, differing): (Vec<usize>, Vec<usize>) =
+        (0..first.cells.len()).partition(|column| is_in_all && merged.shares_column(*column));
+
+    html! {
+        <>
+            <div class="by-release">
+                { for props.cluster_names.iter().enumerate().map(|(cluster, name)| html! {
+                    <div>
+                        <b>{ name }</b>
+                        if let Some(row) = version_in(cluster) {
+                            { row_why_button(props, format!("{why_id}-{cluster}"), cluster, row) }
+                            { titled_values(titles, row, &differing) }
+                        } else {
+                            <p>{ props.lang.text("inspect-not-listed") }</p>
+                        }
+                    </div>
+                }) }
+            </div>
+            <div class="shared">{ titled_values(titles, first, &shared) }</div>
+        </>
+    }
+}
+
+/// The row's values in these columns, each after its column's title.
+fn titled_values(titles: &[String], row: &InspectorRow, columns: &[usize]) -> Html {
+    let titled = |&column: &usize| {
+        html! {
+            <p>
+                if let Some(title) = titles.get(column).filter(|title| !title.is_empty()) {
+                    <span class="mute">{ title }{ ": " }</span>
+                }
+                { value(&row.cells[column]) }
+            </p>
+        }
+    };
+    columns.iter().map(titled).collect()
+}
+
+/// A cell's text. A good, bad or busy value also has a color and a symbol.
+fn value(cell: &InspectorCell) -> Html {
+    let tone_class = match cell.tone {
+        Tone::Plain => "",
+        Tone::Good => "good",
+        Tone::Bad => "bad",
+        Tone::Busy => "busy",
+    };
+    let is_short = cell.text.chars().count() <= MAX_UNWRAPPED_CHARS;
+    html! {
+        <span class={classes!(tone_class, is_short.then_some("short"))} title={cell.tooltip}>
+            if cell.tone != Tone::Plain {
+                <span class="tone" aria-hidden="true">{ cell.tone.symbol() }</span>
+            }
+            { &cell.text }
+        </span>
+    }
+}
+
+/// A row's label. If the row is about an entity, the label is a button that selects it.
+fn row_label(props: &Props, row: &InspectorRow) -> Html {
+    match row.entity {
+        Some(entity) => html! {
+            <button type="button" class="link"
+                onclick={send_on_event(&props.send, Msg::Select(Some(entity)))}
+                onmouseenter={send_on_event(&props.send, Msg::Hover(Some(entity)))}
+                onmouseleave={send_on_event(&props.send, Msg::Hover(None))}>
+                // Let a long table name wrap after its database.
+                { for row.label.split_inclusive('.').map(|part| html! { <>{ part }<wbr /></> }) }
+            </button>
+        },
+        None => html! { &row.label },
+    }
+}
+
+/// The row's *Why?* button, if it has a question.
+fn row_why_button(props: &Props, id: String, cluster: usize, row: &InspectorRow) -> Html {
+    let Some(question) = row.why else { return Html::default() };
+    why_button(id, WhyQuestion { cluster, question }, &row.label, props.lang, &props.send)
+}

@@ -1,0 +1,55 @@
+//! What the lab's panel says after a visitor's actions.
+
+use super::*;
+
+fn lab_after(lines: &[&str], tab: Tab) -> Model {
+    let mut model = after(lines).model;
+    send(&mut model, ScreenMsg::ToggleLab.into());
+    send(&mut model, Msg::SidePanel(SidePanelMsg::Open(tab)));
+    model
+}
+
+#[test]
+fn an_inspector_answers_in_one_sentence_for_both_releases() {
+    let cases: [(&[&str], Tab, &str); 4] = [
+        (&[], Tab::Region, "TiKV 1 leads, with 3 of 3 voters working."),
+        (
+            &["switch 1", "switch 2"],
+            Tab::Region,
+            "With 1 of 3 voters working, there is no majority",
+        ),
+        (&["switch 1", "switch 2"], Tab::Tables, "as ready, but some queries fail."),
+        (&["switch 1"], Tab::Store, "It is stopped, and PD shows it as Disconnected."),
+    ];
+    for (lines, tab, expected) in cases {
+        let summaries = lab_after(lines, tab).side_panel.summaries;
+        let (clusters, summary) = &summaries[0];
+        assert_eq!(*clusters, [0, 1]);
+        assert!(summary.sentence.contains(expected), "{summary:?}");
+    }
+}
+
+#[test]
+fn the_inspector_shows_the_drawn_region_and_why_a_member_takes_no_part() {
+    let panel = lab_after(&["store 2 > Isolate", "switch 502"], Tab::Region).side_panel;
+    assert_eq!(panel.summaries[0].1.heading, "Region 60 of shop.stock");
+    let rows = panel.blocks[0].rows.iter();
+    let roles: Vec<_> = rows.map(|row| &row.versions[0].1.cells[0].text).collect();
+    assert_eq!(roles, ["leader", "voter, cut off", "learner, stopped", "voter", "learner"]);
+}
+
+#[test]
+fn events_of_one_kind_share_a_row() {
+    let mut model = lab_after(&["switch 1", "switch 2", "Unsafe recovery"], Tab::Story);
+    model.fill_panels();
+    let rows = model.side_texts.events;
+    assert!(rows.iter().any(|row| row.similar.len() > 1), "{rows:#?}");
+}
+
+#[test]
+fn a_cluster_gets_a_letter_only_beside_another_of_its_release() {
+    let mut model = lab_after(&[], Tab::Story);
+    send(&mut model, Msg::Clusters(ClusterMsg::Copy(0)));
+    replay(&mut model);
+    assert_eq!(model.cluster_names(), ["8.5.2 (A)", "8.5.8", "8.5.2 (C)"]);
+}
