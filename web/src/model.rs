@@ -545,13 +545,14 @@ impl Model {
         &self.frame.clusters[cluster]
     }
 
-    /// The Region that the inspectors show. In order of preference, it is selected, hovered,
-    /// different between the clusters, queried by the scenario, or simply the first.
+    /// The Region that the inspectors show. In order of preference, it is pinned, selected,
+    /// hovered, enlarged, different between the clusters, queried by the scenario, or simply the
+    /// first.
     pub(crate) fn focused_region(&self) -> Option<RegionId> {
         let region_of = |entity: Option<EntityRef>| entity.and_then(EntityRef::region);
         let pointed_at = region_of(self.selected).or(region_of(self.hovered));
         if let Some(region) =
-            pointed_at.or(self.side_panel.pinned_region).or(self.viewing.scene.region())
+            self.side_panel.pinned_region.or(pointed_at).or(self.viewing.scene.region())
         {
             return Some(region);
         }

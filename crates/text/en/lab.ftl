@@ -25,7 +25,7 @@ lab-close = Close the lab
 lab-open = Open the lab
 lab-tools = Tools
 lab-tool-build = Build a cluster, find a command
-lab-tool-behaviors = Behaviors of each release
+lab-tool-behaviors = Clusters and their behaviors
 lab-tool-filter = Filter, heatmap and table
 lab-tool-time = Speed, branches and bookmarks
 settings = Settings
@@ -124,7 +124,7 @@ to-newest = Latest
 console = Console
 console-shrink = Shrink
 console-grow = Enlarge
-console-hint = Type a command, or help
+console-hint = Type a command, such as help
 console-clusters = Run in
 console-run = Run
 console-other-run = The run was rewound or replaced here
@@ -236,7 +236,7 @@ inspect-raft-role = role
 inspect-term = term
 inspect-vote = vote
 inspect-log-range = log
-inspect-applied-of-commit = applied/commit
+inspect-applied-of-commit = applied / commit
 inspect-asleep = hibernated
 inspect-no-data = no data
 inspect-not-running = not running
@@ -344,8 +344,9 @@ inspect-pd-thinks = PD thinks
 inspect-up-to-date = up to date
 inspect-same = The same in { $clusters }
 inspect-both = { $first } and { $second }
-inspect-differs = The releases differ
-inspect-differs-in-folds = The releases differ only in the folded details
+inspect-differs = The clusters differ
+inspect-fold-differs = { $title } (differs)
+inspect-differs-in-folds = The clusters differ only in the folded details
 inspect-not-listed = not listed
 inspect-on-disk = on disk, not running
 inspect-cache-empty = The cache is empty.
@@ -370,12 +371,12 @@ summary-voters = { $total ->
    *[other] { $working } of { $total } voters
 }
 summary-leads = { $leader } leads, with { $voters } working.
-summary-leads-in-vain = Writes fail. { $leader } is the leader, with { $voters } working.
+summary-leads-writes-fail = Writes fail. { $leader } is the leader, with { $voters } working.
 summary-no-leader-yet = No leader is elected yet, with { $voters } working.
 summary-no-majority = It has no leader. With { $voters } working, there is no majority to elect one.
 summary-store = { $count ->
-    [one] { $process }, and { $record }. It is a member of { $count } Region, and leads { $leaders }.
-   *[other] { $process }, and { $record }. It is a member of { $count } Regions, and leads { $leaders }.
+    [one] { $process }, and { $record }. It is a member of { $count } Region.
+   *[other] { $process }, and { $record }. It is a member of { $count } Regions, and the leader of { $leaders } of them.
 }
 summary-store-runs = It runs
 summary-store-waits = It is starting
@@ -386,13 +387,13 @@ summary-store-status = PD shows it as { $status }
 summary-store-no-record = PD has no record of it
 summary-store-no-pd = PD does not answer
 summary-pd-down = PD does not serve, so it repairs and moves nothing.
-summary-pd-recovers = PD serves, and runs an unsafe recovery.
-summary-pd-repairs-off = PD serves, but a setting keeps it from repairing Regions.
-summary-pd-blocked = PD serves, but cannot make every repair that is needed.
-summary-pd-idle = PD serves, and is moving no replica or leader.
+summary-pd-recovers = PD is up, and is running an unsafe recovery.
+summary-pd-repairs-off = PD is up, but a setting keeps it from repairing Regions.
+summary-pd-blocked = PD is up, but cannot make every repair that is needed.
+summary-pd-idle = PD is up, and is moving no replica or leader.
 summary-pd-operators = { $count ->
-    [one] PD serves, and runs { $count } operator.
-   *[other] PD serves, and runs { $count } operators.
+    [one] PD is up, and is running { $count } operator.
+   *[other] PD is up, and is running { $count } operators.
 }
 summary-recovery-idle = PD knows of no unsafe recovery.
 summary-recovery-finished = The last unsafe recovery has finished.
@@ -403,7 +404,7 @@ summary-tables-none = No Region needs a TiFlash replica.
 summary-tables-ready = TiDB shows all TiFlash replicas as ready, and queries work.
 summary-tables-failing = TiDB shows all TiFlash replicas as ready, but some queries fail.
 summary-writable = Clients can write to every Region.
-summary-not-writable = Clients cannot write to every Region.
+summary-not-writable = Writes fail in at least one Region.
 summary-safe = No safety invariant has been violated.
 summary-violated = A safety invariant has been violated.
 

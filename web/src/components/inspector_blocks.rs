@@ -25,15 +25,26 @@ pub(crate) struct Props {
     pub(crate) send: Callback<Msg>,
 }
 
+impl Props {
+    fn differing_blocks(&self) -> impl Iterator<Item = &MergedBlock> {
+        self.blocks.iter().filter(|block| block.differs(self.cluster_names.len()))
+    }
+}
+
 #[component]
 pub(crate) fn InspectorBlocks(props: &Props) -> Html {
     let mut fold_titles: Vec<&'static str> =
         props.blocks.iter().filter_map(|block| block.fold).collect();
     fold_titles.dedup();
     let fold = |title: &'static str| {
+        let label = if props.differing_blocks().any(|block| block.fold == Some(title)) {
+            text!(props.lang, "inspect-fold-differs", title)
+        } else {
+            title.to_owned()
+        };
         let props = props.clone();
         let content = Callback::from(move |()| blocks_in(&props, Some(title)));
-        html! { <Fold key={title} {title} {content} /> }
+        html! { <Fold key={title} title={label} {content} /> }
     };
     html! {
         <section class="panel facts">
@@ -56,10 +67,9 @@ pub(crate) fn InspectorBlocks(props: &Props) -> Html {
 
 /// Says whether the clusters differ, and whether that can be seen without opening a fold.
 fn comparison_text(props: &Props) -> String {
-    let differing = || props.blocks.iter().filter(|block| block.differs());
-    if props.summaries.len() > 1 || differing().any(|block| block.fold.is_none()) {
+    if props.summaries.len() > 1 || props.differing_blocks().any(|block| block.fold.is_none()) {
         text!(props.lang, "inspect-differs")
-    } else if differing().next().is_some() {
+    } else if props.differing_blocks().next().is_some() {
         text!(props.lang, "inspect-differs-in-folds")
     } else {
         text!(props.lang, "inspect-same", clusters = joined_names(&props.cluster_names, props.lang))

@@ -73,8 +73,10 @@ fn event_row(props: &Props, index: usize, item: &EventItem) -> Html {
         });
         html! { <Fold {title} {content} /> }
     });
+    // The key keeps an open fold with its events while newer ones arrive.
+    let oldest = item.similar.last().unwrap_or(item);
     html! {
-        <li {class}>
+        <li {class} key={format!("{} {}", oldest.clusters[0], oldest.id.0)}>
             <time title={Elapsed(item.at).to_string()}>{ format_minutes(item.at.0) }</time>
             <div>{ event_text(props, format!("why-story-{index}"), item) }{ for similar }</div>
         </li>

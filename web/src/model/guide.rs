@@ -270,7 +270,7 @@ impl Model {
         let open_region = self.viewing.scene.region();
         let mut tried = Vec::new();
         for issued in session.run().issued().iter().filter(|issued| {
-            issued.at <= self.shown_at() && issued.outcomes.contains(&Some(ConsoleOutcome::Done))
+            issued.at <= self.shown_at() && issued.outcomes[cluster] == Some(ConsoleOutcome::Done)
         }) {
             let just_before = Millis(issued.at.0.saturating_sub(1));
             let Some(frame) = session.timeline().frame_at(just_before) else { continue };

@@ -403,6 +403,7 @@ impl Model {
         if !Rc::ptr_eq(&old_scenario, &self.runs.current.scenario) {
             self.selected = None;
             self.hovered = None;
+            self.side_panel.pinned_region = None;
             self.console.last_answer_start = None;
             self.filter = FilterAndZoom::default();
             self.viewing.forget_cluster();

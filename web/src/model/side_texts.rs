@@ -50,6 +50,8 @@ type LogsCacheKey = (Vec<usize>, LogFilter, Lang);
 /// An event as a sentence, and the indices of the clusters in which it happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct EventItem {
+    /// Its ID in the first of `clusters`.
+    pub(crate) id: EventId,
     pub(crate) at: Millis,
     pub(crate) clusters: Vec<usize>,
     pub(crate) text: String,
@@ -198,6 +200,7 @@ impl SharedEvent<'_> {
         let sentence = describe(self.event, &names, lang);
         let why = WhyQuestion { cluster, question: Question::Event(self.id) };
         EventItem {
+            id: self.id,
             at: self.event.at,
             clusters: self.clusters.clone(),
             text: sentence.text,

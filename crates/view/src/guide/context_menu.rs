@@ -95,17 +95,17 @@ fn store_actions(view: &ClusterView, id: StoreId, lang: Lang) -> Vec<QuickAction
         action.disabled_if(store.is_stopped(), lang.text("disabled-store-stopped"))
     };
     let has_left = store.is_stopped() && !store.can_return();
-    let if_member =
+    let unless_gone =
         |action: QuickAction| action.disabled_if(has_left, lang.text("disabled-store-gone"));
 
     let mut actions = Vec::new();
-    actions.extend(quick_action::toggle_stores(view, &[id], lang).map(if_member));
+    actions.extend(quick_action::toggle_stores(view, &[id], lang).map(unless_gone));
     actions.push(if_running(quick_action::restart_store(view, id, lang)));
     if view.matrix.link_faults_of(id).any(LinkFault::is_blocking) {
         actions.extend(quick_action::reconnect(view, lang));
     }
     actions.push(if_running(isolate_store(view, id, lang)));
-    actions.push(if_member(lose_disk(store, lang)));
+    actions.push(unless_gone(lose_disk(store, lang)));
     actions.push(scale_in_step(store, lang));
     actions.push(if_running(fill_or_free_disk(store, lang)));
     actions
@@ -167,7 +167,7 @@ fn table_actions(view: &ClusterView, id: TableId, lang: Lang) -> Vec<QuickAction
         actions.push(quick_action::write_row(view, row.region, lang));
     }
     actions.extend(quick_action::remove_dead_learners(view, Some(id), lang));
-    // Offer each TiFlash replica count that the stores can hold, except the current one.
+    // Offer each TiFlash replica count up to the number of TiFlash stores, except the current one.
     for count in 0..=tiflash_store_count(view).min(MAX_OFFERED_TIFLASH_REPLICAS) {
         if count != table.replica_count {
             actions.push(quick_action::set_tiflash(view, &[table], count, lang));

@@ -206,7 +206,7 @@ fn fill_follower_disk(view: &ClusterView, row: &RegionRow, lang: Lang) -> Option
     )
 }
 
-/// Fails a zone that has most of the voters, but not all. Without such a zone, stops just enough
+/// Fails a zone that leaves some voters, but no majority. Without such a zone, stops just enough
 /// voters' stores. `None` if no voter would be left.
 fn stop_majority(view: &ClusterView, row: &RegionRow, lang: Lang) -> Option<QuickAction> {
     let mut zones = view.matrix.zones().into_iter().map(|(zone, _)| zone);

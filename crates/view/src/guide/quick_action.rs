@@ -220,7 +220,7 @@ pub(super) fn restart_store(view: &ClusterView, id: StoreId, lang: Lang) -> Quic
     )
 }
 
-/// The action that stops the running stores and PD members of a zone.  
+/// The action that stops the running stores and PD members of a zone.
 pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<QuickAction> {
     // Stores without a zone label have the empty zone, which is no zone to fail.
     if zone.is_empty() {

@@ -13,7 +13,11 @@ pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
     let safety =
         invariants_block(InvariantKind::Safety, "inspect-safety", cluster.violations(), lang);
     let liveness = invariants_block(InvariantKind::Liveness, "inspect-liveness", &unmet, lang);
-    vec![liveness, safety.folded(lang.text("inspect-safety"))]
+    if cluster.violations().is_empty() {
+        vec![liveness, safety.folded(lang.text("inspect-safety"))]
+    } else {
+        vec![safety, liveness]
+    }
 }
 
 /// The block with a row for each invariant of one `kind`. A violated invariant shows its first

@@ -58,7 +58,8 @@ pub(super) fn members_block(
     block
 }
 
-/// The table with a row for each store that any source associates with the Region.
+/// The table with a row for each store that any source associates with the Region. A source is
+/// marked if it contradicts the Region's own configuration.
 pub(super) fn sources_block(
     cluster: &Cluster,
     matrix: &ReplicaMatrix,
@@ -71,10 +72,7 @@ pub(super) fn sources_block(
     let stores = matrix.stores.iter().zip(row.cells.iter());
     for (store, cell) in stores.filter(|(_, cell)| is_known_to_any_source(cell)) {
         let is_leader = row.leader == Some(store.id);
-        let mut role = cell_or_dash(cell.member.map(|peer| role_name(peer.role, is_leader, lang)));
-        if sources_disagree(store, cell) {
-            role.tone = Tone::Bad;
-        }
+        let role = cell_or_dash(cell.member.map(|peer| role_name(peer.role, is_leader, lang)));
         let disk = match cell.disk {
             PeerOnDisk::Nothing => "–",
             PeerOnDisk::Peer(_) => lang.text("disk-peer"),
@@ -82,11 +80,19 @@ pub(super) fn sources_block(
             PeerOnDisk::Tombstone(_) => "tombstone",
             PeerOnDisk::Unread => lang.text("store-is-stopped"),
         };
+        let has_peer_on_disk = matches!(
+            cell.disk,
+            PeerOnDisk::Peer(_) | PeerOnDisk::Uninitialised(_) | PeerOnDisk::Unread
+        );
+        let is_member = cell.member.is_some();
         let cells = vec![
             role,
-            pd_cell(store, row, cell, lang),
-            plain_cell(disk),
-            plain_cell(store.pd_status.name()),
+            bad_if(cell.is_stale_in_pd(), pd_cell(store, row, cell, lang)),
+            bad_if(is_member != has_peer_on_disk, plain_cell(disk)),
+            bad_if(
+                is_member && store.pd_status == StatusInPd::Unknown,
+                plain_cell(store.pd_status.name()),
+            ),
         ];
         block.add_row(store_label(cluster, store.id), cells);
     }
@@ -137,15 +143,6 @@ fn is_known_to_any_source(cell: &Cell) -> bool {
     cell.member.is_some() || cell.in_pd.is_some() || is_on_disk
 }
 
-/// Whether PD's cache, PD's list of stores or the disk contradicts the Region's own configuration.
-fn sources_disagree(store: &StoreView, cell: &Cell) -> bool {
-    let in_configuration = cell.member.map(|peer| (peer.id, peer.role));
-    let in_pd = cell.in_pd.map(|peer| (peer.id, peer.role));
-    let is_member = cell.member.is_some();
-    let is_store_unknown = store.pd_status == StatusInPd::Unknown;
-    let has_peer_on_disk = match cell.disk {
-        PeerOnDisk::Peer(_) | PeerOnDisk::Uninitialised(_) => true,
-        PeerOnDisk::Nothing | PeerOnDisk::Tombstone(_) | PeerOnDisk::Unread => false,
-    };
-    in_configuration != in_pd || (is_member && is_store_unknown) || is_member != has_peer_on_disk
+fn bad_if(is_bad: bool, cell: InspectorCell) -> InspectorCell {
+    if is_bad { InspectorCell { tone: Tone::Bad, ..cell } } else { cell }
 }

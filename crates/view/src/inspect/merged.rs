@@ -21,10 +21,11 @@ pub struct MergedBlock {
 }
 
 impl MergedBlock {
-    pub fn differs(&self) -> bool {
+    /// Whether any of its content is not the same in all clusters.
+    pub fn differs(&self, cluster_count: usize) -> bool {
+        let mut texts = self.notes.iter().chain(&self.tool_outputs);
         self.rows.iter().any(|row| row.differs)
-            || self.notes.len() > 1
-            || self.tool_outputs.len() > 1
+            || texts.any(|(clusters, _)| clusters.len() < cluster_count)
     }
 }
 

@@ -59,7 +59,7 @@ fn region_summary(cluster: &Cluster, view: &ClusterView, region: RegionId, lang:
     let voters = text!(lang, "summary-voters", working, total);
     let sentence = match row.leader.map(|store| store_label(cluster, store)) {
         Some(leader) if view.can_write(row) => text!(lang, "summary-leads", leader, voters),
-        Some(leader) => text!(lang, "summary-leads-in-vain", leader, voters),
+        Some(leader) => text!(lang, "summary-leads-writes-fail", leader, voters),
         None if view.matrix.can_elect(row) => text!(lang, "summary-no-leader-yet", voters),
         None => text!(lang, "summary-no-majority", voters),
     };

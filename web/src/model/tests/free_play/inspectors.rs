@@ -53,3 +53,11 @@ fn a_cluster_gets_a_letter_only_beside_another_of_its_release() {
     replay(&mut model);
     assert_eq!(model.cluster_names(), ["8.5.2 (A)", "8.5.8", "8.5.2 (C)"]);
 }
+
+#[test]
+fn a_pinned_inspector_keeps_its_region() {
+    let mut model = lab_after(&[], Tab::Region);
+    send(&mut model, Msg::SidePanel(SidePanelMsg::TogglePin));
+    send(&mut model, Msg::Select(Some(EntityRef::Region(RegionId(40)))));
+    assert_eq!(model.side_panel.summaries[0].1.heading, "Region 60 of shop.stock");
+}
