@@ -81,12 +81,11 @@ fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
     answered("add store 5 tiflash")?;
     submit(&browser, "replicas", &[("table", "test.t1"), ("count", "2")])?;
     browser.type_all("inspector", "tables")?;
-    let replicas = "return document.querySelector('#sheet').textContent";
-    browser.wait_until("replicas that are there", || {
-        let printed = browser.execute(replicas, &[])?;
-        Ok(printed
-            .as_str()
-            .is_some_and(|printed| printed.contains("test.t1") && printed.contains("100")))
+    let replicas = "const rows = [...document.querySelectorAll('#sheet tr')];
+        const row = rows.find(row => row.cells[0].textContent === 'test.t1');
+        return [...row?.cells ?? []].slice(1, 4).map(cell => cell.textContent)";
+    browser.wait_until("two replicas that are available", || {
+        Ok(browser.execute(replicas, &[])? == json!(["2", "✓1", "1.00"]))
     })?;
     submit(&browser, "drop", &[("table", "test.t1")])?;
     browser.wait_until("no table", || Ok(regions()? == 0))?;

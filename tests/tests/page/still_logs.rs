@@ -82,6 +82,10 @@ fn the_uncommitted_writes_of_a_deposed_leader_stay_until_they_are_replaced() {
     play.enter("heal");
     for _ in 0..300 {
         assert_eq!(amber_count(&play) > 0, last_term(&play) == old_term, "{:?}", play.view.at);
+        // Missing entries are amber too. Its own writes stand on blocks that it has.
+        let has_committed =
+            blocks(&play, 1).iter().any(|block| block.colors().any(|color| color == Color::KvTint));
+        assert!(has_committed || last_term(&play) != old_term, "{:?}", play.view.at);
         play.wait(100);
     }
     assert_ne!(last_term(&play), old_term);
