@@ -103,10 +103,11 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let mut entries: Vec<_> = column.cache.iter().collect();
     entries.stable_sort_by_key(|entry| Some(entry.target) != looked_up);
 
-    // If some entries do not fit, the last line counts them, unless it is the only line.
+    // If some entries do not fit, the last line counts them, unless it is the only line. A scene
+    // that an author has staged keeps all its lines for entries.
     let line_center = |index: usize| (card.middle(), top + (index as f64 + 0.5) * line_height);
     let mut shown = max_lines;
-    if entries.len() > max_lines && max_lines > 1 {
+    if entries.len() > max_lines && max_lines > 1 && !pen.picture.scene.is_authored {
         shown -= 1;
         let more = format!("+{}", entries.len() - shown);
         let name = ("entries-left", card_id(column), 0);
