@@ -8,12 +8,9 @@ use view::Lang;
 const INTRODUCTION: &str = "\
 # Finding codes
 
-A *finding* is one fault or remark in the report of [`diagnose`](diagnose.md). The report explains
-each finding, and gives the steps that repair it in your cluster's release.
-
-Each finding has one of the codes below. The report shows the code in brackets, as in
-`[store-down]`, and `--mute`, `--cure` and `--script` take it as their argument. A code never
-changes its meaning, but later releases of RegionScope may add codes.
+The report of [`diagnose`](diagnose.md) shows each finding's code in brackets, as in `[store-down]`.
+`--mute`, `--cure` and `--script` take it as their argument. A code never changes its meaning, but
+later versions of RegionScope may add codes.
 
 The most severe finding decides the [verdict](diagnosis-rules.md#verdicts). The severities are:
 
