@@ -1,12 +1,15 @@
 //! `cargo xtask dist` packs the program; `try-install` tries both ways to install it.
 
 use std::path::{Path, PathBuf};
-use std::{env, fs};
+use std::{env, fs, process::Command};
 
 use anyhow::{Context, Result};
 
 use crate::{
-    browser_tests, browsers, bundle, folder, licences,
+    browser_tests, browsers,
+    bundle::{self, Profile},
+    folder, licences,
+    old_glibc::{self, ZigToolchain},
     workspace::{self, Workspace},
 };
 
@@ -19,16 +22,32 @@ const COMPLETIONS: [(&str, &str); 3] =
 /// Builds the program with the site inside, and prints the path of its archive.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     bundle::add_wasm_target(workspace)?;
-    workspace::run(&mut workspace.cargo(&[
-        "build",
-        "--release",
-        "--locked",
-        "--package",
-        PROGRAM,
-    ]))?;
-    let program = program_in(&workspace.target().join("release"));
-    println!("{}", pack(workspace, &program, &workspace.target().join("archives"))?.display());
+    let mut notices = licences::notices(workspace)?;
+    let program = if cfg!(all(target_os = "linux", target_env = "gnu")) {
+        let zig = ZigToolchain::ensure_installed(workspace)?;
+        notices += &zig.notices()?;
+        build_program(workspace, zig.cargo_build(workspace)?)?;
+        let built = workspace.target().join(old_glibc::target_triple());
+        let program = program_in(&built.join("release"));
+        old_glibc::check_program(workspace, &program)?;
+        program
+    } else {
+        build_program(workspace, workspace.cargo(&["build"]))?;
+        program_in(&workspace.target().join("release"))
+    };
+
+    let archive = pack(workspace, &program, &notices, &workspace.target().join("archives"))?;
+    println!("{}", archive.display());
     Ok(())
+}
+
+/// Builds the bundle, and then the program with `cargo_build`. If the program's build script built
+/// the bundle, its inner Cargo would inherit the linker and the C compiler of the outer one.
+fn build_program(workspace: &Workspace, mut cargo_build: Command) -> Result<()> {
+    let bundle_folder = workspace.target().join("bundle");
+    bundle::build(workspace, Profile::Release, &bundle_folder)?;
+    cargo_build.args(["--release", "--locked", "--package", PROGRAM]);
+    workspace::run(cargo_build.env("REGIONSCOPE_BUNDLE", bundle_folder))
 }
 
 /// Installs the last commit with Cargo and from an archive, each into an empty folder outside the
@@ -43,9 +62,9 @@ pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
     cargo.arg("--root").arg(&installed).arg("--target-dir").arg(workspace.target());
     workspace::run(cargo.current_dir(&scratch))?;
 
-    // `dist` builds the same program, so it is not compiled a second time.
+    // This tests the packing without a second build. `.ci/try-archive` runs the archive of `dist`.
     let program = program_in(&installed.join("bin"));
-    let archive = pack(workspace, &program, scratch.path())?;
+    let archive = pack(workspace, &program, &licences::notices(workspace)?, scratch.path())?;
     fs::create_dir(&unpacked)?;
     let mut tar = workspace.command("tar");
     workspace::run(tar.args(["--strip-components=1", "-xzf"]).arg(archive).current_dir(&unpacked))?;
@@ -60,7 +79,7 @@ pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
 
 /// Writes the release archive into `out`, and returns its path. It has `program`, the manual, the
 /// licences, shell completions and man pages.
-fn pack(workspace: &Workspace, program: &Path, out: &Path) -> Result<PathBuf> {
+fn pack(workspace: &Workspace, program: &Path, notices: &str, out: &Path) -> Result<PathBuf> {
     let version = env!("CARGO_PKG_VERSION");
     let name = format!("{PROGRAM}-{version}-{}-{}", env::consts::ARCH, env::consts::OS);
     let content = out.join(&name);
@@ -70,7 +89,7 @@ fn pack(workspace: &Workspace, program: &Path, out: &Path) -> Result<PathBuf> {
     for file in crate::manual::TOP_PAGES.into_iter().chain(["README.md", "LICENSE"]) {
         fs::copy(workspace.root().join(file), content.join(file))?;
     }
-    fs::write(content.join("THIRD-PARTY-LICENSES.txt"), licences::notices(workspace)?)?;
+    fs::write(content.join("THIRD-PARTY-LICENSES.txt"), notices)?;
 
     // The program generates its own completions and man pages.
     let program_output = |arguments: &[&str]| {

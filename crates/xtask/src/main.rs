@@ -20,6 +20,7 @@ mod lighthouse;
 mod manual;
 mod native_tests;
 mod npm;
+mod old_glibc;
 mod optimise;
 mod page;
 mod pictures;
