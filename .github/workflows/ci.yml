@@ -21,7 +21,10 @@ jobs:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
     # Ubuntu has its browsers only as snaps; the checks install Debian's.
-    container: rust:1.95-bookworm
+    container:
+      image: rust:1.95-bookworm
+      # Browsers can crash with Docker's default of 64 MB.
+      options: --shm-size=2g
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
@@ -33,6 +36,9 @@ jobs:
           key: ${{ matrix.name }}-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml', 'crates/xtask/**') }}
           restore-keys: ${{ matrix.name }}-
       - run: bash .ci/run ${{ matrix.checks }}
+        env:
+          # Firefox refuses to run as root in GitHub's home folder, which another user owns.
+          HOME: /root
       - if: failure() && matrix.name == 'browser'
         uses: actions/upload-artifact@v7
         with:
@@ -42,8 +48,10 @@ jobs:
   install:
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest
-    container: rust:1.95-bookworm
-    timeout-minutes: 60
+    container:
+      image: rust:1.95-bookworm
+      options: --shm-size=2g
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:
@@ -80,7 +88,8 @@ jobs:
         uses: actions/deploy-pages@v5
 
   archive:
-    if: github.ref_type == 'tag'
+    # A run that is started by hand on a branch tries the archives without publishing them.
+    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
     needs: [test, install]
     strategy:
       matrix:
@@ -88,7 +97,24 @@ jobs:
     runs-on: ${{ matrix.os }}
     steps:
       - uses: actions/checkout@v7
+      # raft-proto's build needs a protoc that reports the version 3.x, and has none for Arm Macs.
+      - if: runner.os == 'macOS'
+        run: |
+          cd "$RUNNER_TEMP"
+          gh release download v21.12 --repo protocolbuffers/protobuf --pattern '*-osx-aarch_64.zip'
+          unzip -q protoc-*.zip -d protoc
+          echo "$PWD/protoc/bin" >> "$GITHUB_PATH"
+        env:
+          GH_TOKEN: ${{ github.token }}
       - run: cargo xtask dist
+      - run: bash .ci/try-archive target/archives/*.tar.gz
+      - name: Run the archive on the oldest supported systems
+        if: runner.os == 'Linux'
+        run: |
+          for image in redhat/ubi8 ubuntu:20.04; do
+            docker run --rm --volume "$PWD:/checkout:ro" --workdir /checkout "$image" \
+              bash .ci/try-archive target/archives/*.tar.gz
+          done
       - uses: actions/upload-artifact@v7
         with:
           name: archive-${{ matrix.os }}
@@ -96,6 +122,7 @@ jobs:
           if-no-files-found: error
 
   release:
+    if: github.ref_type == 'tag'
     needs: archive
     runs-on: ubuntu-latest
     permissions:
