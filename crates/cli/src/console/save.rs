@@ -12,12 +12,15 @@ use crate::overwrite::{self, FileOrigin, WriteOutcome};
 /// Separates a saved run's scenario from its record.
 const RUN_LINE: &str = "\nrun\n";
 
+/// Begins the last line of a saved run. It is a comment, so that every version opens the file.
+const CHECKSUM_MARK: &str = "# RegionScope checksum ";
+
 /// Writes the run to a file that is new, empty, or holds a run that was saved earlier. An answer or
 /// an edited run is replaced only with `force`.
 pub(super) fn save(run: &Run, path: &Path, force: bool) -> Result<WriteOutcome> {
     let saved =
         SavedRun { record: run.record().clone(), ..SavedRun::at_start(run.scenario().clone()) };
-    let content = saved.to_file();
+    let content = with_checksum(&saved.to_file());
 
     // An empty file or a pipe has nothing to lose.
     if fs::metadata(path).is_ok_and(|file| !file.is_file() || file.len() == 0) {
@@ -27,10 +30,19 @@ pub(super) fn save(run: &Run, path: &Path, force: bool) -> Result<WriteOutcome> 
     overwrite::write(path, content.as_bytes(), recognize_run, force)
 }
 
-/// A run is the console's own only if it is laid out as [`SavedRun::to_file`] writes it. That it
-/// parses is not enough, because people write files in the same format.
+fn with_checksum(run_file: &str) -> String {
+    format!("{run_file}{CHECKSUM_MARK}{}\n", site::digest(run_file.as_bytes()))
+}
+
+/// A run is the console's own if its checksum matches. Earlier versions wrote none, so a run
+/// without one counts if it is laid out as [`SavedRun::to_file`] writes it. That it parses is not
+/// enough, because people write files in the same format.
 fn recognize_run(content: &[u8]) -> FileOrigin {
     let Ok(text) = str::from_utf8(content) else { return FileOrigin::Foreign };
+    if text.rsplit_once(CHECKSUM_MARK).is_some_and(|(run, _)| with_checksum(run) == text) {
+        return FileOrigin::Own;
+    }
+
     let text_with_line_feeds = text.replace("\r\n", "\n");
     let Some((scenario_part, record_part)) = text_with_line_feeds.split_once(RUN_LINE) else {
         return FileOrigin::Foreign;
@@ -42,6 +54,10 @@ fn recognize_run(content: &[u8]) -> FileOrigin {
     if hand_in != HandIn::default() {
         return FileOrigin::Answer;
     }
+    if text.contains(CHECKSUM_MARK) {
+        return FileOrigin::Edited;
+    }
+
     let has_comment = record_part.lines().any(|line| line.trim_start().starts_with('#'));
     // The console never writes CRLF, so a file with it was saved by an editor.
     let has_line_feeds = text.contains(RUN_LINE);

@@ -81,6 +81,8 @@ fn an_answer_or_an_edited_run_is_replaced_only_by_force() -> Result<()> {
         (format!("{own}    learner Ann\n"), "is a learner's answer"),
         (format!("{own}# A note\n"), "was edited"),
         (format!("# A note\n{own}"), "was edited"),
+        (own.replacen("title en ", "title en My ", 1), "was edited"),
+        (own.replace("\n    until ", "\n    at 9m stop store 1\n    until 9m"), "was edited"),
     ] {
         fs::write(&path, &content)?;
         let (status, text) = console("save out");
@@ -92,5 +94,18 @@ fn an_answer_or_an_edited_run_is_replaced_only_by_force() -> Result<()> {
 
     fs::write(&path, "notes")?;
     assert_eq!(console("save --force out").0, Some(1));
+    Ok(())
+}
+
+#[test]
+fn a_run_from_a_version_without_checksums_is_replaced_unless_it_looks_edited() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let earlier = scenario::SavedRun::from_file("", SCENARIO)?.to_file();
+
+    for (note, expected) in [("", 0), ("# A note\n", 1)] {
+        fs::write(folder.path().join("out"), format!("{earlier}{note}"))?;
+        let (status, text) = outcome(regionscope(CAPS, "console", "save out").current_dir(&folder));
+        assert_eq!(status, Some(expected), "{text}");
+    }
     Ok(())
 }
