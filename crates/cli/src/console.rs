@@ -180,6 +180,8 @@ impl Console {
         let mut read_result = Ok(());
         let lines = std::iter::from_fn(|| limited::read_line(&mut input).transpose());
         let lines = lines.map_while(|line| line.map_err(|error| read_result = Err(error)).ok());
+        // Old Mac programs end lines with a carriage return alone.
+        let lines = lines.flat_map(|line| line.split('\r').map(str::to_owned).collect::<Vec<_>>());
         // A script may have commented a command out on purpose, so this is a note and no failure.
         let lines = lines.inspect(|line| {
             if scenario::is_commented_command(line) {

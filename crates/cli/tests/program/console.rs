@@ -12,3 +12,12 @@ fn a_command_behind_a_bare_prompt_of_root_gets_a_note_and_is_not_run() {
     assert!(text.starts_with("# pd-ctl store | grep state_name\n`#` begins a comment"), "{text}");
     assert_eq!((status, text.lines().count()), (Some(0), 2), "{text}");
 }
+
+#[test]
+fn a_script_may_end_its_lines_with_carriage_returns() {
+    let input = "# A comment\rstop store 1\rwait 1s\r";
+
+    let (status, text) = outcome(&mut regionscope(CAPS, "console", input));
+
+    assert!(status == Some(0) && text.contains("> wait 1s\n"), "{text}");
+}
