@@ -19,6 +19,7 @@ use crate::effects::busy::BusyGuard;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, Gesture, GestureListeners, crash, editor, screen, share};
 use crate::model::classroom::editor::EditorMsg;
+use crate::model::classroom::hand_in_all::HandInAllMsg;
 use crate::model::clock::MAX_FRAME_MS;
 use crate::model::difference_search::SearchMsg;
 use crate::model::keys::key_msg;
@@ -400,6 +401,11 @@ impl App {
                 | Effect::ReadLearner => {
                     self.sync_course_storage(ctx, &effect);
                     redraw = true;
+                }
+                Effect::ReadRunsToHandIn => {
+                    // The tab's own `RunStorage` would later remove the runs that its model lacks.
+                    let (journal, _) = RunStorage::new(storage::local(), storage::session()).load();
+                    ctx.link().send_message(HandInAllMsg::RunsRead(journal));
                 }
                 Effect::ShowPreview(address) => editor::show_preview(&address),
                 Effect::SelectLine(line) => self.pending_line = Some(line),

@@ -170,6 +170,7 @@ into_msg! {
     viewing::ViewMsg => Msg::View,
     classroom::drill::DrillMsg => ClassroomMsg::Drill,
     classroom::editor::EditorMsg => ClassroomMsg::Editor,
+    classroom::hand_in_all::HandInAllMsg => ClassroomMsg::HandInAll,
     classroom::lesson::LessonMsg => ClassroomMsg::Lesson,
     classroom::progress::ProgressMsg => ClassroomMsg::Progress,
     classroom::trainer::TrainerMsg => ClassroomMsg::Trainer,
@@ -289,6 +290,8 @@ pub(crate) enum Effect {
     PersistAnswers,
     /// Continue as the learner who was last selected in any tab.
     ReadLearner,
+    /// Read the runs that all tabs have stored by now, and send them to "Hand in all".
+    ReadRunsToHandIn,
     /// Show this address in the frame of the editor's preview.
     ShowPreview(String),
     /// Select this line of the editor's text, once it is drawn.

@@ -4,6 +4,7 @@
 use std::io::{self, Write};
 use std::path::Path;
 
+use anstyle::Style;
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
 use course::class::{self, AcceptedLessons, Assessment, COLUMNS, ResultsTable, Submission};
@@ -86,7 +87,11 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
     }
     out.flush()?;
 
-    let are_all = |result| table.rows().iter().all(|row| row.result == result);
+    if table.answers().next().is_none() {
+        terminal::print_note("there is no answer, only what was handed out");
+        return Ok(ExitReason::NotAsExpected);
+    }
+    let are_all = |result| table.answers().all(|row| row.result == result);
     if are_all(Assessment::Unreadable) {
         return Err(anyhow!("no run can be opened"));
     }
@@ -132,7 +137,7 @@ fn open_submissions(name: &str) -> Vec<Submission> {
     // An error is kept in the submission, so that the table can show it in that row.
     let one_submission = |opened: Result<OpenedRun>| {
         let opened = opened.map_err(|error| Text::from_fn(|_| format!("{error:#}")));
-        let mut submission = Submission { line: 0, sender: String::new(), opened };
+        let mut submission = Submission::new(opened);
         // If a file does not name its learner, the table shows the file's name instead.
         if Path::new(name).exists() && !submission.is_signed() {
             name.clone_into(&mut submission.sender);
@@ -145,6 +150,9 @@ fn open_submissions(name: &str) -> Vec<Submission> {
             Ok(text) => text,
             Err(error) => return one_submission(Err(error)),
         };
+        if Course::is_file(&text) {
+            return vec![Submission::from_file(name, &text)];
+        }
         let links = class::find_links_in_file(name, &text);
         if links.is_empty() {
             return one_submission(source::parse_file(name, &text));
@@ -173,7 +181,7 @@ fn find_submissions(text: &str) -> Vec<Submission> {
 
     let mut submissions = Vec::new();
     let mut chat_text = String::new();
-    for (line, line_number) in text.lines().zip(1..) {
+    for (line, line_number) in course::with_line_feeds(text).lines().zip(1..) {
         if line.split_whitespace().all(names_run) {
             for submission in line.split_whitespace().flat_map(open_submissions) {
                 submissions.push(Submission { line: line_number, ..submission });
@@ -197,7 +205,14 @@ fn print_table(table: &ResultsTable, lang: Lang, out: &mut impl Write) -> io::Re
         |cell: String| cell.lines().next().unwrap_or_default().replace(char::is_control, " ");
     let mut lines = vec![(BOLD, class::headings(lang))];
     for row in table.rows() {
-        let style = if row.result == Assessment::Solved { GOOD } else { BAD };
+        let style = match row.result {
+            Assessment::Solved => GOOD,
+            Assessment::Handout => Style::new(),
+            Assessment::Played
+            | Assessment::NotSolved
+            | Assessment::NotChecked
+            | Assessment::Unreadable => BAD,
+        };
         lines.push((style, row.cells(lang).map(sanitize)));
     }
 

@@ -19,7 +19,7 @@ use std::fmt;
 use scenario::{MAX_FILE_BYTES, OpenedRun, ParseError, Text, normalize_learner_name};
 use text::text;
 
-use crate::{CoursePart, Lesson, LessonProgress, OutlineEntry, Progress};
+use crate::{CoursePart, Lesson, LessonProgress, OutlineEntry, Progress, with_line_feeds};
 
 /// The start of a course file's first line, before the version.
 const FILE_HEADER: &str = "regionscope course";
@@ -63,6 +63,7 @@ impl Course {
             return Err(Text::from_fn(|lang| text!(lang, "course-file-large", limit)));
         }
 
+        let text = with_line_feeds(text);
         // Keep the line numbers, for errors.
         let lines: Vec<(&str, usize)> =
             text.trim_start_matches('\u{feff}').lines().zip(1..).collect();

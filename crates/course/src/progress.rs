@@ -17,7 +17,7 @@ use sim::sorted::SortedMap;
 use text::text;
 
 use crate::drill::DrillKey;
-use crate::{CoursePart, OutlineEntry};
+use crate::{CoursePart, OutlineEntry, with_line_feeds};
 
 /// The start of the first line, before the version.
 const FILE_HEADER: &str = "regionscope progress";
@@ -70,6 +70,11 @@ impl ProgressStatus {
         ProgressStatus::Solved,
     ];
 
+    /// Whether the learner has solved the exercise, with or without help.
+    pub fn is_solved(self) -> bool {
+        self >= ProgressStatus::Assisted
+    }
+
     /// Whether the learner saw the solution before solving the exercise, or without solving it.
     pub fn saw_solution(self) -> bool {
         matches!(self, ProgressStatus::Shown | ProgressStatus::Played | ProgressStatus::Assisted)
@@ -110,6 +115,7 @@ impl Progress {
     /// # Errors
     /// If the text is of a later version.
     pub fn parse_lenient(text: &str) -> Result<(Progress, Option<Text>), Text> {
+        let text = with_line_feeds(text);
         let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
         let mut lines = lines.filter(|(line, _)| !line.is_empty());
 
@@ -229,8 +235,7 @@ impl fmt::Display for Progress {
             writeln!(f, "lesson {id} {} {step}", status.keyword())?;
         }
         for (key, status) in self.drills() {
-            let result =
-                if status < ProgressStatus::Assisted { "failed" } else { status.keyword() };
+            let result = if status.is_solved() { status.keyword() } else { "failed" };
             writeln!(f, "{key} {result}")?;
         }
         Ok(())

@@ -146,7 +146,7 @@ fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer
     ensure_fits(&learner)?;
     learner.resize(1440, 900)?;
     learner.test_id("continue")?.click()?;
-    let mut chat = String::new();
+    let mut chat = format!("Trainer: {class}\n");
     for (lesson, number) in course.lessons.iter().zip(1..) {
         wait_for_text(&learner, ".kicker", &format!("lesson {number}"))?;
         learner.test_id("to-task")?.click()?;
@@ -155,12 +155,12 @@ fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer
         let solution = &scenario.steps[scenario.solution_step().context("no solution")?];
         enter(&learner, &solution.lines[0].request.to_string())?;
         skip_until(&learner, "Solved with")?;
-        learner.test_id("exercise-link")?.click()?;
-        chat += &format!("Ann: {}\n", link(&learner)?);
         chat += &format!("Bo: {}\n", answer(lesson, "Bo", true)?);
         learner.test_id("next-lesson")?.click()?;
     }
     wait_for_text(&learner, &id("progress"), "3 of 3 solved")?;
+    learner.test_id("hand-in-all")?.click()?;
+    chat += &download(&learner, &id("save-all"))?;
     press(&learner, &id("change-name"))?;
     learner.type_all("learner", "Cy")?;
     learner.test_id("submit-name")?.click()?;
@@ -183,6 +183,9 @@ fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer
     wait_for_text(&trainer, &id("class-status"), summary)?;
     reload(&trainer)?;
     wait_for_text(&trainer, &id("class-status"), summary)?;
+    ensure!(trainer.count(".class-grid .met")? == 6 && trainer.count(".class-grid .bad")? == 1);
+    trainer.find(".class-grid .bad")?.click()?;
+    wait_for_text(&trainer, "#cell-answers:focus", "Cy · Part 1")?;
     ensure!(link(&trainer)? == class && trainer.count("main img, main b")? == 0);
     trainer.resize(390, 844)?;
     ensure_fits(&trainer)?;

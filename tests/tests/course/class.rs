@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use course::class::{AcceptedLessons, Assessment, ResultsTable, Submission, find_submissions};
-use course::{HandIn, Lesson, answer_file, answer_link};
+use course::{Course, HandIn, Lesson, Progress, answer_file, answer_link};
 use scenario::Run;
 use tests::project;
 use view::Lang;
@@ -27,16 +27,64 @@ fn printed(table: &ResultsTable) -> String {
     table.rows().iter().map(|row| line(row.cells(Lang::En).into())).collect()
 }
 
-fn link(run: &Run, learner: &str) -> String {
+pub(super) fn link(run: &Run, learner: &str) -> String {
     let hand_in = HandIn { learner: learner.to_owned(), ..HandIn::default() };
     answer_link(&saved(run), &hand_in).expect("it is short")
 }
 
 /// The run of a learner who starts the first stopped store.
-fn solved(lesson: &Lesson, name: &str) -> Run {
+pub(super) fn solved(lesson: &Lesson, name: &str) -> Run {
     let scenario = lesson.scenario_for_learner(name).expect("it has this variant");
     let store = scenario.setup.stores[0].meta.id;
     answer(scenario, &format!("start store {store}"))
+}
+
+#[test]
+fn every_form_of_a_handout_is_named_and_is_no_answer() {
+    let lesson = lesson(LESSON);
+    let course = Course { title: String::new(), lessons: vec![lesson.clone()] };
+    let queries = [
+        "?class.".to_owned(),
+        "?lesson=majority&class".to_owned(),
+        "?ticket=5&amp;class".to_owned(),
+        format!("?class#{}", lesson.to_link().expect("it is short")),
+        format!("?class#{}", course.to_link().expect("it is short")),
+    ];
+    let chat = queries.map(|query| format!("Trainer: https://example.org/course/{query}\n"));
+
+    let mut table = table(None, &chat.concat());
+    table.add(&Submission::from_file("lesson.scn", LESSON));
+    table.add(&Submission::from_file("course.txt", &course.to_string()));
+
+    let results: Vec<_> = table.rows().iter().map(|row| row.result).collect();
+    assert_eq!(results, [Assessment::Handout; 7]);
+    assert_eq!(table.answers().count(), 0);
+}
+
+#[test]
+fn an_attempt_without_commands_and_a_link_without_its_run_are_no_handouts() -> Result<()> {
+    let lesson = lesson(LESSON);
+    let idle = link(&answer(lesson.scenario(0)?, ""), "");
+
+    let table = table(Some(lesson), &format!("{idle}\nhttps://example.org/class/lab/"));
+
+    let results: Vec<_> = table.answers().map(|row| row.result).collect();
+    assert_eq!(results, [Assessment::NotSolved, Assessment::Unreadable]);
+    Ok(())
+}
+
+#[test]
+fn courses_and_progress_are_read_with_any_line_ends() {
+    let course = Course { title: "On call".into(), lessons: vec![lesson(LESSON)] };
+    let progress = Progress::new("Ann");
+
+    for line_end in ["\r", "\r\n"] {
+        let file = course.to_string().replace('\n', line_end);
+        assert_eq!(Course::from_file_or_link(&file), Some(Ok(course.clone())));
+
+        let file = progress.to_string().replace('\n', line_end);
+        assert_eq!(Progress::parse(&file), Ok(progress.clone()));
+    }
 }
 
 mod slow {

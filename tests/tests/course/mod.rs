@@ -3,6 +3,7 @@
 mod exercises;
 mod author;
 mod class;
+mod class_grid;
 mod drill_endings;
 mod drills;
 mod format;

@@ -3,10 +3,13 @@
 
 mod cards;
 mod checklist;
+mod class_grid;
+mod class_results;
 mod debrief;
 mod drill;
 mod editor;
 mod editor_form;
+mod hand_in_all;
 mod hand_out;
 mod lesson;
 mod overview;

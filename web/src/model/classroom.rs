@@ -7,6 +7,7 @@ pub(crate) mod answers;
 pub(crate) mod checklist;
 pub(crate) mod drill;
 pub(crate) mod editor;
+pub(crate) mod hand_in_all;
 pub(crate) mod learners;
 pub(crate) mod lesson;
 pub(crate) mod progress;
@@ -25,6 +26,7 @@ use super::{Effect, Update};
 use answers::CollectedAnswers;
 use drill::{DrillMsg, DrillState};
 use editor::{EditorMsg, LessonEditor};
+use hand_in_all::{HandInAll, HandInAllMsg};
 use learners::Learners;
 use lesson::{Assignment, LessonMsg, LessonState};
 use own_lessons::OwnLessons;
@@ -42,6 +44,7 @@ pub(crate) enum ClassroomMsg {
     Trainer(TrainerMsg),
     Editor(EditorMsg),
     Progress(ProgressMsg),
+    HandInAll(HandInAllMsg),
     /// Import the own lesson or course in a file, and open it.
     OpenFile(FileText),
     /// Download the own lesson or course with this ID.
@@ -103,6 +106,9 @@ pub(crate) struct Classroom {
     pub(crate) parts: Vec<CoursePart>,
     /// Whether the address holds or names an own course.
     pub(crate) is_own_course: bool,
+    /// The lessons of the open course, if that is an own one.
+    own_course_lessons: Vec<Lesson>,
+    hand_in_all: Option<HandInAll>,
     pub(crate) learners: Learners,
     pub(crate) own_lessons: OwnLessons,
     /// The question that the learner has to answer before the progress is changed.
@@ -288,6 +294,7 @@ impl Classroom {
         self.address = address;
         self.parts = course::built_in_parts();
         self.is_own_course = false;
+        self.hand_in_all = None;
 
         self.open_named_page(copied, lang).unwrap_or_else(|error| {
             self.page = Some(CoursePage::Overview);
@@ -372,6 +379,11 @@ impl Classroom {
         Ok(PageRequest::Show(Update::redraw()))
     }
 
+    fn built_in_lessons(&self) -> Vec<Lesson> {
+        let entries = self.parts.iter().flat_map(|part| &part.lessons);
+        entries.filter_map(|entry| Lesson::built_in(&entry.id)).collect()
+    }
+
     /// Opens the cards, which list each lesson's real commands: those of an own course or lesson,
     /// or else those of the built-in course.
     fn open_cards(&mut self, handout: Option<Handout>) -> PageRequest {
@@ -379,10 +391,7 @@ impl Classroom {
         let lessons = match handout {
             Some(Handout::Course(course)) => course.lessons,
             Some(Handout::Lesson(lesson)) => vec![lesson],
-            None => {
-                let entries = self.parts.iter().flat_map(|part| &part.lessons);
-                entries.filter_map(|entry| Lesson::built_in(&entry.id)).collect()
-            }
+            None => self.built_in_lessons(),
         };
 
         let scenarios = lessons
@@ -398,6 +407,7 @@ impl Classroom {
     fn open_course(&mut self, course: &Course, key: Option<String>) -> Result<PageRequest, Text> {
         self.parts = vec![course.to_part()];
         self.is_own_course = true;
+        self.own_course_lessons.clone_from(&course.lessons);
 
         // Carry over the results that build 89ff3086 recorded under other lesson keys.
         let migrated = course.migrate_progress(self.learners.progress());

@@ -46,7 +46,9 @@ impl Model {
         let effects = match msg {
             ExerciseMsg::Hint => {
                 self.exercise.hints_shown += 1;
-                vec![self.exercise.persist_help(&self.runs.current.scenario)]
+                let mut effects = self.classroom.record_hints(self.exercise.hints_shown);
+                effects.push(self.exercise.persist_help(&self.runs.current.scenario));
+                effects
             }
             // After solving the exercise, a look at the author's solution does not count as help.
             ExerciseMsg::SawSolution if self.is_solved() => Vec::new(),

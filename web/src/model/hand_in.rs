@@ -35,6 +35,12 @@ fn help_prefix(scenario: &Scenario) -> String {
     format!("{} {} ", scenario.id, scenario.variant)
 }
 
+/// A learner's name as a part of a file name.
+pub(super) fn name_for_file(learner: &str) -> String {
+    const MAX_NAME_CHARS: usize = 30;
+    learner.chars().filter(|c| c.is_alphanumeric()).take(MAX_NAME_CHARS).collect()
+}
+
 impl Model {
     /// Records a solved exercise. A lesson saves the progress, and the lab puts the answer's link
     /// into the address bar.
@@ -92,13 +98,11 @@ impl Model {
 
     /// Returns the effect that downloads the answer as a file, named after the learner.
     pub(super) fn download_answer(&mut self) -> Effect {
-        const MAX_NAME_CHARS: usize = 30;
         // Bring the run up to date, and store it without a cursor, so that it opens at its end.
         self.runs.current.capture();
         let saved = self.runs.current.to_saved_run(None);
         let hand_in = self.classroom.hand_in(&self.exercise);
-        let letters = hand_in.learner.chars().filter(|c| c.is_alphanumeric());
-        let suffix = format!("-answer-{}.scn", letters.take(MAX_NAME_CHARS).collect::<String>());
+        let suffix = format!("-answer-{}.scn", name_for_file(&hand_in.learner));
         let name = match self.classroom.drill() {
             // A drill's ID would reveal its cause.
             Some(on_call) => format!("regionscope {}{suffix}", on_call.drill.key).replace(' ', "-"),

@@ -47,6 +47,14 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
     expect_file!["verify.golden"].assert_eq(&table);
     let (_, csv) = verify("--csv --page https://example.org/", &pasted);
     assert_eq!(csv.matches("\"https://example.org/#v2.").count(), 3, "{csv}");
+
+    let handout = format!("Trainer: {}\n", scenario::file_to_link(&text)?);
+    let (status, table) = verify("", &format!("{handout}Cy: {link}"));
+    assert!(status == Some(0) && table.contains("handed out"), "{table}");
+    assert_eq!(verify("", &handout).0, Some(1), "no answer is solved");
+
+    let (_, table) = verify("", &pasted.replace('\n', "\r"));
+    expect_file!["verify.golden"].assert_eq(&table);
     Ok(())
 }
 

@@ -154,6 +154,13 @@ fn query_spans(text: &str) -> Vec<(usize, usize)> {
     spans
 }
 
+/// Whether a URL has the parameter `class`, which the trainer's page adds to the link for a class.
+pub(super) fn is_class_address(url: &str) -> bool {
+    // The `;` ends an `&amp;`. The last parameter may be followed by a sentence's punctuation.
+    let mut parameters = url.split(['?', '&', ';']).skip(1);
+    parameters.any(|parameter| leading_code(parameter) == "class")
+}
+
 /// Whether `c` can occur in a link's code, including percent escapes and invisible break hints.
 pub(super) fn is_code_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '%' | '\u{ad}' | '\u{200b}')

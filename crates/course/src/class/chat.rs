@@ -4,7 +4,8 @@ use scenario::{MAX_LINK_CHARS, OpenedRun, Text, file_from_link, normalize_learne
 use text::text;
 
 use super::Submission;
-use super::address::{find_addresses, is_code_char, leading_code};
+use super::address::{find_addresses, is_class_address, is_code_char, leading_code};
+use crate::with_line_feeds;
 
 /// The most characters that are cut from a link's end, in case other text is attached to its code.
 const MAX_ATTACHED_CHARS: usize = 16;
@@ -48,8 +49,7 @@ pub fn find_links_in_file(name: &str, text: &str) -> Vec<Submission> {
 
 /// One answer for each address in the text.
 fn find_links(pasted: &str) -> Vec<Submission> {
-    // Old Mac programs end lines with a carriage return alone.
-    let pasted = pasted.replace("\r\n", "\n").replace('\r', "\n");
+    let pasted = with_line_feeds(pasted);
     let words = split_words(&pasted);
 
     let mut submissions: Vec<Submission> = Vec::new();
@@ -88,15 +88,20 @@ fn find_links(pasted: &str) -> Vec<Submission> {
             sender.clone_from(&previous.sender);
         }
 
-        // A link to a course is the trainer's own message, and not an answer.
-        if scenario::course_from_link(&address).is_some() {
-            continue;
-        }
-        let no_run = || Err(Text::from_fn(|lang| text!(lang, "class-no-run")));
-        let opened = OpenedRun::from_address(&address).unwrap_or_else(no_run);
-        submissions.push(Submission { line: word.line, sender, opened });
+        submissions.push(Submission { line: word.line, sender, ..open_address(&address) });
     }
     submissions
+}
+
+fn open_address(address: &str) -> Submission {
+    if scenario::course_from_link(address).is_some() {
+        return Submission::handout_without_run();
+    }
+    match OpenedRun::from_address(address) {
+        Some(opened) => Submission::new(opened),
+        None if is_class_address(address) => Submission::handout_without_run(),
+        None => Submission::new(Err(Text::from_fn(|lang| text!(lang, "class-no-run")))),
+    }
 }
 
 fn is_run_file(text: &str) -> bool {

@@ -36,12 +36,12 @@ impl ResultRow {
     /// The text of each column. A count that is unknown, because the answer could not be opened or
     /// replayed, is left empty.
     pub fn cells(&self, lang: Lang) -> [String; COLUMNS] {
-        let is_readable = self.result != Assessment::Unreadable;
-        let is_replayed = is_readable && self.result != Assessment::NotChecked;
+        let has_run = self.grade().is_some();
+        let is_replayed = has_run && self.result != Assessment::NotChecked;
         let harms: Vec<&str> = self.harms.iter().map(|harm| harm.get(lang)).collect();
 
         let reason = self.reason.get(lang);
-        let remark = if !is_readable && self.line != 0 {
+        let remark = if self.result == Assessment::Unreadable && self.line != 0 {
             text::text!(lang, "class-bad-line", line = self.line, problem = reason)
         } else if harms.contains(&reason) {
             // The harm column already says it.
@@ -56,7 +56,7 @@ impl ResultRow {
             self.exercise.get(lang).to_owned(),
             self.result_text(lang).to_owned(),
             if is_replayed { self.commands.len().to_string() } else { String::new() },
-            if is_readable { self.hints.to_string() } else { String::new() },
+            if has_run { self.hints.to_string() } else { String::new() },
             self.duplicate_of.map(|first| first.to_string()).unwrap_or_default(),
             harms.join("; "),
             format!("{} {remark}", self.warning.get(lang)).trim().to_owned(),

@@ -1,139 +1,39 @@
 //! Grades the answers of a class. An *answer* is a learner's run of an exercise, as a link or file.
 //! [`find_submissions`] extracts answers from a pasted chat, and a [`ResultsTable`] replays each
-//! [`Submission`] and judges it into a [`ResultRow`]. Start reading at [`ResultsTable`].
+//! [`Submission`] and judges it into a [`ResultRow`]. A [`ClassGrid`] arranges the rows by learner
+//! and exercise, and [`BestAttempts`] chooses what a learner hands in. Start at [`ResultsTable`].
 //!
 //! An answer is replayed in the *original* scenario, the trainer's or the library's, and never in
 //! the answer's own copy. That verifies the work, but not who did it.
 
 mod address;
+mod best_attempts;
 mod chat;
 mod export;
+mod grid;
 mod original;
+mod row;
+mod submission;
 
 use std::collections::VecDeque;
 
-use scenario::{ConsoleOutcome, OpenedRun, Run, RunRecord, SavedRun, Scenario, Text};
-use text::{Lang, text};
+use scenario::{ConsoleOutcome, OpenedRun, Run, RunRecord, SavedRun, Text};
+use text::text;
 
-use crate::course::parse_error_text;
 use crate::replay::{AnswerReplay, ReplayStatus};
 use crate::{drill, failure_reason, repair_warning, variant_for_name};
+pub use best_attempts::{AnswerBundle, BestAttempts};
 pub use chat::{find_links_in_file, find_submissions};
 pub use export::{COLUMNS, headings};
+pub use grid::{ClassGrid, ExerciseColumn, GridCell, LearnerRow};
 pub use original::AcceptedLessons;
+pub use row::{AnswerGrade, Assessment, ResultRow};
+pub use submission::Submission;
 
 /// The [`scenario::Run::work`] that one answer may take. A lesson needs hours to use it up.
 pub const ANSWER_BUDGET: u64 = 3_000_000;
 /// The [`scenario::Run::work`] of one [`ResultsTable::work_slice`]: about one frame of the page.
 pub(crate) const WORK_PER_SLICE: u64 = 20_000;
-
-/// One answer, before it is judged.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Submission {
-    /// The line number in the pasted text, from 1; 0 if the answer was not pasted.
-    pub line: usize,
-    /// The sender in the chat, or the name of the file.
-    pub sender: String,
-    /// The run, or why it cannot be opened.
-    pub opened: Result<OpenedRun, Text>,
-}
-
-impl Submission {
-    /// An answer that was handed in as a file, which holds a run or a link.
-    pub fn from_file(name: &str, text: &str) -> Submission {
-        let opened = OpenedRun::from_address(text).unwrap_or_else(|| {
-            OpenedRun::from_file(name, text).map_err(|file| parse_error_text(&file.error))
-        });
-        let mut submission = Submission { line: 0, sender: String::new(), opened };
-        // The file name stands in for the sender only if the answer names no learner.
-        if !submission.is_signed() {
-            name.clone_into(&mut submission.sender);
-        }
-        submission
-    }
-
-    /// All answers in a file: its run, or one for each of its links.
-    pub fn all_in_file(name: &str, text: &str) -> Vec<Submission> {
-        let links = find_links_in_file(name, text);
-        if links.is_empty() { vec![Submission::from_file(name, text)] } else { links }
-    }
-
-    /// Whether the answer names its learner.
-    pub fn is_signed(&self) -> bool {
-        self.opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty())
-    }
-}
-
-/// The verdict on an answer.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Assessment {
-    /// The learner's commands solve the exercise.
-    Solved,
-    /// The exercise is solved by its own solution, which was played.
-    Played,
-    #[default]
-    NotSolved,
-    /// There is no verdict: the lesson is missing, or the replay did not end.
-    NotChecked,
-    /// The link or file cannot be opened.
-    Unreadable,
-}
-
-impl Assessment {
-    /// The verdict's label in the table.
-    pub fn text(self, lang: Lang) -> &'static str {
-        lang.text(match self {
-            Assessment::Solved => "class-solved",
-            Assessment::Played => "class-played",
-            Assessment::NotSolved => "class-not-solved",
-            Assessment::NotChecked => "class-not-checked",
-            Assessment::Unreadable => "class-unreadable",
-        })
-    }
-}
-
-/// A judged answer.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ResultRow {
-    /// The row's position in the table, from 1.
-    pub number: usize,
-    /// See [`Submission::line`].
-    pub line: usize,
-    /// The learner's name in the answer, followed by the sender's if that is a different person.
-    pub name: String,
-    /// The title of the scenario.
-    pub exercise: Text,
-    pub result: Assessment,
-    /// Whether it was solved after the solution had been shown, or a drill on a second attempt.
-    pub is_assisted: bool,
-    /// Why the answer is not solved or not checked. For a solved one: the help that was used.
-    pub reason: Text,
-    /// The dangers that the repair has left behind, whatever the result.
-    pub warning: Text,
-    /// The commands that were carried out.
-    pub commands: Vec<String>,
-    /// The damage beyond what the exercise allows.
-    pub harms: Vec<Text>,
-    /// The number of hints that the learner says were used.
-    pub hints: usize,
-    /// The number of the first row with the same commands at the same times.
-    pub duplicate_of: Option<usize>,
-    /// A link to the run at the moment of its verdict, starting at `v2.`.
-    pub replay_link: Option<String>,
-    /// Notices on the format or an outcome that has changed.
-    pub notices: Vec<Text>,
-}
-
-impl ResultRow {
-    /// Sets the row's replay link to this run. Keeps the previous link if the run is too large.
-    fn set_replay_link(&mut self, scenario: &Scenario, record: &RunRecord) {
-        let saved =
-            SavedRun { scenario: scenario.clone(), record: record.clone(), viewed_at: None };
-        if let Ok(link) = scenario::file_to_link(&saved.to_short_file()) {
-            self.replay_link = Some(link);
-        }
-    }
-}
 
 /// The results of a class.
 pub struct ResultsTable {
@@ -187,6 +87,11 @@ impl ResultsTable {
         &self.rows
     }
 
+    /// The rows without those of handouts.
+    pub fn answers(&self) -> impl Iterator<Item = &ResultRow> {
+        self.rows.iter().filter(|row| row.result != Assessment::Handout)
+    }
+
     /// The number of answers that have no row yet.
     pub fn waiting_count(&self) -> usize {
         self.queue.len() + usize::from(self.current.is_some())
@@ -220,10 +125,11 @@ impl ResultsTable {
     }
 
     /// Starts the replay of an answer. An answer that cannot be replayed gets its row at once.
-    fn start_replay(&mut self, Submission { line, sender, opened }: Submission) {
+    fn start_replay(&mut self, Submission { line, sender, opened, is_handout }: Submission) {
         let mut row =
             ResultRow { number: self.rows.len() + 1, line, name: sender, ..ResultRow::default() };
         let prepared = match &opened {
+            _ if is_handout => Err((Assessment::Handout, submission::handout_remark())),
             Ok(opened) => self.prepare_replay(opened, &mut row),
             Err(reason) => Err((Assessment::Unreadable, reason.clone())),
         };
@@ -244,6 +150,8 @@ impl ResultsTable {
         row: &mut ResultRow,
     ) -> Result<AnswerReplay, (Assessment, Text)> {
         let OpenedRun { saved, hand_in, notices, outcome } = opened;
+        let is_signed = !hand_in.learner.is_empty();
+        row.learner = if is_signed { hand_in.learner.clone() } else { row.name.clone() };
         row.name = display_name(&hand_in.learner, &row.name);
         row.exercise = saved.scenario.title.clone();
         row.hints = hand_in.hints;
@@ -252,10 +160,14 @@ impl ResultsTable {
         row.set_replay_link(&saved.scenario, &saved.record);
 
         let original = self.lessons.find_original(&saved.scenario);
+        row.exercise_key = match &original {
+            Ok(original) => original.exercise_key.clone(),
+            // Unrelated custom lessons may share an ID, so the title has to tell them apart.
+            Err(_) => format!("{} {}", saved.scenario.id, row.exercise.en),
+        };
         let original = original.map_err(|reason| (Assessment::NotChecked, reason))?;
 
         // An answer in another name's variant may have been copied from that learner.
-        let is_signed = !hand_in.learner.is_empty();
         let is_own_variant = saved.scenario.variant == variant_for_name(&hand_in.learner);
         if original.is_personal && is_signed && !is_own_variant {
             let reason = Text::from_fn(|lang| text!(lang, "class-other-variant"));
@@ -325,6 +237,7 @@ impl PendingRow {
             .filter(|issued| issued.outcomes[0] == Some(ConsoleOutcome::Done));
         row.commands = executed.map(|issued| issued.request.to_string()).collect();
         let attempt = run.attempt(0);
+        row.ends_before_exercise = attempt.is_none();
         let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
         row.harms =
             harms.map(|harm| Text::from_fn(|lang| run.explain_harm(0, harm, lang))).collect();

@@ -19,6 +19,7 @@ pub(super) struct OriginalScenario {
     pub(super) scenario: Scenario,
     /// Whether the learner's name selects the variant.
     pub(super) is_personal: bool,
+    pub(super) exercise_key: String,
 }
 
 impl AcceptedLessons {
@@ -34,16 +35,19 @@ impl AcceptedLessons {
         };
 
         // The lessons with this ID, then their forms in build 89ff3086, then the built-in one.
-        let mut candidates: Vec<Lesson> =
-            lessons.iter().filter(|lesson| lesson.id() == answered.id).cloned().collect();
-        let former: Vec<Lesson> =
-            candidates.iter().filter_map(Lesson::with_former_releases).collect();
-        candidates.extend(former);
-        if has_library {
-            candidates.extend(Lesson::built_in(&answered.id));
+        // Each comes with its present key.
+        let same_id = lessons.iter().filter(|lesson| lesson.id() == answered.id);
+        let mut candidates: Vec<(Lesson, String)> =
+            same_id.clone().map(|lesson| (lesson.clone(), lesson.key())).collect();
+        candidates.extend(
+            same_id.filter_map(|lesson| Some((lesson.with_former_releases()?, lesson.key()))),
+        );
+        if has_library && let Some(lesson) = Lesson::built_in(&answered.id) {
+            let key = lesson.key();
+            candidates.push((lesson, key));
         }
         if let Some(original) =
-            candidates.iter().find_map(|lesson| matching_original(lesson, answered))
+            candidates.iter().find_map(|(lesson, key)| matching_original(lesson, key, answered))
         {
             return Ok(original);
         }
@@ -61,7 +65,11 @@ impl AcceptedLessons {
 
 /// The scenario of `lesson` in the answer's variant, if its cluster, commands and goals equal those
 /// of `answered`. A built-in lesson may match in any of its revisions.
-fn matching_original(lesson: &Lesson, answered: &Scenario) -> Option<OriginalScenario> {
+fn matching_original(
+    lesson: &Lesson,
+    lesson_key: &str,
+    answered: &Scenario,
+) -> Option<OriginalScenario> {
     let scenario = if lesson.is_built_in() {
         revision::original(answered)?
     } else {
@@ -73,7 +81,14 @@ fn matching_original(lesson: &Lesson, answered: &Scenario) -> Option<OriginalSce
         }
         scenario
     };
+
     // The variant of a drill comes from its link, and not from a name.
-    let is_personal = lesson.has_variants() && !drill::is_drill(lesson.id());
-    Some(OriginalScenario { scenario, is_personal })
+    let is_drill = drill::is_drill(lesson.id());
+    let is_personal = lesson.has_variants() && !is_drill;
+    let exercise_key = if is_drill {
+        drill::exercise_key(lesson_key, scenario.variant)
+    } else {
+        lesson_key.to_owned()
+    };
+    Some(OriginalScenario { scenario, is_personal, exercise_key })
 }

@@ -93,6 +93,12 @@ impl DrillKey {
         kinds[(split_mix64(self.seed().into()) % kinds.len() as u64) as usize]
     }
 
+    /// Identifies the drill among exercises, as [`crate::Lesson::key`] does for a lesson. Two forms
+    /// of link that open the same drill have the same exercise key.
+    pub fn exercise_key(self) -> String {
+        super::exercise_key(self.scenario_id(), self.seed())
+    }
+
     /// The query of the drill's link.
     pub fn to_query(self) -> String {
         format!("?{self}").replace(' ', "=")

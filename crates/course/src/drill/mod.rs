@@ -79,6 +79,11 @@ pub fn is_drill(id: &str) -> bool {
     library::DRILLS.contains(&id)
 }
 
+/// Each variant of a drill is an exercise of its own.
+pub(crate) fn exercise_key(id: &str, variant: u32) -> String {
+    format!("{id}/{variant}")
+}
+
 impl Drill {
     /// Loads the drill that `key` selects.
     pub fn new(key: DrillKey) -> Option<Drill> {

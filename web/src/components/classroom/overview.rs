@@ -8,10 +8,12 @@ use scenario::library;
 use text::text;
 use yew::{Callback, Html, classes, html};
 
+use super::hand_in_all::hand_in_panel;
 use super::progress::{self, learner_line};
 use super::{own_lessons, problems};
 use crate::components::release_comparison::library_root;
-use crate::components::with_inline_code;
+use crate::components::{send_on_event, with_inline_code};
+use crate::model::classroom::hand_in_all::HandInAllMsg;
 use crate::model::{Model, Msg};
 
 /// The lessons by part, with the learner's progress. The built-in course also has the drills, the
@@ -34,6 +36,7 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
             <p class="lead">{ intro }</p>
             { problems(model, send) }
             { continue_row(model, send) }
+            { hand_in_panel(model, send) }
             <div class="parts">
                 { for parts.iter().map(|part| html! {
                     <section>
@@ -80,6 +83,10 @@ fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
             <span data-testid="progress">
                 { text!(lang, "overview-solved", solved, all = statuses.len()) }
             </span>
+            <button type="button" class="screen-link" data-testid="hand-in-all"
+                onclick={send_on_event(send, HandInAllMsg::Start.into())}>
+                { lang.text("handin-all") }
+            </button>
             <a class="screen-link" href={classroom.cards_href()} data-testid="cards">
                 { lang.text("cards-title") }
             </a>

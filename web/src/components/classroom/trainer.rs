@@ -1,19 +1,18 @@
 //! The trainer's page. The trainer hands out lessons, and collects the learners' *answers*: links
 //! or files with their runs, which are replayed to fill a table of results.
 
-use course::class::{self, Assessment, ResultRow, ResultsTable};
-use text::{Lang, text};
-use yew::{Callback, Html, InputEvent, classes, html};
+use yew::{Callback, Html, InputEvent, html};
 
+use super::class_results::results_section;
 use super::hand_out::hand_out_section;
 use super::{all_lessons_link, file_button, problems};
 use crate::components::send_on_event;
 use crate::effects::share as files;
 use crate::model::classroom::answers::{CollectedAnswers, ReplayBudget};
-use crate::model::classroom::trainer::{RESULTS_ID, TrainerMsg, TrainerPage};
+use crate::model::classroom::trainer::{TrainerMsg, TrainerPage};
 use crate::model::{Model, Msg};
 
-/// The whole page: what is handed out, the collected answers, and their results.
+/// The whole page: the results if there are any, what is handed out, and the collected answers.
 pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
@@ -22,11 +21,11 @@ pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback
             <h1 id="course-title" tabindex="-1">{ lang.text("trainer-title") }</h1>
             <p class="lead">{ lang.text("trainer-no-exam") }</p>
             { problems(model, send) }
+            { results_section(model, &trainer.answers, send) }
             <div class="parts">
                 { hand_out_section(model, trainer, send) }
                 { answers_section(model, &trainer.answers, send) }
             </div>
-            { results_section(model, &trainer.answers, send) }
         </main>
     }
 }
@@ -64,103 +63,5 @@ fn answers_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Ms
                 <p class="problem" role="alert">{ lang.text("trainer-unsaved") }</p>
             }
         </section>
-    }
-}
-
-/// The table's result in one sentence. Unchecked answers count as neither solved nor unsolved.
-fn summary(table: &ResultsTable, lang: Lang) -> String {
-    let count = |result| table.rows().iter().filter(|row| row.result == result).count();
-    let done = table.rows().len();
-    let unchecked = count(Assessment::NotChecked);
-    let solved = count(Assessment::Solved);
-    let all = done - unchecked;
-    if table.waiting_count() > 0 {
-        text!(lang, "trainer-checking", done, all = done + table.waiting_count())
-    } else if done == 0 {
-        text!(lang, "trainer-no-answers")
-    } else if unchecked == 0 {
-        text!(lang, "overview-solved", solved, all)
-    } else {
-        text!(lang, "trainer-solved-unchecked", solved, all, unchecked)
-    }
-}
-
-/// The table of results with its summary. When checking has ended, a button saves the table as CSV.
-/// If an answer took too long to replay, another button checks again without that limit.
-fn results_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let table = answers.table.as_ref();
-    let rows = table.map(ResultsTable::rows).unwrap_or_default();
-    html! {
-        <section id={RESULTS_ID} class={table.is_some().then_some("class-results")} tabindex="-1">
-            <div class="button-row">
-                <strong role="status" data-testid="class-status">
-                    { for table.map(|table| summary(table, lang)) }
-                </strong>
-                if !rows.is_empty() && !answers.is_checking() {
-                    <button type="button" data-testid="save-csv"
-                        onclick={send_on_event(send, TrainerMsg::SaveCsv.into())}>
-                        { lang.text("trainer-csv") }
-                    </button>
-                    if table.is_some_and(ResultsTable::is_over_budget) {
-                        <button type="button" data-testid="check-unlimited"
-                            onclick={send_on_event(
-                                send, TrainerMsg::Check(ReplayBudget::Unlimited).into()
-                            )}>
-                            { lang.text("trainer-unlimited") }
-                        </button>
-                    }
-                }
-            </div>
-            if !rows.is_empty() {
-                { results_table(model, rows) }
-            }
-        </section>
-    }
-}
-
-/// The table with a row for each answer. It can scroll, so the keyboard must be able to focus it.
-fn results_table(model: &Model, rows: &[ResultRow]) -> Html {
-    let lang = model.lang;
-    let lab_url = model.lab_address();
-    html! {
-        <div class="class-table" tabindex="0" role="group" aria-label={lang.text("trainer-table")}>
-            <table data-testid="class-table">
-                <thead>
-                    <tr>
-                        { for class::headings(lang).map(|heading| html! { <th>{ heading }</th> }) }
-                        <th>{ lang.text("trainer-replay") }</th>
-                    </tr>
-                </thead>
-                <tbody>{ for rows.iter().map(|row| result_row(model, row, &lab_url)) }</tbody>
-            </table>
-        </div>
-    }
-}
-
-/// One answer's cells, with the result cell colored, and a link that replays the run in the lab.
-fn result_row(model: &Model, row: &ResultRow, lab_url: &str) -> Html {
-    let lang = model.lang;
-    let result = row.result_text(lang);
-    let tone = match row.result {
-        // Solved, but with a remark for the trainer.
-        Assessment::Solved if row.is_assisted || !row.warning.is_empty() => "open",
-        Assessment::Solved => "met",
-        Assessment::Played | Assessment::NotChecked => "open",
-        Assessment::NotSolved | Assessment::Unreadable => "bad",
-    };
-    html! {
-        <tr>
-            { for row.cells(lang).map(|cell| html! {
-                <td class={classes!((cell == result).then_some(tone))}>{ cell.clone() }</td>
-            }) }
-            <td>
-                if let Some(link) = &row.replay_link {
-                    <a href={format!("{lab_url}#{link}")} target="_blank" rel="noopener">
-                        { lang.text("trainer-replay") }
-                    </a>
-                }
-            </td>
-        </tr>
     }
 }

@@ -1,7 +1,10 @@
 //! The learners' answers that a trainer has collected, as a pasted chat or as files, and the table
 //! in which they are judged. The tab's `sessionStorage` keeps the answers over a reload.
 
-use course::class::{self, ANSWER_BUDGET, AcceptedLessons, ResultsTable, Submission};
+use std::collections::VecDeque;
+
+use course::OutlineEntry;
+use course::class::{self, ANSWER_BUDGET, AcceptedLessons, ClassGrid, ResultsTable, Submission};
 
 use crate::model::file::FileText;
 use crate::model::storage::StorageArea;
@@ -19,11 +22,38 @@ pub(crate) struct CollectedAnswers {
     pub(crate) files: Vec<(String, FileText)>,
     /// `None` before the first check.
     pub(crate) table: Option<ResultsTable>,
+    /// The texts whose answers are not queued in the table yet.
+    unread: VecDeque<AnswerSource>,
+    /// The results by learner and exercise, once the answers to several exercises are checked.
+    pub(crate) grid: Option<ClassGrid>,
+    /// The cell of the grid whose answers are listed.
+    pub(crate) selected_cell: Option<CellPosition>,
+    /// Whether all answers are listed below the grid.
+    pub(crate) lists_all: bool,
     /// Whether the table was complete before the page was loaded. An incomplete check is not
     /// repeated automatically, since one of its answers may have crashed the page.
     pub(super) was_checked: bool,
     /// Whether the browser has refused to store the answers.
     pub(crate) is_unsaved: bool,
+}
+
+enum AnswerSource {
+    Chat,
+    /// An index into [`CollectedAnswers::files`].
+    File(usize),
+}
+
+/// The indexes of a learner and an exercise in a [`ClassGrid`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct CellPosition {
+    pub(crate) row: usize,
+    pub(crate) column: usize,
+}
+
+impl CellPosition {
+    pub(crate) fn element_id(self) -> String {
+        format!("class-cell-{}-{}", self.row, self.column)
+    }
 }
 
 impl CollectedAnswers {
@@ -73,34 +103,60 @@ impl CollectedAnswers {
         self.pasted.trim().is_empty() && self.files.is_empty()
     }
 
-    pub(crate) fn is_checking(&self) -> bool {
-        self.table.as_ref().is_some_and(|table| table.waiting_count() > 0)
+    /// Whether the check is still searching the texts, so that the number of answers is unknown.
+    pub(crate) fn is_reading(&self) -> bool {
+        !self.unread.is_empty()
     }
 
-    /// Starts a new table, and queues all answers in it, to be judged against these `lessons`. A
-    /// file that could not be read gets a row with its error.
+    pub(crate) fn is_checking(&self) -> bool {
+        self.is_reading() || self.table.as_ref().is_some_and(|table| table.waiting_count() > 0)
+    }
+
+    /// Starts a new table, in which [`Self::work_slice`] judges all answers against `lessons`.
     pub(super) fn start_check(&mut self, lessons: AcceptedLessons, budget: ReplayBudget) {
         let budget = match budget {
             ReplayBudget::Usual => Some(ANSWER_BUDGET),
             ReplayBudget::Unlimited => None,
         };
-        let table = self.table.insert(ResultsTable::with_budget(lessons, budget));
+        self.table = Some(ResultsTable::with_budget(lessons, budget));
+        self.unread = (0..self.files.len()).map(AnswerSource::File).collect();
+        self.unread.push_front(AnswerSource::Chat);
+        self.grid = None;
+        self.selected_cell = None;
+    }
 
-        for answer in class::find_submissions(&self.pasted) {
+    /// Queues the answers of the next text, or else judges for a moment. Returns whether the page
+    /// has progress to show.
+    pub(super) fn work_slice(&mut self) -> bool {
+        let Some(table) = &mut self.table else { return false };
+        let Some(source) = self.unread.pop_front() else {
+            let old_row_count = table.rows().len();
+            table.work_slice();
+            return table.rows().len() > old_row_count;
+        };
+
+        let answers = match source {
+            AnswerSource::Chat => class::find_submissions(&self.pasted),
+            AnswerSource::File(index) => match &self.files[index] {
+                (name, Ok(text)) => Submission::all_in_file(name, text),
+                // A file that could not be read gets a row with its name and its error.
+                (name, Err(error)) => {
+                    vec![Submission {
+                        sender: name.clone(),
+                        ..Submission::new(Err((*error).into()))
+                    }]
+                }
+            },
+        };
+        for answer in answers {
             table.enqueue(answer);
         }
-        for (name, text) in &self.files {
-            let answers = match text {
-                Ok(text) => Submission::all_in_file(name, text),
-                // A file has no line in the chat, and its name stands for the sender.
-                Err(error) => {
-                    vec![Submission { line: 0, sender: name.clone(), opened: Err((*error).into()) }]
-                }
-            };
-            for answer in answers {
-                table.enqueue(answer);
-            }
-        }
+        true
+    }
+
+    /// Arranges the checked answers by learner, and by the lessons of `course`.
+    pub(super) fn arrange_grid(&mut self, course: &[OutlineEntry]) {
+        self.grid = self.table.as_ref().and_then(|table| ClassGrid::new(table.rows(), course));
     }
 }
 

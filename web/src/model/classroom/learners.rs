@@ -20,6 +20,9 @@ const PROGRESS_KEY_PREFIX: &str = "regionscope.progress.";
 /// The storage key of the attempts' owners. Each line has an attempt's ID, and `=` with a learner's
 /// key. An attempt from before a reset has only its ID.
 const OWNERS_KEY: &str = "regionscope.attempts";
+/// The storage key of the hints that were taken. Each line has their number, the exercise's key,
+/// and the learner's key.
+const HINTS_KEY: &str = "regionscope.hints.1";
 /// The storage key of the single progress that build 89ff3086 kept.
 const LEGACY_KEY: &str = "regionscope.course";
 
@@ -30,7 +33,9 @@ enum LearnerChange {
     AddProgress(Progress),
     /// Make this learner the owner of those of these attempts that have none yet.
     ClaimAttempts(Vec<u64>, String),
-    /// Delete this learner's progress. Nobody may continue their attempts.
+    /// Raise the number of hints that a learner has taken in an exercise.
+    TakeHints { learner: String, exercise: String, count: usize },
+    /// Delete this learner's progress and hints. Nobody may continue their attempts.
     Reset(String),
     /// Give the anonymous learner's progress and attempts to the learner of this name.
     NameAnonymous(String),
@@ -47,6 +52,8 @@ struct LearnerRecords {
     progress: SortedMap<String, Progress>,
     /// The owner's key, by the attempt's ID. `None` for an attempt from before a reset.
     owners: SortedMap<u64, Option<String>>,
+    /// The number of hints that were taken, by the learner's key and then the exercise's.
+    hints: SortedMap<String, SortedMap<String, usize>>,
 }
 
 /// The key of the learner who has not given a name.
@@ -66,7 +73,15 @@ impl LearnerRecords {
                     self.owners.entry(attempt).or_insert_with(|| Some(key.clone()));
                 }
             }
+            LearnerChange::TakeHints { learner, exercise, count } => {
+                let taken = self.hints.entry(learner).or_default().entry(exercise).or_default();
+                *taken = count.max(*taken);
+            }
             LearnerChange::Reset(key) => {
+                // The empty entry makes the next write replace the stored hints.
+                if let Some(hints) = self.hints.get_mut(&key) {
+                    hints.clear();
+                }
                 self.progress.remove(&key);
                 self.transfer_attempts(&key, None);
             }
@@ -75,6 +90,10 @@ impl LearnerRecords {
                 named.merge(self.progress.remove(ANONYMOUS).unwrap_or_default());
                 self.apply(LearnerChange::AddProgress(named));
                 self.transfer_attempts(ANONYMOUS, Some(learner_key(&name)));
+                for (exercise, count) in self.hints.remove(ANONYMOUS).unwrap_or_default() {
+                    let learner = learner_key(&name);
+                    self.apply(LearnerChange::TakeHints { learner, exercise, count });
+                }
             }
             LearnerChange::Select(name) => self.current = Some(name),
         }
@@ -88,7 +107,7 @@ impl LearnerRecords {
     }
 
     /// The storage's keys and values for these records: a progress file for each learner, the
-    /// current name, and one value with a line for each attempt's owner.
+    /// current name, the attempts' owners, and the hints.
     fn storage_entries(&self) -> SortedMap<String, String> {
         let mut entries: SortedMap<String, String> = self
             .progress
@@ -104,6 +123,11 @@ impl LearnerRecords {
                 None => format!("{attempt:x}\n"),
             };
             entries.entry(OWNERS_KEY.to_owned()).or_default().push_str(&line);
+        }
+        for (learner, hints) in &self.hints {
+            let lines =
+                hints.iter().map(|(exercise, count)| format!("{count} {exercise} {learner}\n"));
+            entries.entry(HINTS_KEY.to_owned()).or_default().extend(lines);
         }
         entries
     }
@@ -155,6 +179,16 @@ impl Learners {
         let mut progress = Progress::new(self.name());
         record(&mut progress);
         self.apply_change(LearnerChange::AddProgress(progress));
+    }
+
+    /// The number of hints that this tab's learner has taken in the exercise with this key.
+    pub(super) fn hints_taken(&self, exercise: &str) -> usize {
+        let hints = self.records.hints.get(&self.key());
+        hints.and_then(|hints| hints.get(exercise)).copied().unwrap_or_default()
+    }
+
+    pub(super) fn record_hints(&mut self, exercise: String, count: usize) {
+        self.apply_change(LearnerChange::TakeHints { learner: self.key(), exercise, count });
     }
 
     /// Makes the attempts that have no owner this learner's.
@@ -218,6 +252,9 @@ impl Learners {
         records.current = area.get(CURRENT_LEARNER_KEY);
         records.owners =
             area.get(OWNERS_KEY).unwrap_or_default().lines().filter_map(parse_owner_line).collect();
+        for change in area.get(HINTS_KEY).unwrap_or_default().lines().filter_map(parse_hints_line) {
+            records.apply(change);
+        }
 
         let is_progress_key =
             |key: &String| key.starts_with(PROGRESS_KEY_PREFIX) || key == LEGACY_KEY;
@@ -316,4 +353,12 @@ fn parse_owner_line(line: &str) -> Option<(u64, Option<String>)> {
         None => (line, None),
     };
     Some((u64::from_str_radix(attempt, 16).ok()?, key))
+}
+
+/// Parses a line of [`HINTS_KEY`].
+fn parse_hints_line(line: &str) -> Option<LearnerChange> {
+    let (count, keys) = line.split_once(' ')?;
+    let (exercise, learner) = keys.split_once(' ')?;
+    let count = count.parse().ok()?;
+    Some(LearnerChange::TakeHints { learner: learner.into(), exercise: exercise.into(), count })
 }

@@ -10,7 +10,7 @@ use super::{Classroom, CoursePage};
 use crate::model::Effect;
 use crate::model::exercise::ExerciseState;
 use crate::model::file::FileText;
-use crate::model::runs::Runs;
+use crate::model::runs::{RunKind, Runs, StoredRun};
 use crate::model::share::Address;
 
 /// The ID of the element that asks for a [`Confirmation`].
@@ -198,16 +198,39 @@ impl Classroom {
         vec![Effect::SyncProgress]
     }
 
-    /// Whether the learner has seen the solution: during this visit, or earlier, as the progress
-    /// says.
-    pub(crate) fn is_assisted(&self, exercise: &ExerciseState) -> bool {
+    /// The key of the open lesson or drill, if the learner's progress covers it.
+    fn exercise_key(&self) -> Option<String> {
+        match self.drill() {
+            Some(state) => Some(state.drill.key.exercise_key()),
+            None => self.lesson_key().map(str::to_owned),
+        }
+    }
+
+    /// The learner's best result so far in the open lesson or drill.
+    fn recorded_status(&self) -> ProgressStatus {
         let progress = self.learners.progress();
-        let status = match (self.drill(), self.lesson_key()) {
+        match (self.drill(), self.lesson_key()) {
             (Some(state), _) => progress.drill(state.drill.key),
             (None, Some(key)) => progress.lesson(key).status,
             (None, None) => ProgressStatus::New,
-        };
-        exercise.saw_solution || status.saw_solution()
+        }
+    }
+
+    /// Records the hints of the open lesson or drill, so that an answer that is handed in later
+    /// still states them. Hints that are read after solving it do not count.
+    pub(crate) fn record_hints(&mut self, count: usize) -> Vec<Effect> {
+        let Some(key) = self.exercise_key() else { return Vec::new() };
+        if self.recorded_status().is_solved() {
+            return Vec::new();
+        }
+        self.learners.record_hints(key, count);
+        vec![Effect::SyncProgress]
+    }
+
+    /// Whether the learner has seen the solution: during this visit, or earlier, as the progress
+    /// says.
+    pub(crate) fn is_assisted(&self, exercise: &ExerciseState) -> bool {
+        exercise.saw_solution || self.recorded_status().saw_solution()
     }
 
     pub(crate) fn status_if_solved(&self, exercise: &ExerciseState) -> ProgressStatus {
@@ -218,11 +241,20 @@ impl Classroom {
     pub(crate) fn hand_in(&self, exercise: &ExerciseState) -> HandIn {
         // The lab has no selected learner, only a field for the name.
         let learner = if self.page.is_some() { self.learners.name() } else { &self.name_input };
+        let earlier_hints = self.exercise_key().map_or(0, |key| self.learners.hints_taken(&key));
         HandIn {
             learner: learner.trim().to_owned(),
-            hints: exercise.hints_shown,
+            hints: exercise.hints_shown.max(earlier_hints),
             saw_solution: self.is_assisted(exercise),
         }
+    }
+
+    /// Whether a stored run is this learner's own work. One that was only viewed from a link, or
+    /// that compares clusters, is no attempt.
+    pub(crate) fn is_own_attempt(&self, run: &StoredRun) -> bool {
+        run.kind == RunKind::Own
+            && run.record.clusters.len() == 1
+            && self.learners.may_continue(attempt_id(&run.scenario, &run.record))
     }
 
     /// Makes the runs that have no owner the present learner's. A drill, or a lesson without

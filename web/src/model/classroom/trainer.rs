@@ -7,7 +7,7 @@ use course::{Course, Handout, Lesson, OutlineEntry};
 use scenario::Text;
 use text::{Lang, text};
 
-use super::answers::{CollectedAnswers, ReplayBudget};
+use super::answers::{CellPosition, CollectedAnswers, ReplayBudget};
 use super::own_lessons::{OwnLessons, is_same_text};
 use super::{Classroom, CoursePage};
 use crate::model::file::FileText;
@@ -15,6 +15,8 @@ use crate::model::{Effect, Update};
 
 /// The ID of the section with the table, which may be below the window's edge.
 pub(crate) const RESULTS_ID: &str = "class-results";
+/// The ID of the list of the selected cell's answers.
+pub(crate) const CELL_ANSWERS_ID: &str = "cell-answers";
 
 /// The choice of a handout. Its lessons can also be added to an own course.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -51,6 +53,11 @@ pub(crate) enum TrainerMsg {
     Check(ReplayBudget),
     /// Do a slice of that work.
     JudgeSlice,
+    /// List the answers of a cell of the grid, and move the focus to the cell.
+    MoveToCell(CellPosition),
+    /// List the answers of a cell of the grid, and move the focus to that list.
+    OpenCell(CellPosition),
+    ToggleAllAnswers,
     ClearAnswers,
     SaveCsv,
 }
@@ -218,16 +225,22 @@ impl TrainerPage {
         }
     }
 
-    /// Judges a slice of the answers. Redraws if that has completed a row, and stores the answers
-    /// once all are judged.
+    /// The lessons of the chosen own course, or else those of the built-in course.
+    fn course_outline(&self) -> Vec<OutlineEntry> {
+        match &self.own {
+            Some(own) if !own.entries.is_empty() => own.entries.clone(),
+            Some(_) | None => {
+                course::built_in_parts().into_iter().flat_map(|part| part.lessons).collect()
+            }
+        }
+    }
+
+    /// Judges a slice of the answers. Once all are judged, arranges and stores them.
     fn judge_slice(&mut self) -> Update {
         self.is_judging = false;
-        let Some(table) = &mut self.answers.table else { return Update::nothing() };
-        let old_row_count = table.rows().len();
-        table.work_slice();
-
-        let mut update = Update { redraw: table.rows().len() > old_row_count, effects: Vec::new() };
+        let mut update = Update { redraw: self.answers.work_slice(), effects: Vec::new() };
         if !self.answers.is_checking() {
+            self.answers.arrange_grid(&self.course_outline());
             update.effects.push(Effect::PersistAnswers);
         }
         self.schedule_judging(&mut update.effects);
@@ -346,12 +359,22 @@ impl Classroom {
                     trainer.answers.files.push(file);
                 }
                 trainer.check_answers(ReplayBudget::Usual, own_lessons);
+                effects.push(Effect::Focus(RESULTS_ID.into()));
             }
             TrainerMsg::Check(budget) => {
                 trainer.check_answers(budget, own_lessons);
                 effects.push(Effect::Focus(RESULTS_ID.into()));
             }
             TrainerMsg::JudgeSlice => return trainer.judge_slice(),
+            TrainerMsg::MoveToCell(cell) => {
+                trainer.answers.selected_cell = Some(cell);
+                effects = vec![Effect::Focus(cell.element_id())];
+            }
+            TrainerMsg::OpenCell(cell) => {
+                trainer.answers.selected_cell = Some(cell);
+                effects = vec![Effect::Focus(CELL_ANSWERS_ID.into())];
+            }
+            TrainerMsg::ToggleAllAnswers => trainer.answers.lists_all = !trainer.answers.lists_all,
             TrainerMsg::ClearAnswers => {
                 trainer.answers = CollectedAnswers::default();
                 effects.push(Effect::Focus("answers".into()));

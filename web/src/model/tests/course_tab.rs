@@ -8,6 +8,7 @@ use super::*;
 use crate::model::classroom::CoursePage;
 use crate::model::classroom::answers::CollectedAnswers;
 use crate::model::classroom::editor::LessonEditor;
+use crate::model::classroom::hand_in_all::HandInAllMsg;
 use crate::model::classroom::progress::ProgressMsg;
 use crate::model::classroom::trainer::TrainerPage;
 
@@ -80,6 +81,10 @@ impl CourseTab {
             match effect {
                 Effect::Send(msg) | Effect::SendNextTurn(msg) => {
                     effects.extend(self.model.update(msg).effects);
+                }
+                Effect::ReadRunsToHandIn => {
+                    effects
+                        .push_back(Effect::Send(HandInAllMsg::RunsRead(self.runs.clone()).into()));
                 }
                 Effect::SetAddress(address) => self.address = address,
                 Effect::Download { text, .. } => self.download = text,

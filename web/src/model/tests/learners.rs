@@ -1,13 +1,16 @@
 //! Several learners and several tabs on one browser.
 
+use course::class::{AnswerBundle, Assessment};
 use course::{Lesson, ProgressStatus};
 
 use super::classroom::{solve, until};
 use super::course_tab::CourseTab;
 use super::tab::MemoryArea;
 use super::*;
+use crate::model::classroom::hand_in_all::{HandInAllMsg, HandInStage};
 use crate::model::classroom::lesson::LessonMsg;
 use crate::model::classroom::progress::{Confirmation, ProgressMsg};
+use crate::model::classroom::trainer::TrainerMsg;
 use crate::model::storage::StorageArea;
 
 fn file(name: &str, lesson: &str) -> String {
@@ -162,4 +165,52 @@ fn progress_of_a_later_version_is_left_alone_with_a_warning() {
             .is_some_and(|it| it.en.contains("newer"))
     );
     assert_eq!(shared.get(key).as_deref(), Some(newer));
+}
+
+fn hand_in_all(tab: &mut CourseTab) -> &AnswerBundle {
+    tab.send(HandInAllMsg::Start);
+    tab.send(HandInAllMsg::Download);
+    let Some(HandInStage::Ready(bundle)) = tab.model.classroom.hand_in_stage() else {
+        panic!("the answers are not ready")
+    };
+    bundle
+}
+
+#[test]
+fn hand_in_all_gives_the_trainer_this_learners_best_attempts_with_their_hints() {
+    let shared = MemoryArea::default();
+    let mut tab = with_solved(&shared, "Ann", "scale-in").at("?lesson=majority");
+    tab.send(LessonMsg::ToTask);
+    tab.send(Msg::Exercise(ExerciseMsg::Hint));
+    solve(&mut tab.model);
+    tab.keep_progress();
+    tab.send(Msg::Exercise(ExerciseMsg::BackToStart));
+    type_line(&mut tab.model, "pd-ctl store");
+    tab.send(Msg::Exercise(ExerciseMsg::Hint));
+
+    // One more lesson is left in its task, and one before it.
+    let mut tab = tab.at("?lesson=elections");
+    tab.send(LessonMsg::ToTask);
+    let mut overview = tab.at("?lesson=scale-out").at("");
+    assert_eq!(hand_in_all(&mut overview).not_stored.len(), 1, "scale-in came from a file");
+
+    let mut trainer = CourseTab::new(&MemoryArea::default(), "?page=trainer");
+    trainer.send(TrainerMsg::AddAnswerFile("a.txt".into(), Ok(overview.download.clone())));
+    let answers = &trainer.trainer().answers;
+    let rows = answers.table.as_ref().expect("the file is checked").rows();
+    let results: Vec<_> = rows.iter().map(|row| (&*row.name, row.result, row.hints)).collect();
+    assert_eq!(results, [("Ann", Assessment::Solved, 1), ("Ann", Assessment::NotSolved, 0)]);
+    assert_eq!(answers.grid.as_ref().map(|grid| grid.solved_count(2)), Some(1));
+
+    overview.sign_in("Bo");
+    assert!(hand_in_all(&mut overview).links.is_empty());
+
+    overview.sign_in("Ann");
+    assert_eq!(hand_in_all(&mut overview).links.len(), 2);
+
+    overview.send(ProgressMsg::AskReset);
+    overview.send(ProgressMsg::Reset);
+    assert!(overview.model.classroom.hand_in_stage().is_none());
+    assert!(hand_in_all(&mut overview).links.is_empty());
+    assert_eq!(shared.get("regionscope.hints.1").as_deref(), Some(""));
 }

@@ -9,7 +9,6 @@ use crate::model::classroom::own_lessons::OwnItem;
 use crate::model::classroom::progress::{ProgressMsg, ProgressRequest, attempt_id};
 use crate::model::classroom::{CoursePage, OWN_LESSONS_HEADING_ID, PageRequest};
 use crate::model::file::FileText;
-use crate::model::runs::RunKind;
 use crate::model::session::{AfterReplay, Session};
 use crate::model::share::Address;
 use crate::model::{ClassroomMsg, Effect, Model, Update};
@@ -31,6 +30,9 @@ impl Model {
                 return classroom.handle_trainer(msg, &lab_address, copied, lang);
             }
             ClassroomMsg::Editor(msg) => return classroom.handle_editor(msg, copied, lang),
+            ClassroomMsg::HandInAll(msg) => {
+                return classroom.handle_hand_in_all(msg, &lab_address, copied);
+            }
             ClassroomMsg::Refresh => return classroom.reload_from_storage(),
             ClassroomMsg::Progress(msg) => self.handle_progress(msg),
             ClassroomMsg::OpenFile(text) => self.open_handout(text),
@@ -143,11 +145,7 @@ impl Model {
             let is_same_lesson = run.scenario.id == lesson.id
                 && run.scenario.variant == lesson.variant
                 && (is_built_in || run.scenario.title == lesson.title);
-            // A run that was only viewed from a link, or that compares clusters, is no attempt.
-            let is_attempt = run.kind == RunKind::Own && run.record.clusters.len() == 1;
-            is_same_lesson
-                && is_attempt
-                && self.classroom.learners.may_continue(attempt_id(&run.scenario, &run.record))
+            is_same_lesson && self.classroom.is_own_attempt(run)
         })?;
 
         let run = self.runs.saved(number)?;

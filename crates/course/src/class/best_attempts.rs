@@ -1,0 +1,139 @@
+//! Chooses what "Hand in all" hands in: a learner's best stored attempt at each exercise of a
+//! course. The attempts are judged by a [`ResultsTable`], as the trainer will judge them.
+
+use scenario::{HandIn, SavedRun, Scenario, Text};
+
+use super::row::best_answer;
+use super::{AcceptedLessons, AnswerGrade, ResultRow, ResultsTable, Submission};
+use crate::drill::DrillKey;
+use crate::{Drill, Lesson, OutlineEntry, Progress, ProgressStatus, answer_link};
+
+/// One learner's stored attempts, while they are judged.
+pub struct BestAttempts {
+    learner: String,
+    exercises: Vec<AssignedExercise>,
+    /// In the order of the table's rows.
+    attempts: Vec<SavedRun>,
+    table: ResultsTable,
+}
+
+/// A lesson or drill as one learner gets it.
+struct AssignedExercise {
+    key: String,
+    title: Text,
+    scenario: Scenario,
+    status: ProgressStatus,
+}
+
+/// The answers that a learner hands in at once.
+#[derive(Debug, Default)]
+pub struct AnswerBundle {
+    /// One for each attempted exercise, in the course's order. Each starts at its version.
+    pub links: Vec<String>,
+    /// How many of the links solve their exercises.
+    pub solved_count: usize,
+    /// The titles of the exercises that the progress calls solved, but no stored run solves.
+    pub not_stored: Vec<Text>,
+    /// The titles of the exercises whose best attempt does not fit into a link.
+    pub too_large: Vec<Text>,
+}
+
+impl AssignedExercise {
+    fn from_lesson(lesson: &Lesson, progress: &Progress) -> Option<AssignedExercise> {
+        let scenario = lesson.scenario_for_learner(&progress.learner).ok()?;
+        let OutlineEntry { id: key, title, .. } = OutlineEntry::from_lesson(lesson)?;
+        Some(AssignedExercise { status: progress.lesson(&key).status, key, title, scenario })
+    }
+
+    /// `None` during the first attempt, when a verdict would tell whether the named cause is right.
+    fn from_drill(key: DrillKey, progress: &Progress) -> Option<AssignedExercise> {
+        let status = progress.drill(key);
+        if status == ProgressStatus::New {
+            return None;
+        }
+        let scenario = Drill::new(key)?.scenario;
+        let title = scenario.exercise.as_ref()?.title.clone();
+        Some(AssignedExercise { key: key.exercise_key(), title, scenario, status })
+    }
+}
+
+impl BestAttempts {
+    /// Queues those of the learner's `runs`, oldest first, that belong to these lessons and drills.
+    pub fn new(
+        lessons: Vec<Lesson>,
+        drills: &[DrillKey],
+        progress: &Progress,
+        mut runs: Vec<SavedRun>,
+    ) -> BestAttempts {
+        let exercises: Vec<AssignedExercise> = lessons
+            .iter()
+            .filter_map(|lesson| AssignedExercise::from_lesson(lesson, progress))
+            .chain(drills.iter().filter_map(|key| AssignedExercise::from_drill(*key, progress)))
+            .filter(|assigned| assigned.scenario.exercise.is_some())
+            .collect();
+        // The trainer accepts only the variant that the learner's name selects.
+        runs.retain(|run| {
+            exercises.iter().any(|AssignedExercise { scenario, .. }| {
+                scenario.id == run.scenario.id && scenario.variant == run.scenario.variant
+            })
+        });
+
+        let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(lessons));
+        for run in &runs {
+            table.enqueue(Submission::new(Ok(run.clone().into())));
+        }
+        BestAttempts { learner: progress.learner.clone(), exercises, attempts: runs, table }
+    }
+
+    pub fn table(&self) -> &ResultsTable {
+        &self.table
+    }
+
+    /// Does a short slice of the judging.
+    pub fn work_slice(&mut self) {
+        self.table.work_slice();
+    }
+
+    /// The best attempts; `None` until all are judged. `hints_taken` gives the learner's number of
+    /// hints for an exercise's key.
+    pub fn to_bundle(&self, hints_taken: impl Fn(&str) -> usize) -> Option<AnswerBundle> {
+        if self.table.waiting_count() > 0 {
+            return None;
+        }
+
+        let mut bundle = AnswerBundle::default();
+        for AssignedExercise { key, title, status, .. } in &self.exercises {
+            let rows = self.table.answers();
+            let best = best_answer(
+                rows.filter(|row| row.exercise_key == *key && !row.ends_before_exercise),
+            );
+            let grade = best.and_then(ResultRow::grade);
+            let may_be_solved = grade.is_some_and(|grade| grade >= AnswerGrade::NotChecked);
+            if status.is_solved() && !may_be_solved {
+                bundle.not_stored.push(title.clone());
+            }
+
+            let Some(best) = best else { continue };
+            let hand_in = HandIn {
+                learner: self.learner.clone(),
+                hints: hints_taken(key),
+                saw_solution: status.saw_solution(),
+            };
+            match answer_link(&self.attempts[best.number - 1], &hand_in) {
+                Ok(link) => {
+                    bundle.links.push(link);
+                    bundle.solved_count += usize::from(grade.is_some_and(AnswerGrade::is_solved));
+                }
+                Err(_) => bundle.too_large.push(title.clone()),
+            }
+        }
+        Some(bundle)
+    }
+}
+
+impl AnswerBundle {
+    /// The text to send: a line for each link, in the form of a chat's message.
+    pub fn to_text(&self, learner: &str, lab_address: &str) -> String {
+        self.links.iter().map(|link| format!("{learner}: {lab_address}#{link}\n")).collect()
+    }
+}

@@ -1,0 +1,124 @@
+//! A class's results as a table of learners by exercises, with the best result in each cell.
+
+use scenario::Text;
+use sim::sorted::SortedMap;
+
+use super::row::best_answer;
+use super::{AnswerGrade, ResultRow};
+use crate::{OutlineEntry, learner_key};
+
+#[derive(Debug)]
+pub struct ClassGrid {
+    pub exercises: Vec<ExerciseColumn>,
+    /// Sorted by name.
+    pub learners: Vec<LearnerRow>,
+    /// The results that belong in no cell: handouts, unreadable links, and answers without a name.
+    pub unplaced: Vec<ResultRow>,
+}
+
+#[derive(Debug)]
+pub struct ExerciseColumn {
+    key: String,
+    pub title: Text,
+}
+
+#[derive(Debug)]
+pub struct LearnerRow {
+    pub name: String,
+    /// One for each of [`ClassGrid::exercises`].
+    pub cells: Vec<GridCell>,
+}
+
+/// One learner's answers to one exercise.
+#[derive(Debug)]
+pub struct GridCell {
+    pub answers: Vec<ResultRow>,
+}
+
+impl GridCell {
+    /// The grade of the best answer; `None` if nothing was handed in.
+    pub fn grade(&self) -> Option<AnswerGrade> {
+        best_answer(self.answers.iter())?.grade()
+    }
+}
+
+impl LearnerRow {
+    /// Sorts one learner's `answers`, of which there is at least one, into cells.
+    fn new(answers: &[ResultRow], exercises: &[ExerciseColumn]) -> LearnerRow {
+        let cells = exercises.iter().map(|exercise| {
+            let answers = answers.iter().filter(|row| row.exercise_key == exercise.key);
+            GridCell { answers: answers.cloned().collect() }
+        });
+        LearnerRow { name: answers[0].learner.clone(), cells: cells.collect() }
+    }
+
+    pub fn solved_count(&self) -> usize {
+        self.cells.iter().filter_map(GridCell::grade).filter(|grade| grade.is_solved()).count()
+    }
+}
+
+impl ClassGrid {
+    /// Arranges the results of a class that was given the lessons of `course`. `None` unless they
+    /// answer several exercises.
+    pub fn new(rows: &[ResultRow], course: &[OutlineEntry]) -> Option<ClassGrid> {
+        let (placed, unplaced): (Vec<_>, Vec<_>) =
+            rows.iter().cloned().partition(|row| row.grade().is_some() && !row.learner.is_empty());
+        if placed.iter().all(|row| row.exercise_key == placed[0].exercise_key) {
+            return None;
+        }
+
+        let exercises = exercise_columns(&placed, course);
+        let mut by_learner: SortedMap<String, Vec<ResultRow>> = SortedMap::new();
+        for row in placed {
+            by_learner.entry(learner_key(&row.learner)).or_default().push(row);
+        }
+        let learners =
+            by_learner.values().map(|answers| LearnerRow::new(answers, &exercises)).collect();
+        Some(ClassGrid { exercises, learners, unplaced })
+    }
+
+    /// The best grade of each learner who has handed in the exercise in this column.
+    fn grades(&self, column: usize) -> impl Iterator<Item = AnswerGrade> {
+        self.learners.iter().filter_map(move |learner| learner.cells[column].grade())
+    }
+
+    pub fn handed_in_count(&self, column: usize) -> usize {
+        self.grades(column).count()
+    }
+
+    pub fn solved_count(&self, column: usize) -> usize {
+        self.grades(column).filter(|grade| grade.is_solved()).count()
+    }
+
+    /// The columns that the fewest learners have solved; none if all are equal. An exercise without
+    /// a checked answer is not compared, because the class may not have reached it.
+    pub fn least_solved_columns(&self) -> Vec<usize> {
+        let compared: Vec<usize> = (0..self.exercises.len())
+            .filter(|column| self.grades(*column).any(|grade| grade != AnswerGrade::NotChecked))
+            .collect();
+        let fewest = compared.iter().map(|column| self.solved_count(*column)).min();
+        let (least_solved, others): (Vec<usize>, Vec<usize>) =
+            compared.into_iter().partition(|column| Some(self.solved_count(*column)) == fewest);
+        if others.is_empty() { Vec::new() } else { least_solved }
+    }
+}
+
+/// All lessons of the course in order, if any of them is answered, so that the columns have the
+/// lessons' numbers. Other exercises follow in the order of their first answers.
+fn exercise_columns(answers: &[ResultRow], course: &[OutlineEntry]) -> Vec<ExerciseColumn> {
+    let mut columns = Vec::new();
+    if answers.iter().any(|row| course.iter().any(|lesson| lesson.id == row.exercise_key)) {
+        for lesson in course {
+            columns.push(ExerciseColumn { key: lesson.id.clone(), title: lesson.title.clone() });
+        }
+    }
+    for row in answers {
+        if columns.iter().all(|column| column.key != row.exercise_key) {
+            columns.push(ExerciseColumn {
+                key: row.exercise_key.clone(),
+                title: row.exercise.clone(),
+            });
+        }
+    }
+    columns
+}

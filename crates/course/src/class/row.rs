@@ -1,0 +1,128 @@
+//! The result of one answer, and which of several results is the best.
+
+use std::cmp::Reverse;
+
+use scenario::{RunRecord, SavedRun, Scenario, Text};
+use text::Lang;
+
+/// The verdict on an answer.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Assessment {
+    /// The learner's commands solve the exercise.
+    Solved,
+    /// The exercise is solved by its own solution, which was played.
+    Played,
+    #[default]
+    NotSolved,
+    /// There is no verdict: the lesson is missing, or the replay did not end.
+    NotChecked,
+    /// The link or file cannot be opened.
+    Unreadable,
+    /// The link or file that the trainer handed out. It is no answer, and counts in no total.
+    Handout,
+}
+
+impl Assessment {
+    /// The verdict's label in the table.
+    pub fn text(self, lang: Lang) -> &'static str {
+        lang.text(match self {
+            Assessment::Solved => "class-solved",
+            Assessment::Played => "class-played",
+            Assessment::NotSolved => "class-not-solved",
+            Assessment::NotChecked => "class-not-checked",
+            Assessment::Unreadable => "class-unreadable",
+            Assessment::Handout => "class-handout",
+        })
+    }
+}
+
+/// How good an answer is, from the worst to the best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum AnswerGrade {
+    NotSolved,
+    Played,
+    /// It may be solved, so it ranks above the answers that are known not to be.
+    NotChecked,
+    Assisted,
+    /// Solved alone, but the repair has left a danger behind.
+    SolvedWithWarning,
+    Solved,
+}
+
+impl AnswerGrade {
+    pub fn is_solved(self) -> bool {
+        self >= AnswerGrade::Assisted
+    }
+}
+
+/// A judged answer.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ResultRow {
+    /// The row's position in the table, from 1.
+    pub number: usize,
+    /// See [`Submission::line`].
+    pub line: usize,
+    /// The learner's name in the answer, followed by the sender's if that is a different person.
+    pub name: String,
+    /// The learner's name in the answer, or else the sender's. Empty if there is no run.
+    pub learner: String,
+    /// The title of the scenario.
+    pub exercise: Text,
+    /// The same for all answers to one exercise, whatever their variants and revisions.
+    pub exercise_key: String,
+    /// Whether the run ends in the steps that lead up to the exercise.
+    pub ends_before_exercise: bool,
+    pub result: Assessment,
+    /// Whether it was solved after the solution had been shown, or a drill on a second attempt.
+    pub is_assisted: bool,
+    /// Why the answer is not solved or not checked. For a solved one: the help that was used.
+    pub reason: Text,
+    /// The dangers that the repair has left behind, whatever the result.
+    pub warning: Text,
+    /// The commands that were carried out.
+    pub commands: Vec<String>,
+    /// The damage beyond what the exercise allows.
+    pub harms: Vec<Text>,
+    /// The number of hints that the learner says were used.
+    pub hints: usize,
+    /// The number of the first row with the same commands at the same times.
+    pub duplicate_of: Option<usize>,
+    /// A link to the run at the moment of its verdict, starting at `v2.`.
+    pub replay_link: Option<String>,
+    /// Notices on the format or an outcome that has changed.
+    pub notices: Vec<Text>,
+}
+
+impl ResultRow {
+    /// `None` for a handout, and for a link or file that cannot be opened.
+    pub fn grade(&self) -> Option<AnswerGrade> {
+        Some(match self.result {
+            Assessment::Solved if self.is_assisted => AnswerGrade::Assisted,
+            Assessment::Solved if !self.warning.is_empty() => AnswerGrade::SolvedWithWarning,
+            Assessment::Solved => AnswerGrade::Solved,
+            Assessment::Played => AnswerGrade::Played,
+            Assessment::NotSolved => AnswerGrade::NotSolved,
+            Assessment::NotChecked => AnswerGrade::NotChecked,
+            Assessment::Unreadable | Assessment::Handout => return None,
+        })
+    }
+
+    /// Sets the row's replay link to this run. Keeps the previous link if the run is too large.
+    pub(super) fn set_replay_link(&mut self, scenario: &Scenario, record: &RunRecord) {
+        let saved =
+            SavedRun { scenario: scenario.clone(), record: record.clone(), viewed_at: None };
+        if let Ok(link) = scenario::file_to_link(&saved.to_short_file()) {
+            self.replay_link = Some(link);
+        }
+    }
+}
+
+/// The best of a learner's answers to one exercise. Of equally good ones, it is the last.
+pub(super) fn best_answer<'a>(
+    answers: impl Iterator<Item = &'a ResultRow>,
+) -> Option<&'a ResultRow> {
+    answers.max_by_key(|row| {
+        let has_tried = !row.commands.is_empty();
+        (row.grade(), has_tried, Reverse(row.hints))
+    })
+}

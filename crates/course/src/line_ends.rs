@@ -1,0 +1,6 @@
+//! The line ends of the texts that trainers and learners exchange.
+
+/// Converts all line ends to LF. Windows writes CRLF, and old Mac programs write CR alone.
+pub fn with_line_feeds(text: &str) -> String {
+    text.replace("\r\n", "\n").replace('\r', "\n")
+}

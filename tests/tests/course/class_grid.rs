@@ -1,0 +1,114 @@
+//! The best of several answers: in the table of learners by exercises, and in "Hand in all".
+
+use anyhow::{Context, Result};
+use course::class::AnswerGrade::{Assisted, NotChecked, NotSolved, Solved};
+use course::class::{
+    AcceptedLessons, AnswerBundle, Assessment, BestAttempts, ClassGrid, GridCell, ResultRow,
+    ResultsTable, find_submissions,
+};
+use course::drill::FINAL_DRILLS;
+use course::{Course, Drill, Lesson, Progress, ProgressStatus};
+use scenario::{OpenedRun, Run};
+
+use super::class::{link, solved};
+use super::{LESSON, answer, changed, lesson, saved};
+
+fn row(learner: &str, exercise: &str, result: Assessment) -> ResultRow {
+    ResultRow {
+        learner: learner.into(),
+        exercise_key: exercise.into(),
+        result,
+        ..ResultRow::default()
+    }
+}
+
+fn hand_in_all(lessons: &[Lesson], progress: &Progress, runs: &[&Run]) -> AnswerBundle {
+    let runs = runs.iter().copied().map(saved).collect();
+    let mut attempts = BestAttempts::new(lessons.to_vec(), &FINAL_DRILLS, progress, runs);
+    loop {
+        if let Some(bundle) = attempts.to_bundle(|_| 0) {
+            return bundle;
+        }
+        attempts.work_slice();
+    }
+}
+
+#[test]
+fn a_cell_has_the_best_result_and_the_totals_count_learners() -> Result<()> {
+    let assisted = |row| ResultRow { is_assisted: true, ..row };
+    let rows = [
+        row("Bo", "a", Assessment::Played),
+        assisted(row("Bo", "a", Assessment::Solved)),
+        row("Ann Lee", "a", Assessment::Solved),
+        assisted(row("ann lee", "a", Assessment::Solved)),
+        row("Ann Lee", "a", Assessment::NotSolved),
+        row("Ann Lee", "b", Assessment::NotSolved),
+        row("Bo", "c", Assessment::NotChecked),
+        row("Bo", "c", Assessment::NotSolved),
+        row("", "b", Assessment::Solved),
+        row("", "", Assessment::Handout),
+    ];
+
+    let grid = ClassGrid::new(&rows, &[]).context("there are three exercises")?;
+
+    let [ann, bo] = grid.learners.as_slice() else { panic!("{grid:?}") };
+    let grades = |cells: &[GridCell]| cells.iter().map(GridCell::grade).collect::<Vec<_>>();
+    assert_eq!(grades(&ann.cells), [Some(Solved), Some(NotSolved), None]);
+    assert_eq!(grades(&bo.cells), [Some(Assisted), None, Some(NotChecked)]);
+    assert_eq!((ann.cells[0].answers.len(), ann.solved_count()), (3, 1));
+    assert_eq!([0, 1, 2].map(|column| grid.solved_count(column)), [2, 0, 0]);
+    assert_eq!([0, 1, 2].map(|column| grid.handed_in_count(column)), [2, 1, 1]);
+    assert_eq!(grid.least_solved_columns(), [1]);
+    assert_eq!(grid.unplaced, rows[8..]);
+    assert!(ClassGrid::new(&rows[..5], &[]).is_none(), "one exercise needs no grid");
+    Ok(())
+}
+
+#[test]
+fn columns_follow_the_course_even_if_its_lessons_share_id_and_title() -> Result<()> {
+    let lessons = ["wait 10s", "wait 11s", "wait 12s"].map(|wait| changed("wait 10s", wait));
+    let course = Course { title: String::new(), lessons: lessons.to_vec() };
+    let chat = [(2, "Ann"), (2, "Bo"), (0, "Bo")]
+        .map(|(index, name)| link(&solved(&lessons[index], name), name));
+
+    let mut table = ResultsTable::new(AcceptedLessons::Only(lessons.to_vec()));
+    find_submissions(&chat.join("\n")).iter().for_each(|answer| table.add(answer));
+    let grid = ClassGrid::new(table.rows(), &course.to_part().lessons).context("no grid")?;
+
+    assert_eq!(grid.exercises.len(), 3);
+    assert_eq!([0, 1, 2].map(|column| grid.solved_count(column)), [1, 0, 2]);
+    Ok(())
+}
+
+#[test]
+fn the_best_attempt_is_handed_in_and_a_lost_solution_is_named() -> Result<()> {
+    let lessons = [lesson(LESSON)];
+    let mut progress = Progress::new("Ann");
+    progress.finish_lesson(&lessons[0].key(), ProgressStatus::Solved);
+    let good = solved(&lessons[0], "Ann");
+    let failed = answer(lessons[0].scenario_for_learner("Ann")?, "wait 1s");
+
+    let bundle = hand_in_all(&lessons, &progress, &[&failed, &good, &failed]);
+    assert_eq!(bundle.links, [link(&good, "Ann")]);
+    assert_eq!((bundle.solved_count, bundle.not_stored.len()), (1, 0));
+
+    let other_variant = solved(&lessons[0], "");
+    let bundle = hand_in_all(&lessons, &progress, &[&failed, &other_variant]);
+    assert_eq!(bundle.links, [link(&failed, "Ann")]);
+    assert_eq!((bundle.solved_count, bundle.not_stored.len()), (0, 1));
+    Ok(())
+}
+
+#[test]
+fn a_drill_is_handed_in_once_its_first_attempt_has_ended() -> Result<()> {
+    let drill = Drill::new(FINAL_DRILLS[0]).context("it is built in")?;
+    let run = answer(drill.scenario, "wait 1s");
+    let mut progress = Progress::new("Ann");
+    assert!(hand_in_all(&[], &progress, &[&run]).links.is_empty());
+
+    progress.finish_drill(drill.key, ProgressStatus::Shown);
+    let bundle = hand_in_all(&[], &progress, &[&run]);
+
+    assert!(OpenedRun::from_link(&bundle.links[0])?.hand_in.saw_solution);
+    Ok(())
+}
