@@ -94,13 +94,13 @@ impl Course {
         for (index, (content, line)) in lines.enumerate() {
             let version =
                 content.strip_prefix(FILE_HEADER).and_then(|rest| rest.trim().parse::<u64>().ok());
-            match (index, version, content.strip_prefix("title ")) {
+            match (index, version, content.split_once(char::is_whitespace)) {
                 (0, Some(VERSION), _) => {}
                 (0, Some(version), _) if version > VERSION => {
                     return Err(Text::from_fn(|lang| text!(lang, "course-file-newer")));
                 }
                 // A title is normalized like a name, to one line of visible characters.
-                (1, _, Some(title)) => course.title = normalize_learner_name(title),
+                (1, _, Some(("title", title))) => course.title = normalize_learner_name(title),
                 _ => return Err(Text::from_fn(|lang| text!(lang, "course-file-head", line))),
             }
         }

@@ -68,7 +68,7 @@ fn a_cell_has_the_best_result_and_the_totals_count_learners() -> Result<()> {
 fn columns_follow_the_course_even_if_its_lessons_share_id_and_title() -> Result<()> {
     let lessons = ["wait 10s", "wait 11s", "wait 12s"].map(|wait| changed("wait 10s", wait));
     let course = Course { title: String::new(), lessons: lessons.to_vec() };
-    let chat = [(2, "Ann"), (2, "Bo"), (0, "Bo")]
+    let chat = [(2, "PC 10"), (2, "PC 9"), (0, "PC 9")]
         .map(|(index, name)| link(&solved(&lessons[index], name), name));
 
     let mut table = ResultsTable::new(AcceptedLessons::Only(lessons.to_vec()));
@@ -76,6 +76,7 @@ fn columns_follow_the_course_even_if_its_lessons_share_id_and_title() -> Result<
     let grid = ClassGrid::new(table.rows(), &course.to_part().lessons).context("no grid")?;
 
     assert_eq!(grid.exercises.len(), 3);
+    assert_eq!(grid.learners[0].name, "PC 9");
     assert_eq!([0, 1, 2].map(|column| grid.solved_count(column)), [1, 0, 2]);
     Ok(())
 }

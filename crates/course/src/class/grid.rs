@@ -68,9 +68,9 @@ impl ClassGrid {
         }
 
         let exercises = exercise_columns(&placed, course);
-        let mut by_learner: SortedMap<String, Vec<ResultRow>> = SortedMap::new();
+        let mut by_learner: SortedMap<_, Vec<ResultRow>> = SortedMap::new();
         for row in placed {
-            by_learner.entry(learner_key(&row.learner)).or_default().push(row);
+            by_learner.entry(sort_key(&row.learner)).or_default().push(row);
         }
         let learners =
             by_learner.values().map(|answers| LearnerRow::new(answers, &exercises)).collect();
@@ -101,6 +101,13 @@ impl ClassGrid {
             compared.into_iter().partition(|column| Some(self.solved_count(*column)) == fewest);
         if others.is_empty() { Vec::new() } else { least_solved }
     }
+}
+
+/// Equal for all spellings of a learner's name, and sorts `learner 2` before `learner 10`.
+fn sort_key(name: &str) -> (String, usize, String) {
+    let key = learner_key(name);
+    let without_number = key.trim_end_matches(|c: char| c.is_ascii_digit());
+    (without_number.to_owned(), key.len(), key)
 }
 
 /// All lessons of the course in order, if any of them is answered, so that the columns have the

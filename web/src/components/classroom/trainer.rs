@@ -19,9 +19,9 @@ pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback
         <main class="course-page wide">
             <p>{ all_lessons_link(model) }</p>
             <h1 id="course-title" tabindex="-1">{ lang.text("trainer-title") }</h1>
-            <p class="lead">{ lang.text("trainer-no-exam") }</p>
             { problems(model, send) }
             { results_section(model, &trainer.answers, send) }
+            <p class="lead">{ lang.text("trainer-no-exam") }</p>
             <div class="parts">
                 { hand_out_section(model, trainer, send) }
                 { answers_section(model, &trainer.answers, send) }
