@@ -403,7 +403,8 @@ impl App {
                     redraw = true;
                 }
                 Effect::ReadRunsToHandIn => {
-                    // The tab's own `RunStorage` would later remove the runs that its model lacks.
+                    // Use a temporary `RunStorage`: loading into the tab's would make its next save
+                    // delete the other tabs' runs.
                     let (journal, _) = RunStorage::new(storage::local(), storage::session()).load();
                     ctx.link().send_message(HandInAllMsg::RunsRead(journal));
                 }

@@ -74,6 +74,9 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
             terminal::print_note(&format!("{}: {}", row.number, notice.en));
         }
     }
+    if let Some(warning) = table.returned_handout_warning(Lang::En) {
+        terminal::print_note(&warning);
+    }
     if table.is_over_budget() {
         terminal::print_note("--no-budget replays the long answers to their end");
     }
@@ -88,7 +91,7 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
     out.flush()?;
 
     if table.answers().next().is_none() {
-        terminal::print_note("there is no answer, only what was handed out");
+        terminal::print_note("no answers found: the input has only the exercise itself");
         return Ok(ExitReason::NotAsExpected);
     }
     let are_all = |result| table.answers().all(|row| row.result == result);

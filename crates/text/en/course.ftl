@@ -102,6 +102,7 @@ class-not-checked = not checked
 class-unreadable = cannot be opened
 class-handout = handed out
 class-handout-remark = This is what the class was given, not an answer. If a learner sent it, ask for the link from “Hand in”
+class-handout-returned = The exercise itself came from several senders: { $names }. Ask any learner among them for the link from “Hand in”.
 class-bad-line = Line { $line }: { $problem }
 class-no-run = This address holds no run. Ask for the link from “Hand in”
 class-saw-solution = The solution was shown first

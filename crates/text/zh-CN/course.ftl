@@ -102,6 +102,7 @@ class-not-checked = 未检查
 class-unreadable = 无法打开
 class-handout = 分发的题目
 class-handout-remark = 这是分发给学员的题目，不是答案。如果是学员发来的，请索取通过“提交”生成的链接
+class-handout-returned = 有多人发来了题目本身：{ $names }。如果其中有学员，请向其索取通过“提交”生成的链接。
 class-bad-line = 第 { $line } 行：{ $problem }
 class-no-run = 此地址不包含运行记录。请索取通过“提交”生成的链接
 class-saw-solution = 事先查看了参考解法

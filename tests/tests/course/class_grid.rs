@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 use course::class::AnswerGrade::{Assisted, NotChecked, NotSolved, Solved};
 use course::class::{
     AcceptedLessons, AnswerBundle, Assessment, BestAttempts, ClassGrid, GridCell, ResultRow,
-    ResultsTable, find_submissions,
+    ResultsTable, Submission, find_submissions,
 };
 use course::drill::FINAL_DRILLS;
 use course::{Course, Drill, Lesson, Progress, ProgressStatus};
@@ -65,6 +65,17 @@ fn a_cell_has_the_best_result_and_the_totals_count_learners() -> Result<()> {
 }
 
 #[test]
+fn a_lesson_that_only_one_learner_has_reached_is_not_the_hardest() -> Result<()> {
+    let rows = [("Ann", "a"), ("Bo", "a"), ("Cy", "a"), ("Ann", "b"), ("Bo", "b"), ("Ann", "c")]
+        .map(|(learner, exercise)| row(learner, exercise, Assessment::Solved));
+
+    let grid = ClassGrid::new(&rows, &[]).context("there are three exercises")?;
+
+    assert_eq!(grid.least_solved_columns(), [1]);
+    Ok(())
+}
+
+#[test]
 fn columns_follow_the_course_even_if_its_lessons_share_id_and_title() -> Result<()> {
     let lessons = ["wait 10s", "wait 11s", "wait 12s"].map(|wait| changed("wait 10s", wait));
     let course = Course { title: String::new(), lessons: lessons.to_vec() };
@@ -73,6 +84,7 @@ fn columns_follow_the_course_even_if_its_lessons_share_id_and_title() -> Result<
 
     let mut table = ResultsTable::new(AcceptedLessons::Only(lessons.to_vec()));
     find_submissions(&chat.join("\n")).iter().for_each(|answer| table.add(answer));
+    table.add(&Submission::from_file("unsigned.txt", &link(&solved(&lessons[1], ""), "")));
     let grid = ClassGrid::new(table.rows(), &course.to_part().lessons).context("no grid")?;
 
     assert_eq!(grid.exercises.len(), 3);

@@ -28,7 +28,7 @@ struct AssignedExercise {
 /// The answers that a learner hands in at once.
 #[derive(Debug, Default)]
 pub struct AnswerBundle {
-    /// One for each attempted exercise, in the course's order. Each starts at its version.
+    /// One for each attempted exercise, in the course's order. Each is the part after `#`.
     pub links: Vec<String>,
     /// How many of the links solve their exercises.
     pub solved_count: usize,
@@ -45,7 +45,7 @@ impl AssignedExercise {
         Some(AssignedExercise { status: progress.lesson(&key).status, key, title, scenario })
     }
 
-    /// `None` during the first attempt, when a verdict would tell whether the named cause is right.
+    /// Skips a drill whose first attempt is unfinished: judging it would reveal the cause.
     fn from_drill(key: DrillKey, progress: &Progress) -> Option<AssignedExercise> {
         let status = progress.drill(key);
         if status == ProgressStatus::New {

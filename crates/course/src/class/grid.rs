@@ -90,10 +90,14 @@ impl ClassGrid {
         self.grades(column).filter(|grade| grade.is_solved()).count()
     }
 
-    /// The columns that the fewest learners have solved; none if all are equal. An exercise without
-    /// a checked answer is not compared, because the class may not have reached it.
+    /// The columns that the fewest learners have solved; none if all are equal. Only exercises that
+    /// the class has reached, and that have a checked answer, are compared.
     pub fn least_solved_columns(&self) -> Vec<usize> {
-        let compared: Vec<usize> = (0..self.exercises.len())
+        // The class has come as far as the last exercise that half of it has handed in.
+        let reached_count = (0..self.exercises.len())
+            .rfind(|column| 2 * self.handed_in_count(*column) >= self.learners.len())
+            .map_or(0, |last| last + 1);
+        let compared: Vec<usize> = (0..reached_count)
             .filter(|column| self.grades(*column).any(|grade| grade != AnswerGrade::NotChecked))
             .collect();
         let fewest = compared.iter().map(|column| self.solved_count(*column)).min();
@@ -107,6 +111,7 @@ impl ClassGrid {
 fn sort_key(name: &str) -> (String, usize, String) {
     let key = learner_key(name);
     let without_number = key.trim_end_matches(|c: char| c.is_ascii_digit());
+    // Of two names that differ only in their numbers, the shorter has the smaller number.
     (without_number.to_owned(), key.len(), key)
 }
 

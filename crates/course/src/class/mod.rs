@@ -18,7 +18,8 @@ mod submission;
 use std::collections::VecDeque;
 
 use scenario::{ConsoleOutcome, OpenedRun, Run, RunRecord, SavedRun, Text};
-use text::text;
+use sim::sorted::SortedSet;
+use text::{Lang, text};
 
 use crate::replay::{AnswerReplay, ReplayStatus};
 use crate::{drill, failure_reason, repair_warning, variant_for_name};
@@ -92,6 +93,17 @@ impl ResultsTable {
         self.rows.iter().filter(|row| row.result != Assessment::Handout)
     }
 
+    /// Warns if handouts come from several senders: a learner has probably sent one as an answer.
+    pub fn returned_handout_warning(&self, lang: Lang) -> Option<String> {
+        let handouts = self.rows.iter().filter(|row| row.result == Assessment::Handout);
+        let senders: SortedSet<&str> = handouts.map(|row| row.name.as_str()).collect();
+        if senders.len() < 2 {
+            return None;
+        }
+        let names = senders.into_iter().collect::<Vec<_>>().join(", ");
+        Some(text!(lang, "class-handout-returned", names))
+    }
+
     /// The number of answers that have no row yet.
     pub fn waiting_count(&self) -> usize {
         self.queue.len() + usize::from(self.current.is_some())
@@ -151,7 +163,13 @@ impl ResultsTable {
     ) -> Result<AnswerReplay, (Assessment, Text)> {
         let OpenedRun { saved, hand_in, notices, outcome } = opened;
         let is_signed = !hand_in.learner.is_empty();
-        row.learner = if is_signed { hand_in.learner.clone() } else { row.name.clone() };
+        // Outside a pasted chat, the sender may be only the name of a file.
+        let is_pasted = row.line != 0;
+        if is_signed {
+            row.learner.clone_from(&hand_in.learner);
+        } else if is_pasted {
+            row.learner.clone_from(&row.name);
+        }
         row.name = display_name(&hand_in.learner, &row.name);
         row.exercise = saved.scenario.title.clone();
         row.hints = hand_in.hints;

@@ -64,7 +64,7 @@ pub struct ResultRow {
     pub line: usize,
     /// The learner's name in the answer, followed by the sender's if that is a different person.
     pub name: String,
-    /// The learner's name in the answer, or else the sender's. Empty if there is no run.
+    /// The learner's name in the answer, or else the sender's in a pasted chat. Empty if unknown.
     pub learner: String,
     /// The title of the scenario.
     pub exercise: Text,

@@ -52,6 +52,8 @@ pub(super) fn results_section(
     let table = answers.table.as_ref();
     let rows = table.map(ResultsTable::rows).unwrap_or_default();
     let has_results = !rows.is_empty() && !answers.is_checking();
+    // Redrawing a long list after each answer would slow the check down.
+    let is_list_folded = answers.grid.is_some() || answers.is_checking();
     html! {
         <section id={RESULTS_ID} class={table.is_some().then_some("class-results")} tabindex="-1">
             <div class="button-row">
@@ -78,6 +80,9 @@ pub(super) fn results_section(
                     }
                 }
             </div>
+            if let Some(warning) = table.and_then(|table| table.returned_handout_warning(lang)) {
+                <p class="own-note">{ warning }</p>
+            }
             if let Some(grid) = &answers.grid {
                 { class_grid(grid, answers.selected_cell, lang, send) }
                 { for answers.selected_cell.map(|cell| cell_answers(model, grid, cell)) }
@@ -85,6 +90,8 @@ pub(super) fn results_section(
                     <h2>{ lang.text("grid-unplaced") }</h2>
                     { results_table(model, &grid.unplaced) }
                 }
+            }
+            if is_list_folded {
                 <div class="button-row">
                     <button type="button" aria-expanded={answers.lists_all.to_string()}
                         data-testid="list-all"
@@ -93,7 +100,7 @@ pub(super) fn results_section(
                     </button>
                 </div>
             }
-            if has_results && (answers.grid.is_none() || answers.lists_all) {
+            if !rows.is_empty() && (!is_list_folded || answers.lists_all) {
                 { results_table(model, rows) }
             }
         </section>

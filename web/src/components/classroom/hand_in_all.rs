@@ -51,12 +51,7 @@ fn status(stage: &HandInStage, lang: Lang) -> String {
         HandInStage::Judging(attempts) => checking_status(attempts.table(), lang),
         HandInStage::Ready(bundle) if bundle.links.is_empty() => text!(lang, "handin-all-none"),
         HandInStage::Ready(AnswerBundle { links, solved_count, .. }) => {
-            text!(
-                lang,
-                "handin-all-ready",
-                solved = solved_count,
-                unsolved = links.len() - solved_count
-            )
+            text!(lang, "handin-all-ready", solved = solved_count, all = links.len())
         }
     }
 }

@@ -28,7 +28,7 @@ pub(crate) struct CollectedAnswers {
     pub(crate) grid: Option<ClassGrid>,
     /// The cell of the grid whose answers are listed.
     pub(crate) selected_cell: Option<CellPosition>,
-    /// Whether all answers are listed below the grid.
+    /// Whether all answers are listed below the grid, and during a check.
     pub(crate) lists_all: bool,
     /// Whether the table was complete before the page was loaded. An incomplete check is not
     /// repeated automatically, since one of its answers may have crashed the page.

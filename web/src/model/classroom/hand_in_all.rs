@@ -86,7 +86,7 @@ impl Classroom {
     /// Queues the learner's runs in a journal, as attempts at the exercises of the open course.
     fn queue_attempts(&self, journal: &str) -> BestAttempts {
         let (mut stored, _unreadable) = journal::read(journal);
-        // A journal begins with the newest run, and continues with the oldest.
+        // A journal begins with the run that was shown last, and continues with the oldest.
         if !stored.is_empty() {
             stored.rotate_left(1);
         }
