@@ -236,16 +236,20 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
     let number = pen.ellipsized(&column.id_label(), small, max_width);
 
     let name_width = if pen.layout.name_layout == NameLayout::Stacked {
-        // The two halves of the host get a line each, or else the engine and the store's number.
-        let engine = column.engine.map_or("", |engine| engine.name());
-        let halves = column.host.as_deref().and_then(|host| split_host(pen, host, small, card));
-        let (upper, lower) = halves.unwrap_or((engine, number.as_str()));
+        // The lower line is the store's ID on every card. Above it is the host, or else the engine.
+        let mut wordings = Vec::new();
+        if let Some(host) = &column.host {
+            // A host such as `tikv-4` reads on into the lower line.
+            let prefix = host.strip_suffix(&number).filter(|prefix| prefix.ends_with('-'));
+            wordings.push(prefix.unwrap_or(host));
+        }
+        wordings.push(column.engine.map_or("", |engine| engine.name()));
         let above = (x, y - 1.1 * em);
-        let upper_width = if halves.is_some() { card.width } else { max_width };
+        let upper_width = if column.host.is_some() { card.width } else { max_width };
         let upper_item = ("engine", card_id(column), 0);
-        pen.draw_first_fitting(upper_item, &[upper], above, Font::small(color), upper_width);
-        pen.draw_text(name_item, lower, (x, y), small);
-        pen.text_width(lower, small)
+        pen.draw_first_fitting(upper_item, &wordings, above, Font::small(color), upper_width);
+        pen.draw_text(name_item, &number, (x, y), small);
+        pen.text_width(&number, small)
     } else if pen.draw_first_fitting(name_item, &[column.name()], (x, y), normal, max_width) {
         pen.text_width(&column.name(), normal)
     } else {
@@ -292,21 +296,6 @@ fn draw_menu_arrow(pen: &mut Pen<'_>, column: &Column, (name_end, y): Point, col
             paint,
         );
     }
-}
-
-/// Splits a host after a hyphen or a dot, so that both halves fit into a card. The upper half is
-/// not bold.
-fn split_host<'a>(
-    pen: &Pen<'_>,
-    host: &'a str,
-    font: Font,
-    card: Span,
-) -> Option<(&'a str, &'a str)> {
-    let mut halves = host.rmatch_indices(['-', '.']).map(|(index, _)| host.split_at(index + 1));
-    halves.find(|(upper, lower)| {
-        pen.text_width(upper, Font::small(font.color)) <= card.width
-            && pen.text_width(lower, font) <= card.width
-    })
 }
 
 /// Makes a click on `area` select the card's store or stores.
