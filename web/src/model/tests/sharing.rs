@@ -39,6 +39,26 @@ fn an_address_for_people_opens_the_run_at_its_moment() {
 }
 
 #[test]
+fn an_embed_reports_a_different_ending_but_not_an_earlier_revision() {
+    let notices = |mode, link: &str| {
+        let mut model = page();
+        model.mode = mode;
+        drop(model.update(address("", link)));
+        replay(&mut model);
+        model.share.run_notices.iter().map(|notice| notice.en.as_str()).collect::<String>()
+    };
+
+    let codes = include_str!("../../../../tests/compat/079480ee/embed-codes.txt");
+    let earlier = codes.split(['#', '"', '&']).find(|part| part.starts_with("v2."));
+    let earlier = earlier.expect("the frame has a link");
+    assert!(notices(LayoutMode::Lab, earlier).contains("revision 2 of tour-replica"));
+    assert_eq!(notices(LayoutMode::Embed, earlier), "");
+
+    let different = include_str!("../../../../tests/inputs/ends-differently.link");
+    assert!(notices(LayoutMode::Embed, different).contains("ends differently"));
+}
+
+#[test]
 fn an_address_with_another_patch_release_says_which_one_stands_for_it() {
     let mut model = page();
     drop(model.update(address("?incident=tikv-18440&a=8.5.3&b=8.5.9", "")));

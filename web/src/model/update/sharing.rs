@@ -184,12 +184,15 @@ impl Model {
     /// Opens the run of a link or a file: replays it, and then shows the moment that it names.
     fn open_shared_run(
         &mut self,
-        OpenedRun { saved, notices, outcome, hand_in }: OpenedRun,
+        OpenedRun { saved, mut notices, outcome, hand_in }: OpenedRun,
         kind: RunKind,
     ) -> Update {
         self.share.address_error = None;
         if self.mode == LayoutMode::Embed {
             self.share.embedded_run = Some(saved.clone());
+            // The readers of somebody's documentation cannot update its link. They are still told
+            // after the replay if the run ends differently.
+            notices.retain(|notice| !scenario::revision::is_notice(&saved.scenario.id, notice));
         }
 
         let scenario = self.runs.intern_scenario(Rc::new(saved.scenario));
