@@ -28,6 +28,9 @@ pub(crate) struct Options {
     out: Option<PathBuf>,
     #[command(flatten)]
     source: bundle::BundleSource,
+    /// Also write the story as a Markdown page, ID.md and zh/ID.md, for a documentation site
+    #[arg(long, conflicts_with = "single_file")]
+    markdown: bool,
     /// Write one self-contained HTML file instead of a folder, for example for a talk
     #[arg(long)]
     single_file: bool,
@@ -48,6 +51,10 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         has_story || !options.single_file,
         "a single file tells a story, and no step has a `look`"
     );
+    ensure!(
+        has_story || !options.markdown,
+        "a Markdown page tells a story, and no step has a `look`"
+    );
     // This prints whatever does not happen as the scenario says. Such a scenario gets no figure.
     if !soundness::check(&scenario)? {
         return Ok(ExitReason::NotAsExpected);
@@ -65,7 +72,15 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         overwrite::write_with_note(&out, page.as_bytes(), recognize_single_file, options.force)?;
     } else {
         let FrameHeights { wide, narrow } = FrameHeights::from_story(&story);
-        folder::write(&out, &site::build_for_scenario(&bundle, story)?, FolderKind::Figure)?;
+        let mut files =
+            if options.markdown { site::markdown_files(&story) } else { site::Files::new() };
+        files.extend(site::build_for_scenario(&bundle, story)?);
+        folder::write(&out, &files, FolderKind::Figure)?;
+
+        if options.markdown {
+            let page = out.join(format!("{}.md", scenario.id));
+            terminal::print_note(&format!("The Markdown page is {}", page.display()));
+        }
         if has_story {
             terminal::print_note(&format!(
                 "A frame of embed/{}.html needs a height of {wide} px, or {narrow} px in a column \

@@ -10,8 +10,9 @@ use crate::procedure::ProcedureLine;
 use crate::procedure::rows::{answer_rows, wrap_line};
 use crate::{Moment, Story};
 
-/// The controls above a step, the margins of its sentence and its procedure, and its padding.
-const AROUND_STEP: usize = 56 + 13 + 10 + 12;
+/// The controls and the label above a step, the margins of its sentence and its procedure, and its
+/// padding.
+const AROUND_STEP: usize = 56 + 18 + 13 + 10 + 12;
 
 /// The height of a row of a procedure, and the width of a character in it.
 const ROW_HEIGHT: usize = 20;
@@ -44,7 +45,13 @@ impl FrameHeights {
     /// The heights of a live cluster, and of a story whose scene fills the frame.
     pub const USUAL: FrameHeights = FrameHeights { wide: 420, narrow: 760 };
 
+    /// The heights of a talk with commands. It shows a long list of them in parts.
+    const TALK: FrameHeights = FrameHeights { wide: 530, ..FrameHeights::USUAL };
+
     pub fn from_story(story: &Story) -> FrameHeights {
+        if story.is_talk() && story.has_commands() {
+            return FrameHeights::TALK;
+        }
         if !story.is_runbook() {
             return FrameHeights::USUAL;
         }

@@ -8,7 +8,6 @@ use view::picture::Size;
 use yew::{Html, classes, html};
 
 use crate::drawing::{self, Drawing, SceneView};
-use crate::procedure::rows::line_rows;
 use crate::slides::rows_by_line;
 use crate::story::{Moment, Story};
 use crate::terms::Glossary;
@@ -41,24 +40,24 @@ impl SceneFormat {
         }
     }
 
-    /// The size for a step of a runbook, whose procedure needs room too.
-    fn size_in_runbook(self, moment: &Moment, lang: Lang) -> Size {
-        /// Heights in full screen: of a row, of the space around a line, and of a whole procedure.
+    /// The size for a step of a story, which leaves room for the lines below the scene.
+    pub fn size_in_story(self, story: &Story, moment: &Moment, lang: Lang) -> Size {
+        /// Heights in full screen: of a row, and of the space around a line.
         const ROW_HEIGHT: usize = 27;
         const LINE_SPACING: usize = 14;
-        const MAX_HEIGHT: usize = 200;
 
+        // Off the stage, a runbook grows with its procedure. A talk has a box of fixed height.
+        let max_lines_height = match self {
+            SceneFormat::Narrow if story.is_runbook() => return Size::new(334, 310),
+            SceneFormat::Wide | SceneFormat::Narrow => 200,
+            SceneFormat::Medium if story.is_talk() => 100,
+            SceneFormat::Medium | SceneFormat::Low => 0,
+        };
+        let lines = rows_by_line(story, moment, lang);
+        let lines_height: usize =
+            lines.iter().map(|rows| rows.len() * ROW_HEIGHT + LINE_SPACING).sum();
         let size = self.size();
-        match self {
-            SceneFormat::Wide => {
-                let lines = moment.procedure.lines(lang).iter();
-                let row_counts = lines.map(|line| line_rows(line, drawing::ROW_WIDTH, lang).len());
-                let height: usize = row_counts.map(|count| count * ROW_HEIGHT + LINE_SPACING).sum();
-                Size { height: size.height - height.min(MAX_HEIGHT) as u32, ..size }
-            }
-            SceneFormat::Medium | SceneFormat::Low => size,
-            SceneFormat::Narrow => Size::new(334, 310),
-        }
+        Size { height: size.height - lines_height.min(max_lines_height) as u32, ..size }
     }
 
     fn class(self) -> &'static str {
@@ -71,11 +70,12 @@ impl SceneFormat {
     }
 }
 
-/// Renders a moment as a section with the element ID `id`, and in a runbook with its `procedure`
-/// below the scene. If the scene is `interactive`, its parts are buttons and switches.
+/// Renders a moment as a section with the element ID `id`, and with `procedure` below the scene.
+/// If the scene is `interactive`, its parts are buttons and switches.
 pub fn moment_section(
     moment: &Moment,
     id: &str,
+    scene_size: impl Fn(SceneFormat) -> Size,
     procedure: Option<Html>,
     interactive: bool,
     glossary: &Glossary,
@@ -83,9 +83,8 @@ pub fn moment_section(
     let title_id = format!("{id}-title");
     let lang = glossary.lang;
     // The scene is rendered in every format, and the style sheet shows the one that fits.
-    let is_runbook = procedure.is_some();
     let scene = |format: SceneFormat| {
-        let size = if is_runbook { format.size_in_runbook(moment, lang) } else { format.size() };
+        let size = scene_size(format);
         let Size { width, height, font } = size;
         html! {
             <div class={classes!("scene", format.class())}
@@ -110,7 +109,7 @@ pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
     first.drawing(Size::new(350, 240), lang)
 }
 
-/// A moment as a standalone SVG file in the wide format, in a runbook with its whole procedure.
+/// A moment as a standalone SVG file in the wide format, with all lines below its scene.
 pub fn svg_file(story: &Story, moment: &Moment, lang: Lang) -> String {
     let drawing = moment.drawing(SceneFormat::Wide.size(), lang);
     let rows = rows_by_line(story, moment, lang).concat();

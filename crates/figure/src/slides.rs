@@ -2,7 +2,7 @@
 //! frames of an animation. Each slide or frame is an SVG file.
 //!
 //! A *runbook* is a story that shows a procedure. Its slides also list the procedure of each
-//! step, which continues on further slides if it is long.
+//! step, which continues on further slides if it is long. A *talk* lists only the commands.
 
 use text::Lang;
 
@@ -40,7 +40,7 @@ pub struct SlideFrame {
     pub is_still: bool,
 }
 
-/// The slides of one moment: its title, its sentence, its scene and, in a runbook, its procedure.
+/// The slides of one moment: its title, its sentence, its scene and the lines below that.
 /// There is more than one if the procedure does not fit.
 pub fn slides(story: &Story, moment: &Moment, lang: Lang) -> Vec<String> {
     let step = StepSlides::new(story, moment, lang);
@@ -59,7 +59,7 @@ struct StepSlides<'a> {
 
 impl<'a> StepSlides<'a> {
     fn new(story: &Story, moment: &'a Moment, lang: Lang) -> StepSlides<'a> {
-        let reserved_rows = reserved_rows(story, lang);
+        let reserved_rows = reserved_rows(story, moment, lang);
         StepSlides {
             title: moment.title.get(lang),
             sentence: moment.sentence(lang),
@@ -79,19 +79,18 @@ impl<'a> StepSlides<'a> {
     }
 }
 
-/// The rows of each line of a moment's procedure; none unless the story is a runbook.
+/// The rows of each line below a moment's scene.
 pub(crate) fn rows_by_line(story: &Story, moment: &Moment, lang: Lang) -> Vec<Vec<TextRow>> {
-    if !story.is_runbook() {
-        return Vec::new();
-    }
-    moment.procedure.lines(lang).iter().map(|line| line_rows(line, ROW_WIDTH, lang)).collect()
+    let lines = story.lines_below_scene(moment, lang);
+    lines.iter().map(|line| line_rows(line, ROW_WIDTH, lang)).collect()
 }
 
-/// The rows to reserve below the scene. All slides of a story reserve the same number, so that the
-/// scene keeps its size.
-fn reserved_rows(story: &Story, lang: Lang) -> usize {
+/// The rows to reserve below the scene of `shown`. All slides of a runbook reserve the same number,
+/// so that the scene keeps its size. In a talk, each scene is as large as its own step allows.
+fn reserved_rows(story: &Story, shown: &Moment, lang: Lang) -> usize {
+    let moments = if story.is_talk() { std::slice::from_ref(shown) } else { &story.moments };
     let mut reserved = 0;
-    for moment in &story.moments {
+    for moment in moments {
         let lines = rows_by_line(story, moment, lang);
         reserved = reserved.max(lines.concat().len().min(MAX_ROWS));
         // A command stays on one slide, but its answer may continue on the next.

@@ -7,7 +7,9 @@
 
 use std::rc::Rc;
 
-use scenario::story::{Exercise, IncidentCause, SceneSpec, SceneSubject, StatedHealth};
+use scenario::story::{
+    Exercise, IncidentCause, SceneSpec, SceneSubject, StatedHealth, StoryLayout,
+};
 use scenario::{ConsoleOutcome, IssuedRequest, Run, RunRecord, SavedRun, Scenario, Step, Text};
 use sim::{Cluster, Millis, RegionId, Release, StoreId};
 use text::Lang;
@@ -21,7 +23,7 @@ use view::{ClusterView, Projector};
 
 use crate::drawing::Drawing;
 use crate::goals;
-use crate::procedure::{JqFilter, Procedure, RecordedAnswers};
+use crate::procedure::{JqFilter, Procedure, ProcedureLine, RecordedAnswers};
 use crate::staging::{self, ShownPanels};
 
 /// A chain of causes that is shorter than this says no more than the picture.
@@ -162,8 +164,29 @@ impl Story {
 
     /// Whether the story is a procedure to follow, whose commands matter as much as its pictures.
     pub fn is_runbook(&self) -> bool {
-        let has_commands = self.moments.iter().any(|moment| moment.procedure.has_commands());
-        has_commands && !self.is_comparison()
+        self.has_commands() && !self.is_comparison() && !self.is_talk()
+    }
+
+    /// Whether the author has chosen the layout of a talk.
+    pub fn is_talk(&self) -> bool {
+        self.scenario.layout == StoryLayout::Talk
+    }
+
+    pub(crate) fn has_commands(&self) -> bool {
+        self.moments.iter().any(|moment| moment.procedure.has_commands())
+    }
+
+    /// The lines that pages and slides show below a moment's scene: a runbook's whole procedure,
+    /// or a talk's commands.
+    pub fn lines_below_scene(&self, moment: &Moment, lang: Lang) -> Vec<ProcedureLine> {
+        let lines = moment.procedure.lines(lang);
+        if self.is_talk() {
+            lines.iter().filter(|line| !matches!(line, ProcedureLine::Wait(_))).cloned().collect()
+        } else if self.is_runbook() {
+            lines.to_vec()
+        } else {
+            Vec::new()
+        }
     }
 
     /// Whether the story shows two releases side by side at some step.

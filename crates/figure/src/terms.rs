@@ -140,15 +140,31 @@ fn first_numbered_name(text: &str) -> Option<std::ops::Range<usize>> {
 
 /// Renders the parts of `text` in backquotes as code, and the other parts with `render_plain`.
 fn render_with_code(text: &str, mut render_plain: impl FnMut(&str) -> Html) -> Html {
-    let parts = text.split('`').enumerate().map(|(index, part)| {
-        let is_code = index % 2 == 1;
-        if is_code {
-            html! { <code>{ part.to_owned() }</code> }
-        } else {
-            render_plain(part)
-        }
+    let parts = split_code(text).into_iter().map(|part| match part {
+        TextPart::Code(code) => html! { <code>{ code.to_owned() }</code> },
+        TextPart::Plain(plain) => render_plain(plain),
     });
     parts.collect()
+}
+
+/// A part of a text in which backquotes mark code.
+pub enum TextPart<'a> {
+    Plain(&'a str),
+    Code(&'a str),
+}
+
+/// Splits a text at its pairs of backquotes. A backquote without a partner is plain text.
+pub fn split_code(text: &str) -> Vec<TextPart<'_>> {
+    let mut parts = Vec::new();
+    let mut rest = text;
+    while let Some((plain, quoted)) = rest.split_once('`')
+        && let Some((code, after)) = quoted.split_once('`')
+    {
+        parts.extend([TextPart::Plain(plain), TextPart::Code(code)]);
+        rest = after;
+    }
+    parts.push(TextPart::Plain(rest));
+    parts
 }
 
 /// The start, length and entry of the first term in `text` that is not in `linked`. Of two that

@@ -34,7 +34,7 @@ pub mod story {
         StepRole,
     };
     pub use crate::file::{
-        Exercise, Expectation, IncidentCause, SceneSpec, SceneSubject, StatedHealth,
+        Exercise, Expectation, IncidentCause, SceneSpec, SceneSubject, StatedHealth, StoryLayout,
     };
 }
 pub mod variant {

@@ -34,13 +34,22 @@
     if (!frame) return;
     if (data?.keystroke) frame.dispatchEvent(new KeyboardEvent("keydown", data.keystroke));
     if (/^\d+ \d+$/.test(data?.heights)) frame.dataset.heights = data.heights;
+    if (Number.isFinite(data?.stepHeight)) frame.dataset.stepHeight = data.stepHeight;
     fit(frame);
   });
-  // The frames that this script has made get the height for their column.
+  // The frames that this script has made get the height of a runbook's step, or else the height for
+  // their column.
   const fit = (frame) => {
     if (frame.style.getPropertyPriority("height") !== "important") return;
     const [wide, narrow] = frame.dataset.heights?.split(" ") ?? [420, 760];
-    frame.style.setProperty("height", `${frame.clientWidth < 640 ? narrow : wide}px`, "important");
+    const height = frame.dataset.stepHeight ?? (frame.clientWidth < 640 ? narrow : wide);
+    // Near its end, a page that gets shorter scrolls, and the controls would move away from the
+    // pointer. Padding keeps the page just long enough.
+    const { scrollTop, scrollHeight, clientHeight } = document.scrollingElement;
+    const spare = scrollTop > 0 ? scrollHeight - scrollTop - clientHeight : Infinity;
+    const padding = Math.max(frame.offsetHeight - height - spare, 0);
+    frame.style.setProperty("padding-bottom", `${padding}px`, "important");
+    frame.style.setProperty("height", `${height}px`, "important");
   };
   addEventListener("resize", () => frames.forEach(fit));
   const show = (shown) => {

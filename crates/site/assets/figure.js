@@ -11,9 +11,13 @@ const isFramed = parent !== window;
 const askedStep = isFramed && /^#step-\d+$/.test(location.hash) ? location.hash : "";
 if (askedStep) history.replaceState(null, "", location.pathname + location.search);
 const bringIntoView = (element, options) => isFramed || element.scrollIntoView(options);
-// The share of a stage's height that a procedure may take.
+// The share of a stage's or a talk's height that a procedure may take.
 const PROCEDURE_SHARE = 0.28;
 const begin = () => {
+  // A single file has no separate page for frames.
+  const isSingleFile = document.getElementById("packed-lab") !== null;
+  if (isSingleFile && isFramed) document.body.classList.add("embedded");
+
   // `?theme=dark&step=5&release=8.5.8&lang=zh`, for who embeds the figure. What is wrong is said, with
   // what would be right.
   const asked = new URLSearchParams(location.search);
@@ -107,7 +111,7 @@ const begin = () => {
     const isOnStage = () => document.fullscreenElement === story;
     const isEmbedded = document.body.matches(".embedded");
     // A talk always has a first and a last slide.
-    const isTalk = () => isOnStage() || isNotes || document.getElementById("packed-lab") !== null;
+    const isTalk = () => isOnStage() || isNotes || isSingleFile;
     const hasEnding = () => causes !== null || isTalk();
     // The causes and cures are one step more, and the search follows. A frame has no room for that.
     const ending = find(".ending");
@@ -126,7 +130,23 @@ const begin = () => {
     // Page Down on the last slide starts the search only once, so that the talk has an end.
     let hasSearched = false;
 
-    // On a stage nothing scrolls, so a long procedure is shown in parts, one after the other.
+    // reveal.js unloads a frame when it leaves the slide. The frame's name outlives that without
+    // browser storage, so it holds the place at which the story reopens.
+    const savePlace = () => {
+      if (!("deck" in document.documentElement.dataset)) return;
+      window.name = new URLSearchParams({ story: story.dataset.story, at, part, ended: story.matches(".ended") });
+    };
+    const restorePlace = () => {
+      const place = new URLSearchParams(window.name);
+      if (place.get("story") !== story.dataset.story) return;
+      show(Number(place.get("at")));
+      showPart(Math.min(Number(place.get("part")), parts.length - 1));
+      if (place.get("ended") === "true") showEnding();
+    };
+
+    // On a stage and in a talk's layout nothing scrolls, so a long procedure is shown in parts, one
+    // after the other.
+    const hasFixedHeight = () => isOnStage() || (story.matches(".talk") && !isNotes);
     let parts = [[]];
     let part = 0;
     // The speaker's notes show a whole procedure at once. They track which part the stage shows, so
@@ -136,7 +156,7 @@ const begin = () => {
     const showPart = (to) => {
       part = to;
       parts.forEach((lines, index) => lines.forEach((line) => (line.hidden = index !== part)));
-      if (isOnStage()) channel.postMessage({ partsOf: story.dataset.story, part, partCount: parts.length });
+      if (hasFixedHeight()) channel.postMessage({ partsOf: story.dataset.story, part, partCount: parts.length });
       const count = find(".step-count");
       const ofParts = parts.length > 1 ? ` (${part + 1}/${parts.length})` : "";
       count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}${ofParts}`;
@@ -145,11 +165,12 @@ const begin = () => {
       go.textContent = at === 0 ? go.dataset.begin : isLast ? go.dataset.end : go.dataset.next;
       go.hidden = isLast && !hasEnding() && !canSearch();
       if (isLast && !causes) go.textContent = hasEnding() ? go.dataset.next : go.dataset.search;
+      savePlace();
     };
     const divideProcedure = () => {
       const lines = all(".now .moment > .procedure > *");
       lines.forEach((line) => (line.hidden = false));
-      const room = isOnStage() && at > 0 ? PROCEDURE_SHARE * story.clientHeight : Infinity;
+      const room = hasFixedHeight() && at > 0 ? PROCEDURE_SHARE * story.clientHeight : Infinity;
       parts = [[]];
       for (const line of lines) {
         const [top] = parts.at(-1);
@@ -167,7 +188,7 @@ const begin = () => {
     // through it before the next step. Returns whether there was more to see.
     const scrollThroughProcedure = () => {
       const procedure = find(".now .moment > .procedure");
-      if (!procedure || isOnStage() || isNotes || story.matches(".ended, .titled")) return false;
+      if (!procedure || hasFixedHeight() || isNotes || story.matches(".ended, .titled")) return false;
       const scroller = isEmbedded ? find(".moments") : document.scrollingElement;
       const unseen = procedure.getBoundingClientRect().bottom - innerHeight;
       const before = scroller.scrollTop;
@@ -206,6 +227,16 @@ const begin = () => {
       said.push(shown.querySelector(".picture").getAttribute("aria-label"));
       find(":scope > [role=status]").textContent = at === 0 ? "" : said.map((one) => one.replace(/[^.?!。？！]$/, "$&.")).join(" ");
     };
+    const showEnding = () => {
+      story.classList.add("ended");
+      find(".step-count").textContent = `${at} / ${at}`;
+      if (story.getBoundingClientRect().top < 0) bringIntoView(story);
+      go.textContent = go.dataset.search;
+      go.hidden = !canSearch();
+      back.disabled = false;
+      ending.focus({ preventScroll: true });
+      savePlace();
+    };
     const move = (by) => {
       const isOver = story.matches(".ended");
       if (!isOver && parts[part + by]) return showPart(part + by);
@@ -216,15 +247,7 @@ const begin = () => {
       if (at === steps.length && (isOver || 0 < by)) {
         if (0 < by && (isOver || !hasEnding())) return hasSearched || search();
         show(at);
-        if (0 < by) {
-          story.classList.add("ended");
-          find(".step-count").textContent = `${at} / ${at}`;
-          if (story.getBoundingClientRect().top < 0) bringIntoView(story);
-          go.textContent = go.dataset.search;
-          go.hidden = !canSearch();
-          back.disabled = false;
-          ending.focus({ preventScroll: true });
-        }
+        if (0 < by) showEnding();
         return;
       }
       goTo(at + by);
@@ -284,7 +307,7 @@ const begin = () => {
     };
     story.addEventListener("click", (event) => {
       const link = event.target.closest('a[href*="?incident="], a[href*="#v"]');
-      if (!link || !(document.fullscreenElement || document.getElementById("packed-lab"))) return;
+      if (!link || !(document.fullscreenElement || isSingleFile)) return;
       event.preventDefault();
       openLab(link.href, false);
     });
@@ -330,7 +353,8 @@ const begin = () => {
       const by = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[event.key];
       // At its ends, a story in a frame leaves the key to the page around it.
       const hasMore = by < 0 ? first() < at || story.matches(".ended") : at < steps.length || (hasEnding() && !story.matches(".ended"));
-      if (by && (hasMore || onStage || !isFramed)) {
+      const hasPart = !story.matches(".ended") && parts[part + by] !== undefined;
+      if (by && (hasMore || hasPart || onStage || !isFramed)) {
         event.preventDefault();
         move(by);
       }
@@ -339,7 +363,7 @@ const begin = () => {
       if (data.id === story.dataset.story && data.isNotes !== isNotes) show(data.at);
       if (data.partsOf !== story.dataset.story) return;
       if (isNotes && data.partCount) [stagePart, stagePartCount] = [data.part, data.partCount];
-      if (isOnStage() && parts[data.wantedPart]) showPart(data.wantedPart);
+      if (hasFixedHeight() && parts[data.wantedPart]) showPart(data.wantedPart);
     });
     if (isNotes) all("details").forEach((details) => (details.open = true));
     addEventListener("hashchange", followAddress);
@@ -347,7 +371,7 @@ const begin = () => {
     go.onclick = () => {
       hasSearched = false;
       const isLast = at === steps.length || (steps.length === 1 && !story.matches(".titled"));
-      if (isLast && causes && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) causes.scrollIntoView();
+      if (isLast && !parts[part + 1] && causes && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) causes.scrollIntoView();
       else move(1);
     };
     stage.hidden = !document.fullscreenEnabled;
@@ -361,6 +385,7 @@ const begin = () => {
     show(Number(choice("step", steps.map((_, index) => `${index + 1}`)) ?? 0));
     complain();
     followAddress();
+    restorePlace();
   }
 };
 if (document.readyState === "loading") addEventListener("DOMContentLoaded", begin);

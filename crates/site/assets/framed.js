@@ -4,6 +4,7 @@
 (() => {
   const root = document.documentElement;
   if (parent === window) return;
+  root.classList.add("framed");
   /** The keys of a presentation remote, and of a speaker who steps through slides. */
   const SPEAKERS_KEYS = ["PageUp", "PageDown", "ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", " ", "Escape", "b", ".", "F5"];
   /**
@@ -112,9 +113,32 @@
     }
   });
 
-  // embed.js gives its frames the height that the story needs, in a wide and in a narrow column.
+  /**
+   * Tells embed.js the height of a runbook's shown step, whenever that changes.
+   * @param {HTMLElement} moments The box in which the step scrolls if the frame is too low.
+   */
+  const reportStepHeights = (moments) => {
+    const observer = new ResizeObserver(() => {
+      const step = moments.querySelector(".now");
+      if (!step?.clientHeight || document.fullscreenElement || matchMedia("print").matches) return;
+      // The step is measured without the scroll bar, which it will not have in a frame that fits.
+      moments.style.overflow = "hidden";
+      const stepHeight = Math.ceil(step.getBoundingClientRect().bottom + moments.scrollTop + scrollY);
+      moments.style.overflow = "";
+      parent.postMessage({ stepHeight }, "*");
+    });
+    for (const step of moments.children) observer.observe(step);
+  };
+
   addEventListener("DOMContentLoaded", () => {
+    // embed.js gives its frames the height that the story needs, in a wide and in a narrow column.
     const heights = document.querySelector(".story")?.getAttribute("data-heights");
     if (heights) parent.postMessage({ heights }, "*");
+    const moments = document.querySelector(".runbook .moments");
+    if (moments instanceof HTMLElement) reportStepHeights(moments);
+
+    // A link on paper has to show its address.
+    const link = document.querySelector(".whole-story a");
+    if (link instanceof HTMLAnchorElement) link.textContent = link.href;
   });
 })();

@@ -25,6 +25,7 @@ pub(crate) const FIGURE_JS: &str = concat!(
     include_str!("../assets/story-live.js"),
     include_str!("../assets/figure.js")
 );
+pub(crate) const FRAMED_JS: &str = include_str!("../assets/framed.js");
 
 /// The style sheets and scripts of the static pages.
 const STATIC_ASSETS: &[(&str, &str)] = &[
@@ -33,7 +34,7 @@ const STATIC_ASSETS: &[(&str, &str)] = &[
     ("figure.css", FIGURE_CSS),
     ("figure.js", FIGURE_JS),
     ("forward.js", include_str!("../assets/forward.js")),
-    ("framed.js", include_str!("../assets/framed.js")),
+    ("framed.js", FRAMED_JS),
     ("lesson-file.js", include_str!("../assets/lesson-file.js")),
     (
         "live-page.css",

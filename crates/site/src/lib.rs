@@ -4,6 +4,7 @@
 //! playground, the lab, the course and the embedded cluster) run the simulation in the browser; all
 //! other pages are static. Start at [`build`], then read `pages`. [`OnDemand`] makes the same files
 //! one at a time for a server, and [`single_file()`] packs one story into one HTML file.
+//! [`markdown_files`] writes a story as a page for other sites.
 //!
 //! Pages, pictures and `embed.js` have fixed addresses. Everything that a page loads is in
 //! `assets/` under a name with a content hash, so that no cache can combine the files of two
@@ -20,6 +21,7 @@ mod layout;
 mod live_pages;
 mod manifest;
 pub mod manual;
+mod markdown_page;
 mod on_demand;
 pub mod outline;
 mod pages;
@@ -42,6 +44,7 @@ use crate::pages::Pages;
 pub use assets::digest;
 pub use bundle::Bundle;
 pub use manifest::FILE as MANIFEST;
+pub use markdown_page::markdown_files;
 pub use on_demand::OnDemand;
 pub use pages::{live_page, render_html};
 pub use single_file::{is_single_file, single_file};

@@ -97,6 +97,11 @@ pub fn live_page(scenario: &Scenario) -> String {
     format!("live/{}.html", scenario.id)
 }
 
+/// The path of a story's own page, in the folder of a language.
+pub(crate) fn story_path(id: &str) -> String {
+    format!("incidents/{id}.html")
+}
+
 /// Collects the site's files that have a fixed address.
 pub(crate) struct Pages<'a> {
     pub(crate) files: Files,
@@ -234,7 +239,7 @@ impl<'a> Pages<'a> {
             let [top, place] = self.contexts(lang);
             // Rendering the moments is slow, so both pages share them.
             let moments = LazyCell::new(|| story_page::render_moments(story, place));
-            let name = format!("incidents/{id}.html");
+            let name = story_path(id);
             self.add_file(lang, &name, || {
                 story_document(story, &moments, &comparison, &name, place)
             });
@@ -310,7 +315,7 @@ fn title_and_description(story: &Story, lang: Lang) -> [&str; 2] {
 /// The content of `sitemap.xml`: the main pages and all stories, in every language.
 fn sitemap(stories: &[&Scenario], address: &str) -> String {
     let mut pages = Vec::from(["", COURSE, INCIDENTS, crate::manual::INDEX].map(String::from));
-    pages.extend(stories.iter().map(|story| format!("incidents/{}.html", story.id)));
+    pages.extend(stories.iter().map(|story| story_path(&story.id)));
 
     let mut urls = String::new();
     for lang in Lang::ALL {
@@ -376,7 +381,7 @@ fn not_found_document(stories: &[&Scenario], assets: &Assets, address: Option<&s
                         <p lang="zh-CN">{ Lang::Zh.text("site-missing") }</p>
                         <ul>
                             { for stories.iter().map(|story| html! {
-                                <li><a href={format!("incidents/{}.html", story.id)}>
+                                <li><a href={story_path(&story.id)}>
                                     { story.title.get(lang) }
                                 </a></li>
                             }) }

@@ -10,7 +10,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 use text::Lang;
 
-use crate::assets::{Assets, FIGURE_CSS, FIGURE_JS, LAB_PAGE};
+use crate::assets::{Assets, FIGURE_CSS, FIGURE_JS, FRAMED_JS, LAB_PAGE};
 use crate::{Bundle, pages};
 
 const UNPACK_JS: &str = include_str!("../assets/unpack-lab.js");
@@ -32,11 +32,12 @@ pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String>
     // The policy allows inline code by its hash. The unpacked lab inherits the policy, and loads
     // its files from `data:` URLs.
     let policy = format!(
-        "default-src 'none'; script-src {} {} data: 'wasm-unsafe-eval'; style-src {} data:; \
+        "default-src 'none'; script-src {} {} {} data: 'wasm-unsafe-eval'; style-src {} data:; \
          img-src data: blob:; connect-src data:; worker-src data:; frame-src 'self' file:; \
          base-uri 'none'; form-action 'none'",
         hash(UNPACK_JS),
         hash(FIGURE_JS),
+        hash(FRAMED_JS),
         hash(FIGURE_CSS),
     );
 
@@ -45,7 +46,8 @@ pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String>
          <style>{FIGURE_CSS}</style></head>"
     );
     let end = format!(
-        "{PACKED_LAB}{}</script><script>{UNPACK_JS}</script><script>{FIGURE_JS}</script></body>",
+        "{PACKED_LAB}{}</script><script>{UNPACK_JS}</script><script>{FIGURE_JS}</script>\
+         <script>{FRAMED_JS}</script></body>",
         packed_lab(&assets)
     );
     Ok(pages::single_file_document(story, lang, &assets)

@@ -16,6 +16,7 @@ use yew::{Html, html};
 use crate::glossary;
 use crate::pages::PageContext;
 use ending::ending;
+pub(crate) use ending::{cure_result, cures_heading};
 use figure::{Story, terms};
 pub(crate) use steps::render_moments;
 use steps::steps;

@@ -66,6 +66,7 @@ cure-wait-disconnected = { $count ->
 cure-wait-leaders = Wait until the leader count of store { $store } is { $bound }
 cure-wait-regions = Wait until the Region count of store { $store } is { $bound }
 cure-wait-replicas = Wait until each Region of { $table } has { $bound } running replicas
+cure-wait-zones = Wait until the number of zones with a replica is { $bound } for each Region of { $table }
 cure-wait-progress = Wait until the TiFlash progress of { $table } is { $bound }%
 cure-wait-operators = Wait until the number of running operators is { $bound }
 site-causes = Why it came to this

@@ -54,6 +54,7 @@ cure-wait-disconnected = 等待 PD 将 { $count } 个 store（{ $stores }）标�
 cure-wait-leaders = 等到 store { $store } 的 leader 数为 { $bound }
 cure-wait-regions = 等到 store { $store } 的 Region 数为 { $bound }
 cure-wait-replicas = 等到 { $table } 每个 Region 运行中的副本数为 { $bound }
+cure-wait-zones = 等到 { $table } 每个 Region 的副本所在的可用区数为 { $bound }
 cure-wait-progress = 等到 { $table } 的 TiFlash 同步进度为 { $bound }%
 cure-wait-operators = 等到运行中的 operator 数为 { $bound }
 site-causes = 为什么会这样

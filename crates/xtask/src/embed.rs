@@ -1,6 +1,7 @@
 //! `cargo xtask embed`: checks that figures work in documentation sites. It builds a small site
 //! with each of mdBook, Hugo, Docusaurus and MkDocs Material from the sources in `tests/embedding`,
-//! and tests it in Chromium. Then it tests a slide deck of reveal.js.
+//! and with a runbook's Markdown page, and tests it in Chromium. Then it tests a slide deck of
+//! reveal.js.
 
 use std::{
     fs,
@@ -52,6 +53,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
         println!("\n== {name}");
         let sources = folder.join(name);
         copy_sources(workspace, name, &sources, pages, &address)?;
+        write_runbook(workspace, &sources.join(pages).join("runbook"))?;
         build_site(workspace, &sources, &sites.join(name))
             .with_context(|| format!("no {name} site"))?;
     }
@@ -98,6 +100,13 @@ fn copy_sources(
             .with_context(|| format!("cannot write {}", copy.display()))?;
     }
     Ok(())
+}
+
+/// Writes the figure of the tests' runbook, with its Markdown page, into `folder`.
+fn write_runbook(workspace: &Workspace, folder: &Path) -> Result<()> {
+    let mut figure = workspace.cargo(&["run", "--locked", "--bin", "regionscope", "--"]);
+    figure.args(["figure", "tests/runbook.scn", "--markdown", "--site"]).arg(workspace.dist());
+    workspace::run(figure.arg("--out").arg(folder))
 }
 
 fn mdbook(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {

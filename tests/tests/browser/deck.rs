@@ -9,8 +9,9 @@ use scenario::Scenario;
 use serde_json::json;
 use site::{Bundle, Files};
 use tests::browser::Browser;
-use tests::keys::PAGE_DOWN;
+use tests::keys::{PAGE_DOWN, PAGE_UP};
 use tests::{project, site::Site};
+use view::Lang;
 
 use crate::embeds::switch;
 
@@ -38,10 +39,15 @@ look all on 1
 fn visit(browser: &Browser, page: &str, mut files: Files) -> Result<[Site; 2]> {
     let (figures, host) = (Site::start(browser)?, Site::start(browser)?);
     let bundle = Bundle::from_site(&project::root().join("dist"))?;
-    figures.publish(site::build_for_scenario(
-        &bundle,
-        Story::from_scenario(&Scenario::parse("ours", OURS)?),
-    )?);
+    let story = Story::from_scenario(&Scenario::parse("ours", OURS)?);
+    let mut figure = site::build_for_scenario(&bundle, story)?;
+    // Packing the lab is slow, so only a page that shows the talk gets it.
+    if page.contains("HOST/talk.html") {
+        let talk = Story::from_scenario(&Scenario::parse("talk", &format!("layout talk\n{OURS}"))?);
+        figure.insert("talk.html".to_owned(), site::single_file(&talk, Lang::En, &bundle)?.into());
+    }
+    figures.publish(figure);
+
     let page = page.replace("HOST/", &figures.address());
     files.insert("index.html".to_owned(), format!("<!doctype html>{page}").into());
     host.publish(files);
@@ -63,7 +69,9 @@ fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
         </section>
         <section><iframe id=live data-src=HOST/live/ours.html width=900 height=600></iframe>
         </section>
-        <section>Thanks</section><section>Questions</section>
+        <section>Thanks</section>
+        <section><iframe id=talk data-src=HOST/talk.html width=900 height=600></iframe></section>
+        <section>Questions</section>
         </div></div><script src=reveal.js></script><script src=deck.js></script>";
     let _sites = visit(&browser, deck, files)?;
     let is_on_slide = |slide: u32| {
@@ -90,6 +98,16 @@ fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
     browser.press(PAGE_DOWN)?;
     is_on_slide(2)?;
 
+    // After one press too many, Page Up returns to the story's end.
+    browser.press(PAGE_UP)?;
+    has_focus("story")?;
+    browser.within("#story", || {
+        browser.wait_for_rest()?;
+        browser.find(".now #step-2").map(drop)
+    })?;
+    browser.press(PAGE_DOWN)?;
+    is_on_slide(2)?;
+
     // After a click on a switch, the arrow and the space bar still belong to the deck.
     browser.within("#live", || {
         browser.run("document.querySelector('.poster-start').click()", &[])?;
@@ -105,6 +123,14 @@ fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
     browser.press(' ')?;
     is_on_slide(3)?;
     browser.press(PAGE_DOWN)?;
+    is_on_slide(4)?;
+
+    // A single file takes the remote's keys, too.
+    has_focus("talk")?;
+    browser.within("#talk", || browser.wait_for_rest())?;
+    browser.press(PAGE_DOWN)?;
+    browser
+        .within("#talk", || browser.find(".embedded .talk:not(.titled) .now #step-1").map(drop))?;
     is_on_slide(4)
 }
 

@@ -37,27 +37,45 @@ fn each_step_fits_the_frame_that_the_script_makes() -> Result<()> {
     browser.resize(1000, 1400)?;
     let body = "<script src=embed.js defer></script><p><a href=incidents/replace-tiflash.html>\
         <img alt=Runbook src=pictures/replace-tiflash-1.svg width=300></a>";
-    let _site = visit(&browser, body, "host.html")?;
+    let site = visit(&browser, body, "host.html")?;
     browser.find("iframe")?;
-    for (width, height) in [(720, wide), (640, wide), (390, narrow), (320, narrow)] {
-        let resize = "const frame = document.querySelector('iframe');
-            frame.parentElement.style.width = `${arguments[0]}px`;
-            dispatchEvent(new Event('resize'));
-            return frame.clientHeight;";
-        browser.wait_until(format!("a height of {height} px"), || {
-            Ok(browser.execute(resize, &[json!(width)])? == json!(height))
-        })?;
+    for (width, estimate) in [(720, wide), (640, wide), (390, narrow), (320, narrow)] {
+        let resize = "document.querySelector('p').style.width = `${arguments[0]}px`";
+        browser.run(resize, &[json!(width)])?;
         browser.within("iframe", || {
+            browser.find(".live")?;
             for step in 0..5 {
                 let open = "document.querySelectorAll('.steps li a')[arguments[0]].click()";
                 browser.run(open, &[json!(step)])?;
+                let fits = "const step = document.querySelector('.now').getBoundingClientRect();
+                    return innerWidth === arguments[0] && innerHeight === Math.ceil(step.bottom)";
+                browser
+                    .wait_until(format!("a frame as high as step {step} at {width} px"), || {
+                        Ok(browser.execute(fits, &[json!(width)])? == true)
+                    })?;
+
                 let layout = browser.execute(LAYOUT, &[])?;
                 ensure!(layout == json!([0, 0, 0]), "{width} px, step {step}: {layout}");
+                // Authors who do not use the script rely on the estimate.
+                let height: usize =
+                    serde_json::from_value(browser.execute("return innerHeight", &[])?)?;
+                ensure!(height <= estimate, "{width} px, step {step}: {height} px high");
             }
             Ok(())
         })?;
     }
-    Ok(())
+
+    browser.within("iframe", || {
+        ensure!(browser.find(".simulated")?.text()? == "Simulated cluster");
+        let printed = browser.find(".whole-story a")?.property("textContent")?;
+        ensure!(printed == format!("{}incidents/replace-tiflash.html", site.address()));
+
+        let while_playing = "document.querySelectorAll('.steps li a')[2].click();
+            document.querySelector('.story').dataset.detour = 'playing';
+            return getComputedStyle(document.querySelector('.now .say')).opacity";
+        ensure!(browser.execute(while_playing, &[])? == "1", "the warning waits for the step");
+        Ok(())
+    })
 }
 
 #[test]

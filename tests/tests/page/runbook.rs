@@ -1,7 +1,8 @@
 //! Each form of a runbook shows the lines of its file: every command, wait and answer, in order.
 
 use figure::{Story, moment, slides};
-use scenario::Scenario;
+use scenario::story::StoryLayout;
+use scenario::{Run, SavedRun, Scenario, revision};
 use view::Lang;
 
 use super::site::bundle;
@@ -13,6 +14,11 @@ const HIDDEN: [&str; 3] = ["wait 30s", "stop store 5", "lose disk of 5"];
 
 fn story() -> Story {
     Story::from_scenario(&Scenario::parse("runbook.scn", FILE).expect("it is a scenario"))
+}
+
+/// The same file in the layout of a talk.
+fn talk() -> Scenario {
+    Scenario::parse("talk.scn", &format!("layout talk\n{FILE}")).expect("it is a scenario")
 }
 
 /// The texts that stand for one line of the file.
@@ -109,6 +115,80 @@ fn a_card_has_the_name_of_its_host_if_the_commands_use_it() {
     let texts: Vec<&str> = drawing.texts().collect();
     for name in ["TiFlash 4", "tiflash-5", "tiflash-6 (2001)"] {
         assert!(texts.contains(&name), "{name} is not among {texts:?}");
+    }
+}
+
+#[test]
+fn a_narrow_card_keeps_its_id_below_a_host_that_ends_in_another_number() {
+    let story = story();
+    let moment = &story.moments[1];
+    let size = moment::SceneFormat::Narrow.size_in_story(&story, moment, Lang::En);
+
+    let drawing = moment.drawing(size, Lang::En);
+    let texts: Vec<&str> = drawing.texts().collect();
+    assert!(texts.contains(&"2001") && !texts.contains(&"6"), "{texts:?}");
+}
+
+#[test]
+fn the_markdown_page_shows_the_lines_of_the_file_below_its_texts() -> anyhow::Result<()> {
+    let files = site::markdown_files(&story());
+    let page = str::from_utf8(&files["replace-tiflash.md"])?;
+    let steps: Vec<_> = page.split("\n## ").skip(1).map(|step| step.replace('>', "&gt;")).collect();
+    assert_shows_the_file("Markdown", &steps);
+
+    let texts = "3. Remove the dead node\n\nPD rebuilds its replicas on tiflash-6.\n\n\
+        Tell the on-call channel before you begin.\n\n![The simulated cluster after step 3: ";
+    assert!(steps[2].starts_with(texts), "{}", steps[2]);
+    assert!(steps[2].contains("The beginning of the simulated answer"), "{}", steps[2]);
+
+    let picture = str::from_utf8(&files["pictures/replace-tiflash-3-scene.svg"])?;
+    assert!(picture.contains("orders"));
+    assert!(!picture.contains("Remove the dead node") && !picture.contains("tiup"));
+    assert!(files["zh/replace-tiflash.md"].starts_with("# 更换故障的".as_bytes()));
+    Ok(())
+}
+
+#[test]
+fn a_talk_shows_the_commands_without_the_waits() {
+    let talk = Story::from_scenario(&talk());
+    for (moment, expected) in talk.moments.iter().zip(expected_steps()) {
+        let slides = slides::slides(&talk, moment, Lang::En).concat();
+        for markup in [slides, moment::svg_file(&talk, moment, Lang::En)] {
+            let text = plain_text(&markup);
+            for line in &expected {
+                let is_shown = text.contains(&line.replace(' ', ""));
+                assert_eq!(is_shown, !line.starts_with("Wait"), "{line}: {text}");
+            }
+        }
+    }
+
+    // The last step has no command, so its scene is as large as in a built-in story.
+    for format in moment::SceneFormat::ALL {
+        assert_eq!(format.size_in_story(&talk, &talk.moments[4], Lang::En), format.size());
+    }
+}
+
+#[test]
+fn the_layout_is_saved_and_does_not_change_the_run() -> anyhow::Result<()> {
+    let saved = SavedRun::at_start(talk());
+    let draft = course::author::LessonDraft::from_run(&Run::at_exercise_start(talk()), "own");
+    assert_eq!(SavedRun::from_link(&saved.to_link())?.scenario.layout, StoryLayout::Talk);
+    assert_eq!(SavedRun::from_file("run", &saved.to_file())?.scenario.layout, StoryLayout::Talk);
+    assert!(draft.to_scenario_file().contains("\nlayout talk\n"));
+
+    let runbook = Scenario::parse("runbook.scn", FILE)?;
+    assert!(!runbook.to_string().contains("layout"));
+    assert_eq!(revision::essential_script(talk()), revision::essential_script(runbook));
+    Ok(())
+}
+
+#[test]
+fn a_wrong_layout_is_refused() {
+    for (head, reason) in
+        [("layout slides", "expected `talk`"), ("layout talk\nlayout talk", "`layout`")]
+    {
+        let error = Scenario::parse("talk.scn", &format!("{head}\n{FILE}")).expect_err(head);
+        assert!(error.to_string().contains(reason), "{error}");
     }
 }
 

@@ -188,6 +188,31 @@ mod slow {
     }
 
     #[test]
+    fn a_markdown_page_is_written_on_request_and_an_edited_one_is_kept() -> Result<()> {
+        let folder = Folder::new()?;
+        let figure = "figure runbook.scn --markdown";
+        folder.put("runbook.scn", RUNBOOK.replace("look pay.ledger on 4", ""))?;
+        folder.refuses(figure, "no step has a `look`")?;
+
+        folder.put("runbook.scn", RUNBOOK)?;
+        folder.refuses(&format!("{figure} --single-file"), "cannot be used with")?;
+        folder.succeeds("figure runbook.scn")?;
+        assert!(!folder.path("runbook/runbook.md").exists());
+
+        folder.succeeds(figure)?;
+        for language in ["runbook", "runbook/zh"].map(|name| folder.path(name)) {
+            let page = fs::read_to_string(language.join("runbook.md"))?;
+            for target in ["incidents/runbook.html", "pictures/runbook-1-scene.svg"] {
+                assert!(page.contains(&format!("]({target})")), "{page}");
+                assert!(language.join(target).is_file(), "{target}");
+            }
+        }
+
+        folder.put("runbook/runbook.md", "edited")?;
+        folder.refuses(figure, "runbook.md was not written by")
+    }
+
+    #[test]
     fn own_files_are_updated_until_somebody_edits_them() -> Result<()> {
         let folder = Folder::new()?;
         for module in ["first", "second"] {

@@ -15,6 +15,7 @@ use view::state::cluster_view::StoreView;
 
 pub(crate) use answer::RecordedAnswers;
 pub use answer::{AnswerBlock, JqFilter, ShownAnswer};
+pub use rows::answer_rows;
 
 /// The lines of a procedure in each language.
 #[derive(Clone, Debug, Default)]

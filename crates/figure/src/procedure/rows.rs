@@ -64,8 +64,8 @@ fn folded_answer_rows(answer: &ShownAnswer, width: usize, lang: Lang) -> Vec<Tex
     rows
 }
 
-/// All rows of an answer.
-pub(crate) fn answer_rows(answer: &ShownAnswer, width: usize) -> Vec<String> {
+/// All rows of an answer, each at most `width` wide.
+pub fn answer_rows(answer: &ShownAnswer, width: usize) -> Vec<String> {
     let lines = answer.blocks.iter().flat_map(|block| table_lines(block, width));
     lines.flat_map(|line| wrap_line(line.trim_end(), width)).collect()
 }

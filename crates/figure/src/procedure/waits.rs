@@ -51,6 +51,7 @@ fn wait_instruction(condition: &Condition, lang: Lang) -> String {
                 ClusterMeasure::Leaders(store) => text!(lang, "cure-wait-leaders", store, bound),
                 ClusterMeasure::Regions(store) => text!(lang, "cure-wait-regions", store, bound),
                 ClusterMeasure::Replicas(table) => text!(lang, "cure-wait-replicas", table, bound),
+                ClusterMeasure::Zones(table) => text!(lang, "cure-wait-zones", table, bound),
                 ClusterMeasure::Progress(table) => text!(lang, "cure-wait-progress", table, bound),
                 ClusterMeasure::Operators => text!(lang, "cure-wait-operators", bound),
                 _ => text!(lang, "cure-wait-for", goal),
@@ -96,6 +97,10 @@ mod tests {
             ("running 2", "store 2 runs"),
             ("down 2,3", "PD shows stores 2, 3 as Down"),
             ("leaders on 2 at most 0", "the leader count of store 2 is 0"),
+            (
+                "zones a.b at least 3",
+                "the number of zones with a replica is at least 3 for each Region of a.b",
+            ),
             ("available a.b", "the TiFlash replicas of a.b are available according to TiDB"),
         ] {
             let Ok(Request::Wait(Wait::Until { condition, .. })) =

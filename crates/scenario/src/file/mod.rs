@@ -76,7 +76,7 @@ pub use lesson::{Criterion, InputMode, Prediction, PredictionChoice, StepRole};
 pub use line_check::{Claim, LineCheck};
 pub use reader::MAX_FILE_BYTES;
 pub use releases::Releases;
-pub use story::{IncidentCause, SceneSpec, SceneSubject, StatedHealth};
+pub use story::{IncidentCause, SceneSpec, SceneSubject, StatedHealth, StoryLayout};
 
 /// A parsed scenario file: an initial cluster and the steps that act on it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,6 +94,7 @@ pub struct Scenario {
     pub minutes: Option<u64>,
     /// How a learner is expected to act.
     pub input_mode: InputMode,
+    pub layout: StoryLayout,
     /// The cluster name in the file's TiUP commands, if the author chose one.
     pub cluster_name: Option<String>,
     /// Release names in the file that the simulator does not know, each with its line number.
@@ -127,6 +128,7 @@ impl Scenario {
             variant: 0,
             minutes: None,
             input_mode: InputMode::default(),
+            layout: StoryLayout::default(),
             cluster_name: None,
             unknown_releases: Vec::new(),
             setup,
@@ -203,6 +205,7 @@ impl Scenario {
             cluster_name: None,
             unknown_releases: Vec::new(),
             input_mode: InputMode::default(),
+            layout: StoryLayout::default(),
             steps: self.steps.into_iter().map(strip_step).collect(),
             causes: Vec::new(),
             exercise,

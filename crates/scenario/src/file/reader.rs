@@ -10,7 +10,7 @@ use sim::{Millis, Release};
 
 use super::cluster::SetupParser;
 use super::releases::{EXPECT_RELEASE, Releases};
-use super::story::{self, IncidentCause, SceneSpec};
+use super::story::{self, IncidentCause, SceneSpec, StoryLayout};
 use super::{ConditionCheck, Expectation, Scenario, Step, StepLine, Text};
 use super::{InputMode, StepRole, exercise, lesson, variant};
 use commands::parse_condition;
@@ -104,6 +104,7 @@ struct ScenarioParser {
     cluster_name: Option<String>,
     unknown_releases: Vec<(usize, String)>,
     input: Option<InputMode>,
+    layout: Option<StoryLayout>,
     cluster: SetupParser,
     releases: Option<Releases>,
     /// Each step with the number of the line on which it begins.
@@ -298,6 +299,7 @@ impl ScenarioParser {
             "end" => self.end.replace(Millis(words.span()?)).is_none(),
             "minutes" => self.minutes.replace(words.quantity("expect-number")?).is_none(),
             "input" => self.input.replace(parse_input_mode(&mut words)?).is_none(),
+            "layout" => self.layout.replace(StoryLayout::parse(&mut words)?).is_none(),
             "releases" => self.releases.replace(Releases::parse(&mut words)?).is_none(),
             // The cluster's parser checks for duplicates and for the end of the line itself.
             "max-replicas" => return self.cluster.parse_max_replicas(keyword, words),
@@ -359,6 +361,7 @@ impl ScenarioParser {
             cluster_name: self.cluster_name,
             unknown_releases: self.unknown_releases,
             input_mode: self.input.unwrap_or_default(),
+            layout: self.layout.unwrap_or_default(),
             title: self.title.or_english(|| id.clone()),
             id,
             opening: self.opening,

@@ -32,6 +32,24 @@ pub use commands::look::SceneSubject;
 use commands::look::{ContrastMeasure, Layer, Layers};
 use commands::words::{List, Word, Words, table_name};
 
+/// The arrangement of a story's pages and slides, which the head's `layout` line chooses.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum StoryLayout {
+    /// A story with real commands is a runbook, unless it compares two releases.
+    #[default]
+    Automatic,
+    /// A large picture with the step's commands below it, and no waits.
+    Talk,
+}
+
+impl StoryLayout {
+    /// Parses the rest of `layout talk`.
+    pub(super) fn parse(words: &mut Words<'_>) -> Result<StoryLayout, ParseError> {
+        words.expect_word("talk", "expect-story-layout")?;
+        Ok(StoryLayout::Talk)
+    }
+}
+
 /// A parsed `look` line: the scene that the figure shows after a step, for one release or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SceneSpec {

@@ -8,7 +8,7 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
 use sim::{Setup, StoreId, TableId};
 
-use super::{InputMode, Scenario, StatedHealth, Step, StepRole, Text, lesson};
+use super::{InputMode, Scenario, StatedHealth, Step, StepRole, StoryLayout, Text, lesson};
 use commands::words::{List, Span};
 
 impl fmt::Display for Scenario {
@@ -28,6 +28,10 @@ impl fmt::Display for Scenario {
         }
         if self.input_mode == InputMode::Commands {
             writeln!(f, "input commands")?;
+        }
+        match self.layout {
+            StoryLayout::Automatic => {}
+            StoryLayout::Talk => writeln!(f, "layout talk")?,
         }
 
         writeln!(f)?;

@@ -157,6 +157,7 @@ pub fn as_scenario(plan: &RandomPlan, anomaly: Anomaly) -> Scenario {
         cluster_name: None,
         unknown_releases: Vec::new(),
         input_mode: Default::default(),
+        layout: Default::default(),
         setup: plan.setup.clone(),
         steps: vec![
             scenario_step(

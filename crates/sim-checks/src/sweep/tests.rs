@@ -116,6 +116,7 @@ fn as_text(plan: &RandomPlan) -> String {
         cluster_name: None,
         unknown_releases: Vec::new(),
         input_mode: Default::default(),
+        layout: Default::default(),
         id: "drawn".to_owned(),
         title: both("Drawn"),
         opening: both("A drawn cluster."),

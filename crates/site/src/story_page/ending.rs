@@ -7,7 +7,7 @@ use figure::story::StoryTask;
 use figure::{Story, TriedCure, moment};
 use scenario::story::StatedHealth;
 use sim::ids::{MINUTE, SECOND};
-use text::text;
+use text::{Lang, text};
 use yew::{Html, html};
 
 use crate::pages::PageContext;
@@ -18,13 +18,12 @@ const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";
 /// The sections after a story's steps: its causes, its exercise, and its cures (the repairs that
 /// were tried). An embedded story has no exercise.
 pub(super) fn ending(story: &Story, place: PageContext<'_>) -> Html {
-    let is_prevention = story.task.as_ref().is_some_and(|task| task.is_early);
     let task = if place.is_embedded { None } else { story.task.as_ref() };
     html! {
         <>
             if !story.causes.is_empty() { { causes(story, place) } }
             if let Some(task) = task { { exercise(task, place) } }
-            if !story.cures.is_empty() { { cures(story, is_prevention, place) } }
+            if !story.cures.is_empty() { { cures(story, place) } }
         </>
     }
 }
@@ -65,6 +64,7 @@ fn exercise(task: &StoryTask, place: PageContext<'_>) -> Html {
             { moment::moment_section(
                 &task.start,
                 "goal",
+                moment::SceneFormat::size,
                 None,
                 false,
                 &place.glossary(),
@@ -78,15 +78,10 @@ fn exercise(task: &StoryTask, place: PageContext<'_>) -> Html {
 }
 
 /// The list of cures. They give away the exercise's solution, so a page with an exercise collapses
-/// them. `is_prevention` is set if they are applied before the damage.
-fn cures(story: &Story, is_prevention: bool, place: PageContext<'_>) -> Html {
+/// them.
+fn cures(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
-    let release = figure::release_label(story.releases[0], lang);
-    let heading = if is_prevention {
-        text!(lang, "site-prevention", release)
-    } else {
-        text!(lang, "site-cures", release)
-    };
+    let heading = cures_heading(story, lang);
     let list = html! { <ol>{ for story.cures.iter().map(|tried| cure_item(tried, place)) }</ol> };
     html! {
         <section id="cures">
@@ -107,7 +102,35 @@ fn cures(story: &Story, is_prevention: bool, place: PageContext<'_>) -> Html {
 fn cure_item(cure: &TriedCure, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let class = if cure.is_repaired() { "whole" } else { "broken" };
-    let result = match cure.panel.stated_outcome() {
+    let result = cure_result(cure, lang);
+    html! {
+        <li>
+            <h3>{ cure.title.get(lang) }</h3>
+            <p><b {class}>{ result }</b></p>
+            <p>{ place.glossary().link_text_with_code(cure.text.get(lang)) }</p>
+            <a href={place.lab_link(&cure.address)}>{ lang.text("cure-watch") }</a>
+            <details>
+                <summary>{ lang.text("cure-commands") }</summary>
+                { super::procedure::list(cure.procedure.lines(lang), lang) }
+            </details>
+        </li>
+    }
+}
+
+/// The heading of the cures. They are a prevention if they are applied before the damage.
+pub(crate) fn cures_heading(story: &Story, lang: Lang) -> String {
+    let is_prevention = story.task.as_ref().is_some_and(|task| task.is_early);
+    let release = figure::release_label(story.releases[0], lang);
+    if is_prevention {
+        text!(lang, "site-prevention", release)
+    } else {
+        text!(lang, "site-cures", release)
+    }
+}
+
+/// Says whether a cure worked, and how long it took.
+pub(crate) fn cure_result(cure: &TriedCure, lang: Lang) -> String {
+    match cure.panel.stated_outcome() {
         Some((StatedHealth::Whole, text)) => {
             let result = text.get(lang);
             let took_ms = cure.duration.0;
@@ -121,17 +144,5 @@ fn cure_item(cure: &TriedCure, place: PageContext<'_>) -> Html {
         }
         Some((StatedHealth::Broken, text)) => text.get(lang).to_owned(),
         None => lang.text(if cure.is_repaired() { "cure-works" } else { "cure-fails" }).to_owned(),
-    };
-    html! {
-        <li>
-            <h3>{ cure.title.get(lang) }</h3>
-            <p><b {class}>{ result }</b></p>
-            <p>{ place.glossary().link_text_with_code(cure.text.get(lang)) }</p>
-            <a href={place.lab_link(&cure.address)}>{ lang.text("cure-watch") }</a>
-            <details>
-                <summary>{ lang.text("cure-commands") }</summary>
-                { super::procedure::list(&cure.procedure, lang) }
-            </details>
-        </li>
     }
 }

@@ -1,12 +1,12 @@
 //! The procedure of a step or a cure as HTML. Each command has its own box and Copy button (see
 //! `copy.js`), so that a reader cannot copy several commands and skip the wait between them.
 
-use figure::procedure::{AnswerBlock, Procedure, ProcedureLine, ShownAnswer};
+use figure::procedure::{AnswerBlock, ProcedureLine, ShownAnswer};
 use text::{Lang, text};
 use yew::{Html, html};
 
 /// The commands, waits and answers of a procedure, in their order.
-pub(super) fn list(procedure: &Procedure, lang: Lang) -> Html {
+pub(super) fn list(lines: &[ProcedureLine], lang: Lang) -> Html {
     let item = |line: &ProcedureLine| match line {
         ProcedureLine::Command { typed, answer } => html! {
             <div>
@@ -23,7 +23,7 @@ pub(super) fn list(procedure: &Procedure, lang: Lang) -> Html {
         ProcedureLine::Wait(sentence) => html! { <p class="wait">{ sentence }</p> },
         ProcedureLine::Instruction(sentence) => html! { <p class="instruction">{ sentence }</p> },
     };
-    html! { <div class="procedure">{ for procedure.lines(lang).iter().map(item) }</div> }
+    html! { <div class="procedure">{ for lines.iter().map(item) }</div> }
 }
 
 fn command_box(typed: &str, lang: Lang) -> Html {

@@ -1,7 +1,7 @@
 //! The steps of a story, and the controls that lead through them.
 //!
 //! A moment is the state after a step. A comparison story shows two releases side by side; a
-//! runbook shows the commands of each step.
+//! runbook and a talk show the commands of each step.
 
 use explore::Comparison;
 use figure::story::{Moment, ReleasePanel};
@@ -13,7 +13,7 @@ use view::guide::{Health, health_text};
 use yew::{Html, classes, html};
 
 use super::procedure;
-use crate::pages::{PageContext, render_html};
+use crate::pages::{PageContext, render_html, story_path};
 
 /// Renders the moments of a story. Their pictures take most of a site's rendering time, so a
 /// story's page and its page for iframes share the result.
@@ -21,11 +21,14 @@ pub(crate) fn render_moments(story: &Story, place: PageContext<'_>) -> Vec<Html>
     let lang = place.lang;
     let glossary = place.glossary();
     let render = |(moment, step): (&Moment, usize)| {
-        let procedure = story.is_runbook().then(|| procedure::list(&moment.procedure, lang));
+        let lines = story.lines_below_scene(moment, lang);
+        // In a runbook, even an empty list keeps room for the live cluster's bar.
+        let has_list = story.is_runbook() || !lines.is_empty();
         render_html(moment::moment_section(
             moment,
             &format!("step-{step}"),
-            procedure,
+            |format| format.size_in_story(story, moment, lang),
+            has_list.then(|| procedure::list(&lines, lang)),
             true,
             &glossary,
         ))
@@ -51,11 +54,17 @@ pub(super) fn steps(
         story.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
     let issue = figure::issue_link(&story.id).map(|(name, _)| name);
     let FrameHeights { wide, narrow } = FrameHeights::from_story(story);
+    let class = classes!(
+        "story",
+        story.is_runbook().then_some("runbook"),
+        story.is_talk().then_some("talk")
+    );
     html! {
-        <article class={classes!("story", story.is_runbook().then_some("runbook"))}
+        <article {class}
             data-story={story.id.clone()} data-first={first_step}
             data-search={search_link(story, place)} data-heights={format!("{wide} {narrow}")}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
+            if place.is_embedded || !place.has_site { { frame_notes(story, place) } }
             <p class="story-name">
                 if let Some(issue) = &issue { <b>{ issue }</b>{ " · " } }
                 { text!(lang, "figure-simulation", title) }
@@ -94,6 +103,23 @@ pub(super) fn steps(
                 <button type="button">{ lang.text("figure-return") }</button>
             </dialog>
         </article>
+    }
+}
+
+/// The notes of a story in a frame: that it is simulated, and on paper, where all of its steps are.
+/// `framed.js` writes out the link's address.
+fn frame_notes(story: &Story, place: PageContext<'_>) -> Html {
+    let lang = place.lang;
+    // A single file is its own page.
+    let href =
+        if place.has_site { place.link_to(lang, &story_path(&story.id)) } else { String::new() };
+    html! {
+        <>
+            <p class="whole-story">
+                { lang.text("story-printed-frame") }{ " " }<a {href}></a>
+            </p>
+            <p class="simulated">{ lang.text("story-simulated") }</p>
+        </>
     }
 }
 
@@ -200,8 +226,9 @@ fn step_links(story: &Story, step: usize, place: PageContext<'_>) -> Html {
         if is_as_expected { "notes-as-expected" } else { "notes-not-as-expected" }
     });
     let explanation = moment.explanation.get(lang);
-    // A runbook already shows the commands with the step itself.
-    let has_commands = !story.is_runbook() && moment.procedure.has_commands();
+    // A runbook and a talk already show the commands with the step itself.
+    let has_commands =
+        moment.procedure.has_commands() && story.lines_below_scene(moment, lang).is_empty();
     let causes = moment.panels.iter().map(|panel| &panel.cause_chain).find(|why| !why.is_empty());
     // While no time has passed since the first step, there is nothing to ask "Why?" about.
     let has_reasons = causes.is_some() || story.moments[0].at < moment.at;
@@ -215,7 +242,7 @@ fn step_links(story: &Story, step: usize, place: PageContext<'_>) -> Html {
                     </summary>
                     <div tabindex="0">
                         <p>{ place.glossary().link_text_with_code(explanation) }</p>
-                        if has_commands { { procedure::list(&moment.procedure, lang) } }
+                        if has_commands { { procedure::list(moment.procedure.lines(lang), lang) } }
                         if let Some(causes) = causes {
                             <h3>{ lang.text("figure-what-happened") }</h3>
                             <ol>

@@ -1,0 +1,134 @@
+//! A story as a page of plain CommonMark, which a documentation site can search and print.
+//!
+//! The page is a list of *blocks*, such as headings and paragraphs. Its links are relative to the
+//! folder of the story's site. Every text passes through `escape`.
+
+mod escape;
+
+use figure::header::language_folder;
+use figure::moment::SceneFormat;
+use figure::procedure::{Procedure, ProcedureLine, ShownAnswer, answer_rows};
+use figure::{Moment, Story, drawing};
+use text::{Lang, text};
+
+use crate::Files;
+use crate::pages::story_path;
+use crate::story_page::{cure_result, cures_heading};
+use escape::{code_block, inline_text};
+
+/// The characters in a row of an answer. Wider rows do not fit on paper.
+const ANSWER_WIDTH: usize = 80;
+
+/// CommonMark cannot fold an answer, so one that would fill a sheet of paper is cut.
+const MAX_ANSWER_ROWS: usize = 40;
+
+/// The story's page `ID.md` and its pictures, in the folder of each language.
+pub fn markdown_files(story: &Story) -> Files {
+    let mut files = Files::new();
+    for lang in Lang::ALL {
+        let folder = language_folder(lang);
+        let mut blocks = opening_blocks(story, lang);
+        for (moment, step) in story.moments.iter().zip(1_usize..) {
+            let scene = moment.drawing(SceneFormat::Medium.size(), lang);
+            let path = format!("pictures/{}-{step}-scene.svg", story.id);
+            files.insert(format!("{folder}{path}"), drawing::svg_file("", "", &scene).into());
+
+            let description = text!(lang, "story-page-picture", step, summary = scene.summary);
+            let picture = format!("![{}]({path})", inline_text(&description));
+            blocks.extend(step_blocks(story, moment, step, picture, lang));
+        }
+        blocks.extend(ending_blocks(story, lang));
+
+        // Most of an author's texts are optional.
+        blocks.retain(|block| !block.is_empty());
+        files.insert(format!("{folder}{}.md", story.id), (blocks.join("\n\n") + "\n").into());
+    }
+    files
+}
+
+fn opening_blocks(story: &Story, lang: Lang) -> Vec<String> {
+    let releases: Vec<String> =
+        story.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
+    vec![
+        format!("# {}", inline_text(story.title.get(lang))),
+        inline_text(story.opening.get(lang)),
+        inline_text(&text!(lang, "story-page-simulated", releases = lang.list(&releases))),
+        format!("[{}]({})", inline_text(lang.text("story-page-live")), story_path(&story.id)),
+    ]
+}
+
+/// The blocks of a step. Its texts come first, because they may warn about its commands.
+fn step_blocks(
+    story: &Story,
+    moment: &Moment,
+    step: usize,
+    picture: String,
+    lang: Lang,
+) -> Vec<String> {
+    let mut blocks = vec![
+        format!("## {step}. {}", inline_text(moment.title.get(lang))),
+        inline_text(&moment.sentence(lang)),
+        inline_text(moment.explanation.get(lang)),
+        picture,
+    ];
+    // Readers copy commands from a page, so even a talk's commands come with their waits.
+    if story.is_runbook() || moment.procedure.has_commands() {
+        blocks.extend(procedure_blocks(&moment.procedure, lang));
+    }
+    blocks
+}
+
+/// The story's causes and cures.
+fn ending_blocks(story: &Story, lang: Lang) -> Vec<String> {
+    let mut blocks = Vec::new();
+    if !story.causes.is_empty() {
+        blocks.push(format!("## {}", inline_text(lang.text("site-causes"))));
+    }
+    for cause in &story.causes {
+        blocks.push(format!("- {}", inline_text(cause.text.get(lang))));
+    }
+
+    if !story.cures.is_empty() {
+        blocks.push(format!("## {}", inline_text(&cures_heading(story, lang))));
+    }
+    for cure in &story.cures {
+        blocks.push(format!("### {}", inline_text(cure.title.get(lang))));
+        blocks.push(format!("**{}**", inline_text(&cure_result(cure, lang))));
+        blocks.push(inline_text(cure.text.get(lang)));
+        blocks.extend(procedure_blocks(&cure.procedure, lang));
+    }
+    blocks
+}
+
+/// Each command has a block of its own, so that a site's Copy button cannot skip a wait.
+fn procedure_blocks(procedure: &Procedure, lang: Lang) -> Vec<String> {
+    let mut blocks = Vec::new();
+    for line in procedure.lines(lang) {
+        match line {
+            ProcedureLine::Command { typed, answer } => {
+                blocks.push(code_block(typed));
+                if let Some(answer) = answer {
+                    blocks.extend(answer_blocks(answer, lang));
+                }
+            }
+            ProcedureLine::Manual(typed) => {
+                blocks.push(inline_text(lang.text("story-not-simulated")));
+                blocks.push(code_block(typed));
+            }
+            ProcedureLine::Wait(sentence) => blocks.push(format!("**{}**", inline_text(sentence))),
+            ProcedureLine::Instruction(sentence) => blocks.push(inline_text(sentence)),
+        }
+    }
+    blocks
+}
+
+fn answer_blocks(answer: &ShownAnswer, lang: Lang) -> [String; 2] {
+    let mut rows = answer_rows(answer, ANSWER_WIDTH);
+    let mut label = lang.text("story-page-answer").to_owned();
+    if rows.len() > MAX_ANSWER_ROWS {
+        label = text!(lang, "story-page-answer-start", count = rows.len());
+        rows.truncate(MAX_ANSWER_ROWS);
+        rows.push("…".to_owned());
+    }
+    [inline_text(&label), code_block(&rows.join("\n"))]
+}
