@@ -48,6 +48,33 @@ fn figures_work_in_documentation() -> Result<()> {
     Ok(())
 }
 
+#[test]
+fn a_markdown_page_has_its_commands_and_pictures_and_leads_to_the_story() -> Result<()> {
+    let browser = Browser::with_own_process()?;
+    for page in [
+        "mkdocs/runbook/replace-tiflash/",
+        "mdbook/runbook/replace-tiflash.html",
+        "hugo/runbook/replace-tiflash.html",
+        "docusaurus/runbook/replace-tiflash/",
+    ] {
+        browser.visit(page)?;
+        let text = browser.find("body")?.text()?;
+        for line in ["Wait until TiUP has finished", "pd-ctl store remove-tombstone"] {
+            ensure!(text.contains(line), "{page} lacks {line:?}");
+        }
+
+        let load = "const picture = document.querySelector('img[alt*=\"after step 5\"]');
+            picture.loading = 'eager';
+            return picture.decode().then(() => true, () => false)";
+        ensure!(browser.execute(load, &[])? == true, "{page} lacks its last picture");
+
+        let link = browser.find("a[href*='incidents/']")?.property("href")?;
+        browser.go(link.as_str().context("it is an address")?)?;
+        browser.find(".story.live").with_context(|| format!("from {page}"))?;
+    }
+    Ok(())
+}
+
 fn look(browser: &Browser, dark: Option<(&str, &str)>) -> Result<()> {
     // Its address asks for this.
     shows(browser, FRAME, "zh-CN", "dark", 5)?;
