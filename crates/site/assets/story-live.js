@@ -51,8 +51,8 @@ addEventListener("DOMContentLoaded", () => {
     const [own, whole] = [scene, story].map((it) => it.getBoundingClientRect());
     const top = own.top - whole.top - story.clientTop;
     let below = Math.round(story.clientHeight - top - own.height);
-    // In a runbook the procedure is below the scene. The frame covers only a bar's height of it.
-    if (story.matches(".runbook")) below = Math.min(below, scene.matches(".for-narrow") ? NARROW_BAR_PX : controls.clientHeight);
+    // A procedure may be below the scene. The frame covers only a bar's height of it.
+    if (story.querySelector(".now .moment > .procedure")) below = Math.min(below, scene.matches(".for-narrow") ? NARROW_BAR_PX : controls.clientHeight);
     frame.style.top = `${top}px`;
     frame.style.height = `${own.height + below}px`;
     frame.style.setProperty("--below", `${below}px`);
