@@ -51,10 +51,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         has_story || !options.single_file,
         "a single file tells a story, and no step has a `look`"
     );
-    ensure!(
-        has_story || !options.markdown,
-        "a Markdown page tells a story, and no step has a `look`"
-    );
+    ensure!(has_story || !options.markdown, "--markdown needs a step with a `look` line");
     // This prints whatever does not happen as the scenario says. Such a scenario gets no figure.
     if !soundness::check(&scenario)? {
         return Ok(ExitReason::NotAsExpected);
@@ -77,9 +74,11 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         files.extend(site::build_for_scenario(&bundle, story)?);
         folder::write(&out, &files, FolderKind::Figure)?;
 
+        let page = out.join(format!("{}.md", scenario.id));
         if options.markdown {
-            let page = out.join(format!("{}.md", scenario.id));
             terminal::print_note(&format!("The Markdown page is {}", page.display()));
+        } else if page.exists() {
+            terminal::print_note(&format!("{} was not updated: add --markdown", page.display()));
         }
         if has_story {
             terminal::print_note(&format!(

@@ -172,7 +172,8 @@ impl Story {
         self.scenario.layout == StoryLayout::Talk
     }
 
-    pub(crate) fn has_commands(&self) -> bool {
+    /// Whether any step has a command for a real cluster.
+    pub fn has_commands(&self) -> bool {
         self.moments.iter().any(|moment| moment.procedure.has_commands())
     }
 

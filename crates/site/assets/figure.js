@@ -111,8 +111,8 @@ const begin = () => {
     const isOnStage = () => document.fullscreenElement === story;
     const isEmbedded = document.body.matches(".embedded");
     // A talk always has a first and a last slide.
-    const isTalk = () => isOnStage() || isNotes || isSingleFile;
-    const hasEnding = () => causes !== null || isTalk();
+    const isPresented = () => isOnStage() || isNotes || isSingleFile;
+    const hasEnding = () => causes !== null || isPresented();
     // The causes and cures are one step more, and the search follows. A frame has no room for that.
     const ending = find(".ending");
     const canSearch = () => "search" in story.dataset && !isNotes && (isOnStage() || !isEmbedded);
@@ -125,20 +125,21 @@ const begin = () => {
     // In a comparison, step 0 shows the outcome: the last moment under the story's own headline.
     // In any other talk, step 0 is the title slide.
     const isComparison = story.dataset.first === "0";
-    const first = () => (isComparison || isTalk() ? 0 : 1);
+    const first = () => (isComparison || isPresented() ? 0 : 1);
     let at = first();
     // Page Down on the last slide starts the search only once, so that the talk has an end.
     let hasSearched = false;
 
     // reveal.js unloads a frame when it leaves the slide. The frame's name outlives that without
     // browser storage, so it holds the place at which the story reopens.
+    const address = location.pathname + location.search + askedStep;
     const savePlace = () => {
       if (!("deck" in document.documentElement.dataset)) return;
-      window.name = new URLSearchParams({ story: story.dataset.story, at, part, ended: story.matches(".ended") });
+      window.name = new URLSearchParams({ address, at, part, ended: story.matches(".ended") });
     };
     const restorePlace = () => {
       const place = new URLSearchParams(window.name);
-      if (place.get("story") !== story.dataset.story) return;
+      if (place.get("address") !== address) return;
       show(Number(place.get("at")));
       showPart(Math.min(Number(place.get("part")), parts.length - 1));
       if (place.get("ended") === "true") showEnding();

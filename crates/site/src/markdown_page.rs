@@ -7,7 +7,7 @@ mod escape;
 
 use figure::header::language_folder;
 use figure::moment::SceneFormat;
-use figure::procedure::{Procedure, ProcedureLine, ShownAnswer, answer_rows};
+use figure::procedure::{Procedure, ProcedureLine, answer_rows};
 use figure::{Moment, Story, drawing};
 use text::{Lang, text};
 
@@ -18,9 +18,6 @@ use escape::{code_block, inline_text};
 
 /// The characters in a row of an answer. Wider rows do not fit on paper.
 const ANSWER_WIDTH: usize = 80;
-
-/// CommonMark cannot fold an answer, so one that would fill a sheet of paper is cut.
-const MAX_ANSWER_ROWS: usize = 40;
 
 /// The story's page `ID.md` and its pictures, in the folder of each language.
 pub fn markdown_files(story: &Story) -> Files {
@@ -72,7 +69,7 @@ fn step_blocks(
         picture,
     ];
     // Readers copy commands from a page, so even a talk's commands come with their waits.
-    if story.is_runbook() || moment.procedure.has_commands() {
+    if story.has_commands() {
         blocks.extend(procedure_blocks(&moment.procedure, lang));
     }
     blocks
@@ -108,7 +105,8 @@ fn procedure_blocks(procedure: &Procedure, lang: Lang) -> Vec<String> {
             ProcedureLine::Command { typed, answer } => {
                 blocks.push(code_block(typed));
                 if let Some(answer) = answer {
-                    blocks.extend(answer_blocks(answer, lang));
+                    blocks.push(inline_text(lang.text("story-page-answer")));
+                    blocks.push(code_block(&answer_rows(answer, ANSWER_WIDTH).join("\n")));
                 }
             }
             ProcedureLine::Manual(typed) => {
@@ -120,15 +118,4 @@ fn procedure_blocks(procedure: &Procedure, lang: Lang) -> Vec<String> {
         }
     }
     blocks
-}
-
-fn answer_blocks(answer: &ShownAnswer, lang: Lang) -> [String; 2] {
-    let mut rows = answer_rows(answer, ANSWER_WIDTH);
-    let mut label = lang.text("story-page-answer").to_owned();
-    if rows.len() > MAX_ANSWER_ROWS {
-        label = text!(lang, "story-page-answer-start", count = rows.len());
-        rows.truncate(MAX_ANSWER_ROWS);
-        rows.push("…".to_owned());
-    }
-    [inline_text(&label), code_block(&rows.join("\n"))]
 }

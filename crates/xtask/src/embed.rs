@@ -122,6 +122,8 @@ fn hugo(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {
 
 fn docusaurus(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {
     browsers::ensure_npm(workspace)?;
+    // Docusaurus publishes other files than Markdown only from `static`.
+    write_runbook(workspace, &sources.join("static/runbook"))?;
     npm::install(workspace, sources, &[])?;
     let program = sources.join("node_modules/@docusaurus/core/bin/docusaurus.mjs");
     let mut docusaurus = workspace.command("node");

@@ -5,11 +5,12 @@ export default {
   trailingSlash: true,
   presets: [["classic", { docs: { routeBasePath: "/" }, blog: false }]],
   scripts: [{ src: "https://HOST/embed.js", defer: true }],
-  // For the folder of `figure --markdown`. The live story is a static file, and without
-  // `pathname://` Docusaurus takes a link to it for a broken one. `../` undoes `trailingSlash`.
-  staticDirectories: ["docs"],
+  // Write `figure --markdown` into both docs/runbook and static/runbook. Without `pathname://`,
+  // Docusaurus takes the link to a static page for a broken one. `../` undoes `trailingSlash`.
   markdown: {
-    preprocessor: ({ fileContent }) =>
-      fileContent.replace("](incidents/", "](pathname://../incidents/"),
+    preprocessor: ({ filePath, fileContent }) =>
+      filePath.includes("/docs/runbook/")
+        ? fileContent.replace("](incidents/", "](pathname://../incidents/")
+        : fileContent,
   },
 };

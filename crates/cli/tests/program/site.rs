@@ -192,7 +192,7 @@ mod slow {
         let folder = Folder::new()?;
         let figure = "figure runbook.scn --markdown";
         folder.put("runbook.scn", RUNBOOK.replace("look pay.ledger on 4", ""))?;
-        folder.refuses(figure, "no step has a `look`")?;
+        folder.refuses(figure, "needs a step with a `look`")?;
 
         folder.put("runbook.scn", RUNBOOK)?;
         folder.refuses(&format!("{figure} --single-file"), "cannot be used with")?;
@@ -207,6 +207,9 @@ mod slow {
                 assert!(language.join(target).is_file(), "{target}");
             }
         }
+
+        let said = String::from_utf8(folder.command("figure runbook.scn").output()?.stderr)?;
+        assert!(said.contains("runbook.md was not updated"), "{said}");
 
         folder.put("runbook/runbook.md", "edited")?;
         folder.refuses(figure, "runbook.md was not written by")

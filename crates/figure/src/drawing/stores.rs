@@ -239,7 +239,7 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
         // The lower line is the store's ID on every card. Above it is the host, or else the engine.
         let mut wordings = Vec::new();
         if let Some(host) = &column.host {
-            // A host such as `tikv-4` reads on into the lower line.
+            // For store 4 on `tikv-4`, show `tikv-` above `4`.
             let prefix = host.strip_suffix(&number).filter(|prefix| prefix.ends_with('-'));
             wordings.push(prefix.unwrap_or(host));
         }
