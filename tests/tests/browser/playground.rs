@@ -42,11 +42,12 @@ fn journey_tour_three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Resu
     }
     shows_the_bug_beside_its_fix(&browser)?;
     playground::pause(&browser)?;
-    let size = "return document.querySelector('.picture-box').clientWidth";
-    let width = browser.execute(size, &[])?;
     browser.click_at("#why-sentence")?;
     wait_for_text(&browser, "[data-testid=why-summary]", "a bug of this release")?;
-    ensure!(browser.execute(size, &[])? == width, "the answer resizes the picture");
+    let is_beside = "const box = name => document.querySelector(name).getBoundingClientRect();
+        return box('.picture-box').right <= box('.causes').left";
+    ensure!(browser.execute(is_beside, &[])? == true, "the answer covers a release");
+    shows_the_bug_beside_its_fix(&browser)?;
     ensure!(browser.count("[data-testid=why-details][open]")? == 0, "the chain is unfolded");
     browser.click_at("#why-close")?;
     let before = state(&browser)?;

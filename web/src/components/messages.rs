@@ -20,9 +20,13 @@ pub(super) fn message_layer(drawing: &Drawing, messages: &[Rc<DrawnMessage>]) ->
             None => message.placed_shapes().iter().map(element).collect(),
         }
     };
+    let trails = messages.iter().filter_map(|message| message.trail.as_ref());
     html! {
         <svg class="p-messages" viewBox={drawing.view_box()} font-size={px(drawing.em)}
-            aria-hidden="true">{ for messages.iter().map(draw) }</svg>
+            aria-hidden="true">
+            <>{ for trails.map(element) }</>
+            <>{ for messages.iter().map(draw) }</>
+        </svg>
     }
 }
 

@@ -220,9 +220,12 @@ pub(crate) fn position_popup(
     let window_height = pixels(window.inner_height());
     let (width, height) = (popup.offset_width(), popup.offset_height());
 
-    // Find the popup's upper left corner.
+    // Find the popup's upper left corner. It stays left of the side panel, whose inspector shows
+    // the very part that was clicked.
+    let screen_right = element_by_id("screen")
+        .map_or(window_width, |screen| screen.get_bounding_client_rect().right() as i32);
     let beside =
-        |(x, y)| (start_beside(x, width, window_width), start_beside(y, height, window_height));
+        |(x, y)| (start_beside(x, width, screen_right), start_beside(y, height, window_height));
     let near_entity = || match entity {
         Some(entity) => center_of_target(&ClickTarget::Entity(entity)).map(beside),
         None => point_above(SELECTION_MENU_BUTTON_ID, height),
@@ -243,9 +246,9 @@ pub(crate) fn position_popup(
 }
 
 /// Where a popup of `length` starts along one axis: after `point` if it fits, or else before it.
-fn start_beside(point: i32, length: i32, window_length: i32) -> i32 {
+fn start_beside(point: i32, length: i32, limit: i32) -> i32 {
     let after = point + CLEARANCE_PX;
-    let fits_after = after + length + WINDOW_MARGIN_PX <= window_length;
+    let fits_after = after + length + WINDOW_MARGIN_PX <= limit;
     if fits_after { after } else { point - CLEARANCE_PX - length }
 }
 

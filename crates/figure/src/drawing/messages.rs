@@ -22,6 +22,9 @@ const PATH_SEGMENTS: u32 = 12;
 /// The most messages with a text label at one time. More cannot be read.
 const MAX_LABELS: u32 = 4;
 
+/// A narrow panel has fewer labels, which would pile up there: one for so many ems of its width.
+const EMS_PER_LABEL: f64 = 15.0;
+
 /// The least distance between two labels on one route, as a share of the route.
 const MIN_LABEL_DISTANCE: f64 = 0.15;
 
@@ -35,6 +38,9 @@ pub struct DrawnMessage {
     pub shapes: Vec<DrawingItem>,
     /// How the message moves on from here; `None` in a still picture.
     pub leg: Option<DotMotion>,
+    /// The line from a vote's sender to its receiver. No leader's arcs are drawn during an
+    /// election, so without it a vote would seem to belong to the replica that it is passing.
+    pub trail: Option<DrawingItem>,
     curve: [Point; 3],
     progress: f64,
 }
@@ -71,6 +77,7 @@ impl DrawnMessage {
             && self.curve == other.curve
             && has_same_motion
             && self.shapes == other.shapes
+            && self.trail == other.trail
     }
 }
 
@@ -164,13 +171,13 @@ pub(super) fn draw(
     lang: Lang,
 ) {
     let (corner_x, corner_y) = paths.corner;
-    let mut labels_left = MAX_LABELS;
+    let fitting_labels = (paths.layout.content.width / (EMS_PER_LABEL * paths.em)) as u32;
+    let mut labels_left = fitting_labels.clamp(1, MAX_LABELS);
     let mut shown_labels: Vec<(&Dot, String)> = Vec::new();
     for dot in dots {
         let Some(mut curve) = paths.curve(dot.route) else { continue };
 
-        // Only the close view of one Region has log indexes in its labels. At most `MAX_LABELS`
-        // messages get a label.
+        // Only the close view of one Region has log indexes in its labels.
         let is_close_view = matches!(dot.route, DotRoute::Arc(..) | DotRoute::FromApp(_));
         let mut label = if labels_left > 0 {
             labels::message_label(dot.content, paths.shows_indexes && is_close_view, lang)
@@ -193,18 +200,26 @@ pub(super) fn draw(
                 labels_left -= 1;
             }
         }
-        if label.is_some() && matches!(dot.route, DotRoute::Arc(..)) {
+        let is_labeled_arc = label.is_some() && matches!(dot.route, DotRoute::Arc(..));
+        if is_labeled_arc {
             curve = paths.above_symbols(curve);
         }
 
         let shapes = message_shapes(paths, dot, label, is_close_view);
         let curve = curve.map(|(x, y)| (x + corner_x, y + corner_y));
+        let has_trail = is_labeled_arc && dot.is_vote() && !dot.is_waiting();
+        let trail = has_trail.then(|| DrawingItem {
+            shape: Shape::Curve(curve),
+            paint: Paint::outline(Color::Soft, Stroke::Thin),
+            ..shapes[0].clone()
+        });
         let Dot { id, motion: leg, progress, .. } = *dot;
         messages.push(DrawnMessage {
             panel_index: paths.panel_index,
             id,
             shapes,
             leg,
+            trail,
             curve,
             progress,
         });

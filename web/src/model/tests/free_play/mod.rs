@@ -348,3 +348,28 @@ mod slow {
         expect_file!["actions-transcript.txt"].assert_eq(&transcript);
     }
 }
+
+/// The most messages with a label in any frame after this action, and the most with a trail.
+fn most_labels_and_trails(view: &str, target: &str, item: &str) -> (usize, usize) {
+    let mut visitor = Visitor::new(view);
+    visitor.click(target);
+    visitor.choose(item);
+
+    let (mut labels, mut trails) = (0, 0);
+    for _ in 0..600 {
+        frame(&mut visitor.model);
+        let mut messages = visitor.model.draw_scene(16.0, true).messages;
+        messages.retain(|message| message.leg.is_some_and(|leg| leg.delay_ms <= 0.0));
+        labels = labels.max(messages.iter().filter(|message| message.shapes.len() > 1).count());
+        trails = trails.max(messages.iter().filter(|message| message.trail.is_some()).count());
+    }
+    (labels, trails)
+}
+
+#[test]
+fn a_vote_has_a_line_from_its_sender_and_a_phone_labels_one_message_at_a_time() {
+    let (labels, trails) = most_labels_and_trails("One Region", "replica 5", "Make");
+    assert!(labels >= 2 && trails >= 2, "{labels} labels, {trails} trails");
+
+    assert_eq!(most_labels_and_trails("One Region on a phone", "replica 5", "Make"), (1, 1));
+}
