@@ -174,7 +174,7 @@ episode-disks-full = { $count ->
    *[other] the disks of { $stores } are full, so writes stop
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority with room. The full stores get only the earlier writes from it.
+episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority with room. It still sends its log to a full store, or not even a repair could commit.
 episode-leader-cannot-commit = { $store } leads, but can commit no new write. That takes a majority of voters that both answer and have room on their disks.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-writes-still-wait = { $done }, but your app cannot write yet
@@ -323,6 +323,7 @@ episode-adding-on = PD is adding the missing replicas on { $stores }
 episode-scale-in-finished = { $store } is empty now, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
 episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
 episode-only-balances = So far PD moves only a few replicas, to even out the stores. It replaces all those on { $store } once that store is Down.
+episode-ignores-zones = PD does not try to give each Region a voter in the new zone. It spreads replicas over zones only if location-labels is set, and here it is not.
 episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
 episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
 episode-other-regions-first = { $count ->
@@ -569,7 +570,7 @@ mechanism-down-without-majority = PD marks a store as Down once it has been sile
 mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
 mechanism-member-change = PD only asks for a change of members: the Region's leader writes it to the log, and a majority has to agree. From 7.1.4, 7.5.1 and 8.0, the leader refuses a removal that would leave no majority of voters that it has heard within the last 40 seconds.
 mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
-mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, to empty a store that is leaving, and to even out stores that differ clearly in size.
+mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, to empty a store that is leaving, and to even out stores that differ clearly in size. With location-labels, it also spreads each Region over the zones.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.
 mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own copies of a table, and they need one such copy that runs. These copies are learners: they receive each write but have no vote, so writes never wait for them.
 mechanism-tiflash-replica = A table's number of TiFlash replicas is a rule for PD. PD adds or removes learners until each Region of the table has that many, each on a TiFlash store of its own.

@@ -153,7 +153,7 @@ episode-disks-full = { $count ->
    *[other] { $stores } 的磁盘已满，写入因此中断
 }
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
-episode-leader-has-room = { $store } 是 Leader，但拒绝新的写入：写入需要多数 Voter 有空间。磁盘已满的 store 只会从它那里收到先前的写入。
+episode-leader-has-room = { $store } 是 Leader，但拒绝新的写入：写入需要多数 Voter 有空间。它仍把日志发给磁盘已满的 store，否则连修复操作也无法提交。
 episode-leader-cannot-commit = { $store } 是 Leader，但无法提交新的写入：这需要多数 Voter 既能响应，磁盘又有空间。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-writes-still-wait = { $done }，但应用还无法写入
@@ -286,6 +286,7 @@ episode-adding-on = PD 正在 { $stores } 上补齐缺少的副本
 episode-scale-in-finished = { $store } 已经清空，缩容完成。PD 把永久下线的 store 标记为 Tombstone。
 episode-moving-others-to = PD 正在把其他 Region 的副本迁移到 { $stores }
 episode-only-balances = 目前 PD 只迁移少量副本来均衡各个 store。等 { $store } 变为 Down，它才会替换那里的全部副本。
+episode-ignores-zones = PD 不会设法让每个 Region 都在新可用区有一个 Voter：只有设置了 location-labels，它才会把副本分散到各个可用区，而这里没有设置。
 episode-takes-from-lost = 新增的空间用来接收原先在 { $store } 上的副本，PD 从各个 Region 的 Leader 重建它们。
 episode-takes-from-leaving = 新增的空间用来接收 { $store } 的副本。它正在缩容（Offline），清空之前仍会提供服务。
 episode-other-regions-first = 目前已放置 { $count } 个副本，其中还没有图中的 Region { $region }。
@@ -472,7 +473,7 @@ mechanism-down-without-majority = store 长时间没有响应后（默认 30 分
 mechanism-replica-count = PD 不断把每个 Region 的成员与所要求的副本数相比较。缺了就补，多了就删，不管差异是谁造成的。
 mechanism-member-change = 成员变更由 PD 提出，再由 Region 的 Leader 写入日志，并且需要多数派同意。从 7.1.4、7.5.1 和 8.0 起，如果已有 Voter 超过 40 秒没有响应，Leader 会拒绝移除多数派所必需的 Voter。
 mechanism-rules = PD 的放置规则规定了每段数据有多少个副本、放在哪些 store 上。PD 只按这些规则行事，所以只要 Region 健康，没有规则需要的副本都会被移除。
-mechanism-balance = 只有 PD 把副本迁过来，store 上才会有数据。PD 这样做是为了补齐缺少的副本、腾空正在下线的 store，或者平衡数据量相差明显的 store。
+mechanism-balance = 只有 PD 把副本迁过来，store 上才会有数据。PD 这样做是为了补齐缺少的副本、腾空正在下线的 store，或者平衡数据量相差明显的 store。设置了 location-labels 时，它还会把每个 Region 分散到各个可用区。
 mechanism-scale-in = 缩容不能让 Region 的副本变少，所以 PD 先把每个副本复制到还没有该 Region 副本的 store 上。如果没有这样的 store，缩容会一直等下去。
 mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着表的独立副本，只要有一份在运行就够了。这些副本是 Learner：接收每次写入但不参与投票，所以写入从不等待它们。
 mechanism-tiflash-replica = 表的 TiFlash 副本数是给 PD 的一条规则。PD 会添加或移除 Learner，直到表的每个 Region 都有这么多个，并且各在不同的 TiFlash store 上。

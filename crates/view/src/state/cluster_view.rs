@@ -418,6 +418,8 @@ pub struct PdView {
     pub blocked_repairs: Rc<[BlockedRepair]>,
     /// The setting that keeps PD from repairing Regions, if there is one.
     pub repairs_off: Option<RepairsOff>,
+    /// Whether no placement rule for voters has location labels or label constraints.
+    pub ignores_zones: bool,
 }
 
 /// A setting under which PD adds no missing replica, and removes no surplus one.

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use sim::command::Halt;
 use sim::pd::steps::OpStep;
+use sim::region::PeerRole;
 use sim::release::{FailedStoresFrom, OnlineRecovery};
 use sim::{Cluster, PdMemberId, RegionId, StoreId};
 
@@ -42,8 +43,13 @@ pub(super) fn pd_view(
         None
     };
 
+    let mut voter_rules = pd.rules().iter().filter(|rule| rule.role.peer_role() == PeerRole::Voter);
+    let ignores_zones =
+        voter_rules.all(|rule| rule.location_labels.is_empty() && rule.constraints.is_empty());
+
     let new = PdView {
         repairs_off,
+        ignores_zones,
         is_serving: pd.is_serving(),
         has_majority: pd.members().has_majority(),
         gives_timestamps: pd.gives_timestamps(),

@@ -373,3 +373,25 @@ fn a_vote_has_a_line_from_its_sender_and_a_phone_labels_one_message_at_a_time() 
 
     assert_eq!(most_labels_and_trails("One Region on a phone", "replica 5", "Make"), (1, 1));
 }
+
+#[test]
+fn a_store_in_a_new_zone_says_why_pd_does_not_spread_the_voters() {
+    for (zone, labels, is_told) in
+        [("dc3", None, true), ("dc2", None, false), ("dc3", Some("zone"), false)]
+    {
+        let mut visitor = Visitor::new("Whole cluster");
+        if let Some(labels) = labels {
+            type_line(&mut visitor.model, &format!("pd-ctl config set location-labels {labels}"));
+        }
+
+        type_line(
+            &mut visitor.model,
+            &format!("add store 6 tikv zone {zone} address 10.0.3.6:20160"),
+        );
+        visitor.watch();
+
+        let told = visitor.transcript;
+        assert!(told.contains("TiKV 6"), "{told}");
+        assert_eq!(told.contains("only if location-labels is set"), is_told, "{told}");
+    }
+}

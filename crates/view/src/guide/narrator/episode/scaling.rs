@@ -102,13 +102,31 @@ fn explain_outcome(episode: &Episode<'_>, stores: &[StoreId], engine: Engine) ->
     if let Some(store) = episode.departed_store() {
         return text!(lang, "episode-scale-in-finished", store = episode.store_name(store));
     }
+    let is_healthy = view.findings.health == Health::Healthy;
+    if is_healthy && view.pd.ignores_zones && is_new_zone_underused(episode, stores) {
+        return text!(lang, "episode-ignores-zones");
+    }
     match episode.open_row {
         Some(row) if !has_member_on(row, stores, view) => explain_source(episode, engine)
             .unwrap_or_else(|| text!(lang, "episode-region-not-there", region = row.region)),
-        _ if view.findings.health == Health::Healthy => text!(lang, "episode-all-replicas"),
+        _ if is_healthy => text!(lang, "episode-all-replicas"),
         _ => explain_source(episode, engine)
             .unwrap_or_else(|| text!(lang, "episode-copied-from-leaders")),
     }
+}
+
+/// Whether the new `stores` are TiKV stores in a zone of their own, where some Region has no
+/// replica.
+fn is_new_zone_underused(episode: &Episode<'_>, stores: &[StoreId]) -> bool {
+    let view = episode.view;
+    let old_stores = || view.matrix.stores.iter().filter(|store| !stores.contains(&store.id));
+    let is_in_new_zone = |new: &&StoreView| {
+        new.engine == Engine::TiKv
+            && !new.zone.is_empty()
+            && old_stores().all(|old| old.zone != new.zone)
+    };
+    episode.stores(stores).iter().all(is_in_new_zone)
+        && view.matrix.rows.iter().any(|row| !has_member_on(row, stores, view))
 }
 
 /// Says whether a new store gets the replicas of a store that is leaving or silent, which is what
