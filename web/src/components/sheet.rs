@@ -9,10 +9,10 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Event, Html, classes, html};
 
 use super::build::build_forms;
+use super::cluster::cluster_prefix;
 use super::glossary;
 use super::send_on_event;
 use crate::effects;
-use crate::model::clusters::cluster_letter;
 use crate::model::history::{Bookmark, BranchRow};
 use crate::model::runs::StoredRun;
 use crate::model::{
@@ -192,8 +192,9 @@ fn branch_outcome(row: &BranchRow, model: &Model) -> Html {
     let Some(end) = model.runs.last_frame(row.number) else { return Html::default() };
     let Some(shown) = model.runs.on_screen().timeline().newest() else { return Html::default() };
 
+    let names = model.branch_cluster_names(row.number);
     let line = |(cluster, text): (usize, String)| {
-        html! { <p><span class="letter">{ cluster_letter(cluster) }</span>{ " " }{ text }</p> }
+        html! { <p>{ cluster_prefix(&names, &[cluster]) }{ text }</p> }
     };
     let verdicts = end.clusters.iter().map(|view| {
         let verdict = Verdict::from_view(view);

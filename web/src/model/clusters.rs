@@ -28,6 +28,13 @@ impl Model {
             .collect()
     }
 
+    /// The names of the clusters in a branch, which may run other releases than the shown one.
+    pub(crate) fn branch_cluster_names(&self, number: u32) -> Vec<String> {
+        let Some(branch) = self.runs.saved(number) else { return self.cluster_names() };
+        let releases: Vec<_> = branch.record.clusters.iter().map(|config| config.release).collect();
+        (0..releases.len()).map(|cluster| name_among(&releases, cluster, self.lang)).collect()
+    }
+
     /// Adds or removes a cluster, and replays the run.
     pub(super) fn handle_clusters(&mut self, msg: ClusterMsg) -> Update {
         let mut record = self.runs.current.record().into_owned();
@@ -159,17 +166,20 @@ fn single_cluster(input: &mut RunInput) -> Option<&mut usize> {
     }
 }
 
-/// A cluster's release, or "Custom" for behaviors that no release has, followed by its suffix.
 pub(super) fn cluster_name(run: &Run, cluster: usize, lang: Lang) -> String {
-    let release = run.clusters()[cluster].release;
-    let name = release.map_or(lang.text("release-custom"), sim::Release::name);
-    format!("{name}{}", cluster_suffix(run, cluster))
+    let releases: Vec<_> = run.clusters().iter().map(|simulated| simulated.release).collect();
+    name_among(&releases, cluster, lang)
+}
+
+/// A cluster's release, or "Custom" for behaviors that no release has, followed by its suffix.
+fn name_among(releases: &[Option<Release>], cluster: usize, lang: Lang) -> String {
+    let name = releases[cluster].map_or(lang.text("release-custom"), Release::name);
+    format!("{name}{}", cluster_suffix(releases, cluster))
 }
 
 /// The letter that tells a cluster from others of its release, as in ` (B)`. Otherwise empty.
-pub(super) fn cluster_suffix(run: &Run, cluster: usize) -> String {
-    let release = run.clusters()[cluster].release;
-    if run.clusters().iter().filter(|other| other.release == release).count() == 1 {
+pub(super) fn cluster_suffix(releases: &[Option<Release>], cluster: usize) -> String {
+    if releases.iter().filter(|other| **other == releases[cluster]).count() == 1 {
         return String::new();
     }
     format!(" ({})", cluster_letter(cluster))

@@ -340,7 +340,7 @@ impl Model {
             let release = releases[cluster];
             let spec = ended_step.and_then(|step| staging::spec_for_release(step, release));
             let mut heading = staging::panel_heading(scenario, spec, release, self.lang);
-            heading.release += &cluster_suffix(session.run(), cluster);
+            heading.release += &cluster_suffix(&releases, cluster);
             // A panel that stands for all clusters names no release.
             let heading = (self.viewing.sides != ShownPanels::Shared).then_some(heading);
             PanelInput { cluster, view: self.cluster_view(cluster), detail, heading }

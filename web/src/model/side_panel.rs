@@ -172,7 +172,7 @@ impl Model {
             SidePanelMsg::TogglePin => {
                 self.side_panel.pinned = !self.side_panel.pinned;
                 self.side_panel.pinned_region =
-                    self.focused_region().filter(|_| self.side_panel.pinned);
+                    if self.side_panel.pinned { self.focused_region() } else { None };
                 self.invalidate(Derived::Inspector);
             }
             SidePanelMsg::AskWhy(asked, opener) => {

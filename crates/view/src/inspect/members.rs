@@ -38,7 +38,7 @@ pub(super) fn members_block(
     for (store, cell) in matrix.stores.iter().zip(row.cells.iter()) {
         let Some(member) = cell.member else { continue };
         let role = role_name(member.role, row.leader == Some(store.id), lang);
-        let log = log_on(store.id).filter(|_| cell.participation.is_running());
+        let log = if cell.participation.is_running() { log_on(store.id) } else { None };
         let log_cell = match log.map(|log| log.entries_behind(committed)) {
             None => plain_cell("–"),
             Some(0) => plain_cell(lang.text("inspect-up-to-date")),

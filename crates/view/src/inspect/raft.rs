@@ -32,11 +32,12 @@ pub(super) fn peers_block(cluster: &Cluster, region: &Region, lang: Lang) -> Ins
     let mut store_ids: SortedSet<_> = stores_with_peer.map(|store| store.id()).collect();
     store_ids.extend(region.peers.iter().map(|peer| peer.store));
 
+    let logs = ReplicaLog::for_region(cluster, region.id);
     for id in store_ids {
         let store = cluster.store(id);
         let peer = store.and_then(|store| store.peer(region.id));
         let cells = match peer {
-            Some(peer) => running_peer_cells(cluster, peer, lang),
+            Some(peer) => running_peer_cells(cluster, peer, &logs, lang),
             None => {
                 let is_running = store.is_some_and(|store| store.is_running());
                 let reason_key = if is_running { "inspect-no-peer" } else { "inspect-not-running" };
@@ -57,7 +58,12 @@ pub(super) fn peers_block(cluster: &Cluster, region: &Region, lang: Lang) -> Ins
 
 /// The cells for a running peer: its role and flags, term, vote, log range, and applied and commit
 /// indexes.
-fn running_peer_cells(cluster: &Cluster, peer: &PeerFsm, lang: Lang) -> Vec<InspectorCell> {
+fn running_peer_cells(
+    cluster: &Cluster,
+    peer: &PeerFsm,
+    logs: &[ReplicaLog],
+    lang: Lang,
+) -> Vec<InspectorCell> {
     let role = match peer.raft_role() {
         RaftRole::Follower if is_learner(peer) => "Learner",
         RaftRole::Follower => "Follower",
@@ -73,7 +79,6 @@ fn running_peer_cells(cluster: &Cluster, peer: &PeerFsm, lang: Lang) -> Vec<Insp
             ForceLeaderPhase::ForceLeader => "ForceLeader",
         });
     }
-    let logs = ReplicaLog::for_region(cluster, peer.region_id());
     let is_hibernated = logs.iter().any(|log| log.store == peer.store() && log.is_hibernated);
     if is_hibernated {
         role_and_flags.push(lang.text("inspect-asleep"));
