@@ -31,6 +31,10 @@ fn main() -> Result<()> {
     idle(&browser)?;
     show_both(&browser)?;
     println!("frame\t{}", frames(&browser, MESSAGES_FLY)?);
+    browser.test_id("toggle-lab")?.click()?;
+    browser.test_id("inspect-region")?.click()?;
+    println!("frame-panel\t{}", frames(&browser, MESSAGES_FLY)?);
+    browser.test_id("toggle-lab")?.click()?;
     println!("movement\t{}", movements(&browser)?);
     browser.without_waiting(|| clicks(&browser))?;
     drop(browser);

@@ -83,6 +83,8 @@ pub(crate) struct App {
     focused_part: Option<effects::SavedFocus>,
     /// The timestamp of the last frame; `None` while no frames are requested.
     last_frame: Option<f64>,
+    /// The length of the last frame, if it has left the picture to the next one.
+    postponed_picture_ms: Option<f64>,
     send: Callback<Msg>,
     _keys: Option<EventListener>,
     _gestures: Option<GestureListeners>,
@@ -131,6 +133,7 @@ impl Component for App {
             pending_focus: None,
             focused_part: None,
             last_frame: None,
+            postponed_picture_ms: None,
             send: ctx.link().callback(|msg| msg),
             _keys: listen_to_keys(ctx, shortcuts.clone()),
             shortcuts,
@@ -182,7 +185,13 @@ impl Component for App {
             }
         }
 
-        self.publish_picture(elapsed_ms);
+        // Drawing the page and the picture together takes longer than a frame. So during a
+        // fast-forward, the picture follows one frame later, though it never misses two in a row.
+        let is_fast_forwarding = is_clock_frame && self.model.is_fast_forwarding();
+        match self.postponed_picture_ms.take() {
+            None if redraw && is_fast_forwarding => self.postponed_picture_ms = Some(elapsed_ms),
+            postponed_ms => self.publish_picture(elapsed_ms + postponed_ms.unwrap_or(0.0)),
+        }
         self.shortcuts.set(shortcut_settings(&self.model));
         self.request_frame(ctx);
         redraw

@@ -29,7 +29,7 @@ struct Budget {
     limit: &'static str,
 }
 
-const BUDGETS: [Budget; 27] = [
+const BUDGETS: [Budget; 28] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1300 KB" },
     Budget { row: "idle", description: "main thread while the front page only runs", limit: "8%" },
@@ -47,6 +47,11 @@ const BUDGETS: [Budget; 27] = [
         row: "frame",
         description: "a frame with messages, two clusters, p95",
         limit: "16 ms",
+    },
+    Budget {
+        row: "frame-panel",
+        description: "the same with the lab's panel",
+        limit: "1.5 x the above",
     },
     Budget {
         row: "frame-lab",

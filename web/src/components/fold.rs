@@ -7,6 +7,8 @@ use crate::effects;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) title: AttrValue,
+    #[prop_or_default]
+    pub(crate) test_id: Option<&'static str>,
     /// Renders the content. It is not called while the fold is closed.
     pub(crate) content: Callback<(), Html>,
 }
@@ -17,7 +19,7 @@ pub(crate) fn Fold(props: &Props) -> Html {
     let setter = is_open.setter();
     let ontoggle = move |event: Event| setter.set(effects::is_details_open(&event));
     html! {
-        <details class="details-fold" {ontoggle}>
+        <details class="details-fold" data-testid={props.test_id} {ontoggle}>
             <summary>{ &props.title }</summary>
             if *is_open { { props.content.emit(()) } }
         </details>

@@ -28,16 +28,16 @@ pub(crate) fn inspector_section(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="tab-sheet" id="sheet" data-tab={open.tag()}>
                 // Rendered three frames late, so that opening the page stays responsive.
                 <Deferred after=3
-                    content={unless_scrubbing(model, || inspector_content(model, open, send))} />
+                    content={unless_held(model, || inspector_content(model, open, send))} />
             </div>
         </section>
     }
 }
 
-/// Computes the content of a [`Deferred`] panel. While the visitor drags the timeline, returns
+/// Computes the content of a [`Deferred`] panel. While the panel is held, returns
 /// `None`, which leaves the panel as it is.
-pub(super) fn unless_scrubbing(model: &Model, content: impl FnOnce() -> Html) -> Option<Html> {
-    if model.playback.is_scrubbing() { None } else { Some(content()) }
+pub(super) fn unless_held(model: &Model, content: impl FnOnce() -> Html) -> Option<Html> {
+    if model.is_panel_held() { None } else { Some(content()) }
 }
 
 #[derive(PartialEq, Properties)]

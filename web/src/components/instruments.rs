@@ -14,7 +14,7 @@ use super::console::ConsolePanel;
 use super::deferred::Deferred;
 use super::exercise::exercise_panel;
 use super::filter::filter_bar;
-use super::inspectors::{inspector_section, log_panel, unless_scrubbing};
+use super::inspectors::{inspector_section, log_panel, unless_held};
 use super::overlays::palette_button;
 use super::send_on_event;
 use super::steps::step_navigation;
@@ -57,7 +57,7 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
                 { why_panel(model, send) }
                 if has_exercise(model) { { exercise_panel(model, Html::default(), send) } }
                 if is_lab {
-                    <Deferred content={unless_scrubbing(model, || setup_section(model, send))} />
+                    <Deferred content={unless_held(model, || setup_section(model, send))} />
                     { inspector_section(model, send) }
                 } else if model.has_console() {
                     { log_panel(model, send) }

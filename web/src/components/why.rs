@@ -11,6 +11,7 @@ use view::words::clock::Elapsed;
 use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
+use super::fold::Fold;
 use super::log;
 use super::send_on_event;
 use super::{send_if_some, with_inline_code};
@@ -30,7 +31,7 @@ pub(super) fn why_panel(model: &Model, send: &Callback<Msg>) -> Html {
     html! { <WhyPanel lang={model.lang} {answer} {is_outdated} {releases} send={send.clone()} /> }
 }
 
-#[derive(PartialEq, Properties)]
+#[derive(Clone, PartialEq, Properties)]
 struct Props {
     lang: Lang,
     answer: Rc<WhyAnswer>,
@@ -116,9 +117,15 @@ fn short_answer(props: &Props) -> Html {
 /// The collapsed section with the chain of causes, and the log lines about the address cache.
 fn cause_details(props: &Props) -> Html {
     let key = if props.answer.log.is_some() { "why-details-with-log" } else { "why-details" };
+    let title = props.lang.text(key);
+    let props = props.clone();
+    let content = Callback::from(move |()| chain_and_log(&props));
+    html! { <Fold {title} test_id="why-details" {content} /> }
+}
+
+fn chain_and_log(props: &Props) -> Html {
     html! {
-        <details data-testid="why-details">
-            <summary>{ props.lang.text(key) }</summary>
+        <>
             if let Some(path) = &props.answer.path { { cause_chain(props, path) } }
             if let Some(lines) = &props.answer.log {
                 <div class="cache-log" data-testid="cache-log">
@@ -129,7 +136,7 @@ fn cause_details(props: &Props) -> Html {
                     }
                 </div>
             }
-        </details>
+        </>
     }
 }
 

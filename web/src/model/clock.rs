@@ -24,6 +24,8 @@ pub(crate) const SPEEDS: [Speed; 8] = [
 pub(crate) const AUTO_SPEED: usize = SPEEDS.len();
 /// The speed of a scenario's steps and of replayed time under [`AUTO_SPEED`].
 const STEP_SPEED: f64 = 8.0;
+/// From this speed on, a write a second changes the picture before its last movement has ended.
+const FAST_FORWARD_SPEED: f64 = 4.0;
 
 /// The most wall-clock time that one frame counts for, so that a page that was hidden continues
 /// where it was.
@@ -82,6 +84,16 @@ impl Default for Clock {
 }
 
 impl Clock {
+    /// Whether the events set the speed now. Steps of a scenario have their own.
+    pub(super) fn follows_events(&self) -> bool {
+        self.speed_index == AUTO_SPEED && self.mode == PlayMode::Freely
+    }
+
+    /// Whether time passes too fast to follow single writes, and no event slows it down.
+    pub(super) fn is_fast(&self) -> bool {
+        self.is_playing() && !self.follows_events() && self.last_speed >= FAST_FORWARD_SPEED
+    }
+
     pub(crate) fn set_speed(&mut self, index: usize) {
         self.speed_index = index.min(SPEEDS.len() - 1);
     }

@@ -13,6 +13,7 @@ use view::Lang;
 use view::picture::{Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Traffic, compose};
 use view::scene::Scene;
 use view::state::timeline::Frame;
+use view::words::narration::{Importance, significance};
 
 use super::clusters::cluster_suffix;
 use super::{LayoutMode, Model, RegionDisplay};
@@ -227,8 +228,10 @@ impl Model {
     fn compose_picture(&mut self, size: Size, may_move: bool) {
         let run = self.run_at(self.frame.at);
         // Only an enlarged Region shows Raft logs, and so needs the entries that are in flight.
+        // During a fast-forward, the logs do not wait for their dots.
+        let is_fast_forwarding = self.is_fast_forwarding();
         let mut in_flight = Vec::new();
-        if self.viewing.scene.region().is_some() {
+        if self.viewing.scene.region().is_some() && !is_fast_forwarding {
             in_flight.extend(self.pictures.traffic.iter().map(Traffic::entries_in_flight));
         }
         let options = self.picture_options(size);
@@ -255,6 +258,9 @@ impl Model {
         let has_same_layout =
             old.is_some_and(|old| old.options.size == size && old.options.lang == self.lang);
 
+        let is_animated =
+            may_move && has_same_layout && (!is_fast_forwarding || self.is_major_change(&options));
+
         let source = PictureSource {
             frame: self.frame.clone(),
             options,
@@ -262,9 +268,25 @@ impl Model {
             in_flight,
             narration: [self.guide.headline.clone(), self.guide.sentence.clone()],
         };
-        self.pictures.show(drawing, may_move && has_same_layout, has_new_events);
+        self.pictures.show(drawing, is_animated, has_new_events);
         self.pictures.picture = Some(picture);
         self.pictures.source = Some(source);
+    }
+
+    /// Whether a change is animated even during a fast-forward, when ordinary writes would keep the
+    /// logs sliding without end. That takes another zoom level, other panels, or a major event.
+    fn is_major_change(&self, options: &PictureOptions) -> bool {
+        let Some(old) = &self.pictures.source else { return false };
+        if old.options.scene.zoom != options.scene.zoom || old.options.clusters != options.clusters
+        {
+            return true;
+        }
+        options.clusters.iter().any(|&cluster| {
+            let new =
+                old.frame.clusters[cluster].event_count..self.cluster_view(cluster).event_count;
+            let events = self.runs.on_screen().events(cluster).get(new).unwrap_or_default();
+            events.iter().any(|event| significance(&event.kind).importance == Importance::Major)
+        })
     }
 
     /// Whether the last picture can stay: the visitor's `options` are the same, and either nothing

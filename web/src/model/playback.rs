@@ -21,9 +21,10 @@ const LARGE_CLUSTER_REGIONS: usize = 500;
 /// The time between two views of a large cluster, for each thousand Regions.
 const VIEW_INTERVAL_PER_1000_REGIONS_MS: f64 = 40.0;
 /// The shortest time between two views of a running cluster. Messages move without new views.
-const MIN_VIEW_INTERVAL_MS: f64 = 80.0;
-/// The time between two views during a long replay, which drawing would slow down.
-const REPLAY_VIEW_INTERVAL_MS: f64 = 250.0;
+pub(super) const MIN_VIEW_INTERVAL_MS: f64 = 80.0;
+/// The time between two views during a fast-forward or a long replay, which drawing would slow
+/// down.
+pub(super) const FAST_VIEW_INTERVAL_MS: f64 = 250.0;
 /// Scrubbing, which is dragging the timeline, ends when the cursor has not moved for this long.
 const SCRUB_REST_MS: f64 = 100.0;
 
@@ -112,6 +113,7 @@ impl Playback {
         frame: &Frame,
         is_urgent: bool,
         is_animating: bool,
+        min_interval_ms: f64,
     ) -> bool {
         // During a pause, a view takes no time away from the simulation.
         if !self.clock.is_playing() {
@@ -136,7 +138,7 @@ impl Playback {
         }
         // During a movement the view stays, so that the texts match the picture.
         let is_in_movement = is_animating && self.since_view_ms < MOVEMENT_MS;
-        if self.since_view_ms < MIN_VIEW_INTERVAL_MS || is_in_movement {
+        if self.since_view_ms < min_interval_ms || is_in_movement {
             return false;
         }
 
@@ -158,7 +160,7 @@ impl Playback {
     /// Ends a frame of a replay. Returns whether the replay's progress should be drawn now.
     pub(super) fn end_replay_frame(&mut self) -> bool {
         self.was_replaying = true;
-        let is_view_due = self.since_view_ms >= REPLAY_VIEW_INTERVAL_MS;
+        let is_view_due = self.since_view_ms >= FAST_VIEW_INTERVAL_MS;
         if is_view_due {
             self.since_view_ms = 0.0;
         }

@@ -143,9 +143,9 @@ impl Model {
     }
 
     /// Updates the texts of the panels that are about to be drawn. Hidden panels are skipped, and
-    /// so are all panels while the visitor drags the timeline.
+    /// so are all panels while they keep their content.
     pub(super) fn fill_panels(&mut self) {
-        if self.playback.is_scrubbing() {
+        if self.is_panel_held() {
             return;
         }
         let is_lab = self.mode == LayoutMode::Lab;

@@ -16,7 +16,7 @@ use super::refresh::Derived;
 use super::side_texts::{LogEntry, connection_log};
 use super::{Effect, LayoutMode, Model, SeekTarget, Update};
 
-/// How often an inspector is rebuilt while time passes, in wall-clock milliseconds.
+/// How often the panel is updated while time passes, in wall-clock milliseconds.
 const REBUILD_INTERVAL_MS: f64 = 250.0;
 
 /// The ID of the narrator's *Why?* button.
@@ -96,8 +96,10 @@ pub(crate) struct SidePanel {
     tab_before_selection: Option<Tab>,
     /// The inputs that the content was built from. The numbers are the clusters' fingerprints.
     made_from: Option<(Tab, InspectorFocus, Lang, Vec<u64>)>,
-    /// The wall-clock time since the content was built.
+    /// The wall-clock time since a frame has last updated the panel.
     waited_ms: f64,
+    /// Whether the panel still shows an earlier view than the picture, because it was not due.
+    is_behind: bool,
 }
 
 impl SidePanel {
@@ -114,6 +116,7 @@ impl SidePanel {
     /// Lets the next refresh rebuild the inspector, however recently that was done.
     pub(super) fn skip_throttle(&mut self) {
         self.waited_ms = REBUILD_INTERVAL_MS;
+        self.is_behind = false;
     }
 
     pub(super) fn add_time(&mut self, elapsed_ms: f64) {
@@ -161,7 +164,6 @@ impl Model {
         match msg {
             SidePanelMsg::Open(tab) => {
                 self.side_panel.open(tab);
-                self.side_panel.skip_throttle();
                 self.invalidate(Derived::Inspector);
             }
             SidePanelMsg::ToggleTool(tool) => {
@@ -254,13 +256,36 @@ impl Model {
         }
     }
 
+    fn is_panel_due(&self) -> bool {
+        !self.playback.clock.is_playing() || self.side_panel.waited_ms >= REBUILD_INTERVAL_MS
+    }
+
+    /// Whether the panel keeps its content when the page is drawn.
+    pub(crate) fn is_panel_held(&self) -> bool {
+        self.playback.is_scrubbing() || self.side_panel.is_behind
+    }
+
+    /// Ends a frame for the lab's panel, which shows a new view now if it is due, and otherwise as
+    /// soon as it is. Returns whether the panel has to be drawn.
+    pub(super) fn end_panel_frame(&mut self, has_new_view: bool) -> bool {
+        if self.mode != LayoutMode::Lab || !(has_new_view || self.side_panel.is_behind) {
+            return false;
+        }
+        let is_due = self.is_panel_due();
+        self.side_panel.is_behind = !is_due;
+        if is_due {
+            self.refresh_side_panel();
+            self.side_panel.waited_ms = 0.0;
+        }
+        is_due
+    }
+
     /// Rebuilds the open inspector if its inputs have changed. While time passes, this is
     /// throttled.
     fn rebuild_inspector(&mut self) {
-        if self.playback.clock.is_playing() && self.side_panel.waited_ms < REBUILD_INTERVAL_MS {
+        if !self.is_panel_due() {
             return;
         }
-        self.side_panel.waited_ms = 0.0;
         // The old content stays until the replay has reached the shown moment.
         if self.past_replay.is_under_way() {
             return;

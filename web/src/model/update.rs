@@ -46,11 +46,17 @@ impl Model {
             self.refresh();
         }
 
+        let is_frame = matches!(msg, Msg::Frame(_));
+
         // The activity, such as a lesson or a drill, may replace or ignore the message.
         let mut update = match self.activity().filter(msg, || self.is_in_exercise()) {
             Some(msg) => self.route(msg),
             None => Update::nothing(),
         };
+        // The panel answers the visitor at once.
+        if update.redraw && !is_frame {
+            self.side_panel.skip_throttle();
+        }
         self.refresh();
         update.redraw |= has_scrubbing_ended;
         if update.redraw {

@@ -11,7 +11,7 @@ use view::guide::{Awaited, Highlight, TrackedWrite};
 
 use crate::model::Model;
 use crate::model::activity::Activity;
-use crate::model::clock::{AUTO_SPEED, PlayMode};
+use crate::model::clock::PlayMode;
 
 /// How long time stands still at a highlight, and how long a sentence stays at least.
 const READING_MS: f64 = 2_500.0;
@@ -233,10 +233,8 @@ fn is_vote(message: &TrafficMessage) -> bool {
 }
 
 impl Model {
-    /// Whether the events set the speed now. Steps of a scenario have their own.
     pub(crate) fn follows_events(&self) -> bool {
-        self.playback.clock.speed_index == AUTO_SPEED
-            && self.playback.clock.mode == PlayMode::Freely
+        self.playback.clock.follows_events()
     }
 
     /// Whether a step of the tour or of a story is playing.

@@ -4,6 +4,7 @@ use super::tour::{click, front_page};
 use super::*;
 use crate::model::filter_and_zoom::FilterMsg;
 use crate::model::library::LibraryMsg;
+use crate::model::viewing::ViewMsg;
 
 #[test]
 fn the_running_front_page_needs_no_frames() {
@@ -64,4 +65,49 @@ fn each_way_into_the_lab_waits_for_the_library_and_survives_a_failed_download() 
         send(&mut model, Msg::Library(LibraryMsg::Arrived));
         assert_eq!((model.mode, &model.notice), (LayoutMode::Lab, &None), "{way:?}");
     }
+}
+
+#[test]
+fn the_running_lab_updates_its_panel_four_times_a_second_and_at_once_for_the_visitor() {
+    let mut model = front_page();
+    send(&mut model, ScreenMsg::ToggleLab.into());
+    send(&mut model, Msg::SetSpeed(2));
+
+    let (mut updates, mut holds) = (0, 0);
+    for _ in 0..250 {
+        send(&mut model, Msg::Frame(16.0));
+        while model.work_slice() {}
+        if model.end_frame().redraw {
+            updates += usize::from(!model.is_panel_held());
+            holds += usize::from(model.is_panel_held());
+        }
+    }
+    assert!((12..=17).contains(&updates) && holds > 0, "{updates} updates in four seconds");
+
+    while !model.is_panel_held() {
+        frame(&mut model);
+    }
+    send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Region)));
+    assert!(!model.is_panel_held() && !model.side_panel.blocks.is_empty());
+}
+
+#[test]
+fn a_fast_forward_draws_four_pictures_a_second_and_still_animates_a_zoom() {
+    let mut model = front_page();
+    send(&mut model, ScreenMsg::ToggleLab.into());
+    send(&mut model, Msg::ToggleQuietSpeedUp);
+    send(&mut model, Msg::SetSpeed(4));
+
+    let mut drawings = Vec::new();
+    for _ in 0..250 {
+        frame(&mut model);
+        drawings.push(model.draw_scene(16.0, true).drawing);
+        assert!(!model.pictures.is_moving());
+    }
+    drawings.dedup();
+    assert!((8..=17).contains(&drawings.len()), "{} pictures in four seconds", drawings.len());
+
+    send(&mut model, ViewMsg::WholeCluster.into());
+    model.draw_scene(0.0, true);
+    assert!(model.pictures.is_moving());
 }

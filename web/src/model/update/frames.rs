@@ -9,9 +9,9 @@ use view::guide::Verdict;
 
 use crate::model::activity::Activity;
 use crate::model::clock::{MAX_FRAME_MS, PlayMode};
-use crate::model::playback::is_large;
+use crate::model::playback::{FAST_VIEW_INTERVAL_MS, MIN_VIEW_INTERVAL_MS, is_large};
 use crate::model::refresh::Derived;
-use crate::model::{Model, Notice, Update};
+use crate::model::{LayoutMode, Model, Notice, Update};
 
 /// How often the runs are saved while time passes, in wall-clock milliseconds.
 const SAVE_INTERVAL_MS: f64 = 3_000.0;
@@ -24,6 +24,11 @@ impl Model {
     /// Whether the current run is being replayed, or an earlier moment of it.
     pub(crate) fn is_replaying(&self) -> bool {
         self.runs.current.is_replaying() || self.is_replaying_past()
+    }
+
+    /// Whether the lab runs so fast that it draws less. Stories and lessons show every movement.
+    pub(crate) fn is_fast_forwarding(&self) -> bool {
+        self.mode == LayoutMode::Lab && self.playback.clock.is_fast()
     }
 
     pub(crate) fn wants_frames(&self) -> bool {
@@ -223,6 +228,7 @@ impl Model {
         effects.extend(self.sync_comparison());
         update.redraw |= !effects.is_empty();
         update.effects.extend(effects);
+        update.redraw |= self.end_panel_frame(update.redraw);
         if update.redraw {
             self.fill_panels();
         }
@@ -300,7 +306,15 @@ impl Model {
     fn is_view_due(&self) -> bool {
         let is_urgent = self.guide.pace.needs_view_now();
         let is_animating = self.pictures.needs_frames();
-        self.playback.is_view_due(&self.runs.current, &self.frame, is_urgent, is_animating)
+        let interval_ms =
+            if self.is_fast_forwarding() { FAST_VIEW_INTERVAL_MS } else { MIN_VIEW_INTERVAL_MS };
+        self.playback.is_view_due(
+            &self.runs.current,
+            &self.frame,
+            is_urgent,
+            is_animating,
+            interval_ms,
+        )
     }
 
     /// Records a view of the simulation's present state, and shows it.
