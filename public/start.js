@@ -6,6 +6,7 @@ import { download } from "./download.js";
 import { startExploring, stopExploring } from "./explore-runner.js";
 import { filterJson } from "./jq-runner.js";
 import { keepOffline } from "./offline.js";
+import { rehearseStart } from "./rehearsal.js";
 
 const { dataset } = document.documentElement;
 
@@ -85,7 +86,8 @@ const wasm = new URL("./regionscope_bg.wasm", import.meta.url);
 const loading = init({ module_or_path: wasm }).catch(async () =>
   init({ module_or_path: await (await download(wasm)).arrayBuffer() }),
 );
-await Promise.all(isFirstVisit() ? [loading] : [loading, fetchLibrary()]);
+const rehearsal = dataset.mode === "playground" ? rehearseStart(loading.then(page.compiledModule)) : undefined;
+await Promise.all([loading, rehearsal, isFirstVisit() ? undefined : fetchLibrary()]);
 // Another tab may have stored a run meanwhile.
 if (!isFirstVisit()) await loadLibrary();
 dispatchEvent(new Event("regionscope-loaded"));

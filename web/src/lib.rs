@@ -11,7 +11,7 @@ mod model;
 mod opening;
 
 use text::Lang;
-use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// Starts the page in the language of a tag such as `zh-CN`.
 #[wasm_bindgen]
@@ -30,4 +30,16 @@ pub fn provide_library(packed: String) {
 #[wasm_bindgen]
 pub fn explore(task: &str, run: &str) {
     effects::workers::run_task(task, run);
+}
+
+/// This module, which `rehearsal.js` shares with its worker.
+#[wasm_bindgen(js_name = compiledModule)]
+pub fn compiled_module() -> JsValue {
+    wasm_bindgen::module()
+}
+
+/// Runs the front page's start in `rehearsal-worker.js`.
+#[wasm_bindgen]
+pub fn rehearse() {
+    opening::rehearse();
 }

@@ -9,20 +9,24 @@ use scenario::{SavedRun, library};
 use sim::RegionId;
 use view::Lang;
 use view::guide::AllowedActions;
+use view::picture::Size;
+use yew::Callback;
 
 use crate::app;
+use crate::components::page::page;
 use crate::effects::screen::{self, root_attribute};
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
 use crate::model::classroom::answers::CollectedAnswers;
 use crate::model::classroom::{CoursePage, StoredCourseState, TAB_LEARNER_KEY};
+use crate::model::clock::MAX_FRAME_MS;
 use crate::model::session::{AfterReplay, Session};
 use crate::model::share::Address;
 use crate::model::storage::{RunStorage, StorageArea};
 use crate::model::story_frame::StoryFrame;
 use crate::model::{
-    AddressMsg, Effect, LayoutMode, Model, Msg, Preference, PreviousExit, RegionDisplay, ShareMsg,
-    StoredValue, Theme, journal,
+    AddressMsg, Effect, LayoutMode, Model, Msg, Preference, PreviousExit, RegionDisplay, ScreenMsg,
+    ShareMsg, StoredValue, Theme, journal,
 };
 
 /// The static picture stays this long at most while the run is replayed behind it.
@@ -45,6 +49,10 @@ pub(crate) struct StartedPage {
 /// Opens the first run, and shows the app. Each stage has a turn of its own, because the browser
 /// compiles each function when it is first called.
 pub(crate) fn begin(lang: Lang) {
+    // The first text that is looked up builds the index of all texts.
+    next_turn(move || {
+        lang.text("play");
+    });
     next_turn(move || {
         let mode = LayoutMode::from_name(&root_attribute("data-mode").unwrap_or_default());
         let saved = first_run(mode);
@@ -57,6 +65,32 @@ pub(crate) fn begin(lang: Lang) {
             });
         });
     });
+}
+
+/// Opens the front page without a document or storage, and discards it. A worker does this before
+/// [`begin`], so that the browser compiles the functions there: see `public/rehearsal.js`.
+pub(crate) fn rehearse() {
+    const PHONE_SCENE: Size = Size::new(366, 500);
+    const FRAME_COUNT: usize = 15;
+    let saved = first_run(LayoutMode::Playground);
+    let session = Session::open(Rc::new(saved.scenario), saved.record, AfterReplay::default());
+    let mut model = Model::from_session(session);
+    model.mode = LayoutMode::Playground;
+    while model.is_replaying() {
+        model.work_slice();
+    }
+    model.persist_runs();
+    model.update(ScreenMsg::Resized(PHONE_SCENE).into());
+    model.update(ScreenMsg::Ready(String::new()).into());
+
+    // These frames include a write, with its messages and the movement of the logs.
+    for _ in 0..FRAME_COUNT {
+        model.update(Msg::Frame(MAX_FRAME_MS));
+        while model.work_slice() {}
+        model.end_frame();
+        model.draw_scene(MAX_FRAME_MS, true);
+    }
+    drop(page(&model, &Rc::default(), &Callback::noop()));
 }
 
 fn next_turn(work: impl FnOnce() + 'static) {
@@ -81,20 +115,16 @@ fn replay_then_show(mut opened: StartedPage, deadline: f64) {
     });
 }
 
-/// Shows the app. On the front page, the slowest parts of its first drawing get turns of their own.
+/// Shows the app. On the front page, the picture's first layout gets a turn of its own.
 fn show_app(mut opened: StartedPage) {
     if opened.model.mode != LayoutMode::Playground {
         return app::show(opened);
     }
-    // The tour parses its scenarios on first use, so let that happen in this turn.
-    opened.model.tour.parts();
-    next_turn(move || {
-        // The static picture has the room that the live one will get.
-        opened.model.screen.scene_box = screen::scene_size();
-        // Lay the picture out once in advance, with no time passed and no motion.
-        opened.model.draw_scene(0.0, false);
-        next_turn(move || app::show(opened));
-    });
+    // The static picture has the room that the live one will get.
+    opened.model.screen.scene_box = screen::scene_size();
+    // Lay the picture out once in advance, with no time passed and no motion.
+    opened.model.draw_scene(0.0, false);
+    next_turn(move || app::show(opened));
 }
 
 /// The run that the page begins with: the tour on the front page, and otherwise the playground.

@@ -25,6 +25,11 @@ pub const FILES: &[LibraryFile] = include!(concat!(env!("OUT_DIR"), "/files.rs")
 
 static PROVIDED: OnceLock<Vec<LibraryFile>> = OnceLock::new();
 
+thread_local! {
+    /// The page calls [`contains`] whenever it saves its run, and parsing takes most of a frame.
+    static LAST_LOADED: RefCell<Option<Scenario>> = const { RefCell::new(None) };
+}
+
 /// Gives a wasm module the content of [`FILES`].
 pub fn provide(files: Vec<LibraryFile>) {
     PROVIDED.get_or_init(|| files);
@@ -126,9 +131,19 @@ pub fn tour_ids() -> impl DoubleEndedIterator<Item = &'static str> + Clone {
     TOUR.iter().map(|(id, _)| *id)
 }
 
+/// The indexes of the tour's files that begin an act. It searches their text, because parsing them
+/// all would delay the front page.
+pub fn tour_act_starts() -> Vec<usize> {
+    let files = TOUR.iter().enumerate();
+    files.filter(|(_, (_, text))| text.contains("\ncause ")).map(|(index, _)| index).collect()
+}
+
 /// Parses the current revision of the library scenario with this ID.
 pub fn load(id: &str) -> Option<Scenario> {
-    Some(Scenario::parse(id, source_text(id)?).expect("the tests parse every file of the library"))
+    let scenario =
+        Scenario::parse(id, source_text(id)?).expect("the tests parse every file of the library");
+    LAST_LOADED.set(Some(scenario.clone()));
+    Some(scenario)
 }
 
 /// Like [`load`], for one of the scenario's variants.
@@ -138,10 +153,6 @@ pub fn load_variant(id: &str, variant: u32) -> Option<Scenario> {
 
 /// Whether `scenario` equals the library's scenario of its ID, so that the ID can stand for it.
 pub fn contains(scenario: &Scenario) -> bool {
-    thread_local! {
-        // The page calls this whenever it saves its run, and parsing takes most of a frame.
-        static LAST_LOADED: RefCell<Option<Scenario>> = const { RefCell::new(None) };
-    }
     LAST_LOADED.with_borrow_mut(|cached| {
         if cached.as_ref() != Some(scenario) {
             *cached = load_variant(&scenario.id, scenario.variant);

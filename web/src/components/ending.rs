@@ -30,7 +30,7 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
     };
 
     // The chart shows how the first act ends in each release. A click plays it in that release.
-    let first_act = &tour.parts()[0];
+    let first_act = tour.part(0);
     let choose = send.reform(|release| ComparisonMsg::ChooseForFirstAct(release).into());
     let on_click = ReleaseClick::Button(choose);
     let chart =

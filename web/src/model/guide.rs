@@ -182,7 +182,7 @@ impl Model {
         };
         let label = match (self.next_on_tour(), &self.guide.bar.suggestion) {
             (Some(TourNext::Step(step)), _) => label_of(&steps[step]),
-            (Some(TourNext::Part(part)), _) => label_of(self.tour.parts()[part].steps.first()?),
+            (Some(TourNext::Part(part)), _) => label_of(self.tour.part(part).steps.first()?),
             (Some(TourNext::Skip), _) => lang.text("tour-skip").to_owned(),
             // Only the front page has the tour's closing section, to which this button leads.
             (Some(TourNext::Ending), _) if self.mode != LayoutMode::Playground => return None,

@@ -32,9 +32,11 @@ pub(crate) enum TourMsg {
     ShowEnding,
 }
 
-#[derive(Default)]
 pub(crate) struct Tour {
-    parts: OnceCell<Vec<Scenario>>,
+    /// Each part's ID and scenario. A part is parsed when first needed, so the page starts sooner.
+    parts: Vec<(&'static str, OnceCell<Scenario>)>,
+    /// The first part of each act.
+    act_starts: Vec<usize>,
     /// The first part of each act whose end the visitor has seen.
     seen_acts: Vec<usize>,
     /// Whether the visitor has chosen free play without having acted yet.
@@ -55,15 +57,27 @@ pub(crate) enum TourNext {
     Ending,
 }
 
+impl Default for Tour {
+    fn default() -> Tour {
+        Tour {
+            parts: library::tour_ids().map(|id| (id, OnceCell::new())).collect(),
+            act_starts: library::tour_act_starts(),
+            seen_acts: Vec::new(),
+            has_left: false,
+            is_unfolded: false,
+        }
+    }
+}
+
 impl Tour {
-    /// The parts, in order. They are parsed when first needed, so that the page starts sooner.
-    pub(crate) fn parts(&self) -> &[Scenario] {
-        self.parts.get_or_init(|| library::tour_ids().filter_map(library::load).collect())
+    pub(crate) fn part(&self, index: usize) -> &Scenario {
+        let (id, scenario) = &self.parts[index];
+        scenario.get_or_init(|| library::load(id).expect("the tour is part of the program"))
     }
 
     /// The first part of each act, with its index. Only such a part lists causes.
     pub(crate) fn acts(&self) -> impl Iterator<Item = (usize, &Scenario)> {
-        self.parts().iter().enumerate().filter(|(_, part)| !part.causes.is_empty())
+        self.act_starts.iter().map(|&first| (first, self.part(first)))
     }
 
     /// The index of the experiment.
@@ -77,7 +91,7 @@ impl Tour {
         if part == Tour::experiment() {
             return part;
         }
-        self.acts().map(|(first, _)| first).filter(|first| *first <= part).last().unwrap_or(0)
+        self.act_starts.iter().copied().rfind(|first| *first <= part).unwrap_or(0)
     }
 
     pub(crate) fn has_seen(&self, act: usize) -> bool {
@@ -86,18 +100,18 @@ impl Tour {
 
     /// The numbers of steps that the act of `part` has before that part, and after it.
     fn steps_around(&self, part: usize) -> (usize, usize) {
-        let steps = |parts: &[Scenario]| parts.iter().map(|scenario| scenario.steps.len()).sum();
+        let steps = |index: usize| self.part(index).steps.len();
         let mut last = part;
         while let Some(next) = self.continuation(last) {
             last = next;
         }
-        (steps(&self.parts()[self.act_of(part)..part]), steps(&self.parts()[part + 1..=last]))
+        ((self.act_of(part)..part).map(steps).sum(), (part + 1..=last).map(steps).sum())
     }
 
     /// The index of the next part, if it continues the same act.
     fn continuation(&self, part: usize) -> Option<usize> {
         let next = part + 1;
-        (next < self.parts().len() && self.act_of(next) == self.act_of(part)).then_some(next)
+        (next < self.parts.len() && self.act_of(next) == self.act_of(part)).then_some(next)
     }
 }
 

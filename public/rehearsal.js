@@ -1,0 +1,42 @@
+// Chromium compiles a WebAssembly function when it is first called, on the calling thread. That is
+// half of the work of the front page's start, and would block a phone. Threads share a module's
+// compiled code, so a worker rehearses the start first.
+
+/** The page starts after this long even if the worker has not answered. */
+const PATIENCE_MS = 1500;
+
+/**
+ * Starts the worker at once, and has it rehearse when the module has arrived. A worker that fails
+ * is no error: the page then compiles the functions itself.
+ * @param {Promise<WebAssembly.Module>} loading
+ * @returns {Promise<void>}
+ */
+export async function rehearseStart(loading) {
+  /** @type {Worker | undefined} */
+  let worker;
+  try {
+    worker = new Worker(new URL("./rehearsal-worker.js", import.meta.url), { type: "module" });
+    const ended = answerOrError(worker);
+    worker.postMessage(await loading);
+    await Promise.race([ended, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))]);
+  } catch {
+    // start.js reports a module that does not load.
+  } finally {
+    worker?.terminate();
+  }
+}
+
+/**
+ * @param {Worker} worker
+ * @returns {Promise<void>}
+ */
+function answerOrError(worker) {
+  return new Promise((resolve) => {
+    worker.onmessage = () => resolve();
+    worker.onerror = (event) => {
+      // Otherwise the error would reach the window, and count as a failure of the page.
+      event.preventDefault();
+      resolve();
+    };
+  });
+}
