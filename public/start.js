@@ -6,7 +6,7 @@ import { download } from "./download.js";
 import { startExploring, stopExploring } from "./explore-runner.js";
 import { filterJson } from "./jq-runner.js";
 import { keepOffline } from "./offline.js";
-import { rehearseStart } from "./rehearsal.js";
+import { precompileStart } from "./precompile.js";
 
 const { dataset } = document.documentElement;
 
@@ -86,8 +86,8 @@ const wasm = new URL("./regionscope_bg.wasm", import.meta.url);
 const loading = init({ module_or_path: wasm }).catch(async () =>
   init({ module_or_path: await (await download(wasm)).arrayBuffer() }),
 );
-const rehearsal = dataset.mode === "playground" ? rehearseStart(loading.then(page.compiledModule)) : undefined;
-await Promise.all([loading, rehearsal, isFirstVisit() ? undefined : fetchLibrary()]);
+const precompiling = dataset.mode === "playground" ? precompileStart(loading.then(page.compiledModule)) : undefined;
+await Promise.all([loading, precompiling, isFirstVisit() ? undefined : fetchLibrary()]);
 // Another tab may have stored a run meanwhile.
 if (!isFirstVisit()) await loadLibrary();
 dispatchEvent(new Event("regionscope-loaded"));

@@ -30,10 +30,12 @@ fn main() -> Result<()> {
     playground::open(&browser)?;
     idle(&browser)?;
     show_both(&browser)?;
-    println!("frame\t{}", frames(&browser, MESSAGES_FLY)?);
+    let without_panel = frames(&browser, MESSAGES_FLY)?;
+    println!("frame\t{without_panel}");
     browser.test_id("toggle-lab")?.click()?;
     browser.test_id("inspect-region")?.click()?;
-    println!("frame-panel\t{}", frames(&browser, MESSAGES_FLY)?);
+    let with_panel = frames(&browser, MESSAGES_FLY)?;
+    println!("frame-panel\t{:.1} x: {with_panel}", with_panel.p95_ms / without_panel.p95_ms);
     browser.test_id("toggle-lab")?.click()?;
     println!("movement\t{}", movements(&browser)?);
     browser.without_waiting(|| clicks(&browser))?;
@@ -82,7 +84,7 @@ fn show_both(browser: &Browser) -> Result<()> {
 
 /// Zooms in and out for as long as [`frames`] watches. That is the largest movement: every shape
 /// takes part.
-fn movements(browser: &Browser) -> Result<String> {
+fn movements(browser: &Browser) -> Result<FrameTimes> {
     let zoom = "const [button] = arguments;
         window.zooming = setInterval(() => document.querySelector(button).click(), 700);";
     browser.execute(zoom, &[json!(OTHER_DISTANCE)])?;
@@ -119,7 +121,7 @@ fn wasm(browser: &Browser) -> Result<()> {
 
 /// Watches ten seconds of a running page. The work of a frame lasts from its first callback until
 /// it is painted, and counts if this layer of the picture moves in it, by the page or the browser.
-fn frames(browser: &Browser, layer: &str) -> Result<String> {
+fn frames(browser: &Browser, layer: &str) -> Result<FrameTimes> {
     let script = "const work = [], begun = performance.now();
         const clock = () => document.querySelector('[data-testid=elapsed]').dataset.ms;
         const ask = window.requestAnimationFrame.bind(window), before = clock();
@@ -160,8 +162,25 @@ fn frames(browser: &Browser, layer: &str) -> Result<String> {
             done([percentile(work, 0.95), Math.max(...work), rate, speed]);
         }, 10000));";
     let script = format!("const layer = document.querySelector('.screen {layer}'); {script}");
-    let [p95, slowest, rate, speed] = measure(browser, &script).context("nothing moves")?;
-    Ok(format!("{p95:.1} ms (slowest {slowest:.0}), {rate:.0} fps, at {speed:.1} x real time"))
+    let [p95_ms, slowest_ms, rate, speed] = measure(browser, &script).context("nothing moves")?;
+    Ok(FrameTimes { p95_ms, slowest_ms, rate, speed })
+}
+
+struct FrameTimes {
+    p95_ms: f64,
+    slowest_ms: f64,
+    /// Frames a second.
+    rate: f64,
+    /// Simulated time for each unit of real time.
+    speed: f64,
+}
+
+impl std::fmt::Display for FrameTimes {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let FrameTimes { p95_ms, slowest_ms, rate, speed } = self;
+        write!(f, "{p95_ms:.1} ms (slowest {slowest_ms:.0}), ")?;
+        write!(f, "{rate:.0} fps, at {speed:.1} x real time")
+    }
 }
 
 /// The time from the release of the mouse button until its effect is painted, in two running

@@ -83,7 +83,7 @@ pub(crate) struct App {
     focused_part: Option<effects::SavedFocus>,
     /// The timestamp of the last frame; `None` while no frames are requested.
     last_frame: Option<f64>,
-    /// The length of the last frame, if it has left the picture to the next one.
+    /// The elapsed time of the previous frame, if that frame did not draw the picture.
     postponed_picture_ms: Option<f64>,
     send: Callback<Msg>,
     _keys: Option<EventListener>,

@@ -32,14 +32,14 @@ pub fn explore(task: &str, run: &str) {
     effects::workers::run_task(task, run);
 }
 
-/// This module, which `rehearsal.js` shares with its worker.
+/// This module, which `precompile.js` shares with its worker.
 #[wasm_bindgen(js_name = compiledModule)]
 pub fn compiled_module() -> JsValue {
     wasm_bindgen::module()
 }
 
-/// Runs the front page's start in `rehearsal-worker.js`.
+/// Runs the front page's start in `precompile-worker.js`.
 #[wasm_bindgen]
-pub fn rehearse() {
-    opening::rehearse();
+pub fn precompile() {
+    opening::precompile();
 }

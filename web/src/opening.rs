@@ -68,8 +68,8 @@ pub(crate) fn begin(lang: Lang) {
 }
 
 /// Opens the front page without a document or storage, and discards it. A worker does this before
-/// [`begin`], so that the browser compiles the functions there: see `public/rehearsal.js`.
-pub(crate) fn rehearse() {
+/// [`begin`], so that the browser compiles the functions there: see `public/precompile.js`.
+pub(crate) fn precompile() {
     const PHONE_SCENE: Size = Size::new(366, 500);
     const FRAME_COUNT: usize = 15;
     let saved = first_run(LayoutMode::Playground);

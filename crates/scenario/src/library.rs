@@ -212,6 +212,13 @@ mod tests {
     }
 
     #[test]
+    fn an_act_begins_with_each_file_of_the_tour_that_has_a_cause() {
+        for (index, part) in tour_ids().filter_map(load).enumerate() {
+            assert_eq!(tour_act_starts().contains(&index), !part.causes.is_empty(), "{}", part.id);
+        }
+    }
+
+    #[test]
     fn titles_are_those_of_the_incidents() {
         let read = incident_ids().filter_map(load).map(|scenario| scenario.title);
         let listed: Vec<Text> = incident_titles().map(|(_, title)| title).collect();

@@ -174,7 +174,7 @@ episode-disks-full = { $count ->
    *[other] the disks of { $stores } are full, so writes stop
 }
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority with room. It still sends its log to a full store, or not even a repair could commit.
+episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority with room. It still sends its log to a full store, so that a repair can commit.
 episode-leader-cannot-commit = { $store } leads, but can commit no new write. That takes a majority of voters that both answer and have room on their disks.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-writes-still-wait = { $done }, but your app cannot write yet
@@ -323,7 +323,7 @@ episode-adding-on = PD is adding the missing replicas on { $stores }
 episode-scale-in-finished = { $store } is empty now, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
 episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
 episode-only-balances = So far PD moves only a few replicas, to even out the stores. It replaces all those on { $store } once that store is Down.
-episode-ignores-zones = PD does not try to give each Region a voter in the new zone. It spreads replicas over zones only if location-labels is set, and here it is not.
+episode-ignores-zones = PD pays no attention to the new zone. It spreads a Region's voters over the zones only if location-labels is set, and here it is not.
 episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
 episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
 episode-other-regions-first = { $count ->

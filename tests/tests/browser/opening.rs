@@ -14,17 +14,17 @@ fn the_front_page_goes_live_and_shows_the_bug_without_an_error() -> Result<()> {
     ensure!(browser.title()?.contains("RegionScope"), "titled {:?}", browser.title()?);
     playground::skip_to_contrast(&browser)?;
 
-    // The page ignores a rehearsal that fails, so only a direct call shows that it works.
-    let rehearse = "return fetch('build.json').then(answer => answer.json()).then(build => {
-        const script = build.pages['index.html'].find(path => path.includes('rehearsal-worker'));
+    // The page ignores a worker that fails, so only a direct call shows that it works.
+    let precompile = "return fetch('build.json').then(answer => answer.json()).then(build => {
+        const script = build.pages['index.html'].find(path => path.includes('precompile-worker'));
         const worker = new Worker(script, { type: 'module' });
         worker.postMessage(regionscope.compiledModule());
         return new Promise(done => {
             worker.onmessage = worker.onerror = event => done(event.data ?? event.message);
         });
     })";
-    let answer = browser.execute(rehearse, &[])?;
-    ensure!(answer == "rehearsed", "the rehearsal ends with {answer}");
+    let answer = browser.execute(precompile, &[])?;
+    ensure!(answer == "precompiled", "the worker ends with {answer}");
     ensure_no_errors(&browser)
 }
 

@@ -24,7 +24,7 @@ pub(crate) const SPEEDS: [Speed; 8] = [
 pub(crate) const AUTO_SPEED: usize = SPEEDS.len();
 /// The speed of a scenario's steps and of replayed time under [`AUTO_SPEED`].
 const STEP_SPEED: f64 = 8.0;
-/// From this speed on, a write a second changes the picture before its last movement has ended.
+/// From this speed on, writes arrive faster than their animations finish.
 const FAST_FORWARD_SPEED: f64 = 4.0;
 
 /// The most wall-clock time that one frame counts for, so that a page that was hidden continues

@@ -32,7 +32,9 @@ impl Model {
     pub(crate) fn branch_cluster_names(&self, number: u32) -> Vec<String> {
         let Some(branch) = self.runs.saved(number) else { return self.cluster_names() };
         let releases: Vec<_> = branch.record.clusters.iter().map(|config| config.release).collect();
-        (0..releases.len()).map(|cluster| name_among(&releases, cluster, self.lang)).collect()
+        (0..releases.len())
+            .map(|cluster| name_from_releases(&releases, cluster, self.lang))
+            .collect()
     }
 
     /// Adds or removes a cluster, and replays the run.
@@ -168,11 +170,11 @@ fn single_cluster(input: &mut RunInput) -> Option<&mut usize> {
 
 pub(super) fn cluster_name(run: &Run, cluster: usize, lang: Lang) -> String {
     let releases: Vec<_> = run.clusters().iter().map(|simulated| simulated.release).collect();
-    name_among(&releases, cluster, lang)
+    name_from_releases(&releases, cluster, lang)
 }
 
 /// A cluster's release, or "Custom" for behaviors that no release has, followed by its suffix.
-fn name_among(releases: &[Option<Release>], cluster: usize, lang: Lang) -> String {
+fn name_from_releases(releases: &[Option<Release>], cluster: usize, lang: Lang) -> String {
     let name = releases[cluster].map_or(lang.text("release-custom"), Release::name);
     format!("{name}{}", cluster_suffix(releases, cluster))
 }

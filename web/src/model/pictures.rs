@@ -228,7 +228,7 @@ impl Model {
     fn compose_picture(&mut self, size: Size, may_move: bool) {
         let run = self.run_at(self.frame.at);
         // Only an enlarged Region shows Raft logs, and so needs the entries that are in flight.
-        // During a fast-forward, the logs do not wait for their dots.
+        // During a fast-forward, entries appear at once, before their messages arrive.
         let is_fast_forwarding = self.is_fast_forwarding();
         let mut in_flight = Vec::new();
         if self.viewing.scene.region().is_some() && !is_fast_forwarding {

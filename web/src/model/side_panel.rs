@@ -257,7 +257,10 @@ impl Model {
     }
 
     fn is_panel_due(&self) -> bool {
-        !self.playback.clock.is_playing() || self.side_panel.waited_ms >= REBUILD_INTERVAL_MS
+        // A fast-forward has so few views that the panel can show each of them.
+        !self.playback.clock.is_playing()
+            || self.is_fast_forwarding()
+            || self.side_panel.waited_ms >= REBUILD_INTERVAL_MS
     }
 
     /// Whether the panel keeps its content when the page is drawn.
@@ -265,8 +268,8 @@ impl Model {
         self.playback.is_scrubbing() || self.side_panel.is_behind
     }
 
-    /// Ends a frame for the lab's panel, which shows a new view now if it is due, and otherwise as
-    /// soon as it is. Returns whether the panel has to be drawn.
+    /// Updates the lab's panel if it is due, or else marks it as behind. Returns whether the panel
+    /// has to be drawn.
     pub(super) fn end_panel_frame(&mut self, has_new_view: bool) -> bool {
         if self.mode != LayoutMode::Lab || !(has_new_view || self.side_panel.is_behind) {
             return false;

@@ -46,7 +46,8 @@ impl Model {
             self.refresh();
         }
 
-        let is_frame = matches!(msg, Msg::Frame(_));
+        // Frames and the workers' reports arrive many times a second.
+        let is_frequent = matches!(msg, Msg::Frame(_) | Msg::Comparison(_) | Msg::Search(_));
 
         // The activity, such as a lesson or a drill, may replace or ignore the message.
         let mut update = match self.activity().filter(msg, || self.is_in_exercise()) {
@@ -54,7 +55,7 @@ impl Model {
             None => Update::nothing(),
         };
         // The panel answers the visitor at once.
-        if update.redraw && !is_frame {
+        if update.redraw && !is_frequent {
             self.side_panel.skip_throttle();
         }
         self.refresh();

@@ -197,12 +197,11 @@ fn draw_footer(pen: &mut Pen<'_>) {
     let mut right = layout.content.right();
     if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
         let font = Font::small(grade.into()).align_right();
-        let width = pen.text_width(&problem, font);
-        // In a contrast, the finding on the left may need this room.
-        if !pen.is_contrast() || grade == Grade::Broken || left + width <= right {
-            pen.draw_text(("rest-trouble", 0, 0), &problem, (right, y), font);
-            right -= width + 0.5 * em;
-        }
+        // In a contrast, the finding on the left may leave room only for the problem's sign.
+        let is_crowded = pen.is_contrast() && left + pen.text_width(&problem, font) > right;
+        let problem = if is_crowded { labels::grade_sign(grade).to_string() } else { problem };
+        pen.draw_text(("rest-trouble", 0, 0), &problem, (right, y), font);
+        right -= pen.text_width(&problem, font) + 0.5 * em;
     }
     let font = Font::small(Color::Soft).align_right();
     pen.draw_first_fitting(
@@ -249,9 +248,9 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
         if pen.is_contrast() && verdict.health == Health::Degraded {
             let finding =
                 format!("{} {}", labels::grade_sign(Grade::AtRisk), verdict.finding_text(lang));
-            // The finding matters more than the hidden Regions, unless some of those are broken.
-            let has_broken = pen.panel.hidden_regions.is_some_and(|hidden| hidden.broken > 0);
-            let width = if has_broken { max_width } else { layout.content.width - 2.5 * em };
+            // The finding matters more than the hidden Regions, which keep only a sign and a
+            // number.
+            let width = max_width.max(layout.content.width - 3.5 * em);
             text = pen.ellipsized(&finding, Font::small(color).bold(), width);
         }
         notes.push((counted_verdict_name(pen), color, text));

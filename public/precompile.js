@@ -1,24 +1,24 @@
 // Chromium compiles a WebAssembly function when it is first called, on the calling thread. That is
 // half of the work of the front page's start, and would block a phone. Threads share a module's
-// compiled code, so a worker rehearses the start first.
+// compiled code, so a worker runs the start first.
 
 /** The page starts after this long even if the worker has not answered. */
-const PATIENCE_MS = 1500;
+const TIMEOUT_MS = 1500;
 
 /**
- * Starts the worker at once, and has it rehearse when the module has arrived. A worker that fails
+ * Starts the worker at once, and gives it the module when that has arrived. A worker that fails
  * is no error: the page then compiles the functions itself.
  * @param {Promise<WebAssembly.Module>} loading
  * @returns {Promise<void>}
  */
-export async function rehearseStart(loading) {
+export async function precompileStart(loading) {
   /** @type {Worker | undefined} */
   let worker;
   try {
-    worker = new Worker(new URL("./rehearsal-worker.js", import.meta.url), { type: "module" });
+    worker = new Worker(new URL("./precompile-worker.js", import.meta.url), { type: "module" });
     const ended = answerOrError(worker);
     worker.postMessage(await loading);
-    await Promise.race([ended, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))]);
+    await Promise.race([ended, new Promise((resolve) => setTimeout(resolve, TIMEOUT_MS))]);
   } catch {
     // start.js reports a module that does not load.
   } finally {
