@@ -549,8 +549,8 @@ impl Model {
     }
 
     /// The Region that the inspectors show. In order of preference, it is pinned, selected,
-    /// hovered, enlarged, different between the clusters, queried by the scenario, or simply the
-    /// first.
+    /// hovered, enlarged, different between the clusters, queried by the scenario, unavailable, or
+    /// simply the first.
     pub(crate) fn focused_region(&self) -> Option<RegionId> {
         let region_of = |entity: Option<EntityRef>| entity.and_then(EntityRef::region);
         let pointed_at = region_of(self.selected).or(region_of(self.hovered));
@@ -568,7 +568,9 @@ impl Model {
         if queried.as_ref().is_some_and(differs) {
             return queried;
         }
-        regions().find(differs).or(queried).or_else(|| regions().next())
+        let unavailable =
+            || regions().find(|region| self.cluster_view(0).matrix.outages.contains_key(region));
+        regions().find(differs).or(queried).or_else(unavailable).or_else(|| regions().next())
     }
 
     /// The first Region that a step of the scenario queries in PD.

@@ -560,12 +560,12 @@ complete-next = Next
 console-answer = Output
 
 # What was done, in the list of events
-store-stopped = Store stopped: { $stores }
-store-restarted = Store restarted: { $stores }
-store-started = Store started: { $stores }
+store-stopped = Stopped store { $stores }
+store-restarted = Restarted store { $stores }
+store-started = Started store { $stores }
 store-added = Store added: { $stores } ({ $engine })
-store-paused = Store paused: { $stores }
-store-resumed = Store resumed: { $stores }
+store-paused = Paused store { $stores }
+store-resumed = Resumed store { $stores }
 disk-lost = Store { $store } lost its disk
 disk-slow = Disk writes on store { $store } take { $span }
 disk-normal = Disk writes on store { $store } are back to normal

@@ -371,6 +371,7 @@ summary-voters = { $total ->
    *[other] { $working } of { $total } voters
 }
 summary-leads = { $leader } leads, with { $voters } working.
+summary-leads-alone = Writes fail: with { $voters } working, there is no majority. { $leader } has not stepped down as the leader.
 summary-leads-writes-fail = Writes fail. { $leader } is the leader, with { $voters } working.
 summary-no-leader-yet = No leader is elected yet, with { $voters } working.
 summary-no-majority = It has no leader. With { $voters } working, there is no majority to elect one.
@@ -378,6 +379,7 @@ summary-store = { $count ->
     [one] { $process }, and { $record }. It is a member of { $count } Region.
    *[other] { $process }, and { $record }. It is a member of { $count } Regions, and the leader of { $leaders } of them.
 }
+summary-store-faults = It has a problem: { $faults }. { $sentence }
 summary-store-runs = It runs
 summary-store-waits = It is starting
 summary-store-stopped = It is stopped

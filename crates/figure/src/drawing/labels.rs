@@ -17,17 +17,13 @@ use view::picture::{
 };
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement};
 use view::state::cluster_view::StatusInPd;
-use view::state::flags::StoreFault;
 use view::state::links::LinkFault;
 use view::state::participation::Participation;
-use view::words::flags::store_fault_name;
+pub(super) use view::words::faults::{fault_badge, link_fault};
+use view::words::faults::{status_name, texts};
 
 use super::item::Color;
 use super::log_summary::LogOffset;
-
-fn texts(keys: &[&'static str], lang: Lang) -> Vec<String> {
-    keys.iter().map(|key| lang.text(key).to_owned()).collect()
-}
 
 /// Describes the picture for screen readers, panel by panel.
 pub(super) fn summary(picture: &Picture, lang: Lang) -> String {
@@ -244,13 +240,6 @@ pub(super) fn describe_pd(panel: &Panel, lang: Lang) -> String {
     format!("PD: {}", wordings[0])
 }
 
-fn status_name(pd_status: StatusInPd, lang: Lang) -> &'static str {
-    match pd_status {
-        StatusInPd::Known(status) => status.name(),
-        StatusInPd::Unknown => lang.text("picture-no-record"),
-    }
-}
-
 /// Whether PD would accept a card's stores if they started again.
 pub(super) fn can_return(column: &Column) -> bool {
     !matches!(
@@ -357,77 +346,6 @@ pub(super) fn describe_store(column: &Column, lang: Lang) -> String {
     let longest_wording = |badge: &FaultBadge| fault_badge(*badge, lang).swap_remove(0);
     facts.extend(column.badges.iter().map(longest_wording));
     format!("{}: {}", column.name(), lang.list(&facts))
-}
-
-/// The wordings of a fault badge on a store's card.
-pub(super) fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
-    match badge {
-        FaultBadge::DiskLost => texts(&["picture-disk-lost", "picture-disk-lost-short"], lang),
-        FaultBadge::CutOff => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
-        FaultBadge::DiskFull => texts(&["picture-disk-full", "picture-disk-full-short"], lang),
-        FaultBadge::LowSpace => texts(&["picture-low-space"], lang),
-        FaultBadge::NoPd => texts(&["picture-no-pd", "picture-no-pd-short"], lang),
-        FaultBadge::NoLink(store) => {
-            vec![text!(lang, "picture-no-link", store), format!("✕ {store}")]
-        }
-        FaultBadge::NoAddress(store) => {
-            vec![text!(lang, "picture-no-address", store), format!("{store} → ?")]
-        }
-        // To a newcomer, "Offline" alone means that the store cannot be reached.
-        FaultBadge::PdStatus(StatusInPd::Known(StoreStatus::Offline)) => {
-            texts(&["picture-leaving", "picture-leaving-short"], lang)
-        }
-        FaultBadge::PdStatus(status) => {
-            let state = status_name(status, lang);
-            let mut wordings = vec![text!(lang, "picture-in-pd", state), state.to_owned()];
-            if status.is_silent() {
-                wordings.push(text!(lang, "picture-silent"));
-            }
-            wordings
-        }
-        FaultBadge::Machine(fault @ StoreFault::SlowDisk(_)) => {
-            let short = texts(&["store-mark-slow-disk", "picture-slow-disk-short"], lang);
-            [vec![store_fault_name(fault, lang)], short].concat()
-        }
-        FaultBadge::Machine(StoreFault::Unmounted) => {
-            texts(&["store-mark-unmounted", "picture-unmounted-short"], lang)
-        }
-        FaultBadge::Machine(fault) => vec![store_fault_name(fault, lang)],
-        FaultBadge::DropsAll(region) => link_fault(LinkFault::DropsAll(region), lang),
-        FaultBadge::Unreliable => link_fault(LinkFault::Unreliable, lang),
-        FaultBadge::SlowLink(ms, other_end) => {
-            let mut wordings = link_fault(LinkFault::Slow(ms), lang);
-            if let Some(store) = other_end {
-                wordings[0] = text!(lang, "picture-link-slow-to", store);
-            }
-            wordings
-        }
-        FaultBadge::WouldHelp => texts(&["picture-would-help", "picture-would-help-short"], lang),
-    }
-}
-
-/// The wordings of a link's fault. The first has all the details.
-pub(super) fn link_fault(fault: LinkFault, lang: Lang) -> Vec<String> {
-    match fault {
-        LinkFault::Cut => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
-        LinkFault::DropsAll(None) => texts(&["picture-link-drops", "picture-cut-off-short"], lang),
-        LinkFault::DropsAll(Some(region)) => vec![
-            text!(lang, "picture-link-drops-region", region),
-            text!(lang, "picture-link-drops-region-short", region),
-            text!(lang, "picture-cut-off-short"),
-        ],
-        LinkFault::Unreliable => texts(
-            &["picture-link-unreliable", "picture-link-faulty", "picture-link-faulty-short"],
-            lang,
-        ),
-        LinkFault::Slow(ms) => {
-            let delay =
-                if ms % 1_000 == 0 { format!("{} s", ms / 1_000) } else { format!("{ms} ms") };
-            let mut wordings = vec![text!(lang, "picture-link-delay", delay)];
-            wordings.extend(texts(&["picture-link-slow", "picture-link-slow-short"], lang));
-            wordings
-        }
-    }
 }
 
 /// The wordings of a replica's role or state. `is_renewed` says that it replaces a destroyed one.

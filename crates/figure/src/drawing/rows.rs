@@ -445,6 +445,8 @@ fn members_that_fit(members: &[RowMember], card_width: f64, radius: f64) -> Vec<
         shown.stable_sort_by_key(|member| (!member.is_harmful, !member.state.is_unresponsive()));
         shown.truncate(max_count);
     }
+    // A card named "TiKV 5,6,8" must show the leader on store 8 in its third place.
+    shown.stable_sort_by_key(|member| member.store);
     shown
 }
 

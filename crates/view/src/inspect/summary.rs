@@ -5,9 +5,11 @@ use sim::{Cluster, RegionId, StoreId};
 use text::{short_list, text};
 
 use super::{InspectorFocus, Tab, store_label};
+use crate::picture::{FaultBadge, badges_of};
 use crate::state::cluster_view::StatusInPd;
 use crate::state::participation::VoterCount;
 use crate::why::Question;
+use crate::words::faults::fault_badge;
 use crate::words::phrases;
 use crate::{ClusterView, Lang};
 
@@ -59,6 +61,9 @@ fn region_summary(cluster: &Cluster, view: &ClusterView, region: RegionId, lang:
     let voters = text!(lang, "summary-voters", working, total);
     let sentence = match row.leader.map(|store| store_label(cluster, store)) {
         Some(leader) if view.can_write(row) => text!(lang, "summary-leads", leader, voters),
+        Some(leader) if !view.matrix.can_elect(row) => {
+            text!(lang, "summary-leads-alone", leader, voters)
+        }
         Some(leader) => text!(lang, "summary-leads-writes-fail", leader, voters),
         None if view.matrix.can_elect(row) => text!(lang, "summary-no-leader-yet", voters),
         None => text!(lang, "summary-no-majority", voters),
@@ -92,7 +97,16 @@ fn store_summary(cluster: &Cluster, view: &ClusterView, id: StoreId, lang: Lang)
     let rows = || view.matrix.rows.iter();
     let count = rows().filter(|row| row.replica_on(id).is_some()).count();
     let leaders = rows().filter(|row| row.leader == Some(id)).count();
-    let sentence = text!(lang, "summary-store", process, record, count, leaders);
+    let mut sentence = text!(lang, "summary-store", process, record, count, leaders);
+
+    // A fault comes first, unless that sentence has told it.
+    let mut badges = badges_of(view, id);
+    badges.retain(|badge| !matches!(badge, FaultBadge::PdStatus(_) | FaultBadge::DiskLost));
+    if !badges.is_empty() {
+        let names: Vec<_> =
+            badges.iter().map(|badge| fault_badge(*badge, lang).remove(0)).collect();
+        sentence = text!(lang, "summary-store-faults", faults = lang.list(&names), sentence);
+    }
     Summary { heading, sentence, why: store.is_stopped().then_some(Question::Process(id)) }
 }
 

@@ -10,7 +10,7 @@ use sim::store::StoreStatus;
 use sim::{RegionId, StoreId};
 
 use crate::ClusterView;
-use crate::scene::{Grade, Layer, Scene};
+use crate::scene::{Grade, Layer, Scene, ZoomLevel};
 use crate::state::cluster_view::{ReplicaMatrix, SpaceState, StatusInPd, StoreView};
 use crate::state::flags::StoreFault;
 use crate::state::links::{FaultyLink, LinkFault};
@@ -115,6 +115,13 @@ pub(super) fn store_faults(view: &ClusterView, scene: &Scene) -> Vec<StoreFaults
         badges.dedup();
     }
     faults
+}
+
+/// The faults of one store, as its card shows them in the whole cluster.
+pub(crate) fn badges_of(view: &ClusterView, id: StoreId) -> Vec<FaultBadge> {
+    let faults = store_faults(view, &Scene::with_zoom(ZoomLevel::Cluster));
+    let found = view.matrix.stores.iter().zip(faults).find(|(store, _)| store.id == id);
+    found.map(|(_, faults)| faults.badges).unwrap_or_default()
 }
 
 /// Adds a badge for each faulty link, at the end with more faulty links: that is the likely cause.

@@ -39,6 +39,7 @@ use crate::scene::{
 };
 use crate::{ClusterView, EntityRef};
 pub use badges::FaultBadge;
+pub(crate) use badges::badges_of;
 pub use beliefs::PdBelief;
 pub use caches::{CacheEntry, CacheState, LookupLogLine, ShownLookup};
 pub use columns::Column;

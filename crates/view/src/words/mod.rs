@@ -8,4 +8,5 @@ pub mod glossary;
 pub mod behavior;
 pub mod narration;
 pub mod phrases;
+pub mod faults;
 pub mod flags;

@@ -248,10 +248,8 @@ impl Model {
         let is_wait = matches!(request, Some(Request::Wait(_)));
         if is_wait && let Some(wait) = request {
             self.console.pending_wait = Some(wait.clone());
-            // A wait has no answer, and a learner has no other sign that it was taken.
-            if self.activity().is_course() {
-                self.console.echo(wait);
-            }
+            // A wait has no answer, so its echo is the only sign that it was taken.
+            self.console.echo(wait);
         }
 
         let issued = self.runs.current.perform(input);

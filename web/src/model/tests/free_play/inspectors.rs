@@ -61,3 +61,23 @@ fn a_pinned_inspector_keeps_its_region() {
     send(&mut model, Msg::Select(Some(EntityRef::Region(RegionId(40)))));
     assert_eq!(model.side_panel.summaries[0].1.heading, "Region 60 of shop.stock");
 }
+
+#[test]
+fn a_running_store_names_its_fault_first() {
+    for (action, fault) in
+        [("store 1 > Fill the disk", "disk full"), ("store 1 > Isolate", "cut off")]
+    {
+        let summaries = lab_after(&[action], Tab::Store).side_panel.summaries;
+
+        let (_, summary) = &summaries[0];
+        assert!(summary.sentence.starts_with(&format!("It has a problem: {fault}")), "{summary:?}");
+    }
+}
+
+#[test]
+fn in_the_whole_cluster_the_inspector_opens_on_an_unavailable_region() {
+    let mut visitor = Visitor::new("Whole cluster");
+    visitor.click("switch 2");
+
+    assert_eq!(visitor.model.focused_region(), Some(RegionId(40)));
+}
