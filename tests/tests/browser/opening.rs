@@ -51,10 +51,10 @@ fn the_incident_plays_without_a_request_and_ends_as_on_the_command_line() -> Res
     browser.type_all("inspector", "tables")?;
     browser.find("#sheet[data-tab=tables] .facts")?;
     // A table in which the clusters differ has a column for each, with its release.
-    let missing = "const rows = document.querySelector('#sheet table').tBodies[0].rows;
-        return [...rows].filter(row => row.querySelector('.bad'))
-            .map(row => `${row.cells[0].textContent} `
-                + row.querySelector('.by-release > :has(.bad) b').textContent).sort()";
+    let missing = "const table = document.querySelector('#sheet .by-release');
+        return [...table.querySelectorAll('td:has(.bad)')]
+            .map(cell => `${cell.parentNode.cells[0].textContent} `
+                + table.rows[0].cells[cell.cellIndex].textContent).sort()";
     let missing = browser.execute(missing, &[])?;
     ensure!(
         missing == json!(["tpcc.order_line 8.5.2", "tpcc.stock 8.5.2"]),

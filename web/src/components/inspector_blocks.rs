@@ -3,14 +3,14 @@
 
 use std::rc::Rc;
 
-use text::text;
+use text::{short_list, text};
 use view::Lang;
-use view::inspect::{MergedBlock, Summary};
+use view::inspect::{MergedBlock, MergedRow, Summary};
 use yew::{Callback, Html, Properties, classes, component, html};
 
 use super::cluster::{cluster_prefix, joined_names};
 use super::fold::Fold;
-use super::inspector_rows::table_row;
+use super::inspector_rows::{differing_row, shared_row};
 use super::inspectors::why_button;
 use crate::model::Msg;
 use crate::model::side_panel::WhyQuestion;
@@ -67,7 +67,14 @@ pub(crate) fn InspectorBlocks(props: &Props) -> Html {
 
 /// Says whether the clusters differ, and whether that can be seen without opening a fold.
 fn comparison_text(props: &Props) -> String {
-    if props.summaries.len() > 1 || props.differing_blocks().any(|block| block.fold.is_none()) {
+    let unfolded = props.differing_blocks().filter(|block| block.fold.is_none());
+    let rows = unfolded.flat_map(|block| &block.rows).filter(|row| row.differs);
+    let labels: Vec<&str> = rows.map(MergedRow::label).collect();
+    if !labels.is_empty() {
+        text!(props.lang, "inspect-differs-in", rows = short_list(props.lang, &labels))
+    } else if props.summaries.len() > 1
+        || props.differing_blocks().any(|block| block.fold.is_none())
+    {
         text!(props.lang, "inspect-differs")
     } else if props.differing_blocks().next().is_some() {
         text!(props.lang, "inspect-differs-in-folds")
@@ -98,23 +105,41 @@ fn blocks_in(props: &Props, fold: Option<&str>) -> Html {
     blocks.map(|(index, block)| block_section(props, index, block)).collect()
 }
 
-/// A block's heading, its table, its notes, and the tool output that belongs to it.
+/// A block's heading, its rows, its notes, and the tool output that belongs to it. The rows in
+/// which the clusters differ come first, in a table of their own.
 fn block_section(props: &Props, block_index: usize, block: &MergedBlock) -> Html {
+    let (differing, shared): (Vec<_>, Vec<_>) =
+        block.rows.iter().enumerate().partition(|(_, row)| row.differs);
+    let why_id = |row_index: usize| format!("why-{block_index}-{row_index}");
     html! {
         <div key={block.heading.clone()}>
             if block.fold != Some(block.heading.as_str()) {
                 <h4>{ &block.heading }</h4>
             }
-            if !block.rows.is_empty() {
+            if !differing.is_empty() {
+                <table class="by-release">
+                    <thead><tr>
+                        <td></td>
+                        { for props.cluster_names.iter().map(|name| html! {
+                            <th scope="col">{ name }</th>
+                        }) }
+                    </tr></thead>
+                    <tbody>
+                        { for differing.iter().map(|&(index, row)| {
+                            differing_row(props, &why_id(index), &block.columns, row)
+                        }) }
+                    </tbody>
+                </table>
+            }
+            if !shared.is_empty() {
                 <div class="scroll">
                     <table class={classes!(block.columns.is_empty().then_some("few"))}>
                         if !block.columns.is_empty() {
                             { column_headings(block) }
                         }
                         <tbody>
-                            { for block.rows.iter().enumerate().map(|(row_index, row)| {
-                                let why_id = format!("why-{block_index}-{row_index}");
-                                table_row(props, &why_id, &block.columns, row)
+                            { for shared.iter().map(|&(index, row)| {
+                                shared_row(props, why_id(index), row)
                             }) }
                         </tbody>
                     </table>

@@ -1,5 +1,5 @@
-//! A row of an inspector's table. Where the clusters differ, the row is marked, and has a column
-//! for each of them.
+//! The rows of an inspector's tables. A row in which the clusters differ is marked, and has a
+//! column for each of them.
 
 use view::inspect::{InspectorCell, InspectorRow, MergedRow, Tone};
 use yew::{Html, classes, html};
@@ -13,31 +13,26 @@ use crate::model::side_panel::WhyQuestion;
 /// A value of at most so many characters stays on one line.
 const MAX_UNWRAPPED_CHARS: usize = 10;
 
-/// `titles` are those of the table's columns. `why_id` begins the IDs of the *Why?* buttons.
-pub(super) fn table_row(
-    props: &Props,
-    why_id: &str,
-    titles: &[String],
-    merged: &MergedRow,
-) -> Html {
+/// A row that is the same in all clusters. `why_id` is the ID of its *Why?* button.
+pub(super) fn shared_row(props: &Props, why_id: String, merged: &MergedRow) -> Html {
     let (clusters, row) = &merged.versions[0];
     html! {
-        <tr class={classes!(merged.differs.then_some("apart"))}>
+        <tr>
             <th scope="row">{ row_label(props, row) }</th>
-            if merged.differs {
-                <td colspan={(row.cells.len() + 1).to_string()}>
-                    { cluster_columns(props, why_id, titles, merged) }
-                </td>
-            } else {
-                { for row.cells.iter().map(|cell| html! { <td>{ value(cell) }</td> }) }
-                <td class="asks">{ row_why_button(props, why_id.to_owned(), clusters[0], row) }</td>
-            }
+            { for row.cells.iter().map(|cell| html! { <td>{ value(cell) }</td> }) }
+            <td class="asks">{ row_why_button(props, why_id, clusters[0], row) }</td>
         </tr>
     }
 }
 
 /// A column for each cluster with the values that differ, and below them the shared values.
-fn cluster_columns(props: &Props, why_id: &str, titles: &[String], merged: &MergedRow) -> Html {
+/// `titles` name the values. `why_id` begins the IDs of the *Why?* buttons.
+pub(super) fn differing_row(
+    props: &Props,
+    why_id: &str,
+    titles: &[String],
+    merged: &MergedRow,
+) -> Html {
     let version_in = |cluster| {
         let version = merged.versions.iter().find(|(clusters, _)| clusters.contains(&cluster));
         version.map(|(_, row)| row)
@@ -49,20 +44,27 @@ fn cluster_columns(props: &Props, why_id: &str, titles: &[String], merged: &Merg
 
     html! {
         <>
-            <div class="by-release">
-                { for props.cluster_names.iter().enumerate().map(|(cluster, name)| html! {
-                    <div>
-                        <b>{ name }</b>
+            <tr class="apart">
+                <th scope="row">{ row_label(props, first) }</th>
+                { for (0..props.cluster_names.len()).map(|cluster| html! {
+                    <td>
                         if let Some(row) = version_in(cluster) {
-                            { row_why_button(props, format!("{why_id}-{cluster}"), cluster, row) }
                             { titled_values(titles, row, &differing) }
+                            { row_why_button(props, format!("{why_id}-{cluster}"), cluster, row) }
                         } else {
-                            <p>{ props.lang.text("inspect-not-listed") }</p>
+                            { props.lang.text("inspect-not-listed") }
                         }
-                    </div>
+                    </td>
                 }) }
-            </div>
-            <div class="shared">{ titled_values(titles, first, &shared) }</div>
+            </tr>
+            if !shared.is_empty() {
+                <tr class="apart shared">
+                    <td></td>
+                    <td colspan={props.cluster_names.len().to_string()}>
+                        { titled_values(titles, first, &shared) }
+                    </td>
+                </tr>
+            }
         </>
     }
 }

@@ -23,7 +23,7 @@ pub(crate) fn inspector_section(model: &Model, send: &Callback<Msg>) -> Html {
     let open = model.side_panel.tab;
     html! {
         <section class="side" id="side" aria-label={lang.text("inspect-inspectors")}
-            data-testid="side">
+            tabindex="-1" data-testid="side">
             <InspectorPicker {open} pinned={model.side_panel.pinned} {lang} send={send.clone()} />
             <div class="tab-sheet" id="sheet" data-tab={open.tag()}>
                 // Rendered three frames late, so that opening the page stays responsive.

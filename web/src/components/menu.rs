@@ -23,6 +23,8 @@ pub(crate) struct Props {
     pub(crate) menu: ContextMenu,
     /// The names of the clusters that the commands are sent to.
     pub(crate) target: String,
+    /// Whether the page has the lab's inspectors.
+    pub(crate) is_lab: bool,
     pub(crate) send: Callback<Msg>,
 }
 
@@ -45,7 +47,12 @@ impl Component for MenuBox {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, menu, target, send } = ctx.props();
+        let Props { lang, menu, target, is_lab, send } = ctx.props();
+        let show_inspector = send.reform(|_| {
+            // The closing menu first returns the focus to the picture.
+            effects::defer(0, || effects::focus("side"));
+            MenuMsg::Close.into()
+        });
         let label = format!("{}: {}", lang.text("actions"), menu.title);
         html! {
             <>
@@ -62,6 +69,12 @@ impl Component for MenuBox {
                         // A menu of actions names the clusters that they are sent to.
                         if matches!(menu.items.first(), Some(MenuItem::Action(_))) {
                             <span class="tag">{ target }</span>
+                        }
+                        // A narrow screen has the inspector below the picture, out of sight.
+                        if *is_lab && menu.entity.is_some() {
+                            <button type="button" class="to-inspector" onclick={show_inspector}>
+                                { lang.text("inspect-show") }
+                            </button>
                         }
                         <button type="button" class="quiet" aria-label={lang.text("close")}
                             onclick={send_on_event(send, MenuMsg::Close.into())}>{ "✕" }</button>

@@ -79,7 +79,8 @@ pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
             }
             if model.activity().shows_run() && !has_side_panel(model) { { why_panel(model, send) } }
             if let Some(menu) = &model.overlays.menu {
-                <MenuBox {lang} menu={menu.clone()} target={target.clone()} send={send.clone()} />
+                <MenuBox {lang} menu={menu.clone()} target={target.clone()}
+                    is_lab={model.mode == LayoutMode::Lab} send={send.clone()} />
             }
             if let Some(palette) = &model.overlays.palette {
                 <PaletteBox {lang} palette={palette.clone()} {target} send={send.clone()} />

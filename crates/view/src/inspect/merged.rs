@@ -40,7 +40,7 @@ pub struct MergedRow {
 }
 
 impl MergedRow {
-    fn label(&self) -> &str {
+    pub fn label(&self) -> &str {
         let (_, first_version) = &self.versions[0];
         &first_version.label
     }
