@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use figure::drawing::element;
 use scenario::{SavedRun, library};
 use sim::RegionId;
 use view::Lang;
@@ -76,6 +77,8 @@ pub(crate) fn precompile() {
     let session = Session::open(Rc::new(saved.scenario), saved.record, AfterReplay::default());
     let mut model = Model::from_session(session);
     model.mode = LayoutMode::Playground;
+    model = model.with_restored_runs("", PreviousExit::TabClosed);
+    model.update(Msg::Address(AddressMsg::Open(Address::default())));
     while model.is_replaying() {
         model.work_slice();
     }
@@ -90,6 +93,7 @@ pub(crate) fn precompile() {
         model.end_frame();
         model.draw_scene(MAX_FRAME_MS, true);
     }
+    model.draw_scene(0.0, false).drawing.items.iter().map(element).for_each(drop);
     drop(page(&model, &Rc::default(), &Callback::noop()));
 }
 

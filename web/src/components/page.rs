@@ -61,7 +61,9 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             { search_dialog(model, send) }
             if !is_embedded {
                 { share_dialog(model, send) }
-                <SettingsSheet {lang} settings={model.settings.clone()} send={send.clone()} />
+                <Deferred after=2 content={Some(html! {
+                    <SettingsSheet {lang} settings={model.settings.clone()} send={send.clone()} />
+                })} />
                 <Deferred after=4 content={Some(html! {
                     <Glossary {lang} is_lab={model.mode == LayoutMode::Lab} />
                 })} />
