@@ -88,7 +88,7 @@ fn parse_map(lines: &mut Vec<(usize, &str)>, indent: usize, depth: usize) -> Opt
 fn parse_value(first: &str, lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
     let mut text = first.to_owned();
     if first.starts_with(['{', '[']) {
-        let mut nesting = Nesting::default();
+        let mut nesting = OpenDelimiters::default();
         first.chars().for_each(|character| nesting.read(character));
         // An apostrophe in a plain scalar looks like an open quote, and must not swallow lines.
         while nesting.depth > 0 && nesting.quote.is_none() {
@@ -124,12 +124,12 @@ fn parse_inline(text: &str, depth: usize) -> Option<Value> {
 
 /// The brackets and the quotation mark that are open at some point of a text.
 #[derive(Default)]
-struct Nesting {
+struct OpenDelimiters {
     depth: i32,
     quote: Option<char>,
 }
 
-impl Nesting {
+impl OpenDelimiters {
     fn read(&mut self, character: char) {
         match (self.quote, character) {
             (None, '"' | '\'') => self.quote = Some(character),
@@ -143,7 +143,7 @@ impl Nesting {
 
 /// Splits at the commas outside of brackets and quotes.
 fn split_items(text: &str) -> impl Iterator<Item = &str> {
-    let mut nesting = Nesting::default();
+    let mut nesting = OpenDelimiters::default();
     let parts = text.split(move |character| {
         nesting.read(character);
         character == ',' && nesting.depth == 0 && nesting.quote.is_none()

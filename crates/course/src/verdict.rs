@@ -67,7 +67,7 @@ pub fn diagnosis_failure(run: &Run) -> Option<Text> {
 }
 
 /// A danger that a repair has left behind, and that does not fail the run.
-pub(crate) struct Warning {
+pub(crate) struct RepairWarning {
     pub(crate) text: Text,
     /// The index in [`Run::issued`] of the command that caused it, if that is known.
     pub(crate) request_index: Option<usize>,
@@ -84,14 +84,14 @@ pub fn repair_warning(run: &Run) -> Option<Text> {
     }))
 }
 
-pub(crate) fn warnings(run: &Run) -> Vec<Warning> {
+pub(crate) fn warnings(run: &Run) -> Vec<RepairWarning> {
     let blamed_request = |harm| run.blame(0, harm).map(|blame| blame.request_index);
     let mut warnings = Vec::new();
 
     let tolerated = if is_drill(&run.scenario().id) { run.tolerated_harms(0) } else { Vec::new() };
     for harm in &tolerated {
         let text = Text::from_fn(|lang| run.explain_harm(0, harm, lang));
-        warnings.push(Warning { text, request_index: blamed_request(harm) });
+        warnings.push(RepairWarning { text, request_index: blamed_request(harm) });
     }
 
     // A command that is named as the cause of a harm needs no second, milder sentence.
@@ -100,11 +100,11 @@ pub(crate) fn warnings(run: &Run) -> Vec<Warning> {
     for index in run.leftover_changes(0).into_iter().filter(|index| !blamed.contains(index)) {
         let command = run.scenario().with_cluster_name(&run.issued()[index].request);
         let text = Text::from_fn(|lang| text!(lang, "class-leftover-setting", command));
-        warnings.push(Warning { text, request_index: Some(index) });
+        warnings.push(RepairWarning { text, request_index: Some(index) });
     }
 
     if let Some(text) = shared_machine_warning(run) {
-        warnings.push(Warning { text, request_index: None });
+        warnings.push(RepairWarning { text, request_index: None });
     }
     warnings
 }

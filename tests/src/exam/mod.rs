@@ -19,7 +19,7 @@ use cluster_files::Snapshot;
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
-use diagnosis::cure::traits::Effect;
+use diagnosis::cure::traits::StepEffect;
 use diagnosis::findings::{Cure, Finding, Prognosis};
 use diagnosis::{Report, ReportOptions};
 use scenario::Run;
@@ -249,7 +249,7 @@ fn choose_cure<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
 
 /// Whether a step changes the cluster, and does not only wait, check or show something.
 pub fn changes_cluster(step: &PlannedCommand) -> bool {
-    step.traits().effect != Effect::Looks
+    step.traits().effect != StepEffect::Looks
 }
 
 /// Lets up to a quarter of an hour pass, until the cluster is sound. Returns its faults.

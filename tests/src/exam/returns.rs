@@ -36,7 +36,7 @@ enum Node {
 
 /// What happens during a cure. The moments are indexes of its steps.
 #[derive(Debug)]
-struct Surprises {
+struct EventsDuringCure {
     node: Node,
     /// The command that brings the node back.
     start: String,
@@ -67,7 +67,7 @@ pub fn examine(seed: u64, score: &mut Score) {
     }
 
     let cure = prng.one_of(&cures);
-    let surprises = Surprises::choose(cure, &silent, &mut prng);
+    let surprises = EventsDuringCure::choose(cure, &silent, &mut prng);
     let mut harms = Vec::new();
     let refusal = follow(&mut run, cure, &surprises, &mut harms).err();
 
@@ -120,8 +120,8 @@ fn silent_nodes(seed: u64, prng: &mut Prng) -> (Case, Vec<(Node, String)>) {
     (case, silent)
 }
 
-impl Surprises {
-    fn choose(cure: &Cure, silent: &[(Node, String)], prng: &mut Prng) -> Surprises {
+impl EventsDuringCure {
+    fn choose(cure: &Cure, silent: &[(Node, String)], prng: &mut Prng) -> EventsDuringCure {
         let steps = &cure.steps;
         let last = steps.iter().rposition(PlannedCommand::is_irreversible).expect("it has a loss");
         let moment = if prng.once_in(3) { 0 } else { prng.between(0, last as u64) as usize };
@@ -137,7 +137,7 @@ impl Surprises {
 
         let (node, start) = silent[prng.between(1, silent.len() as u64) as usize - 1].clone();
         let returns_before = if prng.once_in(6) { None } else { Some(moment) };
-        Surprises { node, start, returns_before, leader_change }
+        EventsDuringCure { node, start, returns_before, leader_change }
     }
 
     /// Lets happen what precedes the step with this `index`.
@@ -171,7 +171,7 @@ impl Surprises {
 fn follow(
     run: &mut Run,
     cure: &Cure,
-    surprises: &Surprises,
+    surprises: &EventsDuringCure,
     harms: &mut Vec<String>,
 ) -> Result<(), StepError> {
     let mut reporting = BTreeSet::new();

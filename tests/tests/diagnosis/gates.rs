@@ -3,7 +3,7 @@
 
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::gate::Gate;
-use diagnosis::cure::traits::Loss;
+use diagnosis::cure::traits::PermanentLoss;
 use diagnosis::report::{json, lines};
 use scenario::{Run, library};
 use serde_json::{Value, json};
@@ -257,7 +257,7 @@ fn replacing_a_pod_of_pd_is_irreversible() {
 
     let cure = &situation.finding(Code::PdMemberDown).cures[1];
 
-    assert_eq!(cure.loss(), Some(Loss::NodeData));
+    assert_eq!(cure.loss(), Some(PermanentLoss::NodeData));
     assert_eq!(cure.steps[0].gate(), Some(&Gate::for_members(&["pd-3:2379".to_owned()])));
     assert!(cure.steps[0].note(Lang::En).contains("empty volume"));
 }

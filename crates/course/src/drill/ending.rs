@@ -8,7 +8,7 @@ use sim::{PdMemberId, StoreId};
 
 use crate::verdict::warnings;
 
-pub(super) struct Ending {
+pub(super) struct ReplayEnding {
     attempt: Attempt,
     warning_count: usize,
     settings: PdSettings,
@@ -20,14 +20,14 @@ pub(super) struct Ending {
     tiflash_replicas: Vec<u64>,
 }
 
-impl Ending {
+impl ReplayEnding {
     /// `None` if the drill has not begun.
-    pub(super) fn from_run(run: &Run) -> Option<Ending> {
+    pub(super) fn from_run(run: &Run) -> Option<ReplayEnding> {
         let cluster = &run.clusters()[0].cluster;
         let pd = cluster.pd();
         let running = cluster.stores().filter(|store| store.is_running()).map(|store| store.id());
         let with_state = |id| (id, pd.stores().get(&id).map(|record| record.state));
-        Some(Ending {
+        Some(ReplayEnding {
             attempt: run.attempt(0)?,
             warning_count: warnings(run).len(),
             settings: PdSettings::from_cluster(cluster),
@@ -43,7 +43,7 @@ impl Ending {
     }
 
     /// Whether it misses a goal that `other` meets, has another harm, or has more warnings.
-    pub(super) fn is_worse_than(&self, other: &Ending) -> bool {
+    pub(super) fn is_worse_than(&self, other: &ReplayEnding) -> bool {
         let mut goals = self.attempt.goals_met.iter().zip(&other.attempt.goals_met);
         goals.any(|(is_met, is_met_in_other)| *is_met_in_other && !is_met)
             || self.attempt.harms.iter().any(|harm| !other.attempt.harms.contains(harm))
@@ -51,7 +51,7 @@ impl Ending {
     }
 
     /// Whether the command that the replay `without` has omitted is shown to have done no harm.
-    pub(super) fn shows_no_harm(&self, without: &Ending) -> bool {
+    pub(super) fn shows_no_harm(&self, without: &ReplayEnding) -> bool {
         !self.is_worse_than(without)
             && self.attempt.downtime_ms <= without.attempt.downtime_ms
             && self.attempt.lost_writes <= without.attempt.lost_writes

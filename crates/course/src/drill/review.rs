@@ -11,7 +11,7 @@ use scenario::{
 };
 use sim::Millis;
 
-use super::ending::Ending;
+use super::ending::ReplayEnding;
 use crate::class::{ANSWER_BUDGET, WORK_PER_SLICE};
 use crate::replay::{AnswerReplay, ReplayStatus};
 use crate::verdict::warnings;
@@ -58,9 +58,9 @@ pub struct DrillReview {
     record: RunRecord,
     commands: Vec<ReviewedCommand>,
     /// How the run ends with all its commands.
-    baseline: Option<Ending>,
+    baseline: Option<ReplayEnding>,
     /// How it ends without the commands that are known to be needless, once there are any.
-    shortened: Option<Ending>,
+    shortened: Option<ReplayEnding>,
     /// The current replay, with the index of the command that it omits (`None` for the baseline).
     trial: Option<(Option<usize>, AnswerReplay)>,
     /// The indices of the commands that this round has yet to try. The last is tried first, so that
@@ -123,7 +123,7 @@ impl DrillReview {
             }
             ReplayStatus::Running | ReplayStatus::Stopped(_) => {}
             ReplayStatus::Done => {
-                self.record_result(omitted, Ending::from_run(&replay.run));
+                self.record_result(omitted, ReplayEnding::from_run(&replay.run));
                 self.start_next_trial();
             }
         }
@@ -131,7 +131,7 @@ impl DrillReview {
 
     /// Records how a replay ended: as the baseline if it omitted nothing, and otherwise by rating
     /// the omitted command as needless if the run ends no worse.
-    fn record_result(&mut self, omitted: Option<usize>, ending: Option<Ending>) {
+    fn record_result(&mut self, omitted: Option<usize>, ending: Option<ReplayEnding>) {
         let Some(omitted) = omitted else {
             self.baseline = ending;
             return;

@@ -8,7 +8,7 @@ use text::{short_list, text};
 
 use super::intent::NodeSelection;
 use super::{NO_REGIONS, Safety, SafetyCheck};
-use crate::findings::given_up::{GivenUp, Suspicion};
+use crate::findings::given_up::{GivenUp, UnrecordedGiveUp};
 
 /// How a command starts its nodes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -110,7 +110,7 @@ fn check_store(
         return;
     }
     // From 6.1 on, an offline repair is too rare to hold up a routine command.
-    let is_suspect = given_up == GivenUp::Maybe(Suspicion::OfflineRepair)
+    let is_suspect = given_up == GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
         && (!is_routine || snapshot.is_older_than((6, 1)) != Some(false));
 
     // The record of a Tombstone usually outlasts its node.
@@ -118,7 +118,7 @@ fn check_store(
     let is_named = !is_reboot && !nodes.is_all_of(TiupRole::from_engine(store.meta.engine));
     let is_surely_deployed = !is_tombstone || is_named || store.node.is_some();
 
-    let may_be_auto_detected = given_up == GivenUp::Maybe(Suspicion::AutoDetect);
+    let may_be_auto_detected = given_up == GivenUp::Maybe(UnrecordedGiveUp::AutoDetect);
     let store = check.describe_stores(&[id]);
     let (safety, text) = if given_up == GivenUp::Yes && is_surely_deployed {
         (Safety::Unsafe, text!(lang, "before-starts-given-up", store))

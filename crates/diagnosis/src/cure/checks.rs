@@ -16,7 +16,7 @@ const SAMPLE_GAP_S: u64 = 25;
 /// A condition without which a cure must not go on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StepCheck {
-    Silent(Silence),
+    Silent(SilenceCheck),
     /// PD has no store at these addresses but the lost ones.
     AddressesUnused {
         addresses: Vec<String>,
@@ -42,7 +42,7 @@ pub enum StepCheck {
 /// - A new leader of PD shows an old heartbeat for each store that has not reported to it yet.
 /// - The heartbeat of a store that was back until the cure stopped it does not advance.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Silence {
+pub struct SilenceCheck {
     pub stores: Vec<StoreId>,
     /// Those that are Tombstones or have no record. `pd-ctl store` must not list them again.
     pub(super) removed: Vec<StoreId>,
@@ -51,12 +51,12 @@ pub struct Silence {
     /// Whether another store's heartbeat has to advance, which proves that PD hears the stores.
     pub(super) needs_live_store: bool,
     /// `None` if the files list no store that stays.
-    pub(super) survivor: Option<Survivor>,
+    pub(super) survivor: Option<SurvivingStore>,
 }
 
 /// A store that PD has to list. Without it, the lost stores would seem silent in any other cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Survivor {
+pub(super) struct SurvivingStore {
     pub(super) id: StoreId,
     /// `None` if the files have only a placeholder.
     pub(super) address: Option<String>,
@@ -126,7 +126,7 @@ impl StepCheck {
     }
 }
 
-impl Silence {
+impl SilenceCheck {
     /// The command that prints the stores that have returned. Without any, it prints `true`, or
     /// `false` if the samples prove nothing.
     fn query(&self) -> String {
@@ -161,7 +161,7 @@ impl Silence {
     }
 }
 
-impl Survivor {
+impl SurvivingStore {
     fn jq_condition(&self) -> String {
         match &self.address {
             Some(address) => format!(r#".id == {} and .address == "{address}""#, self.id),

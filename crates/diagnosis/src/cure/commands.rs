@@ -18,7 +18,7 @@ use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
 use crate::cure::settings::SchedulingSetting;
 use crate::cure::shell;
-use crate::cure::traits::Program;
+use crate::cure::traits::StepProgram;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
 use crate::recovery::forecast::FailureRisk;
 use crate::releases::LATEST;
@@ -401,15 +401,15 @@ impl PlannedCommand {
     /// Where the step's command is typed.
     pub fn tool(&self) -> StepTool {
         match self.traits().program {
-            Program::Manual => StepTool::Manual,
-            Program::Sql => StepTool::Sql,
-            Program::PdCtl
-            | Program::PdCtlWithJq
-            | Program::PdRecover
-            | Program::TikvCtl
-            | Program::Tiup
-            | Program::Curl
-            | Program::Shell => StepTool::Shell,
+            StepProgram::Manual => StepTool::Manual,
+            StepProgram::Sql => StepTool::Sql,
+            StepProgram::PdCtl
+            | StepProgram::PdCtlWithJq
+            | StepProgram::PdRecover
+            | StepProgram::TikvCtl
+            | StepProgram::Tiup
+            | StepProgram::Curl
+            | StepProgram::Shell => StepTool::Shell,
         }
     }
 

@@ -15,7 +15,7 @@ use super::gate::Gate;
 use super::shell;
 use super::waits::StepWait;
 use crate::RecoveryProgress;
-use crate::findings::given_up::{GivenUp, GivenUpStores, Suspicion};
+use crate::findings::given_up::{GivenUp, GivenUpStores, UnrecordedGiveUp};
 
 /// How long an upgrade waits for each node. TiUP's default is 120 s, but a TiFlash store with a
 /// learner of a Region without a leader waits 240 s before it serves. TiFlash v7.5.7:
@@ -181,8 +181,8 @@ impl DeployTask {
         if let DeployTask::Start(stores) = self {
             let given_up = GivenUpStores::new(snapshot, RecoveryProgress::facts(snapshot).as_ref());
             return stores.iter().find_map(|store| match given_up.judge(*store) {
-                GivenUp::Maybe(Suspicion::OfflineRepair) => Some("caution-maybe-given-up"),
-                GivenUp::Maybe(Suspicion::AutoDetect) => Some("caution-maybe-auto-detected"),
+                GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair) => Some("caution-maybe-given-up"),
+                GivenUp::Maybe(UnrecordedGiveUp::AutoDetect) => Some("caution-maybe-auto-detected"),
                 GivenUp::Yes | GivenUp::No => None,
             });
         }

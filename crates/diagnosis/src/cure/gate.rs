@@ -6,7 +6,7 @@ use cluster_files::Snapshot;
 use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
 
-use super::checks::{Silence, StepCheck, Survivor};
+use super::checks::{SilenceCheck, StepCheck, SurvivingStore};
 use super::commands::PlannedCommand;
 use super::shell;
 
@@ -26,7 +26,10 @@ impl Gate {
 
     /// The same once an offline repair has stopped the survivors, so that no store reports.
     pub fn for_offline_repair(snapshot: &Snapshot, lost: &[StoreId]) -> Gate {
-        Gate::from_silence(snapshot, Silence { needs_live_store: false, ..silence(snapshot, lost) })
+        Gate::from_silence(
+            snapshot,
+            SilenceCheck { needs_live_store: false, ..silence(snapshot, lost) },
+        )
     }
 
     /// The gate of a step that erases all Tombstones, of which the cure accounts for the `known`.
@@ -80,7 +83,7 @@ impl Gate {
         }
     }
 
-    fn from_silence(snapshot: &Snapshot, silence: Silence) -> Gate {
+    fn from_silence(snapshot: &Snapshot, silence: SilenceCheck) -> Gate {
         let nodes = store_names(snapshot, &silence.stores);
         Gate { checks: vec![StepCheck::Silent(silence)], nodes }
     }
@@ -106,11 +109,11 @@ pub fn with_gates(steps: &[PlannedCommand]) -> Vec<PlannedCommand> {
     all
 }
 
-fn silence(snapshot: &Snapshot, lost: &[StoreId]) -> Silence {
+fn silence(snapshot: &Snapshot, lost: &[StoreId]) -> SilenceCheck {
     let is_removed = |id: &StoreId| {
         snapshot.stores.get(id).is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
     };
-    Silence {
+    SilenceCheck {
         stores: lost.to_vec(),
         removed: lost.iter().copied().filter(is_removed).collect(),
         files_time_s: snapshot.now_ms.map(|ms| ms / 1_000),
@@ -121,7 +124,7 @@ fn silence(snapshot: &Snapshot, lost: &[StoreId]) -> Silence {
 
 /// A store that stays in the cluster, if possible a TiKV store that is Up. Of those it is the
 /// newest, since most clusters have the same lowest IDs.
-fn survivor(snapshot: &Snapshot, lost: &[StoreId]) -> Option<Survivor> {
+fn survivor(snapshot: &Snapshot, lost: &[StoreId]) -> Option<SurvivingStore> {
     let kept = snapshot.stores.values().filter(|store| {
         !lost.contains(&store.meta.id) && store.status != Some(StoreStatus::Tombstone)
     });
@@ -131,7 +134,10 @@ fn survivor(snapshot: &Snapshot, lost: &[StoreId]) -> Option<Survivor> {
 
     let address = shell::store_address(&store.meta);
     let is_placeholder = address.contains("_OF_");
-    Some(Survivor { id: store.meta.id, address: if is_placeholder { None } else { Some(address) } })
+    Some(SurvivingStore {
+        id: store.meta.id,
+        address: if is_placeholder { None } else { Some(address) },
+    })
 }
 
 /// Names that read alike in all languages, such as `TiKV 4 (10.0.1.4:20160)`.

@@ -4,7 +4,7 @@ use text::Lang;
 
 use super::commands::{PlannedCommand, StepTool};
 use super::gate::with_gates;
-use super::traits::Program;
+use super::traits::StepProgram;
 
 /// A step in a list of commands that may be copied as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ pub fn general_notes<'a>(
         notes.push(lang.text("steps-if-check-fails"));
     }
 
-    let needs_jq = |step: &PlannedCommand| step.traits().program == Program::PdCtlWithJq;
+    let needs_jq = |step: &PlannedCommand| step.traits().program == StepProgram::PdCtlWithJq;
     if checks.iter().any(needs_jq) || steps.into_iter().any(needs_jq) {
         notes.push(lang.text("steps-need-jq"));
     }

@@ -14,8 +14,8 @@ use super::waits::StepWait;
 /// The properties of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StepTraits<'a> {
-    pub program: Program,
-    pub effect: Effect<'a>,
+    pub program: StepProgram,
+    pub effect: StepEffect<'a>,
     pub script_mode: ScriptMode,
     /// Whether a simulation made from the cluster's files has what the step acts on. It lacks the
     /// stores' memory and the traces of earlier events.
@@ -24,7 +24,7 @@ pub struct StepTraits<'a> {
 
 /// The program that a step's command runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Program {
+pub enum StepProgram {
     PdCtl,
     PdCtlWithJq,
     PdRecover,
@@ -40,19 +40,19 @@ pub enum Program {
 
 /// What a step does to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect<'a> {
+pub enum StepEffect<'a> {
     /// It only waits, checks or shows something.
     Looks,
     /// Its change can be undone, or the cluster rebuilds what it removes.
     Changes,
-    Irreversible(Loss, &'a Gate),
+    Irreversible(PermanentLoss, &'a Gate),
     /// It is irreversible, and no PD could answer a gate. No script runs it.
-    Ungated(Loss),
+    Ungated(PermanentLoss),
 }
 
 /// What an irreversible step costs, the gravest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Loss {
+pub enum PermanentLoss {
     /// Stores, and the writes that only they have.
     Writes,
     /// Stores, whose replicas PD rebuilds.
@@ -71,9 +71,9 @@ pub enum Loss {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScriptMode {
     /// It runs the command. It asks first only if the step is irreversible.
-    Run(Success),
+    Run(SuccessSign),
     /// It asks first, because the note tells the operator to decide or do something.
-    AskAndRun(Success),
+    AskAndRun(SuccessSign),
     /// It leaves the step to the operator: the command is typed on another machine, or cannot be
     /// tested in the simulation, which has no indexes, log files or Kubernetes.
     Show,
@@ -83,7 +83,7 @@ pub enum ScriptMode {
 
 /// How a script tells that a command has worked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Success {
+pub enum SuccessSign {
     Status,
     /// By its status, but the operator may go on after the question with this text key.
     StatusOrAsk(&'static str),
@@ -97,29 +97,29 @@ pub enum Success {
     Reviewed,
 }
 
-const ACCEPTED: Success = Success::Prints("Success!");
+const ACCEPTED: SuccessSign = SuccessSign::Prints("Success!");
 
 /// TiUP's scale-in, or freeing the address, may have deleted the store already.
-const DELETED: Success =
-    Success::Prints("Success!|has been removed|physically destroyed|ErrStoreNotFound");
+const DELETED: SuccessSign =
+    SuccessSign::Prints("Success!|has been removed|physically destroyed|ErrStoreNotFound");
 
 /// PD names the Tombstones that it keeps. The check that follows tells if that matters.
-const ERASED: Success = Success::Prints("Success!|failed stores");
+const ERASED: SuccessSign = SuccessSign::Prints("Success!|failed stores");
 
 /// For a destroyed replica, tikv-ctl prints an empty list, and in old releases nothing.
-const NO_REPLICA: Success =
-    Success::Prints(r#"NOT_FOUND|NotFound|Tombstone|"region_infos": \{\}|^$"#);
+const NO_REPLICA: SuccessSign =
+    SuccessSign::Prints(r#"NOT_FOUND|NotFound|Tombstone|"region_infos": \{\}|^$"#);
 
-impl Loss {
+impl PermanentLoss {
     /// Says what is lost, and that this cannot be undone.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self {
-            Loss::Writes => "loses-writes",
-            Loss::Stores => "loses-stores",
-            Loss::NodeData => "loses-node-data",
-            Loss::PdData => "loses-pd-data",
-            Loss::Tombstones => "loses-tombstones",
-            Loss::Membership => "loses-membership",
+            PermanentLoss::Writes => "loses-writes",
+            PermanentLoss::Stores => "loses-stores",
+            PermanentLoss::NodeData => "loses-node-data",
+            PermanentLoss::PdData => "loses-pd-data",
+            PermanentLoss::Tombstones => "loses-tombstones",
+            PermanentLoss::Membership => "loses-membership",
         })
     }
 }
@@ -127,10 +127,10 @@ impl Loss {
 impl PlannedCommand {
     /// Classifies the step.
     pub fn traits(&self) -> StepTraits<'_> {
-        use Effect::{Changes, Irreversible, Looks, Ungated};
-        use Program::{Curl, Manual, PdCtl, PdRecover, Shell, Sql, TikvCtl};
         use ScriptMode::{AskAndRun, Offer, Run, Show};
-        use Success::{Answer, FileWritten, Prints, Status};
+        use StepEffect::{Changes, Irreversible, Looks, Ungated};
+        use StepProgram::{Curl, Manual, PdCtl, PdRecover, Shell, Sql, TikvCtl};
+        use SuccessSign::{Answer, FileWritten, Prints, Status};
 
         let (program, effect, script_mode, is_reproducible) = match self {
             Self::Deploy(deployed) => return deploy_traits(deployed),
@@ -177,44 +177,49 @@ impl PlannedCommand {
             | Self::PauseWrites => (Manual, Changes, Show, true),
 
             Self::DeleteStore(_, gate) => {
-                (PdCtl, Irreversible(Loss::Stores, gate), Run(DELETED), true)
+                (PdCtl, Irreversible(PermanentLoss::Stores, gate), Run(DELETED), true)
             }
             Self::DestroyStore { gate, .. } => {
-                (Curl, Irreversible(Loss::Stores, gate), Run(Status), true)
+                (Curl, Irreversible(PermanentLoss::Stores, gate), Run(Status), true)
             }
-            Self::FreeAddress { gate, .. } => (Curl, Irreversible(Loss::Stores, gate), Offer, true),
+            Self::FreeAddress { gate, .. } => {
+                (Curl, Irreversible(PermanentLoss::Stores, gate), Offer, true)
+            }
             Self::RemoveFailedStores(_, gate) | Self::AutoDetect(gate) => {
-                (PdCtl, Irreversible(Loss::Writes, gate), Run(ACCEPTED), true)
+                (PdCtl, Irreversible(PermanentLoss::Writes, gate), Run(ACCEPTED), true)
             }
             Self::RepairOffline { gate, .. } => {
-                (TikvCtl, Irreversible(Loss::Writes, gate), Show, true)
+                (TikvCtl, Irreversible(PermanentLoss::Writes, gate), Show, true)
             }
             Self::RemoveTombstones(gate) => {
-                (PdCtl, Irreversible(Loss::Tombstones, gate), Run(ERASED), false)
+                (PdCtl, Irreversible(PermanentLoss::Tombstones, gate), Run(ERASED), false)
             }
             Self::DeleteMember(_, gate) => {
-                (PdCtl, Irreversible(Loss::Membership, gate), Run(ACCEPTED), false)
+                (PdCtl, Irreversible(PermanentLoss::Membership, gate), Run(ACCEPTED), false)
             }
-            Self::RecoverPd { gate, .. } => {
-                (PdRecover, Irreversible(Loss::PdData, gate), Run(Prints("recover success")), true)
-            }
-            Self::RebuildPd => (Manual, Ungated(Loss::PdData), Show, true),
+            Self::RecoverPd { gate, .. } => (
+                PdRecover,
+                Irreversible(PermanentLoss::PdData, gate),
+                Run(Prints("recover success")),
+                true,
+            ),
+            Self::RebuildPd => (Manual, Ungated(PermanentLoss::PdData), Show, true),
         };
         StepTraits { program, effect, script_mode, is_reproducible }
     }
 
     /// What the step costs, if it cannot be undone.
-    pub fn loss(&self) -> Option<Loss> {
+    pub fn loss(&self) -> Option<PermanentLoss> {
         match self.traits().effect {
-            Effect::Looks | Effect::Changes => None,
-            Effect::Irreversible(loss, _) | Effect::Ungated(loss) => Some(loss),
+            StepEffect::Looks | StepEffect::Changes => None,
+            StepEffect::Irreversible(loss, _) | StepEffect::Ungated(loss) => Some(loss),
         }
     }
 
     pub fn gate(&self) -> Option<&Gate> {
         match self.traits().effect {
-            Effect::Looks | Effect::Changes | Effect::Ungated(_) => None,
-            Effect::Irreversible(_, gate) => Some(gate),
+            StepEffect::Looks | StepEffect::Changes | StepEffect::Ungated(_) => None,
+            StepEffect::Irreversible(_, gate) => Some(gate),
         }
     }
 
@@ -229,20 +234,20 @@ impl PlannedCommand {
 
     /// Whether the step takes stores out of the cluster for good.
     pub fn gives_up_stores(&self) -> bool {
-        self.loss() == Some(Loss::Stores) || self.is_recovery()
+        self.loss() == Some(PermanentLoss::Stores) || self.is_recovery()
     }
 
     /// Whether the step removes failed stores from Regions that have lost their majority.
     pub fn is_recovery(&self) -> bool {
-        self.loss() == Some(Loss::Writes)
+        self.loss() == Some(PermanentLoss::Writes)
     }
 }
 
 /// The rows for the tasks of TiUP and TiDB Operator.
 fn deploy_traits(step: &DeployStep) -> StepTraits<'_> {
-    use Effect::{Changes, Irreversible, Looks};
     use ScriptMode::{AskAndRun, Run, Show};
-    use Success::{Answer, Reviewed, Status, StatusOrAsk};
+    use StepEffect::{Changes, Irreversible, Looks};
+    use SuccessSign::{Answer, Reviewed, Status, StatusOrAsk};
 
     let (effect, tiup_mode, is_reproducible) = match &step.task {
         DeployTask::Display => (Looks, Run(Status), false),
@@ -265,9 +270,11 @@ fn deploy_traits(step: &DeployStep) -> StepTraits<'_> {
         DeployTask::Disable(_) | DeployTask::StopLost(_) => {
             (Changes, Run(StatusOrAsk("script-unreachable")), true)
         }
-        DeployTask::Remove { gate, .. } => {
-            (Irreversible(Loss::NodeData, gate), Run(StatusOrAsk("script-removed-already")), true)
-        }
+        DeployTask::Remove { gate, .. } => (
+            Irreversible(PermanentLoss::NodeData, gate),
+            Run(StatusOrAsk("script-removed-already")),
+            true,
+        ),
     };
 
     // No command changes anything through TiDB Operator. A script can only wait for the result.
@@ -276,13 +283,13 @@ fn deploy_traits(step: &DeployStep) -> StepTraits<'_> {
             Some(wait) => (wait_program(wait), AskAndRun(Answer)),
             None => (shell_or_manual(&step.command), Show),
         },
-        (None, Run(success)) if step.caution.is_some() => (Program::Tiup, AskAndRun(success)),
-        (None, mode) => (Program::Tiup, mode),
+        (None, Run(success)) if step.caution.is_some() => (StepProgram::Tiup, AskAndRun(success)),
+        (None, mode) => (StepProgram::Tiup, mode),
     };
     StepTraits { program, effect, script_mode, is_reproducible }
 }
 
-fn wait_program(wait: &StepWait) -> Program {
+fn wait_program(wait: &StepWait) -> StepProgram {
     match wait {
         StepWait::Up(_)
         | StepWait::Majority(..)
@@ -294,24 +301,24 @@ fn wait_program(wait: &StepWait) -> Program {
         | StepWait::Repaired(_)
         | StepWait::Removed(..)
         | StepWait::AllRegions
-        | StepWait::NoLearners { .. } => Program::PdCtlWithJq,
-        StepWait::NoRecovery => Program::PdCtl,
-        StepWait::TiflashReady(_) => Program::Sql,
+        | StepWait::NoLearners { .. } => StepProgram::PdCtlWithJq,
+        StepWait::NoRecovery => StepProgram::PdCtl,
+        StepWait::TiflashReady(_) => StepProgram::Sql,
     }
 }
 
-fn check_program(check: &StepCheck) -> Program {
+fn check_program(check: &StepCheck) -> StepProgram {
     match check {
         StepCheck::AddressesUnused { .. }
         | StepCheck::Silent(_)
         | StepCheck::MembersDown(_)
         | StepCheck::MemberUnstarted(_)
         | StepCheck::NoOtherTombstones(_)
-        | StepCheck::Erased(_) => Program::PdCtlWithJq,
-        StepCheck::PdIsEmpty(_) => Program::PdCtl,
+        | StepCheck::Erased(_) => StepProgram::PdCtlWithJq,
+        StepCheck::PdIsEmpty(_) => StepProgram::PdCtl,
     }
 }
 
-fn shell_or_manual(command: &str) -> Program {
-    if command.is_empty() { Program::Manual } else { Program::Shell }
+fn shell_or_manual(command: &str) -> StepProgram {
+    if command.is_empty() { StepProgram::Manual } else { StepProgram::Shell }
 }

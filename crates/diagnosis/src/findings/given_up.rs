@@ -21,14 +21,14 @@ use crate::facts::regions_on;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum GivenUp {
     Yes,
-    Maybe(Suspicion),
+    Maybe(UnrecordedGiveUp),
     /// Nothing in the files suggests it.
     No,
 }
 
 /// A way to give up a store that leaves no record of its ID.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Suspicion {
+pub(crate) enum UnrecordedGiveUp {
     /// A recovery with `--auto-detect` gives up the Tombstones and the stores without a record.
     AutoDetect,
     /// An offline repair leaves its stores silent and without any peer, and does not tell PD.
@@ -65,9 +65,9 @@ impl<'a> GivenUpStores<'a> {
         if self.certain.contains(&id) {
             GivenUp::Yes
         } else if is_removed && self.has_unnamed {
-            GivenUp::Maybe(Suspicion::AutoDetect)
+            GivenUp::Maybe(UnrecordedGiveUp::AutoDetect)
         } else if self.is_silent_without_peers(id) {
-            GivenUp::Maybe(Suspicion::OfflineRepair)
+            GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
         } else {
             GivenUp::No
         }
@@ -78,7 +78,7 @@ impl<'a> GivenUpStores<'a> {
         if !self.unlisted().is_empty() {
             GivenUp::Yes
         } else if self.has_unnamed {
-            GivenUp::Maybe(Suspicion::AutoDetect)
+            GivenUp::Maybe(UnrecordedGiveUp::AutoDetect)
         } else {
             GivenUp::No
         }

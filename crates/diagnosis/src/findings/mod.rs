@@ -38,7 +38,7 @@ pub(crate) use self::ordering::order_by_cause;
 pub use self::traits::CodeTraits;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, tombstone_warning};
-use crate::cure::traits::Loss;
+use crate::cure::traits::PermanentLoss;
 use crate::{FailurePlan, Forecast};
 use cluster_files::Snapshot;
 
@@ -130,7 +130,7 @@ impl Finding {
 
 impl Cure {
     /// The gravest loss among the steps; `None` if all can be undone.
-    pub fn loss(&self) -> Option<Loss> {
+    pub fn loss(&self) -> Option<PermanentLoss> {
         self.steps.iter().filter_map(PlannedCommand::loss).min()
     }
 
@@ -163,9 +163,9 @@ impl Cure {
             text!(lang, "cure-if-lost", count = given_up_count, stores)
         } else if replaces_pd_members {
             text!(lang, "cure-if-pd-lost")
-        } else if self.loss() == Some(Loss::Tombstones) {
+        } else if self.loss() == Some(PermanentLoss::Tombstones) {
             text!(lang, "cure-if-mistaken-tombstone")
-        } else if self.loss() == Some(Loss::Membership) {
+        } else if self.loss() == Some(PermanentLoss::Membership) {
             text!(lang, "cure-if-not-joining")
         } else {
             lang.text(if index == 0 { "cure-first" } else { "cure-instead" }).to_owned()

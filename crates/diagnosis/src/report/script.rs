@@ -9,7 +9,7 @@ use text::{Lang, text};
 
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::gate::with_gates;
-use crate::cure::traits::{Effect, Program, ScriptMode, Success};
+use crate::cure::traits::{ScriptMode, StepEffect, StepProgram, SuccessSign};
 use crate::cure::waits::ExpectedAnswer;
 use crate::findings::Cure;
 
@@ -93,23 +93,23 @@ fn startup_checks(cure: &Cure, lang: Lang) -> Vec<String> {
 fn needed_programs(step: &PlannedCommand) -> &'static [&'static str] {
     const PD_CTL: &str = r#""${PD_CTL:?}""#;
     match step.traits().program {
-        Program::PdCtl => &[PD_CTL],
+        StepProgram::PdCtl => &[PD_CTL],
         // Without jq, pd-ctl prints an error and ends with the status 0.
-        Program::PdCtlWithJq => &[PD_CTL, "jq"],
-        Program::Sql => &[r#""${MYSQL:?}""#],
-        Program::PdRecover => &["pd-recover"],
-        Program::TikvCtl => &["tikv-ctl"],
-        Program::Tiup => &["tiup"],
-        Program::Curl => &["curl"],
-        Program::Shell | Program::Manual => &[],
+        StepProgram::PdCtlWithJq => &[PD_CTL, "jq"],
+        StepProgram::Sql => &[r#""${MYSQL:?}""#],
+        StepProgram::PdRecover => &["pd-recover"],
+        StepProgram::TikvCtl => &["tikv-ctl"],
+        StepProgram::Tiup => &["tiup"],
+        StepProgram::Curl => &["curl"],
+        StepProgram::Shell | StepProgram::Manual => &[],
     }
 }
 
 /// How the script tells that a step has worked; `None` if it leaves the step to the operator.
-fn success_if_run(step: &PlannedCommand) -> Option<Success> {
+fn success_if_run(step: &PlannedCommand) -> Option<SuccessSign> {
     let traits = step.traits();
     match (traits.effect, traits.script_mode) {
-        (Effect::Ungated(_), _) | (_, ScriptMode::Show | ScriptMode::Offer) => None,
+        (StepEffect::Ungated(_), _) | (_, ScriptMode::Show | ScriptMode::Offer) => None,
         (_, ScriptMode::Run(success) | ScriptMode::AskAndRun(success)) => Some(success),
     }
 }
@@ -131,7 +131,7 @@ fn group_lines(
     let shown: Vec<String> = commands.map(|command| say(&format!("    {command}"))).collect();
 
     let mut lines = Vec::new();
-    if let Effect::Irreversible(loss, gate) = traits.effect {
+    if let StepEffect::Irreversible(loss, gate) = traits.effect {
         lines.extend([say(condition), say(loss.text(lang))]);
         lines.push(say(&text!(lang, "script-nodes", nodes = lang.list(gate.nodes()))));
         lines.extend(shown.clone());
@@ -172,17 +172,17 @@ fn group_lines(
 /// none lies between a gate and a command.
 fn run_lines(
     steps: &[PlannedCommand],
-    success: Success,
+    success: SuccessSign,
     is_gated: bool,
     lang: Lang,
 ) -> Vec<String> {
     let mut lines: Vec<_> =
         steps.iter().flat_map(|step| step_lines(step, success, is_gated, lang)).collect();
-    if let Success::StatusOrAsk(key) = success {
+    if let SuccessSign::StatusOrAsk(key) = success {
         lines.insert(0, "has_failed=no".to_owned());
         lines.push(format!("[[ $has_failed == no ]] || {}", confirm(key, lang)));
     }
-    if success == Success::Reviewed {
+    if success == SuccessSign::Reviewed {
         lines.push(confirm("script-go-on", lang));
     }
     lines
@@ -200,26 +200,31 @@ fn confirm(key: &'static str, lang: Lang) -> String {
 /// A step's command as the script runs it. After a gate, TiUP must not ask again: a node could
 /// return while the question waits. TiUP: `manager/scale_in.go`, `skipConfirm`.
 fn script_command(step: &PlannedCommand, is_gated: bool) -> String {
-    if is_gated && step.traits().program == Program::Tiup {
+    if is_gated && step.traits().program == StepProgram::Tiup {
         return format!("{} --yes", step.command());
     }
     step.command()
 }
 
 /// The script's lines for one step that it runs itself.
-fn step_lines(step: &PlannedCommand, success: Success, is_gated: bool, lang: Lang) -> Vec<String> {
+fn step_lines(
+    step: &PlannedCommand,
+    success: SuccessSign,
+    is_gated: bool,
+    lang: Lang,
+) -> Vec<String> {
     let mut command = script_command(step, is_gated);
     if step.tool() == StepTool::Sql {
         command = format!("sql {}", shell_quote(&command));
     }
 
     let line = match success {
-        Success::Answer => return query_lines(step, &command, lang),
-        Success::Status | Success::Reviewed => format!("run {command}"),
-        Success::StatusOrAsk(_) => format!("{command} || has_failed=yes"),
+        SuccessSign::Answer => return query_lines(step, &command, lang),
+        SuccessSign::Status | SuccessSign::Reviewed => format!("run {command}"),
+        SuccessSign::StatusOrAsk(_) => format!("{command} || has_failed=yes"),
         // The file would also catch what `run` prints.
-        Success::FileWritten => format!("{command} || stop \"$failed\""),
-        Success::Prints(pattern) => format!("expect {} {command}", shell_quote(pattern)),
+        SuccessSign::FileWritten => format!("{command} || stop \"$failed\""),
+        SuccessSign::Prints(pattern) => format!("expect {} {command}", shell_quote(pattern)),
     };
     vec![line]
 }

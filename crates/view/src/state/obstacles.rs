@@ -9,7 +9,7 @@ use crate::state::cluster_view::{FailedLookups, LookupState, StatusInPd, StoreVi
 use crate::state::links::FaultyLink;
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Obstacles {
+pub(super) struct MessageObstacles {
     pub(super) links: Rc<[FaultyLink]>,
     /// The faults that drop every message of one kind.
     dropped_kinds: Vec<(Links, MessageFaults)>,
@@ -17,13 +17,13 @@ pub(super) struct Obstacles {
     missing_addresses: Vec<(StoreId, StoreId)>,
 }
 
-impl Obstacles {
+impl MessageObstacles {
     pub(super) fn new(
         faults: &[Fault],
         links: Rc<[FaultyLink]>,
         lookups: &[FailedLookups],
         stores: &[StoreView],
-    ) -> Obstacles {
+    ) -> MessageObstacles {
         let mut dropped_kinds = Vec::new();
         for fault in faults {
             if let Fault::MessageFaults(links, filter, 100) = fault
@@ -46,7 +46,7 @@ impl Obstacles {
             |id: StoreId| stores.iter().any(|store| store.id == id && !store.is_stopped());
         let lasting = lookups.iter().filter(is_lasting).map(|lookup| (lookup.from, lookup.to));
         let missing_addresses = lasting.filter(|(_, target)| is_running(*target)).collect();
-        Obstacles { links, dropped_kinds, missing_addresses }
+        MessageObstacles { links, dropped_kinds, missing_addresses }
     }
 
     /// Whether any of them stops messages altogether. Most faults of links only delay them.

@@ -11,7 +11,7 @@ use sim::health::quorum;
 use sim::region::PeerRole;
 
 use crate::state::cluster_view::{Cell, CellRole, PeerCondition, RegionRow, StoreView};
-use crate::state::obstacles::Obstacles;
+use crate::state::obstacles::MessageObstacles;
 
 /// Whether a member of a Region takes part in it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -153,7 +153,7 @@ impl RegionRow {
 }
 
 /// Changes the members that `obstacles` cut off from `Working` to `CutOff`.
-pub(super) fn judge_links(row: &mut RegionRow, obstacles: &Obstacles) {
+pub(super) fn judge_links(row: &mut RegionRow, obstacles: &MessageObstacles) {
     if !obstacles.can_block() {
         return;
     }

@@ -18,7 +18,7 @@ use view::scene::{Amount, ContrastMeasure, Grade, Measurement, Scene};
 use view::state::cluster_view::RegionRow;
 use view::{ClusterView, EntityRef, Lang, Projector};
 
-use oracle::Trial;
+use oracle::WriteTrial;
 
 const MAX_ACTIONS: u64 = 5;
 const MAX_REPAIRS: usize = 5;
@@ -120,7 +120,7 @@ fn describe(run: &Run) -> String {
 
 /// Holds one cluster's view against a trial.
 fn check_cluster(view: &ClusterView, cluster: &Cluster, coverage: &mut Coverage) -> Result<()> {
-    let trial = Trial::run(cluster);
+    let trial = WriteTrial::run(cluster);
     let mut can_write = true;
     let mut is_passing = false;
     for row in written_rows(view) {
@@ -232,7 +232,7 @@ fn follow_repairs(run: &mut Run, coverage: &mut Coverage) -> Result<()> {
         settle(run);
         let views = views(run);
         let is_repaired = |(cluster, view): (&Cluster, &ClusterView)| {
-            let trial = Trial::run(cluster);
+            let trial = WriteTrial::run(cluster);
             written_rows(view).all(|row| trial.has_written(row.region))
         };
         if clusters(run).zip(&views).all(is_repaired) {

@@ -17,15 +17,15 @@ use sim::{Cluster, Command, RegionId, Replay, TableId};
 const HALF_MS: u64 = 25 * SECOND;
 
 /// A copy of a cluster, after clients have written to all its tables for a while.
-pub(super) struct Trial {
+pub(super) struct WriteTrial {
     copy: Cluster,
     answered_at_half: BTreeMap<RegionId, u64>,
     /// Each leader's last index before the trial. The entries after it are the trial's writes.
     last_index_before: BTreeMap<RegionId, u64>,
 }
 
-impl Trial {
-    pub(super) fn run(cluster: &Cluster) -> Trial {
+impl WriteTrial {
+    pub(super) fn run(cluster: &Cluster) -> WriteTrial {
         let mut replay = Replay::from_cluster(cluster);
         let mut copy = replay.start();
         let mut budget = usize::MAX;
@@ -41,7 +41,7 @@ impl Trial {
         let answered_at_half =
             copy.client_stats().regions().map(|id| (id, answered(&copy, id))).collect();
         copy.advance(copy.now().after(HALF_MS));
-        Trial { copy, answered_at_half, last_index_before }
+        WriteTrial { copy, answered_at_half, last_index_before }
     }
 
     pub(super) fn has_written(&self, region: RegionId) -> bool {

@@ -10,7 +10,7 @@ use sim::health::{Facts, RecoveryFacts};
 use sim::store::Engine;
 use sim::{Release, StoreId};
 
-use super::{GiveUpPlan, Method, OfflineRepair, OnlineRecovery, new_stores};
+use super::{GiveUpMethod, GiveUpPlan, OfflineRepair, OnlineRecovery, new_stores};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::waits::StepWait;
 use crate::findings::bugs;
@@ -83,7 +83,7 @@ fn choose_method(
     plan: &FailurePlan,
     forecast: Option<&Forecast>,
     resets_tiflash: bool,
-) -> Option<Method> {
+) -> Option<GiveUpMethod> {
     if plan.can_repair_offline {
         let survivors = plan.recovery.remaining_stores(facts, Engine::TiKv);
         let survivors = survivors.map(|store| store.meta.id).collect();
@@ -91,7 +91,7 @@ fn choose_method(
         // offline repair does not, so their stores stay stopped until the reset has removed them.
         let paused_tiflash =
             if resets_tiflash { tiflash_of_lost_regions(facts, plan) } else { Vec::new() };
-        return Some(Method::Offline(OfflineRepair { survivors, paused_tiflash }));
+        return Some(GiveUpMethod::Offline(OfflineRepair { survivors, paused_tiflash }));
     }
 
     let commands = recovery_commands(facts, plan);
@@ -101,7 +101,7 @@ fn choose_method(
     let upgrade = required_upgrade(snapshot, facts.recovery.as_ref());
     // The forecast is for the old release.
     let forecast = if upgrade.is_some() { None } else { forecast };
-    Some(Method::Online(OnlineRecovery {
+    Some(GiveUpMethod::Online(OnlineRecovery {
         upgrade,
         // Only the present leader of PD knows of a recovery, so an upgrade ends it too.
         must_resign: facts.is_recovering() && upgrade.is_none(),

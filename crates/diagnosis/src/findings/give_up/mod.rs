@@ -43,7 +43,7 @@ pub(super) fn drain_steps(
         return Vec::new();
     }
     let new_stores = new_stores::for_draining(snapshot, facts, lost);
-    GiveUpPlan::new(snapshot, lost.to_vec(), Method::Drain, new_stores).steps(facts)
+    GiveUpPlan::new(snapshot, lost.to_vec(), GiveUpMethod::Drain, new_stores).steps(facts)
 }
 
 /// The decisions on how some stores are given up.
@@ -58,15 +58,15 @@ struct GiveUpPlan<'a> {
     other_members: Vec<String>,
     /// The silent stores that are kept. Every such store has to take part in a recovery.
     start_first: Vec<StoreId>,
-    method: Method,
+    method: GiveUpMethod,
     new_stores: Vec<NewStore>,
     /// The SQL that repairs and checks tables after a recovery, with its waits.
     table_repairs: Vec<PlannedCommand>,
-    removal: Removal,
+    removal: NodeRemovalTime,
 }
 
 /// How the Regions get rid of their peers on the stores.
-enum Method {
+enum GiveUpMethod {
     /// PD replaces the replicas, which takes a majority in every Region.
     Drain,
     Online(OnlineRecovery),
@@ -93,7 +93,7 @@ struct OfflineRepair {
 /// When the nodes leave the deployment. That deletes what is left of their data, so it comes as
 /// late as it can.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Removal {
+enum NodeRemovalTime {
     BeforeUpgrade,
     BeforeNewStores,
     Last,
@@ -107,7 +107,7 @@ impl<'a> GiveUpPlan<'a> {
     fn new(
         snapshot: &'a Snapshot,
         stores: Vec<StoreId>,
-        method: Method,
+        method: GiveUpMethod,
         mut new_stores: Vec<NewStore>,
     ) -> GiveUpPlan<'a> {
         let deployment = Deployment::from_snapshot(snapshot);
@@ -131,7 +131,7 @@ impl<'a> GiveUpPlan<'a> {
 
         let scales_out = !new_stores.is_empty() || !members.is_empty();
         GiveUpPlan {
-            removal: Removal::choose(deployment, &method, scales_out),
+            removal: NodeRemovalTime::choose(deployment, &method, scales_out),
             snapshot,
             deployment,
             stores,
@@ -145,17 +145,20 @@ impl<'a> GiveUpPlan<'a> {
     }
 }
 
-impl Removal {
-    fn choose(deployment: Deployment, method: &Method, scales_out: bool) -> Removal {
-        let upgrades = matches!(method, Method::Online(OnlineRecovery { upgrade: Some(_), .. }));
+impl NodeRemovalTime {
+    fn choose(deployment: Deployment, method: &GiveUpMethod, scales_out: bool) -> NodeRemovalTime {
+        let upgrades =
+            matches!(method, GiveUpMethod::Online(OnlineRecovery { upgrade: Some(_), .. }));
         match deployment {
             // TiUP's upgrade and scale-out fail unless they reach every machine of the topology.
-            Deployment::Tiup if upgrades => Removal::BeforeUpgrade,
-            Deployment::Tiup if scales_out => Removal::BeforeNewStores,
-            Deployment::Tiup | Deployment::OperatorV1 => Removal::Last,
+            Deployment::Tiup if upgrades => NodeRemovalTime::BeforeUpgrade,
+            Deployment::Tiup if scales_out => NodeRemovalTime::BeforeNewStores,
+            Deployment::Tiup | Deployment::OperatorV1 => NodeRemovalTime::Last,
             // Operator v2 drains a store when its instance is deleted.
-            Deployment::OperatorV2 if matches!(method, Method::Drain) => Removal::BeforeNewStores,
-            Deployment::OperatorV2 => Removal::ByOperator,
+            Deployment::OperatorV2 if matches!(method, GiveUpMethod::Drain) => {
+                NodeRemovalTime::BeforeNewStores
+            }
+            Deployment::OperatorV2 => NodeRemovalTime::ByOperator,
         }
     }
 }

@@ -7,7 +7,9 @@ use sim::health::recovery::RecoveryStep;
 use sim::store::StoreStatus;
 
 use super::majority::awaits_learners;
-use super::{GiveUpPlan, Method, OfflineRepair, OnlineRecovery, Removal, is_in_service, nodes};
+use super::{
+    GiveUpMethod, GiveUpPlan, NodeRemovalTime, OfflineRepair, OnlineRecovery, is_in_service, nodes,
+};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, Deployment};
 use crate::cure::gate::Gate;
@@ -19,16 +21,16 @@ impl GiveUpPlan<'_> {
     /// The whole procedure.
     pub(super) fn steps(&self, facts: &Facts<'_>) -> Vec<PlannedCommand> {
         let mut steps = self.steps_until_majority(facts);
-        if self.removal == Removal::BeforeNewStores {
+        if self.removal == NodeRemovalTime::BeforeNewStores {
             steps.extend(self.removal_steps());
         }
         // PD refuses to delete a store if too few would be left, so the new ones come first.
         steps.extend(self.new_store_steps());
         match self.method {
-            Method::Drain => steps.extend(self.drain_steps()),
-            Method::Online(_) | Method::Offline(_) => steps.extend(self.table_steps()),
+            GiveUpMethod::Drain => steps.extend(self.drain_steps()),
+            GiveUpMethod::Online(_) | GiveUpMethod::Offline(_) => steps.extend(self.table_steps()),
         }
-        if self.removal == Removal::Last {
+        if self.removal == NodeRemovalTime::Last {
             steps.extend(self.removal_steps());
         }
         steps
@@ -42,13 +44,13 @@ impl GiveUpPlan<'_> {
         }
         steps.extend(nodes::keep_stopped_steps(self.snapshot, &self.stores, &self.members));
         steps.extend(settings::unblocking_steps(facts));
-        if self.removal == Removal::BeforeUpgrade {
+        if self.removal == NodeRemovalTime::BeforeUpgrade {
             steps.extend(self.removal_steps());
         }
         match &self.method {
-            Method::Drain => {}
-            Method::Online(recovery) => steps.extend(self.online_steps(recovery)),
-            Method::Offline(repair) => steps.extend(self.offline_steps(repair)),
+            GiveUpMethod::Drain => {}
+            GiveUpMethod::Online(recovery) => steps.extend(self.online_steps(recovery)),
+            GiveUpMethod::Offline(repair) => steps.extend(self.offline_steps(repair)),
         }
         steps
     }
@@ -134,7 +136,7 @@ impl GiveUpPlan<'_> {
         let mut steps = Vec::new();
         // A repaired machine may be the only one to spare, and PD refuses a new store at the
         // address of one that is still to be drained. PD: `cluster.go:putStoreImpl`.
-        let is_drain = matches!(self.method, Method::Drain);
+        let is_drain = matches!(self.method, GiveUpMethod::Drain);
         if is_drain && self.deployment == Deployment::Tiup && !self.new_stores.is_empty() {
             for store in self.store_ids(holds_its_address) {
                 let api = shell::pd_api(self.snapshot);
@@ -198,8 +200,8 @@ impl GiveUpPlan<'_> {
 
     fn paused_tiflash(&self) -> &[StoreId] {
         match &self.method {
-            Method::Offline(repair) => &repair.paused_tiflash,
-            Method::Drain | Method::Online(_) => &[],
+            GiveUpMethod::Offline(repair) => &repair.paused_tiflash,
+            GiveUpMethod::Drain | GiveUpMethod::Online(_) => &[],
         }
     }
 

@@ -25,7 +25,7 @@ use crate::state::cluster_view::{
 };
 use crate::state::flags::{RegionFlag, RegionFlags, StoreFault};
 use crate::state::links::{FaultyLink, link_delays};
-use crate::state::obstacles::Obstacles;
+use crate::state::obstacles::MessageObstacles;
 use crate::state::participation::{Participation, judge_links};
 
 /// The current matrix, which shares its unchanged parts with `previous`.
@@ -47,7 +47,7 @@ pub(super) fn build_matrix(
         &FaultyLink::from_faults(&faults),
     );
     let delays = reuse_slice_if_equal(previous.map(|matrix| &matrix.delays), &link_delays(&faults));
-    let obstacles = Obstacles::new(&faults, faulty_links.clone(), &failed_lookups, &stores);
+    let obstacles = MessageObstacles::new(&faults, faulty_links.clone(), &failed_lookups, &stores);
     let rows = cache.rows(cluster, tables, &stores, &obstacles, counts);
 
     let used_percent =
@@ -159,7 +159,7 @@ struct RowBuilder<'a> {
     store_views: &'a [StoreView],
     /// In the order of `store_views`.
     stores: Vec<&'a Store>,
-    obstacles: &'a Obstacles,
+    obstacles: &'a MessageObstacles,
     counts: &'a EventCounts,
     /// The index and the name of each table.
     table_names: &'a SortedMap<TableId, (usize, Rc<str>)>,
@@ -180,7 +180,7 @@ pub(super) struct RowCache {
 #[derive(Clone, Debug, PartialEq)]
 struct SharedInputs {
     stores: Rc<[StoreView]>,
-    obstacles: Obstacles,
+    obstacles: MessageObstacles,
     table_names: SortedMap<TableId, (usize, Rc<str>)>,
     is_startup_over: bool,
 }
@@ -204,7 +204,7 @@ impl RowCache {
         cluster: &Cluster,
         tables: &[TableView],
         stores: &Rc<[StoreView]>,
-        obstacles: &Obstacles,
+        obstacles: &MessageObstacles,
         counts: &EventCounts,
     ) -> Rc<[Rc<RegionRow>]> {
         // A change of the stores, links or tables invalidates every row.
@@ -312,7 +312,7 @@ fn shared_inputs(
     cluster: &Cluster,
     tables: &[TableView],
     stores: &Rc<[StoreView]>,
-    obstacles: &Obstacles,
+    obstacles: &MessageObstacles,
 ) -> SharedInputs {
     let mut table_names = SortedMap::new();
     // Fill the map with `extend`. `collect` would add a sorting routine to the wasm download.
