@@ -34,7 +34,7 @@ enum Node {
     Member(String),
 }
 
-/// What happens during a cure. The moments are indexes of its steps.
+/// The unexpected events during a cure. The moments are indexes of its steps.
 #[derive(Debug)]
 struct EventsDuringCure {
     node: Node,

@@ -19,7 +19,7 @@ use super::situation::{FIVE, Situation};
 
 const STORE_1: &str = r#"{"id":1,"address":"tikv-1:20160"}"#;
 
-/// What the filter of a gate's first check prints for this input.
+/// The output of the filter in a gate's first check, for this input.
 fn answer(gate: &Gate, input: &Value) -> String {
     let command = gate.steps()[0].command();
     jq::filter(&input.to_string(), command.split('\'').nth(1).expect("the filter is quoted"))

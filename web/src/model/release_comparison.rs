@@ -42,7 +42,7 @@ pub(crate) enum ComparisonState {
     Failed,
 }
 
-/// What the worker has reported so far.
+/// The progress and the provisional result that the worker has reported so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct RunningComparison {
     pub(crate) progress: Option<ComparisonProgress>,

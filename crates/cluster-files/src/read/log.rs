@@ -165,7 +165,7 @@ impl LogScanner {
     /// Returns whether the line was recognised.
     pub(super) fn handle_other_line(&mut self, kind: ContentKind, line: &str, file: &str) -> bool {
         self.quote = None;
-        // What a program prints to standard error has no log format.
+        // A program's standard error has no log format.
         let is_in_log = kind == ContentKind::Log || self.end_ms.is_some() || file.ends_with(".log");
         let has_fault = is_in_log && self.handle_general_faults(kind, line);
         if has_fault || is_crash_trace(line) {

@@ -38,7 +38,7 @@ pub enum StepProgram {
     Manual,
 }
 
-/// What a step does to the cluster.
+/// The effect of a step on the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepEffect<'a> {
     /// It only waits, checks or shows something.
@@ -50,7 +50,7 @@ pub enum StepEffect<'a> {
     Ungated(PermanentLoss),
 }
 
-/// What an irreversible step costs, the gravest first.
+/// The cost of an irreversible step, the gravest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PermanentLoss {
     /// Stores, and the writes that only they have.
@@ -59,7 +59,7 @@ pub enum PermanentLoss {
     Stores,
     /// The data directories of nodes.
     NodeData,
-    /// What the old PD has stored.
+    /// The data of the old PD.
     PdData,
     /// The records by which PD refuses given-up stores.
     Tombstones,
@@ -208,7 +208,7 @@ impl PlannedCommand {
         StepTraits { program, effect, script_mode, is_reproducible }
     }
 
-    /// What the step costs, if it cannot be undone.
+    /// The cost of the step, if it cannot be undone.
     pub fn loss(&self) -> Option<PermanentLoss> {
         match self.traits().effect {
             StepEffect::Looks | StepEffect::Changes => None,

@@ -558,9 +558,9 @@ behaviors! {
         /// Skips the store. From 6.5.4 and 6.6 (tidb#40872), and assumed before 6.0.
         Skipped,
     }
-    /// What a leader checks before it changes the voters of its Region.
+    /// The check that a leader makes before it changes the voters of its Region.
     voter_change_check:
-    /// What a leader checks before it changes the voters of its Region.
+    /// The check that a leader makes before it changes the voters of its Region.
     VoterChangeCheck {
         /// That a majority of the new voters can follow the log. Up to 6.5.12, 7.1.3, 7.5.0 and
         /// 7.6.

@@ -58,7 +58,7 @@ pub enum OutageCause {
     Unreported,
 }
 
-/// What has to happen before a cluster gets any further.
+/// The event that a cluster waits for before it gets any further.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WaitReason {
     Recovery,

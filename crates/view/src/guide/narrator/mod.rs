@@ -75,7 +75,7 @@ struct Statement {
     /// The headline, without a capital letter or a full stop.
     clause: String,
     sentence: String,
-    /// What the user can do, which follows the sentence.
+    /// The advice to the user, which follows the sentence.
     advice: Option<String>,
     mechanism: Mechanism,
     question: Option<Question>,

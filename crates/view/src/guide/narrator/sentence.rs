@@ -29,7 +29,7 @@ const MAX_SEARCHED_EVENTS: usize = 500;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct NarratorSentence {
     pub(super) text: String,
-    /// What the user can do about it.
+    /// The advice to the user, which follows the sentence.
     pub(super) advice: Option<String>,
     /// The question that the *Why?* button next to the sentence asks.
     pub(super) why: Option<Question>,

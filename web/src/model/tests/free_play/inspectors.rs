@@ -1,4 +1,4 @@
-//! What the lab's panel says after a visitor's actions.
+//! The texts of the lab's panel after a visitor's actions.
 
 use super::*;
 

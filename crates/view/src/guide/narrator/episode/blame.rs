@@ -10,7 +10,7 @@ use crate::state::cluster_view::RegionRow;
 use crate::state::participation::Replica;
 use crate::why::Question;
 
-/// What an outage is due to.
+/// The origin of an outage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum OutageBlame {
     Action,
