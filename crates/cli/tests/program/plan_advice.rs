@@ -305,8 +305,8 @@ fn a_stale_region_is_deleted_by_a_route_that_the_release_has() {
 fn a_recovery_that_never_times_out_has_to_be_ended() {
     let case = Case::new("hanging-recovery");
     let plan = case.plan(".", 1);
-    plan.omits("will fail").says("never times out").says("only one member, restart that");
-    plan.omits("usually takes");
+    plan.says("never times out").says("only one member, restart that");
+    plan.omits("after its timeout").omits("usually takes");
     assert_eq!(plan.json["bring_back"], json!([]), "PD has given these stores up");
     case.edit("store.json", "6.5.0", "6.5.2").plan(".", 1).says("after its timeout");
 }

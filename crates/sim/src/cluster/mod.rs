@@ -278,11 +278,6 @@ impl Cluster {
         self.files.get(name)
     }
 
-    /// The number of Raft messages that are in the network now.
-    pub fn messages_in_flight(&self) -> usize {
-        self.ctx.queue.in_flight()
-    }
-
     /// The most recent messages.
     pub fn traffic(&self) -> &crate::runtime::traffic::TrafficLog {
         &self.ctx.traffic

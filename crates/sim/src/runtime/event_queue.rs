@@ -150,15 +150,10 @@ pub(crate) struct EventQueue {
     /// and leave the tree as it is.
     scheduled: BTreeMap<Millis, VecDeque<Scheduled>>,
     seq: u64,
-    /// The number of queued Raft messages.
-    in_flight: usize,
 }
 
 impl EventQueue {
     pub(crate) fn push(&mut self, at: Millis, item: Scheduled) {
-        if let Scheduled::Raft(_) = item {
-            self.in_flight += 1;
-        }
         self.seq += 1;
         self.scheduled.entry(at).or_default().push_back(item);
     }
@@ -180,8 +175,6 @@ impl EventQueue {
             items.retain(|item| !is_snapshot(item));
             !items.is_empty()
         });
-        // A snapshot counts as a Raft message, so the cached count may have changed.
-        self.in_flight = self.items().filter(|item| matches!(item, Scheduled::Raft(_))).count();
     }
 
     pub(crate) fn next_due_time(&self) -> Option<Millis> {
@@ -200,19 +193,11 @@ impl EventQueue {
         if earliest.get().is_empty() {
             earliest.remove();
         }
-        if let Scheduled::Raft(_) = item {
-            self.in_flight -= 1;
-        }
         Some((at, item))
     }
 
     pub(crate) fn items(&self) -> impl Iterator<Item = &Scheduled> {
         self.scheduled.values().flatten()
-    }
-
-    /// How many Raft messages are under way.
-    pub(crate) fn in_flight(&self) -> usize {
-        self.in_flight
     }
 
     /// A number no other call has returned.
