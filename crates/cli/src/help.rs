@@ -48,7 +48,7 @@ pub(crate) const SEARCH: Examples = &[
     ("regionscope search cluster --a 7.5.2", "Find the fewest failures that harm a real cluster"),
     (
         "regionscope search mine.scn --tries 500 --seed 7 --json",
-        "Get the same findings on every call",
+        "Get the same results on every call",
     ),
 ];
 pub(crate) const PRECHECK: Examples = &[

@@ -52,10 +52,10 @@ pub(crate) struct Options {
     /// Stop after this number of tries. Each try plays one random sequence of failures
     #[arg(long, value_name = "N", value_parser = parse_tries)]
     tries: Option<u64>,
-    /// The seed of the search. The same seed and the same --tries give the same findings
+    /// The seed of the search. The same seed and the same --tries give the same results
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// Save each finding as a scenario file in this folder [default: the current folder; with
+    /// Save each result as a scenario file in this folder [default: the current folder; with
     /// --json, no files are saved]
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,

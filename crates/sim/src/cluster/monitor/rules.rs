@@ -1,6 +1,13 @@
 //! The alert rules that the simulated metrics support. Their names, levels and thresholds are those
 //! of "TiDB Cluster Alert Rules" in TiDB's documentation. A *breach* is a node, or the whole
 //! cluster, for which a rule's condition holds now.
+//!
+//! The real rule files differ from the documentation: PD 8.5.7 writes `tikv_nums` for `store_nums`
+//! in two names, and TiDB writes `tidb_tikvclient_backoff_seconds_count` in lowercase. The level of
+//! `PD_cluster_slow_tikv_nums` is that of PD's rule file.
+//!
+//! `TiKV_raft_log_lag` and `PD_no_store_for_making_replica` are left out, as are the rules about
+//! things that are not simulated, such as CPU, memory and RocksDB.
 
 use std::sync::Arc;
 
