@@ -10,16 +10,22 @@ use sha2::{Digest, Sha256};
 
 use crate::{Bundle, Files, plan_page};
 
-pub(crate) const FIGURE_CSS: &str = concat!(
-    include_str!("../../figure/assets/tokens.css"),
-    include_str!("../../figure/assets/picture.css"),
-    include_str!("../../figure/assets/header.css"),
-    include_str!("../../figure/assets/strip.css"),
-    include_str!("../assets/figure.css"),
-    include_str!("../assets/story.css"),
-    include_str!("../assets/runbook.css"),
-    include_str!("../assets/embed-dialog.css"),
-);
+/// The style sheet of the static pages. The shared parts come through the crate `figure`, because a
+/// package cannot include the files of another.
+pub(crate) fn figure_css() -> String {
+    [
+        figure::drawing::TOKENS_CSS,
+        figure::drawing::PICTURE_CSS,
+        figure::drawing::HEADER_CSS,
+        figure::drawing::STRIP_CSS,
+        include_str!("../assets/figure.css"),
+        include_str!("../assets/story.css"),
+        include_str!("../assets/runbook.css"),
+        include_str!("../assets/embed-dialog.css"),
+    ]
+    .concat()
+}
+
 pub(crate) const FIGURE_JS: &str = concat!(
     include_str!("../assets/copy.js"),
     include_str!("../assets/story-live.js"),
@@ -31,7 +37,6 @@ pub(crate) const FRAMED_JS: &str = include_str!("../assets/framed.js");
 const STATIC_ASSETS: &[(&str, &str)] = &[
     ("download.js", include_str!("../assets/download.js")),
     ("embed-dialog.js", include_str!("../assets/embed-dialog.js")),
-    ("figure.css", FIGURE_CSS),
     ("figure.js", FIGURE_JS),
     ("forward.js", include_str!("../assets/forward.js")),
     ("framed.js", FRAMED_JS),
@@ -89,6 +94,7 @@ impl Assets {
     pub(crate) fn from_bundle(bundle: &Bundle) -> Result<Assets> {
         let mut sources = bundle.0.clone();
         sources.extend(STATIC_ASSETS.iter().map(|&(name, text)| (name.to_owned(), text.into())));
+        sources.insert("figure.css".to_owned(), figure_css().into());
         sources.insert(PLAN_EXAMPLE.to_owned(), plan_page::example().into());
         let [files_18440, log_18440] = plan_page::example_18440();
         sources.insert("plan-18440.txt".to_owned(), files_18440.into());

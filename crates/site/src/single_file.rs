@@ -10,7 +10,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 use text::Lang;
 
-use crate::assets::{Assets, FIGURE_CSS, FIGURE_JS, FRAMED_JS, LAB_PAGE};
+use crate::assets::{Assets, FIGURE_JS, FRAMED_JS, LAB_PAGE, figure_css};
 use crate::{Bundle, pages};
 
 const UNPACK_JS: &str = include_str!("../assets/unpack-lab.js");
@@ -28,6 +28,7 @@ const COMPRESSION_LEVEL: u8 = 7;
 /// If the bundle is incomplete.
 pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String> {
     let assets = Assets::from_bundle(bundle)?;
+    let styles = figure_css();
     let hash = |inline: &str| format!("'sha256-{}'", STANDARD.encode(Sha256::digest(inline)));
     // The policy allows inline code by its hash. The unpacked lab inherits the policy, and loads
     // its files from `data:` URLs.
@@ -38,12 +39,12 @@ pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String>
         hash(UNPACK_JS),
         hash(FIGURE_JS),
         hash(FRAMED_JS),
-        hash(FIGURE_CSS),
+        hash(&styles),
     );
 
     let head = format!(
         "<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">\
-         <style>{FIGURE_CSS}</style></head>"
+         <style>{styles}</style></head>"
     );
     let end = format!(
         "{PACKED_LAB}{}</script><script>{UNPACK_JS}</script><script>{FIGURE_JS}</script>\
