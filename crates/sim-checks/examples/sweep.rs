@@ -36,7 +36,7 @@ struct Options {
     seeds: u64,
     from: u64,
     release: Release,
-    /// Print a short scenario for each finding, known limits too.
+    /// Print a short scenario for each anomaly, known limits too.
     scripts: bool,
     /// Where the counts of several releases are written.
     table: Option<String>,

@@ -86,7 +86,7 @@ pub fn table(summaries: &[Summary]) -> String {
     let mut out = row(&format!("Of {seeds} seeds"), head);
     out += &row("---", summaries.iter().map(|_| "---".to_owned()).collect()).replace(' ', "");
     let clean = summaries.iter().map(|summary| summary.clean_runs.to_string()).collect();
-    out += &row("without a finding", clean);
+    out += &row("without an anomaly", clean);
 
     let findings: SortedSet<Anomaly> =
         summaries.iter().flat_map(|summary| summary.counts.keys().copied()).collect();
@@ -104,7 +104,7 @@ pub fn table(summaries: &[Summary]) -> String {
 impl fmt::Display for Summary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (runs, clean) = (self.runs, self.clean_runs);
-        writeln!(f, "{runs} seeds under {}, {clean} of them without a finding", self.release)?;
+        writeln!(f, "{runs} seeds under {}, {clean} of them without an anomaly", self.release)?;
         for (anomaly, count) in self.counts() {
             let FindingCount { runs, first_seed: first, details } = count;
             let name = anomaly.name();

@@ -159,7 +159,7 @@ fn a_summary_names_each_finding_once_a_trial_with_its_first_seed() {
         summary.failures().map(|(f, t)| (f, t.first_seed, &*t.details)).collect();
     assert_eq!(failures, [(invariant, 4, "early")]);
     let printed = summary.to_string();
-    assert!(printed.contains("3 seeds under 8.5.8, 1 of them without a finding"), "{printed}");
+    assert!(printed.contains("3 seeds under 8.5.8, 1 of them without an anomaly"), "{printed}");
     assert!(printed.contains("FAILURE, first seed 4: early"), "{printed}");
 }
 
