@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use figure::screen::{Screen, screen};
+use figure::staging::ShownPanels;
 use view::guide::AllowedActions;
 use yew::{Callback, Html, classes, html};
 
@@ -34,7 +35,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         "app",
         is_embedded.then_some("embedded"),
         has_side_panel(model).then_some("with-panel"),
-        (model.shown_clusters().len() > 1).then_some("comparing"),
+        (model.viewing.sides == ShownPanels::All).then_some("comparing"),
         model.screen.story_frame.is_some().then_some("over-story"),
         model.activity().is_course().then_some("in-course"),
         (shows_cluster && model.runs.on_screen().replay_percent().is_some()).then_some("in-replay"),
