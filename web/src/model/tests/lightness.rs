@@ -71,6 +71,7 @@ fn each_way_into_the_lab_waits_for_the_library_and_survives_a_failed_download() 
 fn the_running_lab_updates_its_panel_four_times_a_second_and_at_once_for_the_visitor() {
     let mut model = front_page();
     send(&mut model, ScreenMsg::ToggleLab.into());
+    send(&mut model, Msg::ToggleQuietSpeedUp);
     send(&mut model, Msg::SetSpeed(2));
 
     let (mut updates, mut holds) = (0, 0);
@@ -84,9 +85,11 @@ fn the_running_lab_updates_its_panel_four_times_a_second_and_at_once_for_the_vis
     }
     assert!((12..=17).contains(&updates) && holds > 0, "{updates} updates in four seconds");
 
-    while !model.is_panel_held() {
+    let is_held_again = (0..100).any(|_| {
         frame(&mut model);
-    }
+        model.is_panel_held()
+    });
+    assert!(is_held_again);
     send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Region)));
     assert!(!model.is_panel_held() && !model.side_panel.blocks.is_empty());
 }
