@@ -99,9 +99,12 @@ fn store_summary(cluster: &Cluster, view: &ClusterView, id: StoreId, lang: Lang)
     let leaders = rows().filter(|row| row.leader == Some(id)).count();
     let mut sentence = text!(lang, "summary-store", process, record, count, leaders);
 
-    // A fault comes first, unless that sentence has told it.
+    // A fault comes first, unless that sentence has told it. A badge names only one of the missing
+    // addresses, so those are left to the table.
     let mut badges = badges_of(view, id);
-    badges.retain(|badge| !matches!(badge, FaultBadge::PdStatus(_) | FaultBadge::DiskLost));
+    badges.retain(|badge| {
+        !matches!(badge, FaultBadge::PdStatus(_) | FaultBadge::DiskLost | FaultBadge::NoAddress(_))
+    });
     if !badges.is_empty() {
         let names: Vec<_> =
             badges.iter().map(|badge| fault_badge(*badge, lang).remove(0)).collect();
