@@ -60,7 +60,7 @@ impl AnswerGrade {
 pub struct ResultRow {
     /// The row's position in the table, from 1.
     pub number: usize,
-    /// See [`Submission::line`].
+    /// See [`super::Submission::line`].
     pub line: usize,
     /// The learner's name in the answer, followed by the sender's if that is a different person.
     pub name: String,
