@@ -135,5 +135,9 @@ jobs:
       - run: |
           gh run download "$GITHUB_RUN_ID" --pattern 'archive-*'
           mv archive-*/*.tar.gz .
+          if [ ! -f "regionscope-${GITHUB_REF_NAME#v}-x86_64-linux.tar.gz" ]; then
+            echo "The tag $GITHUB_REF_NAME differs from the version in Cargo.toml." >&2
+            exit 1
+          fi
           sha256sum -- *.tar.gz > SHA256SUMS
           gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes ./*.tar.gz SHA256SUMS
