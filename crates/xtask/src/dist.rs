@@ -24,6 +24,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     bundle::add_wasm_target(workspace)?;
     let mut notices = licences::notices(workspace)?;
     let program = if cfg!(all(target_os = "linux", target_env = "gnu")) {
+        old_glibc::require_readelf(workspace)?;
         let zig = ZigToolchain::ensure_installed(workspace)?;
         notices += &zig.notices()?;
         build_program(workspace, zig.cargo_build(workspace)?)?;

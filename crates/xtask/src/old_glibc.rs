@@ -74,11 +74,18 @@ pub(crate) fn target_triple() -> String {
     format!("{}-unknown-linux-gnu", env::consts::ARCH)
 }
 
+/// Fails if [`check_program`] lacks its tool, so that nobody learns this after the long build.
+pub(crate) fn require_readelf(workspace: &Workspace) -> Result<()> {
+    workspace::stdout_of(workspace.command("readelf").arg("--version"))
+        .context("readelf is needed to check the program; install the package binutils")?;
+    Ok(())
+}
+
 /// Fails if the ELF file `program` needs a newer glibc, or any other library.
 pub(crate) fn check_program(workspace: &Workspace, program: &Path) -> Result<()> {
     let mut readelf = workspace.command("readelf");
     readelf.args(["--wide", "--dynamic", "--version-info"]).arg(program).env("LC_ALL", "C");
-    let listing = workspace::stdout_of(&mut readelf).context("readelf, of binutils, fails")?;
+    let listing = workspace::stdout_of(&mut readelf).context("readelf cannot read the program")?;
     check_listing(&listing)?;
     println!("   the program needs no more than glibc {GLIBC_VERSION}");
     Ok(())
