@@ -207,7 +207,7 @@ pub(super) fn draw(
 
         let shapes = message_shapes(paths, dot, label, is_close_view);
         let curve = curve.map(|(x, y)| (x + corner_x, y + corner_y));
-        let has_trail = is_labeled_arc && dot.is_vote() && !dot.is_waiting();
+        let has_trail = is_labeled_arc && dot.content.is_vote() && !dot.is_waiting();
         let trail = has_trail.then(|| DrawingItem {
             shape: Shape::Curve(curve),
             paint: Paint::outline(Color::Soft, Stroke::Thin),

@@ -57,6 +57,14 @@ pub enum TrafficContent {
     Report,
 }
 
+impl TrafficContent {
+    /// Whether it asks for a vote or a pre-vote, or answers such a request.
+    pub fn is_vote(self) -> bool {
+        use TrafficContent::{Granted, RequestPreVote, RequestVote, VoteRefused};
+        matches!(self, RequestPreVote | RequestVote | Granted | VoteRefused)
+    }
+}
+
 /// The most recent messages, oldest first.
 #[derive(Debug, Default)]
 pub struct TrafficLog {

@@ -76,11 +76,6 @@ pub struct DotMotion {
 }
 
 impl Dot {
-    /// Whether it is a vote or a request for one.
-    pub fn is_vote(&self) -> bool {
-        is_vote(self.content)
-    }
-
     /// Whether it has yet to set out.
     pub fn is_waiting(&self) -> bool {
         self.motion.is_some_and(|leg| leg.delay_ms > 0.0)
@@ -420,12 +415,7 @@ fn is_recent(message: &TrafficMessage, now: Millis) -> bool {
 /// writes.
 fn is_vote_without_effect(message: &TrafficMessage, panel: &Panel) -> bool {
     let is_in_row = |row: &Row| row.regions.first() == message.region.as_ref();
-    is_vote(message.content) && panel.rows().any(|row| is_in_row(row) && row.accepts_writes)
-}
-
-fn is_vote(content: TrafficContent) -> bool {
-    use TrafficContent::{Granted, RequestPreVote, RequestVote, VoteRefused};
-    matches!(content, RequestPreVote | RequestVote | Granted | VoteRefused)
+    message.content.is_vote() && panel.rows().any(|row| is_in_row(row) && row.accepts_writes)
 }
 
 fn is_answer(content: TrafficContent) -> bool {

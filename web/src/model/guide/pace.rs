@@ -5,7 +5,6 @@
 //! to its end. The *hold* is a pause during which simulated time stands still.
 
 use sim::ids::{MINUTE, SECOND};
-use sim::traffic::{TrafficContent, TrafficMessage};
 use sim::{Millis, RegionId};
 use view::guide::{Awaited, Highlight, TrackedWrite};
 
@@ -225,13 +224,6 @@ struct ActivityCounts {
     messages: u64,
 }
 
-fn is_vote(message: &TrafficMessage) -> bool {
-    matches!(
-        message.content,
-        TrafficContent::RequestPreVote | TrafficContent::RequestVote | TrafficContent::Granted
-    )
-}
-
 impl Model {
     pub(crate) fn follows_events(&self) -> bool {
         self.playback.clock.follows_events()
@@ -413,7 +405,7 @@ impl Model {
         let mut new_messages =
             clusters().flat_map(|(cluster, old)| cluster.traffic().since(old.messages));
         let has_vote = election.is_some()
-            && new_messages.any(|message| message.region == election && is_vote(message));
+            && new_messages.any(|message| message.region == election && message.content.is_vote());
         if has_vote {
             self.guide.pace.pause_at_vote();
         }
