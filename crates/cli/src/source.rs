@@ -184,7 +184,7 @@ pub(crate) fn compare_outcome(outcome: Option<&RecordedOutcome>, run: &Run) {
 /// Opens a scenario of the library, a link or a file, and prints its notices.
 pub(crate) fn open(name: &str) -> Result<OpenedRun> {
     let opened = open_without_notices(name)?;
-    for notice in &opened.notices {
+    for notice in opened.notices() {
         terminal::print_note(&notice.en);
     }
     Ok(opened)

@@ -97,8 +97,3 @@ pub(crate) fn notice(id: &str, revision: u64) -> Option<Text> {
         text!(lang, "link-earlier-revision", id, revision, current = current(id))
     }))
 }
-
-/// Whether `text` is the notice that a run uses an earlier revision of the scenario `id`.
-pub fn is_notice(id: &str, text: &Text) -> bool {
-    (1..current(id)).any(|revision| notice(id, revision).as_ref() == Some(text))
-}

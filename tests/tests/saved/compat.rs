@@ -121,8 +121,9 @@ fn run_files_hold_the_same_runs_as_their_links() -> Result<()> {
 fn scenario_files_keep_every_step_and_check() -> Result<()> {
     for (commit, count) in [(OLD, 13), (RELEASED, 19)] {
         for File { path, text } in fixtures(commit, "scenarios", count) {
-            let OpenedRun { saved: SavedRun { scenario, .. }, notices, .. } =
-                OpenedRun::from_file(&path, &text)?;
+            let opened = OpenedRun::from_file(&path, &text)?;
+            let notices = opened.notices();
+            let scenario = opened.saved.scenario;
             assert_eq!(Scenario::parse(&path, &text)?, scenario);
             let steps = text.lines().filter(|line| ["step", "optional step"].contains(line));
             assert_eq!(scenario.steps.len(), steps.count(), "{path}");
@@ -182,7 +183,7 @@ fn every_command_is_read_as_its_version_read_it() -> Result<()> {
 #[test]
 fn a_command_with_the_id_zero_does_not_cost_an_old_run() -> Result<()> {
     let lines = "at 0s stop store 0\nat 0s in a cut 1 0,2\nat 0s stop store 1";
-    let OpenedRun { saved, notices, .. } = run_file(OLD, "8.5.2", lines)?;
+    let OpenedRun { saved, conversion_notices: notices, .. } = run_file(OLD, "8.5.2", lines)?;
     assert_eq!(saved.record.inputs.len(), 1);
     assert!(notices[1].en.ends_with(": stop store 0; cut 1 0,2."), "{notices:?}");
     assert!(run_file(OLD, "8.5.2", "at 0s stop store x").is_err());
@@ -227,7 +228,7 @@ fn every_release_opens_and_a_replacement_is_announced() -> Result<()> {
                     opened.saved.record.clusters[0].release.map(Release::name),
                     Some(&*today)
                 );
-                let is_announced = opened.notices.iter().any(|n| n.en.contains("as 5.0.0-rc"));
+                let is_announced = opened.notices().iter().any(|n| n.en.contains("as 5.0.0-rc"));
                 assert_eq!(is_announced, name == "4.0.16");
             }
         }

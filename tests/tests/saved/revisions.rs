@@ -81,7 +81,7 @@ fn an_earlier_revision_is_announced_and_survives_sharing() -> Result<()> {
     let query = "?incident=pd-10350&a=8.5.8&at=60000&rev=1";
     let opened = OpenedRun::from_query(query)?.context("it names a run")?;
     assert!(opened.saved.to_file().contains("pd-ctl store delete 1540"));
-    assert!(opened.notices[0].en.contains("revision 1 of pd-10350"));
+    assert!(opened.notices()[0].en.contains("revision 1 of pd-10350"));
     let restored = SavedRun::from_file("stored", &opened.saved.to_file())?;
     assert_eq!(restored.to_query().as_deref(), Some(query));
     assert_eq!(OpenedRun::from_link(&restored.to_link())?, opened);

@@ -152,9 +152,10 @@ fn parse_section(section: &JournalSection) -> Result<StoredRun, Text> {
     if !file.contains("\nrun\n") {
         return Err(text_for_key("runs-damaged"));
     }
-    let OpenedRun { saved: SavedRun { scenario, record, .. }, notices, .. } =
-        OpenedRun::from_file(&format!("run {number}"), file)
-            .map_err(|error| file_error_text(&error))?;
+    let opened = OpenedRun::from_file(&format!("run {number}"), file)
+        .map_err(|error| file_error_text(&error))?;
+    let notices = opened.notices();
+    let SavedRun { scenario, record, .. } = opened.saved;
     Ok(StoredRun {
         number,
         kind: RunKind::classify(&scenario, &record, &bookmarks, kind == RunKind::Viewed),

@@ -161,7 +161,7 @@ impl ResultsTable {
         opened: &OpenedRun,
         row: &mut ResultRow,
     ) -> Result<AnswerReplay, (Assessment, Text)> {
-        let OpenedRun { saved, hand_in, notices, outcome } = opened;
+        let OpenedRun { saved, hand_in, outcome, .. } = opened;
         let is_signed = !hand_in.learner.is_empty();
         // Outside a pasted chat, the sender may be only the name of a file.
         let is_pasted = row.line != 0;
@@ -173,7 +173,7 @@ impl ResultsTable {
         row.name = display_name(&hand_in.learner, &row.name);
         row.exercise = saved.scenario.title.clone();
         row.hints = hand_in.hints;
-        row.notices.clone_from(notices);
+        row.notices = opened.notices();
         row.duplicate_of = self.register_run(saved, row.number);
         row.set_replay_link(&saved.scenario, &saved.record);
 

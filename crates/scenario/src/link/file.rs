@@ -111,8 +111,9 @@ impl OpenedRun {
     /// # Errors
     /// The first error in the file, with its line and column.
     pub fn from_file(file: &str, text: &str) -> Result<OpenedRun, FileError> {
-        let (opened, notices) = migration::parse_with_migration(file, text, parse_run_file)?;
-        Ok(OpenedRun { notices: [notices, opened.notices].concat(), ..opened })
+        let (opened, conversion_notices) =
+            migration::parse_with_migration(file, text, parse_run_file)?;
+        Ok(OpenedRun { conversion_notices, ..opened })
     }
 }
 
@@ -189,8 +190,8 @@ fn parse_scenario_part(text: &str, default_revision: Option<u64>) -> Result<Open
 
     let scenario = revision::load_variant(id.text, revision_number, variant);
     let scenario = scenario.ok_or_else(|| id.expected("expect-incident"))?;
-    let notices = revision::notice(id.text, revision_number).into_iter().collect();
-    Ok(OpenedRun { notices, ..SavedRun::at_start(scenario).into() })
+    let revision_notice = revision::notice(id.text, revision_number);
+    Ok(OpenedRun { revision_notice, ..SavedRun::at_start(scenario).into() })
 }
 
 /// Formats a cluster's release and differing behaviors: `8.5.2`, or `like 8.5.2 not_found 3` for a

@@ -117,8 +117,10 @@ impl SavedRun {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenedRun {
     pub saved: SavedRun,
-    /// Sentences to show to the user: an old format, a replaced release, an earlier revision.
-    pub notices: Vec<Text>,
+    /// Sentences about what had to be converted: an old format, or a replaced release.
+    pub conversion_notices: Vec<Text>,
+    /// The sentence that the run uses an earlier revision of a library scenario.
+    pub revision_notice: Option<Text>,
     /// The outcome to compare with once the run is replayed.
     pub outcome: Option<RecordedOutcome>,
     /// The learner's statement, if the run was handed in as an answer.
@@ -127,11 +129,22 @@ pub struct OpenedRun {
 
 impl From<SavedRun> for OpenedRun {
     fn from(saved: SavedRun) -> OpenedRun {
-        OpenedRun { saved, notices: Vec::new(), outcome: None, hand_in: HandIn::default() }
+        OpenedRun {
+            saved,
+            conversion_notices: Vec::new(),
+            revision_notice: None,
+            outcome: None,
+            hand_in: HandIn::default(),
+        }
     }
 }
 
 impl OpenedRun {
+    /// All sentences to show to the user who has opened the run.
+    pub fn notices(&self) -> Vec<Text> {
+        self.conversion_notices.iter().chain(&self.revision_notice).cloned().collect()
+    }
+
     /// Returns a newly encoded link if it can be opened again.
     fn validate_link(link: String) -> Result<String, LinkError> {
         match OpenedRun::from_link(&link) {

@@ -119,9 +119,12 @@ impl OpenedRun {
         let saved = parameters.apply_to(scenario)?;
 
         // Tell the user if another release stands in for a named one, or the revision is old.
-        let notices = parameters.release_names.into_iter().flatten().filter_map(release_note);
-        let notices = notices.chain(revision::notice(id, revision)).collect();
-        Ok(Some(OpenedRun { notices, ..saved.into() }))
+        let release_names = parameters.release_names.into_iter().flatten();
+        Ok(Some(OpenedRun {
+            conversion_notices: release_names.filter_map(release_note).collect(),
+            revision_notice: revision::notice(id, revision),
+            ..saved.into()
+        }))
     }
 }
 
@@ -327,7 +330,7 @@ mod tests {
         let query = "?incident=tikv-18440&a=8.5.3&b=8.5.8";
         let saved = SavedRun::from_query(query).expect("it is right").expect("it says something");
         assert_eq!(saved.record.clusters[0].release, Some(Release::V8_5_2));
-        let notes = OpenedRun::from_query(query).ok().flatten().expect("it opens").notices;
+        let notes = OpenedRun::from_query(query).ok().flatten().expect("it opens").notices();
         assert_eq!(notes.len(), 1);
         assert_eq!(notes[0].en, "8.5.3 behaves like 8.5.2.");
     }

@@ -182,18 +182,16 @@ impl Model {
     }
 
     /// Opens the run of a link or a file: replays it, and then shows the moment that it names.
-    fn open_shared_run(
-        &mut self,
-        OpenedRun { saved, mut notices, outcome, hand_in }: OpenedRun,
-        kind: RunKind,
-    ) -> Update {
+    fn open_shared_run(&mut self, mut opened: OpenedRun, kind: RunKind) -> Update {
         self.share.address_error = None;
         if self.mode == LayoutMode::Embed {
-            self.share.embedded_run = Some(saved.clone());
+            self.share.embedded_run = Some(opened.saved.clone());
             // The readers of somebody's documentation cannot update its link. They are still told
             // after the replay if the run ends differently.
-            notices.retain(|notice| !scenario::revision::is_notice(&saved.scenario.id, notice));
+            opened.revision_notice = None;
         }
+        let notices = opened.notices();
+        let OpenedRun { saved, outcome, hand_in, .. } = opened;
 
         let scenario = self.runs.intern_scenario(Rc::new(saved.scenario));
         // A learner's answer (a link with hand-in data) is judged at its end. So it opens there,
