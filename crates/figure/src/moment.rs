@@ -45,12 +45,19 @@ impl SceneFormat {
         /// Heights in full screen: of a row, and of the space around a line.
         const ROW_HEIGHT: usize = 27;
         const LINE_SPACING: usize = 14;
+        /// The most height that a scene gives up for the lines. The medium scene has less to spare.
+        const MAX_LINES_HEIGHT: usize = 200;
+        const MAX_MEDIUM_LINES_HEIGHT: usize = 100;
+
+        // On a phone, a runbook has a low scene, so that a step and its commands fit the screen.
+        if self == SceneFormat::Narrow && story.is_runbook() {
+            return Size::new(334, 310);
+        }
 
         // Off the stage, a runbook grows with its procedure. A talk has a box of fixed height.
         let max_lines_height = match self {
-            SceneFormat::Narrow if story.is_runbook() => return Size::new(334, 310),
-            SceneFormat::Wide | SceneFormat::Narrow => 200,
-            SceneFormat::Medium if story.is_talk() => 100,
+            SceneFormat::Wide | SceneFormat::Narrow => MAX_LINES_HEIGHT,
+            SceneFormat::Medium if story.is_talk() => MAX_MEDIUM_LINES_HEIGHT,
             SceneFormat::Medium | SceneFormat::Low => 0,
         };
         let lines = rows_by_line(story, moment, lang);
