@@ -11,7 +11,7 @@ pub(super) const MAX_STRANDED_BLOCKS: u64 = 3;
 pub(super) struct LogSummary {
     /// The index of the highest block.
     pub(super) top_index: u64,
-    /// The highest index that any replica knows to be committed.
+    /// See [`RegionDetail::committed_index`].
     pub(super) committed: u64,
     /// The last index of the voter that a learner is compared with: the best one that could lead
     /// next, or under a working leader the slowest.
@@ -39,24 +39,16 @@ impl LogSummary {
         let running = || logs().filter(|(member, _)| !member.state.is_unresponsive());
         let live = || running().filter(|(member, _)| !member.participation.is_out_of_reach());
         let highest_term = running().map(|(_, log)| log.term).max().unwrap_or(0);
-
-        // A recovery gives up the entries that only the failed replicas have committed.
-        let is_given_up = |member: &RowMember, log: &ReplicaLog| {
-            detail.lost_entries.is_some()
-                && member.state.is_unresponsive()
-                && log.term < highest_term
-        };
-        let all = || logs().filter(|(member, log)| !is_given_up(member, log));
+        let committed = detail.committed_index;
         let leader = members.iter().find(|member| member.state == ReplicaState::Leader);
 
         // The stacks reach up to the leader's log, or else to the highest. Entries that a failed
         // replica has committed count too, to show that the others lack them.
-        let failed = all().filter(|(member, _)| {
+        let failed = logs().filter(|(member, _)| {
             member.state.is_unresponsive() || member.participation.is_out_of_reach()
         });
-        let heights =
-            live().map(|(_, log)| log.drawn_index).chain(failed.map(|(_, log)| log.commit_index));
-        let committed = all().map(|(_, log)| log.commit_index).max().unwrap_or(0);
+        let failed_heights = failed.map(|(_, log)| log.commit_index.min(committed));
+        let heights = live().map(|(_, log)| log.drawn_index).chain(failed_heights);
         let top_index = match leader.and_then(|leader| leader.log) {
             Some(log) => log.drawn_index,
             None => heights.max().unwrap_or(0).min(committed + MAX_STRANDED_BLOCKS),

@@ -8,7 +8,6 @@ use text::text;
 use super::{
     InspectorBlock, InspectorCell, Tone, cell_or_dash, plain_cell, store_label, toned_cell,
 };
-use crate::Lang;
 use crate::picture::ReplicaLog;
 use crate::state::cluster_view::{
     Cell, PeerOnDisk, RegionRow, ReplicaMatrix, StatusInPd, StoreView,
@@ -16,11 +15,12 @@ use crate::state::cluster_view::{
 use crate::state::entity::EntityRef;
 use crate::state::participation::Participation;
 use crate::why::Question;
+use crate::{ClusterView, Lang};
 
 /// The main table of the Region tab: each member's role, its log, and PD's view of it.
 pub(super) fn members_block(
     cluster: &Cluster,
-    matrix: &ReplicaMatrix,
+    view: &ClusterView,
     row: &RegionRow,
     lang: Lang,
 ) -> InspectorBlock {
@@ -28,14 +28,11 @@ pub(super) fn members_block(
         ["inspect-raft-role", "inspect-log-range", "inspect-pd-thinks"].map(|key| lang.text(key));
     let mut block = InspectorBlock::with_columns(lang.text("inspect-members"), &columns);
 
-    // After an unsafe recovery, a failed replica may have committed entries that no longer count.
-    // So a leader's commit index comes first.
     let logs = ReplicaLog::for_region(cluster, row.region);
     let log_on = |store| logs.iter().find(|log| log.store == store);
-    let newest_log = row.leader.and_then(log_on).or(logs.iter().max_by_key(|log| log.commit_index));
-    let committed = newest_log.map_or(0, |log| log.commit_index);
+    let committed = ReplicaLog::committed_index(&logs, row, view);
 
-    for (store, cell) in matrix.stores.iter().zip(row.cells.iter()) {
+    for (store, cell) in view.matrix.stores.iter().zip(row.cells.iter()) {
         let Some(member) = cell.member else { continue };
         let role = role_name(member.role, row.leader == Some(store.id), lang);
         let log = if cell.participation.is_running() { log_on(store.id) } else { None };

@@ -26,7 +26,7 @@ pub(super) fn blocks(
     let sources = lang.text("inspect-fold-sources");
     let raft_state = lang.text("inspect-fold-raft");
     let mut blocks = vec![
-        members::members_block(cluster, &view.matrix, row, lang),
+        members::members_block(cluster, view, row, lang),
         members::sources_block(cluster, &view.matrix, row, lang).folded(sources),
         raft::configuration_block(cluster, newest, lang).folded(sources),
         epochs_block(cluster, newest, lang).folded(sources),

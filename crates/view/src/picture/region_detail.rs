@@ -15,7 +15,7 @@ use sim::{Cluster, RegionId, StoreId};
 use super::rows::RowSource;
 use super::{Row, TableBlock};
 use crate::ClusterView;
-use crate::state::cluster_view::{Cell, StatusInPd, StoreView};
+use crate::state::cluster_view::{Cell, RegionRow, StatusInPd, StoreView};
 use crate::state::participation::Participation;
 
 /// The number of entries at the end of a log whose kind is read.
@@ -39,6 +39,8 @@ pub struct RegionDetail {
     pub replaced_on: Option<StoreId>,
     /// Whether queries can read it from TiFlash; `None` if no TiFlash replica is wanted.
     pub serves_analytics: Option<bool>,
+    /// The index up to which its log is committed.
+    pub committed_index: u64,
     /// The acknowledged writes that it has lost.
     pub lost_writes: u64,
     /// The indexes of the log entries that its latest recovery has lost.
@@ -145,6 +147,7 @@ impl RegionDetail {
             replaced_on = source.detail.destroyed_on.filter(is_rebuilt);
         }
 
+        let logs = source.detail.logs.get(&region).map_or(&[][..], Vec::as_slice);
         Some(RegionDetail {
             row: source.row(&[row]),
             table: source.table_status(&SortedSet::from_iter([row.table_id])),
@@ -154,6 +157,7 @@ impl RegionDetail {
             commits_slowly: matrix.commits_slowly(row),
             replaced_on,
             serves_analytics: source.view.can_query(row),
+            committed_index: ReplicaLog::committed_index(logs, row, source.view),
             lost_writes: source.detail.lost_writes,
             lost_entries: source.view.lost_entries.get(&region).cloned(),
         })
@@ -205,6 +209,22 @@ impl ReplicaLog {
     /// How many of the entries up to the index `committed` it lacks.
     pub fn entries_behind(&self, committed: u64) -> u64 {
         committed.saturating_sub(self.last_index - self.own_uncommitted)
+    }
+
+    /// The highest index that a member of the Region knows to be committed, from its `logs`.
+    pub(crate) fn committed_index(logs: &[ReplicaLog], row: &RegionRow, view: &ClusterView) -> u64 {
+        let members = || logs.iter().filter_map(|log| Some((row.replica_on(log.store)?, log)));
+        let working = members().filter(|(member, _)| member.is_working());
+        let highest_term = working.map(|(_, log)| log.term).max().unwrap_or(0);
+
+        // An unsafe recovery gives up the entries that only the failed replicas have committed.
+        // Those replicas are still in the term from before it.
+        let has_lost_entries = view.lost_entries.contains_key(&row.region);
+        let valid = members().filter(|(member, log)| {
+            let is_given_up = has_lost_entries && !member.is_working() && log.term < highest_term;
+            !is_given_up
+        });
+        valid.map(|(_, log)| log.commit_index).max().unwrap_or(0)
     }
 
     pub(crate) fn for_region(cluster: &Cluster, region: RegionId) -> Vec<ReplicaLog> {
