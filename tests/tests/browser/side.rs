@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
 use tests::keys::{DOWN, ENTER, ESCAPE};
-use tests::page::{STORY_END_MS, elapsed, show_tools};
+use tests::page::{STORY_END_MS, elapsed, part, show_tools, wait_for_text};
 
 fn focused(browser: &Browser) -> Result<String> {
     let id = browser.execute("return document.activeElement.id", &[])?;
@@ -125,5 +125,22 @@ fn json_is_indented_from_its_first_line_and_copied_as_the_tool_prints_it() -> Re
     let seen = browser.execute(script, &[])?;
     ensure!(seen["showsFirstLine"] == true && seen["breaksLines"] == true, "{seen}");
     ensure!(seen["copy"].as_str().is_some_and(|copy| copy.starts_with(r#"{"count":"#)), "{seen}");
+    Ok(())
+}
+
+#[test]
+fn on_a_phone_the_menu_of_a_store_leads_to_its_details() -> Result<()> {
+    let browser = Browser::open()?;
+    browser.resize(390, 844)?;
+    browser.focus(&part(0, "store:5"))?;
+    browser.press(ENTER)?;
+
+    browser.find(".to-inspector")?.click()?;
+
+    browser.wait_until("the focus in the panel", || Ok(focused(&browser)? == "side"))?;
+    wait_for_text(&browser, "#sheet", "TiKV 5")?;
+    let is_in_sight = "const { top } = document.querySelector('#sheet').getBoundingClientRect();
+        return top >= 0 && top < innerHeight;";
+    ensure!(browser.execute(is_in_sight, &[])? == true, "the details are out of sight");
     Ok(())
 }
