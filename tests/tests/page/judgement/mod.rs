@@ -245,14 +245,20 @@ fn follow_repairs(run: &mut Run, coverage: &mut Coverage) -> Result<()> {
     bail!("writes still fail after {MAX_REPAIRS} repairs")
 }
 
-fn play(seed: u64, coverage: &mut Coverage) -> Result<()> {
-    let mut random = Prng::new(seed);
-    let first = Release::from_name(random.one_of(&FIRST_RELEASES)).expect("it is a release");
+/// The playground after its warm-up, with the release `first` beside the newest one.
+fn start_playground(first: Release) -> Run {
     let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
     let mut run =
         Run::from_releases(scenario, &[first, Release::V8_5_8], None).expect("it can be run");
     run.start_step(0);
     run.finish_script();
+    run
+}
+
+fn play(seed: u64, coverage: &mut Coverage) -> Result<()> {
+    let mut random = Prng::new(seed);
+    let first = Release::from_name(random.one_of(&FIRST_RELEASES)).expect("it is a release");
+    let mut run = start_playground(first);
 
     for actions_left in (0..random.between(2, MAX_ACTIONS)).rev() {
         let only_cluster = random.once_in(5).then(|| random.below(2));
@@ -279,6 +285,25 @@ fn play(seed: u64, coverage: &mut Coverage) -> Result<()> {
                 Run::replay(run.scenario().clone(), run.record()).expect("it has been run");
             follow_repairs(&mut copy, coverage).with_context(|| describe(&copy))?;
         }
+    }
+    Ok(())
+}
+
+#[test]
+fn a_full_leader_accepts_writes_only_if_its_successor_can_commit() -> Result<()> {
+    for (lines, do_writes_work) in [
+        ("fill disk of 1 to 100%", true),
+        ("fill disk of 1 to 100%; cut 2 5", false),
+        ("fill disk of 1 to 100%; pause apply of 2", false),
+    ] {
+        let mut run = start_playground(Release::V8_5_2);
+        let requests = lines.split("; ").map(|line| commands::parse(line).expect(line)).collect();
+        assert!(perform(&mut run, requests, None) && settle(&mut run), "{lines}");
+
+        let mut coverage = Coverage::default();
+        check_cluster(&views(&run)[0], &run.clusters()[0].cluster, &mut coverage).context(lines)?;
+        assert_eq!(coverage.failed_writes == 0, do_writes_work, "{lines}");
+        follow_repairs(&mut run, &mut coverage).context(lines)?;
     }
     Ok(())
 }

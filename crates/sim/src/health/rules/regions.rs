@@ -65,7 +65,7 @@ pub(super) fn check_availability<'a>(
     quorum_lost && !has_leader
 }
 
-/// Reports the voters with full disks, if the `leader` store cannot commit a write without them.
+/// Reports the voters with full disks, if a write to the `leader` store fails because of them.
 fn check_full_disks<'a>(
     cluster: &'a Facts<'a>,
     facts: &'a RegionFacts<'a>,
@@ -76,10 +76,27 @@ fn check_full_disks<'a>(
     let is_full = |peer: Peer| {
         cluster.stores.get(&peer.store).is_some_and(|store| store.space == Some(SpaceState::Full))
     };
-    let accepts_writes = |peer: Peer| is_reachable(cluster, region, leader, peer) && !is_full(peer);
-    if !voters(region).any(is_full) || has_majority(region, accepts_writes) {
+    if !voters(region).any(is_full) {
         return;
     }
+
+    // A full leader refuses the write, and hands over to the first voter with space. The client's
+    // retry then has to succeed there. TiKV: `peer.rs:check_normal_proposal_with_disk_full_opt`.
+    let takes_entries_from =
+        |from: StoreId, peer: Peer| is_reachable(cluster, region, from, peer) && !is_full(peer);
+    let writer = if voters(region).any(|peer| peer.store == leader && is_full(peer)) {
+        voters(region).find(|peer| takes_entries_from(leader, *peer)).map(|peer| peer.store)
+    } else {
+        Some(leader)
+    };
+    let can_commit = |store: StoreId| {
+        can_lead(cluster, region, store)
+            && has_majority(region, |peer| takes_entries_from(store, peer))
+    };
+    if can_commit(leader) && writer.is_some_and(can_commit) {
+        return;
+    }
+
     for peer in voters(region).filter(|peer| is_full(*peer)) {
         sink(Case { store: Some(peer.store), ..Case::in_region(Code::WritesRefused, facts) });
     }
