@@ -289,6 +289,27 @@ fn play(seed: u64, coverage: &mut Coverage) -> Result<()> {
     Ok(())
 }
 
+/// The playground, once it has settled after these commands.
+fn settled_after(lines: &str) -> Run {
+    let mut run = start_playground(Release::V8_5_2);
+    let requests = lines.split("; ").map(|line| commands::parse(line).expect(line)).collect();
+    assert!(perform(&mut run, requests, None) && settle(&mut run), "{lines}");
+    run
+}
+
+#[test]
+fn a_hibernated_leader_whose_address_is_lost_accepts_no_writes() -> Result<()> {
+    let run = settled_after(
+        "wait 3m; pd-recover --from-old-member; stop pd; start pd; wait 6s; \
+         restart store 2,502,5,503",
+    );
+
+    let mut coverage = Coverage::default();
+    check_cluster(&views(&run)[1], &run.clusters()[1].cluster, &mut coverage)?;
+    assert_eq!(coverage.failed_writes, 1);
+    Ok(())
+}
+
 #[test]
 fn a_full_leader_accepts_writes_only_if_its_successor_can_commit() -> Result<()> {
     for (lines, do_writes_work) in [
@@ -296,9 +317,7 @@ fn a_full_leader_accepts_writes_only_if_its_successor_can_commit() -> Result<()>
         ("fill disk of 1 to 100%; cut 2 5", false),
         ("fill disk of 1 to 100%; pause apply of 2", false),
     ] {
-        let mut run = start_playground(Release::V8_5_2);
-        let requests = lines.split("; ").map(|line| commands::parse(line).expect(line)).collect();
-        assert!(perform(&mut run, requests, None) && settle(&mut run), "{lines}");
+        let mut run = settled_after(lines);
 
         let mut coverage = Coverage::default();
         check_cluster(&views(&run)[0], &run.clusters()[0].cluster, &mut coverage).context(lines)?;

@@ -16,15 +16,15 @@ pub(super) fn add_to_facts(cluster: &Cluster, matrix: &ReplicaMatrix, facts: &mu
         .filter(|lookup| matrix.store(lookup.to).is_some_and(|store| !store.is_stopped()))
         .collect();
     for row in matrix.rows.iter() {
-        // The rules know of failed lookups, but not that these can cost a Region its majority.
+        // The rules know of failed lookups, but not that these can stop a Region's writes.
+        let is_cut_off = |store| {
+            row.replica_on(store)
+                .is_some_and(|replica| replica.participation == Participation::CutOff)
+        };
+        let cannot_commit =
+            || row.leader.is_some_and(is_cut_off) || !row.has_majority(Replica::is_working);
         for lookup in &refused_lookups {
-            let is_cut_off = |store| {
-                row.replica_on(store)
-                    .is_some_and(|replica| replica.participation == Participation::CutOff)
-            };
-            if (is_cut_off(lookup.from) || is_cut_off(lookup.to))
-                && !row.has_majority(Replica::is_working)
-            {
+            if (is_cut_off(lookup.from) || is_cut_off(lookup.to)) && cannot_commit() {
                 facts.dropping_links.insert((
                     row.region,
                     lookup.from.min(lookup.to),
