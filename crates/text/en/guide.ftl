@@ -343,7 +343,7 @@ verdict-no-space = { $count ->
 }
 verdict-disk-full = the disk of store { $store } is full
 verdict-low-space = PD counts store { $store } as low on disk space
-now-no-space = A write needs a majority of voters with disk space. Too few are left, so TiKV refuses writes.
+now-no-space = A write needs disk space on the leader, and on a majority of voters that it reaches. Without that, TiKV refuses writes.
 now-disk-full = { $store } cannot store new writes, so it falls behind. The other voters are a majority, and that is enough.
 now-low-space = The heartbeats of { $store } have reported little free space. Past low-space-ratio, PD places no new replica there.
 choice-fill-disk = Fill the disk

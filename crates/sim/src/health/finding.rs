@@ -60,7 +60,7 @@ codes! {
     RecoveryRunning: "recovery-running", Degraded;
     /// Too few voters of a Region answer to elect a leader.
     NoMajority: "no-majority", Unavailable;
-    /// Too few voters of a Region have the disk space to commit a write.
+    /// Too few voters of a Region have disk space, or its full leader has no working successor.
     WritesRefused: "writes-refused", Unavailable;
     /// A Region has its majority, and no working leader that is known.
     NoLeader: "no-leader", Unavailable;

@@ -44,7 +44,7 @@ pub struct FailingRegions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OutageCause {
     NoMajority,
-    /// Too few of its working voters have room.
+    /// Too few of its working voters have room, or its full leader has no working successor.
     FullDisks,
     /// The leader on this store applies nothing. It still sends heartbeats, so nobody replaces it.
     StalledLeader(StoreId),

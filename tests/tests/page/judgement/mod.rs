@@ -314,6 +314,8 @@ fn a_hibernated_leader_whose_address_is_lost_accepts_no_writes() -> Result<()> {
 fn a_full_leader_accepts_writes_only_if_its_successor_can_commit() -> Result<()> {
     for (lines, do_writes_work) in [
         ("fill disk of 1 to 100%", true),
+        ("fill disk of 1 to 100%; cut 1 5", true),
+        ("fill disk of 1 to 100%; cut 1 2", false),
         ("fill disk of 1 to 100%; cut 2 5", false),
         ("fill disk of 1 to 100%; pause apply of 2", false),
     ] {

@@ -80,20 +80,23 @@ fn check_full_disks<'a>(
         return;
     }
 
-    // A full leader refuses the write, and hands over to the first voter with space. The client's
-    // retry then has to succeed there. TiKV: `peer.rs:check_normal_proposal_with_disk_full_opt`.
-    let takes_entries_from =
-        |from: StoreId, peer: Peer| is_reachable(cluster, region, from, peer) && !is_full(peer);
-    let writer = if voters(region).any(|peer| peer.store == leader && is_full(peer)) {
-        voters(region).find(|peer| takes_entries_from(leader, *peer)).map(|peer| peer.store)
-    } else {
-        Some(leader)
-    };
     let can_commit = |store: StoreId| {
-        can_lead(cluster, region, store)
-            && has_majority(region, |peer| takes_entries_from(store, peer))
+        let takes_entries = |peer| is_reachable(cluster, region, store, peer) && !is_full(peer);
+        can_lead(cluster, region, store) && has_majority(region, takes_entries)
     };
-    if can_commit(leader) && writer.is_some_and(can_commit) {
+    let is_leader_full = region.peers.iter().any(|peer| peer.store == leader && is_full(*peer));
+    let do_writes_work = if is_leader_full {
+        // A full leader refuses the write, and tries to hand over to the first voter that has space
+        // and is not reported as down. TiKV: `peer.rs:check_normal_proposal_with_disk_full_opt`.
+        let is_down = |peer: Peer| cluster.peer_facts(peer.id).down_s.is_some();
+        let successor = voters(region).find(|peer| !is_full(*peer) && !is_down(*peer));
+        successor.is_some_and(|peer| {
+            is_reachable(cluster, region, leader, peer) && can_commit(peer.store)
+        })
+    } else {
+        can_commit(leader)
+    };
+    if do_writes_work {
         return;
     }
 

@@ -83,7 +83,7 @@ fn full_disks_stage(episode: &Episode<'_>, region: RegionId, blame: OutageBlame)
 /// Says that writes stop because of all the disks that are full, not only the last one.
 fn full_disks_clause(episode: &Episode<'_>, region: RegionId) -> String {
     // With a voter out of action, the full disks are not the only reason.
-    if has_absent_voter(episode, region) {
+    if has_absent_voter(episode, region) && !has_majority_with_room(episode, region) {
         return text!(episode.lang, "episode-too-few-have-room", done = episode.action_clause);
     }
 
@@ -115,6 +115,14 @@ fn explain_full_disks(episode: &Episode<'_>, region: RegionId) -> String {
     } else {
         text!(lang, "episode-leader-has-room", store)
     }
+}
+
+fn has_majority_with_room(episode: &Episode<'_>, region: RegionId) -> bool {
+    let matrix = &episode.view.matrix;
+    let has_room = |id| matrix.store(id).is_some_and(|store| store.disk_space != SpaceState::Full);
+    matrix
+        .row(region)
+        .is_some_and(|row| row.has_majority(|voter| voter.is_working() && has_room(voter.store)))
 }
 
 fn has_absent_voter(episode: &Episode<'_>, region: RegionId) -> bool {
