@@ -43,7 +43,8 @@ impl LogSummary {
         let leader = members.iter().find(|member| member.state == ReplicaState::Leader);
 
         // The stacks reach up to the leader's log, or else to the highest. Entries that a failed
-        // replica has committed count too, to show that the others lack them.
+        // replica has committed count too, to show that the others lack them, unless a recovery has
+        // given them up.
         let failed = logs().filter(|(member, _)| {
             member.state.is_unresponsive() || member.participation.is_out_of_reach()
         });

@@ -212,10 +212,11 @@ impl ReplicaLog {
     }
 
     /// The highest index that a member of the Region knows to be committed, from its `logs`.
+    /// Entries that an unsafe recovery has given up do not count.
     pub(crate) fn committed_index(logs: &[ReplicaLog], row: &RegionRow, view: &ClusterView) -> u64 {
         let members = || logs.iter().filter_map(|log| Some((row.replica_on(log.store)?, log)));
-        let working = members().filter(|(member, _)| member.is_working());
-        let highest_term = working.map(|(_, log)| log.term).max().unwrap_or(0);
+        let running = members().filter(|(member, _)| member.participation.is_running());
+        let highest_term = running.map(|(_, log)| log.term).max().unwrap_or(0);
 
         // An unsafe recovery gives up the entries that only the failed replicas have committed.
         // Those replicas are still in the term from before it.
