@@ -58,6 +58,12 @@ jobs:
           # Cargo cannot install from a shallow clone.
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
+      - name: Compare the tag with the version
+        if: github.ref_type == 'tag'
+        run: |
+          version=$(cargo pkgid regionscope | sed 's/.*@//')
+          echo "The tag is $GITHUB_REF_NAME, and Cargo.toml has the version $version."
+          test "$GITHUB_REF_NAME" = "v$version"
       - run: cargo package --locked --no-default-features --package 'regionscope*'
       - run: cargo xtask try-install
 
@@ -135,9 +141,5 @@ jobs:
       - run: |
           gh run download "$GITHUB_RUN_ID" --pattern 'archive-*'
           mv archive-*/*.tar.gz .
-          if [ ! -f "regionscope-${GITHUB_REF_NAME#v}-x86_64-linux.tar.gz" ]; then
-            echo "The tag $GITHUB_REF_NAME differs from the version in Cargo.toml." >&2
-            exit 1
-          fi
           sha256sum -- *.tar.gz > SHA256SUMS
           gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes ./*.tar.gz SHA256SUMS
