@@ -49,12 +49,13 @@ impl SceneFormat {
         const MAX_LINES_HEIGHT: usize = 200;
         const MAX_MEDIUM_LINES_HEIGHT: usize = 100;
 
-        // On a phone, a runbook has a low scene, so that a step and its commands fit the screen.
+        // On a phone, a runbook has a shorter scene, so that a step and its commands fit the
+        // screen.
         if self == SceneFormat::Narrow && story.is_runbook() {
             return Size::new(334, 310);
         }
 
-        // Off the stage, a runbook grows with its procedure. A talk has a box of fixed height.
+        // A medium scene shrinks only in a talk, whose box has a fixed height.
         let max_lines_height = match self {
             SceneFormat::Wide | SceneFormat::Narrow => MAX_LINES_HEIGHT,
             SceneFormat::Medium if story.is_talk() => MAX_MEDIUM_LINES_HEIGHT,

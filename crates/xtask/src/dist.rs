@@ -51,8 +51,8 @@ fn build_program(workspace: &Workspace, mut cargo_build: Command) -> Result<()> 
     workspace::run(cargo_build.env("REGIONSCOPE_BUNDLE", bundle_folder))
 }
 
-/// Installs the last commit with Cargo and from an archive, each into an empty folder outside the
-/// checkout, and runs the test `installed` on both.
+/// Installs the last commit with Cargo into an empty folder outside the checkout, packs and unpacks
+/// that program, and runs the test `installed` on both copies.
 pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
     browsers::ensure_chromium(workspace)?;
     bundle::add_wasm_target(workspace)?;

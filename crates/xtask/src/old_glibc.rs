@@ -74,7 +74,7 @@ pub(crate) fn target_triple() -> String {
     format!("{}-unknown-linux-gnu", env::consts::ARCH)
 }
 
-/// Fails if [`check_program`] lacks its tool, so that nobody learns this after the long build.
+/// Fails if readelf is missing. [`check_program`] would notice that only after the long build.
 pub(crate) fn require_readelf(workspace: &Workspace) -> Result<()> {
     workspace::stdout_of(workspace.command("readelf").arg("--version"))
         .context("readelf is needed to check the program; install the package binutils")?;

@@ -119,7 +119,7 @@ pub struct OpenedRun {
     pub saved: SavedRun,
     /// Sentences about what had to be converted: an old format, or a replaced release.
     pub conversion_notices: Vec<Text>,
-    /// The sentence that the run uses an earlier revision of a library scenario.
+    /// Tells the user that the run uses an earlier revision of a library scenario.
     pub revision_notice: Option<Text>,
     /// The outcome to compare with once the run is replayed.
     pub outcome: Option<RecordedOutcome>,
