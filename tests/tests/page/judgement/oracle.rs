@@ -11,7 +11,7 @@ use sim::ids::SECOND;
 use sim::raftstore::PeerFsm;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
-use sim::{Cluster, Command, RegionId, Replay, TableId};
+use sim::{Cluster, Command, RegionId, Replay, StoreId, TableId};
 
 /// The length of each half of a trial. In the first, clients find the leaders and wake the Regions.
 const HALF_MS: u64 = 25 * SECOND;
@@ -61,7 +61,8 @@ impl WriteTrial {
 
     /// The number of a Region's voters that have confirmed a write. It is a range, because a full
     /// disk or lost messages can keep a working voter from that. `None` if nothing was written, or
-    /// if the members have changed since the `original`.
+    /// if the members have changed since the `original`, or if its full leader has handed over to
+    /// one with other links.
     pub(super) fn confirming_voters(
         &self,
         original: &Cluster,
@@ -69,6 +70,11 @@ impl WriteTrial {
     ) -> Option<RangeInclusive<usize>> {
         let leader = self.copy.leader_of(region)?;
         if !self.has_written(region) || original.leader_of(region)?.region() != leader.region() {
+            return None;
+        }
+        let earlier_leader = original.leader_of(region)?.store();
+        let has_cuts = self.copy.faults().iter().any(|fault| matches!(fault, Fault::Cut(_)));
+        if has_cuts && self.is_full(earlier_leader) {
             return None;
         }
         let voters = leader.region().peers.iter().filter(|peer| peer.role != PeerRole::Learner);
@@ -84,15 +90,17 @@ impl WriteTrial {
         })
     }
 
+    fn is_full(&self, store: StoreId) -> bool {
+        self.copy.disk(store).is_some_and(|disk| disk.usage() != DiskUsage::Normal)
+    }
+
     fn may_lag(&self, voter: Peer) -> bool {
-        let is_full =
-            self.copy.disk(voter.store).is_some_and(|disk| disk.usage() != DiskUsage::Normal);
         let has_partial_loss = self.copy.faults().iter().any(|fault| {
             let Fault::MessageFaults(_, filter, percent) = fault else { return false };
             *percent < 100 || filter.kind.is_some()
         });
         self.copy.store(voter.store).is_some_and(|store| store.is_running())
-            && (is_full || has_partial_loss)
+            && (self.is_full(voter.store) || has_partial_loss)
     }
 
     fn is_new(&self, region: RegionId, index: u64) -> bool {
