@@ -132,13 +132,13 @@ fn json_is_indented_from_its_first_line_and_copied_as_the_tool_prints_it() -> Re
 fn on_a_phone_the_menu_of_a_store_leads_to_its_details() -> Result<()> {
     let browser = Browser::open()?;
     browser.resize(390, 844)?;
-    browser.focus(&part(0, "store:5"))?;
+    browser.focus(&part(0, "store:503"))?;
     browser.press(ENTER)?;
 
     browser.find(".to-inspector")?.click()?;
 
     browser.wait_until("the focus in the panel", || Ok(focused(&browser)? == "side"))?;
-    wait_for_text(&browser, "#sheet", "TiKV 5")?;
+    wait_for_text(&browser, "#sheet", "TiFlash 503")?;
     let is_in_sight = "const { top } = document.querySelector('#sheet').getBoundingClientRect();
         return top >= 0 && top < innerHeight;";
     ensure!(browser.execute(is_in_sight, &[])? == true, "the details are out of sight");
