@@ -4,6 +4,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use crate::browser::Browser;
+use crate::keys;
 
 /// The scenario's end.
 const TWO_HOURS_MS: &str = "7200000";
@@ -26,10 +27,23 @@ pub fn open_lab(browser: &Browser) -> Result<()> {
 /// Shows the lab's further tools, and leaves the focus where it is.
 pub fn show_tools(browser: &Browser) -> Result<()> {
     browser.test_id("tools")?;
-    let open_all = "const closed = document.querySelectorAll('.tool-menu input:not(:checked)');
-        closed.forEach(box => box.click())";
+    let open_all = "document.querySelectorAll('[data-testid^=lab-tool]:not(:checked)')
+        .forEach(box => box.click())";
     browser.run(open_all, &[])?;
     browser.test_id("speed").map(drop)
+}
+
+/// Opens a dropdown, and clicks one of its items. Both are named by their `data-testid`.
+pub fn click_in_menu(browser: &Browser, menu: &str, item: &str) -> Result<()> {
+    browser.test_id(menu)?.click()?;
+    browser.test_id(item)?.click()
+}
+
+/// Chooses Start over, the last item under More, by keyboard.
+pub fn start_over(browser: &Browser) -> Result<()> {
+    browser.find("[data-touch='action:more']")?.send_keys(ENTER)?;
+    browser.press(keys::UP)?;
+    browser.press(keys::ENTER)
 }
 
 /// Lets three seconds pass in the lab, by keyboard.

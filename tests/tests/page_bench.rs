@@ -36,7 +36,7 @@ fn main() -> Result<()> {
     browser.test_id("inspect-region")?.click()?;
     let with_panel = frames(&browser, MESSAGES_FLY)?;
     println!("frame-panel\t{:.1} x: {with_panel}", with_panel.p95_ms / without_panel.p95_ms);
-    browser.test_id("toggle-lab")?.click()?;
+    tests::page::click_in_menu(&browser, "tools", "toggle-lab")?;
     println!("movement\t{}", movements(&browser)?);
     browser.without_waiting(|| clicks(&browser))?;
     drop(browser);
@@ -47,6 +47,7 @@ fn main() -> Result<()> {
     show_both(&browser)?;
     browser.test_id("skip-quiet")?.click()?;
     browser.test_id("play-all")?.click()?;
+    browser.test_id("inspect-story")?.click()?;
     println!("frame-lab\t{}", frames(&browser, MESSAGES_FLY)?);
     println!("movement-lab\t{}", movements(&browser)?);
     scrubbing(&browser)?;

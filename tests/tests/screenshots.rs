@@ -22,11 +22,17 @@ const TWO_LOOKS: &[(&str, &str)] = LOOKS.split_at(2).1;
 /// The story that is shown step by step, and its number of steps.
 const STORY: (&str, u32) = ("tikv-18440", 9);
 
-const INSPECTORS: [&str; 9] =
-    ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "log", "story"];
+const INSPECTORS: [&str; 8] =
+    ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "story"];
 
 /// Views of the lab, each with the `data-testid` of the button that leads there.
-const LAB_VIEWS: [(&str, &str); 11] = [
+const LAB_VIEWS: [(&str, &str); 17] = [
+    ("why", "inspect-why"),
+    ("steps", "inspect-steps"),
+    ("exercise", "open-exercise"),
+    ("log", "drawer-log"),
+    ("monitoring", "drawer-monitoring"),
+    ("folded", "drawer-fold"),
     ("heatmap", "form-heat"),
     ("table", "form-table"),
     ("picture", "form-picture"),
@@ -42,7 +48,7 @@ const LAB_VIEWS: [(&str, &str); 11] = [
 
 /// Leaves only the name, the narrator and the scene, for the preview of a link.
 const CARD: &str = "const controls = `.site-header nav, .site-controls, .screen-view,
-        .screen-tour, .screen-row, .screen-time, .tour-ending`;
+        .screen-tour, .screen-row, .screen-foot, .tour-ending`;
     for (const part of document.querySelectorAll(controls)) part.style.display = 'none';";
 
 /// The page's sign in so many pixels, as a PNG.

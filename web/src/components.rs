@@ -15,8 +15,10 @@ mod build;
 mod classroom;
 mod console;
 mod deferred;
+mod drawer;
 mod ending;
 mod exercise;
+mod exercise_status;
 mod filter;
 mod guide;
 mod header;
@@ -27,6 +29,7 @@ mod instruments;
 mod just_happened;
 mod behaviors;
 mod lab_history;
+mod lab_tools;
 pub(crate) mod live_picture;
 mod log;
 mod menu;
@@ -60,6 +63,14 @@ use crate::model::Msg;
 fn send_on_event<E>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {
     let send = send.clone();
     Callback::from(move |_| send.emit(msg.clone()))
+}
+
+/// Like [`send_on_event`], for an item of a dropdown, which closes first.
+fn send_from_dropdown<E: 'static>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {
+    send.reform(move |_| {
+        crate::effects::close_open_details();
+        msg.clone()
+    })
 }
 
 /// A callback that converts its event with `to_msg`, and sends the message if there is one.

@@ -183,7 +183,7 @@ fn document_has(selector: &str) -> bool {
 pub(crate) fn close_open_details() -> bool {
     // The behaviors, the menus of layers and tools, the last action's commands, and an exercise's
     // solutions.
-    let selector = "details:is(.knobs, .layers, .ran, .turn .to-try)[open]";
+    let selector = "details:is(.knobs, .layers, .ran, .to-try)[open]";
     let first_open = || document()?.query_selector(selector).ok()?;
     let was_open = first_open().is_some();
     while let Some(details) = first_open() {

@@ -14,6 +14,7 @@ pub(crate) mod build_forms;
 pub(crate) mod classroom;
 pub(crate) mod clock;
 pub(crate) mod console;
+pub(crate) mod drawer;
 pub(crate) mod exercise;
 pub(crate) mod file;
 pub(crate) mod workers;
@@ -30,6 +31,7 @@ pub(crate) mod library;
 pub(crate) mod menu;
 pub(crate) mod palette;
 mod palette_match;
+pub(crate) mod panel_tabs;
 mod playback;
 pub(crate) mod keys;
 pub(crate) mod pictures;
@@ -124,6 +126,7 @@ pub(crate) enum Msg {
     Sheet(Option<SheetKind>),
     Build(BuildMsg),
     Console(ConsoleMsg),
+    Drawer(drawer::DrawerMsg),
     Overlays(OverlayMsg),
     /// Perform an input that has been saved in browser storage.
     PerformSaved(RunInput),
@@ -384,6 +387,7 @@ pub(crate) struct Model {
     pub(crate) console: Console,
     advice: AdviceQueue,
     pub(crate) overlays: Overlays,
+    pub(crate) drawer: drawer::Drawer,
     pub(crate) lang: Lang,
     pub(crate) filter: FilterAndZoom,
     pub(crate) mode: LayoutMode,
@@ -498,6 +502,7 @@ impl Model {
             console: Console::default(),
             advice: AdviceQueue::default(),
             overlays: Overlays::default(),
+            drawer: drawer::Drawer::default(),
             lang: Lang::default(),
             filter: FilterAndZoom::default(),
             mode: LayoutMode::default(),

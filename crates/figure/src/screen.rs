@@ -13,11 +13,15 @@ pub struct Screen {
     /// Notices, which push the scene down instead of covering it.
     pub notices: Html,
     pub scene: Html,
-    /// The progress of the tour, or the link that returns to the tour.
+    /// Wide output, which takes its height from the scene.
+    pub drawer: Html,
+    /// The progress of the tour.
     pub tour: Html,
     pub actions: Html,
     pub links: Html,
     pub time: Html,
+    /// The link that returns to the tour.
+    pub tour_return: Html,
     pub releases: Html,
 }
 
@@ -29,16 +33,22 @@ pub fn screen(parts: Screen) -> Html {
             <div class="screen-sentence">{ parts.sentence }</div>
             <div class="screen-notices">{ parts.notices }</div>
             <div class="screen-view">{ parts.view }</div>
-            <div class="picture-box" id="worlds" tabindex="-1" data-testid="picture">
-                { parts.scene }
+            <div class="screen-stage">
+                <div class="picture-box" id="worlds" tabindex="-1" data-testid="picture">
+                    { parts.scene }
+                </div>
+                { parts.drawer }
             </div>
             <div class="screen-tour">{ parts.tour }</div>
             <div class="screen-row">
                 <div class="screen-actions">{ parts.actions }</div>
                 <div class="screen-links">{ parts.links }</div>
             </div>
-            <div class="screen-time">{ parts.time }</div>
-            <div class="screen-releases">{ parts.releases }</div>
+            <div class="screen-foot">
+                <div class="screen-time">{ parts.time }</div>
+                <div class="screen-return">{ parts.tour_return }</div>
+                <div class="screen-releases">{ parts.releases }</div>
+            </div>
         </main>
     }
 }

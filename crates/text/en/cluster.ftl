@@ -125,9 +125,10 @@ tab-store = Store
 tab-pd = PD
 tab-recovery = Recovery
 tab-tables = Tables
+tab-clients = Clients
+tab-steps = Steps
 tab-metrics = Monitoring
 tab-invariants = Invariants
-tab-log = Log
 
 ## What is counted
 

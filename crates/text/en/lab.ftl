@@ -24,6 +24,7 @@ lab-story = The real incident
 lab-close = Close the lab
 lab-open = Open the lab
 lab-tools = Tools
+lab-compare = Compare
 lab-tool-build = Build a cluster, find a command
 lab-tool-behaviors = Clusters and their behaviors
 lab-tool-filter = Filter, heatmap and table
@@ -51,7 +52,8 @@ play-all = Play all
 steps-done = All steps are complete
 start-again = Start over
 steps-to-try = What you can try
-steps-solutions = Show what solves it, and what does not
+steps-diverge = The releases diverge here
+steps-solutions = What repairs it, and what does not
 goal-available = The TiFlash replicas of { $table } are available according to TiDB
 goal-all-led = All Regions have a leader
 goal-no-learners = No Region of { $table } has a learner
@@ -76,12 +78,16 @@ exercise-target = Your commands run in { $clusters }.
 exercise-stopped = Store { $store } is stopped
 exercise-lost-writes = Acknowledged writes are lost
 exercise-hint = Hint
+exercise-open = Repair it yourself
+exercise-tally = { $count ->
+    [one] { $met } of { $count } goal
+   *[other] { $met } of { $count } goals
+}
 exercise-back = Back to the start of the exercise
 exercise-solved = { $count ->
     [one] Solved with { $count } command
    *[other] Solved with { $count } commands
 }
-exercise-reached = All goals of the exercise are reached.
 exercise-link = The link contains every command that you used.
 recovery = unsafe recovery
 matrix = Regions by store
@@ -99,7 +105,7 @@ resolver-not-found = not found
 resolver-pd-unreachable = PD unreachable
 resolver-no-answer = no response
 no-event-yet-incident = All clusters are healthy. Select “Start” to run the first step of the incident, or “Play all” to run all steps.
-no-event-yet = Nothing has happened yet. Select a store or a table, or enter a command.
+no-event-yet = There is no event to list yet. Select a store or a table, or enter a command.
 why = Why?
 clusters-diverge = The clusters diverge here
 beliefs = Members of the Region, by source
@@ -119,12 +125,14 @@ step-tick = Forward one tick (1 s)
 speed = Speed
 skip-quiet = Skip idle time
 time-line = Timeline
-looking-back = past
+looking-back = In the past
+paused-in-past = Paused, in the past
 to-newest = Latest
 console = Console
 console-shrink = Shrink
 console-grow = Enlarge
-console-hint = Type a command, such as help
+drawer-fold = Fold
+console-hint = Type a command, or help
 console-clusters = Run in
 console-run = Run
 console-other-run = The run was rewound or replaced here
@@ -220,8 +228,7 @@ key-keys = Keyboard shortcuts
 ## Inspectors
 
 inspect-inspectors = Details
-inspect-pin = Stay on this inspector and its Region
-inspect-pin-short = Pin
+inspect-pin = Pin the inspector and its Region
 inspect-range = Table and key range
 inspect-start-key = start key
 inspect-end-key = end key

@@ -126,9 +126,10 @@ tab-store = Store
 tab-pd = PD
 tab-recovery = 恢复
 tab-tables = 表
+tab-clients = 客户端
+tab-steps = 步骤
 tab-metrics = 监控
 tab-invariants = 不变量
-tab-log = 日志
 
 ## What is counted
 

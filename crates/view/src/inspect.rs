@@ -198,7 +198,7 @@ pub fn inspect(
     lang: Lang,
 ) -> Vec<InspectorBlock> {
     match tab {
-        Tab::Story | Tab::Log => Vec::new(),
+        Tab::Story => Vec::new(),
         Tab::Region => {
             focus.region.map_or_else(Vec::new, |id| region::blocks(cluster, view, id, lang))
         }

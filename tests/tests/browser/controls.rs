@@ -116,7 +116,7 @@ fn steps_are_taken_one_by_one_and_begun_again() -> Result<()> {
         page.press_id("next-step")?;
         page.wait_for("[data-testid='step-0'].done")?;
         ensure!(elapsed(&page.browser)? != "0", "a step takes no time");
-        page.press_id("restart")?;
+        tests::page::start_over(&page.browser)?;
         page.wait_for_time("0")?;
         ensure!(page.browser.count(".step.done")? == 0, "a step is still done");
         Ok(())
@@ -144,6 +144,7 @@ fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
             page.browser.wait_until(format!("all rows after {chip}"), shown)?;
         }
         // What the first inspector tells can be gone to and asked about.
+        page.press_id("inspect-story")?;
         page.press("#sheet .ask")?;
         page.press("[data-testid=why-details] summary")?;
         page.press("[data-testid=why] .moment, [data-testid=why] ol button")?;
@@ -185,15 +186,20 @@ fn a_world_is_given_another_behaviour_and_another_release() -> Result<()> {
 fn inspectors_are_opened_pinned_and_drawn() -> Result<()> {
     in_the_lab(|page| {
         three_seconds(&page.browser)?;
-        for tab in ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "log"] {
+        for tab in ["region", "store", "pd", "recovery", "tables", "metrics", "invariants"] {
             page.choose("inspector", tab)?;
             page.wait_for(&format!("#sheet[data-tab='{tab}']"))?;
-            if tab == "metrics" {
-                page.wait_for("[data-testid=charts] svg")?;
-            }
         }
-        page.press_id("pin")?;
-        page.wait_for("[data-testid=pin][aria-pressed=true]")?;
+        page.press_id("drawer-monitoring")?;
+        page.wait_for("[data-testid=charts] svg")?;
+        page.press_id("drawer-log")?;
+        page.wait_for("[data-testid=log] .world-log")?;
+        page.press_id("drawer-fold")?;
+        page.wait_for(".drawer.folded:focus")?;
+        page.press_id("tools")?;
+        page.focus("[data-testid=pin]")?;
+        page.browser.press(' ')?;
+        page.wait_for("[data-testid=pin]:checked")?;
         page.press_id("layers")?;
         page.wait_for(".layers[open]")
     })
@@ -327,10 +333,11 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
         "layers",
         "pd",
         "switch:1",
+        "drawer-log",
+        "console-input",
         "next-step",
         "action:fail",
         "open-share",
-        "toggle-lab",
         "play",
         "scrubber",
         "speed",
@@ -338,15 +345,16 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
         "history",
         "release-0",
         "release-1",
+        "compare",
         "incident",
         "tools",
+        "inspect-steps",
+        "inspector",
+        "play-all",
         "open-build",
         "palette-open",
         "filter",
         "form-picture",
-        "play-all",
-        "inspector",
-        "console-input",
     ];
     let places = parts.into_iter().map(place).collect::<Result<Vec<_>>>()?;
     ensure!(places.is_sorted(), "the order of Tab is not that of the page: {order:?}");

@@ -6,7 +6,7 @@ use scenario::{ClusterTarget, Run, SavedRun};
 use serde_json::json;
 use tests::browser::Browser;
 use tests::keys::{ENTER, TAB};
-use tests::page::{ensure_no_errors, enter, part, text_of, wait_for_text};
+use tests::page::{click_in_menu, ensure_no_errors, enter, part, text_of, wait_for_text};
 use view::Lang;
 
 use crate::{access::Axe, own_course::choose_option};
@@ -93,7 +93,7 @@ fn journey_lesson_is_taken_by_keyboard() -> Result<()> {
     browser.visit("../zh/course/")?;
     browser.wait_for_count(".overview .done", 1)?;
     browser.visit("../course/?lesson=majority")?;
-    browser.test_id("restart-lesson")?.click()?;
+    click_in_menu(&browser, "lesson-steps", "restart-lesson")?;
     browser.find("[data-stage=before]")?;
     ensure_no_errors(&browser)
 }
@@ -242,10 +242,31 @@ fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
     browser.visit("../course/?drill=101")?;
     ensure_in_sight(
         &browser,
-        &[&id("exercise-hint"), &id("finish-drill"), ".what-next", &id("cause")],
+        &[&id("exercise-hint"), &id("finish-drill"), ".what-next", &id("cause"), &id("cause-rule")],
     )?;
     browser.click_at(&id("finish-drill"))?;
     ensure_in_sight(&browser, &[&id("debrief"), ".go-on"])
+}
+
+#[test]
+fn a_harmful_recovery_shows_its_verdict_and_no_longer_the_checklist() -> Result<()> {
+    let recovery = "pd-ctl unsafe remove-failed-stores 4,5,6,30";
+    let browser = Browser::blank()?;
+    browser.resize(1366, 768)?;
+    browser.visit("../course/?lesson=unsafe-recovery")?;
+    browser.test_id("to-task")?.click()?;
+    enter(&browser, recovery)?;
+    for item in 0..3 {
+        browser.test_id(&format!("tick-{item}"))?.click()?;
+    }
+    enter(&browser, recovery)?;
+    enter(&browser, "wait 2m")?;
+
+    wait_for_text(&browser, ".verdicts", "Acknowledged writes are lost")?;
+    ensure!(browser.count(&id("checklist"))? == 0, "the checklist asks for the command again");
+    ensure_in_sight(&browser, &[".verdicts", &id("exercise-back")])?;
+    browser.resize(390, 844)?;
+    ensure_in_sight(&browser, &[".verdicts", &id("exercise-back")])
 }
 
 #[test]

@@ -95,15 +95,18 @@ fn after_the_story_commands_go_to_the_cluster_to_be_repaired_and_its_text_is_see
     let browser = Browser::blank()?;
     browser.resize(1280, 720)?;
     open_story_end(&browser)?;
+    browser.find(".caption")?;
+    let is_cut = "const it = document.querySelector('.caption');
+        return it.clientHeight < it.scrollHeight;";
+    ensure!(browser.execute(is_cut, &[])? == false, "the step's text is cut");
+    browser.test_id("open-exercise")?.click()?;
     browser
         .wait_until("the exercise", || Ok(browser.count("[data-testid=exercise-outcome]")? == 1))?;
     let target = browser.test_id("exercise-target")?.text()?;
     ensure!(target == "Your commands run in 8.5.2.", "{target}");
     ensure!(browser.test_id("console-target")?.property("value")? == "0");
+    ensure!(browser.test_id("prompt-target")?.text()? == "Run in 8.5.2");
     ensure!(browser.find(".turn .open")?.text()?.ends_with("0 of 5 Regions"), "no progress");
-    let is_cut = "const it = document.querySelector('.caption');
-        return it.clientHeight < it.scrollHeight;";
-    ensure!(browser.execute(is_cut, &[])? == false, "the step's text is cut");
     browser.find(".to-try summary")?.click()?;
     browser.wait_until("what there is to try", || Ok(browser.count(".to-try[open]")? == 1))?;
     let covers = |a: &str, b: &str| browser.execute(COVERS, &[a.into(), b.into()]);

@@ -11,7 +11,7 @@ fn run_that_is_begun_anew_stays_as_a_branch() -> Result<()> {
     let browser = Browser::open()?;
     three_seconds(&browser)?;
     let before = state(&browser)?;
-    browser.test_id("restart")?.click()?;
+    tests::page::start_over(&browser)?;
     browser.wait_until("the beginning", || Ok(elapsed(&browser)? == "0"))?;
     browser.test_id("branch-1")?.click()?;
     browser.wait_until("the run as it was left", || Ok(state(&browser)? == before))

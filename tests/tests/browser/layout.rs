@@ -51,7 +51,7 @@ pub(crate) const SMALLEST_TEXT: &str = "const sizes = [];
 
 /// The boxes that must keep clear of each other, whatever they contain.
 const BLOCKS: &str = ".site-header, .screen svg.picture, .screen h1, .screen-view, \
-    .action-bar, .screen-links, .time-bar, .instrument-list, .console";
+    .action-bar, .screen-links, .time-bar, .side, .drawer";
 
 /// The areas of the matching elements.
 fn areas(browser: &Browser, selector: &str) -> Result<Vec<(String, Area)>> {
@@ -151,6 +151,7 @@ fn nothing_overlaps_and_the_scene_has_the_most_room() -> Result<()> {
     browser.click_at("[data-testid=toggle-lab]")?;
     enter(&browser, "pd-ctl store")?;
     wait_for_text(&browser, "[data-testid=last-answer]", "state_name")?;
+    browser.test_id("drawer-fold")?.click()?;
     faults.extend(faults_on_all_screens(&browser, "lab")?);
     ensure!(faults.is_empty(), "{}", faults.join("\n"));
     Ok(())

@@ -38,6 +38,7 @@ fn right_click_on_a_store_stops_it_and_says_which_command_did() -> Result<()> {
     browser.press(ENTER)?;
     wait_for_switch(&browser, 5, false)?;
     ensure!(browser.count("[data-testid=menu]")? == 0, "the menu stays open");
+    browser.test_id("drawer-console")?.click()?;
     ensure!(browser.test_id("last-answer")?.text()?.contains("stop store 5"));
     ensure!(browser.console_errors()?.is_empty());
     Ok(())

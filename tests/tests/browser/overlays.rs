@@ -64,7 +64,13 @@ const VIEWS: &[(&str, &str)] = &[
     ("tables", "inspect('tables')"),
     ("metrics", "inspect('metrics')"),
     ("invariants", "inspect('invariants')"),
-    ("log", "inspect('log')"),
+    (
+        "exercise",
+        "click('[data-testid=inspect-steps]');
+         later(() => click('[data-testid=open-exercise]'))",
+    ),
+    ("monitoring", "click('[data-testid=drawer-monitoring]')"),
+    ("log", "click('[data-testid=drawer-log]')"),
     ("story and causes", "inspect('story'); later(() => click('#sheet .ask'))"),
     ("heat strip", "click('[data-testid=form-heat]')"),
     ("table", "click('[data-testid=form-table]')"),
@@ -261,7 +267,7 @@ fn focused(browser: &Browser) -> Result<String> {
 }
 
 /// The button that opens something, and what is then there.
-const OPENERS: [(&str, &str); 8] = [
+const OPENERS: [(&str, &str); 7] = [
     ("palette-open", "[data-testid=palette]"),
     ("open-build", "#keys-sheet[open]"),
     ("open-share", "#share[open]"),
@@ -269,7 +275,6 @@ const OPENERS: [(&str, &str); 8] = [
     ("open-glossary", "#glossary:popover-open"),
     ("history", "#keys-sheet[open]"),
     ("keys", "#keys-sheet[open]"),
-    ("held-menu", "[data-testid=menu]"),
 ];
 
 #[test]
@@ -291,7 +296,15 @@ fn whatever_is_opened_and_closed_by_keys_gives_the_focus_back() -> Result<()> {
             Ok(focused(&browser)? == opener)
         })?;
     }
-    Ok(())
+
+    // The menu of tools closes behind its item, so the focus returns to its button.
+    browser.focus("#tools")?;
+    browser.press(ENTER)?;
+    browser.focus("[data-testid=held-menu]")?;
+    browser.press(ENTER)?;
+    browser.find("#menu:focus")?;
+    browser.press(ESCAPE)?;
+    browser.find("#tools:focus").map(drop)
 }
 
 #[test]
@@ -308,7 +321,7 @@ fn causes_of_a_refusal_are_read_and_left_by_keys() -> Result<()> {
     browser.focus("[data-testid=last-answer] [id^=why-]")?;
     let opener = focused(&browser)?;
     browser.press(ENTER)?;
-    browser.wait_until("the causes", || Ok(focused(&browser)? == "why-close"))?;
+    browser.wait_until("the causes", || Ok(focused(&browser)? == "sheet"))?;
     let printed = browser.test_id("why")?.text()?;
     ensure!(printed.contains("Store 6 stopped"), "the causes are {printed:?}");
     browser.press(ESCAPE)?;

@@ -171,7 +171,7 @@ fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer
     learner.test_id("exercise-link")?.click()?;
     chat += &format!("Cy: {}\n", link(&learner)?);
     chat += &format!("Cy: {}\n", answer(&Lesson::parse(LESSON)?, "Cy", true)?);
-    learner.test_id("all-lessons")?.click()?;
+    tests::page::click_in_menu(&learner, "lesson-steps", "all-lessons")?;
     learner.test_id("reset-progress")?.click()?;
     press(&learner, &id("confirm-reset"))?;
     wait_for_text(&learner, &id("continue"), "Start the first lesson")?;

@@ -15,7 +15,7 @@ fn inspectors_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Res
     let browser = Browser::open()?;
     browser.test_id("console-input")?;
     browser.focus("#inspector")?;
-    for tab in ["region", "store"] {
+    for tab in ["story", "region", "store"] {
         browser.press(DOWN)?;
         browser.wait_until(format!("the inspector {tab}"), || {
             let open =
@@ -40,7 +40,7 @@ fn inspectors_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Res
     browser.focus("#sheet .ask")?;
     let opener = focused(&browser)?;
     browser.press(ENTER)?;
-    browser.wait_until("the causes".to_owned(), || Ok(focused(&browser)? == "why-close"))?;
+    browser.wait_until("the causes".to_owned(), || Ok(focused(&browser)? == "sheet"))?;
     let printed = browser.test_id("why")?.text()?;
     ensure!(printed.contains("store 502 was stopped"), "the causes are {printed:?}");
     browser.press(ESCAPE)?;
@@ -50,25 +50,33 @@ fn inspectors_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Res
 
 /// The parts of the lab that reach beyond their box sideways, or out of a window of 1366 by 768.
 const CUT_OFF: &str = "const all = selector => [...document.querySelectorAll(selector)];
-    const list = document.querySelector('.instrument-list').getBoundingClientRect();
+    const list = document.querySelector('#sheet').getBoundingClientRect();
     return [
-        ...all('.instruments, .instrument-list, .facts .scroll')
+        ...all('.instruments, #sheet, .facts .scroll')
             .filter(it => it.scrollWidth > it.clientWidth + 1),
         ...all('.prompt, .time-bar').filter(it => it.getBoundingClientRect().bottom > 768),
         ...all('.in-brief').filter(it => it.getBoundingClientRect().bottom > list.bottom),
     ].map(it => it.textContent.slice(0, 60))";
 
 #[test]
-fn the_lab_opens_with_one_inspector_and_cuts_nothing_off_on_a_laptop() -> Result<()> {
+fn the_lab_shows_one_tab_and_cuts_nothing_off_on_a_laptop() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(1366, 768)?;
     browser.visit(&format!("?incident=tikv-18440&at={STORY_END_MS}"))?;
     browser.wait_until("the end of the story", || Ok(elapsed(&browser)? == STORY_END_MS))?;
+    wait_for_text(&browser, "[data-testid=incident] :checked", "tikv#18440 · Tables")?;
+    browser.find("[data-testid=step-4] ~ [data-testid=to-divergence]")?;
+    let tabs_top = "return document.querySelector('.inspector-head').getBoundingClientRect().top";
+    let top = browser.execute(tabs_top, &[])?;
+    for button in ["open-exercise", "inspect-why", "inspect-story"] {
+        browser.test_id(button)?.click()?;
+        ensure!(browser.execute(tabs_top, &[])? == top, "{button} moves the tabs");
+    }
     browser.test_id("happened")?;
     let tools = ".knobs, .filter, .time-tools";
     ensure!(browser.count(tools)? == 0, "tools are shown unasked");
     ensure!(browser.count("#sheet .panel")? == 1, "the inspector has several parts");
-    for tab in ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "log"] {
+    for tab in ["region", "store", "pd", "recovery", "tables", "metrics", "invariants"] {
         browser.type_all("inspector", tab)?;
         browser.find(&format!("#sheet[data-tab={tab}] .panel"))?;
         browser.wait_until(format!("room for the inspector {tab}"), || {
@@ -143,4 +151,13 @@ fn on_a_phone_the_menu_of_a_store_leads_to_its_details() -> Result<()> {
         return top >= 0 && top < innerHeight;";
     ensure!(browser.execute(is_in_sight, &[])? == true, "the details are out of sight");
     Ok(())
+}
+
+#[test]
+fn events_ask_for_start_only_before_the_start() -> Result<()> {
+    let browser = Browser::open()?;
+    browser.test_id("inspect-story")?.click()?;
+    wait_for_text(&browser, "#sheet", "Select “Start”")?;
+    browser.press('.')?;
+    wait_for_text(&browser, "#sheet", "no event to list yet")
 }

@@ -12,6 +12,8 @@ mod editor_form;
 mod hand_in_all;
 mod hand_out;
 mod lesson;
+mod lesson_outline;
+mod lesson_step;
 mod overview;
 mod progress;
 mod own_lessons;
@@ -26,7 +28,6 @@ use crate::effects::{self, share as files};
 use crate::model::classroom::CoursePage;
 use crate::model::file::FileText;
 use crate::model::{LayoutMode, Model, Msg};
-pub(super) use cards::lesson_card;
 pub(super) use drill::terminal;
 pub(super) use lesson::next_lesson_link;
 

@@ -95,17 +95,6 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
                     { for (0..model.frame.clusters.len()).map(cluster_button) }
                 </div>
             }
-            if model.activity().is_course() {
-                <div class="view-switch">
-                    <button type="button" data-testid="to-monitoring"
-                        aria-pressed={viewing.scene.layers.has(Layer::Monitoring).to_string()}
-                        onclick={send_on_event(
-                            send, ViewMsg::ToggleLayer(Layer::Monitoring).into()
-                        )}>
-                        { lang.text("tab-metrics") }
-                    </button>
-                </div>
-            }
             { layer_menu(model, send) }
             { zoom_switch(viewing.scene.zoom, lang, Some(&on_zoom)) }
         </>
@@ -136,7 +125,7 @@ fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
             Layer::Disks => "layer-disks",
             Layer::Counts => "layer-counts",
             Layer::Components => "layer-components",
-            // Monitoring is an inspector in the lab, and has its own button in the course.
+            // Only a step puts the monitoring in the picture's place. The visitor has the drawer.
             Layer::Monitoring => return Html::default(),
         };
         checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::ToggleLayer(layer))

@@ -1,87 +1,82 @@
-//! The console: the command line with its completions, the choice of target clusters, and past
-//! commands with output in the real tools' format.
+//! The console: the command line with its completions, and past commands with output in the real
+//! tools' format.
 
 use scenario::{ClusterTarget, Completion};
 use view::Lang;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
-use super::cluster::joined_names;
 use super::indented_json::{IndentedJson, is_worth_indenting};
 use super::inspectors::why_button;
-use super::overlays::selection_menu_button;
 use super::send_on_event;
 use super::{send_if_some, with_inline_code};
 use crate::app::console_input_msg;
 use crate::effects;
 use crate::model::console::{CompletionList, ConsoleEntry, EntryKind};
-use crate::model::{Console, ConsoleMsg, Msg};
+use crate::model::{Console, ConsoleMsg, Model, Msg};
 
 /// Longer output is rendered as one text node, because it is rendered again on each key press.
 const MAX_LINE_BLOCKS: usize = 100;
 
-#[derive(PartialEq, Properties)]
-pub(crate) struct Props {
-    pub(crate) lang: Lang,
-    pub(crate) console: Console,
-    /// The name of the selected entity, if the console has a button for its menu.
-    pub(crate) held: Option<String>,
-    /// The key of the field's placeholder.
-    pub(crate) hint: &'static str,
-    pub(crate) cluster_names: Vec<String>,
-    /// The clusters that a command is sent to.
-    pub(crate) target: ClusterTarget,
-    pub(crate) send: Callback<Msg>,
+/// The console. Unless it `shows_answers`, it is only the command line.
+pub(super) fn console_panel(model: &Model, shows_answers: bool, send: &Callback<Msg>) -> Html {
+    let target = match model.target_clusters() {
+        ClusterTarget::One(cluster) if model.frame.clusters.len() > 1 => {
+            Some(model.cluster_name(cluster))
+        }
+        _ => None,
+    };
+    html! {
+        <ConsolePanel lang={model.lang} console={model.console.clone()} {shows_answers} {target}
+            send={send.clone()} />
+    }
 }
 
-pub(crate) struct ConsolePanel {
-    /// Whether the console covers the other instruments, to fit wide output.
-    is_large: bool,
+#[derive(PartialEq, Properties)]
+struct Props {
+    lang: Lang,
+    console: Console,
+    shows_answers: bool,
+    /// The name of the cluster that commands are sent to, unless they go to all.
+    target: Option<String>,
+    send: Callback<Msg>,
 }
+
+struct ConsolePanel;
 
 impl Component for ConsolePanel {
     type Message = ();
     type Properties = Props;
 
     fn create(_ctx: &Context<Self>) -> ConsolePanel {
-        ConsolePanel { is_large: false }
+        ConsolePanel
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, (): ()) -> bool {
-        self.is_large = !self.is_large;
-        true
-    }
-
-    /// The heading with its buttons, the past commands with their output, and the command line.
+    /// The past commands with their output, and the command line.
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, console, cluster_names, send, held: selection, .. } = ctx.props();
+        let Props { lang, console, shows_answers, target, send } = ctx.props();
         // The entries of the last command go into a status region, which screen readers announce.
-        let entry_count = console.entries.len();
+        // They do so only if it was there before, so it stays while it shows no entries.
+        let entry_count = if *shows_answers { console.entries.len() } else { 0 };
         let latest_start = console.last_answer_start.unwrap_or(entry_count).min(entry_count);
         let entry = |index: usize| {
             console_entry(&console.entries[index], format!("why-entry-{index}"), *lang, send)
         };
         html! {
-            <section class={classes!("console", self.is_large.then_some("large"))}
-                aria-label={lang.text("console")}>
-                <div class="console-head">
-                    <h3>{ lang.text("console") }</h3>
-                    if cluster_names.len() > 1 {
-                        { target_picker(ctx.props()) }
-                    }
-                    { for selection.iter().map(|name| selection_menu_button(name, *lang, send)) }
-                    <button type="button" class="quiet" data-testid="console-size"
-                        onclick={ctx.link().callback(|_| ())}>
-                        { lang.text(if self.is_large { "console-shrink" } else { "console-grow" }) }
-                    </button>
-                </div>
-                <div class="answers" id="answers" role="log" aria-live="off" tabindex="0"
+            <section class="console" aria-label={lang.text("console")}>
+                <div class="answers" id="answers" role="log" aria-live="off"
+                    tabindex={(entry_count > 0).then_some("0")}
                     data-testid="console-output" aria-label={lang.text("console-answer")}>
                     { for (0..latest_start).map(entry) }
                     <div role="status" id="last-answer" data-testid="last-answer">
-                        { for (latest_start..console.entries.len()).map(entry) }
+                        { for (latest_start..entry_count).map(entry) }
                     </div>
                 </div>
                 <div class="prompt">
+                    if let Some(name) = target {
+                        <span class="tag accent" data-testid="prompt-target">
+                            { lang.text("console-clusters") }{ " " }{ name }
+                        </span>
+                    }
                     { self.input_field(ctx.props()) }
                     // An `if` always counts as one child, even while it shows nothing. If the
                     // number of children changed, Yew would recreate the input field, which
@@ -100,7 +95,9 @@ impl Component for ConsolePanel {
 
     /// Scrolls to the first line of the last command's output, and to the highlighted completion.
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        effects::scroll_to_child("answers", "last-answer");
+        if ctx.props().shows_answers {
+            effects::scroll_to_child("answers", "last-answer");
+        }
         let completions = &ctx.props().console.completions;
 
         if let Some(index) = completions.as_ref().and_then(|list| list.highlighted) {
@@ -139,7 +136,7 @@ impl ConsolePanel {
                     aria-expanded={has_completions.to_string()} aria-autocomplete="list"
                     aria-controls="console-offers" aria-activedescendant={active.map(completion_id)}
                     spellcheck="false" autocomplete="off" autocapitalize="off"
-                    placeholder={lang.text(props.hint)} />
+                    placeholder={lang.text("console-hint")} />
             </>
         }
     }
@@ -222,34 +219,6 @@ fn handle_key(event: KeyboardEvent, has_completions: bool, has_highlighted: bool
     };
     event.prevent_default();
     Some(Msg::Console(msg))
-}
-
-/// The dropdown that chooses where commands are sent: to all clusters, or to one of them.
-fn target_picker(props: &Props) -> Html {
-    let Props { lang, cluster_names, target: chosen, send, .. } = props;
-    // An option's value is its cluster's index, or empty for all clusters.
-    let onchange = send.reform(|event: yew::Event| {
-        let index = effects::target_value(&event).parse();
-        Msg::Console(ConsoleMsg::SetTarget(index.map_or(ClusterTarget::All, ClusterTarget::One)))
-    });
-    let option = |target: ClusterTarget, value: String, label: &str| {
-        // The key changes with the selection, because a browser ignores `selected` on an option
-        // that the user has once picked.
-        let selected = target == *chosen;
-        let key = format!("{value} {selected}");
-        html! { <option {key} {value} {selected}>{ label }</option> }
-    };
-    html! {
-        <label class="console-target">
-            { lang.text("console-clusters") }
-            <select data-testid="console-target" {onchange}>
-                { option(ClusterTarget::All, String::new(), &joined_names(cluster_names, *lang)) }
-                { for cluster_names.iter().enumerate().map(|(cluster, name)| {
-                    option(ClusterTarget::One(cluster), cluster.to_string(), name)
-                }) }
-            </select>
-        </label>
-    }
 }
 
 /// A past command with its output. A refusal also gets a hint, and a *Why?* button with `why_id`.

@@ -1,20 +1,16 @@
-//! The “Your turn” panel: the exercise of a lesson or an incident, with its goals, hints and
-//! solutions. An `Attempt` is the judge's assessment of what the learner has done so far. A *cure*
-//! is an optional step of an incident that the learner can watch being played. A *drill* is an
-//! exercise whose cause the learner has to find and name. An attempt is *met* while its goals hold,
-//! and *lost* once it can no longer be solved. The exercise is judged in the first cluster.
+//! “Your turn”: the task of a lesson or an incident, with its hints, its solutions and the way to
+//! hand it in. `exercise_status` has its goals and its verdict. A *cure* is an optional step of an
+//! incident that the learner can watch being played.
 
-use scenario::story::{Exercise, StatedHealth, StepRole};
-use scenario::{Attempt, Condition, Step, StepLine};
+use scenario::story::{Exercise, StepRole};
+use scenario::{Attempt, Step, StepLine};
 use text::text;
-use view::guide::Awaited;
-use view::state::replicas::ReplicasByTable;
-use view::words::phrases;
-use yew::{Callback, Event, Html, InputEvent, classes, html};
+use yew::{Callback, Event, Html, InputEvent, html};
 
-use super::classroom::{lesson_card, link_field, next_lesson_link};
+use super::classroom::link_field;
 use super::cluster::target_names;
-use super::steps::step_buttons;
+use super::exercise_status::{is_solved_and_settled, watched_step};
+use super::steps::cure_list;
 use super::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
 use crate::model::classroom::lesson::LessonMsg;
@@ -22,74 +18,68 @@ use crate::model::classroom::progress::ProgressMsg;
 use crate::model::exercise::ExerciseMsg;
 use crate::model::{Model, Msg};
 
-/// The panel that follows the scenario's steps. `cause` is inserted below the task.
-pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -> Html {
+pub(super) fn exercise_title(model: &Model) -> Html {
     let lang = model.lang;
     let scenario = model.runs.on_screen().run().scenario();
     let Some(exercise) = &scenario.exercise else { return Html::default() };
-    let heading = html! {
-        <h2 id="turn">
+    html! {
+        <h2 id="turn" tabindex="-1">
             { lang.text("site-exercise") }{ " · " }{ with_inline_code(exercise.title.get(lang)) }
             // With several clusters, name the one in which the exercise is judged.
             if model.frame.clusters.len() > 1 {
                 { " · " }{ model.cluster_name(0) }
             }
         </h2>
-    };
-    // There is no attempt to show during a replay, or while the learner looks at the past.
-    let Some(attempt) = model.attempt() else {
-        let key = if model.runs.current.is_replaying() { "replaying" } else { "looking-back" };
-        return html! {
-            <section class="turn" aria-labelledby="turn">
-                { heading }<p class="goals mute">{ lang.text(key) }</p>
-            </section>
-        };
-    };
-
-    let is_solved = is_solved_and_settled(model, &attempt);
-    html! {
-        <section class={classes!("turn", is_solved.then_some("solved"))} data-testid="exercise"
-            aria-labelledby="turn">
-            { heading }
-            <div class="goals">
-                <p>{ with_inline_code(exercise.text.get(lang)) }</p>
-                { cause }
-                <ul>
-                    { goal_items(model, exercise, &attempt) }
-                    { named_cause_item(model, exercise) }
-                    { harm_items(model, &attempt) }
-                </ul>
-                if model.frame.clusters.len() > 1 {
-                    <p data-testid="exercise-target">
-                        { text!(lang, "exercise-target", clusters = target_names(model)) }
-                    </p>
-                }
-                <div role="status" data-testid="exercise-outcome">
-                    { attempt_outcome(model, &attempt) }
-                </div>
-                { watched_commands(model) }
-                { hint_list(model, &attempt) }
-                if is_solved { { hand_in_controls(model, send) } }
-                { exercise_buttons(model, exercise, &attempt, is_solved, send) }
-                if is_solved && model.classroom.lesson().is_some() { { lesson_card(model) } }
-                { solutions(model, send) }
-                if !is_solved && model.activity().is_course() && model.can_hand_in() {
-                    <details class="to-try">
-                        <summary>{ lang.text("handin-unsolved") }</summary>
-                        { hand_in_controls(model, send) }
-                    </details>
-                }
-            </div>
-        </section>
     }
 }
 
-/// The row of buttons below the checklist: next lesson, hint, reveal the picture, and start over.
-fn exercise_buttons(
+/// The task's text and its hints. Once it is solved, the way to hand it in takes their place.
+pub(super) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let scenario = model.runs.on_screen().run().scenario();
+    let (Some(exercise), Some(attempt)) = (&scenario.exercise, model.attempt()) else {
+        return Html::default();
+    };
+    let is_solved = is_solved_and_settled(model, &attempt);
+    let is_untouched = attempt.command_count == 0 && !attempt.is_solution_played;
+    // A solved lesson shows the text of its solution, which explains why the repair works. A
+    // learner who never opened the solution would otherwise miss that explanation.
+    let text = match scenario.solution_step() {
+        Some(step) if is_solved && model.activity().is_course() => &scenario.steps[step].text,
+        _ => &exercise.text,
+    };
+    html! {
+        <div class="turn">
+            <p>{ with_inline_code(text.get(lang)) }</p>
+            if model.frame.clusters.len() > 1 {
+                <p data-testid="exercise-target">
+                    { text!(lang, "exercise-target", clusters = target_names(model)) }
+                </p>
+            }
+            if is_untouched { <p class="mute">{ lang.text(how_to_begin_key(model)) }</p> }
+            { watched_commands(model) }
+            { hint_list(model, &attempt) }
+            if is_solved { { hand_in_controls(model, send) } }
+            { help_buttons(model, exercise, &attempt, send) }
+        </div>
+    }
+}
+
+/// How to begin depends on what the learner has: a console, the picture, or both.
+fn how_to_begin_key(model: &Model) -> &'static str {
+    match (model.activity().is_course(), model.has_console()) {
+        (true, true) if model.activity().hides_cluster() => "lesson-how-blind",
+        (true, true) => "lesson-how-commands",
+        (true, false) => "lesson-how-clicks",
+        (false, _) => "exercise-how",
+    }
+}
+
+/// The buttons that give a hint, and reveal the picture.
+fn help_buttons(
     model: &Model,
     exercise: &Exercise,
     attempt: &Attempt,
-    is_solved: bool,
     send: &Callback<Msg>,
 ) -> Html {
     // A task may hide the picture so that the learner has to find the cause with commands. After
@@ -99,8 +89,7 @@ fn exercise_buttons(
         && has_all_hints
         && !model.activity().is_drill_like_task();
     html! {
-        <div class="button-row">
-            if is_solved { { next_lesson_link(model) } }
+        <div class="help-buttons">
             { hint_button(model, attempt, send) }
             if can_reveal {
                 <button type="button" data-testid="reveal"
@@ -108,103 +97,8 @@ fn exercise_buttons(
                     { model.lang.text("lesson-reveal") }
                 </button>
             }
-            <button type="button" data-testid="exercise-back"
-                onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
-                { model.lang.text("exercise-back") }
-            </button>
         </div>
     }
-}
-
-/// Whether the judge passes the run, the learner has named the right cause if a drill asks for it,
-/// and no Region is still electing a leader.
-fn is_solved_and_settled(model: &Model, attempt: &Attempt) -> bool {
-    attempt.is_solved()
-        && course::diagnosis_failure(model.runs.on_screen().run()).is_none()
-        && !model.guide.verdict(0).is_electing()
-}
-
-/// An item of the exercise's checklist. Screen readers get the text `status_key` for the symbol.
-fn checklist_item(
-    model: &Model,
-    class: &'static str,
-    symbol: &'static str,
-    status_key: &'static str,
-    label: &str,
-) -> Html {
-    html! {
-        <li {class}>
-            <b aria-hidden="true">{ symbol }</b>
-            <span class="unseen">{ model.lang.text(status_key) }{ " " }</span>
-            { with_inline_code(label) }
-        </li>
-    }
-}
-
-/// A checklist item for each goal. An open goal also shows its progress, unless the learner is not
-/// allowed to see the cluster.
-fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
-    // In a drill, the goals would give the cause away.
-    if model.activity().is_drill_like_task() {
-        return Html::default();
-    }
-    let lang = model.lang;
-    let replicas = ReplicasByTable::from_view(model.cluster_view(0));
-    let goals = exercise.goals.iter().zip(&attempt.goals_met).enumerate();
-    let items = goals.map(|(index, (goal, met))| {
-        let mut label = match exercise.goal_wording(index) {
-            Some(wording) => wording.get(lang).to_owned(),
-            None => phrases::describe_goal(&goal.condition, goal.holds, lang),
-        };
-        if *met {
-            return checklist_item(model, "met", "✓", "goal-met", &label);
-        }
-        if model.activity().hides_cluster() {
-            return checklist_item(model, "open", "○", "goal-open", &label);
-        }
-
-        // Add how many of the goal's replicas are in place, or that the table has none to count.
-        match (replicas.progress(&goal.condition), &goal.condition) {
-            (Some((done, all)), _) if done < all => {
-                label = format!("{label} · {}", text!(lang, "goal-progress", done, all));
-            }
-            (None, Condition::Available(_)) => {
-                label = format!("{label} · {}", lang.text("goal-no-replica"));
-            }
-            (Some(_) | None, _) => {}
-        }
-        // A learner who has tried something is told what is in the way.
-        if attempt.command_count > 0 && replicas.is_blocked(&goal.condition) {
-            label = format!("{label} · {}", lang.text("goal-blocked"));
-        }
-        checklist_item(model, "open", "○", "goal-open", &label)
-    });
-    items.collect()
-}
-
-/// The checklist item that says whether the learner has named the right cause, as a drill asks.
-fn named_cause_item(model: &Model, exercise: &Exercise) -> Html {
-    let lang = model.lang;
-    let run = model.runs.on_screen().run();
-    if !exercise.rules.asks_cause {
-        return Html::default();
-    }
-    if let Some(flaw) = course::diagnosis_failure(run) {
-        return checklist_item(model, "bad", "✗", "oncall-failed", flaw.get(lang));
-    }
-    let cause = run.scenario().title.get(lang);
-    checklist_item(model, "met", "✓", "goal-met", &text!(lang, "class-true-cause", cause))
-}
-
-/// A checklist item for each harm that the learner caused, and for why the run does not count.
-fn harm_items(model: &Model, attempt: &Attempt) -> Html {
-    let run = model.runs.on_screen().run();
-    let harms = attempt.harms.iter().map(|harm| run.explain_harm(0, harm, model.lang));
-    let mismatches = attempt.start_mismatch.iter().map(|mismatch| mismatch.text(model.lang));
-    harms
-        .chain(mismatches)
-        .map(|label| checklist_item(model, "bad", "✗", "goal-harm", &label))
-        .collect()
 }
 
 /// The hints that the learner has asked for, followed by the *conditional hints*: those that the
@@ -253,7 +147,7 @@ pub(super) fn hint_button(model: &Model, attempt: &Attempt, send: &Callback<Msg>
 
 /// A collapsed list of a lesson's solutions or an incident's cures. Opening it tells the model
 /// that the learner has seen the solution.
-fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
     // An optional step without a role (solution or mistake) is a cure.
@@ -271,7 +165,7 @@ fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
                     { lang.text(if has_cures { "steps-solutions" } else { "lesson-solution" }) }
                 </summary>
                 if has_cures {
-                    <ul>{ step_buttons(model, true, send) }</ul>
+                    { cure_list(model, send) }
                 } else {
                     { for solutions }
                 }
@@ -331,14 +225,6 @@ pub(super) fn hand_in_controls(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The cure or solution that issued the run's last command, with its index among the steps.
-fn watched_step(model: &Model) -> Option<(usize, &Step)> {
-    let run = model.runs.on_screen().run();
-    let index = run.issued().last()?.origin.step()?;
-    let step = run.scenario().steps.get(index)?;
-    step.optional.then_some((index, step))
-}
-
 /// The commands of the cure or solution being watched, with a tick for each finished one.
 fn watched_commands(model: &Model) -> Html {
     let Some((step_index, step)) = watched_step(model) else { return Html::default() };
@@ -357,115 +243,5 @@ fn watched_commands(model: &Model) -> Html {
                 </li>
             }) }
         </ul>
-    }
-}
-
-/// The status below the checklist: the result of a watched cure, the verdict on a solved exercise,
-/// or else guidance on how to go on.
-fn attempt_outcome(model: &Model, attempt: &Attempt) -> Html {
-    // A watched step without a role is a cure.
-    if let Some((step_index, step)) = watched_step(model)
-        && step.role == StepRole::Plain
-    {
-        return cure_outcome(model, attempt, step_index, step);
-    }
-    let run = model.runs.on_screen().run();
-    // The cluster is repaired, but the learner has not named the right cause.
-    if attempt.is_met() && course::diagnosis_failure(run).is_some() {
-        return html! { <strong class="bad">{ model.lang.text("oncall-repaired-only") }</strong> };
-    }
-    if is_solved_and_settled(model, attempt) && !attempt.is_solution_played {
-        return solved_outcome(model, attempt);
-    }
-    guidance(model, attempt)
-}
-
-/// Describes the cure that is being watched. Once it has finished, also says whether it helped.
-fn cure_outcome(model: &Model, attempt: &Attempt, step_index: usize, step: &Step) -> Html {
-    let lang = model.lang;
-    let has_finished = attempt.is_solved() || model.runs.on_screen().run().is_step_done(step_index);
-    let result = if has_finished { step.outcome() } else { None };
-    html! {
-        <>
-            if let Some((health, outcome)) = result {
-                <strong class={classes!((*health == StatedHealth::Broken).then_some("bad"))}>
-                    { if *health == StatedHealth::Broken { "✗ " } else { "✓ " } }
-                    { outcome.get(lang) }
-                </strong>
-            }
-            <p>
-                if step.has_title() { <b>{ step.title.get(lang) }</b>{ ". " } }
-                { with_inline_code(step.text.get(lang)) }
-            </p>
-            if is_solved_and_settled(model, attempt) { <p>{ lang.text("lesson-played") }</p> }
-        </>
-    }
-}
-
-/// The verdict on an exercise that the learner has solved with their own commands.
-fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
-    let lang = model.lang;
-    let run = model.runs.on_screen().run();
-    let scenario = run.scenario();
-    // A lesson also shows the text of its solution, which explains why the repair works. A learner
-    // who never opened the solution would otherwise miss that explanation.
-    let solution = if model.activity().is_course() { scenario.solution_step() } else { None };
-    html! {
-        <>
-            <strong>{ text!(lang, "exercise-solved", count = attempt.command_count) }</strong>
-            if let Some(warning) = course::repair_warning(run) {
-                <p>{ "△ " }{ with_inline_code(warning.get(lang)) }</p>
-            }
-            if model.classroom.is_assisted(&model.exercise) {
-                <p>{ lang.text("lesson-assisted") }</p>
-            }
-            if let Some(step_index) = solution {
-                <p>{ with_inline_code(scenario.steps[step_index].text.get(lang)) }</p>
-            }
-        </>
-    }
-}
-
-/// Explains a known mistake that the learner has made, and the state of the attempt. With neither
-/// to report, says how to begin.
-fn guidance(model: &Model, attempt: &Attempt) -> Html {
-    let lang = model.lang;
-    let steps = &model.runs.on_screen().run().scenario().steps;
-    let mistake = attempt.mistake_step.map(|index| steps[index].text.get(lang));
-    // Once the goals hold, an earlier mistake no longer needs explaining.
-    let shown_mistake = if attempt.is_met() { None } else { mistake };
-
-    // The learner is stuck if nothing is under way, there is no other advice to give, and the
-    // cluster is waiting for nothing that ends soon.
-    let is_stuck = attempt.is_idle
-        && mistake.is_none()
-        && attempt.conditional_hints.is_empty()
-        && model.guide.pace.awaited.is_none_or(Awaited::is_long);
-    // The first state that applies is shown.
-    let states = [
-        (is_solved_and_settled(model, attempt), "lesson-played"),
-        (attempt.is_met(), "lesson-holding"),
-        (attempt.is_lost() && model.activity().hides_cluster(), "lesson-lost-for-good"),
-        (attempt.is_lost(), "lesson-lost"),
-        (is_stuck, "exercise-idle"),
-    ];
-
-    // How to begin depends on what the learner has: only a console, a console and the picture, or
-    // only the picture.
-    let instructions_key = match (model.activity().is_course(), model.has_console()) {
-        (true, true) if model.activity().hides_cluster() => "lesson-how-blind",
-        (true, true) => "lesson-how-commands",
-        (true, false) => "lesson-how-clicks",
-        (false, _) => "exercise-how",
-    };
-    html! {
-        <>
-            { for shown_mistake.map(|mistake| html! { <p>{ with_inline_code(mistake) }</p> }) }
-            if let Some((_, key)) = states.into_iter().find(|(applies, _)| *applies) {
-                <p>{ lang.text(key) }</p>
-            } else if mistake.is_none() && !attempt.is_solution_played {
-                <p class="mute">{ lang.text(instructions_key) }</p>
-            }
-        </>
     }
 }

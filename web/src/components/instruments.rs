@@ -1,244 +1,157 @@
-//! The panel beside the clusters: the exercise, the answer to *Why?*, the console, and the lab's
-//! tools and inspectors.
+//! The panel beside the clusters. In the lab it shows one tab at a time: Steps, *Why?* or an
+//! inspector. The goals of an exercise stay at its foot, whichever tab is open.
 
-use scenario::MAX_CLUSTERS;
-use std::rc::Rc;
-
-use scenario::Text;
 use view::Lang;
+use view::inspect::Tab;
 use yew::{Callback, Event, Html, Properties, classes, component, html};
 
-use super::behaviors::BehaviorPanel;
-use super::build::build_button;
-use super::console::ConsolePanel;
-use super::deferred::Deferred;
-use super::exercise::exercise_panel;
-use super::filter::filter_bar;
-use super::inspectors::{inspector_section, log_panel, unless_held};
-use super::overlays::palette_button;
-use super::send_on_event;
-use super::steps::step_navigation;
+use super::deferred::{Deferred, unless_held};
+use super::exercise_status::exercise_status;
+use super::inspectors::inspector_content;
+use super::lab_tools::{open_tools, scenario_and_tools};
+use super::steps::{opening_text, steps_tab};
 use super::why::why_panel;
+use super::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::side_panel::{SidePanelMsg, Tool};
-use crate::model::{ClusterMsg, LayoutMode, Model, Msg, Preference, RegionDisplay};
+use crate::model::panel_tabs::PanelTab;
+use crate::model::side_panel::SidePanelMsg;
+use crate::model::{LayoutMode, Model, Msg};
 
-/// Whether the page has the side panel. Without it, an answer to *Why?* is an overlay.
+/// The number of tabs that have a button. The other inspectors are under More.
+const TAB_BUTTONS: usize = 4;
+
+/// Whether the page has the side panel. An exercise keeps it when the lab is closed.
 pub(crate) fn has_side_panel(model: &Model) -> bool {
-    let has_content = model.has_console() || has_exercise(model);
-    has_content && model.activity().shows_run() && !model.activity().hides_cluster()
-}
-
-/// Whether the side panel shows the exercise. In the course, the lesson's own panel does.
-fn has_exercise(model: &Model) -> bool {
-    model.shows_exercise() && !model.activity().is_course()
-}
-
-/// The console. In the course it has another placeholder, and no button for the selection's menu.
-pub(super) fn console_panel(model: &Model, send: &Callback<Msg>) -> Html {
-    let is_course = model.activity().is_course();
-    let hint = if is_course { "lesson-console-hint" } else { "console-hint" };
-    let selection = if is_course { None } else { Some(model.selection_name()) };
-    html! {
-        <ConsolePanel lang={model.lang} console={model.console.clone()} held={selection} {hint}
-            cluster_names={model.cluster_names()} target={model.target_clusters()}
-            send={send.clone()} />
-    }
+    model.mode == LayoutMode::Lab || model.has_exercise_in_panel()
 }
 
 /// The side panel. It takes room from the clusters instead of covering them.
 pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let is_lab = model.mode == LayoutMode::Lab;
+    let open = if is_lab { model.open_tab() } else { PanelTab::Steps };
     html! {
         <aside class="instruments" aria-label={lang.text("instruments")} data-testid="instruments">
             <h2 class="unseen">{ lang.text("instruments") }</h2>
-            <div class="instrument-list">
-                { why_panel(model, send) }
-                if has_exercise(model) { { exercise_panel(model, Html::default(), send) } }
+            if is_lab {
+                <Deferred content={unless_held(model, || scenario_and_tools(model, send))} />
+            }
+            <section class="side" id="side" aria-label={lang.text("inspect-inspectors")}
+                tabindex="-1" data-testid="side">
                 if is_lab {
-                    <Deferred content={unless_held(model, || setup_section(model, send))} />
-                    { inspector_section(model, send) }
-                } else if model.has_console() {
-                    { log_panel(model, send) }
+                    <TabRow {open} has_steps={model.has_steps_tab()} {lang} send={send.clone()} />
                 }
-            </div>
-            if model.has_console() { { console_panel(model, send) } }
+                // Rendered three frames late, so that opening the page stays responsive.
+                <Deferred after=3 content={unless_held(model, || tab_sheet(model, open, send))} />
+            </section>
+            if is_lab { <Deferred content={unless_held(model, || open_tools(model, send))} /> }
+            if model.has_exercise_in_panel() {
+                <div class="way-on">{ exercise_status(model, Html::default(), send) }</div>
+            }
         </aside>
     }
 }
 
-/// The top of the lab's panel: the scenario picker, the tools, the filter and the scenario's steps.
-fn setup_section(model: &Model, send: &Callback<Msg>) -> Html {
-    // The scenario's opening text is shown only before the run starts. For a user's own scenario
-    // (which has a custom title) it stays, because it may state a limit of the scenario, such as
-    // that it holds only a sample of a real cluster.
-    let has_opening = model.is_paused_at_start() || model.custom_title().is_some();
-    let opening = model.run().scenario().opening.get(model.lang);
-    // The filter bar stays visible without the tools while a filter hides Regions, or while the
-    // heatmap or table is shown: the bar has the switch back to the picture.
-    let is_view_changed =
-        !model.filter.text.is_empty() || model.region_display() != RegionDisplay::Picture;
+/// The content of the open tab. Its key lets each tab begin at its top.
+fn tab_sheet(model: &Model, open: PanelTab, send: &Callback<Msg>) -> Html {
+    let (tag, _) = tag_and_title_key(open);
     html! {
-        <div class="setup">
-            <div class="setup-row">
-                { scenario_picker(model, send) }
-                { tool_menu(model, send) }
-            </div>
-            if model.side_panel.shows(Tool::Build) {
-                <div class="setup-row">
-                    { build_button(model, send) }
-                    { palette_button(model.lang, send) }
-                </div>
+        <div class="tab-sheet" id="sheet" key={tag} data-tab={tag} tabindex="0">
+            // The scenario's text is on the first tab that opens.
+            if open == PanelTab::Inspector(Tab::Story) && !model.has_steps_tab() {
+                { opening_text(model) }
             }
-            if model.side_panel.shows(Tool::Behaviors) {
-                <div class="cluster-tools">
-                    { for (0..model.frame.clusters.len()).map(|index| {
-                        cluster_tools(model, index, send)
-                    }) }
-                </div>
-            }
-            if model.side_panel.shows(Tool::Filter) || is_view_changed {
-                { filter_bar(model, view_switch(model, send), send) }
-            }
-            if has_opening && !opening.is_empty() { <p data-testid="opening">{ opening }</p> }
-            { step_navigation(model, send) }
+            { match open {
+                PanelTab::Steps => steps_tab(model, send),
+                PanelTab::Why => why_panel(model, send),
+                PanelTab::Inspector(tab) => inspector_content(model, tab, send),
+            } }
         </div>
     }
 }
 
-/// The menu that opens and closes each tool. It closes after a choice, or it would cover the tool.
-fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
-    let item = |tool: Tool, label_key: &'static str| {
-        let onchange = send.reform(move |_| {
-            effects::close_open_details();
-            Msg::SidePanel(SidePanelMsg::ToggleTool(tool))
-        });
-        html! {
-            <label>
-                <input type="checkbox" checked={model.side_panel.shows(tool)} {onchange} />
-                { model.lang.text(label_key) }
-            </label>
-        }
-    };
-    html! {
-        <details class="layers tool-menu">
-            <summary data-testid="tools">{ model.lang.text("lab-tools") }</summary>
-            <div>
-                { item(Tool::Build, "lab-tool-build") }
-                { item(Tool::Behaviors, "lab-tool-behaviors") }
-                { item(Tool::Filter, "lab-tool-filter") }
-                { item(Tool::Time, "lab-tool-time") }
-            </div>
-        </details>
-    }
-}
-
-/// The dropdown that opens another incident or cluster from the library.
-fn scenario_picker(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let open_id = model.runs.on_screen().run().scenario().id.clone();
-    let custom_title = model.custom_title().map(|title| title.get(lang).to_owned());
-    let label = lang.text(if model.has_steps() { "incident" } else { "cluster" });
-    html! {
-        <Scenarios {lang} {label} incidents={model.incidents.clone()} {open_id} {custom_title}
-            send={send.clone()} />
+/// A tab's name in the markup, and the text key of its title.
+fn tag_and_title_key(tab: PanelTab) -> (&'static str, &'static str) {
+    match tab {
+        PanelTab::Steps => ("steps", "tab-steps"),
+        PanelTab::Why => ("why", "why"),
+        PanelTab::Inspector(tab) => (tab.tag(), tab.title_key()),
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct ScenariosProps {
+struct TabRowProps {
+    open: PanelTab,
+    has_steps: bool,
     lang: Lang,
-    label: &'static str,
-    incidents: Rc<[(&'static str, Text)]>,
-    /// The ID of the scenario on the screen.
-    open_id: String,
-    /// The title of that scenario, if it is the user's own and therefore not among `incidents`.
-    custom_title: Option<String>,
     send: Callback<Msg>,
 }
 
-/// A dropdown of the library's scenarios. A user's own scenario is an extra option at the top.
+/// A button for each of the first tabs, and a dropdown with all inspectors.
 #[component]
-fn Scenarios(props: &ScenariosProps) -> Html {
-    let ScenariosProps { lang, label, ref incidents, ref open_id, ref custom_title, ref send } =
-        *props;
-    let onchange = send.reform(|event: Event| Msg::OpenScenario(effects::target_value(&event)));
+fn TabRow(props: &TabRowProps) -> Html {
+    let mut tabs = Vec::new();
+    if props.has_steps {
+        tabs.push(PanelTab::Steps);
+    }
+    tabs.push(PanelTab::Why);
+    tabs.extend(Tab::ALL.iter().copied().map(PanelTab::Inspector));
+    tabs.truncate(TAB_BUTTONS);
+
+    let is_under_more = !tabs.contains(&props.open);
     html! {
-        <select {onchange} aria-label={label} data-testid="incident">
-            if let Some(title) = custom_title {
-                <option value="" selected=true>{ title.clone() }</option>
+        <div class="inspector-head">
+            { for tabs.into_iter().map(|tab| tab_button(props, tab)) }
+            <span class={classes!("tab", "more-tabs", is_under_more.then_some("open"))}>
+                <span aria-hidden="true">{ props.lang.text("guide-more") }</span>
+                { inspector_dropdown(props) }
+            </span>
+        </div>
+    }
+}
+
+fn tab_button(props: &TabRowProps, tab: PanelTab) -> Html {
+    let (tag, title_key) = tag_and_title_key(tab);
+    let is_open = tab == props.open;
+    let msg = match tab {
+        PanelTab::Steps => SidePanelMsg::OpenSteps,
+        PanelTab::Why => SidePanelMsg::OpenWhy,
+        PanelTab::Inspector(tab) => SidePanelMsg::Open(tab),
+    };
+    html! {
+        <button type="button" class={classes!("tab", is_open.then_some("open"))}
+            aria-pressed={is_open.to_string()} data-testid={format!("inspect-{tag}")}
+            onclick={send_on_event(&props.send, Msg::SidePanel(msg))}>
+            { props.lang.text(title_key) }
+        </button>
+    }
+}
+
+fn inspector_dropdown(props: &TabRowProps) -> Html {
+    let TabRowProps { open, lang, ref send, .. } = *props;
+    let onchange = send_if_some(send, |event: Event| {
+        let tag = effects::target_value(&event);
+        let tab = Tab::ALL.iter().find(|tab| tab.tag() == tag)?;
+        Some(Msg::SidePanel(SidePanelMsg::Open(*tab)))
+    });
+    let option = |tab: &Tab| {
+        // A browser ignores `selected` on an option that the user has once picked. The key changes
+        // with the selection, so that Yew recreates the option.
+        let selected = open == PanelTab::Inspector(*tab);
+        html! {
+            <option key={format!("{} {selected}", tab.tag())} value={tab.tag()} {selected}>
+                { lang.text(tab.title_key()) }
+            </option>
+        }
+    };
+    html! {
+        <select id="inspector" data-testid="inspector" {onchange}
+            aria-label={lang.text("guide-more")}>
+            // Otherwise the first inspector counts as chosen, and choosing it does nothing.
+            if !matches!(open, PanelTab::Inspector(_)) {
+                <option value="" selected=true hidden=true></option>
             }
-            { for incidents.iter().map(|(id, title)| {
-                // A browser ignores `selected` on an option that the user has once picked. The key
-                // changes with the selection, so that Yew recreates the option.
-                let selected = custom_title.is_none() && id == open_id;
-                html! {
-                    <option key={format!("{id} {selected}")} value={*id} {selected}>
-                        { title.get(lang) }
-                    </option>
-                }
-            }) }
+            <>{ for Tab::ALL.iter().map(option) }</>
         </select>
-    }
-}
-
-/// A cluster's behaviors and invariants, and the buttons that copy and remove it.
-fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let cluster_count = model.frame.clusters.len();
-    let behaviors = model.runs.on_screen().behaviors()[index].behaviors;
-    let button = |key: &'static str, id: &str, msg: ClusterMsg| {
-        html! {
-            <button type="button" class="quiet" data-testid={format!("{id}-{index}")}
-                onclick={send_on_event(send, Msg::Clusters(msg))}>
-                { lang.text(key) }
-            </button>
-        }
-    };
-    html! {
-        <div key={index} role="group" aria-label={model.cluster_name(index)}>
-            <b>{ model.cluster_name(index) }</b>
-            <BehaviorPanel world={index} {lang} {behaviors} send={send.clone()} />
-            if cluster_count < MAX_CLUSTERS {
-                { button("cluster-copy", "copy-world", ClusterMsg::Copy(index)) }
-            }
-            if cluster_count > 1 {
-                { button("cluster-remove", "remove-world", ClusterMsg::Remove(index)) }
-            }
-            { invariant_lamp(model, index) }
-        </div>
-    }
-}
-
-/// A lamp that shows whether the cluster's invariants hold. Its tooltip names the first violation.
-fn invariant_lamp(model: &Model, cluster_index: usize) -> Html {
-    let lang = model.lang;
-    let (class, symbol, title) = match model.cluster_view(cluster_index).violations.first() {
-        None => ("lamp ok", "✓", lang.text("invariants-hold").to_owned()),
-        Some(violation) => {
-            ("lamp bad", "✗", format!("{}: {violation}", lang.text("invariants-broken")))
-        }
-    };
-    html! { <span {class} role="img" aria-label={title.clone()} {title}>{ symbol }</span> }
-}
-
-/// The buttons that show the Regions as a picture, a heatmap or a table.
-fn view_switch(model: &Model, send: &Callback<Msg>) -> Html {
-    let button = |display: RegionDisplay| {
-        let is_on = display == model.region_display();
-        let choose = Msg::SetPreference(Preference::RegionDisplay(display));
-        html! {
-            <button type="button" class={classes!(is_on.then_some("on"))}
-                aria-pressed={is_on.to_string()} data-testid={format!("form-{}", display.name())}
-                onclick={send_on_event(send, choose)}>
-                { model.lang.text(display.label_key()) }
-            </button>
-        }
-    };
-    html! {
-        <div class="segments" role="group" aria-label={model.lang.text("view")}>
-            { for RegionDisplay::ALL.map(button) }
-        </div>
     }
 }

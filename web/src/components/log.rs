@@ -8,20 +8,29 @@ use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::send_on_event;
 use crate::model::side_texts::LogEntry;
-use crate::model::{LogFilter, Msg, Preference};
+use crate::model::{LogFilter, Model, Msg, Preference};
 
-#[derive(PartialEq, Properties)]
-pub(crate) struct Props {
-    pub(crate) lang: Lang,
-    pub(crate) filter: LogFilter,
-    pub(crate) logs: Rc<Vec<Vec<LogEntry>>>,
-    /// The number of lines in each cluster's log.
-    pub(crate) lines: Vec<u64>,
-    pub(crate) cluster_names: Vec<String>,
-    pub(crate) send: Callback<Msg>,
+pub(super) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {
+    let lines: Vec<_> = model.frame.clusters.iter().map(|view| view.log_lines).collect();
+    html! {
+        <LogPanel lang={model.lang} filter={model.settings.log_filter} {lines}
+            cluster_names={model.cluster_names()}
+            logs={model.side_texts.logs.clone()} send={send.clone()} />
+    }
 }
 
-pub(crate) struct LogPanel;
+#[derive(PartialEq, Properties)]
+struct Props {
+    lang: Lang,
+    filter: LogFilter,
+    logs: Rc<Vec<Vec<LogEntry>>>,
+    /// The number of lines in each cluster's log.
+    lines: Vec<u64>,
+    cluster_names: Vec<String>,
+    send: Callback<Msg>,
+}
+
+struct LogPanel;
 
 impl Component for LogPanel {
     type Message = ();
@@ -37,7 +46,7 @@ impl Component for LogPanel {
         html! {
             <section class="panel logs" data-testid="log">
                 <h3>
-                    { props.lang.text("log") }
+                    <span class="log-title">{ props.lang.text("log") }</span>
                     <span class="segments" role="group" aria-label={props.lang.text("log")}>
                         { filter_button(props, LogFilter::WarningsAndErrors, "log-warnings") }
                         { filter_button(props, LogFilter::All, "log-all") }

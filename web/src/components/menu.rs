@@ -205,7 +205,7 @@ fn item_detail(item: &MenuItem, lang: Lang) -> Html {
         },
         MenuItem::Action(action) => html! { <code>{ action.request.to_string() }</code> },
         MenuItem::Quick(action) | MenuItem::InZone(action) => command_lines(&action.requests),
-        MenuItem::OpenRegion(..) | MenuItem::Edit(..) => Html::default(),
+        MenuItem::OpenRegion(..) | MenuItem::Edit(..) | MenuItem::StartOver(_) => Html::default(),
         MenuItem::More(_) | MenuItem::OtherFailures(..) | MenuItem::Related(..) => {
             html! { <b aria-hidden="true">{ "›" }</b> }
         }

@@ -1,11 +1,10 @@
 //! The overlays above the page: the answer to *Why?*, a sheet (modal dialog), the command palette
-//! and the menu of actions. Also the buttons that open the palette and the menu.
+//! and the menu of actions. Also the button that opens the palette.
 
 use view::Lang;
 use yew::{Callback, Html, html};
 
 use super::cluster::target_names;
-use super::instruments::has_side_panel;
 use super::lab_history::LabHistory;
 use super::menu::MenuBox;
 use super::palette::PaletteBox;
@@ -13,7 +12,6 @@ use super::send_on_event;
 use super::sheet::sheet;
 use super::why::why_panel;
 use crate::effects;
-use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
 use crate::model::{LayoutMode, Model, Msg, RegionDisplay};
 
@@ -31,23 +29,6 @@ pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
                     d="M1.5 5.2a3.7 3.7 0 1 0 7.4 0a3.7 3.7 0 1 0-7.4 0M8 8l4 4" />
             </svg>
             <small aria-hidden="true">{ keys }</small>
-        </button>
-    }
-}
-
-/// The button that opens the menu of the selected entity, whose name is `selection`.
-pub(crate) fn selection_menu_button(selection: &str, lang: Lang, send: &Callback<Msg>) -> Html {
-    let label = format!("{}: {selection}", lang.text("actions"));
-    html! {
-        <button type="button" class="held-open" id="held-open" data-testid="held-menu"
-            aria-haspopup="menu"
-            aria-label={label.clone()} title={label}
-            onclick={send.reform(|event: yew::MouseEvent| {
-                // The click must not reach what lies under the menu.
-                event.stop_propagation();
-                MenuMsg::OpenForSelection.into()
-            })}>
-            <b aria-hidden="true">{ "⋯" }</b>{ " " }{ selection.to_owned() }
         </button>
     }
 }
@@ -77,7 +58,9 @@ pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
             if model.region_display() == RegionDisplay::Picture {
                 <p class="key-hint" role="note">{ lang.text("key-hint-picture") }</p>
             }
-            if model.activity().shows_run() && !has_side_panel(model) { { why_panel(model, send) } }
+            if model.activity().shows_run() && model.mode != LayoutMode::Lab {
+                { why_panel(model, send) }
+            }
             if let Some(menu) = &model.overlays.menu {
                 <MenuBox {lang} menu={menu.clone()} target={target.clone()}
                     is_lab={model.mode == LayoutMode::Lab} send={send.clone()} />

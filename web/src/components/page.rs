@@ -10,6 +10,7 @@ use yew::{Callback, Html, classes, html};
 use super::cluster::{cluster_display, release_pickers, view_choices};
 use super::deferred::Deferred;
 use super::difference_search::search_dialog;
+use super::drawer::drawer;
 use super::glossary::Glossary;
 use super::header::header;
 use super::instruments::{has_side_panel, instruments};
@@ -21,8 +22,11 @@ use super::settings::SettingsSheet;
 use super::share::{share_button, share_dialog};
 use super::steps::next_step_button;
 use super::time_bar::time_bar;
-use super::{classroom, ending, guide, send_on_event, tour};
+use super::{classroom, ending, guide, send_from_dropdown, send_on_event, tour};
+use crate::effects;
+use crate::model::difference_search::SearchMsg;
 use crate::model::menu::MenuMsg;
+use crate::model::release_comparison::ComparisonMsg;
 use crate::model::{BranchMsg, LayoutMode, Model, Msg, ScreenMsg};
 
 /// Arranges the header, the course's panel, the clusters, the side panel and the overlays. CSS
@@ -38,6 +42,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         (model.viewing.sides == ShownPanels::All).then_some("comparing"),
         model.screen.story_frame.is_some().then_some("over-story"),
         model.activity().is_course().then_some("in-course"),
+        model.classroom.lesson().is_some().then_some("in-lesson"),
         (shows_cluster && model.runs.on_screen().replay_percent().is_some()).then_some("in-replay"),
         (!shows_cluster).then_some("without-cluster"),
     );
@@ -116,33 +121,63 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
         view: view_choices(model, send),
         notices: notices(model, send),
         scene: cluster_display(model, feed, send),
-        tour: tour::tour_row(model, send),
+        drawer: drawer(model, send),
+        tour: tour::progress(model),
         actions: action_row(model, send),
         links: link_row(model, send),
         time: time_bar(model, send),
-        releases: release_pickers(model, send),
+        tour_return: tour::return_link(model, send),
+        releases: html! { <>{ release_pickers(model, send) }{ compare_menu(model, send) }</> },
     }
 }
 
-/// The row of links below the actions: *Why?*, Undo, Share, and a navigation link. That one opens
-/// or closes the lab, or returns to the article (the story) around an embedded frame.
+/// The menu that plays the run in all releases, or searches for a run in which two differ.
+fn compare_menu(model: &Model, send: &Callback<Msg>) -> Html {
+    if model.is_on_tour() || !matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) {
+        return Html::default();
+    }
+    html! {
+        <details class="layers compare-menu">
+            <summary data-testid="compare">{ model.lang.text("lab-compare") }</summary>
+            <div>
+                <button type="button" data-testid="all-releases"
+                    onclick={send_from_dropdown(send, ComparisonMsg::Open.into())}>
+                    { model.lang.text("releases-open") }
+                </button>
+                <button type="button" data-testid="find-difference"
+                    onclick={send_from_dropdown(send, SearchMsg::Begin.into())}>
+                    { model.lang.text("hunt-open") }
+                </button>
+            </div>
+        </details>
+    }
+}
+
+/// The links beside the actions: *Why?*, Undo, Share, and a navigation link. That one opens
+/// the lab, or returns to the article (the story) around an embedded frame.
 fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     // A lesson in a single HTML file has no site, and so no lab to open.
     let has_site = model.screen.site_root.is_some();
-    // The navigation link's text key, its message, and its `aria-expanded`.
+    // The navigation link's text key and its message.
     let navigation = match model.mode {
-        _ if model.screen.story_frame.is_some() => {
-            Some(("figure-live-return", ScreenMsg::Leave, None))
-        }
-        LayoutMode::Playground => Some(("header-lab", ScreenMsg::ToggleLab, Some("false"))),
-        LayoutMode::Lab => Some(("lab-close", ScreenMsg::ToggleLab, Some("true"))),
-        LayoutMode::Course if has_site => Some(("header-lab", ScreenMsg::OpenInLab, None)),
+        _ if model.screen.story_frame.is_some() => Some(("figure-live-return", ScreenMsg::Leave)),
+        LayoutMode::Playground => Some(("header-lab", ScreenMsg::ToggleLab)),
+        LayoutMode::Course if has_site => Some(("header-lab", ScreenMsg::OpenInLab)),
         // An author who restricts the actions of an embedded cluster offers no way to the lab.
         LayoutMode::Embed if has_site && model.allowed_actions == AllowedActions::default() => {
-            Some(("header-lab", ScreenMsg::OpenInLab, None))
+            Some(("header-lab", ScreenMsg::OpenInLab))
         }
         _ => None,
+    };
+    let navigate = |msg: ScreenMsg| {
+        send.reform(move |_| {
+            // The lab does not have this link, which would take the focus with it.
+            if msg == ScreenMsg::ToggleLab {
+                effects::focus("screen");
+            }
+            msg.clone().into()
+        })
     };
     html! {
         <>
@@ -155,9 +190,9 @@ fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
             if matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) {
                 { share_button(model, send) }
             }
-            if let Some((key, msg, expanded)) = navigation {
+            if let Some((key, msg)) = navigation {
                 <button type="button" class="screen-link" data-testid="toggle-lab"
-                    aria-expanded={expanded} onclick={send_on_event(send, msg.into())}>
+                    onclick={navigate(msg)}>
                     { lang.text(key) }
                 </button>
             }

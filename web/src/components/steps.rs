@@ -1,35 +1,75 @@
-//! The buttons that play an incident's steps. Numbered steps are played in order. Optional steps,
-//! such as cures, are offered afterwards for the visitor to try.
+//! The lab's Steps tab, and the button that plays the next step. Numbered steps are played in
+//! order. Optional steps, such as cures, and the exercise are offered afterwards.
 
 use scenario::Step;
+use sim::Millis;
+use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
-use super::send_on_event;
-use super::with_inline_code;
-use crate::model::exercise::turn_start;
+use super::exercise::{exercise_task, exercise_title, solutions};
+use super::{send_on_event, with_inline_code};
+use crate::model::exercise::{ExerciseMsg, turn_start};
 use crate::model::tour::TourMsg;
-use crate::model::{Model, Msg};
+use crate::model::{Model, Msg, SeekTarget};
 
-/// The numbered steps with "Play all", the current step's caption, and the optional steps.
-pub(crate) fn step_navigation(model: &Model, send: &Callback<Msg>) -> Html {
+/// A step's text is folded after the sentence that reaches this length. It is in bytes, so that a
+/// Chinese character counts for as much as it says.
+const LEAD_LENGTH: usize = 100;
+
+/// The scenario's text, its steps and its cures. The exercise folds the steps away.
+pub(super) fn steps_tab(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
+    let shows_exercise = model.has_exercise_in_panel();
+    let has_exercise = model.exercise_start().is_some();
     html! {
-        <nav class="steps" aria-label={lang.text("steps")}>
-            if model.has_steps() {
-                <div class="course">
-                    <ol>{ step_buttons(model, false, send) }</ol>
-                    <button type="button" data-testid="play-all"
-                        onclick={send_on_event(send, Msg::PlayAll)}>
-                        { lang.text("play-all") }
-                    </button>
+        <div class="steps">
+            { opening_text(model) }
+            if shows_exercise {
+                { exercise_title(model) }
+                { exercise_task(model, send) }
+            } else if model.has_steps() {
+                { numbered_steps(model, send) }
+            }
+            if has_exercise { { solutions(model, send) } } else { { optional_steps(model, send) } }
+            if model.has_steps() && shows_exercise {
+                <details class="to-try">
+                    <summary>{ lang.text("steps") }</summary>
+                    { numbered_steps(model, send) }
+                    { play_all_button(model, send) }
+                </details>
+            }
+            if !shows_exercise {
+                <div class="button-row">
+                    if has_exercise {
+                        <button type="button" data-testid="open-exercise"
+                            onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::Open))}>
+                            { lang.text("exercise-open") }
+                        </button>
+                    }
+                    if model.has_steps() { { play_all_button(model, send) } }
                 </div>
             }
-            { step_caption(model) }
-            // During the exercise, its own panel lists the optional steps.
-            if !model.is_in_exercise() {
-                { optional_steps(model, send) }
-            }
-        </nav>
+        </div>
+    }
+}
+
+/// The scenario's opening text, until the run starts. That of a user's own scenario stays, because
+/// it may state a limit, such as that the scenario holds only a sample of a real cluster.
+pub(super) fn opening_text(model: &Model) -> Html {
+    let is_shown = model.is_paused_at_start() || model.custom_title().is_some();
+    let opening = model.run().scenario().opening.get(model.lang);
+    html! {
+        if is_shown && !opening.is_empty() {
+            <p class="scenario-opening" data-testid="opening">{ opening }</p>
+        }
+    }
+}
+
+fn play_all_button(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <button type="button" data-testid="play-all" onclick={send_on_event(send, Msg::PlayAll)}>
+            { model.lang.text("play-all") }
+        </button>
     }
 }
 
@@ -66,47 +106,106 @@ pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The buttons of the optional steps if `optional` is true, and otherwise of the numbered steps.
-pub(super) fn step_buttons(model: &Model, optional: bool, send: &Callback<Msg>) -> Html {
-    let steps = model.runs.on_screen().run().scenario().steps.iter().enumerate();
-    let steps = steps.filter(|(_, step)| step.optional == optional);
-    steps.map(|(index, step)| step_button(model, index, step, send)).collect()
+/// The numbered steps, with the current one's text, and the place where the releases diverge.
+fn numbered_steps(model: &Model, send: &Callback<Msg>) -> Html {
+    let session = model.runs.on_screen();
+    let run = session.run();
+    let diverged_at = session.diverged_at();
+    // A difference after the last step comes from what the visitor did.
+    let in_story = diverged_at.filter(|at| run.story_end().is_none_or(|end| *at <= end));
+    let diverging_step = in_story.and_then(|at| run.step_at(at));
+    // A step's text can give the exercise's solution away.
+    let explained = if model.has_exercise_in_panel() { None } else { model.explained_step() };
+
+    let steps = run.scenario().steps.iter().enumerate().filter(|(_, step)| !step.optional);
+    html! {
+        <ol aria-label={model.lang.text("steps")}>
+            { for steps.map(|(index, step)| html! {
+                <li key={index}>
+                    { step_button(model, index, step, send) }
+                    <div aria-live="polite">
+                        if explained == Some(index) { { step_text(model, step) } }
+                    </div>
+                    if diverging_step == Some(index) {
+                        { for diverged_at.map(|at| divergence_row(model, at, send)) }
+                    }
+                </li>
+            }) }
+        </ol>
+    }
 }
 
-/// The list of optional steps, once the run has reached the visitor's turn.
+fn divergence_row(model: &Model, at: Millis, send: &Callback<Msg>) -> Html {
+    html! {
+        <button type="button" class="divergence-row" data-testid="to-divergence"
+            onclick={send_on_event(send, Msg::Seek(SeekTarget::Divergence))}>
+            <span>{ format_minutes(at.0) }{ " · " }{ model.lang.text("steps-diverge") }</span>
+            <b>{ model.lang.text("why") }</b>
+        </button>
+    }
+}
+
+/// The buttons of the optional steps. In an exercise, its verdict has the played one's text.
+pub(super) fn cure_list(model: &Model, send: &Callback<Msg>) -> Html {
+    let explained = if model.is_in_exercise() { None } else { model.explained_step() };
+    let steps = model.runs.on_screen().run().scenario().steps.iter().enumerate();
+    html! {
+        <ul>
+            { for steps.filter(|(_, step)| step.optional).map(|(index, step)| html! {
+                <li key={index}>
+                    { step_button(model, index, step, send) }
+                    if explained == Some(index) { { step_text(model, step) } }
+                </li>
+            }) }
+        </ul>
+    }
+}
+
+/// The optional steps, once the run has reached the visitor's turn. They begin folded, unless the
+/// scenario has no other steps.
 fn optional_steps(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
     if turn_start(run).is_none() || run.scenario().steps.iter().all(|step| !step.optional) {
         return Html::default();
     }
     html! {
-        <details class="to-try" open=true data-testid="to-try">
+        <details class="to-try" open={!model.has_steps()} data-testid="to-try">
             <summary>{ model.lang.text("steps-to-try") }</summary>
-            <ul>{ step_buttons(model, true, send) }</ul>
+            { cure_list(model, send) }
         </details>
     }
 }
 
-/// The title and text of the step that is being explained.
-fn step_caption(model: &Model) -> Html {
-    let lang = model.lang;
-    let steps = &model.runs.on_screen().run().scenario().steps;
-    let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());
-    let (title, text) = match model.explained_step().and_then(|step| steps.get(step)) {
-        // Once the exercise is solved, the step's text about the broken cluster is out of date.
-        Some(_) if is_solved => (lang.text("exercise-reached"), ""),
-        Some(step) if step.has_title() => (step.title.get(lang), step.text.get(lang)),
-        Some(step) => ("", step.text.get(lang)),
-        None => return Html::default(),
-    };
+/// The first sentences of a step's text, and a fold with the others.
+fn step_text(model: &Model, step: &Step) -> Html {
+    let (lead, rest) = split_after_lead(step.text.get(model.lang));
     html! {
-        <p class="caption" aria-live="polite">
-            <strong>{ title }</strong>{ " " }{ with_inline_code(text) }
-        </p>
+        <div class="caption">
+            <p>{ with_inline_code(lead) }</p>
+            if !rest.is_empty() {
+                <details class="details-fold">
+                    <summary>{ model.lang.text("guide-more") }</summary>
+                    <p>{ with_inline_code(rest) }</p>
+                </details>
+            }
+        </div>
     }
 }
 
-/// A step's button, marked with its number, a tick if it is done, or an arrow if it is optional.
+/// Splits `text` at the first end of a sentence after [`LEAD_LENGTH`], outside of backquotes.
+fn split_after_lead(text: &str) -> (&str, &str) {
+    for (start, stop) in text.match_indices(['.', '。']) {
+        let (lead, rest) = text.split_at(start + stop.len());
+        let ends_sentence = stop == "。" || rest.starts_with(char::is_whitespace);
+        let is_in_code = lead.matches('`').count() % 2 == 1;
+        if lead.len() >= LEAD_LENGTH && ends_sentence && !is_in_code {
+            return (lead, rest.trim_start());
+        }
+    }
+    (text, "")
+}
+
+/// A step's button, marked with its number unless it is optional.
 fn step_button(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let run = model.runs.on_screen().run();
@@ -123,29 +222,32 @@ fn step_button(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -
     // A numbered step can be played only when it is the next one. A finished step stays enabled,
     // because a click on it goes back to the moment when it was played.
     let is_enabled = step.optional || is_done || run.next_step() == Some(index);
-    let symbol = if is_done && !is_current {
-        "✓".to_owned()
-    } else if step.optional {
-        "▸".to_owned()
-    } else {
-        (index + 1).to_string()
-    };
     html! {
-        <li key={index}>
-            <button type="button" {class} aria-disabled={(!is_enabled).to_string()}
-                aria-current={is_current.then_some("step")}
-                title={format!("{}\n{}", step.title.get(lang),
-                    step.text.get(lang))}
-                data-testid={format!("step-{index}")}
-                onclick={is_enabled.then(|| send_on_event(send, Msg::PlayStep(Some(index))))}>
-                <span class="sign" aria-hidden="true">{ symbol }</span>
-                <span class="name">
-                    { step.title.get(lang) }
-                    if let Some((_, outcome)) = outcome {
-                        <small>{ outcome.get(lang) }</small>
-                    }
-                </span>
-            </button>
-        </li>
+        <button type="button" {class} aria-disabled={(!is_enabled).to_string()}
+            aria-current={is_current.then_some("step")} data-testid={format!("step-{index}")}
+            onclick={is_enabled.then(|| send_on_event(send, Msg::PlayStep(Some(index))))}>
+            if !step.optional { <span class="sign" aria-hidden="true">{ index + 1 }</span> }
+            <span>
+                { with_inline_code(step.title.get(lang)) }
+                if let Some((_, outcome)) = outcome { <small>{ outcome.get(lang) }</small> }
+            </span>
+        </button>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_is_folded_only_between_sentences() {
+        let long = "word ".repeat(LEAD_LENGTH / 5);
+        for (lead, rest) in [
+            ("Short. Also short.".to_owned(), ""),
+            (format!("{long}in 8.5.2, run `jq . file` now."), " Then wait."),
+            (format!("{long}第一句。"), "第二句。"),
+        ] {
+            assert_eq!(split_after_lead(&format!("{lead}{rest}")), (&*lead, rest.trim_start()));
+        }
     }
 }

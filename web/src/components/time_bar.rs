@@ -5,7 +5,7 @@ use sim::ids::MINUTE;
 use text::text;
 use view::guide::Awaited;
 use view::words::clock::format_minutes;
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, classes, html};
 
 use super::time_tools::{icon, time_tools};
 use super::timeline::timeline_slider;
@@ -85,7 +85,8 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     let is_in_past = model.playback.cursor.is_some();
     let (text, button) = if is_in_past {
         let to_newest_button = ("to-newest", "to-now", Msg::Seek(SeekTarget::Newest));
-        (lang.text("looking-back").into(), Some(to_newest_button))
+        let key = if model.playback.clock.is_playing() { "looking-back" } else { "paused-in-past" };
+        (lang.text(key).into(), Some(to_newest_button))
     } else if model.notice == Some(Notice::PausedWhileQuiet) {
         // The clock has stopped because nothing new has happened for a long time.
         return html! { <span role="status">{ lang.text("paused-quiet") }</span> };
@@ -115,9 +116,10 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     let long_wait = pace.awaited.filter(|awaited| awaited.is_long() && !is_in_past);
     let minutes_until = |due: Millis| due.0.saturating_sub(now.0).div_ceil(MINUTE);
     let wait_minutes = long_wait.and_then(Awaited::due).map(minutes_until);
+    let is_time_held = is_in_past || model.is_between_lesson_steps();
     html! {
         <>
-            <span>{ text }</span>
+            <span class={classes!(is_time_held.then_some("time-held"))}>{ text }</span>
             if let Some((key, id, msg)) = button {
                 <button type="button" class="screen-link" data-testid={id}
                     onclick={send_on_event(send, msg)}>

@@ -194,8 +194,8 @@ fn entity_at((x, y): (i32, i32)) -> Option<EntityRef> {
 const CLEARANCE_PX: i32 = 24;
 /// The least distance between a menu and the window's edges.
 const WINDOW_MARGIN_PX: i32 = 8;
-/// The element ID of the button that opens the menu of the selected entity.
-const SELECTION_MENU_BUTTON_ID: &str = "held-open";
+/// The element ID of the lab's Tools, which lead to the menu of the selected entity.
+const SELECTION_MENU_BUTTON_ID: &str = "tools";
 
 /// Positions the popup element `id` inside the window. It takes the first position that exists:
 ///

@@ -9,10 +9,12 @@ use view::state::replicas::ReplicasByTable;
 use super::classroom::lesson::LessonStage;
 use super::clock::PlayMode;
 use super::session::AfterReplay;
-use super::{InputSubmission, LayoutMode, Model, SeekTarget, Update};
+use super::{Effect, InputSubmission, LayoutMode, Model, SeekTarget, Update};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ExerciseMsg {
+    /// Show the exercise of an incident in place of its steps.
+    Open,
     Hint,
     /// Go back to where the exercise begins.
     BackToStart,
@@ -24,6 +26,8 @@ pub(crate) enum ExerciseMsg {
 /// The state of the exercise, apart from the run.
 #[derive(Debug, Default)]
 pub(crate) struct ExerciseState {
+    /// Whether the visitor has asked for the exercise of an incident.
+    pub(super) is_opened: bool,
     /// The number of hints that were shown.
     pub(crate) hints_shown: usize,
     pub(crate) saw_solution: bool,
@@ -44,6 +48,12 @@ impl Model {
     /// Handles the exercise's buttons. Hints and the solution are recorded as help that was taken.
     pub(super) fn handle_exercise(&mut self, msg: ExerciseMsg) -> Update {
         let effects = match msg {
+            ExerciseMsg::Open => {
+                self.exercise.is_opened = true;
+                let mut effects = self.seek(SeekTarget::Newest).effects;
+                effects.push(Effect::Focus("turn".into()));
+                effects
+            }
             ExerciseMsg::Hint => {
                 self.exercise.hints_shown += 1;
                 let mut effects = self.classroom.record_hints(self.exercise.hints_shown);
@@ -61,6 +71,10 @@ impl Model {
             ExerciseMsg::CopyAnswer => self.copy_answer(),
             ExerciseMsg::SaveAnswer => vec![self.download_answer()],
             ExerciseMsg::BackToStart => {
+                self.exercise.is_opened = true;
+                if let Some(lesson) = self.classroom.lesson_mut() {
+                    lesson.reset_checklist();
+                }
                 self.playback.clock.mode = PlayMode::Paused;
                 self.console.target = None;
                 self.selected = None;
@@ -70,13 +84,35 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Whether the exercise has begun, and the first cluster has the release that needs a repair.
+    /// Whether the exercise has begun at the shown moment.
     pub(crate) fn is_in_exercise(&self) -> bool {
+        self.exercise_start().is_some_and(|start| start <= self.shown_at())
+    }
+
+    /// The moment at which the exercise begins, if the run has reached it, and the first cluster
+    /// has the release that needs a repair.
+    pub(crate) fn exercise_start(&self) -> Option<Millis> {
         let run = self.runs.on_screen().run();
         let release = run.record().clusters[0].release;
         let is_buggy = release == Some(run.scenario().releases[0]);
-        let has_begun = turn_start(run).is_some_and(|start| start <= self.shown_at());
-        run.scenario().exercise.is_some() && is_buggy && has_begun && self.offers_exercise()
+        if run.scenario().exercise.is_none() || !is_buggy || !self.offers_exercise() {
+            return None;
+        }
+        turn_start(run)
+    }
+
+    /// Whether the side panel shows the exercise. After a comparison of releases, it waits until
+    /// the visitor asks for it, begins a repair or plays a cure.
+    pub(crate) fn has_exercise_in_panel(&self) -> bool {
+        if !self.shows_exercise() || self.activity().is_course() {
+            return false;
+        }
+        let run = self.runs.on_screen().run();
+        let mut steps = run.scenario().steps.iter().enumerate();
+        self.exercise.is_opened
+            || self.frame.clusters.len() == 1
+            || steps.any(|(index, step)| step.optional && run.is_step_started(index))
+            || self.attempt().is_some_and(|attempt| attempt.command_count > 0)
     }
 
     /// An embedded cluster has no exercise, and a lesson has its own only after its steps.

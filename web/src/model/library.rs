@@ -69,6 +69,7 @@ impl Msg {
             | Msg::Bookmark(_)
             | Msg::SetStepUnit(_)
             | Msg::Console(_)
+            | Msg::Drawer(_)
             | Msg::PerformSaved(_)
             | Msg::Select(_)
             | Msg::Hover(_)

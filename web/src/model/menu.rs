@@ -37,7 +37,7 @@ pub(crate) enum MenuMsg {
     Explain(WhyQuestion),
 }
 
-/// The request to the rest of the page after a menu's message. The last four close the menu.
+/// The request to the rest of the page after a menu's message. The last five close the menu.
 pub(super) enum MenuRequest {
     /// The message has changed nothing.
     Ignore,
@@ -47,6 +47,7 @@ pub(super) enum MenuRequest {
     Explain(WhyQuestion),
     OpenRegion(RegionId),
     Submit(InputSubmission),
+    StartOver,
 }
 
 /// Where the visitor clicked, and so where a menu or a note opens.
@@ -121,6 +122,7 @@ pub(crate) enum MenuItem {
     Action(MenuAction),
     /// Opens the menu of a related entity.
     Related(Option<EntityRef>, String),
+    StartOver(&'static str),
 }
 
 impl MenuItem {
@@ -132,6 +134,7 @@ impl MenuItem {
             MenuItem::OtherFailures(_, label)
             | MenuItem::OpenRegion(_, label)
             | MenuItem::More(label)
+            | MenuItem::StartOver(label)
             | MenuItem::Edit(_, label) => label,
             MenuItem::Related(_, name) => name,
         }
@@ -147,6 +150,7 @@ impl MenuItem {
             | MenuItem::Edit(..)
             | MenuItem::OpenRegion(..)
             | MenuItem::More(_)
+            | MenuItem::StartOver(_)
             | MenuItem::Related(..) => None,
         }
     }
@@ -164,6 +168,7 @@ impl MenuItem {
             | MenuItem::Edit(..)
             | MenuItem::OpenRegion(..)
             | MenuItem::More(_)
+            | MenuItem::StartOver(_)
             | MenuItem::Related(..) => return None,
         };
         zones::names_zone(request).then_some(request)
@@ -379,6 +384,7 @@ impl Overlays {
                 })
             }
             MenuItem::OpenRegion(region, _) => MenuRequest::OpenRegion(region),
+            MenuItem::StartOver(_) => MenuRequest::StartOver,
             MenuItem::More(_) => {
                 self.show_menu(entity, title, all_items(entity, context), place, context.lang);
                 MenuRequest::Redraw

@@ -5,7 +5,6 @@
 use std::rc::Rc;
 
 use sim::sorted::SortedSet;
-use view::inspect::Tab;
 use view::state::cluster_view::differing_rows;
 
 use super::side_panel::Tool;
@@ -149,13 +148,12 @@ impl Model {
             return;
         }
         let is_lab = self.mode == LayoutMode::Lab;
-        // The lab has a tab for the log. Elsewhere, the log comes with the console.
-        let shows_log = if is_lab { self.side_panel.tab == Tab::Log } else { self.has_console() };
+        let shows_log = self.shows_log();
         let session = self.runs.on_screen();
         if is_lab && self.side_panel.shows(Tool::Time) {
             self.side_texts.update_markers(session, &self.frame, self.lang);
         }
-        if is_lab && self.side_panel.tab == Tab::Story {
+        if self.shows_events() {
             self.side_texts.update_events(session, &self.frame, self.lang);
         }
         if shows_log {

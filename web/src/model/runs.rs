@@ -17,6 +17,7 @@ use super::clock::PlayMode;
 use super::exercise::ExerciseState;
 use super::history::{Bookmark, Bookmarks, PastReplay};
 use super::journal::JournalSection;
+use super::panel_tabs::PanelTabs;
 use super::session::{AfterReplay, Session, compared_clusters, is_begun};
 use super::side_texts::SideTexts;
 use super::viewing::SplitSearch;
@@ -408,6 +409,7 @@ impl Model {
             self.filter = FilterAndZoom::default();
             self.viewing.forget_cluster();
             self.exercise = ExerciseState::default();
+            self.side_panel.tabs = PanelTabs::default();
         }
         // While the previous run stays on the screen, its texts and its layout stay, too.
         if self.runs.previous.is_none() {

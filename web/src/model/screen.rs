@@ -125,7 +125,8 @@ impl Model {
             ScreenMsg::Resized(size) => self.screen.scene_box = Some(size),
             ScreenMsg::InSight(is_in_sight) => self.screen.is_out_of_sight = !is_in_sight,
             ScreenMsg::ToggleLab if self.mode == LayoutMode::Lab => {
-                self.mode = LayoutMode::Playground
+                self.mode = LayoutMode::Playground;
+                self.side_panel.close_why();
             }
             ScreenMsg::ToggleLab => self.open_lab(),
             ScreenMsg::FromStory(line) => return self.handle_story_line(&line),
@@ -182,7 +183,8 @@ impl Model {
     /// Handles Escape. It closes the *Why?* panel first, then the selection and an enlarged Region.
     /// With neither that panel nor such a Region open, it leaves an embedded cluster.
     fn handle_escape(&mut self) -> Option<Effect> {
-        if self.side_panel.why_answer.is_some() {
+        if self.side_panel.shows_why() || self.side_panel.why_answer.is_some() {
+            self.invalidate(Derived::Inspector);
             return self.side_panel.close_why();
         }
 
@@ -222,6 +224,7 @@ impl Model {
     pub(crate) fn open_lab(&mut self) {
         if self.mode == LayoutMode::Playground {
             self.mode = LayoutMode::Lab;
+            self.side_panel.tabs.is_why_open = self.side_panel.why_answer.is_some();
             self.invalidate(Derived::InspectorTab);
         }
     }

@@ -12,6 +12,7 @@ use view::words::narration::TableNames;
 use view::{EntityRef, Lang};
 
 use super::advice::SuggestedFix;
+use super::panel_tabs::{PanelTab, PanelTabs};
 use super::refresh::Derived;
 use super::side_texts::{LogEntry, connection_log};
 use super::{Effect, LayoutMode, Model, SeekTarget, Update};
@@ -25,6 +26,9 @@ pub(crate) const NARRATOR_WHY_ID: &str = "why-sentence";
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum SidePanelMsg {
     Open(Tab),
+    OpenSteps,
+    /// Open the tab of *Why?*, and leave the keyboard's focus on its button.
+    OpenWhy,
     ToggleTool(Tool),
     /// Keep the inspector open whatever is selected, or stop doing so.
     TogglePin,
@@ -80,7 +84,7 @@ pub(crate) struct WhyAnswer {
 
 #[derive(Default)]
 pub(crate) struct SidePanel {
-    pub(crate) tab: Tab,
+    pub(super) tabs: PanelTabs,
     pub(crate) pinned: bool,
     /// The Region that was inspected when the inspector was pinned.
     pub(super) pinned_region: Option<RegionId>,
@@ -92,8 +96,6 @@ pub(crate) struct SidePanel {
     /// The moment that the content describes.
     pub(crate) content_at: Millis,
     pub(crate) why_answer: Option<Rc<WhyAnswer>>,
-    /// The inspector that was open before an entity was selected.
-    tab_before_selection: Option<Tab>,
     /// The inputs that the content was built from. The numbers are the clusters' fingerprints.
     made_from: Option<(Tab, InspectorFocus, Lang, Vec<u64>)>,
     /// The wall-clock time since a frame has last updated the panel.
@@ -105,6 +107,11 @@ pub(crate) struct SidePanel {
 impl SidePanel {
     pub(crate) fn shows(&self, tool: Tool) -> bool {
         self.open_tools.contains(&tool)
+    }
+
+    /// Whether the lab's *Why?* tab is open.
+    pub(crate) fn shows_why(&self) -> bool {
+        self.tabs.is_why_open
     }
 
     /// Drops the answer and the cache key, which belonged to another run.
@@ -125,6 +132,7 @@ impl SidePanel {
 
     /// Closes the *Why?* panel. Returns the effect that restores the focus.
     pub(super) fn close_why(&mut self) -> Option<Effect> {
+        self.tabs.is_why_open = false;
         let answer = self.why_answer.take()?;
         Some(Effect::Focus(answer.opener.clone()))
     }
@@ -134,25 +142,17 @@ impl SidePanel {
         self.why_answer.take_if(|answer| answer.narrated.is_some());
     }
 
-    /// Opens an inspector that the visitor has chosen, in place of the *Why?* panel.
-    fn open(&mut self, tab: Tab) {
-        self.tab = tab;
-        self.tab_before_selection = None;
+    /// Opens a tab that the visitor has chosen, and drops the answer to an earlier question.
+    fn open(&mut self, tab: PanelTab) {
+        self.tabs.choose(tab);
         self.why_answer = None;
     }
 
     /// Opens the inspector of the selected entity, and after a deselection returns to the one that
     /// was open before. A pinned inspector stays open.
     pub(super) fn follow_selection(&mut self, selected: Option<EntityRef>) {
-        if self.pinned {
-            return;
-        }
-        match selected {
-            Some(entity) => {
-                self.tab_before_selection = self.tab_before_selection.or(Some(self.tab));
-                self.tab = Tab::for_entity(entity);
-            }
-            None => self.tab = self.tab_before_selection.take().unwrap_or(self.tab),
+        if !self.pinned {
+            self.tabs.follow_selection(selected);
         }
     }
 }
@@ -163,8 +163,13 @@ impl Model {
         let mut effects = Vec::new();
         match msg {
             SidePanelMsg::Open(tab) => {
-                self.side_panel.open(tab);
+                self.side_panel.open(PanelTab::Inspector(tab));
                 self.invalidate(Derived::Inspector);
+            }
+            SidePanelMsg::OpenSteps => self.side_panel.open(PanelTab::Steps),
+            SidePanelMsg::OpenWhy => {
+                self.side_panel.open(PanelTab::Why);
+                self.answer_narrator_why();
             }
             SidePanelMsg::ToggleTool(tool) => {
                 if !self.side_panel.open_tools.remove(&tool) {
@@ -179,11 +184,11 @@ impl Model {
             }
             SidePanelMsg::AskWhy(asked, opener) => {
                 self.answer_why(asked, opener);
-                effects.push(Effect::Focus("why-close".to_owned()));
+                effects.push(self.reveal_why());
             }
             SidePanelMsg::AskNarrator => {
                 self.answer_narrator_why();
-                effects.push(Effect::Focus("why-close".to_owned()));
+                effects.push(self.reveal_why());
             }
             SidePanelMsg::AskInCluster(cluster) => {
                 if let Some(answer) = self.side_panel.why_answer.clone() {
@@ -191,7 +196,10 @@ impl Model {
                     self.answer_why(asked, answer.opener.clone());
                 }
             }
-            SidePanelMsg::CloseWhy => effects.extend(self.side_panel.close_why()),
+            SidePanelMsg::CloseWhy => {
+                effects.extend(self.side_panel.close_why());
+                self.invalidate(Derived::Inspector);
+            }
             SidePanelMsg::Visit(moment, entity) => {
                 effects.extend(self.seek(SeekTarget::Moment(moment)).effects);
                 if entity.is_some() {
@@ -200,6 +208,16 @@ impl Model {
             }
         }
         Update { redraw: true, effects }
+    }
+
+    /// Shows the answer to *Why?*, which is a tab in the lab and a card elsewhere. Returns the
+    /// effect that gives it the focus.
+    fn reveal_why(&mut self) -> Effect {
+        if self.mode != LayoutMode::Lab {
+            return Effect::Focus("why-close".to_owned());
+        }
+        self.side_panel.tabs.choose(PanelTab::Why);
+        Effect::Focus("sheet".to_owned())
     }
 
     /// Opens *Why?* for a question that was asked in the picture, to which the focus will return.
@@ -243,16 +261,15 @@ impl Model {
         view.tables.iter().find(|table| table.name == name).map(|table| table.id)
     }
 
-    /// Brings the side panel up to date, unless the visitor is dragging the timeline. The story and
-    /// log tabs are drawn from the recorded views, and need no inspector.
+    /// Brings the side panel up to date, unless the visitor is dragging the timeline.
     pub(super) fn refresh_side_panel(&mut self) {
         if self.playback.is_scrubbing() {
             return;
         }
         self.translate_why();
         self.update_past_replay();
-        if self.mode == LayoutMode::Lab && !matches!(self.side_panel.tab, Tab::Story | Tab::Log) {
-            self.rebuild_inspector();
+        if let Some(tab) = self.open_inspector() {
+            self.rebuild_inspector(tab);
         }
     }
 
@@ -285,7 +302,7 @@ impl Model {
 
     /// Rebuilds the open inspector if its inputs have changed. While time passes, this is
     /// throttled.
-    fn rebuild_inspector(&mut self) {
+    fn rebuild_inspector(&mut self, tab: Tab) {
         if !self.is_panel_due() {
             return;
         }
@@ -294,7 +311,6 @@ impl Model {
             return;
         }
 
-        let tab = self.side_panel.tab;
         let focus = self.inspector_focus();
         // At an earlier moment, the replayed copy of the run is inspected.
         let run = self.past_replay.ready_run().unwrap_or(self.runs.on_screen().run());

@@ -8,6 +8,7 @@ use sim::Release;
 use view::inspect::Tab;
 use view::why::Question;
 
+use super::panel_tabs::PanelTab;
 use super::share::Address;
 use super::side_panel::{Tool, WhyQuestion};
 use super::*;
@@ -263,18 +264,18 @@ fn holding_a_thing_opens_its_inspector_and_letting_go_the_one_before() {
     let mut model = page();
     let region = EntityRef::Region(model.cluster_view(0).matrix.rows[3].region);
     let store = EntityRef::Store(model.cluster_view(0).matrix.stores[2].id);
-    assert_eq!(model.side_panel.tab, Tab::Story);
+    assert_eq!(model.open_tab(), PanelTab::Steps);
     send(&mut model, Msg::Select(Some(region)));
-    assert_eq!(model.side_panel.tab, Tab::Region);
+    assert_eq!(model.open_tab(), PanelTab::Inspector(Tab::Region));
     assert!(!model.side_panel.blocks.is_empty());
     send(&mut model, Msg::Select(Some(store)));
-    assert_eq!(model.side_panel.tab, Tab::Store);
+    assert_eq!(model.open_tab(), PanelTab::Inspector(Tab::Store));
     send(&mut model, Msg::Select(None));
-    assert_eq!(model.side_panel.tab, Tab::Story);
+    assert_eq!(model.open_tab(), PanelTab::Steps);
     send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Invariants)));
     send(&mut model, Msg::SidePanel(SidePanelMsg::TogglePin));
     send(&mut model, Msg::Select(Some(region)));
-    assert_eq!(model.side_panel.tab, Tab::Invariants);
+    assert_eq!(model.open_tab(), PanelTab::Inspector(Tab::Invariants));
 }
 
 #[test]
@@ -294,7 +295,7 @@ fn causes_are_shown_visited_and_closed_with_the_focus_where_it_was() {
     send(&mut model, TICK);
     let asked = WhyQuestion { cluster: 1, question: Question::Process(sim::StoreId(502)) };
     let update = model.update(Msg::SidePanel(SidePanelMsg::AskWhy(asked, "opener".to_owned())));
-    assert_eq!(update.effects, [Effect::Focus("why-close".to_owned())]);
+    assert_eq!(update.effects, [Effect::Focus("sheet".to_owned())]);
     let answer = model.side_panel.why_answer.clone().expect("somebody asked");
     let causes = answer.path.as_ref().map(|path| path.causes.clone()).expect("it stopped");
     assert_eq!(causes.len(), 2, "{causes:?}");
@@ -390,6 +391,7 @@ mod hunt;
 mod lightness;
 mod limits;
 mod overlays;
+mod panels;
 mod refused;
 mod screen;
 mod sharing;

@@ -103,6 +103,7 @@ impl Model {
             Msg::Sheet(sheet) => self.show_sheet(sheet),
             Msg::Build(msg) => self.handle_build_form(msg),
             Msg::Console(msg) => self.handle_console(msg),
+            Msg::Drawer(msg) => self.handle_drawer(msg),
             Msg::Overlays(msg) => self.handle_overlay(msg),
             Msg::PerformSaved(input) => self.perform_saved(input),
             Msg::Select(entity) => self.toggle_selection(entity),

@@ -31,7 +31,7 @@ impl Summary {
         lang: Lang,
     ) -> Option<Summary> {
         let (sentence, why) = match tab {
-            Tab::Story | Tab::Log => return None,
+            Tab::Story => return None,
             Tab::Region => return Some(region_summary(cluster, view, focus.region?, lang)),
             Tab::Store => return Some(store_summary(cluster, view, focus.store?, lang)),
             Tab::Pd => (pd_sentence(view, lang), (!view.pd.is_serving).then_some(Question::Pd)),

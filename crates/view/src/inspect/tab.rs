@@ -13,10 +13,9 @@ pub enum Tab {
     Pd,
     Recovery,
     Tables,
-    /// Alerts, charts, and the outcomes of client requests.
+    /// The outcomes of client requests.
     Metrics,
     Invariants,
-    Log,
 }
 
 impl Tab {
@@ -30,7 +29,6 @@ impl Tab {
         Tab::Tables,
         Tab::Metrics,
         Tab::Invariants,
-        Tab::Log,
     ];
 
     /// The text key of the tab's title.
@@ -42,9 +40,8 @@ impl Tab {
             Tab::Pd => "tab-pd",
             Tab::Recovery => "tab-recovery",
             Tab::Tables => "tab-tables",
-            Tab::Metrics => "tab-metrics",
+            Tab::Metrics => "tab-clients",
             Tab::Invariants => "tab-invariants",
-            Tab::Log => "tab-log",
         }
     }
 
@@ -69,7 +66,6 @@ impl Tab {
             Tab::Tables => "tables",
             Tab::Metrics => "metrics",
             Tab::Invariants => "invariants",
-            Tab::Log => "log",
         }
     }
 }

@@ -43,7 +43,7 @@ fn every_inspector_speaks_both_languages_and_no_row_is_there_twice() {
                     inspect(*tab, &cluster, &Projector::default().project(&cluster), focus(), lang);
                 let shown = blocks.iter().filter(|block| block.fold.is_none());
                 assert_eq!(shown.count(), blocks.len().min(1), "{tab:?} shows one table");
-                assert_eq!(blocks.is_empty(), matches!(tab, Tab::Story | Tab::Log), "{tab:?}");
+                assert_eq!(blocks.is_empty(), *tab == Tab::Story, "{tab:?}");
                 for block in &blocks {
                     for (at, row) in block.rows.iter().enumerate() {
                         let cells = block.columns.len().max(1);

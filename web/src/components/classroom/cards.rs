@@ -10,7 +10,7 @@ use crate::effects::screen;
 use crate::model::Model;
 
 /// The open lesson's card. In a course, it links to the page with all cards.
-pub(in crate::components) fn lesson_card(model: &Model) -> Html {
+pub(super) fn lesson_card(model: &Model) -> Html {
     let lang = model.lang;
     let card = CommandCard::from_lesson(model.run().scenario());
     // Only a lesson that belongs to a course has a key under which its progress is stored.

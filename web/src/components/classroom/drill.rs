@@ -7,9 +7,10 @@ use yew::{Callback, Html, classes, html};
 use super::debrief::debrief;
 use super::progress::learner_line;
 use super::{all_lessons_link, dropdown, earlier_run_notice, glossary_button, problems};
+use crate::components::console::console_panel;
+use crate::components::drawer::size_button;
 use crate::components::exercise::{hint_button, hint_list};
-use crate::components::inspectors::log_panel;
-use crate::components::instruments::console_panel;
+use crate::components::log::log_panel;
 use crate::components::monitoring::monitoring;
 use crate::components::time_bar::clock_bar;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
@@ -172,23 +173,33 @@ pub(super) fn cause_picker(
     let mut choices = if named.is_none() { vec![(None, label.to_owned())] } else { Vec::new() };
     choices.extend(causes.iter().map(|(id, title)| (Some(*id), title.get(lang).into())));
     let choose = send_if_some(send, move |id: Option<&'static str>| id.map(to_msg));
+    let rule_key = if run.is_repair_begun() { "oncall-cause-final" } else { "oncall-cause-rule" };
     html! {
-        <fieldset disabled={run.is_repair_begun()}>
+        <fieldset class="cause-picker" disabled={run.is_repair_begun()}>
             { dropdown("cause", label, choices, &named, choose) }
+            <p class="mute" data-testid="cause-rule">{ lang.text(rule_key) }</p>
         </fieldset>
     }
 }
 
 /// The instruments of an operator on call: the monitoring, the logs, the console and a clock.
 pub(in crate::components) fn terminal(model: &Model, send: &Callback<Msg>) -> Html {
+    let shows_answers = true;
     html! {
-        <main class="terminal" data-testid="terminal">
+        <main class={classes!("terminal", model.drawer.is_large.then_some("large"))}
+            data-testid="terminal">
             <h2 class="unseen">{ model.lang.text("instruments") }</h2>
             if !model.runs.current.is_replaying() {
                 { monitoring(model) }
                 { log_panel(model, send) }
             }
-            <div class="terminal-console">{ console_panel(model, send) }</div>
+            <div class="terminal-console">
+                <div class="drawer-head">
+                    <h3>{ model.lang.text("console") }</h3>
+                    { size_button(model.drawer, model.lang, send) }
+                </div>
+                { console_panel(model, shows_answers, send) }
+            </div>
             { clock_bar(model, send) }
         </main>
     }

@@ -6,9 +6,6 @@ use sim::{Command, PdCommand};
 /// The ID of the element that gets the focus when the checklist holds a command back.
 pub(crate) const CHECKLIST_ID: &str = "checklist";
 
-/// The ID of the element with a step's command, which gets the focus with the last tick.
-pub(crate) const RELEASED_COMMAND_ID: &str = "released";
-
 /// The text keys of the items: mounts, backups, and who must agree.
 pub(crate) const ITEM_KEYS: [&str; 3] =
     ["checklist-mounts", "checklist-backups", "checklist-consent"];
@@ -17,8 +14,8 @@ pub(crate) const ITEM_KEYS: [&str; 3] =
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Checklist {
     pub(crate) ticked: [bool; ITEM_KEYS.len()],
-    /// Whether it has held a command back. A task shows it only from then on, since it would
-    /// suggest the recovery.
+    /// Whether it has held back a command that has not run since. A task shows it only then: any
+    /// earlier it would suggest the recovery, and any later a second one.
     pub(crate) has_held_back: bool,
 }
 

@@ -12,12 +12,18 @@ use sim::Millis;
 use sim::sorted::SortedMap;
 use view::guide::{ActionKind, AllowedActions};
 
-use super::checklist::{CHECKLIST_ID, Checklist, RELEASED_COMMAND_ID};
+use super::checklist::{CHECKLIST_ID, Checklist};
 use crate::model::activity::Admission;
 use crate::model::session::Session;
 
-/// The ID of the element that holds the current stage, and gets the focus when that changes.
+/// The ID of the element that begins the current stage, and gets the focus when that changes.
 pub(crate) const STAGE_ID: &str = "stage";
+
+/// The ID of the controls that play the step. They get the focus once the step may play.
+pub(crate) const STEP_CONTROLS_ID: &str = "act";
+
+/// The ID of a step's question with its choices.
+pub(crate) const PREDICTION_ID: &str = "prediction";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LessonMsg {
@@ -27,7 +33,7 @@ pub(crate) enum LessonMsg {
     Continue,
     /// Skip the remaining steps.
     ToTask,
-    /// Bring the console into view, where the lesson's panel covers it.
+    /// Bring the console into view, on a phone.
     ToConsole,
     /// Tick this item of the checklist, or take the tick back.
     ToggleChecklistItem(usize),
@@ -248,13 +254,16 @@ impl LessonState {
         match (msg, stage) {
             (LessonMsg::Predict(choice), LessonStage::Before(step)) => {
                 self.predictions.insert(step, choice);
-                return Some(LessonRequest::Focus("act"));
+                return Some(LessonRequest::Focus(STEP_CONTROLS_ID));
             }
             (LessonMsg::Continue, LessonStage::Before(step)) if self.is_predicted(steps, step) => {
                 if self.holds_back(steps[step].learner_request()) {
                     return Some(LessonRequest::Focus(CHECKLIST_ID));
                 }
                 return Some(LessonRequest::PlayStep(step));
+            }
+            (LessonMsg::Continue, LessonStage::Before(_)) => {
+                return Some(LessonRequest::Focus(PREDICTION_ID));
             }
             (LessonMsg::Continue, LessonStage::Playing(_)) => {
                 self.is_hurried = true;
@@ -268,10 +277,9 @@ impl LessonState {
             (LessonMsg::ToggleChecklistItem(item), _) => {
                 let checklist = self.checklist.as_mut()?;
                 checklist.ticked[item] = !checklist.ticked[item];
-                // With the last tick, the step's command appears below the list. Move the focus to
-                // it, because it may be out of sight.
+                // With the last tick, the step's command appears.
                 if !checklist.ticked.contains(&false) && stage != LessonStage::Task {
-                    return Some(LessonRequest::Focus(RELEASED_COMMAND_ID));
+                    return Some(LessonRequest::Focus(STEP_CONTROLS_ID));
                 }
             }
             (LessonMsg::NameCause(cause), _) => return Some(LessonRequest::NameCause(cause)),
@@ -316,10 +324,7 @@ impl LessonState {
         if self.stage.replace(stage) == Some(stage) {
             return None;
         }
-        // Each stage begins with an unticked checklist.
-        if let Some(checklist) = &mut self.checklist {
-            *checklist = Checklist::default();
-        }
+        self.reset_checklist();
 
         let mut arrival = StageArrival { takes_focus: self.is_touched, ..StageArrival::default() };
         match stage {
@@ -377,6 +382,20 @@ impl LessonState {
     pub(crate) fn show_checklist(&mut self) {
         if let Some(checklist) = &mut self.checklist {
             checklist.has_held_back = true;
+        }
+    }
+
+    /// Hides the checklist, because the recovery has run. The ticks stay for a corrected command.
+    pub(crate) fn hide_checklist(&mut self) {
+        if let Some(checklist) = &mut self.checklist {
+            checklist.has_held_back = false;
+        }
+    }
+
+    /// Each stage, and each attempt at the task, begins with an unticked checklist.
+    pub(crate) fn reset_checklist(&mut self) {
+        if let Some(checklist) = &mut self.checklist {
+            *checklist = Checklist::default();
         }
     }
 

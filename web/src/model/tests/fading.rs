@@ -93,6 +93,25 @@ fn unsafe_recovery_waits_for_the_checklist_in_the_step_and_again_in_the_task() {
 }
 
 #[test]
+fn the_checklist_goes_once_the_recovery_has_run_and_is_unticked_for_the_next_attempt() {
+    let checklist = |model: &Model| {
+        model.classroom.lesson().and_then(|lesson| lesson.checklist).expect("the lesson has one")
+    };
+    let recovery = "pd-ctl unsafe remove-failed-stores 4,5,6,30";
+    let mut model = opened("?lesson=unsafe-recovery", "");
+    lesson(&mut model, LessonMsg::ToTask);
+    type_line(&mut model, recovery);
+    tick_all(&mut model);
+    assert!(checklist(&model).has_held_back);
+
+    type_line(&mut model, recovery);
+    assert!(!checklist(&model).has_held_back);
+
+    send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
+    assert_eq!(checklist(&model).ticked, [false; 3]);
+}
+
+#[test]
 fn each_lesson_has_a_card_with_real_commands_only() {
     let Some(CoursePage::Cards(cards)) = opened("?page=cards", "").classroom.page else {
         panic!("the cards open");

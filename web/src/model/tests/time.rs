@@ -329,6 +329,7 @@ fn one_goes_to_where_the_clusters_look_different() {
     let mut model = played_through("tikv-18440");
     send(&mut model, Msg::Seek(SeekTarget::Divergence));
     assert!(!model.differing_regions.is_empty());
+    send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Story)));
     assert!(model.side_texts.divergence.is_some(), "and reads why");
 }
 

@@ -129,6 +129,9 @@ impl Model {
             }
             Ok(actions) if button.has_menu() => {
                 self.overlays.show_quick_actions(label, actions, place, self.lang);
+                if button == BarButton::More {
+                    self.offer_start_over();
+                }
             }
             // A button without a menu performs its first action directly.
             Ok(mut actions) => {

@@ -4,7 +4,6 @@
 
 use scenario::RunRecord;
 use sim::Millis;
-use view::inspect::Tab;
 use view::scene::Layer;
 
 use crate::model::clock::PlayMode;
@@ -12,7 +11,7 @@ use crate::model::history::{BranchHistory, BranchRow, PastReplay, UndoTarget};
 use crate::model::journal::JournalSection;
 use crate::model::refresh::Derived;
 use crate::model::session::AfterReplay;
-use crate::model::{BranchMsg, Effect, LayoutMode, Model, Notice, Update};
+use crate::model::{BranchMsg, Effect, Model, Notice, Update};
 
 impl Model {
     /// The state that Undo, Redo and the list of branches are computed from. Undo is restricted in
@@ -104,9 +103,7 @@ impl Model {
             return;
         }
 
-        // The Story and Log tabs need only what is recorded.
-        let has_inspector =
-            self.mode == LayoutMode::Lab && !matches!(self.side_panel.tab, Tab::Story | Tab::Log);
+        let has_inspector = self.open_inspector().is_some();
         let is_needed = has_inspector || self.viewing.scene.layers.has(Layer::Logs);
         let shows_newest = self.playback.cursor.is_none();
         if shows_newest || !is_needed {

@@ -80,6 +80,7 @@ impl Model {
             }
         };
         if is_typed {
+            self.reveal_console();
             update.effects.insert(0, self.console.persist_history());
         }
         update

@@ -5,11 +5,13 @@ use scenario::{Request, RunInput, SavedRun};
 use view::guide::{AllowedActions, written_region};
 
 use crate::model::classroom::CoursePage;
+use crate::model::classroom::checklist::is_unsafe_recovery;
 use crate::model::classroom::lesson::{
     Assignment, LessonMsg, LessonRequest, LessonStage, LessonState, ReadSteps, STAGE_ID,
     initial_lesson_run,
 };
 use crate::model::console::answer_entries;
+use crate::model::drawer::Drawer;
 use crate::model::refresh::Derived;
 use crate::model::session::{AfterReplay, Session};
 use crate::model::{Effect, InputSubmission, LayoutMode, Model, Update};
@@ -39,6 +41,7 @@ impl Model {
 
         let lesson = LessonState::new(progress_key, is_built_in, read_steps, &self.runs.current);
         self.classroom.page = Some(CoursePage::Lesson(lesson));
+        self.drawer = Drawer::default();
         self.play_freely();
         Update { redraw: true, effects: self.sync_lesson() }
     }
@@ -80,6 +83,7 @@ impl Model {
             Some(LessonRequest::Restart) => {
                 self.start_run(initial_lesson_run((*self.runs.current.scenario).clone()));
                 self.exercise.answer_link = None;
+                self.drawer = Drawer::default();
             }
             None => {}
         }
@@ -175,8 +179,14 @@ impl Model {
     /// Returns whether that included a write, which is shown in slow motion.
     pub(crate) fn echo_lesson_steps(&mut self) -> bool {
         let Some(lesson) = self.classroom.lesson_mut() else { return false };
+        let unechoed = lesson.take_unechoed(&self.runs.current);
+        let all_issued = self.runs.current.run().issued();
+        if unechoed.clone().any(|index| is_unsafe_recovery(&all_issued[index].request)) {
+            lesson.hide_checklist();
+        }
+
         let mut has_written = false;
-        for index in lesson.take_unechoed(&self.runs.current) {
+        for index in unechoed {
             let issued = &self.run().issued()[index];
             // The learner's own requests are answered when they are performed, and a wait has no
             // answer.
@@ -196,6 +206,7 @@ impl Model {
             self.update_guide_after_input(Some(index), &entries);
             if is_shown {
                 self.console.show_answer(entries);
+                self.reveal_console();
             }
         }
         has_written

@@ -3,8 +3,9 @@
 use sim::StoreId;
 use view::EntityRef;
 use view::control::actions::entity_name;
+use view::guide::Suggestion;
 
-use crate::model::menu::{MenuAnchor, MenuRequest};
+use crate::model::menu::{MenuAnchor, MenuItem, MenuRequest};
 use crate::model::overlays::OverlayContext;
 use crate::model::palette::{PaletteContext, PaletteMsg, PaletteRequest};
 use crate::model::{Effect, InputSubmission, LayoutMode, Model, OverlayMsg, Update};
@@ -47,6 +48,20 @@ impl Model {
         Update::redraw()
     }
 
+    /// Adds "Start over" to the open menu, unless the filled button offers it. The playground has
+    /// it only once the visitor has done something.
+    pub(super) fn offer_start_over(&mut self) {
+        let can_restart = self.mode == LayoutMode::Lab
+            || (self.mode == LayoutMode::Playground && self.can_undo());
+        if !can_restart || self.guide.bar.suggestion == Some(Suggestion::StartOver) {
+            return;
+        }
+        if let Some(menu) = &mut self.overlays.menu {
+            let item = MenuItem::StartOver(self.lang.text("start-again"));
+            menu.items = menu.items.iter().cloned().chain([item]).collect();
+        }
+    }
+
     /// Does what the context menu has asked for after a message.
     fn handle_menu_request(&mut self, request: MenuRequest) -> Update {
         match request {
@@ -61,6 +76,10 @@ impl Model {
             MenuRequest::OpenRegion(region) => {
                 self.close_menu();
                 self.open_region(region);
+            }
+            MenuRequest::StartOver => {
+                self.close_menu();
+                return self.restart();
             }
             MenuRequest::Submit(submission) => {
                 self.close_menu();

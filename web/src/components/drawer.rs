@@ -1,0 +1,88 @@
+//! The drawer below the picture: its tabs, the open one's content, and the console's prompt.
+
+use view::Lang;
+use yew::{Callback, Html, Properties, classes, component, html};
+
+use super::console::console_panel;
+use super::deferred::{Deferred, unless_held};
+use super::log::log_panel;
+use super::monitoring::monitoring;
+use super::send_on_event;
+use crate::model::drawer::{DRAWER_ID, Drawer, DrawerMsg, DrawerTab};
+use crate::model::{Model, Msg};
+
+pub(super) fn drawer(model: &Model, send: &Callback<Msg>) -> Html {
+    if !model.has_drawer() {
+        return Html::default();
+    }
+    let drawer = model.drawer;
+    let is_open = drawer.tab.is_some();
+    // The folded drawer is the console's prompt. It needs that tab only for earlier answers.
+    let has_console_tab = model.has_console() && (is_open || !model.console.entries.is_empty());
+    let class = classes!(
+        "drawer",
+        if is_open { "unfolded" } else { "folded" },
+        (is_open && drawer.is_large).then_some("large"),
+    );
+    html! {
+        <div {class} id={DRAWER_ID} tabindex="-1" data-testid="drawer">
+            <h2 class="unseen">{ model.lang.text("console-answer") }</h2>
+            <DrawerHead lang={model.lang} {drawer} {has_console_tab} send={send.clone()} />
+            if drawer.tab == Some(DrawerTab::Log) {
+                <Deferred content={unless_held(model, || log_panel(model, send))} />
+            }
+            if drawer.tab == Some(DrawerTab::Monitoring) {
+                <Deferred content={unless_held(model, || monitoring(model))} />
+            }
+            if model.has_console() {
+                { console_panel(model, drawer.tab == Some(DrawerTab::Console), send) }
+            }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct HeadProps {
+    lang: Lang,
+    drawer: Drawer,
+    has_console_tab: bool,
+    send: Callback<Msg>,
+}
+
+#[component]
+fn DrawerHead(props: &HeadProps) -> Html {
+    let HeadProps { lang, drawer, has_console_tab, ref send } = *props;
+    let tab_button = |tab: DrawerTab, label_key: &'static str, test_id: &'static str| {
+        let is_open = drawer.tab == Some(tab);
+        html! {
+            <button type="button" class={classes!("tab", is_open.then_some("open"))}
+                aria-pressed={is_open.to_string()} data-testid={test_id}
+                onclick={send_on_event(send, Msg::Drawer(DrawerMsg::Open(tab)))}>
+                { lang.text(label_key) }
+            </button>
+        }
+    };
+    html! {
+        <div class="drawer-head">
+            if has_console_tab { { tab_button(DrawerTab::Console, "console", "drawer-console") } }
+            { tab_button(DrawerTab::Log, "log", "drawer-log") }
+            { tab_button(DrawerTab::Monitoring, "tab-metrics", "drawer-monitoring") }
+            if drawer.tab.is_some() {
+                { size_button(drawer, lang, send) }
+                <button type="button" class="quiet" data-testid="drawer-fold"
+                    onclick={send_on_event(send, Msg::Drawer(DrawerMsg::Fold))}>
+                    { lang.text("drawer-fold") }
+                </button>
+            }
+        </div>
+    }
+}
+
+pub(super) fn size_button(drawer: Drawer, lang: Lang, send: &Callback<Msg>) -> Html {
+    html! {
+        <button type="button" class="quiet drawer-size" data-testid="console-size"
+            onclick={send_on_event(send, Msg::Drawer(DrawerMsg::ToggleSize))}>
+            { lang.text(if drawer.is_large { "console-shrink" } else { "console-grow" }) }
+        </button>
+    }
+}
