@@ -181,7 +181,7 @@ fn document_has(selector: &str) -> bool {
 /// Closes the `<details>` panels that are open over or beside the page, and returns whether there
 /// were any. If the focus was inside a panel, it moves to that panel's summary.
 pub(crate) fn close_open_details() -> bool {
-    // The behaviors, the menus of layers and tools, the last action's commands, and an exercise's
+    // The behaviors, the dropdowns, the last action's commands, and an exercise's
     // solutions.
     let selector = "details:is(.knobs, .layers, .ran, .to-try)[open]";
     let first_open = || document()?.query_selector(selector).ok()?;
@@ -194,6 +194,16 @@ pub(crate) fn close_open_details() -> bool {
         }
     }
     was_open
+}
+
+/// Closes the open dropdown, unless `event` happened in it.
+pub(crate) fn close_dropdown_outside(event: &Event) {
+    let Some(document) = document() else { return };
+    let Ok(Some(dropdown)) = document.query_selector("details.layers[open]") else { return };
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    if !dropdown.contains(target.as_deref()) {
+        let _ = dropdown.remove_attribute("open");
+    }
 }
 
 /// Whether the focused element uses this key itself, so that it must not act as a shortcut.

@@ -26,7 +26,7 @@ use crate::pages::PageContext;
 fn scene_sizes(mode: AppMode) -> [(&'static str, Size); 6] {
     let [phone, tablet, laptop, desktop] = match mode {
         AppMode::Playground => [(364, 513), (956, 519), (1276, 472), (1345, 570)],
-        AppMode::Lab | AppMode::Course => [(366, 476), (620, 500), (918, 480), (1000, 600)],
+        AppMode::Lab | AppMode::Course => [(366, 476), (620, 500), (932, 474), (984, 594)],
         AppMode::Embed => [(296, 480), (676, 520), (940, 400), (1100, 560)],
     };
     let tiny = (296, 240);

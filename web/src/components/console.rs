@@ -51,6 +51,14 @@ impl Component for ConsolePanel {
         ConsolePanel
     }
 
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        // On a phone, the first answer pushes the line that asked for it out of the window.
+        if ctx.props().shows_answers && !old.shows_answers && !old.console.line.is_empty() {
+            effects::defer(0, || effects::scroll_into_view("console-input"));
+        }
+        true
+    }
+
     /// The past commands with their output, and the command line.
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, console, shows_answers, target, send } = ctx.props();

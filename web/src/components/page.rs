@@ -5,7 +5,7 @@ use std::rc::Rc;
 use figure::screen::{Screen, screen};
 use figure::staging::ShownPanels;
 use view::guide::AllowedActions;
-use yew::{Callback, Html, classes, html};
+use yew::{Callback, Html, PointerEvent, classes, html};
 
 use super::cluster::{cluster_display, release_pickers, view_choices};
 use super::deferred::Deferred;
@@ -22,7 +22,7 @@ use super::settings::SettingsSheet;
 use super::share::{share_button, share_dialog};
 use super::steps::next_step_button;
 use super::time_bar::time_bar;
-use super::{classroom, ending, guide, send_from_dropdown, send_on_event, tour};
+use super::{classroom, ending, guide, send_from_dropdown, send_if_some, send_on_event, tour};
 use crate::effects;
 use crate::model::difference_search::SearchMsg;
 use crate::model::menu::MenuMsg;
@@ -46,9 +46,12 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         (shows_cluster && model.runs.on_screen().replay_percent().is_some()).then_some("in-replay"),
         (!shows_cluster).then_some("without-cluster"),
     );
-    // A press anywhere outside a note, such as a refusal, closes it.
+    // A press anywhere outside a dropdown or a note, such as a refusal, closes it.
     let has_note = model.overlays.menu.as_ref().is_some_and(|menu| menu.note.is_some());
-    let onpointerdown = has_note.then(|| send_on_event(send, MenuMsg::Close.into()));
+    let onpointerdown = send_if_some(send, move |event: PointerEvent| {
+        effects::close_dropdown_outside(&event);
+        has_note.then(|| MenuMsg::Close.into())
+    });
     html! {
         <>
         <div {class} data-testid="live" {onpointerdown}>
