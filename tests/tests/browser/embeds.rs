@@ -44,7 +44,7 @@ fn an_early_click_is_acknowledged_and_performed_and_nothing_moves() -> Result<()
         [1, 2, 502, 2].into_iter().try_for_each(|store| click_on_poster(&browser, store))
     })?;
     wait_for_text(&browser, ".poster-status", "Your click will be applied")?;
-    let boxes = "return ['header nav', '.picture-box', '.screen-time']
+    let boxes = "return ['header nav', '.picture-box', '.screen-foot']
         .map(part => document.querySelector(part).getBoundingClientRect())
         .map(({ x, y, width, height }) => [x, y, width, height].map(Math.round))";
     let before = browser.execute(boxes, &[])?;
