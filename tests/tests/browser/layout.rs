@@ -94,7 +94,7 @@ fn faults(browser: &Browser, (width, height): (u32, u32)) -> Result<Vec<String>>
     // In a small window, the lab's instruments take their room from the picture.
     if window[2] >= 1280.0 || browser.count("[data-testid=instruments]")? == 0 {
         let size = |area| shared(area, window).iter().product::<f64>();
-        let pictures = areas(browser, ".picture-box")?;
+        let pictures = areas(browser, ".screen-stage")?;
         let share = pictures.iter().map(|(_, area)| size(*area)).sum::<f64>() / size(window);
         if share < 0.45 {
             faults.push(format!("the cluster fills {:.1} %", 100.0 * share));
