@@ -19,6 +19,7 @@ mod builder;
 mod checker;
 mod commands;
 pub mod decision;
+mod deferrals;
 pub mod fit;
 pub mod identity;
 mod injected;

@@ -5,6 +5,8 @@
 //! blockage is a reason why PD cannot repair a region.
 //! PD: `checker/checker_controller.go`, `coordinator.go:PatrolRegions`.
 
+use std::collections::BTreeSet;
+
 use crate::base::sorted::{SortedMap, SortedSet};
 
 use super::checker::Blockage;
@@ -20,12 +22,13 @@ const PATROL_REGIONS: usize = 128;
 pub(super) struct Patrol {
     /// Regions that a change concerns.
     dirty: SortedSet<RegionId>,
-    /// Regions that wait for a store limit or a merge, by the time of their next check.
-    waiting: SortedSet<(Millis, RegionId)>,
-    /// The same times, by region.
+    /// Regions that wait for a store limit or a merge, by the time of their next check. Thousands
+    /// can leave at the front and come back every few seconds, which is too slow in a vector.
+    waiting: BTreeSet<(Millis, RegionId)>,
+    /// The time that was last set for each region. It stays after the wait has ended.
     waits_until: SortedMap<RegionId, Millis>,
     /// Regions that wait because `replica-schedule-limit` is reached.
-    parked: SortedSet<RegionId>,
+    parked: BTreeSet<RegionId>,
     /// The last change that concerns each queued region. A region that needs nothing stays here
     /// with `None`: removing it would shift the thousands of entries behind it.
     last_cause: SortedMap<RegionId, Option<EventId>>,
@@ -102,7 +105,6 @@ impl Patrol {
             && self.waiting.first().is_some_and(|(until, _)| *until <= now)
             && let Some((_, region)) = self.waiting.pop_first()
         {
-            self.waits_until.remove(&region);
             batch.insert(region);
         }
         // Parked regions only wait for the number of operators to fall below its limit.

@@ -247,11 +247,10 @@ impl RegionTree {
         // The index by range and the stores' totals change only with the metadata or the size.
         let is_resized = |old: &RegionInfo| old.approximate_size_mib != info.approximate_size_mib;
         if change.meta || self.by_id.get(&info.id()).is_some_and(is_resized) {
-            self.remove(info.id());
-            self.insert(info);
-        } else {
-            self.by_id.insert(info.id(), info);
+            self.remove_from_ranges_and_totals(info.id());
+            self.add_to_ranges_and_totals(&info);
         }
+        self.by_id.insert(info.id(), info);
         Some(change)
     }
 
@@ -304,7 +303,8 @@ impl RegionTree {
     /// Forgets one region. PD: `RemoveRegionIfExist`.
     pub(super) fn forget(&mut self, id: RegionId) {
         self.remove_from_leader_indexes(id);
-        self.remove(id);
+        self.remove_from_ranges_and_totals(id);
+        self.by_id.remove(&id);
     }
 
     /// Forgets everything. PD: `ResetRegionCache`.
@@ -356,8 +356,7 @@ impl RegionTree {
         }
     }
 
-    /// Adds a region to the indexes by id and range, and to its stores' totals.
-    fn insert(&mut self, info: RegionInfo) {
+    fn add_to_ranges_and_totals(&mut self, info: &RegionInfo) {
         for peer in &info.region.peers {
             let totals = self.totals.entry(peer.store).or_default();
             totals.regions += 1;
@@ -365,12 +364,10 @@ impl RegionTree {
         }
         let displaced = self.by_start.insert(info.region.start.clone(), info.id());
         assert!(displaced.is_none(), "region {} starts where {displaced:?} does", info.id());
-        self.by_id.insert(info.id(), info);
     }
 
-    /// Undoes `insert`. The indexes of leaders are left to the caller.
-    fn remove(&mut self, id: RegionId) {
-        let Some(info) = self.by_id.remove(&id) else {
+    fn remove_from_ranges_and_totals(&mut self, id: RegionId) {
+        let Some(info) = self.by_id.get(&id) else {
             return;
         };
         self.by_start.remove(&info.region.start);

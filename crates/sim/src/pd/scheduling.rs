@@ -7,6 +7,7 @@
 use super::Pd;
 use super::builder::build_steps;
 use super::checker::{Blockage, Change, CheckResult, Repair, check};
+use super::deferrals::Deferrals;
 use super::operator::{DispatchSource, Operator, OperatorKind, OperatorProgress};
 use super::region_tree::RegionInfo;
 use super::steps::OpStep;
@@ -77,8 +78,9 @@ impl Pd {
         if !self.may_patrol() || due.is_none_or(|due| now < due) {
             return;
         }
+        let mut deferrals = Deferrals::default();
         for region in self.patrol.take_batch(now, may_schedule) {
-            out.extend(self.check_region(now, region, events));
+            out.extend(self.check_region(now, region, &mut deferrals, events));
         }
     }
 
@@ -170,6 +172,7 @@ impl Pd {
         &mut self,
         now: Millis,
         region: RegionId,
+        deferrals: &mut Deferrals,
         events: &mut EventLog,
     ) -> Option<ScheduleRequest> {
         // One operator at a time: the region is checked again when this one has ended.
@@ -192,7 +195,26 @@ impl Pd {
             return None;
         }
 
-        match check(&self.cluster_info(now), info) {
+        if let Some(until) = deferrals.wait_of_alike(info, &self.rules) {
+            self.patrol.recheck_at(region, until);
+            return None;
+        }
+
+        let mut result = check(&self.cluster_info(now), info);
+        // A repair also waits while a store limit is used up. PD: `ExceedStoreLimit`.
+        if !is_limited && let CheckResult::Repair(repair) = result {
+            let allowed_at = self.store_limits_allow_at(now, info, repair.change);
+            if now < allowed_at {
+                result = CheckResult::Deferred(allowed_at);
+            }
+        }
+        if let CheckResult::Deferred(until) = result {
+            deferrals.record(info, &self.rules, until);
+        } else {
+            deferrals.clear();
+        }
+
+        match result {
             CheckResult::NothingToDo => {
                 // A region that meets its rules is no longer blocked, and may be merged.
                 self.emit_blockages(now, region, Vec::new(), events);
@@ -208,8 +230,7 @@ impl Pd {
         None
     }
 
-    /// Starts the operator for a repair, or postpones it while a store limit is used up.
-    /// PD: `ExceedStoreLimit`.
+    /// Starts the operator for a repair, and returns its first step.
     fn start_repair(
         &mut self,
         now: Millis,
@@ -218,12 +239,6 @@ impl Pd {
         events: &mut EventLog,
     ) -> Option<ScheduleRequest> {
         let info = self.regions.get(region)?;
-        let allowed_at = self.store_limits_allow_at(now, info, repair.change);
-        if now < allowed_at {
-            self.patrol.recheck_at(region, allowed_at);
-            return None;
-        }
-
         let causes = self.repair_causes(info, &repair, events);
         let steps = self.steps_for(now, region, repair.change)?;
         // The repair can start, so the region is no longer blocked.
