@@ -125,7 +125,7 @@ mod slow {
         let limit = "more than 128 replicas of one Region";
         assert_refused(
             &cluster,
-            "config set max-replicas 64",
+            "config set max-replicas 128",
             "config set max-replicas 129",
             limit,
         );

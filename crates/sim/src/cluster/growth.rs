@@ -12,7 +12,6 @@ use crate::base::ids::TableId;
 use crate::base::limits::{ENTRY_BYTES, Limit, RegionTotals};
 use crate::base::region::{Key, Region};
 use crate::base::store::Engine;
-use crate::pd::fit::MAX_FITTED_MEMBERS;
 use crate::proto::command::{AddOperator, Command, PdCommand, TableCommand};
 use crate::proto::event::EventKind;
 use crate::proto::placement::Rule;
@@ -113,11 +112,7 @@ impl ReplicaDemand {
         let covers =
             |rule: &&Arc<Rule>| rule.start <= *start && (rule.end.is_empty() || *start < rule.end);
         let custom: u64 = self.custom.iter().filter(covers).map(|rule| rule.count).sum();
-        let wanted = (tikv + tiflash + custom).min(self.stores());
-
-        // PD matches only a limited number of peers to the rules. Rules that ask for more never
-        // count as met, so PD keeps adding peers until every store has one.
-        if wanted > MAX_FITTED_MEMBERS as u64 { self.stores() } else { wanted }
+        (tikv + tiflash + custom).min(self.stores())
     }
 
     /// The keys at which a placement rule begins or ends. PD splits Regions there.

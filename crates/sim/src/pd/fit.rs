@@ -9,6 +9,7 @@ use super::region_tree::RegionInfo;
 use super::rules::RuleSet;
 use super::stores::StoreTable;
 use crate::base::ids::StoreId;
+use crate::base::limits::MAX_REPLICAS;
 use crate::base::region::Peer;
 use crate::base::sorted::{SortedMap, StableSort};
 use crate::base::store::StoreMeta;
@@ -124,7 +125,7 @@ pub(super) fn fit<'a>(
     });
     let members = FitCandidates(candidates.collect());
 
-    // Choose the members for each rule. A set of members is a bit mask of their indexes.
+    // Choose the members for each rule.
     let choices = members.best_choices(rules, members.all(), &mut BestChoices::new());
     let rule_fits = rules.iter().zip(&choices).map(|(rule, choice)| {
         let has_role = |peer: &Peer| rule.role.accepts(peer.role, info.is_leader(peer.id));
@@ -140,12 +141,17 @@ pub(super) fn fit<'a>(
 
     // The members that no rule has taken are the orphans.
     let taken = choices.iter().fold(0, |taken, choice| taken | choice.members);
-    let orphans = members.in_set(!taken).map(|member| member.peer).collect();
+    let unfitted = members.0.iter().skip(MAX_FITTED_MEMBERS);
+    let orphans = members.in_set(!taken).chain(unfitted).map(|member| member.peer).collect();
     Some(RegionFit { rule_fits, orphans })
 }
 
-/// Members beyond this number count for no rule.
-pub(crate) const MAX_FITTED_MEMBERS: usize = u64::BITS as usize;
+/// A set of members, as a bit mask of their indexes.
+type MemberSet = u128;
+
+/// Members beyond this number are orphans. No rule can need them, but a move adds one for a while.
+const MAX_FITTED_MEMBERS: usize = MemberSet::BITS as usize;
+const _: () = assert!(MAX_REPLICAS <= MAX_FITTED_MEMBERS as u64);
 
 /// A member of the region that is being fitted.
 struct FitCandidate<'a> {
@@ -155,13 +161,13 @@ struct FitCandidate<'a> {
     is_leader: bool,
 }
 
-/// The members of a region in order of preference. A set of them is a bit mask by their indexes.
+/// The members of a region in order of preference.
 struct FitCandidates<'a>(Vec<FitCandidate<'a>>);
 
 /// The members that count for a rule, and how good a choice they are.
 #[derive(Clone, Copy)]
 struct RuleChoice {
-    members: u64,
+    members: MemberSet,
     /// Their number, the number with the right role, and their isolation; compared in this order.
     /// PD: `compareRuleFit`.
     score: (u32, u32, u64),
@@ -169,16 +175,16 @@ struct RuleChoice {
 
 /// Memoized best choices, by the number of rules left and the set of free members. Without it, many
 /// rules for the same stores would be tried with every order of the members.
-type BestChoices = SortedMap<(usize, u64), Vec<RuleChoice>>;
+type BestChoices = SortedMap<(usize, MemberSet), Vec<RuleChoice>>;
 
 impl<'a> FitCandidates<'a> {
     /// The set of all members.
-    fn all(&self) -> u64 {
+    fn all(&self) -> MemberSet {
         self.0.iter().take(MAX_FITTED_MEMBERS).fold(0, |all, _| all << 1 | 1)
     }
 
     /// The members in a set.
-    fn in_set(&self, set: u64) -> impl Iterator<Item = &FitCandidate<'a>> {
+    fn in_set(&self, set: MemberSet) -> impl Iterator<Item = &FitCandidate<'a>> {
         let members = self.0.iter().take(MAX_FITTED_MEMBERS).enumerate();
         members.filter(move |(index, _)| set >> index & 1 == 1).map(|(_, member)| member)
     }
@@ -189,7 +195,7 @@ impl<'a> FitCandidates<'a> {
     fn best_choices(
         &self,
         rules: &[Arc<Rule>],
-        free: u64,
+        free: MemberSet,
         solved: &mut BestChoices,
     ) -> Vec<RuleChoice> {
         let Some((rule, later_rules)) = rules.split_first() else { return Vec::new() };
@@ -230,7 +236,7 @@ impl<'a> FitCandidates<'a> {
 
     /// Scores the bit mask `members` for a rule: by their number, then by how many have the rule's
     /// role, then by how far apart their location labels put them.
-    fn score_choice(&self, rule: &Rule, members: u64) -> RuleChoice {
+    fn score_choice(&self, rule: &Rule, members: MemberSet) -> RuleChoice {
         let has_role =
             |member: &&FitCandidate| rule.role.accepts(member.peer.role, member.is_leader);
         let with_role = self.in_set(members).filter(has_role).count() as u32;
@@ -254,7 +260,7 @@ const MAX_COMBINED_MEMBERS: u32 = 12;
 /// All subsets of the bit mask `members` that have `count` bits, or just `members` if it has fewer.
 /// For example, 0b111 and 2 give 0b011, 0b101, 0b110. The order is ascending, so the subsets with
 /// the preferred members (the low bits) come first.
-fn combinations(members: u64, count: u64) -> impl Iterator<Item = u64> {
+fn combinations(members: MemberSet, count: u64) -> impl Iterator<Item = MemberSet> {
     let count = u32::try_from(count).unwrap_or(u32::MAX).min(members.count_ones());
     // The smallest subset: drop the highest bits.
     let mut first = members;
@@ -266,7 +272,8 @@ fn combinations(members: u64, count: u64) -> impl Iterator<Item = u64> {
     let limit = if members.count_ones() <= MAX_COMBINED_MEMBERS { usize::MAX } else { 1 };
     // `(set - members) & members` is the usual trick for the next larger subset of a bit mask. It
     // wraps to 0 after the last.
-    let next = move |set: &u64| Some(set.wrapping_sub(members) & members).filter(|set| *set != 0);
+    let next =
+        move |set: &MemberSet| Some(set.wrapping_sub(members) & members).filter(|set| *set != 0);
     let subsets = std::iter::successors(Some(first), next);
     subsets.filter(move |set| set.count_ones() == count).take(limit)
 }
@@ -334,8 +341,19 @@ mod tests {
     }
 
     #[test]
+    fn a_rule_for_the_most_replicas_is_met_and_one_more_member_is_an_orphan() {
+        let store_ids: Vec<u64> = (1..=MAX_REPLICAS + 1).collect();
+        let members: Vec<_> = store_ids.iter().map(|store| (1_000 + store, *store)).collect();
+        let stores = store_table(&store_ids, &[]);
+        let rules = rules(MAX_REPLICAS, 0);
+        let fit_of = fit(&rules, &stores, &info(&members)).expect("covered");
+        assert!(fit_of.rule_fits[0].is_satisfied());
+        assert_eq!(ids(&fit_of.orphans), [1_129]);
+    }
+
+    #[test]
     fn every_combination_is_tried_and_the_preferred_ones_first() {
-        let all = |members, count| combinations(members, count).collect::<Vec<u64>>();
+        let all = |members, count| combinations(members, count).collect::<Vec<MemberSet>>();
         assert_eq!(all(0b1011, 2), [0b0011, 0b1001, 0b1010]);
         assert_eq!(all(0b1011, 9), [0b1011]);
         assert_eq!(all(0, 3), [0]);
