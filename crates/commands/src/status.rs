@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use sim::clients::{ReadFrom, RequestKind};
+use sim::clients::RequestKind;
 use sim::event::RecoveryStage;
 use sim::fault::Fault;
 use sim::pd::stores::StoreRecord;
@@ -53,7 +53,10 @@ fn condition_status(condition: &Condition, cluster: &Cluster) -> ConditionStatus
             let runs = |id: &StoreId| cluster.store(*id).is_some_and(Store::is_running);
             ConditionStatus::from_bool(stores.iter().all(runs))
         }
-        Condition::Writable(table) => writable_status(cluster, table),
+        Condition::Writable(table) => match cluster.tidb().table(table) {
+            Some(table) => ConditionStatus::from_bool(cluster.is_writable(table.id)),
+            None => ConditionStatus::Never,
+        },
         Condition::PdHasLeader => ConditionStatus::from_bool(cluster.pd().is_serving()),
         Condition::PdMembersRun(members) => ConditionStatus::from_bool(
             members.iter().all(|id| cluster.pd().members().is_running(*id)),
@@ -197,20 +200,6 @@ pub fn live_tiflash_replicas(cluster: &Cluster, table: TableId) -> u64 {
 fn count_live(cluster: &Cluster, region: &Region, is_counted: impl Fn(&Peer) -> bool) -> u64 {
     let members = region.peers.iter().filter(|peer| is_counted(peer));
     members.filter(|peer| cluster.dead_reason(region.id, **peer).is_none()).count() as u64
-}
-
-/// Holds if TiKV serves all rows of the table, and none of its Regions refuses writes for lack of
-/// disk space.
-fn writable_status(cluster: &Cluster, name: &str) -> ConditionStatus {
-    let Some(table) = cluster.tidb().table(name) else { return ConditionStatus::Never };
-    // The table's rows end where the next table's keys begin.
-    let start = Key::record_prefix(table.id);
-    let end = Key::table_prefix(TableId(table.id.0 + 1));
-    let mut regions = cluster.pd().regions_in(&start, &end);
-    let is_served = matches!(cluster.count_rows(name, ReadFrom::TiKv), Some(Ok(_)));
-    ConditionStatus::from_bool(
-        is_served && !regions.any(|region| cluster.refuses_writes_for_space(region.id())),
-    )
 }
 
 /// Whether unsafe recovery has failed. One that has finished or was not started never will.

@@ -84,7 +84,8 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         recovery,
         // Only a simulation knows these two. A real cluster shows them in its logs.
         cut_links: SortedSet::new(),
-        dropping_links: SortedSet::new(),
+        message_losses: Default::default(),
+        routine: Default::default(),
         failed_lookups: Vec::new(),
         log_matches: has_log_input.then_some(&snapshot.log_matches),
         knows_logs: snapshot.logs_read > 0,

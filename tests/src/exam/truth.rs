@@ -3,7 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenario::{Condition, Run, holds};
+use commands::has_rows;
+use scenario::Run;
 use sim::clients::ReadFrom;
 use sim::disk::{DiskSpace, DiskUsage};
 use sim::fault::Fault;
@@ -11,6 +12,7 @@ use sim::monitor::AlertRule;
 use sim::raftstore::Store;
 use sim::region::{Key, Peer, PeerRole, Region};
 use sim::store::{StoreState, StoreStatus};
+use sim::tidb::Table;
 use sim::{Cluster, Halt, PeerId, RegionId, StoreId};
 
 use crate::console::type_line;
@@ -39,8 +41,7 @@ impl Service {
     pub fn from_cluster(cluster: &Cluster) -> Service {
         let rows = |name: &str, from| cluster.count_rows(name, from)?.ok();
         let tables = || cluster.tidb().tables();
-        let writable =
-            tables().filter(|table| holds(&Condition::Writable(table.name.clone()), cluster));
+        let writable = tables().filter(|table| takes_writes(cluster, table));
         let on_tiflash = tables()
             .filter(|table| table.available && rows(&table.name, ReadFrom::TiFlash).is_some());
         let records = cluster.pd().stores().values();
@@ -223,6 +224,15 @@ fn commits(cluster: &Cluster, id: RegionId) -> bool {
     let voters = leader.region().peers.iter().filter(|peer| peer.role != PeerRole::Learner);
     let runs =
         |peer: &&Peer| cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some());
-    2 * voters.clone().filter(runs).count() > voters.count()
-        && !cluster.refuses_writes_for_space(id)
+    let has_space = |peer: &&Peer| {
+        cluster.disk(peer.store).is_some_and(|disk| disk.usage() == DiskUsage::Normal)
+    };
+    2 * voters.clone().filter(runs).filter(has_space).count() > voters.count()
+}
+
+/// Whether all rows of a table can be read, and all their Regions commit.
+fn takes_writes(cluster: &Cluster, table: &Table) -> bool {
+    let mut regions = cluster.pd().regions().filter(|info| has_rows(&info.region, table.id));
+    matches!(cluster.count_rows(&table.name, ReadFrom::TiKv), Some(Ok(_)))
+        && regions.all(|info| commits(cluster, info.id()))
 }

@@ -16,7 +16,7 @@ impl Cluster {
     }
 
     /// Walks over the table's Regions as PD knows them, and sums their rows.
-    fn count_rows_of(&self, table: TableId, from: ReadFrom) -> Result<u64, SqlError> {
+    pub(super) fn count_rows_of(&self, table: TableId, from: ReadFrom) -> Result<u64, SqlError> {
         if !self.pd().is_serving() {
             return Err(SqlError::PdServerTimeout);
         }

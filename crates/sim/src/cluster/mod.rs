@@ -28,6 +28,7 @@ mod tables;
 mod tikv_ctl;
 mod tikv_test;
 mod tiup;
+mod writes;
 
 pub use hosts::Host;
 pub use replay::Replay;

@@ -228,17 +228,17 @@ impl Cluster {
         is_accepted
     }
 
-    /// The store of a Region's leader, if that leader can commit: it runs and reaches a majority.
-    pub fn working_leader_store(&self, region: RegionId) -> Option<StoreId> {
+    /// The store of a Region's leader, if it answers requests: it runs and reaches a majority.
+    pub(super) fn working_leader_store(&self, region: RegionId) -> Option<StoreId> {
         let leader = self.leader_of(region)?;
         let silent = self.silent_members(leader);
-        let can_commit =
+        let answers =
             has_quorum_without(leader.region(), &silent) && !silent.contains(&leader.store());
-        can_commit.then_some(leader.store())
+        answers.then_some(leader.store())
     }
 
     /// The stores of the members that cannot answer `leader`: stopped, cut off or stalled.
-    pub(super) fn silent_members(&self, leader: &PeerFsm) -> Vec<StoreId> {
+    fn silent_members(&self, leader: &PeerFsm) -> Vec<StoreId> {
         let is_silent = |other: &StoreId| !self.ctx.can_answer(*other, leader.store());
         leader.region().peers.iter().map(|peer| peer.store).filter(is_silent).collect()
     }

@@ -7,6 +7,7 @@
 use std::borrow::Cow;
 
 use super::log::LogMatch;
+use super::losses::MessageLosses;
 use crate::base::disk::{DiskSpace, DiskUsage};
 use crate::base::ids::{MINUTE, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
@@ -14,7 +15,7 @@ use crate::base::release::ReleaseBehaviors;
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::store::{Engine, StoreMeta, StoreStatus};
 use crate::pd::RuleSet;
-use crate::proto::event::{OperatorName, RecoveryStage};
+use crate::proto::event::{OperatorName, RecoveryStage, RoutineWork};
 use crate::proto::fault::Node;
 use crate::proto::tiup::TiupRole;
 
@@ -81,9 +82,8 @@ pub struct Facts<'a> {
     pub recovery: Option<RecoveryFacts>,
     /// The links that are cut in at least one direction, each with its smaller end first.
     pub cut_links: SortedSet<(Node, Node)>,
-    /// The links that drop all messages of one Region in at least one direction, each with its
-    /// smaller end first.
-    pub dropping_links: SortedSet<(RegionId, StoreId, StoreId)>,
+    pub message_losses: MessageLosses,
+    pub routine: RoutineFacts,
     /// The address lookups that are known to fail now.
     pub failed_lookups: Vec<FailedLookup>,
     /// Messages in logs and errors of tools; `None` if neither was read.
@@ -224,6 +224,20 @@ pub struct TableFacts {
     pub tiflash_replicas: Option<u64>,
     /// Whether TiDB shows AVAILABLE 1 and PROGRESS 1, and holds back no change.
     pub is_tiflash_ready: Option<bool>,
+}
+
+/// The passing effects of routine work and of a run's first elections, which only the simulation
+/// can tell from faults. The rules report them as notes. A change of replicas still waits for them.
+#[derive(Clone, Debug, Default)]
+pub struct RoutineFacts {
+    /// Work that is under way, or still shows in PD's records.
+    pub work: Option<RoutineWork>,
+    /// The Regions that are about to have a leader, each with its store.
+    pub incoming_leaders: SortedMap<RegionId, StoreId>,
+    /// The Regions that are too new for PD to have heard of them.
+    pub new_regions: SortedSet<RegionId>,
+    /// The members that are empty or pending only because they or their leaders are new.
+    pub lagging_peers: SortedSet<PeerId>,
 }
 
 /// The settings that can stop PD from scheduling.
@@ -454,6 +468,6 @@ impl<'a> Facts<'a> {
     pub fn is_cut(&self, region: RegionId, a: StoreId, b: StoreId) -> bool {
         let (first, second) = (a.min(b), a.max(b));
         self.cut_links.contains(&(Node::Store(first), Node::Store(second)))
-            || self.dropping_links.contains(&(region, first, second))
+            || self.message_losses.blocks(region, a, b)
     }
 }

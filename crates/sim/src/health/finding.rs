@@ -7,7 +7,7 @@ use super::facts::{Facts, RegionFacts};
 use super::rules::{self, Case};
 use crate::base::ids::{RegionId, StoreId, TableId};
 use crate::base::region::PeerRole;
-use crate::base::sorted::SortedMap;
+use crate::base::sorted::{SortedMap, StableSort};
 use crate::base::store::Engine;
 
 /// Declares each code once, with its stable name and its severity.
@@ -305,6 +305,22 @@ impl Diagnosis {
 
     pub fn finding(&self, code: Code) -> Option<&HealthFinding> {
         self.findings.iter().find(|finding| finding.code == code)
+    }
+
+    /// The Regions that accept no writes, each with the code that says why.
+    pub(crate) fn outages(&self) -> SortedMap<RegionId, Code> {
+        let mut outages = Vec::new();
+        for finding in &self.findings {
+            if finding.code.severity() == Severity::Unavailable {
+                outages.extend(finding.regions.iter().map(|region| (*region, finding.code)));
+            }
+        }
+
+        // A Region may have several codes. The most important code sorts first, and `dedup_by_key`
+        // keeps the first entry of each Region.
+        outages.stable_sort();
+        outages.dedup_by_key(|(region, _)| *region);
+        outages.into_iter().collect()
     }
 }
 

@@ -13,6 +13,7 @@
 mod finding;
 mod issues;
 pub mod log;
+mod losses;
 pub mod placement;
 pub mod quorum;
 pub mod recovery;
@@ -22,6 +23,8 @@ mod facts;
 pub use crate::proto::health::{HealthIssue, HealthScope};
 pub use facts::{
     Facts, FailedLookup, LeaderState, PdMismatch, PeerFacts, ProcessState, RecoveryFacts,
-    RegionFacts, SchedulingFacts, SpaceState, StoreFacts, StoreRecordState, TableFacts,
+    RegionFacts, RoutineFacts, SchedulingFacts, SpaceState, StoreFacts, StoreRecordState,
+    TableFacts,
 };
 pub use finding::{CheckSubject, Code, Diagnosis, Health, HealthFinding, Severity};
+pub use losses::MessageLosses;

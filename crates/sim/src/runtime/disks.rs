@@ -67,10 +67,6 @@ impl Disks {
         }
     }
 
-    pub(crate) fn full_stores(&self) -> impl Iterator<Item = StoreId> {
-        self.full.keys().copied()
-    }
-
     pub(crate) fn is_any_full(&self) -> bool {
         !self.full.is_empty()
     }

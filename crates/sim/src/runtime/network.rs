@@ -175,10 +175,36 @@ impl Network {
 
     /// Whether a fault drops every message of a Region from one store to another.
     pub(crate) fn drops_all(&self, from: StoreId, to: StoreId, region: RegionId) -> bool {
-        let mut faults = self.message_faults.get(&(from.into(), to.into())).into_iter().flatten();
-        faults.any(|(faults, percent)| {
-            let is_total_drop = faults.message_fault == MessageFault::Drop && *percent == 100;
-            is_total_drop && faults.matches(None, region)
+        self.total_drops_on((from.into(), to.into())).any(|fault| fault.matches(None, region))
+    }
+
+    /// The faults that drop every message that they select, by sender and receiver.
+    pub(crate) fn total_drops(&self) -> SortedMap<(StoreId, StoreId), Vec<MessageFaults>> {
+        let mut drops: SortedMap<_, Vec<_>> = SortedMap::new();
+        for &link in self.message_faults.keys() {
+            let (Node::Store(from), Node::Store(to)) = link else { continue };
+            for fault in self.total_drops_on(link) {
+                drops.entry((from, to)).or_default().push(fault);
+            }
+        }
+        drops
+    }
+
+    fn total_drops_on(&self, link: DirectedLink) -> impl Iterator<Item = MessageFaults> {
+        let faults = self.message_faults.get(&link).into_iter().flatten();
+        faults
+            .filter(|(fault, percent)| {
+                fault.message_fault == MessageFault::Drop && **percent == 100
+            })
+            .map(|(fault, _)| *fault)
+    }
+
+    /// Whether the link between two stores has no fault of any kind, in either direction.
+    pub(crate) fn is_faultless(&self, a: StoreId, b: StoreId) -> bool {
+        [(a, b), (b, a)].into_iter().all(|(from, to)| {
+            self.is_open(from, to)
+                && !self.is_delayed(from, to)
+                && !self.message_faults.contains_key(&(from.into(), to.into()))
         })
     }
 

@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use sim::event::RoutineWork;
 pub use sim::health::Health;
 use sim::health::{Code, Severity};
 use sim::store::Engine;
@@ -12,7 +13,7 @@ use text::text;
 
 use super::quick_action::usable_store_count;
 use crate::state::cluster_view::{PeerCondition, RegionRow, TableView, short_table_name};
-use crate::state::findings::{FindingSummary, Findings, RoutineWork};
+use crate::state::findings::{FindingSummary, Findings};
 use crate::{ClusterView, Lang};
 
 /// The word that the screen shows for a cluster's health.

@@ -341,10 +341,7 @@ fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
         assert!(Scene::for_free_play(&[&view], ZoomLevel::Cluster).layers.has(Layer::Disks));
         let percents = picture.columns.iter().map(|column| column.disk_percent);
         assert_eq!(percents.sum::<u64>(), 100 * store);
-        assert_ne!(
-            picture.blocks[0].accepts_writes,
-            cluster.refuses_writes_for_space(RegionId(10))
-        );
+        assert_eq!(picture.blocks[0].accepts_writes, health != Health::Unavailable);
         assert_eq!(Verdict::from_view(&view).health, health);
     }
 }

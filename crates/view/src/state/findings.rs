@@ -1,8 +1,8 @@
 //! The diagnosis of a moment, reduced to what the screen shows. A view is recorded for every
 //! moment, so it cannot keep lists of ten thousand Regions.
 
+use sim::event::RoutineWork;
 use sim::health::{Code, Diagnosis, Health, Severity};
-use sim::sorted::{SortedMap, StableSort};
 use sim::{RegionId, StoreId, TableId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,14 +11,6 @@ pub struct Findings {
     /// The findings that are more severe than a note, the most important first.
     pub faults: Vec<FindingSummary>,
     pub routine_work: Option<RoutineWork>,
-}
-
-/// Work that a healthy cluster does, too. It gets a quiet note, and leaves the verdict alone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RoutineWork {
-    Balancing,
-    Splitting,
-    Merging,
 }
 
 /// A finding without its list of Regions.
@@ -58,20 +50,4 @@ impl Findings {
     pub fn get(&self, code: Code) -> Option<&FindingSummary> {
         self.faults.iter().find(|finding| finding.code == code)
     }
-}
-
-/// The Regions that accept no writes, each with the code that says why.
-pub(crate) fn outages(diagnosis: &Diagnosis) -> SortedMap<RegionId, Code> {
-    let mut outages = Vec::new();
-    for finding in &diagnosis.findings {
-        if finding.code.severity() == Severity::Unavailable {
-            outages.extend(finding.regions.iter().map(|region| (*region, finding.code)));
-        }
-    }
-
-    // A Region may have several codes. The most important code sorts first, and `dedup_by_key`
-    // keeps the first entry of each Region.
-    outages.stable_sort();
-    outages.dedup_by_key(|(region, _)| *region);
-    outages.into_iter().collect()
 }

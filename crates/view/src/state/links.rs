@@ -48,7 +48,7 @@ impl LinkFault {
 
 impl FaultyLink {
     /// The links that one fault affects. Empty for a fault of a machine.
-    pub(crate) fn from_fault(fault: &Fault) -> Vec<FaultyLink> {
+    fn from_fault(fault: &Fault) -> Vec<FaultyLink> {
         let (links, fault) = match fault {
             Fault::Cut(links) => (links, LinkFault::Cut),
             Fault::Delay(links, ms) => (links, LinkFault::Slow(*ms)),

@@ -173,7 +173,8 @@ pub(super) fn judge_links(row: &mut RegionRow, obstacles: &MessageObstacles) {
         mark_cut_off(row, |_, store| is_cut(leader, store));
         for cell in Rc::make_mut(&mut row.cells) {
             cell.are_entries_dropped = cell.replica().is_some_and(|replica| {
-                replica.is_working() && obstacles.drops_entries(region, leader, replica.store)
+                replica.is_working()
+                    && obstacles.losses.drops_entries(region, leader, replica.store)
             });
         }
         return;

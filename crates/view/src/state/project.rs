@@ -2,13 +2,8 @@
 //! each `Rc` whose content is unchanged, which saves memory and makes comparisons cheap.
 
 mod conditions;
-mod dropped_messages;
-mod startup;
-mod tiflash;
 mod pd;
-mod range_changes;
 mod resolvers;
-mod routine;
 mod rows;
 #[cfg(test)]
 pub(crate) mod testing;
@@ -21,7 +16,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use sim::event::{RecoveryStage, ResolveVerdict};
-use sim::health::{Code, Diagnosis};
+use sim::health::Diagnosis;
 use sim::{Cluster, Command, Event, EventKind, Millis, RegionId, StoreId, TableId};
 use tool_output::log;
 
@@ -29,7 +24,7 @@ use crate::state::affected::AffectedTable;
 use crate::state::cluster_view::{
     ClusterTotals, ClusterView, RegionRow, ReplicaMatrix, TableView, TiupState,
 };
-use crate::state::findings::{self, Findings};
+use crate::state::findings::Findings;
 use crate::state::flags::RegionFlag;
 use crate::state::write_counts::{
     WriteCounts, has_hanging_writes, writes_by_region, written_tables,
@@ -58,8 +53,7 @@ impl Projector {
             &mut self.row_cache,
             previous_matrix,
         );
-        let (matrix, findings) =
-            diagnose(cluster, matrix, &tables, &self.counts, previous.as_ref());
+        let (matrix, findings) = diagnose(cluster, matrix, &tables, previous.as_ref());
         let violations: Vec<String> =
             cluster.violations().iter().map(ToString::to_string).collect();
         let totals = totals(cluster, &tables, &matrix.rows);
@@ -113,7 +107,6 @@ fn diagnose(
     cluster: &Cluster,
     mut matrix: Rc<ReplicaMatrix>,
     tables: &Rc<[TableView]>,
-    counts: &EventCounts,
     previous: Option<&ClusterView>,
 ) -> (Rc<ReplicaMatrix>, Rc<Findings>) {
     // Unchanged parts keep their `Rc`, so equal pointers mean that nothing has changed. But routine
@@ -128,22 +121,9 @@ fn diagnose(
         return (matrix, previous.findings.clone());
     }
 
-    let mut facts = startup::facts(cluster);
-    range_changes::correct_facts(cluster, &mut facts);
-    tiflash::correct_facts(&mut facts);
-    dropped_messages::add_to_facts(cluster, &matrix, &mut facts);
-    let routine_work = counts.routine.correct_facts(cluster, &matrix, &mut facts);
+    let facts = cluster.facts();
     let diagnosis = Diagnosis::from_facts(&facts);
-    let mut outages = findings::outages(&diagnosis);
-    // PD forgets all Regions at the end of a recovery. Until a Region's leader has reported again,
-    // clients that have lost their route cannot write to it. The health rules know no clients.
-    if cluster.pd().recovery().stage() == RecoveryStage::Finished {
-        for region in cluster.clients().regions_without_route(cluster.pd()) {
-            if !outages.contains_key(&region) {
-                outages.insert(region, Code::RegionUnreported);
-            }
-        }
-    }
+    let outages = cluster.outages_in(&diagnosis);
     // Replace the outages only if they differ, because `make_mut` copies a matrix that is shared.
     if *matrix.outages != outages {
         Rc::make_mut(&mut matrix).outages = Rc::new(outages);
@@ -152,7 +132,7 @@ fn diagnose(
         matrix,
         reuse_if_equal(
             previous.map(|view| &view.findings),
-            Findings::from_diagnosis(diagnosis, routine_work),
+            Findings::from_diagnosis(diagnosis, facts.routine.work),
         ),
     )
 }
@@ -177,7 +157,6 @@ struct EventCounts {
     /// The stages of the latest unsafe recovery, and when the last of them began.
     stages: Vec<RecoveryStage>,
     stage_since: Millis,
-    routine: routine::RoutineHistory,
 }
 
 /// One store's failed lookups of another, and their log lines.
@@ -211,7 +190,6 @@ impl EventCounts {
     /// Adds one event, which wrote `lines` log lines, to the totals.
     fn count_event(&mut self, event: &Event, lines: u64) {
         self.log_lines += lines;
-        self.routine.read_event(event);
         if let EventKind::ResolveFailed { store, target, verdict, .. } = &event.kind {
             let counts = self.failed_lookups.entry((*store, *target)).or_default();
             counts.count += 1;

@@ -1,5 +1,6 @@
 //! Whether the application's writes and its queries on TiFlash work. The picture, the panels'
-//! colors, the timeline and the narrator all ask here.
+//! colors, the timeline and the narrator all ask here. For writes, this only reads the recorded
+//! answer of [`sim::Cluster::outages`].
 
 use sim::health::{Code, Health};
 use sim::store::Engine;

@@ -1,11 +1,13 @@
 //! Plays random actions of the playground's menus. Whenever the clusters have settled, it holds the
-//! situation, the counts, the colors and the filled button against what a trial really achieves.
+//! situation, the condition `writable`, the counts, the colors and the filled button against what a
+//! trial really achieves.
 
 mod oracle;
 
 use anyhow::{Context, Result, bail, ensure};
+use diagnosis::simulated::{StoppedStores, playable_cures};
 use explore::Settling;
-use scenario::{ClusterTarget, ConsoleOutcome, Request, Run, library};
+use scenario::{ClusterTarget, Condition, ConsoleOutcome, Request, Run, holds, library};
 use sim::ids::SECOND;
 use sim::prng::Prng;
 use sim::{Cluster, Release};
@@ -151,6 +153,8 @@ fn check_cluster(view: &ClusterView, cluster: &Cluster, coverage: &mut Coverage)
         }
     }
 
+    check_writable(view, cluster, &trial)?;
+
     let mut can_query = true;
     for table in cluster.tidb().tables().filter(|table| table.replica_count > 0) {
         let rows: Vec<_> =
@@ -187,6 +191,25 @@ fn check_cluster(view: &ClusterView, cluster: &Cluster, coverage: &mut Coverage)
                 written_rows(view).filter_map(|row| trial.confirming_voters(cluster, row.region));
             ensure!(confirming.all(|voters| shown as usize <= *voters.end()), "{value:?}");
         }
+    }
+    Ok(())
+}
+
+/// Holds the condition `writable` of each table against a trial.
+fn check_writable(view: &ClusterView, cluster: &Cluster, trial: &WriteTrial) -> Result<()> {
+    for table in cluster.tidb().tables() {
+        let rows: Vec<_> =
+            written_rows(view).filter(|row| row.table_id == Some(table.id)).collect();
+        let has_written = !rows.is_empty() && rows.iter().all(|row| trial.has_written(row.region));
+        let is_woken_by_trial = rows
+            .iter()
+            .any(|row| Situation::new(view, Some(row)).waits_for == Some(WaitReason::Election));
+        let is_writable = holds(&Condition::Writable(table.name.clone()), cluster);
+        ensure!(
+            is_writable == (has_written && !is_woken_by_trial),
+            "`writable {}` is {is_writable}",
+            table.name
+        );
     }
     Ok(())
 }
@@ -318,6 +341,7 @@ fn a_full_leader_accepts_writes_only_if_its_successor_can_commit() -> Result<()>
         ("fill disk of 1 to 100%; cut 1 2", false),
         ("fill disk of 1 to 100%; cut 2 5", false),
         ("fill disk of 1 to 100%; pause apply of 2", false),
+        ("fill disk of 1 to 100%; drop 100% MsgAppend 2 -> 5", false),
     ] {
         let mut run = settled_after(lines);
 
@@ -325,6 +349,24 @@ fn a_full_leader_accepts_writes_only_if_its_successor_can_commit() -> Result<()>
         check_cluster(&views(&run)[0], &run.clusters()[0].cluster, &mut coverage).context(lines)?;
         assert_eq!(coverage.failed_writes == 0, do_writes_work, "{lines}");
         follow_repairs(&mut run, &mut coverage).context(lines)?;
+    }
+    Ok(())
+}
+
+#[test]
+fn conditions_and_cures_know_of_a_leader_that_is_heard_but_cannot_commit() -> Result<()> {
+    for fault in [
+        "drop 100% MsgAppend region 60 1 <-> 2,5",
+        "drop 100% MsgAppendResponse region 60 2,5 -> 1",
+        "pause apply of 1",
+    ] {
+        let run = settled_after(fault);
+        let cluster = &run.clusters()[0].cluster;
+        check_writable(&views(&run)[0], cluster, &WriteTrial::run(cluster)).context(fault)?;
+        assert!(!holds(&Condition::Writable("shop.stock".to_owned()), cluster), "{fault}");
+        assert!(!holds(&Condition::Healthy("shop.stock".to_owned()), cluster), "{fault}");
+        let cures = playable_cures(cluster, StoppedStores::Return);
+        assert!(cures.first().is_some_and(|cure| cure.restores()), "{fault}: {cures:?}");
     }
     Ok(())
 }

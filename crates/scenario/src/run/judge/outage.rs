@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use commands::has_rows;
 use sim::disk::DiskUsage;
+use sim::health::Code;
 use sim::health::quorum::has_majority;
 use sim::ids::MINUTE;
 use sim::region::{PeerRole, Region};
@@ -189,12 +190,11 @@ impl Outages {
 
 /// The Regions that take no writes, whatever PD knows of them, and whether they still serve reads.
 fn unwritable_regions(cluster: &Cluster) -> impl Iterator<Item = (Arc<Region>, RemainingService)> {
-    let with_leader = cluster.region_ids().filter_map(|id| {
+    let with_leader = cluster.outages().into_iter().filter_map(|(id, code)| {
         let region = cluster.leader_of(id)?.region().clone();
-        // A leader does not guarantee service: it may not work, or a disk may be full.
-        if cluster.working_leader_store(id).is_none() {
+        if matches!(code, Code::NoMajority | Code::NoLeader) {
             Some((region, RemainingService::Nothing))
-        } else if cluster.refuses_writes_for_space(id) {
+        } else if code == Code::WritesRefused {
             Some((region, RemainingService::Reads))
         } else {
             None
@@ -239,7 +239,8 @@ fn disruption_by_event(cluster: &Cluster, region: &Region, event: &Event) -> Opt
         }
         // A voter's disk began to fill up, and the Region still refuses writes for lack of space.
         E::DiskUsageChanged { store, from: DiskUsage::Normal, .. }
-            if voters.contains(store) && cluster.refuses_writes_for_space(region.id) =>
+            if voters.contains(store)
+                && cluster.outages().get(&region.id) == Some(&Code::WritesRefused) =>
         {
             Some(Disruption::Space(*store))
         }

@@ -5,7 +5,7 @@ use super::{Case, Sink};
 use crate::base::ids::{MINUTE, StoreId};
 use crate::base::store::{SLOW_SCORE, StoreStatus};
 use crate::health::facts::{
-    Facts, ProcessState, RecoveryFacts, SpaceState, StoreFacts, StoreRecordState,
+    Facts, LeaderState, ProcessState, RecoveryFacts, SpaceState, StoreFacts, StoreRecordState,
 };
 use crate::health::finding::Code;
 use crate::proto::event::RecoveryStage;
@@ -217,8 +217,9 @@ pub(super) fn check_connections<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) 
         }
     }
 
-    for &(_, a, b) in &cluster.dropping_links {
-        if [a, b].iter().all(|store| cluster.is_running(*store) == Some(true)) {
+    for &(a, b) in cluster.message_losses.total_drops.keys() {
+        let do_both_run = [a, b].iter().all(|store| cluster.is_running(*store) == Some(true));
+        if do_both_run && is_as_good_as_cut(cluster, a, b) {
             sink(Case::on_store(Code::NetworkFault, a));
             sink(Case::on_store(Code::NetworkFault, b));
         }
@@ -239,4 +240,20 @@ pub(super) fn check_connections<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) 
             sink(Case::on_store(Code::StoreBlacklisted, store));
         }
     }
+}
+
+/// Whether a link drops all messages of some Region, or all log entries of its leader.
+fn is_as_good_as_cut(cluster: &Facts<'_>, from: StoreId, to: StoreId) -> bool {
+    let losses = &cluster.message_losses;
+    cluster.regions.iter().any(|facts| {
+        let region = facts.region;
+        let drops_entries = |leader: StoreId, member: StoreId| {
+            facts.leader == LeaderState::Elected(leader)
+                && region.peer_on(member).is_some()
+                && losses.drops_entries(region.id, leader, member)
+        };
+        losses.drops((from, to), None, region.id)
+            || drops_entries(from, to)
+            || drops_entries(to, from)
+    })
 }

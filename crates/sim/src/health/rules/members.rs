@@ -83,6 +83,7 @@ fn member_fault(
         _ if peer_facts.is_pending && evidence.cancels_snapshots(facts.region.id) => {
             Code::SnapshotCanceled
         }
+        _ if cluster.routine.lagging_peers.contains(&peer.id) => Code::OperatorRunning,
         _ if peer_facts.is_pending && is_being_moved => Code::OperatorRunning,
         _ if peer_facts.is_pending || peer_facts.is_empty => Code::PendingPeer,
         StoreRecordState::Status(_) | StoreRecordState::Unknown => return None,

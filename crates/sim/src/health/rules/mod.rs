@@ -67,7 +67,7 @@ pub(super) fn check_all<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     // The rules for single Regions run in one pass. The later rules use what it has found.
     for region in &cluster.regions {
         has_lost_majority |= regions::check_availability(cluster, region, sink);
-        regions::check_pd_view(region, sink);
+        regions::check_pd_view(cluster, region, sink);
         let dead_learners = members::check_members(cluster, &evidence, region, sink);
         replicas::check_voters(cluster, region, sink);
         tiflash.check_region(cluster, region, dead_learners, sink);

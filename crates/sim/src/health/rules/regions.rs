@@ -43,7 +43,13 @@ pub(super) fn check_availability<'a>(
     let silent = voters(region).filter(|peer| !cluster.may_answer(*peer));
     let stopped: Vec<StoreId> = silent.map(|peer| peer.store).collect();
     let quorum_lost = !has_majority(region, |peer| cluster.may_answer(peer));
-    let code = if can_elect {
+    let code = if let Some(&incoming) = cluster.routine.incoming_leaders.get(&region.id)
+        && can_lead(cluster, region, incoming)
+    {
+        // Clients only retry for a moment.
+        check_full_disks(cluster, facts, incoming, sink);
+        Code::OperatorRunning
+    } else if can_elect {
         Code::NoLeader
     } else if is_left_from_recovery(cluster, facts) {
         Code::RegionRefused
@@ -81,7 +87,7 @@ fn check_full_disks<'a>(
     }
 
     let can_commit = |store: StoreId| {
-        let takes_entries = |peer| is_reachable(cluster, region, store, peer) && !is_full(peer);
+        let takes_entries = |peer| gets_entries(cluster, region, store, peer) && !is_full(peer);
         can_lead(cluster, region, store) && has_majority(region, takes_entries)
     };
     let is_leader_full = region.peers.iter().any(|peer| peer.store == leader && is_full(*peer));
@@ -91,7 +97,7 @@ fn check_full_disks<'a>(
         let is_down = |peer: Peer| cluster.peer_facts(peer.id).down_s.is_some();
         let successor = voters(region).find(|peer| !is_full(*peer) && !is_down(*peer));
         successor.is_some_and(|peer| {
-            is_reachable(cluster, region, leader, peer) && can_commit(peer.store)
+            gets_entries(cluster, region, leader, peer) && can_commit(peer.store)
         })
     } else {
         can_commit(leader)
@@ -105,11 +111,17 @@ fn check_full_disks<'a>(
     }
 }
 
-/// Whether the `leader` store may be running normally, and reaches a majority of the voters.
+/// Whether the `leader` store may be running normally, and its log entries reach a majority.
 fn can_lead(cluster: &Facts<'_>, region: &Region, leader: StoreId) -> bool {
     cluster.is_running(leader) != Some(false)
         && matches!(process_state(cluster, leader), None | Some(ProcessState::Running))
-        && has_majority(region, |peer| is_reachable(cluster, region, leader, peer))
+        && has_majority(region, |peer| gets_entries(cluster, region, leader, peer))
+}
+
+/// Whether a peer receives and confirms the log entries of the `leader` store, as far as is known.
+fn gets_entries(cluster: &Facts<'_>, region: &Region, leader: StoreId, peer: Peer) -> bool {
+    is_reachable(cluster, region, leader, peer)
+        && !cluster.message_losses.drops_entries(region.id, leader, peer.store)
 }
 
 /// Whether a peer of `region` answers the messages of the store `from`, as far as is known.
@@ -150,7 +162,11 @@ fn is_left_from_recovery(cluster: &Facts<'_>, facts: &RegionFacts<'_>) -> bool {
 }
 
 /// Reports a Region that PD is changing, or whose copy in PD differs from its leader's.
-pub(super) fn check_pd_view<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) {
+pub(super) fn check_pd_view<'a>(
+    cluster: &Facts<'_>,
+    facts: &'a RegionFacts<'a>,
+    sink: Sink<'_, 'a>,
+) {
     let region = facts.region.id;
     if facts.has_operator {
         let issue = facts.operator.map(|name| HealthIssue::OperatorUnderWay { region, name });
@@ -158,6 +174,9 @@ pub(super) fn check_pd_view<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) 
     }
     let (code, issue) = match facts.pd_mismatch {
         None => return,
+        Some(PdMismatch::Unreported) if cluster.routine.new_regions.contains(&region) => {
+            (Code::OperatorRunning, HealthIssue::UnknownToPd(region))
+        }
         Some(PdMismatch::Unreported) => (Code::RegionUnreported, HealthIssue::UnknownToPd(region)),
         Some(PdMismatch::RefusedFor(by)) => {
             (Code::RegionRefused, HealthIssue::RefusedByPd { region, by })

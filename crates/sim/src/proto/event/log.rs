@@ -4,6 +4,7 @@
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
 
+use super::routine::RoutineHistory;
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
 use crate::base::limits::{EVENT_BYTES, REPEATED_EVENT_BYTES};
 use crate::proto::event::{Event, EventKind};
@@ -132,6 +133,7 @@ pub struct EventLog {
     latest: SortedMap<EventSubject, EventId>,
     /// The index in `events` of each connection's last failure. The next one is likely to be equal.
     failures: SortedMap<(StoreId, StoreId, u8), usize>,
+    pub(crate) routine: RoutineHistory,
     bytes: u64,
 }
 
@@ -149,6 +151,7 @@ impl EventLog {
         if let Some(subject) = kind.subject() {
             self.latest.insert(subject, id);
         }
+        self.routine.record_event(at, &kind);
 
         // A failing connection repeats its event for as long as the run lasts. To save memory, the
         // event shares its content with the connection's previous failure if the two are equal.

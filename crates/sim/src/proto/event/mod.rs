@@ -22,11 +22,13 @@ mod log;
 mod log_file;
 mod recovery;
 mod repairs;
+mod routine;
 
 pub use log::{EventLog, EventSubject};
 pub use log_file::LogFile;
 pub use recovery::{ForceLeaderRefusal, RecoveryStage, StageOutput, VoteError};
 pub use repairs::{BlockedReason, OperatorEnd, OperatorName};
+pub use routine::RoutineWork;
 
 /// An immutable record of something that happened. Repeated events, such as a failed address lookup
 /// every five seconds, share their content and differ only in their time.

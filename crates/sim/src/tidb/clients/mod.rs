@@ -80,7 +80,7 @@ impl Clients {
 
     /// The Regions whose writes cannot be sent: clients have no route to them, and PD has none to
     /// give.
-    pub fn regions_without_route(&self, pd: &Pd) -> impl Iterator<Item = RegionId> {
+    pub(crate) fn regions_without_route(&self, pd: &Pd) -> impl Iterator<Item = RegionId> {
         let unroutable = self.targets.iter().filter(|(_, target)| {
             self.rates.contains_key(&(RequestKind::Write, target.table))
                 && target.route.is_none()

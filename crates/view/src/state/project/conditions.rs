@@ -10,7 +10,6 @@ use sim::raftstore::{PeerFsm, ProgressState};
 use sim::region::{Peer, Region};
 use sim::{Cluster, DeadReason, Millis, StoreId};
 
-use super::range_changes::awaits_split;
 use crate::state::cluster_view::{PeerCondition, PeerInPd};
 use crate::state::links::{FaultyLink, LinkFault};
 
@@ -33,7 +32,7 @@ pub(super) fn recorded_condition(
         Some(DeadReason::StoreTombstone) => PeerCondition::OnTombstone,
         Some(DeadReason::StoreErased) => PeerCondition::OnErasedStore,
         Some(DeadReason::NoPeerOnStore)
-            if awaits_split(cluster, region, member) || awaits_leader(cluster, region, member) =>
+            if cluster.awaits_split(region, member) || awaits_leader(cluster, region, member) =>
         {
             PeerCondition::Uninitialised
         }

@@ -17,8 +17,7 @@ use sim::region::{Key, Peer, PeerRole, Region};
 use sim::{Cluster, RegionId, StoreId, TableId};
 
 use super::conditions::{condition_since_report, live_condition, recorded_condition};
-use super::range_changes::{awaits_split, is_merged_away};
-use super::{EventCounts, LookupCounts, reuse_if_equal, reuse_slice_if_equal, startup};
+use super::{EventCounts, LookupCounts, reuse_if_equal, reuse_slice_if_equal};
 use crate::state::cluster_view::{
     Cell, CellRole, FailedLookups, LookupState, PeerCondition, PeerInPd, PeerOnDisk, ProcessState,
     RegionRow, ReplicaMatrix, SpaceState, StatusInPd, StoreView, TableView,
@@ -47,7 +46,8 @@ pub(super) fn build_matrix(
         &FaultyLink::from_faults(&faults),
     );
     let delays = reuse_slice_if_equal(previous.map(|matrix| &matrix.delays), &link_delays(&faults));
-    let obstacles = MessageObstacles::new(&faults, faulty_links.clone(), &failed_lookups, &stores);
+    let obstacles =
+        MessageObstacles { links: faulty_links.clone(), losses: cluster.message_losses() };
     let rows = cache.rows(cluster, tables, &stores, &obstacles, counts);
 
     let used_percent =
@@ -215,7 +215,7 @@ impl RowCache {
         }
 
         // Collect the current state of all Regions, and the other inputs of their rows.
-        let surveys = survey_regions(cluster, counts, &obstacles.links);
+        let surveys = survey_regions(cluster);
         let lacking_tiflash =
             cluster.tidb().tables().flat_map(|table| table.missing_regions.iter().copied());
         let mut builder = RowBuilder {
@@ -318,7 +318,7 @@ fn shared_inputs(
     // Fill the map with `extend`. `collect` would add a sorting routine to the wasm download.
     let tables = tables.iter().enumerate();
     table_names.extend(tables.map(|(index, table)| (table.id, (index, table.name.clone()))));
-    let is_startup_over = startup::is_startup_over(cluster);
+    let is_startup_over = cluster.is_startup_over();
     SharedInputs {
         stores: stores.clone(),
         obstacles: obstacles.clone(),
@@ -340,11 +340,7 @@ struct RegionSurvey<'a> {
 }
 
 /// Collects the state of every Region, in one pass over the running peers.
-fn survey_regions<'a>(
-    cluster: &'a Cluster,
-    counts: &EventCounts,
-    links: &[FaultyLink],
-) -> SortedMap<RegionId, RegionSurvey<'a>> {
+fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
     let mut surveys: SortedMap<RegionId, RegionSurvey<'_>> = SortedMap::new();
     for peer in cluster.stores().flat_map(Store::peers) {
         let survey =
@@ -361,7 +357,7 @@ fn survey_regions<'a>(
             let is_dead_learner = member.role == PeerRole::Learner
                 && info.leader.is_some()
                 && store.tombstone_of(region.id) == Some(member.id);
-            !store.is_running() || is_dead_learner || awaits_split(cluster, region, *member)
+            !store.is_running() || is_dead_learner || cluster.awaits_split(region, *member)
         };
         if region.peers.iter().all(has_no_running_peer) {
             surveys.entry(region.id).or_insert_with(|| RegionSurvey::new(region));
@@ -379,17 +375,14 @@ fn survey_regions<'a>(
 
     for survey in surveys.values_mut() {
         // During startup and routine work, the peer that is about to win counts as the leader.
-        survey.leader = survey
-            .leader
-            .or_else(|| startup::first_leader(cluster, survey.newest))
-            .or_else(|| counts.routine.incoming_leader(cluster, survey.newest, links));
+        survey.leader = survey.leader.or_else(|| cluster.incoming_leader(survey.newest));
         // Use the leader's configuration, even if another peer has applied a newer one first.
         if let Some(leader) = survey.leader {
             survey.newest = leader.region();
             add_to_digest(&mut survey.digest, [leader.id().0]);
         }
     }
-    surveys.retain(|_, survey| !(survey.lacks_peers() && is_merged_away(cluster, survey.newest)));
+    surveys.retain(|_, survey| !(survey.lacks_peers() && cluster.is_merged_away(survey.newest)));
     surveys
 }
 
@@ -474,7 +467,7 @@ impl RowBuilder<'_> {
         if survey.lacks_peers() {
             add_to_digest(&mut digest, [u64::from(self.cluster.pd().operator(region).is_some())]);
             for member in &survey.newest.peers {
-                let is_awaited = awaits_split(self.cluster, survey.newest, *member);
+                let is_awaited = self.cluster.awaits_split(survey.newest, *member);
                 add_to_digest(&mut digest, [u64::from(is_awaited)]);
             }
         }

@@ -1,18 +1,25 @@
 //! Describes the simulated cluster as [`Facts`], the input of the health rules. Facts can also be
 //! read from the files and logs of a real cluster. The simulation sees its state directly, so the
 //! fields that only serve to interpret such files stay empty or false.
+//!
+//! Start reading at [`Cluster::facts`]. The other files tell passing states from faults.
+
+mod range_changes;
+mod routine;
+mod startup;
 
 use std::borrow::Cow;
 
 use super::Cluster;
-use crate::base::ids::{PeerId, RegionId};
+use crate::base::ids::{PeerId, RegionId, TableId};
 use crate::base::region::{Key, Peer, Region};
-use crate::base::sorted::{SortedMap, SortedSet, StableSort};
-use crate::base::store::StoreMeta;
+use crate::base::sorted::{SortedSet, StableSort};
+use crate::base::store::{Engine, StoreMeta};
 use crate::health::recovery::RecoveryAssessment;
 use crate::health::{
-    Facts, FailedLookup, LeaderState, PdMismatch, PeerFacts, ProcessState, RecoveryFacts,
-    RegionFacts, SchedulingFacts, SpaceState, StoreFacts, StoreRecordState, TableFacts,
+    Facts, FailedLookup, LeaderState, MessageLosses, PdMismatch, PeerFacts, ProcessState,
+    RecoveryFacts, RegionFacts, RoutineFacts, SchedulingFacts, SpaceState, StoreFacts,
+    StoreRecordState, TableFacts,
 };
 use crate::pd::region_tree::RegionInfo;
 use crate::pd::store_load::is_low_space;
@@ -44,11 +51,48 @@ impl Cluster {
     /// The cluster's current state, for the health rules.
     pub fn facts(&self) -> Facts<'_> {
         let (regions, peers) = self.region_facts();
-        let mut tables: Vec<TableFacts> = self.tidb.tables().map(table_facts).collect();
-        tables.stable_sort_by_key(|table| table.id);
+        let mut facts = self.facts_without_tables(regions, peers);
+
+        facts.tables = self.tidb.tables().map(table_facts).collect();
+        facts.tables.stable_sort_by_key(|table| table.id);
         // TiDB keeps the definitions of its tables under the prefix `m`.
-        let metadata_ranges =
-            if tables.is_empty() { Vec::new() } else { vec![(Key::new(b"m"), Key::new(b"n"))] };
+        if !facts.tables.is_empty() {
+            facts.metadata_ranges.push((Key::new(b"m"), Key::new(b"n")));
+        }
+        mark_tables_without_learner(&mut facts);
+
+        self.add_first_elections(&mut facts);
+        self.add_routine_work(&mut facts);
+        facts
+    }
+
+    /// The part of [`Cluster::facts`] that decides whether the leaders of some Regions take writes.
+    /// Its cost does not grow with the other Regions and tables.
+    pub(super) fn facts_of_regions<'a>(
+        &'a self,
+        infos: impl Iterator<Item = &'a RegionInfo>,
+    ) -> Facts<'a> {
+        let mut regions = Vec::new();
+        let mut members = Vec::new();
+        for info in infos {
+            let peers: Vec<_> = self.stores().filter_map(|store| store.peer(info.id())).collect();
+            regions.push(self.describe_region(&peers, Some(info), &mut members));
+        }
+        self.facts_without_tables(regions, members)
+    }
+
+    /// Adds PD, the stores and the network to the facts of some Regions and their members.
+    fn facts_without_tables<'a>(
+        &'a self,
+        mut regions: Vec<RegionFacts<'a>>,
+        mut peers: Vec<(PeerId, PeerFacts)>,
+    ) -> Facts<'a> {
+        // A merged Region is gone, even if some stores have yet to apply the merge.
+        if peers.iter().any(|(_, peer)| peer.is_absent) {
+            regions.retain(|listed| !self.is_merged_away(listed.region));
+        }
+        peers.stable_sort_by_key(|(peer, _)| *peer);
+
         let members = self.pd.members();
         Facts {
             behaviors: Some(self.behaviors()),
@@ -62,16 +106,16 @@ impl Cluster {
                 .map(|store| (store.id(), self.store_facts(store)))
                 .collect(),
             regions,
-            metadata_ranges,
-            peers,
-            tables,
+            metadata_ranges: Vec::new(),
+            peers: peers.into_iter().collect(),
+            tables: Vec::new(),
             rules: Cow::Borrowed(self.pd.rule_set()),
             max_replicas: Some(self.pd.max_replicas()),
             scheduling: self.scheduling_facts(),
             recovery: Some(self.recovery_facts()),
             cut_links: self.cut_link_ends(),
-            // Only the view adds these. The waits and goals of saved runs are judged without them.
-            dropping_links: SortedSet::new(),
+            message_losses: self.message_losses(),
+            routine: RoutineFacts::default(),
             failed_lookups: self.stores.values().flat_map(failed_lookups).collect(),
 
             // All lists are complete, and no evidence has to come from logs.
@@ -154,9 +198,9 @@ impl Cluster {
         }
     }
 
-    /// The facts of every Region that a running store or PD knows, in key order. The map has the
+    /// The facts of every Region that a running store or PD knows, in key order. The list has the
     /// facts of the members, but only of those about which there is something to report.
-    fn region_facts(&self) -> (Vec<RegionFacts<'_>>, SortedMap<PeerId, PeerFacts>) {
+    fn region_facts(&self) -> (Vec<RegionFacts<'_>>, Vec<(PeerId, PeerFacts)>) {
         // Describe the Regions that have running peers. Sorting groups the peers by Region.
         let mut running: Vec<&PeerFsm> = self.stores.values().flat_map(Store::peers).collect();
         running.stable_sort_by_key(|peer| peer.region_id());
@@ -182,8 +226,7 @@ impl Cluster {
         // Regions that have only uninitialized peers have no range yet, and come last.
         regions
             .stable_sort_by_key(|facts| (!facts.has_range, &facts.region.start, facts.region.id));
-        members.stable_sort_by_key(|(peer, _)| *peer);
-        (regions, members.into_iter().collect())
+        (regions, members)
     }
 
     /// The facts of one Region, from its running `peers` and PD's record `info`. Also appends the
@@ -204,7 +247,7 @@ impl Cluster {
         let operator = self.pd.operator(region.id).map(|operator| operator.name);
         let is_changing = operator.is_some() && leader.is_some();
         for member in &region.peers {
-            let facts = self.peer_facts(region.id, *member, peers, reported, is_changing);
+            let facts = self.peer_facts(region, *member, peers, reported, is_changing);
             if facts != PeerFacts::default() {
                 members.push((member.id, facts));
             }
@@ -228,7 +271,7 @@ impl Cluster {
     /// says whether the Region's leader is executing an operator.
     fn peer_facts(
         &self,
-        region: RegionId,
+        region: &Region,
         member: Peer,
         running: &[&PeerFsm],
         info: Option<&RegionInfo>,
@@ -240,9 +283,10 @@ impl Cluster {
             Some(_) => None,
             None => self.stores.get(&member.store).filter(|store| store.is_running()),
         };
-        let is_absent = store_without_peer.is_some();
+        let awaits_split = store_without_peer.is_some() && self.awaits_split(region, member);
+        let is_absent = store_without_peer.is_some() && !awaits_split;
         let is_destroyed = store_without_peer.is_some_and(|store| {
-            store.peer(region).is_none() && store.tombstone_of(region) == Some(member.id)
+            store.peer(region.id).is_none() && store.tombstone_of(region.id) == Some(member.id)
         });
         // An operator adds the member first. Its store creates the peer with the first message.
         let is_being_added = is_absent && is_changing && !is_destroyed;
@@ -252,7 +296,9 @@ impl Cluster {
         PeerFacts {
             down_s: down.map(|(_, seconds)| *seconds),
             is_pending: info.is_some_and(|info| info.is_pending(member.id)),
-            is_empty: is_being_added || peer.is_some_and(|peer| !peer.is_initialized()),
+            is_empty: awaits_split
+                || is_being_added
+                || peer.is_some_and(|peer| !peer.is_initialized()),
             is_absent,
             is_destroyed,
             // The simulation has no witnesses, and no doubt about its own state.
@@ -323,6 +369,19 @@ impl Cluster {
         }
     }
 
+    /// The messages that never arrive although their link is not cut.
+    pub fn message_losses(&self) -> MessageLosses {
+        let mut missing_addresses = SortedSet::new();
+        for FailedLookup { by, target, is_blacklisted } in self.stores().flat_map(failed_lookups) {
+            // A retry can succeed at any moment, unless PD has no record of its target.
+            let is_lasting = is_blacklisted || !self.pd.stores().contains_key(&target);
+            if is_lasting && self.store(target).is_some_and(Store::is_running) {
+                missing_addresses.insert((by, target));
+            }
+        }
+        MessageLosses { total_drops: self.ctx.network.total_drops(), missing_addresses }
+    }
+
     /// The links that are cut in at least one direction, each with its smaller end first.
     fn cut_link_ends(&self) -> SortedSet<(Node, Node)> {
         let mut cuts = SortedSet::new();
@@ -355,6 +414,21 @@ fn table_facts(table: &Table) -> TableFacts {
         tiflash_replicas: Some(table.replica_count.max(table.held_replica_count.unwrap_or(0))),
         is_tiflash_ready: Some(!table.awaits_tiflash()),
         ..TableFacts::new(table.id)
+    }
+}
+
+/// Marks each table as not ready of which some Region has no member on TiFlash. TiDB asks for the
+/// progress only from time to time, and until then calls the replica ready.
+fn mark_tables_without_learner(facts: &mut Facts<'_>) {
+    let mut without_learner: SortedSet<TableId> = SortedSet::new();
+    for listed in &facts.regions {
+        let mut peers = listed.region.peers.iter();
+        if !peers.any(|peer| facts.engine(peer.store) == Some(Engine::TiFlash)) {
+            without_learner.extend(facts.tiflash_tables_of(listed).map(|table| table.id));
+        }
+    }
+    for table in facts.tables.iter_mut().filter(|table| without_learner.contains(&table.id)) {
+        table.is_tiflash_ready = Some(false);
     }
 }
 

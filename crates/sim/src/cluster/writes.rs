@@ -1,0 +1,44 @@
+//! Whether writes work. The page, the condition `writable` and the judge of exercises all ask here,
+//! and the health rules decide.
+
+use super::Cluster;
+use crate::base::ids::{RegionId, TableId};
+use crate::base::region::Key;
+use crate::base::sorted::SortedMap;
+use crate::health::{Code, Diagnosis};
+use crate::proto::event::RecoveryStage;
+use crate::proto::request::ReadFrom;
+
+impl Cluster {
+    /// The Regions that take no writes, each with the finding that says why. A write also needs a
+    /// timestamp from PD.
+    pub fn outages(&self) -> SortedMap<RegionId, Code> {
+        self.outages_in(&Diagnosis::from_facts(&self.facts()))
+    }
+
+    /// Like [`Cluster::outages`], for a caller that has diagnosed [`Cluster::facts`] already.
+    pub fn outages_in(&self, diagnosis: &Diagnosis) -> SortedMap<RegionId, Code> {
+        let mut outages = diagnosis.outages();
+        // PD forgets all Regions at the end of a recovery. Until a Region's leader has reported
+        // again, clients that have lost their route cannot write to it.
+        if self.pd.recovery().stage() == RecoveryStage::Finished {
+            for region in self.clients.regions_without_route(&self.pd) {
+                outages.entry(region).or_insert(Code::RegionUnreported);
+            }
+        }
+        outages
+    }
+
+    /// Whether any client can write every row of a table at this instant: none of its Regions has
+    /// an outage, and even a client without cached routes finds their leaders.
+    pub fn is_writable(&self, table: TableId) -> bool {
+        // A read of all rows takes the same routes.
+        if self.count_rows_of(table, ReadFrom::TiKv).is_err() {
+            return false;
+        }
+        let start = Key::record_prefix(table);
+        let end = Key::table_prefix(TableId(table.0 + 1));
+        let facts = self.facts_of_regions(self.pd.regions_in(&start, &end));
+        Diagnosis::from_facts(&facts).outages().is_empty()
+    }
+}
