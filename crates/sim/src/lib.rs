@@ -168,6 +168,6 @@ pub use proto::event::{Event, EventKind};
 pub use proto::refusal::Refusal;
 pub use proto::setting::{ScheduleConfig, Setting};
 pub use proto::setup::{Setup, SetupError};
-pub use runtime::client_stats::ClientStats;
+pub use runtime::client_stats::{ClientStats, DiscardedWrites};
 pub use runtime::traffic;
 pub use tidb::clients::Clients;

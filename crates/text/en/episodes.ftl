@@ -285,6 +285,10 @@ episode-restarted-and-back = { $count ->
    *[other] { $stores } restarted, and are back at work
 }
 episode-back-and-leads = { $store } is back, and leads Region { $region }
+episode-writes-discarded = { $count ->
+    [one] The old leader's { $count } uncommitted write was discarded. It was never confirmed to a client.
+   *[other] The old leader's { $count } uncommitted writes were discarded. None was confirmed to a client.
+}
 episode-got-missed-writes = Any missed writes have arrived, so the replicas there count towards the majority again.
 episode-removed-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }. It adds a new one if the Region has too few.
 episode-replaced-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }, and has put a new one on { $new }.

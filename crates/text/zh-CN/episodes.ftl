@@ -251,6 +251,9 @@ episode-restarted-and-back = { $count ->
    *[other] { $stores } 已重启，并恢复工作
 }
 episode-back-and-leads = { $store } 已恢复，并担任 Region { $region } 的 Leader
+episode-writes-discarded = { $count ->
+   *[other] 旧 Leader 上 { $count } 次未提交的写入已被丢弃，它们从未向客户端确认过。
+}
 episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
 episode-removed-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本。如果副本不够，PD 会再补一个。
 episode-replaced-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本，并在 { $new } 上放了一个新副本。

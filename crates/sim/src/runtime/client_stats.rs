@@ -3,7 +3,7 @@
 
 use std::ops::RangeInclusive;
 
-use crate::base::ids::{RegionId, TableId};
+use crate::base::ids::{Millis, RegionId, TableId};
 use crate::base::region::{Key, Region};
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::proto::request::{RequestKind, RequestOutcome, SqlError};
@@ -18,6 +18,7 @@ pub struct ClientStats {
     /// By region and the table that was written to.
     acknowledged: SortedMap<(RegionId, TableId), AcknowledgedWrites>,
     lost: SortedMap<(RegionId, TableId), u64>,
+    discarded: SortedMap<RegionId, DiscardedWrites>,
     /// The regions that recovery has created empty.
     empty_regions: Vec<Region>,
     /// Indexed by request kind.
@@ -37,7 +38,23 @@ struct AcknowledgedWrites {
     runs: Vec<(u64, u64)>,
 }
 
+/// Uncommitted writes in a peer's log that the entries of a newer leader have replaced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DiscardedWrites {
+    pub at: Millis,
+    pub count: usize,
+}
+
 impl ClientStats {
+    /// The writes that were last discarded in each Region.
+    pub fn discarded_writes(&self) -> &SortedMap<RegionId, DiscardedWrites> {
+        &self.discarded
+    }
+
+    pub(crate) fn record_discarded(&mut self, region: RegionId, at: Millis, count: usize) {
+        self.discarded.insert(region, DiscardedWrites { at, count });
+    }
+
     /// The number of attempts of this kind with this outcome, in all Regions.
     pub fn total(&self, kind: RequestKind, outcome: RequestOutcome) -> u64 {
         self.regions.values().map(|counts| counts[kind as usize][outcome as usize]).sum()

@@ -22,7 +22,7 @@ use sim::message::GetStoreError;
 pub use sim::pd::unsafe_recovery::StoreProgress as PlanProgress;
 use sim::region::{Peer, PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
-use sim::{Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
+use sim::{DiscardedWrites, Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 
 use crate::state::affected::AffectedTable;
 use crate::state::findings::Findings;
@@ -45,6 +45,8 @@ pub struct ClusterView {
     pub affected_tables: Rc<[AffectedTable]>,
     /// The indexes of the committed log entries that each Region lost in its latest recovery.
     pub lost_entries: Rc<SortedMap<RegionId, RangeInclusive<u64>>>,
+    /// The uncommitted writes that were last discarded in each Region.
+    pub discarded_writes: Rc<SortedMap<RegionId, DiscardedWrites>>,
     /// The result of the health rules.
     pub findings: Rc<Findings>,
     pub totals: ClusterTotals,

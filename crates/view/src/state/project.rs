@@ -68,6 +68,10 @@ impl Projector {
                 &AffectedTable::all(cluster),
             ),
             lost_entries: self.counts.lost_entries.clone(),
+            discarded_writes: reuse_if_equal(
+                previous.as_ref().map(|view| &view.discarded_writes),
+                cluster.client_stats().discarded_writes().clone(),
+            ),
             findings,
             totals,
             writes: WriteCounts::from_stats(cluster.client_stats()),

@@ -564,6 +564,14 @@ impl PeerFsm {
 
     /// Writes the new log entries and the hard state of a `Ready` to the peer's storage.
     fn persist(&mut self, ready: &raft::Ready, ctx: &mut Context) {
+        if let Some(first) = ready.entries().first() {
+            let replaced = self.node.store().entries_from(first.index);
+            let writes = replaced.filter(|entry| super::proposal::is_write(entry)).count();
+            if writes > 0 {
+                ctx.client_stats.record_discarded(self.region_id(), ctx.now, writes);
+            }
+        }
+
         self.node.mut_store().append(ready.entries());
         let disk_ms = ctx.machines.disk_delay_ms(self.store);
         if disk_ms > 0 && !ready.entries().is_empty() {

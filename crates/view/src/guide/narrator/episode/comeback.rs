@@ -7,7 +7,7 @@ use text::text;
 
 use super::action::Action;
 use super::replicas::affected_rows;
-use super::{Episode, Mechanism, Statement};
+use super::{Episode, Mechanism, Statement, Urgency};
 use crate::ClusterView;
 use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow, TiupState};
 use crate::state::links::LinkFault;
@@ -100,6 +100,23 @@ fn explain_catching_up(episode: &Episode<'_>, stores: &[StoreId]) -> String {
         }
         Some(_) | None => text!(lang, "episode-missed-writes-from", leader, region),
     }
+}
+
+/// Lets the outcome of a repair say what became of the writes that a deposed leader had accepted.
+/// They are replaced within moments, but are what the visitor wanted to know.
+pub(super) fn with_discarded_writes(episode: &Episode<'_>, stage: Statement) -> Statement {
+    let is_repair = matches!(episode.action, Action::Start(_) | Action::RestoreLinks(_));
+    if !is_repair || stage.urgency != Urgency::Healthy {
+        return stage;
+    }
+    let since_action = episode.view.discarded_writes.iter().filter(|(region, discarded)| {
+        episode.is_about(**region) && discarded.at >= episode.events[0].at
+    });
+    let count: usize = since_action.map(|(_, discarded)| discarded.count).sum();
+    if count == 0 {
+        return stage;
+    }
+    Statement { sentence: text!(episode.lang, "episode-writes-discarded", count), ..stage }
 }
 
 /// The store that led a Region before the `present` leader.

@@ -197,7 +197,8 @@ impl<'a> Episode<'a> {
             | Action::Tiup { .. }
             | Action::Other(_) => None,
         };
-        Some(stage.unwrap_or_else(|| plain::stage(self)))
+        let stage = stage.unwrap_or_else(|| plain::stage(self));
+        Some(comeback::with_discarded_writes(self, stage))
     }
 
     /// A Region as it was before the action, if that is known.
