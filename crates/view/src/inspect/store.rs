@@ -14,6 +14,7 @@ use super::{
 };
 use crate::Lang;
 use crate::state::entity::EntityRef;
+use crate::state::links::{FaultyLink, LinkFault};
 use crate::why::Question;
 use crate::words::phrases;
 
@@ -117,10 +118,11 @@ fn resolver_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBloc
     targets.extend(store.resolver().entries().map(|(id, _)| id));
     targets.extend(client.connections().map(|(id, _)| id.target));
 
+    let links = FaultyLink::from_faults(&cluster.faults());
     for target in targets {
         let cached = store.resolver().entries().find(|(id, _)| *id == target);
         let address = cell_or_dash(cached.map(|(_, entry)| &entry.address));
-        let (state, is_lookup_failing) = connection_cell(cluster, store, target, lang);
+        let (state, is_lookup_failing) = connection_cell(cluster, store, target, &links, lang);
         let row = block.add_row(store_label(cluster, target), vec![address, state]);
         row.link_to(EntityRef::Store(target));
         if is_lookup_failing {
@@ -150,6 +152,7 @@ fn connection_cell(
     cluster: &Cluster,
     store: &Store,
     target: StoreId,
+    links: &[FaultyLink],
     lang: Lang,
 ) -> (InspectorCell, bool) {
     let client = store.client();
@@ -163,7 +166,7 @@ fn connection_cell(
     };
 
     let mut value = match &worst.phase {
-        Phase::Established { .. } => toned_cell(lang.text("inspect-connected"), Tone::Good),
+        Phase::Established { .. } => established_cell(cluster, store.id(), target, links, lang),
         Phase::Connecting { .. } => toned_cell(lang.text("connecting"), Tone::Busy),
         Phase::Resolving => toned_cell(lang.text("resolver-asking-pd"), Tone::Busy),
         Phase::BackingOff { until } => {
@@ -181,6 +184,29 @@ fn connection_cell(
         value.text = format!("{} · {}", value.text, lang.text("inspect-paused"));
     }
     (value, worst.is_resolve_loop())
+}
+
+/// Describes a connection that the store `from` takes for established. A dead one stays so until a
+/// keepalive ping times out.
+fn established_cell(
+    cluster: &Cluster,
+    from: StoreId,
+    to: StoreId,
+    links: &[FaultyLink],
+    lang: Lang,
+) -> InspectorCell {
+    let does_target_answer =
+        cluster.store(to).is_some_and(Store::is_running) && !cluster.is_paused(to);
+    let (key, tone) = match FaultyLink::find(links, from.into(), to.into()) {
+        Some(LinkFault::Cut) => ("inspect-cut-unnoticed", Tone::Bad),
+        _ if cluster.is_paused(from) => ("inspect-stalled", Tone::Bad),
+        _ if !does_target_answer => ("inspect-silent-unnoticed", Tone::Bad),
+        Some(LinkFault::DropsAll(_)) => ("inspect-connected-dropping", Tone::Bad),
+        Some(LinkFault::Unreliable) => ("inspect-connected-unreliable", Tone::Busy),
+        Some(LinkFault::Slow(_)) => ("inspect-connected-slow", Tone::Busy),
+        None => ("inspect-connected", Tone::Good),
+    };
+    toned_cell(lang.text(key), tone)
 }
 
 /// Ranks the phases of a connection: the higher, the further from being established.

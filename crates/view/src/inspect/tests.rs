@@ -132,3 +132,22 @@ fn a_recovery_is_shown_stage_by_stage_with_each_stores_plan() {
     let blocks = of(Tab::Recovery, &test_clusters::healthy());
     assert!(printed(&blocks, "Stages", "state").starts_with("Idle"));
 }
+
+#[test]
+fn a_connection_is_good_only_if_its_link_and_its_target_work() {
+    for (fault, tone, text) in [
+        ("cut 4 2", Tone::Good, "connected"),
+        ("cut 4 1", Tone::Bad, "cut, not noticed yet"),
+        ("pause store 1", Tone::Bad, "silent, not noticed yet"),
+        ("drop 100% 1 <-> 4", Tone::Bad, "connected, drops messages"),
+        ("delay 1 4 2s", Tone::Busy, "connected, slow"),
+    ] {
+        let mut cluster = test_clusters::healthy();
+        let Ok(commands::Request::Command(command)) = commands::parse(fault) else {
+            panic!("{fault}")
+        };
+        cluster.apply(&command).expect(fault);
+        let row = printed(&of(Tab::Store, &cluster), "Address cache", "TiKV 1");
+        assert!(row.ends_with(&format!("{}{text}", tone.symbol())), "{fault}: {row}");
+    }
+}

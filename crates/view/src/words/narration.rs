@@ -17,7 +17,7 @@ use text::text;
 use crate::Lang;
 use crate::state::cluster_view::TableView;
 
-pub use significance::{EventFailure, Importance, Significance, significance};
+pub use significance::{EventFailure, Importance, Significance, is_listed, significance};
 
 /// An event's description, with the event's importance.
 #[derive(Clone, Debug, PartialEq, Eq)]

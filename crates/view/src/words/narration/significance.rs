@@ -1,9 +1,9 @@
 //! Classifies events for the user: how important each is, whether it is a failure, and which
 //! release behavior decided it.
 
-use sim::event::{BlockedReason, DestroyReason, RecoveryStage};
+use sim::event::{BlockedReason, DestroyReason, OperatorEnd, RecoveryStage};
 use sim::message::GetStoreError;
-use sim::{EventKind as E, RegionId, StoreId};
+use sim::{Cluster, Event, EventKind as E, RegionId, StoreId};
 
 use crate::words::behavior::ReleaseBehavior;
 
@@ -51,6 +51,17 @@ impl Significance {
 
     fn decided_by(self, behavior: ReleaseBehavior) -> Significance {
         Significance { behavior: Some(behavior), ..self }
+    }
+}
+
+/// Whether the list of events shows an event. Elections and PD's operators are too many to be
+/// notable, which would stop the clock at each. But they are how a cluster responds to an action.
+pub fn is_listed(event: &Event) -> bool {
+    match &event.kind {
+        E::BecameLeader { .. } => event.at >= Cluster::STARTUP_END,
+        E::OperatorCreated { .. } => true,
+        E::OperatorEnded { status, .. } => *status != OperatorEnd::Success,
+        kind => significance(kind).importance >= Importance::Notable,
     }
 }
 
