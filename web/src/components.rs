@@ -7,6 +7,7 @@
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "these matches only decide what is drawn")]
 
+mod advice;
 mod overlays;
 mod fold;
 mod indented_json;

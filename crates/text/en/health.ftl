@@ -16,12 +16,30 @@ issue-rows-without-region = Some rows of the table belong to no Region
 issue-lookup = Store { $by } looks up the address of store { $store } without end: PD has no record of it
 issue-offline-at-risk = Store { $store } is running and Offline: when an unsafe recovery finishes, PD may mark it as Tombstone with the peers on it
 advice-pending = Looking for a fix in a copy of this cluster…
-advice-fix = To fix it (tried in a copy of this cluster: healthy after { $time }):
-advice-wait = No command is needed (tried in a copy of this cluster: healthy after { $time })
-advice-if-lost = Only if the stores { $stores } can never return. Never start them again with their old data (tried in a copy of this cluster: healthy after { $time }, { $writes ->
-    [one] { $writes } acknowledged write lost
-   *[other] { $writes } acknowledged writes lost
-}):
+advice-title = What helps
+advice-commands = Commands
+advice-fix = What helps:
+advice-wait = No command is needed
+advice-if-lost = Only if the stores { $stores } can never return. Never start them again with their old data:
+advice-if-data-lost = If the data of { $stores } is lost: { $repair }
+advice-never-start = Afterwards, never start { $stores } with the old data.
+advice-tried = Tried in a copy: { $result }.
+advice-tried-in = Tried in a copy of { $releases }: { $result }.
+advice-ends-healthy = the cluster is healthy after { $time }
+advice-ends-writable = writes work after { $time }
+advice-ends-cured = this problem is gone after { $time }
+advice-still-broken = Still broken: { $faults }.
+advice-still-broken-in = Still broken in { $releases }: { $faults }.
+advice-and = { $first }; { $next }
+advice-unwritable = { $tables } cannot be written
+advice-no-tiflash = { $count ->
+    [one] { $tables } has no working TiFlash replica
+   *[other] { $tables } have no working TiFlash replica
+}
+advice-lost-writes = { $count ->
+    [one] { $count } acknowledged write is lost.
+   *[other] { $count } acknowledged writes are lost.
+}
 advice-none = No fix was found: nothing that was tried in a copy of this cluster made it healthy within 30 minutes
 issue-epochs = The epoch (version/conf_ver) of Region { $region } is { $pd } in PD and { $leader } on its leader
 issue-member = { $role } { $peer } of Region { $region } on store { $store }

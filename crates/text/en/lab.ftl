@@ -513,7 +513,6 @@ why-decided-by = depends on
 why-go-there = Go to this moment
 why-not-so = No event in this cluster explains this yet.
 why-in-world = Show the causes in cluster
-why-fix = Commands that repair it
 why-details = The chain of causes
 why-details-with-log = The chain of causes and the log
 why-state = { $state }.

@@ -13,9 +13,28 @@ issue-rows-without-region = 表的部分行不属于任何 Region
 issue-lookup = store { $by } 不断解析 store { $store } 的地址：PD 没有它的记录
 issue-offline-at-risk = store { $store } 正在运行，且处于 Offline 状态：unsafe recovery 结束时，PD 可能把它连同上面的 peer 标记为 Tombstone
 advice-pending = 正在当前集群的拷贝中寻找修复方法……
-advice-fix = 修复方法（已在当前集群的拷贝中验证：{ $time } 后恢复健康）：
-advice-wait = 无需执行命令（已在当前集群的拷贝中验证：{ $time } 后恢复健康）
-advice-if-lost = 仅当 store { $stores } 无法恢复时使用，此后切勿再用旧数据启动它们（已在当前集群的拷贝中验证：{ $time } 后恢复健康，丢失 { $writes } 次已确认的写入）：
+advice-title = 解决办法
+advice-commands = 命令
+advice-fix = 解决办法：
+advice-wait = 无需执行命令
+advice-if-lost = 仅当 store { $stores } 无法恢复时使用，此后切勿再用旧数据启动它们：
+advice-if-data-lost = 如果 { $stores } 的数据已丢失：{ $repair }
+advice-never-start = 此后切勿再用旧数据启动 { $stores }。
+advice-tried = 已在集群的拷贝中试过：{ $result }。
+advice-tried-in = 已在 { $releases } 的拷贝中试过：{ $result }。
+advice-ends-healthy = { $time } 后集群恢复健康
+advice-ends-writable = { $time } 后写入恢复
+advice-ends-cured = { $time } 后这个问题消失
+advice-still-broken = 仍有故障：{ $faults }。
+advice-still-broken-in = { $releases } 中仍有故障：{ $faults }。
+advice-and = { $first }；{ $next }
+advice-unwritable = { $tables } 无法写入
+advice-no-tiflash = { $count ->
+   *[other] { $tables } 没有可用的 TiFlash 副本
+}
+advice-lost-writes = { $count ->
+   *[other] 丢失 { $count } 次已确认的写入。
+}
 advice-none = 没有找到修复方法：在当前集群的拷贝中尝试过的操作都无法在 30 分钟内使其恢复健康
 issue-epochs = Region { $region } 的 epoch（version/conf_ver）在 PD 中是 { $pd }，在 leader 上是 { $leader }
 issue-member = Region { $region } 在 store { $store } 上的 { $role } { $peer }

@@ -492,7 +492,6 @@ why-decided-by = 取决于
 why-go-there = 跳到此时刻
 why-not-so = 该集群中尚无事件可以解释。
 why-in-world = 查看其他集群中的原因
-why-fix = 修复命令
 why-details = 因果链
 why-details-with-log = 因果链和日志
 why-state = { $state }。

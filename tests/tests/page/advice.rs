@@ -1,18 +1,20 @@
 //! All advice keeps its promise: what is advised at many moments of the incidents and of random
-//! runs is carried out in another copy of the run. The cluster is healthy after the time that was
+//! runs is carried out in another copy of the run. The scope is healthy after the time that was
 //! named, and only the stores that were named are given up.
 
 use std::collections::BTreeSet;
 
 use commands::{ConditionStatus, Request, Wait, wait_status};
 use diagnosis::simulated::Advice;
-use scenario::{Run, library};
+use scenario::{ClusterTarget, Run, library};
 use sim::health::HealthScope;
 use sim::ids::{MINUTE, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreState;
 use sim::{Cluster, Command, EventKind, Millis, PdCommand, RegionId, Release, Setup, StoreId};
 use sim_checks::sweep::{RandomPlan, ScriptAction};
+use view::guide::Remedy;
+use view::{Lang, Projector};
 
 /// So many moments of each incident, each twice as late as the one before: most happens early.
 const MOMENTS: u32 = 8;
@@ -174,6 +176,39 @@ fn has_lost_a_majority(cluster: &Cluster) -> bool {
             2 * voters.clone().filter(|peer| answers(id, peer)).count() <= voters.count()
         })
     })
+}
+
+#[test]
+fn advice_for_one_region_names_the_table_that_it_breaks_and_the_release() {
+    let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
+    let releases = [Release::V8_5_2, Release::V8_5_8];
+    let mut run = Run::from_releases(scenario, &releases, None).expect("it is sound");
+    run.start_step(0);
+    run.finish_script();
+    for line in ["stop store 1", "wait 40s", "stop store 2", "wait 40s"] {
+        run.issue(commands::parse(line).expect(line), ClusterTarget::All);
+        run.finish_script();
+    }
+
+    let scope = HealthScope::Region(RegionId(30));
+    let clusters = run.clusters();
+    let advice: Vec<_> =
+        clusters.iter().map(|simulated| Advice::all(&simulated.cluster, scope)).collect();
+    let view = Projector::default().project(&clusters[0].cluster);
+    let names = releases.map(|release| release.to_string());
+    let remedies = Remedy::all(&advice, &names, &view, Lang::En);
+
+    let [start, recover] = &remedies[..] else { panic!("{remedies:#?}") };
+    assert_eq!(start.title, "Start TiKV 1 and 2");
+    assert!(start.results.iter().all(|result| result.is_good), "{start:#?}");
+
+    let [with_bug, with_fix] = &recover.results[..] else { panic!("{recover:#?}") };
+    assert!(!with_bug.is_good && with_bug.sentence.contains("writes work"), "{recover:#?}");
+    assert_eq!(
+        with_bug.warnings[0],
+        "Still broken in 8.5.2: shop.stock has no working TiFlash replica."
+    );
+    assert!(with_fix.sentence.contains("8.5.8: the cluster is healthy"), "{recover:#?}");
 }
 
 mod slow {

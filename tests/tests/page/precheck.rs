@@ -10,6 +10,7 @@ use sim::store::StoreStatus;
 use sim::{EventKind, Millis, PeerId, RegionId, Release, StoreId, TableId};
 use tests::named_stores;
 use tool_output::answer::AdviceText;
+use view::Lang;
 
 const TABLE: RegionId = RegionId(20);
 
@@ -62,7 +63,7 @@ fn advice(run: &Run) -> Vec<Advice> {
 
 /// What an operator types who follows the advice, a line each.
 fn lines(advice: &[Advice]) -> Vec<Vec<String>> {
-    advice.iter().map(|advice| AdviceText::from_advice(advice).lines).collect()
+    advice.iter().map(|advice| AdviceText::from_advice(advice, Lang::En).lines).collect()
 }
 
 /// Types the advice, a command a second.

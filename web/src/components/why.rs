@@ -4,18 +4,17 @@
 use std::rc::Rc;
 
 use text::text;
-use tool_output::answer::advice_text;
 use view::Lang;
 use view::why::{Cause, CausePath};
 use view::words::clock::Elapsed;
 use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
+use super::advice::what_helps;
 use super::fold::Fold;
 use super::log;
 use super::send_on_event;
 use super::{send_if_some, with_inline_code};
-use crate::model::advice::SuggestedFix;
 use crate::model::side_panel::{SidePanelMsg, WhyAnswer};
 use crate::model::{Model, Msg};
 
@@ -80,7 +79,9 @@ impl Component for WhyPanel {
                 if props.answer.path.is_some() || props.answer.log.is_some() {
                     { cause_details(props) }
                 }
-                { for props.answer.fix.as_ref().map(|fix| suggested_fix(props, fix)) }
+                if let Some(fix) = &props.answer.fix {
+                    { what_helps(fix, &props.releases, props.lang) }
+                }
             </section>
         }
     }
@@ -181,31 +182,6 @@ fn cause_chain(props: &Props, path: &CausePath) -> Html {
                 { text!(props.lang, "why-events", count = path.event_count.saturating_sub(1)) }
             </p>
         </>
-    }
-}
-
-/// The advice on how to fix the problem, in the words of `precheck`, or a note that it is pending.
-/// Below the narrator's headline it is collapsed, because the filled button offers the repair.
-fn suggested_fix(props: &Props, fix: &SuggestedFix) -> Html {
-    let lang = props.lang;
-    let text = match &fix.advice {
-        Some(advice) => advice_text(advice, lang),
-        None => lang.text("advice-pending").to_owned(),
-    };
-    let advice = html! {
-        <div class="fix" role="status" data-testid="fix">
-            <time>{ Elapsed(fix.at).to_string() }</time>
-            <pre>{ text }</pre>
-        </div>
-    };
-    if props.answer.narrated.is_none() {
-        return advice;
-    }
-    html! {
-        <details data-testid="why-fix">
-            <summary>{ lang.text("why-fix") }</summary>
-            { advice }
-        </details>
     }
 }
 

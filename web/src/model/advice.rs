@@ -6,11 +6,11 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use scenario::{ConsoleOutcome, IssuedRequest, Query, Request, Run, SimulatedCluster};
+use sim::Cluster;
 use sim::health::HealthScope;
-use sim::{Cluster, Millis};
-use tool_output::answer::{AdviceText, Advisor, advice_text};
-use view::Lang;
+use tool_output::answer::{Advice, AdviceText, Advisor, advice_text};
 use view::why;
+use view::{ClusterView, Lang, Projector};
 
 use super::console::{Console, ConsoleEntry, EntryKind};
 use super::side_panel::{WhyAnswer, WhyQuestion};
@@ -25,7 +25,8 @@ pub(super) struct AdviceQueue {
 }
 
 struct AdviceSearch {
-    advisor: Advisor,
+    /// One for each cluster in which advice is tried.
+    advisors: Vec<Advisor>,
     destination: AdviceDestination,
 }
 
@@ -40,10 +41,10 @@ enum AdviceDestination {
 /// The advice below the answer to a *Why?* question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SuggestedFix {
-    /// The moment whose state the advice is for.
-    pub(crate) at: Millis,
-    /// The advice that has worked in a copy of the cluster; `None` while the search runs.
-    pub(crate) advice: Option<Vec<AdviceText>>,
+    /// The cluster that was asked about, at the moment that the advice is for.
+    pub(crate) view: Rc<ClusterView>,
+    /// For each cluster, the advice that has worked in a copy of it; `None` while the search runs.
+    pub(crate) advice: Option<Vec<Vec<Advice>>>,
 }
 
 impl AdviceSearch {
@@ -61,8 +62,10 @@ impl AdviceSearch {
             if advisor.has_more_to_try() {
                 let pending_answer = (EntryKind::Done, lang.text("advice-pending").to_owned());
                 let entry = ConsoleEntry::from_cluster(index, &request.to_string(), pending_answer);
-                searches
-                    .push(AdviceSearch { advisor, destination: AdviceDestination::Console(entry) });
+                searches.push(AdviceSearch {
+                    advisors: vec![advisor],
+                    destination: AdviceDestination::Console(entry),
+                });
             }
         }
         searches
@@ -115,12 +118,14 @@ impl AdviceQueue {
         // Only the searches for the console go on; there is one *Why?* panel at a time.
         self.searches.retain(|search| matches!(search.destination, AdviceDestination::Console(_)));
 
-        let cluster = &run?.clusters()[asked.cluster].cluster;
-        let advisor = Advisor::new(cluster, why::broken_scope(asked.question, cluster)?);
-        let at = cluster.now();
+        let clusters = run?.clusters();
+        let cluster = &clusters[asked.cluster].cluster;
+        let scope = why::broken_scope(asked.question, cluster)?;
+        // Commands go to all clusters, and may end differently in each release.
+        let advisors = clusters.iter().map(|other| Advisor::new(&other.cluster, scope)).collect();
         self.searches
-            .push_back(AdviceSearch { advisor, destination: AdviceDestination::WhyPanel(asked) });
-        Some(SuggestedFix { at, advice: None })
+            .push_back(AdviceSearch { advisors, destination: AdviceDestination::WhyPanel(asked) });
+        Some(SuggestedFix { view: Rc::new(Projector::default().project(cluster)), advice: None })
     }
 
     /// Does a slice of the first search. If it ends, writes its result into the console or into
@@ -131,7 +136,7 @@ impl AdviceQueue {
         answer: Option<&mut Rc<WhyAnswer>>,
         lang: Lang,
     ) -> bool {
-        let Some(AdviceSearch { advisor, destination }) = self.searches.front_mut() else {
+        let Some(AdviceSearch { advisors, destination }) = self.searches.front_mut() else {
             return false;
         };
 
@@ -142,24 +147,26 @@ impl AdviceQueue {
         });
         let answer = if is_for_open_panel { answer } else { None };
         let is_wanted = matches!(destination, AdviceDestination::Console(_)) || answer.is_some();
-        let is_unfinished = is_wanted && advisor.work(SLICE_ITEMS);
+        let is_unfinished =
+            is_wanted && advisors.iter_mut().any(|advisor| advisor.work(SLICE_ITEMS));
         if is_unfinished {
             return false;
         }
 
         // The search has ended: its result replaces the "pending" text.
-        let advice: Vec<AdviceText> =
-            advisor.advice().iter().map(AdviceText::from_advice).collect();
+        let advice: Vec<_> = advisors.iter().map(|advisor| advisor.advice().to_vec()).collect();
         match destination {
             AdviceDestination::Console(entry) => {
                 let entries = Rc::make_mut(&mut console.entries);
                 if let Some(pending) = entries.iter_mut().rfind(|other| *other == entry) {
-                    pending.text = advice_text(&advice, lang);
+                    let to_text = |advice| AdviceText::from_advice(advice, lang);
+                    let texts: Vec<_> = advice.iter().flatten().map(to_text).collect();
+                    pending.text = advice_text(&texts, lang);
                 }
             }
             AdviceDestination::WhyPanel(_) => {
                 if let Some(answer) = answer.map(Rc::make_mut) {
-                    if advice.is_empty() {
+                    if advice.iter().all(Vec::is_empty) {
                         answer.fix = None;
                     } else if let Some(fix) = &mut answer.fix {
                         fix.advice = Some(advice);

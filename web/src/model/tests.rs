@@ -326,13 +326,14 @@ fn causes_of_something_broken_end_with_what_has_fixed_it_in_a_copy() {
         model.side_panel.why_answer.clone().expect("somebody asked").fix.clone()
     };
     let pending = ask(&mut model, 6).expect("the store is stopped");
-    assert_eq!((pending.at, pending.advice), (model.run().now(), None));
+    assert_eq!((pending.view.at, pending.advice), (model.run().now(), None));
     while model.wants_frames() {
         frame(&mut model);
     }
     let answer = model.side_panel.why_answer.clone().expect("it is shown");
     let found = answer.fix.as_ref().and_then(|fix| fix.advice.as_ref()).expect("it can be started");
-    assert_eq!(found[0].lines, ["start store 6", "wait until running 6"]);
+    let lines: Vec<_> = found[0][0].steps.iter().map(ToString::to_string).collect();
+    assert_eq!(lines, ["start store 6", "wait until running 6"]);
     assert_eq!(ask(&mut model, 5), None, "nothing is wrong with it");
     assert!(!model.wants_frames(), "nobody waits for the other fix");
 }

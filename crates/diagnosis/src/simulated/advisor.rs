@@ -1,25 +1,29 @@
-//! Finds *advice* for a simulated cluster: commands that have made a copy of it healthy. One
+//! Finds *advice* for a simulated cluster: commands that have cured one part of a copy. One
 //! *attempt* assumes that stopped stores can be started again, and a second that they are lost.
 
 use ::commands::Request;
 use sim::health::HealthScope;
 use sim::{Cluster, Command, Replay, StoreId};
 
-use super::StoppedStores;
 use super::attempt::CureAttempt;
+use super::{Ending, PlayableCure, StoppedStores};
 
-/// The steps that made a copy of the cluster pass the health check, and their cost.
+/// The steps that made one scope pass the health check in a copy of the cluster, and their cost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Advice {
     /// The commands and waits; empty if time alone helps. Typing a command takes a second, which is
     /// not part of any wait.
     pub steps: Vec<Request>,
-    /// How long it took altogether, in simulated milliseconds.
+    /// The cures that the steps carry out.
+    pub cures: Vec<PlayableCure>,
+    /// How long it took until the scope was healthy, in simulated milliseconds.
     pub takes_ms: u64,
     /// The stores that can never return afterwards.
     pub gives_up: Vec<StoreId>,
     /// Acknowledged writes that are lost by it.
     pub lost_writes: u64,
+    /// How the whole cluster ended.
+    pub ending: Ending,
 }
 
 /// Searches for advice in slices of work, so that a page stays responsive.
@@ -77,10 +81,10 @@ impl Advisor {
     /// to try.
     pub fn work(&mut self, mut budget: usize) -> bool {
         let Some(attempt) = &mut self.attempt else { return false };
-        let Some(has_helped) = attempt.work(&mut budget) else { return true };
-        if has_helped {
-            self.advice.push(attempt.advice());
+        if !attempt.work(&mut budget) {
+            return true;
         }
+        self.advice.extend(attempt.advice.take());
 
         // If all advice so far relies on starting stores, or there is none, try again as if they
         // were lost.

@@ -1,5 +1,6 @@
 //! One attempt to cure a copy of a simulated cluster: diagnose it, type the whole *cure* (the steps
-//! that end one finding), and diagnose again, until it is healthy or time is up.
+//! that end one finding), and diagnose again, until its scope is healthy or time is up. Then watch
+//! how the whole copy ends.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -9,7 +10,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreState;
 use sim::{Cluster, Command, Millis, PdCommand, Replay, StoreId};
 
-use super::{Advice, PlayableCure, StoppedStores, playable_cures};
+use super::{Advice, Ending, PlayableCure, StoppedStores, playable_cures};
 
 /// How often the copy is diagnosed, in simulated milliseconds.
 const DIAGNOSE_EVERY_MS: u64 = 5 * SECOND;
@@ -20,10 +21,17 @@ const TYPING_MS: u64 = SECOND;
 const SETTLE_MS: u64 = 90 * SECOND;
 /// An attempt fails after this time. An operator that moves data may take ten minutes.
 const LIMIT_MS: u64 = 30 * MINUTE;
+/// The time that the rest of the cluster gets to become healthy. A hibernated leader pings its
+/// members every five minutes, and reports within another.
+const AFTERMATH_MS: u64 = 7 * MINUTE;
 
 /// An attempt, with its own copy of the cluster.
 pub(super) struct CureAttempt {
     pub(super) stopped: StoppedStores,
+    /// The result, once the scope is healthy.
+    pub(super) advice: Option<Advice>,
+    /// The whole cluster as it was last seen before that.
+    ending: Ending,
     scope: HealthScope,
     replay: Replay,
     cluster: Cluster,
@@ -34,7 +42,7 @@ pub(super) struct CureAttempt {
     /// The commands typed so far, with the waits between them.
     steps: Vec<Request>,
     /// The cures so far. One that has not helped once does not help a second time.
-    tried_cures: Vec<Vec<Request>>,
+    tried_cures: Vec<PlayableCure>,
     /// The rest of the present cure.
     pending_requests: VecDeque<Request>,
     /// When the next step or diagnosis is due.
@@ -56,6 +64,8 @@ impl CureAttempt {
     pub(super) fn new(replay: Replay, scope: HealthScope, stopped: StoppedStores) -> CureAttempt {
         CureAttempt {
             stopped,
+            advice: None,
+            ending: Ending::default(),
             scope,
             cluster: replay.start(),
             replay,
@@ -71,38 +81,54 @@ impl CureAttempt {
     }
 
     /// Continues the attempt, and deducts the simulation events from `budget`. Returns whether the
-    /// cluster was cured, or `None` if the budget ran out first.
-    pub(super) fn work(&mut self, budget: &mut usize) -> Option<bool> {
+    /// attempt is over.
+    pub(super) fn work(&mut self, budget: &mut usize) -> bool {
         // The copy first has to replay the original's history.
         if !self.replay.catch_up(&mut self.cluster, budget) {
-            return None;
+            return false;
         }
-        let deadline = self.start_measuring().after(LIMIT_MS);
+        let began = self.start_measuring();
 
         while self.cluster.advance_bounded(self.next_due, budget) {
-            // Remember which stores ran, to notice at the end if a live one was given up.
-            let running = self.cluster.stores().filter(|store| store.is_running());
-            self.stores_that_ran.extend(running.map(|store| store.id()));
-
-            // Finish the current cure before diagnosing again.
-            if let Some(request) = self.pending_requests.pop_front() {
-                if !self.carry_out(request) {
-                    return Some(false);
-                }
+            let elapsed_ms = self.cluster.now().since(began);
+            let goes_on = if let Some(Advice { ending, takes_ms, .. }) = &mut self.advice {
+                ending.sample_writes(&self.cluster, elapsed_ms);
+                ending.sample_faults(&self.cluster, elapsed_ms);
+                self.next_due = self.cluster.now().after(DIAGNOSE_EVERY_MS);
+                ending.healthy_after_ms.is_none() && elapsed_ms < *takes_ms + AFTERMATH_MS
             } else {
-                let issues = self.cluster.health_of(self.scope);
-                // Once the cluster is healthy and stays so, the attempt is over. It is no success
-                // if the cures have cost a live store's data.
-                if issues.is_empty() && !self.is_about_to_change() {
-                    return Some(!self.has_lost_a_live_store());
-                }
-                self.start_next_cure(&issues);
-            }
-            if self.cluster.now() >= deadline {
-                return Some(false);
+                self.ending.sample_writes(&self.cluster, elapsed_ms);
+                elapsed_ms <= LIMIT_MS && self.take_step()
+            };
+            if !goes_on {
+                return true;
             }
         }
-        None
+        false
+    }
+
+    /// Types the next request, or diagnoses the scope. Returns `false` if the attempt has failed.
+    fn take_step(&mut self) -> bool {
+        // Remember which stores ran, to notice at the end if a live one was given up.
+        let running = self.cluster.stores().filter(|store| store.is_running());
+        self.stores_that_ran.extend(running.map(|store| store.id()));
+
+        // Finish the current cure before diagnosing again.
+        if let Some(request) = self.pending_requests.pop_front() {
+            return self.carry_out(request);
+        }
+        let issues = self.cluster.health_of(self.scope);
+        if !issues.is_empty() || self.is_about_to_change() {
+            self.start_next_cure(&issues);
+            return true;
+        }
+
+        // A healthy scope is no success if the cures have cost a live store's data.
+        if self.has_lost_a_live_store() {
+            return false;
+        }
+        self.advice = Some(self.current_advice());
+        true
     }
 
     /// On the first call, records the baseline and makes the first diagnosis due. Returns the time
@@ -138,12 +164,13 @@ impl CureAttempt {
 
         let mut cures = playable_cures(&self.cluster, self.stopped).into_iter();
         let is_next = |cure: &PlayableCure| {
-            !self.tried_cures.contains(&cure.requests) && self.concerns(cure, issues)
+            self.tried_cures.iter().all(|tried| tried.requests != cure.requests)
+                && self.concerns(cure, issues)
         };
-        let Some(PlayableCure { requests, .. }) = cures.find(is_next) else { return };
+        let Some(cure) = cures.find(is_next) else { return };
 
         // A cure whose first command is refused now may be accepted at a later diagnosis.
-        if let Some(Request::Command(first)) = requests.first()
+        if let Some(Request::Command(first)) = cure.requests.first()
             && self.cluster.check_command(first).is_err()
         {
             return;
@@ -154,8 +181,8 @@ impl CureAttempt {
         if now > self.last_step_at {
             self.steps.push(Request::Wait(Wait::For(now.since(self.last_step_at))));
         }
-        self.pending_requests = requests.iter().cloned().collect();
-        self.tried_cures.push(requests);
+        self.pending_requests = cure.requests.iter().cloned().collect();
+        self.tried_cures.push(cure);
         self.next_due = now;
     }
 
@@ -264,7 +291,7 @@ impl CureAttempt {
     }
 
     /// The result of an attempt that has helped.
-    pub(super) fn advice(&self) -> Advice {
+    fn current_advice(&self) -> Advice {
         let start = self.baseline.as_ref().expect("an attempt that has ended has begun");
 
         // Also list every store that a recovery command names, even one that was a Tombstone
@@ -280,9 +307,11 @@ impl CureAttempt {
 
         Advice {
             steps: self.steps.clone(),
+            cures: self.tried_cures.clone(),
             takes_ms: self.cluster.now().since(start.at),
             gives_up: gives_up.into_iter().collect(),
             lost_writes: self.cluster.client_stats().lost() - start.lost_writes,
+            ending: self.ending.clone(),
         }
     }
 }

@@ -7,6 +7,7 @@
 
 mod advisor;
 mod attempt;
+mod ending;
 mod input;
 mod requests;
 
@@ -19,6 +20,7 @@ use sim::{Cluster, Command, PdCommand, RegionId, StoreId};
 use text::Lang;
 
 pub use advisor::{Advice, Advisor};
+pub use ending::Ending;
 
 use crate::FailurePlan;
 use crate::cure::commands::PlannedCommand;

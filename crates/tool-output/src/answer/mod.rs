@@ -34,7 +34,7 @@ use crate::alerts::Alerts;
 use crate::metrics as store_metrics;
 
 pub use advice::{AdviceText, text as advice_text};
-pub use diagnosis::simulated::Advisor;
+pub use diagnosis::simulated::{Advice, Advisor};
 pub use faults::faults;
 pub(crate) use pd::stage_json;
 pub use pd::{

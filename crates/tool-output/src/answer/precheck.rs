@@ -85,8 +85,11 @@ impl Precheck {
             on_progress();
         }
 
-        let advice: Vec<AdviceText> =
-            advisor.advice().iter().map(AdviceText::from_advice).collect();
+        let advice: Vec<AdviceText> = advisor
+            .advice()
+            .iter()
+            .map(|advice| AdviceText::from_advice(advice, Lang::En))
+            .collect();
         // The deprecated field `mend` repeats the advice in every finding.
         let advice_text = advice::text(&advice, Lang::En);
         for finding in &mut self.findings {
@@ -181,12 +184,10 @@ mod tests {
                 "  Learner 24 of Region 20 on store 4: that store is Disconnected",
             ]
         );
-        assert!(
-            printed[3].starts_with("To fix it (tried in a copy of this cluster"),
-            "{printed:?}"
-        );
+        assert_eq!(printed[3], "What helps:");
         assert_eq!(printed[4..6], ["  start store 4", "  wait until running 4"]);
-        assert!(printed[6].starts_with("Only if the stores 4 can never return"), "{printed:?}");
+        assert!(printed[6].starts_with("Tried in a copy: the cluster is healthy"), "{printed:?}");
+        assert!(printed[8].starts_with("Only if the stores 4 can never return"), "{printed:?}");
     }
 
     #[test]

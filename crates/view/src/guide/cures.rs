@@ -100,7 +100,7 @@ fn is_outdated(cure: &PlayableCure, view: &ClusterView) -> bool {
 }
 
 /// The one-click action that carries out a cure.
-fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> QuickAction {
+pub(super) fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> QuickAction {
     // Drop the final waits: the picture shows the progress, and they would delay the next action.
     let mut requests = cure.requests.clone();
     while let Some(Request::Wait(_)) = requests.last() {

@@ -7,6 +7,7 @@
 //! when to pause. All are derived from the cluster's state and events, so they hold after any order
 //! of actions. Start reading at `situation.rs`.
 
+mod advice;
 mod allowed;
 mod awaited;
 mod bar;
@@ -22,6 +23,7 @@ mod suggestion;
 mod verdict;
 mod write;
 
+pub use advice::{CommandListing, Remedy, TrialResult};
 pub use allowed::{ActionKind, AllowedActions};
 pub use awaited::{Awaited, Highlight};
 pub use bar::{ActionBar, BarButton};

@@ -1,0 +1,126 @@
+//! Words "What helps": the advice for several clusters, grouped into remedies. What the clusters
+//! share is said once, and a release is named only where they differ.
+
+use text::text;
+use tool_output::answer::{Advice, AdviceText};
+
+use super::cures::action_for_cure;
+use super::names::zone_or_store_names;
+use crate::{ClusterView, Lang};
+
+/// One way to repair a fault, and how it ended in copies of the clusters.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Remedy {
+    pub title: String,
+    pub results: Vec<TrialResult>,
+    /// Empty if time alone helps.
+    pub listings: Vec<CommandListing>,
+    /// What must never be done after the commands.
+    pub caution: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TrialResult {
+    pub sentence: String,
+    /// Whether the whole copy ended healthy, and lost nothing.
+    pub is_good: bool,
+    pub warnings: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CommandListing {
+    /// `None` if the commands are for all clusters.
+    pub releases: Option<String>,
+    pub lines: Vec<String>,
+}
+
+/// The advice for one cluster.
+struct Trial<'a> {
+    release: &'a String,
+    advice: &'a Advice,
+    text: AdviceText,
+}
+
+impl Remedy {
+    /// `advice` and `releases` have an entry for each cluster. `view` supplies the stores' names.
+    pub fn all(
+        advice: &[Vec<Advice>],
+        releases: &[String],
+        view: &ClusterView,
+        lang: Lang,
+    ) -> Vec<Remedy> {
+        let mut trials = Vec::new();
+        for (found, release) in advice.iter().zip(releases) {
+            for advice in found {
+                trials.push(Trial { release, advice, text: AdviceText::from_advice(advice, lang) });
+            }
+        }
+        let trials: Vec<&Trial<'_>> = trials.iter().collect();
+        let groups = group_by(&trials, |trial| title(trial.advice, view, lang));
+        groups.iter().map(|trials| Remedy::new(trials, releases.len(), view, lang)).collect()
+    }
+
+    fn new(trials: &[&Trial<'_>], cluster_count: usize, view: &ClusterView, lang: Lang) -> Remedy {
+        let releases_of = |group: &[&Trial<'_>]| {
+            let names: Vec<String> = group.iter().map(|trial| trial.release.clone()).collect();
+            (names.len() < cluster_count).then(|| lang.list(&names))
+        };
+
+        let mut results = Vec::new();
+        let ending = |trial: &Trial<'_>| {
+            trial.text.result.clone() + &trial.text.warnings(None, lang).concat()
+        };
+        for group in group_by(trials, ending) {
+            let text = &group[0].text;
+            let releases = releases_of(&group);
+            results.push(TrialResult {
+                sentence: text.result_sentence(releases.as_deref(), lang),
+                is_good: text.ends_healthy && text.lost_writes == 0,
+                warnings: text.warnings(releases.as_deref(), lang),
+            });
+        }
+
+        let mut listings = Vec::new();
+        for group in group_by(trials, |trial| trial.text.lines.concat()) {
+            let lines = group[0].text.lines.clone();
+            if !lines.is_empty() {
+                listings.push(CommandListing { releases: releases_of(&group), lines });
+            }
+        }
+
+        let advice = trials[0].advice;
+        let caution = given_up_stores(advice, view, lang)
+            .map(|stores| text!(lang, "advice-never-start", stores));
+        Remedy { title: title(advice, view, lang), results, listings, caution }
+    }
+}
+
+/// Names the cure that gives stores up, or else the first, as its button does.
+fn title(advice: &Advice, view: &ClusterView, lang: Lang) -> String {
+    let drastic = advice.cures.iter().find(|cure| !cure.gives_up.is_empty());
+    let Some(cure) = drastic.or(advice.cures.first()) else { return text!(lang, "advice-wait") };
+    let repair = action_for_cure(cure, view, lang).label;
+    match given_up_stores(advice, view, lang) {
+        Some(stores) => text!(lang, "advice-if-data-lost", stores, repair),
+        None => repair,
+    }
+}
+
+fn given_up_stores(advice: &Advice, view: &ClusterView, lang: Lang) -> Option<String> {
+    (!advice.gives_up.is_empty()).then(|| zone_or_store_names(view, &advice.gives_up, lang))
+}
+
+/// Groups the trials that have the same text, in the order of each group's first trial.
+fn group_by<'a>(
+    trials: &[&'a Trial<'a>],
+    text: impl Fn(&Trial<'a>) -> String,
+) -> Vec<Vec<&'a Trial<'a>>> {
+    let mut groups: Vec<Vec<&Trial<'_>>> = Vec::new();
+    for &trial in trials {
+        match groups.iter_mut().find(|group| text(group[0]) == text(trial)) {
+            Some(group) => group.push(trial),
+            None => groups.push(vec![trial]),
+        }
+    }
+    groups
+}

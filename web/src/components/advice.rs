@@ -1,0 +1,62 @@
+//! "What helps", below the answer to *Why?*: each remedy, how its trial ended, and its commands.
+
+use view::Lang;
+use view::guide::{CommandListing, Remedy, TrialResult};
+use view::words::clock::Elapsed;
+use yew::{Html, classes, html};
+
+use crate::model::advice::SuggestedFix;
+
+/// The remedies, or a note that they are being tried. `releases` names each cluster.
+pub(super) fn what_helps(fix: &SuggestedFix, releases: &[String], lang: Lang) -> Html {
+    let remedies = fix.advice.as_ref().map(|advice| Remedy::all(advice, releases, &fix.view, lang));
+    html! {
+        <div class="what-helps" aria-live="polite" data-testid="fix">
+            <h3>
+                { lang.text("advice-title") }{ " " }
+                <time>{ Elapsed(fix.view.at).to_string() }</time>
+            </h3>
+            if let Some(remedies) = remedies {
+                { for remedies.iter().map(|remedy| remedy_item(remedy, lang)) }
+            } else {
+                <p>{ lang.text("advice-pending") }</p>
+            }
+        </div>
+    }
+}
+
+fn remedy_item(remedy: &Remedy, lang: Lang) -> Html {
+    html! {
+        <div class="remedy">
+            <h4>{ &remedy.title }</h4>
+            { for remedy.results.iter().map(trial_result) }
+            if !remedy.listings.is_empty() {
+                <details class="details-fold">
+                    <summary>{ lang.text("advice-commands") }</summary>
+                    { for remedy.listings.iter().map(command_listing) }
+                    if let Some(caution) = &remedy.caution { <p>{ caution }</p> }
+                </details>
+            }
+        </div>
+    }
+}
+
+fn trial_result(result: &TrialResult) -> Html {
+    html! {
+        <>
+            <p class={classes!(result.is_good.then_some("trial-good"))}>{ &result.sentence }</p>
+            { for result.warnings.iter().map(|warning| html! {
+                <p class="trial-warning">{ warning }</p>
+            }) }
+        </>
+    }
+}
+
+fn command_listing(listing: &CommandListing) -> Html {
+    html! {
+        <>
+            if let Some(releases) = &listing.releases { <p>{ releases }</p> }
+            <pre>{ listing.lines.join("\n") }</pre>
+        </>
+    }
+}
