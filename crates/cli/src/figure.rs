@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use anyhow::{Result, ensure};
 use clap::Args;
 use figure::{FrameHeights, Story};
+use scenario::Scenario;
 
 use crate::folder::{self, FolderKind};
 use crate::overwrite::{self, FileOrigin};
@@ -42,6 +43,18 @@ pub(crate) struct Options {
     lang: Language,
 }
 
+/// Plays a story for publishing, and tells its author which real commands readers will not see.
+pub(crate) fn play_story(scenario: &Scenario) -> Story {
+    let story = Story::with_jq(scenario, transcript::apply_jq_filter);
+    for command in story.unpublished_commands() {
+        terminal::print_note(&format!(
+            "The story leaves out `{command}`, because its step is setup. To publish the step, \
+             give it a title"
+        ));
+    }
+    story
+}
+
 /// Checks the scenario, writes its figure, and prints the path of the page to open.
 pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     let scenario = source::load_saved(&options.scenario)?.scenario;
@@ -58,7 +71,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     }
 
     let bundle = options.source.read()?;
-    let story = Story::with_jq(&scenario, transcript::apply_jq_filter);
+    let story = play_story(&scenario);
     let mut out = options.out.clone().unwrap_or_else(|| story.id.clone().into());
     if options.single_file {
         if out.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("html")) {

@@ -23,9 +23,10 @@ use view::{ClusterView, Lang, Projector};
 
 use self::checksum::recognize_image;
 use self::raster::Painter;
+use crate::figure::play_story;
 use crate::overwrite::{self, FileOrigin};
 use crate::source::{self, FinishedRun, Language, Playback, ScenarioSource};
-use crate::{ExitReason, soundness, terminal, transcript};
+use crate::{ExitReason, soundness, terminal};
 
 /// The width of a PNG: that of a projector.
 const PNG_WIDTH: u32 = 1920;
@@ -151,7 +152,7 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
         scenario.releases = Releases::two(release, release);
     }
 
-    let story = Story::with_jq(&scenario, transcript::apply_jq_filter);
+    let story = play_story(&scenario);
     let out = options.out.as_deref();
     if options.format == Format::Gif {
         let frames = slides::animation_frames(&story, lang);
@@ -168,10 +169,9 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
         return Ok(ExitReason::AsExpected);
     }
 
-    // A story has one moment for each step. Steps are numbered from 1, and the default is the last.
-    let step_count = story.moments.len();
+    let step_count = story.last_step_number();
     let number = options.step.unwrap_or(step_count);
-    let moment = number.checked_sub(1).and_then(|index| story.moments.get(index));
+    let moment = story.moment_of_step(number);
     let moment = moment.with_context(|| format!("the steps are 1 to {step_count}"))?;
     if options.format == Format::Svg {
         write_output(moment::svg_file(&story, moment, lang).as_bytes(), out, options.force)?;
@@ -195,16 +195,17 @@ fn write_all_slides(story: &Story, folder: &Path, force: bool, lang: Lang) -> Re
         story.moments.iter().map(|moment| slides::slides(story, moment, lang)).collect();
 
     // Check all files first, so that a refusal leaves no mix of old and new slides.
-    for (slides, number) in steps.iter().zip(1..) {
+    for (slides, number) in steps.iter().zip(story.step_numbers()) {
         check_step_files(&slide_path(number), slides.len(), force)?;
     }
-    for (slides, number) in steps.iter().zip(1..) {
+    for (slides, number) in steps.iter().zip(story.step_numbers()) {
         write_step(number, slides, &painter, Some(&slide_path(number)), force)?;
     }
 
-    // An earlier version of the story may have had more steps.
-    let step_count = story.moments.len();
-    for path in (step_count + 1..).map(slide_path).take_while(|path| path.exists()) {
+    // An earlier version of the story may have published its setup, or have had more steps.
+    let of_setup = (1..=story.setup_step_count).map(slide_path).filter(|path| path.exists());
+    let past_end = (story.last_step_number() + 1..).map(slide_path);
+    for path in of_setup.chain(past_end.take_while(|path| path.exists())) {
         remove_stale_slide(&path)?;
         remove_stale_parts(&path, 1)?;
     }

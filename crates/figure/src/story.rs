@@ -5,6 +5,7 @@
 //! stores that the sentence *mentions*. A scenario's first release is the *faulty* one, with the
 //! bug. The *lab* is the live page, in which a reader can continue from any moment.
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use scenario::story::{
@@ -23,7 +24,7 @@ use view::{ClusterView, Projector};
 
 use crate::drawing::Drawing;
 use crate::goals;
-use crate::procedure::{JqFilter, Procedure, ProcedureLine, RecordedAnswers};
+use crate::procedure::{self, JqFilter, Procedure, ProcedureLine, RecordedAnswers};
 use crate::staging::{self, ShownPanels};
 
 /// A chain of causes that is shorter than this says no more than the picture.
@@ -39,7 +40,9 @@ pub struct Story {
     pub opening: Text,
     /// The only release, or the release with the bug and the one with the fix.
     pub releases: scenario::Releases,
-    /// The state after each step.
+    /// The number of setup steps, which are played before the first moment and are not published.
+    pub setup_step_count: usize,
+    /// The state after each published step.
     pub moments: Vec<Moment>,
     /// For each moment, the query or fragment that opens it in the lab.
     pub addresses: Vec<String>,
@@ -135,7 +138,11 @@ impl Story {
     }
 
     fn play(scenario: &Scenario, jq: Option<JqFilter>) -> Story {
-        let (mut moments, addresses) = play_steps(scenario, jq);
+        let (mut moments, mut addresses) = play_steps(scenario, jq);
+        let setup_step_count = scenario.setup_steps().len();
+        moments.drain(..setup_step_count);
+        addresses.drain(..setup_step_count);
+
         clear_redundant_causes(&mut moments);
         // The answers come from the first release, so they would mislead if the releases differ.
         if moments.iter().any(|moment| moment.panels.len() > 1) {
@@ -157,9 +164,40 @@ impl Story {
             cures: cure_steps
                 .map(|step| TriedCure::from_step(scenario, step, moments.last()))
                 .collect(),
+            setup_step_count,
             addresses,
             moments,
         }
+    }
+
+    /// The number of each moment's step in addresses and file names. These count the setup steps
+    /// too, while readers see the moments counted from 1.
+    pub fn step_numbers(&self) -> RangeInclusive<usize> {
+        self.setup_step_count + 1..=self.last_step_number()
+    }
+
+    pub fn last_step_number(&self) -> usize {
+        self.setup_step_count + self.moments.len()
+    }
+
+    /// The step that an address with `number` opens: for a setup step, the first published one.
+    pub fn published_step(&self, number: usize) -> usize {
+        number.max(self.setup_step_count + 1)
+    }
+
+    /// The moment that an address with this step number opens, if the story has such a step.
+    pub fn moment_of_step(&self, number: usize) -> Option<&Moment> {
+        let index = number.checked_sub(1)?;
+        self.moments.get(index.saturating_sub(self.setup_step_count))
+    }
+
+    /// The real commands of the setup steps, which readers are not shown.
+    pub fn unpublished_commands(&self) -> Vec<String> {
+        let mut commands = Vec::new();
+        for step in self.scenario.setup_steps() {
+            commands.extend(procedure::real_commands(step, &self.scenario));
+        }
+        commands
     }
 
     /// Whether the story is a procedure to follow, whose commands matter as much as its pictures.

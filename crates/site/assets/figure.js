@@ -127,6 +127,14 @@ const begin = () => {
     const isComparison = story.dataset.first === "0";
     const first = () => (isComparison || isPresented() ? 0 : 1);
     let at = first();
+    // `at` counts the published steps. An address also counts the setup steps before them, and the
+    // address of a setup step opens the first published one.
+    const setupSteps = Number(story.dataset.setupSteps);
+    const stepNumbers = Array.from({ length: setupSteps + steps.length }, (_, index) => `${index + 1}`);
+    /** @type {(number: number) => number} */
+    const positionOfStep = (number) => (number === 0 ? 0 : Math.max(number - setupSteps, 1));
+    /** @type {() => string} */
+    const stepFragment = () => `#step-${at === 0 ? 0 : at + setupSteps}`;
     // Page Down on the last slide starts the search only once, so that the talk has an end.
     let hasSearched = false;
 
@@ -259,7 +267,7 @@ const begin = () => {
       channel.postMessage({ id: story.dataset.story, at, isNotes });
       // The message above makes the notes reset `stagePart`, so send them the stage's parts again.
       showPart(part);
-      history.replaceState(null, "", at === 0 ? location.pathname + location.search : `#step-${at}`);
+      history.replaceState(null, "", at === 0 ? location.pathname + location.search : stepFragment());
     };
     for (const [index, dot] of isFramed ? dots.entries() : []) {
       dot.onclick = (event) => {
@@ -279,8 +287,8 @@ const begin = () => {
     const followAddress = (event) => {
       const step = /^#step-(\d+)$/.exec(event ? location.hash : askedStep || location.hash);
       if (!step) return;
-      if (steps.length < step[1]) unknown("step", step[1], steps.map((_, index) => index + 1));
-      else show(Number(step[1]));
+      if (step[1] > stepNumbers.length) unknown("step", step[1], stepNumbers);
+      else show(positionOfStep(Number(step[1])));
       complain();
       // The browser has looked for the step before it was shown.
       if (event) bringIntoView(story);
@@ -345,7 +353,7 @@ const begin = () => {
         return;
       }
       if (event.key === "n" && !isNotes) {
-        open(`${location.pathname}?notes#step-${at}`, "notes", "width=900,height=800");
+        open(`${location.pathname}?notes${stepFragment()}`, "notes", "width=900,height=800");
         return;
       }
       // In a frame, Home belongs to the page around it.
@@ -383,7 +391,7 @@ const begin = () => {
       show(isAtStart ? 0 : at);
     });
     story.classList.add("live");
-    show(Number(choice("step", steps.map((_, index) => `${index + 1}`)) ?? 0));
+    show(positionOfStep(Number(choice("step", stepNumbers) ?? 0)));
     complain();
     followAddress();
     restorePlace();

@@ -25,11 +25,17 @@ pub fn markdown_files(story: &Story) -> Files {
     for lang in Lang::ALL {
         let folder = language_folder(lang);
         let mut blocks = opening_blocks(story, lang);
-        for (moment, step) in story.moments.iter().zip(1_usize..) {
+        for number in 1..=story.last_step_number() {
+            let moment = story.moment_of_step(number).expect("the story has this step");
             let scene = moment.drawing(SceneFormat::Medium.size(), lang);
-            let path = format!("pictures/{}-{step}-scene.svg", story.id);
+            let path = format!("pictures/{}-{number}-scene.svg", story.id);
             files.insert(format!("{folder}{path}"), drawing::svg_file("", "", &scene).into());
+            // A setup step's picture keeps its address, but the page does not have the step.
+            if number <= story.setup_step_count {
+                continue;
+            }
 
+            let step = number - story.setup_step_count;
             let description = text!(lang, "story-page-picture", step, summary = scene.summary);
             let picture = format!("![{}]({path})", inline_text(&description));
             blocks.extend(step_blocks(story, moment, step, picture, lang));

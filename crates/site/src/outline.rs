@@ -14,8 +14,8 @@ use figure::story::{Moment, ReleasePanel, Story};
 /// The whole story in one language: its steps, causes, cures and exercise.
 pub fn outline(story: &Story, lang: Lang) -> String {
     let mut out = format!("{}\n{}\n", story.title.get(lang), story.opening.get(lang));
-    for (index, moment) in story.moments.iter().enumerate() {
-        write_moment(&mut out, index + 1, moment, lang).expect("writing to a String cannot fail");
+    for (moment, number) in story.moments.iter().zip(story.step_numbers()) {
+        write_moment(&mut out, number, moment, lang).expect("writing to a String cannot fail");
     }
     for cause in &story.causes {
         let _ = writeln!(out, "\ncause (step {}): {}", cause.step + 1, cause.text.get(lang));

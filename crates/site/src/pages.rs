@@ -176,8 +176,8 @@ impl<'a> Pages<'a> {
         let first_act = library::tour_ids().next().expect("the tour has an act");
         let [tour_poster, playground_poster] =
             [first_act, library::PLAYGROUND].map(|id| LazyCell::new(move || Poster::simulate(id)));
-        let authors_page =
-            authors_scenario.map(|scenario| (live_page(scenario), Poster::after_set_up(scenario)));
+        let authors_page = authors_scenario
+            .map(|scenario| (live_page(scenario), Poster::before_first_look(scenario)));
         let story =
             self.scenarios.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
 
@@ -252,8 +252,10 @@ impl<'a> Pages<'a> {
                 html_document(place, title_and_description(story, lang), &name, Some(&sides), body)
             });
 
-            for (index, moment) in story.moments.iter().enumerate() {
-                let name = format!("pictures/{id}-{}.svg", index + 1);
+            // A setup step's picture keeps its address, and shows the first published step.
+            for number in 1..=story.last_step_number() {
+                let moment = story.moment_of_step(number).expect("the story has this step");
+                let name = format!("pictures/{id}-{number}.svg");
                 self.add_file(lang, &name, || moment::svg_file(story, moment, lang));
             }
             if is_front {

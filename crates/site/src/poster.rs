@@ -68,15 +68,15 @@ impl Poster {
         Poster { run, view, link: None }
     }
 
-    /// Simulates an author's scenario through its set-up: the steps before the first `look`.
-    pub(crate) fn after_set_up(scenario: &Scenario) -> Poster {
+    /// Simulates the steps of an author's scenario that come before the first `look`.
+    pub(crate) fn before_first_look(scenario: &Scenario) -> Poster {
         let run = Run::from_releases(scenario.clone(), &scenario.releases, None);
         let mut run = run.expect("a scenario that was read can be run");
         while run.next_step().is_some_and(|step| scenario.steps[step].scenes.is_empty()) {
             run.start_next_step();
             run.finish_script();
         }
-        // Let the Regions elect leaders, even if the set-up takes no time.
+        // Let the Regions elect leaders, even if those steps take no time.
         run.advance(run.now().max(FIRST_ELECTIONS));
 
         let view = Projector::default().project(&run.clusters()[0].cluster);

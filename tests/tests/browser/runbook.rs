@@ -6,6 +6,7 @@ use scenario::Scenario;
 use serde_json::json;
 use site::Bundle;
 use tests::keys::{HOME, PAGE_DOWN};
+use tests::page::wait_for_text;
 use tests::{browser::Browser, project, site::Site};
 
 const FRAME: &str = "embed/replace-tiflash.html";
@@ -21,8 +22,12 @@ fn story() -> Result<Story> {
 
 /// Publishes the runbook's figure with `body` as the page `host.html` in it, and opens `page`.
 fn visit(browser: &Browser, body: &str, page: &str) -> Result<Site> {
+    visit_story(browser, story()?, body, page)
+}
+
+fn visit_story(browser: &Browser, story: Story, body: &str, page: &str) -> Result<Site> {
     let bundle = Bundle::from_site(&project::root().join("dist"))?;
-    let mut files = site::build_for_scenario(&bundle, story()?)?;
+    let mut files = site::build_for_scenario(&bundle, story)?;
     files.insert("host.html".to_owned(), format!("<!doctype html>{body}").into());
     let site = Site::start(browser)?;
     site.publish(files);
@@ -90,6 +95,27 @@ fn a_frame_of_an_earlier_height_scrolls_below_its_controls() -> Result<()> {
     ensure!(browser.execute(last_is_seen, &[])? == true, "the last command cannot be reached");
     let layout = browser.execute(LAYOUT, &[])?;
     ensure!(layout[0] == 0 && layout[1] != 0, "the controls have moved: {layout}");
+    Ok(())
+}
+
+fn story_with_setup() -> Result<Story> {
+    Ok(Story::from_scenario(&Scenario::parse("own.scn", include_str!("../../setup-steps.scn"))?))
+}
+
+#[test]
+fn addresses_count_the_setup_steps_and_readers_do_not() -> Result<()> {
+    let browser = Browser::blank()?;
+    let site = visit_story(&browser, story_with_setup()?, "", "host.html")?;
+    for (address, count) in
+        [("?step=4", "2 / 2"), ("?step=1", "1 / 2"), ("#step-4", "2 / 2"), ("#step-2", "1 / 2")]
+    {
+        browser.go(&format!("{}embed/dead-node.html{address}", site.address()))?;
+        wait_for_text(&browser, ".step-count", count)?;
+        ensure!(browser.count("[role=alert]")? == 0, "{address} is refused");
+    }
+
+    browser.find(".steps .go")?.click()?;
+    ensure!(browser.execute("return location.hash", &[])? == "#step-4");
     Ok(())
 }
 

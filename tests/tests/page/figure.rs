@@ -285,6 +285,7 @@ mod slow {
         for scenario in ids.filter_map(library::load) {
             let mut story = Story::from_scenario(&Scenario { exercise: None, ..scenario });
             let steps = story.scenario.steps.iter().filter(|step| !step.optional);
+            let steps = steps.skip(story.setup_step_count);
             // A step without a title only sets the cluster up.
             let (shown, moments): (Vec<_>, _) =
                 steps.zip(story.moments).filter(|(step, _)| step.has_title()).unzip();

@@ -12,6 +12,7 @@ mod labels;
 mod playground;
 mod precheck;
 mod runbook;
+mod setup_steps;
 pub(crate) mod site;
 mod still_logs;
 mod tour;

@@ -66,6 +66,23 @@ mod slow {
     }
 
     #[test]
+    fn a_step_that_becomes_setup_loses_its_slide_and_its_command_is_named() {
+        let folder = folder_with(STORY);
+        let all_slides = "render two.scn --format png --out slides";
+        assert!(call(folder.path(), all_slides).status.success());
+        let with_setup = STORY.replace("title en All is well\nlook all on 1", "    pd-ctl store");
+        fs::write(folder.path().join("two.scn"), with_setup).expect("a file can be written");
+
+        let output = call(folder.path(), all_slides);
+        assert_eq!(output.stdout, b"slides/two-2.png\n", "{output:?}");
+        assert!(String::from_utf8_lossy(&output.stderr).contains("leaves out `pd-ctl store`"));
+        assert!(!folder.path().join("slides/two-1.png").exists());
+
+        let first = call(folder.path(), "render two.scn --format svg --step 1");
+        assert!(String::from_utf8_lossy(&first.stdout).contains("A store stops"), "{first:?}");
+    }
+
+    #[test]
     fn no_slide_is_written_if_a_file_is_in_the_way_of_a_later_one() {
         let folder = folder_with(STORY);
         fs::create_dir(folder.path().join("slides")).expect("a folder can be made");

@@ -47,24 +47,17 @@ impl Procedure {
         answers: &RecordedAnswers,
         named_stores: &[&StoreView],
     ) -> Procedure {
-        let set_up = set_up_lines(scenario);
+        let warm_up = warm_up_lines(scenario);
         Procedure::from_lines(step, |line, lang| {
-            let StepLine { written, request, line_number, .. } = line;
+            let StepLine { request, line_number, .. } = line;
             if let Request::Wait(wait) = request {
-                if set_up.contains(line_number) {
+                if warm_up.contains(line_number) {
                     return None;
                 }
                 let sentence = waits::instruction(wait, lang);
                 return Some(ProcedureLine::Wait(waits::with_host(sentence, named_stores, lang)));
             }
-            // A line that is not real as written may still have a real equivalent.
-            let typed = if is_real(written) {
-                written.clone()
-            } else if request.is_real() {
-                scenario.with_cluster_name(request)
-            } else {
-                return None;
-            };
+            let typed = real_command(line, scenario)?;
             Some(ProcedureLine::Command { typed, answer: answers.get(*line_number, lang) })
         })
     }
@@ -117,17 +110,35 @@ impl Procedure {
     }
 }
 
+/// A line as an operator types it. One that is not real as written may have a real equivalent.
+fn real_command(line: &StepLine, scenario: &Scenario) -> Option<String> {
+    if is_real(&line.written) {
+        Some(line.written.clone())
+    } else if line.request.is_real() {
+        Some(scenario.with_cluster_name(&line.request))
+    } else {
+        None
+    }
+}
+
+/// The real commands of a step, followed by its `manual` commands.
+pub(crate) fn real_commands(step: &Step, scenario: &Scenario) -> Vec<String> {
+    let simulated = step.lines.iter().filter_map(|line| real_command(line, scenario));
+    let manual = step.manual_commands.iter().map(|(_, command)| command.clone());
+    simulated.chain(manual).collect()
+}
+
 /// The line numbers of the `load` and timed `wait` lines that a scenario begins with. They warm up
 /// the simulated cluster, and are no part of the procedure.
-fn set_up_lines(scenario: &Scenario) -> Vec<usize> {
+fn warm_up_lines(scenario: &Scenario) -> Vec<usize> {
     let mut numbers = Vec::new();
     for step in &scenario.steps {
         for (index, line) in step.lines.iter().enumerate() {
-            let is_set_up = matches!(
+            let is_warm_up = matches!(
                 line.request,
                 Request::Wait(Wait::For(_)) | Request::Command(Command::SetLoad { .. })
             );
-            if !is_set_up || step.manual_before(index).next().is_some() {
+            if !is_warm_up || step.manual_before(index).next().is_some() {
                 return numbers;
             }
             numbers.push(line.line_number);

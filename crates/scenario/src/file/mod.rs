@@ -57,6 +57,7 @@ mod layout;
 pub(crate) mod lesson;
 pub(crate) mod reader;
 mod releases;
+mod setup_steps;
 mod story;
 pub(crate) mod variant;
 mod writer;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use figure::drawing::SceneView;
 use figure::story::StoryTask;
 use figure::{Story, TriedCure, moment};
-use scenario::story::StatedHealth;
+use scenario::story::{IncidentCause, StatedHealth};
 use sim::ids::{MINUTE, SECOND};
 use text::{Lang, text};
 use yew::{Html, html};
@@ -32,17 +32,20 @@ pub(super) fn ending(story: &Story, place: PageContext<'_>) -> Html {
 fn causes(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let glossary = place.glossary();
-    let thumbnail = |step: usize| Rc::new(moment::thumbnail(&story.moments[step], lang));
+    let step_of = |cause: &IncidentCause| story.published_step(cause.step + 1);
     let items = story.causes.iter().enumerate().map(|(index, cause)| {
+        let step = step_of(cause);
         // If several causes point at one step, only the first gets its picture.
-        let is_new_step = story.causes[..index].iter().all(|earlier| earlier.step != cause.step);
+        let is_new_step = story.causes[..index].iter().all(|earlier| step_of(earlier) != step);
+        let pictured =
+            if is_new_step && !place.is_embedded { story.moment_of_step(step) } else { None };
         html! {
             <li>
-                if !place.is_embedded && is_new_step {
-                    <SceneView drawing={thumbnail(cause.step)} />
+                if let Some(pictured) = pictured {
+                    <SceneView drawing={Rc::new(moment::thumbnail(pictured, lang))} />
                 }
                 <p>{ glossary.link_sentence(cause.text.get(lang)) }</p>
-                <a href={format!("#step-{}", cause.step + 1)}>{ lang.text("site-show-moment") }</a>
+                <a href={format!("#step-{step}")}>{ lang.text("site-show-moment") }</a>
             </li>
         }
     });

@@ -33,7 +33,7 @@ pub(crate) fn render_moments(story: &Story, place: PageContext<'_>) -> Vec<Html>
             &glossary,
         ))
     };
-    let texts = story.moments.iter().zip(1..).map(render);
+    let texts = story.moments.iter().zip(story.step_numbers()).map(render);
     texts.map(|text| Html::from_html_unchecked(text.into())).collect()
 }
 
@@ -62,6 +62,7 @@ pub(super) fn steps(
     html! {
         <article {class}
             data-story={story.id.clone()} data-first={first_step}
+            data-setup-steps={story.setup_step_count.to_string()}
             data-search={search_link(story, place)} data-heights={format!("{wide} {narrow}")}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             if place.is_embedded || !place.has_site { { frame_notes(story, place) } }
@@ -195,8 +196,8 @@ fn controls(story: &Story, lang: Lang) -> Html {
         <nav class="steps" aria-label={lang.text("figure-steps")}>
             <button type="button" class="back" disabled=true>{ lang.text("figure-back") }</button>
             <ol>
-                { for (1..=count).map(|step| html! {
-                    <li><a href={format!("#step-{step}")}
+                { for (1..=count).zip(story.step_numbers()).map(|(step, number)| html! {
+                    <li><a href={format!("#step-{number}")}
                         aria-label={text!(lang, "figure-step", step, count)}></a></li>
                 }) }
             </ol>

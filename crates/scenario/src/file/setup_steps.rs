@@ -1,0 +1,28 @@
+//! *Setup steps* only prepare the simulated cluster. Lessons and stories play them, and do not show
+//! them to the reader.
+
+use super::{Scenario, Step};
+
+impl Step {
+    /// Whether the step has only commands, and nothing for a reader to read, look at or do.
+    pub fn is_setup(&self) -> bool {
+        let has_words = self.has_title()
+            || !self.text.is_empty()
+            || !self.result.is_empty()
+            || !self.terms.is_empty();
+        let asks_learner = self.prediction.is_some() || self.instruction.is_some();
+        !has_words && !asks_learner && self.scenes.is_empty()
+    }
+}
+
+impl Scenario {
+    /// The setup steps with which the story begins. If no step has a title, a missing title does
+    /// not show what the author means to publish, and there are none.
+    pub fn setup_steps(&self) -> Vec<&Step> {
+        let story_steps = || self.steps.iter().filter(|step| !step.optional);
+        if !story_steps().any(Step::has_title) {
+            return Vec::new();
+        }
+        story_steps().take_while(|step| step.is_setup()).collect()
+    }
+}
