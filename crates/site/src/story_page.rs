@@ -4,6 +4,7 @@
 //! `comparison` is its outcome in every release.
 
 mod ending;
+mod last_slide;
 mod procedure;
 mod steps;
 

@@ -173,7 +173,7 @@ fn a_live_frame_never_scrolls_its_page() -> Result<()> {
 }
 
 #[test]
-fn a_talk_leads_from_its_title_through_every_line_to_its_outcome() -> Result<()> {
+fn a_talk_leads_from_its_title_through_every_line_to_its_last_sentence() -> Result<()> {
     let browser = Browser::blank()?;
     let _site = visit(&browser, "", "index.html")?;
     browser.find(".live .stage")?.click()?;
@@ -191,7 +191,8 @@ fn a_talk_leads_from_its_title_through_every_line_to_its_outcome() -> Result<()>
     let all: Vec<u64> = (0..browser.count(".procedure > *")?).collect();
     ensure!(seen == all, "the hall has seen the lines {seen:?}");
     let outcome = browser.find(".ended .outcome")?.text()?;
-    ensure!(outcome.contains("TiKV 8.5.8") && outcome.ends_with("are back."), "{outcome}");
+    ensure!(outcome.starts_with("Replace a") && outcome.ends_with("are back."), "{outcome}");
+    ensure!(browser.count(".last-words")? == 0, "the talk ends on a generated verdict: {outcome}");
 
     browser.press(HOME)?;
     browser.find(".titled").map(drop)

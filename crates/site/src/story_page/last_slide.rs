@@ -1,0 +1,71 @@
+//! The closing slide of a story. Only a comparison of releases gets a generated outcome. Any other
+//! story ends in its author's words, because a verdict on the whole cluster may miss its point.
+
+use explore::Comparison;
+use figure::{ReleasePanel, Story};
+use scenario::story::StatedHealth;
+use text::{Lang, text};
+use view::guide::{Health, health_text};
+use yew::{Html, html};
+
+/// The last slide, with the issue and the first release that has its fix. The script puts the
+/// causes and cures before these. A story without any shows its outcome instead.
+pub(super) fn last_slide(
+    story: &Story,
+    issue: Option<String>,
+    comparison: &Comparison,
+    lang: Lang,
+) -> Html {
+    let fix = if story.is_comparison() { comparison.first_fixed(&story.scenario) } else { None };
+    html! {
+        <div class="ending" tabindex="0">
+            if story.causes.is_empty() && story.cures.is_empty() { { outcome(story, lang) } }
+            if issue.is_some() || fix.is_some() {
+                <p class="last-words">
+                    if let Some(issue) = issue { <span>{ issue }</span> }
+                    if let Some(release) = fix {
+                        <b class="whole">{ text!(lang, "figure-fixed", release) }</b>
+                    }
+                </p>
+            }
+        </div>
+    }
+}
+
+/// The story's title, the state of each cluster after the last step, and that step's sentence.
+fn outcome(story: &Story, lang: Lang) -> Html {
+    let Some(last) = story.moments.last() else { return Html::default() };
+    let result = |panel: &ReleasePanel| {
+        let verdict = &panel.verdict;
+        let (is_whole, mut words) = match panel.stated_outcome() {
+            Some((health, text)) => (health == StatedHealth::Whole, text.get(lang).to_owned()),
+            None if !story.is_comparison() => return Html::default(),
+            None => {
+                let health = health_text(verdict.health, lang);
+                let words = format!("{health} · {}", verdict.finding_text(lang));
+                (verdict.health == Health::Healthy, words)
+            }
+        };
+        let losses = verdict.losses_text(lang);
+        if let Some(losses) = &losses {
+            words += &format!(" · {losses}");
+        }
+        let releases: Vec<String> =
+            panel.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
+        html! {
+            <p class="last-words">
+                <span>{ lang.list(&releases) }</span>
+                <b class={if is_whole && losses.is_none() { "whole" } else { "broken" }}>
+                    { words }
+                </b>
+            </p>
+        }
+    };
+    html! {
+        <div class="outcome">
+            <p class="headline">{ story.title.get(lang) }</p>
+            { for last.panels.iter().map(result) }
+            <p>{ last.sentence(lang).replace('`', "") }</p>
+        </div>
+    }
+}
