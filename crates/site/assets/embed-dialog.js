@@ -54,6 +54,16 @@ const describe = async (subject, form) => {
 };
 
 /**
+ * Escapes all ASCII punctuation but that of ordinary prose, because Markdown's dialects give most of
+ * it a meaning. It writes entities, since MkDocs accepts a backslash before only some characters.
+ * @type {(text: string) => string}
+ */
+const markdownText = (text) => text.replace(/[!"#$&*+<=>@[\\\]^_`{|}~]|:(?! )|-(?=-)|\.(?=\.)/g, (mark) => `&#${mark.charCodeAt(0)};`);
+
+/** @type {(address: string) => string} A parenthesis or a space would end the link. */
+const markdownAddress = (address) => address.replace(/[() ]/g, (mark) => `%${mark.charCodeAt(0).toString(16)}`);
+
+/**
  * Shows the preview and the codes.
  * @param {HTMLDialogElement} dialog
  * @param {Embed} embed
@@ -65,8 +75,8 @@ const show = (dialog, { title, frame, link, picture, least }) => {
   const attributes = { src: site + frame, title, width: "100%", height, frameBorder: "0", loading: "lazy", allow: "fullscreen" };
   const element = Object.assign(document.createElement("iframe"), attributes);
   html.value = element.outerHTML;
-  const label = title.replace(/[\\[\]<]/g, "\\$&");
-  markdown.value = `[${picture ? `![${label}](${site}${picture})` : label}](${site}${link})`;
+  const label = markdownText(title);
+  markdown.value = `[${picture ? `![${label}](${markdownAddress(site + picture)})` : label}](${markdownAddress(site + link)})`;
   for (const status of dialog.getElementsByTagName("output")) status.value = "";
   // A new element adds nothing to the browser's history, and loads even if only the fragment differs.
   const [preview] = dialog.getElementsByTagName("iframe");

@@ -120,6 +120,19 @@ fn addresses_count_the_setup_steps_and_readers_do_not() -> Result<()> {
 }
 
 #[test]
+fn a_title_stays_text_in_the_markdown_for_embedding() -> Result<()> {
+    let browser = Browser::blank()?;
+    let _site = visit_story(&browser, story_with_setup()?, "", "index.html")?;
+    browser.find("[data-embed]:not([hidden])")?.click()?;
+    browser.find(".embed-dialog iframe[src$='step=3']")?;
+
+    let markdown = browser.find("textarea[name=markdown]")?.property("value")?;
+    let label = "[![Restart a &#42;&#42;dead&#42;&#42; &#95;node&#95; &#38;amp; &#60;b&#62;wait";
+    ensure!(markdown.as_str().is_some_and(|code| code.starts_with(label)), "{markdown}");
+    Ok(())
+}
+
+#[test]
 fn a_frame_never_scrolls_its_page() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(1000, 700)?;
