@@ -3,7 +3,7 @@ import { download } from "./download.js";
 import { keepOffline } from "./offline.js";
 
 const page = document.querySelector(".plan");
-const [status, result] = ["[role=status]", ".result"].map((one) => page.querySelector(one));
+const [status, result, fileControls] = ["[role=status]", ".result", ".drop"].map((one) => page.querySelector(one));
 const { lang } = document.documentElement;
 const root = new URL(page.dataset.root || ".", location);
 let worker;
@@ -11,6 +11,8 @@ let worker;
 let [sent, planned] = [0, 0];
 // The example makes room for a cluster of one's own.
 let isExample = false;
+// A report on new files is read from its verdict on. After a switch, the reader stays at the picture.
+let hasNewFiles = false;
 // The stores that are switched off, once the reader has changed that.
 let failed;
 // Where it is said what came of the last click: beside its button, if there is a place.
@@ -18,7 +20,12 @@ let said = status;
 
 /** @returns {void} */
 const startWorker = () => {
-  worker = new Worker(new URL("./plan-worker.js", import.meta.url), { type: "module" });
+  try {
+    worker = new Worker(new URL("./plan-worker.js", import.meta.url), { type: "module" });
+  } catch {
+    said.textContent = page.dataset.noWorker;
+    return;
+  }
   worker.onmessage = ({ data }) => {
     if (data.task !== "html" || data.id === planned) answer[data.task](data.text);
   };
@@ -30,6 +37,7 @@ else status.textContent = page.dataset.noWasm;
 const send = (task, more = {}) => {
   if (!hasWasm) return answer.error(page.dataset.noWasm);
   if (!worker) startWorker();
+  if (!worker) return;
   sent += 1;
   if (task === "html") planned = sent;
   worker.postMessage({ id: sent, task, lang, ...more });
@@ -82,11 +90,17 @@ const answer = {
   html(text) {
     const focused = document.activeElement?.getAttribute("data-target");
     result.innerHTML = text;
+    result.querySelector(".report-input").append(fileControls);
     said = status;
     page.classList.add("planned");
     status.textContent = "";
     // Of the picture's two sizes, only the visible one takes the focus.
     for (const control of result.querySelectorAll(`[data-target="${focused}"]`)) control.focus();
+    if (hasNewFiles) {
+      result.focus({ preventScroll: true });
+      scrollTo({ top: 0, behavior: "instant" });
+    }
+    hasNewFiles = false;
   },
   live: (text) => openRun(text, new URL("lab/", root)),
   cure: (text) => openRun(text, new URL("playground.html", location)),
@@ -100,6 +114,7 @@ const add = (files, example = false) => {
   if (added.length === 0) return;
   const again = example || isExample;
   isExample = example;
+  hasNewFiles = true;
   if (again) failed = undefined;
   said = status;
   said.textContent = page.dataset.working;

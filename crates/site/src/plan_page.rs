@@ -29,6 +29,7 @@ pub(crate) fn initial_content(place: PageContext<'_>) -> Html {
             <main class="plan" data-root={root} data-working={lang.text("plan-page-working")}
                 data-not-loaded={lang.text("site-planner-not-loaded")}
                 data-no-wasm={lang.text("site-planner-no-wasm")}
+                data-no-worker={lang.text("site-planner-no-worker")}
                 data-not-copied={lang.text("site-not-copied")}
                 data-copied={lang.text("plan-page-copied")}
                 data-live={lang.text("plan-page-no-live")}>
@@ -53,7 +54,7 @@ pub(crate) fn initial_content(place: PageContext<'_>) -> Html {
                     <p>{ lang.text("plan-page-private") }</p>
                 </section>
                 <p role="status"></p>
-                <section class="result"></section>
+                <section class="result" tabindex="-1"></section>
                 { questions(lang) }
             </main>
             <script type="module" src={place.asset("plan.js")}></script>

@@ -84,6 +84,7 @@ site-is-offline = Available offline
 site-downloading = Downloading…
 site-offline-failed = The download failed. Try again
 site-planner-not-loaded = The planner could not be downloaded. Check the network and choose the files again. If the site was updated meanwhile, reload the page.
+site-planner-no-worker = This browser did not start the web worker that reads your files. An extension or a policy may block it: allow workers for this site, use another browser, or run regionscope diagnose.
 site-planner-no-wasm = This browser has no WebAssembly, which this page needs to read your files. A security setting or a policy may have turned it off: allow it for this site, use another browser, or run regionscope diagnose.
 site-not-copied = The browser does not allow copying here
 site-missing = There is no such page. These are the incidents:

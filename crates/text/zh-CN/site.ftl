@@ -72,6 +72,7 @@ site-is-offline = 已可离线使用
 site-downloading = 正在下载…
 site-offline-failed = 下载失败，点此重试
 site-planner-not-loaded = 恢复计划程序下载失败。请检查网络后重新选择文件。如果网站在此期间已更新，请重新加载页面。
+site-planner-no-worker = 浏览器未能启动用于读取文件的 Web Worker。它可能被扩展程序或管理策略拦截了：请为本站启用它、换用其他浏览器，或执行 regionscope diagnose。
 site-planner-no-wasm = 此浏览器无法使用 WebAssembly，而本页面需要它来读取文件。它可能被安全设置或管理策略禁用了：请为本站启用它、换用其他浏览器，或执行 regionscope diagnose。
 site-not-copied = 浏览器不允许在此页面复制
 site-missing = 没有这个页面。以下是所有故障案例：

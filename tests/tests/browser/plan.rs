@@ -3,6 +3,7 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
+use tests::engine::Engine;
 
 use crate::access::Axe;
 
@@ -62,6 +63,45 @@ fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<(
     let errors = browser.console_errors()?;
     ensure!(errors.is_empty(), "on the console: {errors:#?}");
     Ok(())
+}
+
+#[test]
+fn on_a_phone_the_report_begins_with_its_verdict_and_hides_no_command() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.resize(390, 844)?;
+    browser.visit(PAGE)?;
+    browser.find("[data-do=inside]")?.click()?;
+    wait_for(&browser, "Degraded")?;
+    let text = browser.find("main")?.text()?;
+    ensure!(text.starts_with("Degraded"), "{text}");
+
+    let long_boxes_fit =
+        "for (const fold of document.querySelectorAll('details')) fold.open = true;
+        return [...document.querySelectorAll('.cure pre')]
+            .filter(box => box.textContent.match(/remove-peer/g)?.length === 9)
+            .map(box => box.scrollHeight === box.clientHeight)";
+    let fit = browser.execute(long_boxes_fit, &[])?;
+    ensure!(fit == json!([true]), "{fit}");
+
+    // The controls for other files are still there.
+    plan_the_example(&browser)
+}
+
+#[test]
+fn a_blocked_worker_is_reported_and_tried_again() -> Result<()> {
+    let browser = Browser::blank()?;
+    if browser.engine() != Engine::Chromium {
+        eprintln!("left out: only Chromium runs a test's script before the page's");
+        return Ok(());
+    }
+    let block = "window.RealWorker = Worker; Worker = function () { throw new Error('blocked') }";
+    browser.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": block }))?;
+    browser.visit(PAGE)?;
+    browser.find("[data-do=example]")?.click()?;
+    wait_for(&browser, "did not start the web worker")?;
+
+    browser.run("Worker = RealWorker", &[])?;
+    plan_the_example(&browser)
 }
 
 #[test]

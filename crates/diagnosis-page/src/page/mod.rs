@@ -59,11 +59,12 @@ impl<'a> ReportPage<'a> {
         let is_complete = self.snapshot.is_complete();
         html! {
             <>
-                { self.input_summary() }
                 { self.verdict() }
                 { self.recovery_progress() }
                 { notices(advice::warnings(self.report), self.lang) }
                 if !is_complete { { notices(self.report.problems.clone(), self.lang) } }
+                // The page's script adds its controls for choosing files to this element.
+                <div class="report-input">{ self.input_summary() }</div>
                 if has_picture {
                     { self.cluster_figure() }
                     if has_losses { { self.losses_table() } }

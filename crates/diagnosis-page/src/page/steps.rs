@@ -12,9 +12,6 @@ use yew::{Html, classes, html};
 
 use super::{ReportPage, sentence};
 
-/// A block of commands with more lines than this scrolls.
-const MAX_UNSCROLLED_LINES: usize = 8;
-
 impl ReportPage<'_> {
     /// A cure's numbered steps under a heading. One that cannot be undone is styled as a warning,
     /// and begins folded.
@@ -133,13 +130,10 @@ pub(super) fn command_block(
         StepTool::Sql => "SQL",
         StepTool::Manual => return Html::default(),
     };
-    let is_long = lines.len() > MAX_UNSCROLLED_LINES;
     html! {
         <div class="typed" data-tool={tool.name()}>
             <span>{ name }</span>
-            <pre tabindex={is_long.then_some("0")} class={classes!(is_long.then_some("long"))}>
-                { lines.join("\n") }
-            </pre>
+            <pre>{ lines.join("\n") }</pre>
             <output></output>
             <button type="button" data-do="copy" aria-label={label}>
                 { lang.text("plan-page-copy") }
