@@ -81,12 +81,12 @@ pub struct SiteHeaderProps {
     /// Reports a click on a section. A live page can prevent the default and keep its run.
     #[prop_or_default]
     pub onsection: Callback<(SiteSection, MouseEvent)>,
-    /// The page's own controls, after the navigation.
+    /// The page's own controls. They come before the navigation, so that they do not move it.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// Renders the name of the site, its navigation and the page's own controls, in one row.
+/// Renders the name of the site, the page's own controls and the navigation, in one row.
 #[component]
 pub fn SiteHeader(props: &SiteHeaderProps) -> Html {
     let lang = props.lang;
@@ -113,6 +113,7 @@ pub fn SiteHeader(props: &SiteHeaderProps) -> Html {
     html! {
         <header class="site-header">
             <a class="site-name" href={home}>{ "RegionScope" }</a>
+            <div class="site-controls">{ props.children.clone() }</div>
             <button type="button" class="site-menu" popovertarget={id.clone()}>
                 { lang.text("header-menu") }
             </button>
@@ -127,7 +128,6 @@ pub fn SiteHeader(props: &SiteHeaderProps) -> Html {
                     </button>
                 }
             </nav>
-            <div class="site-controls">{ props.children.clone() }</div>
         </header>
     }
 }

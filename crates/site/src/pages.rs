@@ -7,7 +7,7 @@
 use std::cell::LazyCell;
 use std::ops::Deref;
 
-use figure::header::{SiteSection, language_folder};
+use figure::header::{SiteHeader, SiteSection, language_folder};
 use figure::terms::Glossary;
 use figure::{Story, moment};
 use futures::executor::block_on;
@@ -376,10 +376,11 @@ fn not_found_document(stories: &[&Scenario], assets: &Assets, address: Option<&s
                 <link rel="stylesheet" href={assets.path("figure.css").to_owned()} />
             </head>
             <body>
+                <SiteHeader {lang} root="" current={SiteSection::Incidents}
+                    translation={SiteSection::Incidents.path(Lang::Zh)} />
                 <main>
                     <section>
-                        <h1><a href="index.html">{ "RegionScope" }</a></h1>
-                        <h2>{ Lang::En.text("site-missing") }</h2>
+                        <h1>{ Lang::En.text("site-missing") }</h1>
                         <p lang="zh-CN">{ Lang::Zh.text("site-missing") }</p>
                         <ul>
                             { for stories.iter().map(|story| html! {

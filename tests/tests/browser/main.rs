@@ -17,6 +17,7 @@ mod exercise;
 mod exploring;
 mod exported;
 mod failures;
+mod header;
 mod input;
 mod kept;
 mod layout;
