@@ -14,6 +14,7 @@ mod frame_heights;
 mod goals;
 pub mod header;
 mod issue;
+mod large_values;
 pub mod moment;
 pub mod procedure;
 mod render;
@@ -26,6 +27,7 @@ pub mod terms;
 
 pub use frame_heights::FrameHeights;
 pub use issue::issue_link;
+pub use large_values::large_values;
 pub use render::render;
 pub use staging::release_label;
 pub use story::{Moment, ReleasePanel, Story, StoryTask, TriedCure};

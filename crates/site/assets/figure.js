@@ -122,7 +122,7 @@ const begin = () => {
       copy.querySelector(".solutions")?.replaceWith(copy.querySelector("ol"));
       ending.prepend(copy);
     }
-    // In a comparison, step 0 shows the outcome: the last moment under the story's own headline.
+    // In a comparison, step 0 shows the outcome: the large values under the story's own headline.
     // In any other talk, step 0 is the title slide.
     const isComparison = story.dataset.first === "0";
     const first = () => (isComparison || isPresented() ? 0 : 1);
@@ -162,6 +162,11 @@ const begin = () => {
     // that a key pressed in the notes can move the stage to its next part.
     let stagePart = 0;
     let stagePartCount = 1;
+    /** @type {() => void} At the story's end, the button keeps its place even if no search follows. */
+    const offerSearch = () => {
+      go.textContent = canSearch() ? go.dataset.search : go.dataset.next;
+      go.ariaDisabled = canSearch() ? null : "true";
+    };
     const showPart = (to) => {
       part = to;
       parts.forEach((lines, index) => lines.forEach((line) => (line.hidden = index !== part)));
@@ -171,9 +176,9 @@ const begin = () => {
       count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}${ofParts}`;
       back.disabled = at === first() && part === 0;
       const isLast = at === steps.length && part === parts.length - 1;
-      go.textContent = at === 0 ? go.dataset.begin : isLast ? go.dataset.end : go.dataset.next;
-      go.hidden = isLast && !hasEnding() && !canSearch();
-      if (isLast && !causes) go.textContent = hasEnding() ? go.dataset.next : go.dataset.search;
+      go.textContent = at === 0 ? go.dataset.begin : isLast && causes ? go.dataset.end : go.dataset.next;
+      if (isLast && !hasEnding()) offerSearch();
+      else go.ariaDisabled = null;
       savePlace();
     };
     const divideProcedure = () => {
@@ -197,7 +202,7 @@ const begin = () => {
     // through it before the next step. Returns whether there was more to see.
     const scrollThroughProcedure = () => {
       const procedure = find(".now .moment > .procedure");
-      if (!procedure || hasFixedHeight() || isNotes || story.matches(".ended, .titled")) return false;
+      if (!procedure || hasFixedHeight() || isNotes || story.matches(".ended, .titled, .opening")) return false;
       const scroller = isEmbedded ? find(".moments") : document.scrollingElement;
       const unseen = procedure.getBoundingClientRect().bottom - innerHeight;
       const before = scroller.scrollTop;
@@ -214,7 +219,7 @@ const begin = () => {
       const before = at;
       at = Math.min(Math.max(to, first()), steps.length);
       const isTitle = at === 0 && !isComparison;
-      const shown = isTitle ? steps[0] : steps.at(at - 1);
+      const shown = steps[Math.max(at - 1, 0)];
       hasSearched = false;
       [stagePart, stagePartCount] = [0, 1];
       steps.forEach((step) => step.classList.toggle("now", step === shown));
@@ -222,7 +227,6 @@ const begin = () => {
       story.classList.toggle("titled", isTitle);
       story.classList.toggle("opening", at === 0 && isComparison);
       headline.classList.toggle("unseen", at !== 0 || isTitle);
-      shown.querySelector("h2").hidden = at === 0;
       dots.forEach((dot, index) => {
         dot.parentNode.classList.toggle("past", index < at - 1);
         if (index === at - 1) dot.setAttribute("aria-current", "step");
@@ -240,8 +244,7 @@ const begin = () => {
       story.classList.add("ended");
       find(".step-count").textContent = `${at} / ${at}`;
       if (story.getBoundingClientRect().top < 0) bringIntoView(story);
-      go.textContent = go.dataset.search;
-      go.hidden = !canSearch();
+      offerSearch();
       back.disabled = false;
       ending.focus({ preventScroll: true });
       savePlace();
@@ -379,7 +382,7 @@ const begin = () => {
     back.onclick = () => move(-1);
     go.onclick = () => {
       hasSearched = false;
-      const isLast = at === steps.length || (steps.length === 1 && !story.matches(".titled"));
+      const isLast = at === steps.length;
       if (isLast && !parts[part + 1] && causes && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) causes.scrollIntoView();
       else move(1);
     };

@@ -135,7 +135,7 @@ addEventListener("DOMContentLoaded", () => {
 
   /** @type {(texts: string[]) => void} Shows the narrator's headline and sentence in place of the step's. */
   const narrate = (texts) => {
-    const places = [story.querySelector("h1:not(.unseen)") ?? story.querySelector(".now h2"), story.querySelector(".now .say")];
+    const places = [story.querySelector(".now h2"), story.querySelector(".now .say")];
     places.forEach((element, at) => {
       if (!element || !live) return;
       live.words[at] ??= [element, [...element.childNodes]];

@@ -19,6 +19,8 @@ pub(crate) fn figure_css() -> String {
         figure::drawing::HEADER_CSS,
         figure::drawing::STRIP_CSS,
         include_str!("../assets/figure.css"),
+        include_str!("../assets/large-values.css"),
+        include_str!("../assets/incidents.css"),
         include_str!("../assets/story.css"),
         include_str!("../assets/runbook.css"),
         include_str!("../assets/embed-dialog.css"),

@@ -1,14 +1,14 @@
-//! The page that lists the incidents, as cards grouped by subject.
+//! The page that lists the incidents, grouped by subject below the one to start with.
 
 use figure::{Moment, Story};
 use scenario::Scenario;
 use yew::{Html, html};
 
-use crate::pages::PageContext;
+use crate::pages::{PLAYGROUND_STORY, PageContext, story_path};
 
 /// The text key of each group's name, and its incidents. Any other story comes after them.
 const GROUPS: [(&str, &[&str]); 4] = [
-    ("incidents-tiflash", &["tikv-18440", "pd-9624", "tikv-18458", "pd-10924"]),
+    ("incidents-tiflash", &["pd-9624", "tikv-18458", "pd-10924"]),
     ("incidents-recovery", &["pd-5044", "tikv-18197", "tikv-12644", "pd-6107"]),
     ("incidents-lookups", &["tikv-9590", "tikv-17875", "cache-masks-the-change", "tikv-19980"]),
     (
@@ -21,7 +21,7 @@ const GROUPS: [(&str, &[&str]); 4] = [
 const TITLED_STEPS: [(&str, usize); 3] =
     [("tikv-18197", 2), ("cache-masks-the-change", 1), ("live-store-tombstone", 2)];
 
-/// The moment that a story's title describes, for the picture on its card: usually an incident's
+/// The moment that a story's title describes, for its thumbnail: usually an incident's
 /// last step, or the step of the first cause in an act of the tour.
 pub(crate) fn titled_moment(story: &Story) -> Option<&Moment> {
     match TITLED_STEPS.iter().find(|(id, _)| *id == story.id) {
@@ -31,17 +31,19 @@ pub(crate) fn titled_moment(story: &Story) -> Option<&Moment> {
     }
 }
 
-/// The page's `main` element: a heading and cards for each group that has stories.
+/// The page's `main` element: the featured story, and a heading and rows for each group.
 pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
+    let (featured, listed): (Vec<&Scenario>, Vec<&Scenario>) =
+        stories.iter().copied().partition(|story| story.id == PLAYGROUND_STORY);
     let group_of =
         |story: &Scenario| GROUPS.iter().position(|(_, ids)| ids.contains(&story.id.as_str()));
     let group = |(index, key): (Option<usize>, &'static str)| {
         let members: Vec<&Scenario> =
-            stories.iter().copied().filter(|story| group_of(story) == index).collect();
+            listed.iter().copied().filter(|story| group_of(story) == index).collect();
         html! {
             if !members.is_empty() {
                 <h2>{ place.lang.text(key) }</h2>
-                <ul>{ for members.into_iter().map(|story| card(story, place)) }</ul>
+                <ul>{ for members.into_iter().map(|story| row(story, place)) }</ul>
             }
         }
     };
@@ -52,31 +54,59 @@ pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
         <main class="incidents" id="incidents">
             <h1>{ place.lang.text("header-incidents") }</h1>
             <p>{ place.lang.text("incidents-description") }</p>
+            { for featured.into_iter().map(|story| featured_card(story, place)) }
             { for groups.map(group) }
         </main>
     }
 }
 
-/// A story's card: its picture, title and opening, the releases it compares, and its GitHub issue.
-fn card(story: &Scenario, place: PageContext<'_>) -> Html {
+/// The story to start with. It is played for its large values.
+fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
     let lang = place.lang;
-    let href = place.link_to(lang, &format!("incidents/{}.html", story.id));
-    let name = |release| figure::release_label(release, lang);
+    // The card already shows what the story opens on.
+    let first_step = format!("{}?step=1", place.link_to(lang, &story_path(&story.id)));
+    html! {
+        <article class="featured">
+            <div>
+                <p class="start-here">
+                    { lang.text("incidents-start-here") }
+                    if let Some((issue, _)) = figure::issue_link(&story.id) { { " · " }{ issue } }
+                </p>
+                <h2>{ story.title.get(lang) }</h2>
+                <p>{ story.opening.get(lang) }</p>
+            </div>
+            { figure::large_values(&Story::from_scenario(story), lang) }
+            <a class="go" href={first_step}>
+                { lang.text("figure-begin") }
+            </a>
+        </article>
+    }
+}
+
+/// A story's row: its title and opening, its GitHub issue, and the releases that it compares.
+fn row(story: &Scenario, place: PageContext<'_>) -> Html {
+    let lang = place.lang;
+    let href = place.link_to(lang, &story_path(&story.id));
+    let issue = figure::issue_link(&story.id).map(|(name, _)| name);
+    let name = |release| figure::release_label(release, lang).replace("TiKV ", "");
+    let mark = |sign: &'static str, key: &'static str| {
+        html! { <span role="img" aria-label={lang.text(key)}>{ sign }</span> }
+    };
+    // Without `expect` lines, nothing says that one release has a bug and the other its fix.
+    let bug_and_fix = if story.expectations.is_empty() { None } else { story.releases.pair() };
     html! {
         <li>
-            <img alt="" width="359" height="249" loading="lazy"
-                src={place.link_to(lang, &format!("pictures/{}-card.svg", story.id))} />
             <h3><a {href}>{ story.title.get(lang) }</a></h3>
             <p>{ story.opening.get(lang) }</p>
             <p class="incident-facts">
-                if let Some([faulty, fixed]) = story.releases.pair() {
-                    <span><span class="broken">{ "✕ " }</span>{ name(faulty) }</span>
-                    <span><span class="whole">{ "✓ " }</span>{ name(fixed) }</span>
+                <span>{ issue.unwrap_or_default() }</span>
+                if let Some([faulty, fixed]) = bug_and_fix {
+                    <span>{ mark("✕ ", "cluster-with-bug") }{ name(faulty) }</span>
+                    <span>{ mark("✓ ", "cluster-fixed") }{ name(fixed) }</span>
                 } else {
-                    <span>{ name(story.releases[0]) }</span>
-                }
-                if let Some((issue, _)) = figure::issue_link(&story.id) {
-                    <span>{ issue }</span>
+                    { for story.releases.into_iter().map(|release| html! {
+                        <span>{ name(release) }</span>
+                    }) }
                 }
             </p>
         </li>

@@ -90,7 +90,7 @@ const LIVE: &str = "live.html";
 const PLAN: &str = "plan.html";
 
 /// The incident that the playground reproduces. Its story was the front page of earlier releases.
-const PLAYGROUND_STORY: &str = "tikv-18440";
+pub(crate) const PLAYGROUND_STORY: &str = "tikv-18440";
 
 /// The path of the page that shows an author's cluster live.
 pub fn live_page(scenario: &Scenario) -> String {
@@ -268,7 +268,7 @@ impl<'a> Pages<'a> {
         }
     }
 
-    /// Adds the picture for the cards that link to a story.
+    /// Adds a story's thumbnail, which the tour's ending and other sites show.
     fn add_thumbnails(&mut self, story: &Story) {
         let Some(moment) = incidents_page::titled_moment(story) else { return };
         for lang in Lang::ALL {

@@ -24,7 +24,7 @@ manual-absent = This site was made from the files of an earlier version, which h
 
 front-title = RegionScope: a simulated TiKV cluster in your browser
 front-description = Stop stores, run unsafe recovery, change TiFlash replicas, and compare two TiKV releases side by side.
-incidents-description = Each incident is simulated step by step. At any step, you can take over the cluster.
+incidents-description = Bugs and outages of TiKV, simulated step by step. At any step, you can take over the cluster.
 poster-starting = Starting the simulation…
 poster-kept = Starting the simulation. Your click will be applied.
 poster-start = Start the simulation

@@ -8,6 +8,7 @@ figure-proposed = Proposed fix
 figure-unreleased = unreleased
 figure-said-of = { $release }: { $sentence }
 figure-your-release = Your release, { $asked }, behaves like { $release } here.
+incidents-start-here = Start here
 incidents-recovery = Unsafe recovery goes wrong
 incidents-tiflash = TiFlash replicas stay away
 incidents-lookups = Stores cannot find each other

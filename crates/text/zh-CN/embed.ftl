@@ -24,7 +24,7 @@ manual-absent = 本站由不含手册的旧版本文件生成。请在 RegionSco
 
 front-title = RegionScope：浏览器中的 TiKV 集群模拟器
 front-description = 停止 store、执行 unsafe recovery、修改 TiFlash 副本，并排比较两个 TiKV 版本。
-incidents-description = 每个案例都按步骤模拟。你可以在任意一步接手操作集群。
+incidents-description = 逐步模拟 TiKV 的 bug 和故障。你可以在任意一步接手操作集群。
 poster-starting = 正在启动模拟…
 poster-kept = 正在启动模拟，随后执行你的操作。
 poster-start = 启动模拟集群

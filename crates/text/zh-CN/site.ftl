@@ -8,6 +8,7 @@ figure-proposed = 建议的修复
 figure-unreleased = 尚未发布
 figure-said-of = { $release }：{ $sentence }
 figure-your-release = 你的版本 { $asked } 在这里的表现与 { $release } 相同。
+incidents-start-here = 从这里开始
 incidents-recovery = unsafe recovery 出错
 incidents-tiflash = TiFlash 副本无法补齐
 incidents-lookups = store 之间互相找不到

@@ -28,9 +28,8 @@ const NO_SIMULATION: &str =
 fn shown(browser: &Browser) -> Result<Value> {
     let script = "const seen = all => [...document.querySelectorAll(all)]
             .filter(one => one.checkVisibility({ visibilityProperty: true }));
-        const [scene] = seen('.now .scene');
         return [seen('.story h1, .moment h2')[0].innerText,
-            scene.querySelectorAll('[data-world]').length];";
+            seen('.large-values > p, .now .scene [data-world]').length];";
     browser.execute(script, &[])
 }
 
@@ -131,9 +130,9 @@ const ON_STAGE: &str = "const story = document.querySelector('.story');
     const isText = node => node.nodeType === Node.TEXT_NODE && node.data.trim();
     const isSmall = one => parseFloat(getComputedStyle(one).fontSize)
         < (one.closest('.say') ? 24 : 20);
-    const texts = seen('h1, .steps *, .now *:not(svg *)')
+    const texts = seen('h1, .large-values *, .steps *, .now *:not(svg *)')
         .filter(one => [...one.childNodes].some(isText));
-    const [picture] = seen('.now .picture');
+    const [picture] = seen('.large-values, .now .picture');
     const height = label => label.getScreenCTM().a * label.getAttribute('font-size');
     const labels = [...picture.querySelectorAll('text')];
     const bottoms = seen('.say').map(one => one.getBoundingClientRect().bottom);
@@ -172,6 +171,47 @@ fn every_incident_can_be_read_on_a_stage() -> Result<()> {
                 ensure!(wrong == "", "{page}, {width} px, step {step}: {wrong}");
             }
         }
+    }
+    Ok(())
+}
+
+#[test]
+fn a_comparison_opens_on_its_values_unless_the_address_names_a_step() -> Result<()> {
+    let browser = Browser::blank()?;
+    let values_and_pictures = "const seen = all => [...document.querySelectorAll(all)]
+            .filter(one => one.checkVisibility({ visibilityProperty: true }));
+        return [seen('.large-values strong').map(value => value.textContent),
+            seen('.story .picture').length]";
+    for (page, expected) in [
+        ("../incidents/", json!([["0%", "100%"], 0])),
+        (STORY, json!([["0%", "100%"], 0])),
+        ("../embed/tikv-18440.html#step-9", json!([[], 1])),
+    ] {
+        browser.visit(page)?;
+        let seen = browser.execute(values_and_pictures, &[])?;
+        ensure!(seen == expected, "{page} shows {seen}");
+    }
+    Ok(())
+}
+
+#[test]
+fn the_next_button_keeps_its_place_and_size_in_every_step_and_story() -> Result<()> {
+    let browser = Browser::blank()?;
+    let button = "return document.querySelector('.steps .go').getBoundingClientRect().toJSON()";
+    for (width, height) in SIZES {
+        browser.without_waiting(|| browser.resize(width, height))?;
+        let mut boxes = Vec::new();
+        for page in [STORY, "../incidents/pd-6107.html"] {
+            browser.visit(page)?;
+            browser.execute(NO_SIMULATION, &[])?;
+            boxes.push(browser.execute(button, &[])?);
+            for _ in 0..=browser.count(".step")? {
+                turn_page(&browser, PAGE_DOWN)?;
+                boxes.push(browser.execute(button, &[])?);
+            }
+        }
+        boxes.dedup();
+        ensure!(boxes.len() == 1, "at {width} px, the button takes {boxes:?}");
     }
     Ok(())
 }

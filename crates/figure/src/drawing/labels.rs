@@ -65,7 +65,7 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
 }
 
 /// The text of the large value by which panels are compared, and the label below it.
-pub(super) fn value_and_label(value: Measurement, lang: Lang) -> (String, String) {
+pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String) {
     // `count` is the number that the label needs: for its plural form, or as a store's ID. It is 0
     // where the label needs none.
     let (amount, count) = match value.amount {

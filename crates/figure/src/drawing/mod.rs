@@ -44,6 +44,7 @@ use view::picture::{Dot, Picture};
 pub(crate) use file::{ROW_WIDTH, slide_file_with_rows, slide_scene_size, svg_file_with_rows};
 pub use file::{SLIDE_SCENE_SIZE, SLIDE_SIZE, export, export_slide, slide_file, svg_file};
 pub use item::{Area, Color, Control, ControlRole, DrawingItem, Shape, TextShape};
+pub(crate) use labels::value_and_label;
 pub use messages::DrawnMessage;
 pub use movement::{MOVEMENT_MS, Movement, Pose, Track};
 use pen::Pen;

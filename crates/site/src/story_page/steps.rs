@@ -44,9 +44,8 @@ pub(super) fn steps(
     place: PageContext<'_>,
 ) -> Html {
     let lang = place.lang;
-    let count = story.moments.len();
-    // A comparison story opens on step 0, which previews the outcome by showing the last moment.
-    let (first_step, shown_moment) = if story.is_comparison() { ("0", count) } else { ("1", 1) };
+    // A comparison story opens on step 0, which has only the large value of each release.
+    let first_step = if story.is_comparison() { "0" } else { "1" };
     let title = story.title.get(lang);
     let opening = story.opening.get(lang);
     let sides: Vec<String> =
@@ -55,6 +54,7 @@ pub(super) fn steps(
     let FrameHeights { wide, narrow } = FrameHeights::from_story(story);
     let class = classes!(
         "story",
+        story.is_comparison().then_some("opening"),
         story.is_runbook().then_some("runbook"),
         story.is_talk().then_some("talk")
     );
@@ -75,11 +75,12 @@ pub(super) fn steps(
             <h1 class={(!story.is_comparison()).then_some("unseen")}>
                 { if opening.is_empty() { title } else { opening } }
             </h1>
+            { figure::large_values(story, lang) }
             // The controls come first, so that Tab reaches them before the parts of the picture.
             { controls(story, lang) }
             <div class="moments">
                 { for moments.iter().zip(1..).map(|(moment, step)| html! {
-                    <div class={classes!("step", (step == shown_moment).then_some("now"))}>
+                    <div class={classes!("step", (step == 1).then_some("now"))}>
                         { moment.clone() }
                         { step_links(story, step - 1, place) }
                     </div>
@@ -132,11 +133,17 @@ fn search_link(story: &Story, place: PageContext<'_>) -> Option<String> {
     Some(place.lab_link(&run))
 }
 
-/// The navigation of the slide show: back, a link per step, next, and full screen.
+/// The navigation of the slide show: next, back, a link per step, and full screen. The filled
+/// button comes first, as on the tour, so that its place does not depend on the number of steps.
 fn controls(story: &Story, lang: Lang) -> Html {
     let count = story.moments.len();
     html! {
         <nav class="steps" aria-label={lang.text("figure-steps")}>
+            <button type="button" class="go" data-begin={lang.text("figure-begin")}
+                data-next={lang.text("figure-next")} data-end={lang.text("site-what-helps")}
+                data-search={lang.text("figure-search")}>
+                { lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" }) }
+            </button>
             <button type="button" class="back" disabled=true>{ lang.text("figure-back") }</button>
             <ol>
                 { for (1..=count).zip(story.step_numbers()).map(|(step, number)| html! {
@@ -145,11 +152,6 @@ fn controls(story: &Story, lang: Lang) -> Html {
                 }) }
             </ol>
             <span class="step-count" data-all={text!(lang, "figure-step-count", count)}></span>
-            <button type="button" class="go" data-begin={lang.text("figure-begin")}
-                data-next={lang.text("figure-next")} data-end={lang.text("site-what-helps")}
-                data-search={lang.text("figure-search")}>
-                { lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" }) }
-            </button>
             <button type="button" class="stage" aria-label={lang.text("figure-full-screen")}>
                 <svg viewBox="0 0 24 24" width="18" height="18" aria-hidden="true">
                     <path d="M2 9V2h7M15 2h7v7M22 15v7h-7M9 22H2v-7" fill="none"
