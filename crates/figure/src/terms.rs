@@ -6,7 +6,7 @@ use yew::{Html, html};
 
 /// The IDs of the terms that get links, each with the text key of its Chinese name in TiDB's
 /// documentation. The other terms of the glossary are also common words, and get none.
-const LINKED_TERMS: [(&str, Option<&str>); 23] = [
+const LINKED_TERMS: [(&str, Option<&str>); 24] = [
     ("address-cache", Some("name-address-cache")),
     ("blacklist", Some("name-blacklist")),
     ("dead-peer", None),
@@ -14,6 +14,7 @@ const LINKED_TERMS: [(&str, Option<&str>); 23] = [
     ("raft", None),
     ("tikv", None),
     ("tiflash", Some("name-tiflash")),
+    ("tiflash-engine", None),
     ("unsafe-recovery", None),
     ("placement-rule", Some("name-placement-rule")),
     ("resolver", Some("name-resolver")),
@@ -68,27 +69,56 @@ impl Glossary {
         render_with_code(text, |part| self.link_terms(part, LINKED_TERMS.len(), &mut linked))
     }
 
-    /// Renders `text` with terms as links. `linked` holds the IDs of the terms that already have a
-    /// link: these are skipped, and new ones are added until there are `max_links`.
     fn link_terms(&self, text: &str, max_links: usize, linked: &mut Vec<&'static str>) -> Html {
-        let text = with_nonbreaking_numbers(text);
-        let mut rest = text.as_str();
-        let mut parts = Vec::new();
-        while linked.len() < max_links
-            && let Some((start, length, entry)) = first_term(rest, linked)
-        {
-            linked.push(entry.id);
-            parts.push(html! { { rest[..start].to_owned() } });
-            parts.push(html! {
+        mark_terms(&with_nonbreaking_numbers(text), max_links, linked, |words, entry| {
+            html! {
                 <a class="term" href={format!("{}#term-{}", self.page, entry.id)}
                     data-name={term_label(entry, self.lang)} title={entry.meaning(self.lang)}>
-                    { rest[start..start + length].to_owned() }
+                    { words }
                 </a>
-            });
-            rest = &rest[start + length..];
-        }
-        html! { <>{ for parts }{ rest.to_owned() }</> }
+            }
+        })
     }
+}
+
+/// Renders the sentence of a live page, where a link would leave the run. Each term has its meaning
+/// as a tooltip, and as a popover for touch and keyboard. Neither needs a script.
+pub fn with_tooltips(sentence: &str, lang: Lang) -> Html {
+    let tooltip = |words: &str, entry: &GlossaryEntry| {
+        let id = format!("meaning-{}", entry.id);
+        html! {
+            <>
+                <button type="button" class="explained-term" popovertarget={id.clone()}
+                    title={entry.meaning(lang)}>{ words }</button>
+                <span {id} class="term-meaning" popover="auto">
+                    <b>{ term_label(entry, lang) }</b>{ " " }{ entry.meaning(lang) }
+                </span>
+            </>
+        }
+    };
+    let mut marked = Vec::new();
+    render_with_code(sentence, |part| mark_terms(part, LINKED_TERMS.len(), &mut marked, tooltip))
+}
+
+/// Renders `text`, and its terms with `render_term`. `marked` holds the IDs of the terms that are
+/// already marked: these are skipped, and new ones are added until there are `max_terms`.
+fn mark_terms(
+    text: &str,
+    max_terms: usize,
+    marked: &mut Vec<&'static str>,
+    render_term: impl Fn(&str, &GlossaryEntry) -> Html,
+) -> Html {
+    let mut rest = text;
+    let mut parts = Vec::new();
+    while marked.len() < max_terms
+        && let Some((start, length, entry)) = first_term(rest, marked)
+    {
+        marked.push(entry.id);
+        parts.push(html! { { rest[..start].to_owned() } });
+        parts.push(render_term(&rest[start..start + length], entry));
+        rest = &rest[start + length..];
+    }
+    html! { <>{ for parts }{ rest.to_owned() }</> }
 }
 
 /// Puts a non-breaking space between a word and a number, so that `store 502` stays on one line.

@@ -152,6 +152,11 @@ impl Poster {
         };
 
         let PosterTexts { headline, sentence, suggestion } = self.texts(&scene, lang);
+        let sentence = if scenario.is_tour() {
+            terms::with_tooltips(&sentence, lang)
+        } else {
+            terms::with_code(&sentence)
+        };
         let suggested = suggestion.map(|label| SuggestedButton { label, is_waiting: false });
         let release_chip = |release: sim::Release| {
             html! { <span class="release-choice"><span>{ release.name() }</span></span> }
@@ -164,7 +169,7 @@ impl Poster {
 
         screen::screen(Screen {
             headline: html! { <h1>{ headline }</h1> },
-            sentence: html! { <p>{ terms::with_code(&sentence) }</p> },
+            sentence: html! { <p>{ sentence }</p> },
             view: html! {
                 <>
                     <span class="layers"><span>{ lang.text("view-layers") }</span></span>

@@ -95,6 +95,7 @@ site-what-helps = Causes and cures
 ## Glossary
 
 term-tikv = The distributed key-value store that holds the data of the TiDB database. It splits the data into Regions and replicates each with Raft.
+term-tiflash-engine = The columnar storage of the TiDB database. It keeps copies of chosen tables from TiKV, for analytical queries.
 term-raft = The protocol that keeps the replicas of a Region equal. The leader appends each write to a log; the write is committed once a majority of the voters has it.
 term-follower = A voter that is not the leader. It copies the leader’s log, and can be elected if the leader fails.
 term-address-cache = The addresses of other stores that a store has received from PD. An entry is valid for 60 s; after that, a new connection needs a new lookup.

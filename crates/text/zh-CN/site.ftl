@@ -83,6 +83,7 @@ site-what-helps = 原因与解决办法
 ## 术语表
 
 term-tikv = 存放 TiDB 数据的分布式键值存储。它把数据切分为多个 Region，并用 Raft 复制每个 Region。
+term-tiflash-engine = TiDB 的列式存储。它从 TiKV 复制指定的表，用于分析查询。
 term-raft = 使 Region 各副本保持一致的协议。leader 把每次写入追加到日志，多数 voter 确认后，写入即提交。
 term-follower = 不是 leader 的 voter。它复制 leader 的日志，并可在 leader 故障时当选。
 term-address-cache = store 从 PD 获得的其他 store 的地址。每条记录有效 60 秒，过期后建立新连接需要重新进行地址解析。

@@ -36,11 +36,8 @@ fn an_early_click_is_acknowledged_and_performed_and_nothing_moves() -> Result<()
         return Ok(());
     }
     let browser = Browser::blank()?;
-    let source = "const held = new Promise(done => window.release = done), get = fetch;
-        window.fetch = (...request) => held.then(() => get(...request));";
-    browser.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
+    crate::opening::visit_poster(&browser, "../")?;
     browser.without_waiting(|| {
-        browser.visit("../")?;
         [1, 2, 502, 2].into_iter().try_for_each(|store| click_on_poster(&browser, store))
     })?;
     wait_for_text(&browser, ".poster-status", "Your click will be applied")?;

@@ -2,8 +2,11 @@
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
+use tests::engine::Engine;
+use tests::keys::ESCAPE;
 use tests::page::{
-    elapsed, ensure_no_errors, open_incident, play_to_the_end, show_whole_clusters, wait_for_text,
+    ENTER, elapsed, ensure_no_errors, open_incident, play_to_the_end, show_whole_clusters,
+    wait_for_text,
 };
 use tests::{browser::Browser, playground};
 
@@ -26,6 +29,40 @@ fn the_front_page_goes_live_and_shows_the_bug_without_an_error() -> Result<()> {
     let answer = browser.execute(precompile, &[])?;
     ensure!(answer == "precompiled", "the worker ends with {answer}");
     ensure_no_errors(&browser)
+}
+
+/// Opens `page`, and holds back the download of the simulator until `release()` is called.
+pub(crate) fn visit_poster(browser: &Browser, page: &str) -> Result<()> {
+    let source = "const held = new Promise(done => window.release = done), get = fetch;
+        window.fetch = (...request) => held.then(() => get(...request));";
+    browser.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
+    browser.without_waiting(|| browser.visit(page))
+}
+
+#[test]
+fn the_front_page_explains_its_terms_before_and_after_it_goes_live() -> Result<()> {
+    let browser = Browser::blank()?;
+    if browser.engine() != Engine::Chromium {
+        eprintln!("left out: only Chromium runs a test's script before the page's");
+        return Ok(());
+    }
+    let read_terms = |app: &str| -> Result<()> {
+        let sentence = browser.find(&format!("{app} .screen-sentence"))?.text()?;
+        ensure!(sentence.starts_with("A simulation of TiKV, a distributed database"), "{sentence}");
+        for (id, words) in [("tikv", "key-value"), ("tiflash-engine", "columnar"), ("pd", "Driver")]
+        {
+            browser.find(&format!("{app} [popovertarget=meaning-{id}]"))?.send_keys(ENTER)?;
+            wait_for_text(&browser, ":popover-open", words)?;
+            browser.press(ESCAPE)?;
+            browser.wait_for_count(":popover-open", 0)?;
+        }
+        Ok(())
+    };
+
+    visit_poster(&browser, "../")?;
+    browser.without_waiting(|| read_terms(".poster"))?;
+    browser.execute("release()", &[])?;
+    read_terms("[data-testid=live]")
 }
 
 fn has_native_fingerprints(browser: &Browser) -> Result<()> {

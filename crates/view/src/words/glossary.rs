@@ -40,9 +40,10 @@ const fn entry(id: &'static str, term: &'static str, key: &'static str) -> Gloss
 }
 
 /// All entries, the basic ones first.
-pub const GLOSSARY: [GlossaryEntry; 51] = [
+pub const GLOSSARY: [GlossaryEntry; 52] = [
     entry("tikv", "TiKV", "term-tikv"),
     entry("tidb", "TiDB", "term-tidb"),
+    entry("tiflash-engine", "TiFlash", "term-tiflash-engine"),
     entry("tiup", "TiUP", "term-tiup"),
     entry("raft", "Raft", "term-raft"),
     entry("store", "store", "term-store"),
