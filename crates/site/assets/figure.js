@@ -313,6 +313,9 @@ const begin = () => {
     const openLab = (src, isSearch) => {
       const frame = Object.assign(document.createElement("iframe"), { name: "stage", src });
       lab.classList.toggle("loading", isSearch);
+      // The status lies behind the frame, and is seen until the lab has painted its page.
+      const status = lab.querySelector("p");
+      status.textContent = isSearch ? status.dataset.search : status.dataset.lab;
       lab.prepend(frame);
       lab.showModal();
       frame.focus({ preventScroll: true });

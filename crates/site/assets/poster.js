@@ -50,6 +50,13 @@
     touch(event);
   });
 
+  // The app replays the run of the address behind the cover, before it replaces the poster.
+  addEventListener("regionscope-loaded", () => {
+    for (const status of document.querySelectorAll(".poster-cover [data-replaying]")) {
+      status.textContent = status.getAttribute("data-replaying");
+    }
+  });
+
   // If the app replaces the poster between press and release, the browser sends no click.
   addEventListener("pointerdown", ({ target, button, pointerType }) => {
     const control = controlAt(target);

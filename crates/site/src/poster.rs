@@ -123,6 +123,9 @@ impl Poster {
                         <img alt="" hidden=true />
                     }
                     { loading_status(mode, place) }
+                    if !is_embed {
+                        <progress aria-label={lang.text("poster-starting")}></progress>
+                    }
                 </main>
                 if is_lab {
                     <aside class="instruments"></aside>
@@ -266,7 +269,8 @@ fn loading_status(mode: AppMode, place: PageContext<'_>) -> Html {
                 <button type="button" class="poster-start">{ lang.text("poster-start") }</button>
             }
             <p class="poster-status" role="status" data-starting={starting}
-                data-kept={lang.text("poster-kept")}>
+                data-kept={lang.text("poster-kept")}
+                data-replaying={(mode != AppMode::Course).then(|| lang.text("replaying-run"))}>
                 if mode != AppMode::Embed { { starting } }
             </p>
             <noscript>

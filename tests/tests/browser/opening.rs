@@ -65,6 +65,24 @@ fn the_front_page_explains_its_terms_before_and_after_it_goes_live() -> Result<(
     read_terms("[data-testid=live]")
 }
 
+#[test]
+fn the_lab_says_what_it_waits_for_until_it_shows_the_run() -> Result<()> {
+    let browser = Browser::blank()?;
+    if browser.engine() != Engine::Chromium {
+        eprintln!("left out: only Chromium runs a test's script before the page's");
+        return Ok(());
+    }
+    visit_poster(&browser, "?incident=tikv-18440&at=60000")?;
+    wait_for_text(&browser, ".poster-cover", "Loading the simulator")?;
+
+    let once_loaded = "release();
+        return new Promise(done => addEventListener('regionscope-loaded', () =>
+            done(document.querySelector('.poster-cover').innerText.trim())))";
+    let status = browser.execute(once_loaded, &[])?;
+    ensure!(status == "Replaying the run…", "{status}");
+    browser.find("[data-testid=live] svg.picture").map(drop)
+}
+
 fn has_native_fingerprints(browser: &Browser) -> Result<()> {
     let scenario = scenario::library::load("tikv-18440").context("it is in the library")?;
     let releases = [sim::Release::V8_5_2, sim::Release::V8_5_8];

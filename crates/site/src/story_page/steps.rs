@@ -100,7 +100,8 @@ pub(super) fn steps(
             </div>
             <p class="unseen" role="status"></p>
             <dialog class="lab" aria-label={lang.text("figure-lab")}>
-                <p role="status">{ lang.text("figure-search-loading") }</p>
+                <p role="status" data-search={lang.text("figure-search-loading")}
+                    data-lab={lang.text("poster-starting")}></p>
                 <button type="button">{ lang.text("figure-return") }</button>
             </dialog>
         </article>
