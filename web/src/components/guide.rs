@@ -24,7 +24,13 @@ pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
             if let Some(note) = &model.guide.undo_note {
                 <b data-testid="undone">{ terms::with_code(note) }</b>{ " " }
             }
-            <span data-testid="sentence">{ terms::with_code(&model.guide.sentence) }</span>
+            <span data-testid="sentence">
+                if model.is_on_tour() {
+                    { terms::with_tooltips(&model.guide.sentence, model.lang) }
+                } else {
+                    { terms::with_code(&model.guide.sentence) }
+                }
+            </span>
             if let Some(TroubleElsewhere { text, region }) = &model.guide.elsewhere {
                 { " " }
                 <span class="elsewhere" data-testid="elsewhere">
