@@ -68,7 +68,8 @@ pub(crate) fn command_words(scenario: &Scenario) -> Vec<String> {
         return words;
     }
     let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '-' | '.' | '_');
-    for step in scenario.steps.iter().filter(|step| !step.optional) {
+    let story_steps = scenario.steps.iter().filter(|step| !step.optional);
+    for step in story_steps.skip(scenario.setup_steps().len()) {
         let real_lines = step.lines.iter().filter(|line| line.request.is_real());
         let simulated = real_lines.map(|line| line.request.to_string());
         let manual = step.manual_commands.iter().map(|(_, command)| command.clone());
