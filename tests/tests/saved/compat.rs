@@ -28,6 +28,8 @@ const WITH_TICKETS: &str = "89868bde";
 const WITH_PD_MEMBERS: &str = "079480ee";
 /// The commit of version 0.2.0.
 const V0_2_0: &str = "dac5397d";
+/// The commit of version 0.3.0.
+const V0_3_0: &str = "bf39e856";
 
 fn fixture(commit: &str, name: &str) -> String {
     fs::read_to_string(project::root().join("tests/compat").join(commit).join(name)).expect(name)
@@ -401,6 +403,10 @@ fn files_since_89868bde_hold_the_same_runs_as_their_links() -> Result<()> {
         (V0_2_0, "runbook-run.scn", "links.txt", 2),
         (V0_2_0, "hand-in-own-lesson.scn", "hand-ins.txt", 1),
         (V0_2_0, "hand-in-drill.scn", "hand-ins.txt", 2),
+        (V0_3_0, "playground-run.scn", "links.txt", 0),
+        (V0_3_0, "talk-run.scn", "links.txt", 1),
+        (V0_3_0, "hand-in-drill.scn", "hand-ins.txt", 1),
+        (V0_3_0, "hand-in-own-lesson.scn", "hand-ins.txt", 2),
     ] {
         let saved = SavedRun::from_file(file, &fixture(commit, file))?;
         let link = open_line(&fixture(commit, links), index);
@@ -412,7 +418,7 @@ fn files_since_89868bde_hold_the_same_runs_as_their_links() -> Result<()> {
 
 #[test]
 fn embed_codes_hold_the_run_of_the_tour() -> Result<()> {
-    for commit in [WITH_TICKETS, WITH_PD_MEMBERS, V0_2_0] {
+    for commit in [WITH_TICKETS, WITH_PD_MEMBERS, V0_2_0, V0_3_0] {
         let tour = open_line(&fixture(commit, "links.txt"), 0);
         let codes = fixture(commit, "embed-codes.txt");
         let addresses: Vec<_> = codes.split("https://example.org/live.html").skip(1).collect();
@@ -516,24 +522,6 @@ fn the_runbook_of_079480ee_and_its_console_run_keep_the_members_of_pd() -> Resul
 }
 
 #[test]
-fn the_own_lesson_and_course_of_079480ee_open_as_files_and_links() -> Result<()> {
-    let lesson = Lesson::parse(&fixture(WITH_PD_MEMBERS, "own-lesson.scn"))?.scenario(0)?;
-    assert_eq!(lesson.title.en, "Replace a member of PD: <old> & \"new\"");
-    assert_eq!(handout(WITH_PD_MEMBERS, "own-lesson-link.txt").lessons()[0].scenario(0)?, lesson);
-
-    for file in ["own-course.txt", "own-course-link.txt"] {
-        let Handout::Course(course) = handout(WITH_PD_MEMBERS, file) else {
-            bail!("{file} is no course");
-        };
-        assert_eq!(course.title, "PD on call: <A> & \"B\" 值班");
-        let ids: Vec<_> = course.lessons.iter().map(Lesson::id).collect();
-        assert_eq!(ids, ["cluster-parts", "replace-a-pd-member", "first-five-minutes"], "{file}");
-        assert_eq!(course.lessons[1].scenario(0)?, lesson, "{file}");
-    }
-    Ok(())
-}
-
-#[test]
 fn answers_of_079480ee_keep_their_results() -> Result<()> {
     let ticket = Drill::new(DrillKey::Ticket(30)).context("it is a drill")?.scenario.title.en;
     assert_eq!(ticket, "Disks are full");
@@ -555,35 +543,81 @@ fn answers_of_079480ee_keep_their_results() -> Result<()> {
 }
 
 #[test]
-fn the_runbook_of_dac5397d_and_its_runs_have_the_same_cluster() -> Result<()> {
-    let runbook = Scenario::parse("runbook.scn", &fixture(V0_2_0, "runbook.scn"))?;
-    assert_eq!(runbook.steps.len(), 2);
+fn a_story_and_its_runs_have_the_same_cluster_and_layout() -> Result<()> {
+    for (commit, story_file, file, seconds, stopped) in [
+        (V0_2_0, "runbook.scn", "runbook-run.scn", 50, 3),
+        (V0_2_0, "runbook.scn", "console-run.scn", 32, 2),
+        (V0_3_0, "talk.scn", "talk-run.scn", 60, 3),
+        (V0_3_0, "talk.scn", "console-run.scn", 31, 2),
+    ] {
+        let story = Scenario::parse(story_file, &fixture(commit, story_file))?;
+        assert_eq!(story.steps.len(), 2);
 
-    for (file, seconds, stopped) in [("runbook-run.scn", 50, 3), ("console-run.scn", 32, 2)] {
-        let saved = SavedRun::from_file(file, &fixture(V0_2_0, file))?;
-        assert_eq!(saved.scenario.setup, runbook.setup, "{file}");
+        let saved = SavedRun::from_file(file, &fixture(commit, file))?;
+        assert_eq!(saved.scenario.setup, story.setup, "{commit}/{file}");
+        assert_eq!(saved.scenario.layout, story.layout, "{commit}/{file}");
 
         let run = Run::replay(saved.scenario, &saved.record)?;
-        assert_eq!(releases(&run), ["8.5.8"], "{file}");
+        assert_eq!(releases(&run), ["8.5.8"], "{commit}/{file}");
         assert_eq!((run.now().0 / 1000, is_running(&run, stopped)), (seconds, Some(false)));
     }
     Ok(())
 }
 
 #[test]
-fn the_own_lesson_and_course_of_dac5397d_open_as_files_and_links() -> Result<()> {
-    let lesson = Lesson::parse(&fixture(V0_2_0, "own-lesson.scn"))?.scenario(0)?;
-    assert!(lesson.to_string().contains("keep given-up stores stopped"), "{lesson}");
-    assert_eq!(handout(V0_2_0, "own-lesson-link.txt").lessons()[0].scenario(0)?, lesson);
+fn the_shared_talk_of_bf39e856_keeps_its_title_layout_and_leader() -> Result<()> {
+    let run = replay_line(&fixture(V0_3_0, "links.txt"), 1)?;
 
-    for file in ["own-course.txt", "own-course-link.txt"] {
-        let Handout::Course(course) = handout(V0_2_0, file) else {
-            bail!("{file} is no course");
-        };
-        assert_eq!(course.title, "Recovery: <A> & \"B\" 值班");
-        let ids: Vec<_> = course.lessons.iter().map(Lesson::id).collect();
-        assert_eq!(ids, ["unsafe-recovery", &lesson.id], "{file}");
-        assert_eq!(course.lessons[1].scenario(0)?, lesson, "{file}");
+    assert_eq!(run.scenario().title.en, "A silent voter: <3> & \"two left\"");
+    assert_eq!(run.scenario().layout, scenario::story::StoryLayout::Talk);
+    let leader = run.clusters()[0].cluster.leader_of(sim::RegionId(30)).context("it is led")?;
+    assert_eq!(leader.store(), sim::StoreId(2));
+    Ok(())
+}
+
+#[test]
+fn own_lessons_and_courses_since_079480ee_open_as_files_and_links() -> Result<()> {
+    for (commit, lesson_lines, course_title, lesson_ids) in [
+        (
+            WITH_PD_MEMBERS,
+            &["title en Replace a member of PD: <old> & \"new\""][..],
+            "PD on call: <A> & \"B\" 值班",
+            &["cluster-parts", "replace-a-pd-member", "first-five-minutes"][..],
+        ),
+        (
+            V0_2_0,
+            &["keep given-up stores stopped"],
+            "Recovery: <A> & \"B\" 值班",
+            &["unsafe-recovery", "give-up-two-stores"],
+        ),
+        (
+            V0_3_0,
+            &[
+                "title en Restart a store: <old> & \"new\"",
+                "hint en The disks are intact.",
+                "hint en Start the nodes with TiUP.",
+                "keep voters at least 3",
+            ],
+            "Restarts: <A> & \"B\" 值班",
+            &["restart-a-store", "bring-it-back"],
+        ),
+    ] {
+        let lesson = Lesson::parse(&fixture(commit, "own-lesson.scn"))?.scenario(0)?;
+        for line in lesson_lines {
+            assert!(lesson.to_string().contains(&format!("{line}\n")), "no `{line}` in {lesson}");
+        }
+        assert_eq!(handout(commit, "own-lesson-link.txt").lessons()[0].scenario(0)?, lesson);
+
+        for file in ["own-course.txt", "own-course-link.txt"] {
+            let Handout::Course(course) = handout(commit, file) else {
+                bail!("{commit}/{file} is no course");
+            };
+            assert_eq!(course.title, course_title);
+            let ids: Vec<_> = course.lessons.iter().map(Lesson::id).collect();
+            assert_eq!(ids, lesson_ids, "{commit}/{file}");
+            let own = course.lessons.iter().find(|own| own.id() == lesson.id).context(file)?;
+            assert_eq!(own.scenario(0)?, lesson, "{commit}/{file}");
+        }
     }
     Ok(())
 }
@@ -617,13 +651,17 @@ fn answers_of_dac5397d_keep_their_results() {
 }
 
 #[test]
-fn drills_of_dac5397d_open_in_their_revision() -> Result<()> {
+fn saved_drills_open_in_their_revision() -> Result<()> {
     let typed = SavedRun::from_file("run", &fixture(V0_2_0, "dead-learners-run.scn"))?;
-    let linked = open_line(&fixture(V0_2_0, "hand-ins.txt"), 0);
+    let linked = |commit, index| open_line(&fixture(commit, "hand-ins.txt"), index);
 
-    for (saved, id) in [(typed, "drill-dead-learners"), (linked, "drill-disks-lost")] {
+    for (saved, id, revision) in [
+        (typed, "drill-dead-learners", 4),
+        (linked(V0_2_0, 0), "drill-disks-lost", 4),
+        (linked(V0_3_0, 1), "drill-disks-lost", 5),
+    ] {
         assert_eq!(saved.scenario.id, id);
-        assert_eq!(scenario::revision::number_of(&saved.scenario), Some(4), "{id}");
+        assert_eq!(scenario::revision::number_of(&saved.scenario), Some(revision), "{id}");
     }
     Ok(())
 }
@@ -632,23 +670,24 @@ mod slow {
     use super::*;
 
     #[test]
-    fn links_of_dac5397d_show_what_its_readme_lists() -> Result<()> {
-        let links = fixture(V0_2_0, "links.txt");
-        let repaired = replay_line(&links, 0)?;
-        let without_slow_link = replay_line(&links, 1)?;
-
-        for (run, id, revision, seconds) in
-            [(&repaired, "tour-replica", 3, 252), (&without_slow_link, "tour-no-slow-link", 2, 236)]
-        {
+    fn shared_tours_since_dac5397d_show_what_their_readmes_list() -> Result<()> {
+        for (commit, index, id, revision, seconds) in [
+            (V0_2_0, 0, "tour-replica", 3, 252),
+            (V0_2_0, 1, "tour-no-slow-link", 2, 236),
+            (V0_3_0, 0, "tour-replica", 3, 258),
+        ] {
+            let run = replay_line(&fixture(commit, "links.txt"), index)?;
             assert_eq!((run.scenario().id.as_str(), run.now().0 / 1000), (id, seconds));
             assert_eq!(scenario::revision::number_of(run.scenario()), Some(revision), "{id}");
-        }
 
-        assert_eq!(releases(&repaired), ["8.5.2", "8.5.8"]);
-        for cluster in summaries(&repaired) {
-            assert!(
-                cluster.tables.iter().any(|table| table.name == "shop.stock" && table.available)
-            );
+            // These links were shared after the repair.
+            if id == "tour-replica" {
+                assert_eq!(releases(&run), ["8.5.2", "8.5.8"]);
+                for cluster in summaries(&run) {
+                    let stock = cluster.tables.iter().find(|table| table.name == "shop.stock");
+                    assert!(stock.is_some_and(|table| table.available), "{commit}");
+                }
+            }
         }
         Ok(())
     }

@@ -8,9 +8,9 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-use crate::{TESTS, call};
+use crate::{TESTS, call, command, outcome};
 
-fn fixtures(commit: &str) -> PathBuf {
+pub(crate) fn fixtures(commit: &str) -> PathBuf {
     Path::new(TESTS).join("compat").join(commit)
 }
 
@@ -81,6 +81,11 @@ fn json_of(folder: &Path, line: &str) -> Result<Value> {
     serde_json::from_slice(&call(folder, line).stdout).with_context(|| line.to_owned())
 }
 
+fn finding_codes(report: &Value) -> Vec<&str> {
+    let findings = report["findings"].as_array().expect("it lists findings");
+    findings.iter().map(|finding| finding["code"].as_str().expect("it has a code")).collect()
+}
+
 /// Runs each line of a commit's `commands.tsv`, which must have `count` of them.
 fn check_command_table(commit: &str, count: usize) -> Result<()> {
     let folder = fixtures(commit);
@@ -90,6 +95,10 @@ fn check_command_table(commit: &str, count: usize) -> Result<()> {
     let mut faults = Vec::new();
     for row in rows {
         let [command, status, file] = row[..] else { bail!("not three columns: {row:?}") };
+        // `figure` needs a built site, so `site.rs` runs it.
+        if command.contains("regionscope figure talk.scn --markdown") {
+            continue;
+        }
         let mut promised = recorded_shape(&folder.join(file))?;
         // Text for people may change.
         if file.ends_with(".txt") {
@@ -253,9 +262,7 @@ fn the_masked_files_of_079480ee_have_the_findings_of_their_originals() -> Result
         expected.retain(|code| has_addresses || *code != "node-down");
 
         let report = json_of(&fixtures("079480ee"), &format!("diagnose {input} --json"))?;
-        let findings = report["findings"].as_array().context("it lists findings")?;
-        let codes: Vec<_> = findings.iter().map(|finding| &finding["code"]).collect();
-        assert_eq!(json!(codes), json!(expected), "{input}");
+        assert_eq!(finding_codes(&report), expected, "{input}");
         assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
     }
     Ok(())
@@ -282,36 +289,64 @@ fn verify_judges_the_answers_of_89868bde_whose_exercise_it_has() -> Result<()> {
 }
 
 #[test]
-fn the_masked_file_of_dac5397d_holds_the_same_cluster_as_its_originals() -> Result<()> {
-    let folder = fixtures("dac5397d");
-    let expected = [
-        "no-majority",
-        "pd-member-down",
-        "store-down",
-        "few-replicas",
-        "offline-at-risk",
-        "store-offline",
-        "tool-error",
-    ];
-    for (input, has_addresses) in [("snapshot tools-output", true), ("masked.txt", false)] {
-        let plan = json_of(&folder, &format!("plan {input} --json"))?;
-        assert_eq!(plan["read"]["stores"], 5, "{input}");
-        assert_eq!(plan["read"]["regions"], 5, "{input}");
-        assert_eq!(plan["failed"], json!([4, 5]), "{input}");
-        assert_eq!(plan["regions"]["majority_lost"], 2, "{input}");
+fn masked_files_since_dac5397d_hold_the_same_cluster_as_their_originals() -> Result<()> {
+    for (commit, codes, notices) in [
+        (
+            "dac5397d",
+            &[
+                "no-majority",
+                "pd-member-down",
+                "store-down",
+                "few-replicas",
+                "offline-at-risk",
+                "store-offline",
+                "tool-error",
+            ][..],
+            &["scale-in of these stores ended", "name of a known export", "workbook"][..],
+        ),
+        (
+            "bf39e856",
+            &[
+                "no-majority",
+                "store-down",
+                "few-replicas",
+                "fatal-error",
+                "no-space-left",
+                "node-down",
+            ],
+            &[],
+        ),
+    ] {
+        let folder = fixtures(commit);
+        for (input, has_addresses) in [("snapshot tools-output", true), ("masked.txt", false)] {
+            let place = format!("{commit}: {input}");
+            let plan = json_of(&folder, &format!("plan {input} --json"))?;
+            assert_eq!(plan["read"]["stores"], 5, "{place}");
+            assert_eq!(plan["read"]["regions"], 5, "{place}");
+            assert_eq!(plan["failed"], json!([4, 5]), "{place}");
+            assert_eq!(plan["regions"]["majority_lost"], 2, "{place}");
 
-        let report = json_of(&folder, &format!("diagnose {input} --json"))?;
-        let findings = report["findings"].as_array().context("it lists findings")?;
-        let codes: Vec<_> = findings.iter().map(|finding| &finding["code"]).collect();
-        assert_eq!(json!(codes), json!(expected), "{input}");
-        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
+            let report = json_of(&folder, &format!("diagnose {input} --json"))?;
+            assert_eq!(finding_codes(&report), codes, "{place}");
+            assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
 
-        assert_eq!(report["read"]["logs"], 2, "{input}");
-        let problems = report["read"]["problems"].to_string();
-        for notice in ["scale-in of these stores ended", "name of a known export", "workbook"] {
-            assert!(problems.contains(notice), "{input}: no `{notice}` in {problems}");
+            assert_eq!(report["read"]["logs"], 2, "{place}");
+            let problems = report["read"]["problems"].to_string();
+            for notice in notices {
+                assert!(problems.contains(notice), "{place}: no `{notice}` in {problems}");
+            }
         }
     }
+    Ok(())
+}
+
+#[test]
+fn the_filtered_masked_file_of_bf39e856_has_stores_and_no_regions() -> Result<()> {
+    let report = json_of(&fixtures("bf39e856"), "diagnose masked-filtered.txt --json")?;
+
+    assert_eq!(report["read"]["stores"], 5);
+    assert_eq!(report["read"]["regions"], 0);
+    assert_eq!(finding_codes(&report), ["store-down"]);
     Ok(())
 }
 
@@ -322,23 +357,40 @@ fn verify_gives_answers_their_recorded_results() -> Result<()> {
         let rows = table.lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
         rows.map(|row| row.split(',').take(5).collect::<Vec<_>>().join(",")).collect()
     };
-    for (commit, answer_count) in [("079480ee", 4), ("dac5397d", 3)] {
+    let chat = "- < hand-ins.txt";
+    let chat_with_course = "--exercise own-course.txt - < hand-ins.txt";
+    let all_of_learner = "--exercise own-course.txt regionscope-answers-learner2.txt";
+    for (commit, arguments, file, answer_count) in [
+        ("079480ee", chat, "verify.csv", 4),
+        ("079480ee", chat_with_course, "verify-own-course.csv", 4),
+        ("dac5397d", chat, "verify.csv", 3),
+        ("dac5397d", chat_with_course, "verify-own-course.csv", 3),
+        ("bf39e856", chat, "verify.csv", 3),
+        ("bf39e856", chat_with_course, "verify-own-course.csv", 3),
+        ("bf39e856", all_of_learner, "verify-hand-in-all.csv", 2),
+        ("bf39e856", "hand-in-drill.scn", "verify-drill.csv", 1),
+    ] {
         let folder = fixtures(commit);
-        for (flags, file) in
-            [("", "verify.csv"), ("--exercise own-course.txt", "verify-own-course.csv")]
-        {
-            let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
-            assert_eq!(expected.len(), answer_count);
+        let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
+        assert_eq!(expected.len(), answer_count);
 
-            let output = call(&folder, &format!("verify {flags} --csv - < hand-ins.txt"));
-            assert_eq!(results(&String::from_utf8(output.stdout)?), expected);
-        }
+        let output = call(&folder, &format!("verify --csv {arguments}"));
+        assert_eq!(results(&String::from_utf8(output.stdout)?), expected, "{commit}/{file}");
     }
     Ok(())
 }
 
 mod slow {
     use super::*;
+
+    /// A temporary folder with writable copies of a commit's files.
+    fn copy_fixtures(commit: &str, files: &[&str]) -> Result<tempfile::TempDir> {
+        let folder = tempfile::tempdir()?;
+        for file in files {
+            fs::write(folder.path().join(file), fs::read(fixtures(commit).join(file))?)?;
+        }
+        Ok(folder)
+    }
 
     #[test]
     fn command_lines_keep_their_exit_statuses_and_json_fields() -> Result<()> {
@@ -374,13 +426,40 @@ mod slow {
     }
 
     #[test]
-    fn the_files_of_dac5397d_can_be_played_and_overwritten() -> Result<()> {
-        let folder = tempfile::tempdir()?;
-        for file in
-            ["still.scn", "still.gif", "still.png", "hand-in-drill.scn", "dead-learners-run.scn"]
-        {
-            fs::write(folder.path().join(file), fs::read(fixtures("dac5397d").join(file))?)?;
+    fn command_lines_of_bf39e856_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+        check_command_table("bf39e856", 22)
+    }
+
+    #[test]
+    fn the_files_of_bf39e856_are_replaced_unless_they_are_edited_or_an_answer() -> Result<()> {
+        let folder = copy_fixtures(
+            "bf39e856",
+            &["talk.scn", "talk.png", "console-run.scn", "hand-in-drill.scn"],
+        )?;
+        let run = fs::read_to_string(folder.path().join("console-run.scn"))?;
+        fs::write(folder.path().join("edited.scn"), run + "# A note\n")?;
+
+        let output = call(folder.path(), "render talk.scn --format png --out talk.png");
+        assert!(output.status.success(), "{output:?}");
+
+        for (file, expected_status, words) in [
+            ("console-run.scn", 0, "replaced"),
+            ("edited.scn", 1, "was edited"),
+            ("hand-in-drill.scn", 1, "a learner's answer"),
+        ] {
+            fs::write(folder.path().join("typed.txt"), format!("save {file}\n"))?;
+            let (status, text) = outcome(&mut command(folder.path(), "console < typed.txt"));
+            assert!(status == Some(expected_status) && text.contains(words), "{file}: {text}");
         }
+        Ok(())
+    }
+
+    #[test]
+    fn the_files_of_dac5397d_can_be_played_and_overwritten() -> Result<()> {
+        let folder = copy_fixtures(
+            "dac5397d",
+            &["still.scn", "still.gif", "still.png", "hand-in-drill.scn", "dead-learners-run.scn"],
+        )?;
         fs::write(folder.path().join("typed.txt"), "save --force hand-in-drill.scn\n")?;
 
         for line in [
@@ -419,6 +498,7 @@ mod slow {
             ("89868bde", "lesson-from-run.scn", 1),
             ("079480ee", "own-course.txt", 3),
             ("dac5397d", "own-course.txt", 2),
+            ("bf39e856", "own-course.txt", 2),
         ] {
             let output = call(&fixtures(commit), &format!("check {file}"));
             assert!(output.status.success(), "{file}: {output:?}");

@@ -156,6 +156,24 @@ mod slow {
     }
 
     #[test]
+    fn the_markdown_pages_of_bf39e856_are_replaced_unless_they_are_edited() -> Result<()> {
+        let folder = Folder::new()?;
+        let fixture =
+            |name: &str| fs::read_to_string(crate::compat::fixtures("bf39e856").join(name));
+        for name in ["talk.scn", "figure/.regionscope.json", "figure/zh/silent-voter.md"] {
+            folder.put(name, fixture(name)?)?;
+        }
+        let figure = "figure talk.scn --markdown --out figure";
+        let page = "figure/silent-voter.md";
+
+        folder.put(page, fixture(page)? + "A note\n")?;
+        folder.refuses(figure, "silent-voter.md was not written by")?;
+
+        folder.put(page, fixture(page)?)?;
+        folder.succeeds(figure)
+    }
+
+    #[test]
     fn files_of_others_are_kept() -> Result<()> {
         let folder = Folder::new()?;
         folder.put("docs/worker.js", "theirs")?;

@@ -7,6 +7,7 @@ use view::words::clock::Elapsed;
 
 use super::super::classroom::CoursePage;
 use super::super::classroom::answers::ReplayBudget;
+use super::super::classroom::hand_in_all::HandInAllMsg;
 use super::super::classroom::progress::ProgressMsg;
 use super::super::classroom::trainer::TrainerMsg;
 use super::super::storage::StorageArea;
@@ -238,13 +239,6 @@ fn open_each_run(tab: &mut Tab) -> Vec<String> {
 }
 
 #[test]
-fn the_six_stored_runs_of_89868bde_open() {
-    let mut tab = Tab::new(&storage_of_89868bde());
-    assert_eq!(tab.model.saving.unreadable, None);
-    assert_eq!(open_each_run(&mut tab), RUNS_OF_89868BDE);
-}
-
-#[test]
 fn the_download_of_89868bde_opens_with_the_runbook_and_adds_the_other_runs() {
     let download = fixture!("compat/89868bde/regionscope-runs.txt");
     let runs = journal::read(download).0;
@@ -352,13 +346,6 @@ const RUNS_OF_079480EE: [&str; 9] = [
 ];
 
 #[test]
-fn the_nine_stored_runs_of_079480ee_open() {
-    let mut tab = Tab::new(&storage_of_079480ee());
-    assert_eq!(tab.model.saving.unreadable, None);
-    assert_eq!(open_each_run(&mut tab), RUNS_OF_079480EE);
-}
-
-#[test]
 fn the_download_of_079480ee_opens_with_the_runbook_and_adds_the_other_runs() {
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(fixture!("compat/079480ee/regionscope-runs.txt"));
@@ -375,21 +362,6 @@ fn class_links_of_079480ee_ask_for_a_name_and_then_open_their_page() {
 }
 
 #[test]
-fn the_progress_of_079480ee_opens_from_storage_and_from_its_file() {
-    let link = fixture!("compat/079480ee/own-course-link.txt");
-    let mut from_file = open_own_course(&MemoryArea::default(), link);
-    from_file.sign_in("学员 2");
-    let file = fixture!("compat/079480ee/progress-learner-2.txt");
-    from_file.send(ProgressMsg::Load(Ok(file.into())));
-
-    for tab in [from_file, open_own_course(&storage_of_079480ee(), link)] {
-        assert_eq!(tab.model.classroom.learners.name(), "学员 2");
-        assert_eq!(solved_lessons(&tab), [false, true, false]);
-        assert_eq!(drills(&tab), [(DrillKey::Ticket(30), true)]);
-    }
-}
-
-#[test]
 fn the_trainer_judges_the_answers_of_079480ee() {
     let course = fixture!("compat/079480ee/own-course.txt");
     let answers = fixture!("compat/079480ee/hand-ins.txt");
@@ -400,54 +372,127 @@ fn storage_of_dac5397d() -> MemoryArea {
     MemoryArea::from_json(fixture!("compat/dac5397d/local-storage.json"))
 }
 
-#[test]
-fn the_six_stored_runs_of_dac5397d_open() {
-    let mut tab = Tab::new(&storage_of_dac5397d());
-
-    assert_eq!(tab.model.saving.unreadable, None);
-    let expected = [
-        "drill-disks-lost",
-        "drill-disks-lost",
-        "give-up-two-stores",
-        "handover",
-        "tour-no-slow-link",
-        "tour-replica",
-    ];
-    assert_eq!(open_each_run(&mut tab), expected);
+fn storage_of_bf39e856() -> MemoryArea {
+    MemoryArea::from_json(fixture!("compat/bf39e856/local-storage.json"))
 }
 
 #[test]
-fn the_download_of_dac5397d_opens_with_the_runbook_and_adds_the_other_runs() {
-    let mut tab = Tab::new(&MemoryArea::default());
-    tab.paste(fixture!("compat/dac5397d/regionscope-runs.txt"));
-
-    assert_eq!(tab.model.run().scenario().id, "handover");
-    assert!(tab.shows("transfer-leader 30 3"));
-    assert_eq!(tab.model.runs.current.bookmarks[0].at.0 / 1000, 50);
-    assert_eq!(open_each_run(&mut tab), ["handover", "tour-no-slow-link", "tour-replica"]);
+fn stored_runs_since_89868bde_open() {
+    for (storage, expected) in [
+        (storage_of_89868bde(), &RUNS_OF_89868BDE[..]),
+        (storage_of_079480ee(), &RUNS_OF_079480EE),
+        (
+            storage_of_dac5397d(),
+            &[
+                "drill-disks-lost",
+                "drill-disks-lost",
+                "give-up-two-stores",
+                "handover",
+                "tour-no-slow-link",
+                "tour-replica",
+            ],
+        ),
+        (
+            storage_of_bf39e856(),
+            &[
+                "bring-it-back",
+                "drill-disks-lost",
+                "restart-a-store",
+                "silent-voter",
+                "tour-replica",
+            ],
+        ),
+    ] {
+        let mut tab = Tab::new(&storage);
+        assert_eq!(tab.model.saving.unreadable, None);
+        assert_eq!(open_each_run(&mut tab), expected);
+    }
 }
 
 #[test]
-fn class_links_of_dac5397d_ask_for_a_name_and_then_open_their_page() {
-    let pages = fixture!("compat/dac5397d/class-links.txt").lines().map(page_of_class_link);
-    assert_eq!(pages.collect::<Vec<_>>(), ["overview", "unsafe-recovery", "ticket 10"]);
+fn downloads_since_dac5397d_open_with_their_story_and_add_the_other_runs() {
+    for (download, id, command, bookmark_seconds, all_ids) in [
+        (
+            fixture!("compat/dac5397d/regionscope-runs.txt"),
+            "handover",
+            "transfer-leader 30 3",
+            50,
+            ["handover", "tour-no-slow-link", "tour-replica"],
+        ),
+        (
+            fixture!("compat/bf39e856/regionscope-runs.txt"),
+            "silent-voter",
+            "transfer-leader 30 2",
+            60,
+            ["drill-disks-lost", "silent-voter", "tour-replica"],
+        ),
+    ] {
+        let mut tab = Tab::new(&MemoryArea::default());
+        tab.paste(download);
 
-    let own_lesson = fixture!("compat/dac5397d/own-lesson-link.txt").trim();
-    assert_eq!(page_of_class_link(own_lesson), "give-up-two-stores");
+        assert_eq!(tab.model.run().scenario().id, id);
+        assert!(tab.shows(command));
+        assert_eq!(tab.model.runs.current.bookmarks[0].at.0 / 1000, bookmark_seconds);
+        assert_eq!(open_each_run(&mut tab), all_ids);
+    }
 }
 
 #[test]
-fn the_progress_of_dac5397d_opens_from_storage_and_from_its_file() {
-    let link = fixture!("compat/dac5397d/own-course-link.txt");
-    let mut from_file = open_own_course(&MemoryArea::default(), link);
-    from_file.sign_in("学员 2");
-    let file = fixture!("compat/dac5397d/progress-learner-2.txt");
-    from_file.send(ProgressMsg::Load(Ok(file.into())));
+fn class_links_since_dac5397d_ask_for_a_name_and_then_open_their_page() {
+    for (links, own_lesson, expected) in [
+        (
+            fixture!("compat/dac5397d/class-links.txt"),
+            fixture!("compat/dac5397d/own-lesson-link.txt"),
+            ["overview", "unsafe-recovery", "ticket 10", "give-up-two-stores"],
+        ),
+        (
+            fixture!("compat/bf39e856/class-links.txt"),
+            fixture!("compat/bf39e856/own-lesson-link.txt"),
+            ["overview", "bring-it-back", "ticket 5", "restart-a-store"],
+        ),
+    ] {
+        let pages = links.lines().chain([own_lesson.trim()]).map(page_of_class_link);
+        assert_eq!(pages.collect::<Vec<_>>(), expected);
+    }
+}
 
-    for tab in [from_file, open_own_course(&storage_of_dac5397d(), link)] {
-        assert_eq!(tab.model.classroom.learners.name(), "学员 2");
-        assert_eq!(solved_lessons(&tab), [false, true]);
-        assert_eq!(drills(&tab), [(DrillKey::Ticket(10), true)]);
+#[test]
+fn progress_since_079480ee_opens_from_storage_and_from_its_file() {
+    for (storage, link, file, name, solved, finished_drills) in [
+        (
+            storage_of_079480ee(),
+            fixture!("compat/079480ee/own-course-link.txt"),
+            fixture!("compat/079480ee/progress-learner-2.txt"),
+            "学员 2",
+            &[false, true, false][..],
+            &[(DrillKey::Ticket(30), true)][..],
+        ),
+        (
+            storage_of_dac5397d(),
+            fixture!("compat/dac5397d/own-course-link.txt"),
+            fixture!("compat/dac5397d/progress-learner-2.txt"),
+            "学员 2",
+            &[false, true],
+            &[(DrillKey::Ticket(10), true)],
+        ),
+        (
+            storage_of_bf39e856(),
+            fixture!("compat/bf39e856/own-course-link.txt"),
+            fixture!("compat/bf39e856/progress-learner-2.txt"),
+            "learner-2",
+            &[true, false],
+            &[],
+        ),
+    ] {
+        let mut from_file = open_own_course(&MemoryArea::default(), link);
+        from_file.sign_in(name);
+        from_file.send(ProgressMsg::Load(Ok(file.into())));
+
+        for tab in [from_file, open_own_course(&storage, link)] {
+            assert_eq!(tab.model.classroom.learners.name(), name);
+            assert_eq!(solved_lessons(&tab), solved);
+            assert_eq!(drills(&tab), finished_drills);
+        }
     }
 }
 
@@ -458,14 +503,67 @@ fn the_trainer_judges_the_answers_of_dac5397d() {
     assert_eq!(results_for_trainer(course, answers), [NotSolved, Solved, Solved]);
 }
 
+/// The rows of a class's CSV file, from the name to the number of hints.
+fn csv_results(csv: &str) -> Vec<Vec<&str>> {
+    csv.lines().skip(1).map(|row| row.split(',').skip(1).take(5).collect()).collect()
+}
+
+fn trainer_csv(tab: &CourseTab) -> String {
+    let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
+    table.to_csv(view::Lang::En, "")
+}
+
+#[test]
+fn the_stored_answers_of_bf39e856_give_the_table_that_its_trainer_saved() {
+    let mut tab = CourseTab::new(&storage_of_bf39e856(), "");
+    tab.session = MemoryArea::from_json(fixture!("compat/bf39e856/session-storage.json"));
+    let tab = tab.at("?page=trainer");
+
+    let saved = csv_results(fixture!("compat/bf39e856/regionscope-class.csv"));
+    assert_eq!(csv_results(&trainer_csv(&tab)), saved);
+    let rows = tab.trainer().answers.table.as_ref().expect("the answers are checked").rows();
+    assert_eq!(rows[3].duplicate_of, Some(3));
+    assert!(rows[4].reason.en.contains("bank.accounts"), "{:?}", rows[4].reason);
+}
+
+#[test]
+fn the_stored_attempts_of_bf39e856_are_handed_in_with_their_hints() {
+    let shared = storage_of_bf39e856();
+    let mut learner = open_own_course(&shared, fixture!("compat/bf39e856/own-course-link.txt"));
+    learner.send(HandInAllMsg::RunsRead(Tab::new(&shared).download()));
+    learner.send(HandInAllMsg::Download);
+
+    let mut trainer = CourseTab::new(&shared, "?page=trainer");
+    trainer.send(TrainerMsg::AddAnswerFile("all.txt".into(), Ok(learner.download)));
+
+    let saved = csv_results(fixture!("compat/bf39e856/regionscope-class.csv"));
+    assert_eq!(csv_results(&trainer_csv(&trainer)), saved[3..]);
+}
+
 mod slow {
     use super::*;
 
     #[test]
-    fn the_own_course_and_lesson_of_dac5397d_stay_in_the_browser() {
-        let course = fixture!("compat/dac5397d/own-course.txt");
-        let lesson = fixture!("compat/dac5397d/own-lesson.scn");
-        assert_eq!(CourseTab::new(&storage_of_dac5397d(), "").texts(), [course, lesson]);
+    fn own_courses_and_lessons_since_079480ee_stay_in_the_browser() {
+        for (storage, course, lesson) in [
+            (
+                storage_of_079480ee(),
+                fixture!("compat/079480ee/own-course.txt"),
+                fixture!("compat/079480ee/own-lesson.scn"),
+            ),
+            (
+                storage_of_dac5397d(),
+                fixture!("compat/dac5397d/own-course.txt"),
+                fixture!("compat/dac5397d/own-lesson.scn"),
+            ),
+            (
+                storage_of_bf39e856(),
+                fixture!("compat/bf39e856/own-course.txt"),
+                fixture!("compat/bf39e856/own-lesson.scn"),
+            ),
+        ] {
+            assert_eq!(CourseTab::new(&storage, "").texts(), [course, lesson]);
+        }
     }
 
     #[test]
@@ -524,12 +622,5 @@ mod slow {
         let editor = tab.editor();
         assert_eq!(editor.draft.as_ref().map(|form| &*form.title), Some("Draft from a run"));
         assert!(editor.form_matches_text && !editor.shows_text);
-    }
-
-    #[test]
-    fn the_own_course_and_lesson_of_079480ee_stay_in_the_browser() {
-        let course = fixture!("compat/079480ee/own-course.txt");
-        let lesson = fixture!("compat/079480ee/own-lesson.scn");
-        assert_eq!(CourseTab::new(&storage_of_079480ee(), "").texts(), [course, lesson]);
     }
 }
