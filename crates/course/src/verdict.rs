@@ -9,6 +9,11 @@ use view::words::phrases;
 
 use crate::drill::is_drill;
 
+/// Whether a run passes at its present moment. This is cheaper than wording a [`failure_reason`].
+pub(crate) fn passes(run: &Run) -> bool {
+    run.attempt(0).is_some_and(|attempt| attempt.is_solved()) && diagnosis_failure(run).is_none()
+}
+
 /// The first reason why a run does not pass; `None` if it does.
 pub fn failure_reason(run: &Run) -> Option<Text> {
     repair_failure(run).or_else(|| diagnosis_failure(run))

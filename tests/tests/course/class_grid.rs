@@ -11,7 +11,7 @@ use course::{Course, Drill, Lesson, Progress, ProgressStatus};
 use scenario::{OpenedRun, Run};
 
 use super::class::{link, solved};
-use super::{LESSON, answer, changed, lesson, saved};
+use super::{LESSON, answer, changed, enter, lesson, saved};
 
 fn row(learner: &str, exercise: &str, result: Assessment) -> ResultRow {
     ResultRow {
@@ -109,6 +109,31 @@ fn the_best_attempt_is_handed_in_and_a_lost_solution_is_named() -> Result<()> {
     let bundle = hand_in_all(&lessons, &progress, &[&failed, &other_variant]);
     assert_eq!(bundle.links, [link(&failed, "Ann")]);
     assert_eq!((bundle.solved_count, bundle.not_stored.len()), (0, 1));
+    Ok(())
+}
+
+#[test]
+fn a_solution_is_handed_in_without_what_the_learner_did_afterwards() -> Result<()> {
+    let lessons = [lesson(LESSON)];
+    let store = lessons[0].scenario_for_learner("Ann")?.setup.stores[0].meta.id;
+    let stop = format!("stop store {store} / wait 1m");
+    let restart = format!("{stop} / start store {store} / wait 3m");
+
+    for afterwards in [&stop, &restart] {
+        let mut run = solved(&lessons[0], "Ann");
+        run.settle_attempt(0);
+        let solution = run.record().clone();
+        enter(&mut run, afterwards);
+
+        let bundle = hand_in_all(&lessons, &Progress::new("Ann"), &[&run]);
+        assert_eq!(bundle.solved_count, 1, "{afterwards}");
+        assert_eq!(OpenedRun::from_link(&bundle.links[0])?.saved.record.inputs, solution.inputs);
+    }
+
+    let mut interrupted = solved(&lessons[0], "Ann");
+    enter(&mut interrupted, &format!("wait 30s / {stop}"));
+    let bundle = hand_in_all(&lessons, &Progress::new("Ann"), &[&interrupted]);
+    assert_eq!(bundle.solved_count, 0, "the goals have not held for long enough");
     Ok(())
 }
 

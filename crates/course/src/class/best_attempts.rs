@@ -1,10 +1,13 @@
 //! Chooses what "Hand in all" hands in: a learner's best stored attempt at each exercise of a
 //! course. The attempts are judged by a [`ResultsTable`], as the trainer will judge them.
+//!
+//! A learner may go on experimenting after solving a task, and only the longer run is stored. So
+//! the run up to the moment of solving counts as an attempt of its own.
 
 use scenario::{HandIn, SavedRun, Scenario, Text};
 
 use super::row::best_answer;
-use super::{AcceptedLessons, AnswerGrade, ResultRow, ResultsTable, Submission};
+use super::{AcceptedLessons, AnswerGrade, Assessment, ResultRow, ResultsTable, Submission};
 use crate::drill::DrillKey;
 use crate::{Drill, Lesson, OutlineEntry, Progress, ProgressStatus, answer_link};
 
@@ -79,6 +82,7 @@ impl BestAttempts {
         });
 
         let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(lessons));
+        table.finds_solved_prefixes = true;
         for run in &runs {
             table.enqueue(Submission::new(Ok(run.clone().into())));
         }
@@ -91,7 +95,29 @@ impl BestAttempts {
 
     /// Does a short slice of the judging.
     pub fn work_slice(&mut self) {
+        let index = self.table.rows().len();
         self.table.work_slice();
+
+        // Of equally good attempts the last is handed in. So the whole run wins over its solved
+        // beginning only if it is better, as after the learner has reset a leftover setting.
+        if let Some(solution) = self.earlier_solution(index) {
+            self.table.enqueue(Submission::new(Ok(solution.clone().into())));
+            self.attempts.push(solution);
+        }
+    }
+
+    /// The solved beginning of a judged attempt, if later inputs or later harm follow it.
+    fn earlier_solution(&self, index: usize) -> Option<SavedRun> {
+        let row = self.table.rows().get(index)?;
+        let prefix = row.solved_prefix.as_ref()?;
+        let attempt = &self.attempts[index];
+
+        let has_later_inputs = prefix.inputs.len() < attempt.record.inputs.len();
+        let fails_later = prefix.until < attempt.record.until && row.result != Assessment::Solved;
+        if !has_later_inputs && !fails_later {
+            return None;
+        }
+        Some(SavedRun { record: prefix.clone(), ..attempt.clone() })
     }
 
     /// The best attempts; `None` until all are judged. `hints_taken` gives the learner's number of

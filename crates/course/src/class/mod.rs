@@ -22,6 +22,7 @@ use sim::sorted::SortedSet;
 use text::{Lang, text};
 
 use crate::replay::{AnswerReplay, ReplayStatus};
+use crate::verdict::passes;
 use crate::{drill, failure_reason, repair_warning, variant_for_name};
 pub use best_attempts::{AnswerBundle, BestAttempts};
 pub use chat::{find_links_in_file, find_submissions};
@@ -48,6 +49,8 @@ pub struct ResultsTable {
     /// The answer that is being replayed.
     current: Option<PendingRow>,
     is_over_budget: bool,
+    /// Whether the rows get their [`ResultRow::solved_prefix`], which makes a replay slower.
+    finds_solved_prefixes: bool,
 }
 
 /// The run of an earlier answer.
@@ -80,6 +83,7 @@ impl ResultsTable {
             queue: VecDeque::new(),
             current: None,
             is_over_budget: false,
+            finds_solved_prefixes: false,
         }
     }
 
@@ -209,6 +213,9 @@ impl ResultsTable {
             }
 
             let run = &pending.replay.run;
+            if self.finds_solved_prefixes && pending.row.solved_prefix.is_none() && passes(run) {
+                pending.row.solved_prefix = Some(run.record().clone());
+            }
             if self.budget.is_some_and(|budget| run.work() > budget) {
                 self.is_over_budget = true;
                 let minutes = run.now().0 / sim::ids::MINUTE;

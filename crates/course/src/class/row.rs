@@ -91,6 +91,9 @@ pub struct ResultRow {
     pub replay_link: Option<String>,
     /// Notices on the format or an outcome that has changed.
     pub notices: Vec<Text>,
+    /// The answer up to the first moment at which it was solved, whatever its result. Only the
+    /// table of [`super::BestAttempts`] looks for that moment.
+    pub solved_prefix: Option<RunRecord>,
 }
 
 impl ResultRow {

@@ -214,3 +214,21 @@ fn hand_in_all_gives_the_trainer_this_learners_best_attempts_with_their_hints() 
     assert!(hand_in_all(&mut overview).links.is_empty());
     assert_eq!(shared.get("regionscope.hints.1").as_deref(), Some(""));
 }
+
+#[test]
+fn a_lesson_stays_solved_for_hand_in_all_after_an_experiment() {
+    let mut tab = CourseTab::new(&MemoryArea::default(), "");
+    tab.sign_in("learner-2");
+    let mut tab = tab.at("?lesson=bring-it-back");
+    tab.send(LessonMsg::ToTask);
+    solve(&mut tab.model);
+    tab.keep_progress();
+
+    type_line(&mut tab.model, "stop store 6,12");
+    tab.send(TICK);
+    assert!(tab.model.attempt().is_some_and(|attempt| !attempt.harms.is_empty()));
+
+    let mut overview = tab.at("");
+    let bundle = hand_in_all(&mut overview);
+    assert_eq!((bundle.solved_count, bundle.not_stored.len()), (1, 0));
+}
