@@ -272,6 +272,21 @@ mod slow {
     }
 
     #[test]
+    fn a_name_holds_no_formula_for_a_spreadsheet_with_another_separator() {
+        for (name, cell) in [
+            ("Ann;=1+1;", "Ann;'=1+1;"),
+            ("Ann;\"@A1", "Ann;'\"\"@A1"),
+            ("Ann\t+1\n-1", "Ann\t'+1\n'-1"),
+            ("Ann; Bo-1", "Ann; Bo-1"),
+        ] {
+            let mut table = ResultsTable::new(AcceptedLessons::Only(Vec::new()));
+            table.add(&Submission::from_file(name, ""));
+            let csv = table.to_csv(Lang::En, "");
+            assert!(csv.contains(&format!("1,\"{cell}\",")), "{csv}");
+        }
+    }
+
+    #[test]
     fn an_answer_that_outlasts_its_budget_is_not_checked_and_the_next_one_is() {
         let lesson = lesson(LESSON);
         let honest = solved(&lesson, "");

@@ -81,7 +81,7 @@ impl ResultsTable {
             let replay_url = row.replay_link.as_ref().map(|link| format!("{page}#{link}"));
             cells.push(row.commands.join("\n"));
             cells.push(replay_url.unwrap_or_default());
-            records.push(cells.into_iter().map(escape_formula).collect());
+            records.push(cells.iter().map(|cell| escape_formulas(cell)).collect());
         }
 
         // Excel reads a file without the byte order mark in the system's code page.
@@ -111,8 +111,17 @@ fn csv_line(cells: &[String]) -> String {
     String::from_utf8_lossy(&bytes[..len + written]).into_owned()
 }
 
-/// Prefixes an apostrophe if a spreadsheet would take the cell for a formula.
-fn escape_formula(cell: String) -> String {
-    let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-    if is_formula { format!("'{cell}") } else { cell }
+/// Puts an apostrophe before each part of a cell that a spreadsheet could take for a formula. One
+/// that expects semicolons or tabs between cells ignores our quotes, and splits the cell at those
+/// characters and at line breaks.
+fn escape_formulas(cell: &str) -> String {
+    let mut escaped = String::new();
+    for part in cell.split_inclusive([';', '\t', '\r', '\n']) {
+        let content = part.trim_start_matches(|c: char| c.is_whitespace() || c == '"');
+        if content.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']) {
+            escaped.push('\'');
+        }
+        escaped.push_str(part);
+    }
+    escaped
 }
