@@ -47,3 +47,18 @@ fn each_lesson_has_all_its_parts_in_both_languages() {
         }
     }
 }
+
+#[test]
+fn the_lesson_on_full_disks_is_lost_with_its_backup() {
+    for (lines, is_lost) in [
+        ("fill disk of 2 to 0%", false),
+        ("fill disk of 1 to 0%", true),
+        ("stop store 1 / lose disk of 1", true),
+        ("heal", true),
+        ("tiup cluster scale-in prod -N tikv-1:20160 --force", true),
+    ] {
+        let scenario = library::load("full-disk").expect("it is listed");
+        let run = super::answer(scenario, &format!("add store 4 tikv / wait 15s / {lines}"));
+        assert_eq!(run.attempt(0).map(|attempt| attempt.is_lost()), Some(is_lost), "{lines}");
+    }
+}
