@@ -13,7 +13,7 @@ use anyhow::{Context, Result, ensure};
 use serde::{Deserialize, Serialize};
 use site::{Files, digest};
 
-use crate::output;
+use crate::{output, overwrite};
 
 const RECORD_FILE: &str = ".regionscope.json";
 
@@ -87,7 +87,9 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()
         if let Some(existing) = &existing {
             // `insert` returns false if the set has the hash already: RegionScope wrote this
             // content earlier, or is about to write the same.
-            let is_recorded = !hashes.insert(digest(existing));
+            let is_recorded = !hashes.insert(digest(existing))
+                || overwrite::restore_line_feeds(existing)
+                    .is_some_and(|restored| hashes.contains(&digest(&restored)));
             ensure!(
                 is_recorded || (is_legacy && is_legacy_file(name, existing)),
                 "{} was not written by RegionScope, or was changed since: move it away, or name \
@@ -134,7 +136,7 @@ fn is_legacy_file(name: &str, content: &[u8]) -> bool {
 fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>> {
     let mut content = Vec::new();
     let read = fs::File::open(path)
-        .and_then(|file| file.take(crate::overwrite::MAX_OUTPUT_BYTES).read_to_end(&mut content));
+        .and_then(|file| file.take(overwrite::MAX_OUTPUT_BYTES).read_to_end(&mut content));
     match read.map(|_| content) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         result => result.map(Some).with_context(|| format!("cannot write {}", path.display())),

@@ -39,7 +39,21 @@ pub(crate) fn origin(path: &Path, recognize: Recognizer) -> Option<FileOrigin> {
     if metadata.len() > MAX_OUTPUT_BYTES {
         return Some(FileOrigin::Foreign);
     }
-    Some(fs::read(path).map_or(FileOrigin::Foreign, |content| recognize(&content)))
+    let Ok(content) = fs::read(path) else { return Some(FileOrigin::Foreign) };
+    let origin = recognize(&content);
+    if origin != FileOrigin::Own
+        && let Some(restored) = restore_line_feeds(&content)
+    {
+        return Some(recognize(&restored));
+    }
+    Some(origin)
+}
+
+/// A text as it was before Git's `core.autocrlf` converted its line ends, which is no edit. `None`
+/// if the content has no CRLF, or is not text.
+pub(crate) fn restore_line_feeds(content: &[u8]) -> Option<Vec<u8>> {
+    let text = str::from_utf8(content).ok()?;
+    text.contains("\r\n").then(|| text.replace("\r\n", "\n").into_bytes())
 }
 
 /// Says what writing to `path` would do. Fails if the [`FileOrigin`] of a file there forbids it.

@@ -43,8 +43,7 @@ fn recognize_run(content: &[u8]) -> FileOrigin {
         return FileOrigin::Own;
     }
 
-    let text_with_line_feeds = text.replace("\r\n", "\n");
-    let Some((scenario_part, record_part)) = text_with_line_feeds.split_once(RUN_LINE) else {
+    let Some((scenario_part, record_part)) = text.split_once(RUN_LINE) else {
         return FileOrigin::Foreign;
     };
     let Ok(OpenedRun { saved, hand_in, .. }) = OpenedRun::from_file("", text) else {
@@ -59,9 +58,7 @@ fn recognize_run(content: &[u8]) -> FileOrigin {
     }
 
     let has_comment = record_part.lines().any(|line| line.trim_start().starts_with('#'));
-    // The console never writes CRLF, so a file with it was saved by an editor.
-    let has_line_feeds = text.contains(RUN_LINE);
-    if has_line_feeds && !has_comment && is_unedited(&saved.scenario, scenario_part) {
+    if !has_comment && is_unedited(&saved.scenario, scenario_part) {
         FileOrigin::Own
     } else {
         FileOrigin::Edited

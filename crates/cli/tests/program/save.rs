@@ -109,3 +109,23 @@ fn a_run_from_a_version_without_checksums_is_replaced_unless_it_looks_edited() -
     }
     Ok(())
 }
+
+#[test]
+fn converted_line_ends_are_no_edit() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join("out");
+    let save = || outcome(regionscope(CAPS, "console", "save out").current_dir(&folder));
+    assert_eq!(save().0, Some(0));
+    let own = fs::read_to_string(&path)?;
+    let edited = format!("{own}# A note\n");
+    let without_checksum = scenario::SavedRun::from_file("", SCENARIO)?.to_file();
+
+    for (content, words) in
+        [(own, "replaced the"), (without_checksum, "replaced the"), (edited, "was edited")]
+    {
+        fs::write(&path, content.replace('\n', "\r\n"))?;
+        let (_, text) = save();
+        assert!(text.contains(words), "{text}");
+    }
+    Ok(())
+}

@@ -247,6 +247,27 @@ mod slow {
     }
 
     #[test]
+    fn converted_line_ends_are_no_edit() -> Result<()> {
+        let folder = Folder::new()?;
+        folder.put("runbook.scn", RUNBOOK)?;
+        for (flag, files) in [
+            (
+                "--markdown",
+                &["runbook/runbook.md", "runbook/404.html", "runbook/.regionscope.json"][..],
+            ),
+            ("--single-file", &["runbook.html"]),
+        ] {
+            let figure = format!("figure runbook.scn {flag}");
+            folder.succeeds(&figure)?;
+            for file in files {
+                folder.put(file, fs::read_to_string(folder.path(file))?.replace('\n', "\r\n"))?;
+            }
+            folder.succeeds(&figure)?;
+        }
+        Ok(())
+    }
+
+    #[test]
     fn a_folder_of_the_release_without_a_record_is_updated() -> Result<()> {
         let folder = Folder::new()?;
         folder.put("old/lab/split_lazy.wasm", "")?;
