@@ -6,10 +6,15 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 use cluster_files::{Reader, Snapshot};
+use course::FileKind;
 
 use crate::pd::PdConnection;
 use crate::progress::ProgressLine;
 use crate::snapshot::Download;
+use crate::terminal;
+
+/// How much of a file is read to tell whether it is meant for another command.
+const HEAD_BYTES: u64 = 16 << 10;
 
 /// Reads PD's answers, if `--pd` is given, and then the files. Returns the cluster's snapshot, and
 /// an error message for each part that could not be read.
@@ -54,6 +59,11 @@ fn read_files(reader: &mut Reader, paths: &[PathBuf]) -> Vec<String> {
     let mut errors = Vec::new();
     let mut files = Vec::new();
     for path in paths {
+        if let Some(kind) = file_kind(path)
+            && !kind.may_be_cluster_data()
+        {
+            terminal::print_note(&format!("{}: {}", path.display(), kind.explanation().en));
+        }
         if let Err(error) = add_files(path, &mut files) {
             errors.push(format!("{}: {error}", path.display()));
         }
@@ -69,6 +79,16 @@ fn read_files(reader: &mut Reader, paths: &[PathBuf]) -> Vec<String> {
         }
     }
     errors
+}
+
+/// The kind of a regular file, by its beginning. A pipe gets none: it can be read only once.
+fn file_kind(path: &Path) -> Option<FileKind> {
+    if !path.is_file() {
+        return None;
+    }
+    let mut head = Vec::new();
+    File::open(path).ok()?.take(HEAD_BYTES).read_to_end(&mut head).ok()?;
+    Some(FileKind::from_text(&String::from_utf8_lossy(&head)))
 }
 
 /// Appends `path` to `files` or, if it is a folder, all files below it in the order of their names.

@@ -10,7 +10,7 @@ use std::path::Path;
 use anyhow::{Context, Result, anyhow, bail};
 use clap::Args;
 use course::drill::DrillKey;
-use course::{Course, Lesson};
+use course::{Course, FileKind, Lesson};
 use scenario::{Run, SavedRun, library};
 
 use crate::terminal::{self, BAD, GOOD};
@@ -187,11 +187,11 @@ pub(crate) fn open(name: &str) -> Result<Lesson> {
 
 /// Parses a lesson from the text of its file or link. `name` appears in error messages.
 pub(crate) fn parse_lesson(name: &str, text: &str) -> Result<Lesson> {
-    if scenario::OpenedRun::from_address(text).is_some() {
+    // Open the text as a run first, only because that has the better error messages.
+    source::parse_file(name, text)?;
+    if let FileKind::Link(_) = FileKind::from_text(text) {
         let link = Lesson::from_link(text);
         return link.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
-    // Parse the text as a scenario first, only because that error message quotes the faulty line.
-    source::parse_file(name, text)?;
     Ok(Lesson::parse(text)?)
 }

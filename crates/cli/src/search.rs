@@ -26,8 +26,6 @@ use crate::{ExitReason, help, input, output, source};
 /// The time limit of a search if neither `--time` nor `--tries` is given.
 const DEFAULT_TIME_MS: u64 = 30 * SECOND;
 
-const BYTE_ORDER_MARK: char = '\u{feff}';
-
 /// The cluster, the releases and the limits.
 #[derive(Args)]
 pub(crate) struct Options {
@@ -192,12 +190,10 @@ fn is_real_cluster_input(name: &str) -> bool {
     if library::source_text(name).is_some() {
         return false;
     }
-    let has_scenario_line = |text: String| {
-        let mut lines = text.lines().map(|line| line.trim_start_matches(BYTE_ORDER_MARK).trim());
-        lines.any(|line| line.starts_with("scenario "))
-    };
+    let has_other_content =
+        |text: String| !course::FileKind::from_text(&text).may_be_cluster_data();
     let is_scenario =
-        || name.ends_with(".scn") || source::read_file_text(name).is_ok_and(has_scenario_line);
+        || name.ends_with(".scn") || source::read_file_text(name).is_ok_and(has_other_content);
     let path = Path::new(name);
     path.is_dir() || (path.is_file() && !is_scenario())
 }

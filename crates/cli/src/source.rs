@@ -10,6 +10,7 @@ use std::path::Path;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCompleter;
+use course::FileKind;
 use scenario::{
     ClusterConfig, ConsoleOutcome, FileError, OpenedRun, RecordedInput, RecordedOutcome, Replay,
     Run, RunInput, SavedRun, Scenario, library, release_named, release_note,
@@ -197,6 +198,8 @@ pub(crate) fn read_standard_input() -> Result<String> {
 /// Reads UTF-8, GBK, or UTF-16, which Windows PowerShell writes for `>`.
 fn read_text(input: impl io::Read) -> Result<String> {
     let bytes = limited::read(input)?;
+    let is_image = bytes.starts_with(b"\x89PNG") || bytes.starts_with(b"GIF89a");
+    ensure!(!is_image, "it is an image, and holds no run. Open it in a browser");
     cluster_files::decode(&bytes).context("the encoding is unknown; save the text as UTF-8")
 }
 
@@ -221,7 +224,11 @@ pub(crate) fn open_without_notices(name: &str) -> Result<OpenedRun> {
         return opened.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
 
-    ensure!(!Path::new(name).is_dir(), "{name} is a folder. Give a scenario, a run file or a link");
+    ensure!(
+        !Path::new(name).is_dir(),
+        "{name} is a folder. Give a scenario, a run file or a link. A snapshot opens with \
+         `regionscope diagnose FOLDER`"
+    );
     // A name that looks like a path gets the error of the missing file, not the list of incidents.
     if exists || name.ends_with(".scn") || name.contains(['/', '\\']) {
         return parse_file(name, &read_file_text(name)?);
@@ -237,12 +244,20 @@ pub(crate) fn read_file_text(name: &str) -> Result<String> {
     text.with_context(|| format!("cannot read {name}"))
 }
 
-/// Parses the text of a scenario file. An error quotes the line that it is in.
+/// Opens the text of a scenario, of a run, or of a file with one link. A syntax error quotes the
+/// line that it is in.
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other kind of file is refused")]
 pub(crate) fn parse_file(name: &str, text: &str) -> Result<OpenedRun> {
-    OpenedRun::from_file(name, text).map_err(|error| {
-        let FileError { error: located, .. } = &error;
-        let line = text.lines().nth(located.line - 1).unwrap_or_default();
-        anyhow!("{error}{}", line_with_caret(line, located.column))
+    OpenedRun::from_file(name, text).or_else(|error| match FileKind::from_text(text) {
+        FileKind::Scenario => {
+            let FileError { error: located, .. } = &error;
+            let line = text.lines().nth(located.line - 1).unwrap_or_default();
+            bail!("{error}{}", line_with_caret(line, located.column))
+        }
+        FileKind::Link(opened) => {
+            opened.map_err(|error| anyhow!("the link cannot be opened: {}", error.en))
+        }
+        other => bail!("{name}: {}", other.explanation().en),
     })
 }
 

@@ -19,7 +19,9 @@ use std::fmt;
 use scenario::{MAX_FILE_BYTES, OpenedRun, ParseError, Text, normalize_learner_name};
 use text::text;
 
-use crate::{CoursePart, Lesson, LessonProgress, OutlineEntry, Progress, with_line_feeds};
+use crate::{
+    CoursePart, FileKind, Lesson, LessonProgress, OutlineEntry, Progress, with_line_feeds,
+};
 
 /// The start of a course file's first line, before the version.
 const FILE_HEADER: &str = "regionscope course";
@@ -199,14 +201,17 @@ impl Handout {
     ///
     /// # Errors
     /// The message for the first error.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other kind of file is refused")]
     pub fn from_file_or_link(text: &str) -> Result<Handout, Text> {
         if let Some(course) = Course::from_file_or_link(text) {
             return course.map(Handout::Course);
         }
-        if OpenedRun::from_address(text).is_some() {
-            return Lesson::from_link(text).map(Handout::Lesson);
-        }
-        Lesson::parse(text).map(Handout::Lesson).map_err(|error| parse_error_text(&error))
+        let lesson = match FileKind::from_text(text) {
+            FileKind::Scenario => Lesson::parse(text).map_err(|error| parse_error_text(&error)),
+            FileKind::Link(_) => Lesson::from_link(text),
+            other => Err(other.explanation()),
+        };
+        lesson.map(Handout::Lesson)
     }
 
     /// The lessons, in order.

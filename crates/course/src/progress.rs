@@ -17,10 +17,10 @@ use sim::sorted::SortedMap;
 use text::text;
 
 use crate::drill::DrillKey;
-use crate::{CoursePart, OutlineEntry, with_line_feeds};
+use crate::{CoursePart, FileKind, OutlineEntry, with_line_feeds};
 
 /// The start of the first line, before the version.
-const FILE_HEADER: &str = "regionscope progress";
+pub(crate) const FILE_HEADER: &str = "regionscope progress";
 const VERSION: u64 = 2;
 
 /// The lessons and drills that a learner has done. Lessons that this version lacks are kept.
@@ -106,6 +106,18 @@ impl Progress {
         match Progress::parse_lenient(text)? {
             (progress, None) => Ok(progress),
             (_, Some(damage)) => Err(damage),
+        }
+    }
+
+    /// Like [`Progress::parse`], for a file that the user has chosen.
+    ///
+    /// # Errors
+    /// For another of RegionScope's files, the message says what opens it.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other kind of file is refused")]
+    pub fn from_file(text: &str) -> Result<Progress, Text> {
+        match FileKind::from_text(text) {
+            FileKind::Progress | FileKind::Unknown => Progress::parse(text),
+            other => Err(other.explanation()),
         }
     }
 

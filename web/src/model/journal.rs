@@ -20,6 +20,7 @@
 use std::fmt;
 use std::rc::Rc;
 
+use course::ALL_RUNS_HEADER;
 use scenario::{OpenedRun, SavedRun, Text, migration};
 use sim::Millis;
 
@@ -29,8 +30,6 @@ use super::share::{file_error_text, text_for_key};
 
 pub(crate) const FILE_NAME: &str = "regionscope-runs.txt";
 
-/// The version mark. The previous format had none, and no lines for the kind of a run.
-const HEADER: &str = "== regionscope runs 2";
 const RUN_PREFIX: &str = "== run ";
 const BOOKMARK_PREFIX: &str = "== bookmark ";
 const VIEWED_LINE: &str = "== viewed\n";
@@ -84,13 +83,13 @@ fn kind_line(kind: RunKind) -> &'static str {
 }
 
 pub(super) fn is_journal(text: &str) -> bool {
-    text.lines().next() == Some(HEADER)
+    text.lines().next() == Some(ALL_RUNS_HEADER)
 }
 
 /// The journal of these sections; empty if there are none.
 pub(super) fn join(sections: impl Iterator<Item = JournalSection>) -> String {
     let text: String = sections.map(|section| section.to_string()).collect();
-    if text.is_empty() { text } else { format!("{HEADER}\n{text}") }
+    if text.is_empty() { text } else { format!("{ALL_RUNS_HEADER}\n{text}") }
 }
 
 /// Splits a journal of any version into its sections. Text before the first run is a section, too,

@@ -279,12 +279,13 @@ fn read_pasted(text: &str) -> Result<ShareRequest, Text> {
     }
 }
 
-/// Parses a scenario, a saved run, or a download of all runs into the request that opens it.
+/// Parses a scenario, a saved run, a link or a download of all runs into the request to open it.
 fn read_file(name: &str, text: &str) -> Result<ShareRequest, Text> {
     if journal::is_journal(text) {
         return Ok(ShareRequest::OpenJournal(text.to_owned()));
     }
-    let opened = OpenedRun::from_file(name, text).map_err(|error| file_error_text(&error))?;
+    let opened = OpenedRun::from_file(name, text)
+        .or_else(|error| course::open_link_or_explain(text, file_error_text(&error)))?;
     Ok(ShareRequest::OpenRun(Box::new(opened), RunKind::Own))
 }
 

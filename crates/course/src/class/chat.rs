@@ -5,7 +5,7 @@ use text::text;
 
 use super::Submission;
 use super::address::{find_addresses, is_class_address, is_code_char, leading_code};
-use crate::with_line_feeds;
+use crate::{FileKind, with_line_feeds};
 
 /// The most characters that are cut from a link's end, in case other text is attached to its code.
 const MAX_ATTACHED_CHARS: usize = 16;
@@ -31,10 +31,13 @@ pub fn find_submissions(pasted: &str) -> Vec<Submission> {
 }
 
 /// The answers in a file that has links, such as a chat or the export of a form. Empty if the file
-/// has none, or is a scenario or a run. The file's `name` stands in for an unknown sender.
+/// has none, or has a format of RegionScope's own, such as that of a run. The file's `name` stands
+/// in for an unknown sender.
 pub fn find_links_in_file(name: &str, text: &str) -> Vec<Submission> {
     let text = text.trim_start_matches('\u{feff}');
-    if OpenedRun::from_file(name, text).is_ok() || find_links(text).is_empty() {
+    let has_own_format =
+        FileKind::from_mark(text).is_some() || OpenedRun::from_file(name, text).is_ok();
+    if has_own_format || find_links(text).is_empty() {
         return Vec::new();
     }
     let mut submissions = find_submissions(text);

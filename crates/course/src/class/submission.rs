@@ -4,8 +4,8 @@ use scenario::{HandIn, OpenedRun, SavedRun, Text};
 use text::text;
 
 use super::find_links_in_file;
-use crate::Course;
 use crate::course::parse_error_text;
+use crate::{Course, open_link_or_explain};
 
 /// One answer, before it is judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +39,8 @@ impl Submission {
         }
 
         let opened = OpenedRun::from_address(text).unwrap_or_else(|| {
-            OpenedRun::from_file(name, text).map_err(|file| parse_error_text(&file.error))
+            OpenedRun::from_file(name, text)
+                .or_else(|file| open_link_or_explain(text, parse_error_text(&file.error)))
         });
         let mut submission = Submission::new(opened);
         // The file name stands in for the sender only if the answer names no learner.

@@ -3,7 +3,7 @@
 //! lessons, and previewed in a frame. "Check" plays the lesson to find its flaws.
 
 use course::author::LessonDraft;
-use course::{Course, Handout, Lesson, LessonFlaw};
+use course::{FileKind, Handout, Lesson, LessonFlaw};
 use scenario::story::InputMode;
 use scenario::{ConditionCheck, OpenedRun, ParseError, Run, Text};
 use sim::Release;
@@ -201,7 +201,8 @@ impl LessonEditor {
     /// imported.
     fn from_file(text: String, own_lessons: &mut OwnLessons) -> Result<LessonEditor, Text> {
         // A plain lesson file is not parsed here, so that the author can correct its mistakes.
-        let is_plain_lesson = !Course::is_file(&text) && OpenedRun::from_address(&text).is_none();
+        let is_plain_lesson =
+            matches!(FileKind::from_text(&text), FileKind::Scenario | FileKind::Unknown);
         if is_plain_lesson {
             return LessonEditor::from_stored(own_lessons.add(text), own_lessons);
         }

@@ -141,7 +141,7 @@ impl Classroom {
     ) -> Vec<Effect> {
         self.has_loaded_progress = false;
         self.error = None;
-        let loaded = match text.map_err(Into::into).and_then(|text| Progress::parse(&text)) {
+        let loaded = match text.map_err(Into::into).and_then(|text| Progress::from_file(&text)) {
             Ok(loaded) => loaded,
             Err(error) => {
                 self.error = Some(error);

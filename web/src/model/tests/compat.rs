@@ -540,6 +540,27 @@ fn the_stored_attempts_of_bf39e856_are_handed_in_with_their_hints() {
     assert_eq!(csv_results(&trainer_csv(&trainer)), saved[3..]);
 }
 
+#[test]
+fn a_file_that_is_chosen_in_the_wrong_place_says_where_it_opens() {
+    let runs = fixture!("compat/bf39e856/regionscope-runs.txt");
+    let errors = [
+        course::Progress::from_file(runs).err(),
+        course::Handout::from_file_or_link(runs).err(),
+        course::class::Submission::all_in_file("runs.txt", runs).remove(0).opened.err(),
+    ];
+    for error in errors {
+        assert!(error.as_ref().is_some_and(|error| error.en.contains("“Share”")), "{error:?}");
+    }
+
+    let mut tab = Tab::new(&MemoryArea::default());
+    let choose = |text: &str| Msg::Share(ShareMsg::FileChosen("a.txt".into(), Ok(text.into())));
+    tab.send(choose(fixture!("compat/bf39e856/progress-learner-2.txt")));
+    let error = tab.model.share.open_error.clone().expect("it is refused");
+    assert!(error.en.contains("“Your progress”"), "{error:?}");
+    tab.send(choose(fixture!("compat/bf39e856/own-lesson-link.txt")));
+    assert_eq!(tab.model.run().scenario().id, "restart-a-store");
+}
+
 mod slow {
     use super::*;
 
