@@ -24,6 +24,7 @@ store 1,2,3 tikv
 table pay.ledger
 
 step
+title en Clients write
     load all 1/s
     wait 10s
 
