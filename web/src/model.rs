@@ -19,6 +19,7 @@ pub(crate) mod exercise;
 pub(crate) mod file;
 pub(crate) mod workers;
 pub(crate) mod filter_and_zoom;
+pub(crate) mod focus;
 pub(crate) mod difference_search;
 pub(crate) mod release_comparison;
 pub(crate) mod guide;
@@ -54,7 +55,7 @@ pub(crate) mod clusters;
 use sim::sorted::SortedSet;
 use std::rc::Rc;
 
-use scenario::{Query, Request, RunInput, RunLimit, Text};
+use scenario::{RunInput, RunLimit, Text};
 use sim::{Millis, RegionId, Release};
 use view::EntityRef;
 use view::Lang;
@@ -71,6 +72,7 @@ pub(crate) use clusters::ClusterMsg;
 pub(crate) use console::{Console, ConsoleMsg};
 use exercise::{ExerciseMsg, ExerciseState};
 pub(crate) use filter_and_zoom::{FilterAndZoom, FilterMsg};
+use focus::{Focus, SplitSearch};
 use guide::{Guide, GuideMsg};
 use history::PastReplay;
 pub(crate) use history::{BookmarkMsg, BranchMsg};
@@ -94,7 +96,7 @@ use side_panel::{SidePanel, SidePanelMsg};
 use side_texts::SideTexts;
 use tour::{Tour, TourMsg};
 use update::InputSubmission;
-use viewing::{SceneChooser, ViewMsg};
+use viewing::{ViewChoices, ViewMsg};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Msg {
@@ -394,7 +396,9 @@ pub(crate) struct Model {
     /// The actions that the author of an embedded cluster offers.
     pub(crate) allowed_actions: AllowedActions,
     pub(crate) screen: Screen,
-    pub(crate) viewing: SceneChooser,
+    pub(crate) viewing: ViewChoices,
+    pub(crate) focus: Focus,
+    split: SplitSearch,
     pub(crate) tour: Tour,
     pub(crate) comparison: release_comparison::ReleaseComparison,
     /// The search for a difference, while its dialog is open.
@@ -508,7 +512,9 @@ impl Model {
             mode: LayoutMode::default(),
             allowed_actions: AllowedActions::default(),
             screen: Screen::default(),
-            viewing: SceneChooser::default(),
+            viewing: ViewChoices::default(),
+            focus: Focus::default(),
+            split: SplitSearch::default(),
             tour: Tour::default(),
             comparison: release_comparison::ReleaseComparison::default(),
             search: None,
@@ -551,40 +557,6 @@ impl Model {
     /// The view of a cluster at the shown moment.
     pub(crate) fn cluster_view(&self, cluster: usize) -> &ClusterView {
         &self.frame.clusters[cluster]
-    }
-
-    /// The Region that the inspectors show. In order of preference, it is pinned, selected,
-    /// hovered, enlarged, different between the clusters, queried by the scenario, unavailable, or
-    /// simply the first.
-    pub(crate) fn focused_region(&self) -> Option<RegionId> {
-        let region_of = |entity: Option<EntityRef>| entity.and_then(EntityRef::region);
-        let pointed_at = region_of(self.selected).or(region_of(self.hovered));
-        if let Some(region) =
-            self.side_panel.pinned_region.or(pointed_at).or(self.viewing.scene.region())
-        {
-            return Some(region);
-        }
-
-        let regions = || self.cluster_view(0).matrix.rows.iter().map(|row| row.region);
-        let exists = |wanted: &RegionId| regions().any(|region| region == *wanted);
-        let differs = |region: &RegionId| self.differing_regions.contains(region);
-        let queried = self.queried_region().filter(exists);
-        // Of several differing Regions, the one that the scenario is about comes first.
-        if queried.as_ref().is_some_and(differs) {
-            return queried;
-        }
-        let unavailable =
-            || regions().find(|region| self.cluster_view(0).matrix.outages.contains_key(region));
-        regions().find(differs).or(queried).or_else(unavailable).or_else(|| regions().next())
-    }
-
-    /// The first Region that a step of the scenario queries in PD.
-    fn queried_region(&self) -> Option<RegionId> {
-        let mut lines = self.run().scenario().steps.iter().flat_map(|step| &step.lines);
-        lines.find_map(|line| match &line.request {
-            Request::Query(Query::Region(region)) => Some(*region),
-            Request::Query(_) | Request::Command(_) | Request::Wait(_) => None,
-        })
     }
 }
 

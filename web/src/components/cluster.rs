@@ -31,7 +31,7 @@ const CLUSTER_GAP: f64 = 12.0;
 /// available space has been measured.
 pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
     let Some(room) = model.screen.scene_box else { return Html::default() };
-    if model.viewing.scene.layers.has(Layer::Monitoring) {
+    if model.focus.scene.layers.has(Layer::Monitoring) {
         return monitoring(model);
     }
     if model.region_display() == RegionDisplay::Picture {
@@ -77,7 +77,6 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
 /// The controls above the scene: which cluster is shown, the layers, and the zoom level.
 pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let viewing = &model.viewing;
     let cluster_button = |index: usize| {
         html! {
             <button type="button" aria-pressed={model.shown_clusters().contains(&index).to_string()}
@@ -96,7 +95,7 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
                 </div>
             }
             { layer_menu(model, send) }
-            { zoom_switch(viewing.scene.zoom, lang, Some(&on_zoom)) }
+            { zoom_switch(model.focus.scene.zoom, lang, Some(&on_zoom)) }
         </>
     }
 }
@@ -128,7 +127,7 @@ fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
             // Only a step puts the monitoring in the picture's place. The visitor has the drawer.
             Layer::Monitoring => return Html::default(),
         };
-        checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::ToggleLayer(layer))
+        checkbox(key, key, model.focus.scene.layers.has(layer), ViewMsg::ToggleLayer(layer))
     };
     let both_checkbox =
         checkbox("show-both", "layer-both", viewing.wants_both, ViewMsg::ToggleBoth);

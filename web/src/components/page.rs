@@ -39,7 +39,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         "app",
         is_embedded.then_some("embedded"),
         has_side_panel(model).then_some("with-panel"),
-        (model.viewing.sides == ShownPanels::All).then_some("comparing"),
+        (model.focus.sides == ShownPanels::All).then_some("comparing"),
         model.screen.story_frame.is_some().then_some("over-story"),
         model.activity().is_course().then_some("in-course"),
         model.classroom.lesson().is_some().then_some("in-lesson"),

@@ -109,9 +109,9 @@ impl Model {
         self.guide.last_action = self.guide.history.last_action_at(self.shown_at());
 
         // Choose the scene, and note whether it shows other clusters or another Region now.
-        let old_subject = (self.viewing.sides, self.viewing.scene.region());
-        self.choose_scene();
-        let has_subject_changed = (self.viewing.sides, self.viewing.scene.region()) != old_subject;
+        let old_subject = (self.focus.sides, self.focus.scene.region());
+        self.choose_focus();
+        let has_subject_changed = (self.focus.sides, self.focus.scene.region()) != old_subject;
         // On the tour, this may be the end of an act.
         self.mark_act_seen();
 
@@ -119,7 +119,7 @@ impl Model {
         let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_sentence_read();
         let is_outdated = has_new_actions || has_health_changed || has_subject_changed;
         // A step of the scenario has texts of its own, which must always match its scene.
-        let follows_step = self.scene_step().is_some();
+        let follows_step = self.focus.step.is_some();
         if must_narrate || is_read || is_outdated || follows_step {
             self.update_narration();
         }
@@ -267,7 +267,7 @@ impl Model {
     /// the shown moment.
     pub(super) fn experiments(&self, cluster: usize) -> Vec<Experiment> {
         let session = self.runs.on_screen();
-        let open_region = self.viewing.scene.region();
+        let open_region = self.focus.scene.region();
         let mut tried = Vec::new();
         for issued in session.run().issued().iter().filter(|issued| {
             issued.at <= self.shown_at() && issued.outcomes[cluster] == Some(ConsoleOutcome::Done)

@@ -231,7 +231,7 @@ impl Model {
         // During a fast-forward, entries appear at once, before their messages arrive.
         let is_fast_forwarding = self.is_fast_forwarding();
         let mut in_flight = Vec::new();
-        if self.viewing.scene.region().is_some() && !is_fast_forwarding {
+        if self.focus.scene.region().is_some() && !is_fast_forwarding {
             in_flight.extend(self.pictures.traffic.iter().map(Traffic::entries_in_flight));
         }
         let options = self.picture_options(size);
@@ -328,8 +328,8 @@ impl Model {
             None => self.replicas_to_fix(0),
         };
         PictureOptions {
-            scene: self.viewing.scene.clone(),
-            sides: self.viewing.sides,
+            scene: self.focus.scene.clone(),
+            sides: self.focus.sides,
             clusters: self.shown_clusters(),
             focus: PictureFocus { replicas_to_fix, ..self.picture_focus() },
             size,
@@ -349,14 +349,14 @@ impl Model {
         run: Option<&Run>,
         in_flight: &[Vec<(StoreId, u64)>],
     ) -> Picture {
-        let scene = &self.viewing.scene;
+        let scene = &self.focus.scene;
         let details = self.raft_details(clusters, run, in_flight);
 
         // A step that has ended gives each cluster its heading.
         let session = self.runs.on_screen();
         let scenario = session.run().scenario();
         let releases = session.releases();
-        let ended_step = self.scene_step().filter(|step| step.is_done);
+        let ended_step = self.focus.step.filter(|step| step.is_done);
         let ended_step = ended_step.map(|step| step.step_in(session));
         let panel_input = |(&cluster, detail)| {
             let release = releases[cluster];
@@ -364,7 +364,7 @@ impl Model {
             let mut heading = staging::panel_heading(scenario, spec, release, self.lang);
             heading.release += &cluster_suffix(&releases, cluster);
             // A panel that stands for all clusters names no release.
-            let heading = (self.viewing.sides != ShownPanels::Shared).then_some(heading);
+            let heading = (self.focus.sides != ShownPanels::Shared).then_some(heading);
             PanelInput { cluster, view: self.cluster_view(cluster), detail, heading }
         };
         let panels: Vec<_> = clusters.iter().zip(&details).map(panel_input).collect();
@@ -379,7 +379,7 @@ impl Model {
         run: Option<&Run>,
         in_flight: &[Vec<(StoreId, u64)>],
     ) -> Vec<RaftDetail> {
-        let scene = &self.viewing.scene;
+        let scene = &self.focus.scene;
         let mut details = vec![RaftDetail::default(); clusters.len()];
         for (panel, (detail, cluster)) in details.iter_mut().zip(clusters).enumerate() {
             if let Some(run) = run {
@@ -396,7 +396,7 @@ impl Model {
     /// The current scene in another size, for a file. It shows one cluster unless all fit.
     pub(super) fn still_drawing(&self, size: Size) -> Drawing {
         let count = self.frame.clusters.len();
-        let fits_all = self.viewing.sides == ShownPanels::All && size.fits_panels(count);
+        let fits_all = self.focus.sides == ShownPanels::All && size.fits_panels(count);
         let clusters =
             if fits_all { (0..count).collect() } else { self.shown_clusters()[..1].to_vec() };
         let no_entries_in_flight = &[];
@@ -418,7 +418,7 @@ impl Model {
             focus.filtered_regions = self.filter.shown_regions.clone();
         }
         // In free play, the stores under the mouse keep their own cards, so that nothing moves.
-        if self.scene_step().is_none() {
+        if self.focus.step.is_none() {
             focus.unmerged_stores = self.viewing.pinned_stores.clone().unwrap_or_default();
         }
         PictureFocus { shows_all_regions: self.viewing.shows_all_regions, ..focus }

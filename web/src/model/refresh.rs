@@ -69,6 +69,8 @@ impl Model {
                 }
             }
             Derived::InspectorTab => {
+                // The selection is the subject of the focus, which the guide chooses.
+                self.stale.guide = true;
                 self.stale.inspector_tab = true;
                 self.stale.inspector = true;
                 self.side_panel.skip_throttle();
@@ -79,7 +81,7 @@ impl Model {
     /// Recomputes the stale parts of the derived state. Later parts depend on earlier ones.
     pub(crate) fn refresh(&mut self) {
         let stale = std::mem::take(&mut self.stale);
-        let old_region = self.viewing.scene.region();
+        let old_region = self.focus.scene.region();
         if stale.rows {
             self.refresh_differences();
             self.filter.update_rows(&self.frame.clusters, &self.differing_regions);
@@ -88,14 +90,14 @@ impl Model {
             self.side_panel.follow_selection(self.selected);
         }
         if stale.guide {
-            let old_layers = self.viewing.scene.layers;
+            let old_layers = self.focus.scene.layers;
             self.refresh_guide(stale.narration);
             // If the new scene shows Raft logs at an earlier moment, a replay has to supply them.
-            if self.viewing.scene.layers != old_layers {
+            if self.focus.scene.layers != old_layers {
                 self.update_past_replay();
             }
         }
-        if stale.inspector || self.viewing.scene.region() != old_region {
+        if stale.inspector || self.focus.scene.region() != old_region {
             self.refresh_side_panel();
         }
     }
@@ -138,7 +140,7 @@ impl Model {
                 self.differing_regions = Rc::new(differing);
             }
         }
-        self.viewing.split.search(self.runs.on_screen().timeline());
+        self.split.search(self.runs.on_screen().timeline());
     }
 
     /// Updates the texts of the panels that are about to be drawn. Hidden panels are skipped, and

@@ -15,12 +15,12 @@ use view::state::timeline::Frame;
 
 use super::clock::PlayMode;
 use super::exercise::ExerciseState;
+use super::focus::{Focus, SplitSearch};
 use super::history::{Bookmark, Bookmarks, PastReplay};
 use super::journal::JournalSection;
 use super::panel_tabs::PanelTabs;
 use super::session::{AfterReplay, Session, compared_clusters, is_begun};
 use super::side_texts::SideTexts;
-use super::viewing::SplitSearch;
 use super::{Effect, FilterAndZoom, Model, Notice, Update, journal};
 
 /// How many runs that were only viewed are kept; the oldest goes first. Own runs all stay.
@@ -408,13 +408,14 @@ impl Model {
             self.console.last_answer_start = None;
             self.filter = FilterAndZoom::default();
             self.viewing.forget_cluster();
+            self.focus = Focus::default();
             self.exercise = ExerciseState::default();
             self.side_panel.tabs = PanelTabs::default();
         }
         // While the previous run stays on the screen, its texts and its layout stay, too.
         if self.runs.previous.is_none() {
             self.side_texts = SideTexts::default();
-            self.viewing.split = SplitSearch::default();
+            self.split = SplitSearch::default();
         }
         self.select_frame();
     }
@@ -423,7 +424,7 @@ impl Model {
     pub(super) fn drop_previous_run(&mut self) {
         if self.runs.previous.take().is_some() {
             self.side_texts = SideTexts::default();
-            self.viewing.split = SplitSearch::default();
+            self.split = SplitSearch::default();
             self.side_panel.forget_run();
             self.past_replay = PastReplay::default();
         }

@@ -179,8 +179,8 @@ impl Model {
             SidePanelMsg::TogglePin => {
                 self.side_panel.pinned = !self.side_panel.pinned;
                 self.side_panel.pinned_region =
-                    if self.side_panel.pinned { self.focused_region() } else { None };
-                self.invalidate(Derived::Inspector);
+                    if self.side_panel.pinned { self.focus.inspected.region } else { None };
+                self.invalidate(Derived::Texts);
             }
             SidePanelMsg::AskWhy(asked, opener) => {
                 self.answer_why(asked, opener);
@@ -224,41 +224,6 @@ impl Model {
     pub(super) fn open_why(&mut self, asked: WhyQuestion) -> Update {
         // "worlds" is the ID of the picture's element.
         self.handle_side_panel(SidePanelMsg::AskWhy(asked, "worlds".into()))
-    }
-
-    /// The Region, store and table that the inspectors show. Each follows the selected or hovered
-    /// entity, and otherwise is the one that is most likely to be in trouble.
-    fn inspector_focus(&self) -> InspectorFocus {
-        let view = self.cluster_view(0);
-        let entity = self.selected.or(self.hovered);
-
-        // The default store is the one that has failed most often to look an address up.
-        let failed_lookups = view.matrix.failed_lookups.iter();
-        let most_failing =
-            failed_lookups.max_by_key(|lookup| lookup.count).map(|lookup| lookup.from);
-        let first_store = view.matrix.stores.first().map(|store| store.id);
-        let store = entity.and_then(EntityRef::store).or(most_failing).or(first_store);
-
-        let table = match entity {
-            Some(EntityRef::Table(table)) => Some(table),
-            Some(EntityRef::Region(_) | EntityRef::Peer(..)) => self.focused_table(),
-            Some(EntityRef::Store(_) | EntityRef::Pd) | None => None,
-        };
-        // The default table has a TiFlash replica, preferably one that is not ready.
-        let with_tiflash = || view.tables.iter().filter(|table| table.wants_tiflash());
-        let fallback =
-            with_tiflash().find(|table| !table.is_tiflash_ready()).or(with_tiflash().next());
-        InspectorFocus {
-            region: self.focused_region(),
-            store,
-            table: table.or(fallback.map(|table| table.id)),
-        }
-    }
-
-    fn focused_table(&self) -> Option<sim::TableId> {
-        let view = self.cluster_view(0);
-        let name = view.matrix.row(self.focused_region()?)?.table.clone()?;
-        view.tables.iter().find(|table| table.name == name).map(|table| table.id)
     }
 
     /// Brings the side panel up to date, unless the visitor is dragging the timeline.
@@ -311,7 +276,7 @@ impl Model {
             return;
         }
 
-        let focus = self.inspector_focus();
+        let focus = self.focus.inspected;
         // At an earlier moment, the replayed copy of the run is inspected.
         let run = self.past_replay.ready_run().unwrap_or(self.runs.on_screen().run());
         let clusters =

@@ -86,7 +86,7 @@ impl Model {
     pub(crate) fn line_for_story(&mut self) -> Option<String> {
         let frame = self.screen.story_frame.as_ref()?;
         let is_drawn = frame.size.is_some() && !self.wants_frames();
-        let shows_step = self.scene_step().is_some();
+        let shows_step = self.focus.step.is_some();
         let frame = self.screen.story_frame.as_mut()?;
         if !frame.has_answered && is_drawn {
             frame.has_answered = true;

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use scenario::{ClusterTarget, Run, library};
+use scenario::{ClusterTarget, Request, Run, library};
 use sim::Release;
 
 use view::inspect::Tab;

@@ -168,7 +168,7 @@ impl Model {
     /// The meaning of the filled button, while the visitor is on the tour.
     pub(crate) fn next_on_tour(&self) -> Option<TourNext> {
         let part = self.tour_part()?;
-        let scene_step = self.scene_step()?;
+        let scene_step = self.focus.step?;
         Some(if !scene_step.is_done {
             TourNext::Skip
         } else if scene_step.step + 1 < self.runs.on_screen().scenario.steps.len() {

@@ -8,8 +8,8 @@ use view::guide::{Awaited, LastAction, NarratedCluster, Narration, zone_or_store
 
 use super::NarratorWhy;
 use crate::model::Model;
+use crate::model::focus::SceneStep;
 use crate::model::side_panel::WhyQuestion;
-use crate::model::viewing::SceneStep;
 
 impl Model {
     /// Replaces the guide's texts by those of the shown moment.
@@ -26,7 +26,7 @@ impl Model {
             sentence = text!(lang, "episode-skipping", store);
         }
 
-        let scene_step = self.scene_step();
+        let scene_step = self.focus.step;
         if self.shows_replay_progress() {
             // The picture hurries through past moments, which must not be told as the present.
             headline = text!(lang, "replaying-run");
@@ -66,7 +66,7 @@ impl Model {
     /// The Region whose writes the timeline's bars show: the enlarged one, if it has had any. Bars
     /// for all Regions would contradict the picture whenever only some Regions fail.
     pub(crate) fn timeline_region(&self) -> Option<RegionId> {
-        let region = self.viewing.scene.region()?;
+        let region = self.focus.scene.region()?;
         let frames = self.runs.on_screen().timeline().frames();
         let is_counted =
             frames.last()?.clusters.iter().all(|view| view.writes_to(region).answered > 0);
@@ -168,7 +168,7 @@ impl Model {
             verdict: self.guide.verdict(cluster),
             events: session.events(cluster),
             release,
-            open_region: self.viewing.chosen_region,
+            open_region: self.focus.chosen_region,
             action: self.narrated_action(cluster),
             view_before_action: frame_before_action.map(|frame| &frame.clusters[cluster]),
             allows_advice: !self.activity().is_course() && !self.is_in_exercise(),

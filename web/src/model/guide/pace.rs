@@ -333,7 +333,7 @@ impl Model {
 
     /// The Region that the picture shows enlarged, if it is about to elect a leader.
     fn watched_election(&self) -> Option<RegionId> {
-        let region = self.viewing.scene.region()?;
+        let region = self.focus.scene.region()?;
         let is_electing = self.frame.clusters.iter().any(|view| {
             let row = view.matrix.row(region);
             row.is_some_and(|row| !view.matrix.accepts_writes(row) && view.matrix.can_elect(row))

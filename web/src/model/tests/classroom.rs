@@ -142,16 +142,16 @@ fn a_task_shows_failing_lookups_only_if_its_lesson_is_about_them() {
         let mut model = opened(query, "");
         lesson(&mut model, LessonMsg::ToTask);
         until(&mut model, |model| model.cluster_view(0).matrix.refused_lookups().next().is_some());
-        assert_eq!(model.viewing.scene.layers.has(Layer::Caches), is_shown, "{query}");
+        assert_eq!(model.focus.scene.layers.has(Layer::Caches), is_shown, "{query}");
 
         solve(&mut model);
-        assert!(!model.viewing.scene.layers.has(Layer::Caches), "{query}");
+        assert!(!model.focus.scene.layers.has(Layer::Caches), "{query}");
     }
 }
 
 #[test]
 fn each_step_that_looks_at_the_monitoring_opens_it_whatever_the_learner_chose_before() {
-    let shows = |model: &Model| model.viewing.scene.layers.has(Layer::Monitoring);
+    let shows = |model: &Model| model.focus.scene.layers.has(Layer::Monitoring);
     let mut model = opened("?lesson=first-five-minutes", "");
     assert!(shows(&model));
     send(&mut model, ViewMsg::WholeCluster.into());
@@ -175,7 +175,7 @@ fn is_clickable(model: &Model, request: &Request) -> bool {
     let menus = things.iter().flat_map(|thing| top_actions(view, Some(*thing), allowed, lang));
     let bar = model.guide.bar.buttons.iter();
     let bar =
-        bar.flat_map(|it| it.actions(view, model.viewing.scene.region(), allowed, lang)).flatten();
+        bar.flat_map(|it| it.actions(view, model.focus.scene.region(), allowed, lang)).flatten();
     let mut choices =
         stores().filter_map(|it| toggle_stores(view, &[it], lang)).chain(menus).chain(bar);
     let mut more = things.iter().flat_map(|thing| model.overlay_context().actions_on(Some(*thing)));

@@ -141,7 +141,7 @@ fn a_write_opens_its_region_in_slow_motion() {
     let mut model = playground();
     press(&mut model, "action:more");
     send(&mut model, MenuMsg::Choose(None).into());
-    assert_eq!(model.viewing.scene.region(), Some(RegionId(30)));
+    assert_eq!(model.focus.scene.region(), Some(RegionId(30)));
     let seen = watch(&mut model, |model| model.guide.sentence.contains("committed"));
     assert!((20..60).contains(&seen.len()), "{}", seen.len());
 }

@@ -67,7 +67,7 @@ fn one_cluster_is_shown_until_the_releases_differ() {
 #[test]
 fn the_scene_follows_the_events_until_the_visitor_chooses() {
     let mut model = playground(LayoutMode::Playground);
-    let has_caches = |model: &Model| model.viewing.scene.layers.has(Layer::Caches);
+    let has_caches = |model: &Model| model.focus.scene.layers.has(Layer::Caches);
     run_for(&mut model, "stop store 1,2,502", 25);
     run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
     assert!(!has_caches(&model));
@@ -161,7 +161,7 @@ fn early_clicks_are_performed_if_the_author_allows_them() {
         let mut lanes = model.cluster_view(0).matrix.stores.iter();
         assert_eq!(lanes.any(|lane| lane.id == StoreId(2) && lane.is_stopped()), is_done);
         assert!(
-            model.viewing.scene.region().is_some(),
+            model.focus.scene.region().is_some(),
             "looking changes nothing, and is always allowed"
         );
     }

@@ -74,7 +74,7 @@ fn shared_link(model: &mut Model) -> String {
 #[test]
 fn three_clicks_reveal_the_contrast_and_the_fourth_repairs_it() {
     let mut model = front_page();
-    assert_eq!(model.viewing.scene.region(), Some(RegionId(60)));
+    assert_eq!(model.focus.scene.region(), Some(RegionId(60)));
     for _ in 0..3 {
         assert!(model.shown_clusters() == [0] && !model.shows_ending());
         let tenths = click(&mut model);
@@ -289,7 +289,7 @@ fn the_whole_cluster_holds_from_beat_to_beat() {
     let mut model = front_page();
     send(&mut model, ViewMsg::WholeCluster.into());
     click(&mut model);
-    assert!(model.is_on_tour() && model.viewing.scene.zoom == ZoomLevel::Cluster);
+    assert!(model.is_on_tour() && model.focus.scene.zoom == ZoomLevel::Cluster);
 }
 
 #[test]

@@ -28,7 +28,7 @@ impl Model {
         self.note_user_activity();
         // While commands go to one cluster only, a click must not act on the other picture.
         if let Some(ClusterTarget::One(chosen)) = &mut self.console.target
-            && self.viewing.sides != ShownPanels::Shared
+            && self.focus.sides != ShownPanels::Shared
         {
             *chosen = cluster;
         }
@@ -50,7 +50,7 @@ impl Model {
             },
             // The row that stands for the Regions that are left out shows or hides them.
             ClickTarget::MoreRegions => {
-                self.viewing.toggle_all_regions();
+                self.viewing.toggle_all_regions(&self.focus.scene);
                 self.handle_view(ViewMsg::WholeCluster)
             }
             ClickTarget::Link(store) => self.explain_link(store, place),
@@ -119,7 +119,7 @@ impl Model {
         };
         let label = button.label(self.lang);
         let view = self.cluster_view(place.cluster);
-        match button.actions(view, self.viewing.scene.region(), self.allowed_actions, self.lang) {
+        match button.actions(view, self.focus.scene.region(), self.allowed_actions, self.lang) {
             Err(reason) => {
                 self.overlays.show_note(label.to_owned(), MenuNote::plain(reason), place)
             }

@@ -104,7 +104,7 @@ impl Model {
         }
 
         let has_inspector = self.open_inspector().is_some();
-        let is_needed = has_inspector || self.viewing.scene.layers.has(Layer::Logs);
+        let is_needed = has_inspector || self.focus.scene.layers.has(Layer::Logs);
         let shows_newest = self.playback.cursor.is_none();
         if shows_newest || !is_needed {
             self.past_replay = PastReplay::default();
@@ -116,7 +116,7 @@ impl Model {
     /// Whether the replay up to the shown moment may run now. During play it runs only for the Raft
     /// logs, which are not recorded.
     fn may_replay_past(&self) -> bool {
-        (!self.playback.clock.is_playing() || self.viewing.scene.layers.has(Layer::Logs))
+        (!self.playback.clock.is_playing() || self.focus.scene.layers.has(Layer::Logs))
             && !self.runs.current.is_replaying()
     }
 

@@ -150,7 +150,7 @@ impl Model {
 
         // If the action writes to a Region, enlarge that Region so that the write can be followed.
         if let Some(region) = inputs.iter().filter_map(request_of).find_map(written_region)
-            && self.viewing.scene.region() != Some(region)
+            && self.focus.scene.region() != Some(region)
         {
             self.open_region(region);
         }

@@ -28,7 +28,7 @@ impl Model {
             frame: self.frame.clone(),
             target: self.target_clusters(),
             selected: self.selected,
-            open_region: self.viewing.scene.region(),
+            open_region: self.focus.scene.region(),
             allowed: self.allowed_actions,
             is_lab: self.mode == LayoutMode::Lab,
             lang: self.lang,
@@ -101,7 +101,7 @@ impl Model {
     fn handle_palette(&mut self, msg: PaletteMsg) -> Update {
         let context = PaletteContext {
             page: self.overlay_context(),
-            focused_region: self.focused_region(),
+            focused_region: self.focus.inspected.region,
             incidents: &self.incidents,
             settings: &self.settings,
         };

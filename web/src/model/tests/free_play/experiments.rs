@@ -104,5 +104,5 @@ fn one_region_opens_a_region_that_is_written_to() {
     let mut model = crate::model::tests::guide::playground();
     send(&mut model, ViewMsg::WholeCluster.into());
     send(&mut model, ViewMsg::OneRegion.into());
-    assert_eq!(model.viewing.scene.region(), Some(RegionId(60)));
+    assert_eq!(model.focus.scene.region(), Some(RegionId(60)));
 }

@@ -79,5 +79,5 @@ fn in_the_whole_cluster_the_inspector_opens_on_an_unavailable_region() {
     let mut visitor = Visitor::new("Whole cluster");
     visitor.click("switch 2");
 
-    assert_eq!(visitor.model.focused_region(), Some(RegionId(40)));
+    assert_eq!(visitor.model.focus.inspected.region, Some(RegionId(40)));
 }

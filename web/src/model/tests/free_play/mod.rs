@@ -58,10 +58,10 @@ fn trouble_elsewhere_is_a_line_whose_link_shows_its_region() {
     let mut visitor = after(&[]);
     visitor.click("switch 2");
     let model = &mut visitor.model;
-    assert_eq!(model.viewing.scene.region(), Some(RegionId(60)));
+    assert_eq!(model.focus.scene.region(), Some(RegionId(60)));
     let line = model.guide.elsewhere.clone().expect("TiKV 2 led other Regions");
     send(model, Msg::Guide(GuideMsg::ShowRegion(line.region)));
-    assert_eq!(model.viewing.scene.region(), Some(RegionId(40)));
+    assert_eq!(model.focus.scene.region(), Some(RegionId(40)));
     assert_eq!(model.guide.headline, "TiKV 2 stopped, and Region 40 lost its leader.");
     assert_eq!(model.guide.elsewhere, None);
 }
@@ -228,7 +228,7 @@ fn a_region_that_is_merged_away_is_told_and_the_picture_zooms_out() {
     type_line(&mut visitor.model, "pd-ctl operator add merge-region 30 40");
     visitor.watch();
     assert_eq!(visitor.model.guide.headline, "Region 30 was merged into Region 40.");
-    assert_eq!(visitor.model.viewing.scene.region(), None);
+    assert_eq!(visitor.model.focus.scene.region(), None);
 }
 
 #[test]
@@ -340,7 +340,7 @@ mod slow {
         for line in MENUS.into_iter().flat_map(|menu| offered_lines(menu, &mut seen)) {
             let visitor = after(&[&line]);
             // To write a row is to ask for a look at its Region.
-            let has_stayed = visitor.model.viewing.scene.region() == Some(RegionId(60));
+            let has_stayed = visitor.model.focus.scene.region() == Some(RegionId(60));
             let is_merged = visitor.model.guide.headline.starts_with("Region 60 was merged");
             assert!(has_stayed || is_merged || line.ends_with("Write a row"), "{line}");
             writeln!(transcript, "{}", visitor.transcript).expect("a string takes any text");

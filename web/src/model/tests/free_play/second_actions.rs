@@ -294,9 +294,9 @@ fn the_picture_leaves_the_tours_scene_while_the_mouse_stays_on_a_switch() {
     send(&mut visitor.model, Msg::Tour(TourMsg::Return));
     send(&mut visitor.model, ViewMsg::MouseOver(true).into());
     visitor.model.refresh();
-    assert!(visitor.model.viewing.scene.is_authored);
+    assert!(visitor.model.focus.scene.is_authored);
     visitor.act("switch 2");
-    assert!(!visitor.model.viewing.scene.is_authored);
+    assert!(!visitor.model.focus.scene.is_authored);
 }
 
 #[test]
@@ -337,7 +337,7 @@ fn escape_after_a_write_to_the_shown_region_does_not_zoom_out() {
     let mut visitor = after(&["replica 2 > Write a row"]);
     send(&mut visitor.model, ScreenMsg::Escape.into());
     visitor.model.refresh();
-    assert_eq!(visitor.model.viewing.scene.region(), Some(RegionId(60)));
+    assert_eq!(visitor.model.focus.scene.region(), Some(RegionId(60)));
 }
 
 #[test]

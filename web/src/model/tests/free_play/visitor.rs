@@ -161,7 +161,7 @@ impl Visitor {
 
     /// The large value of each release. Empty unless the releases are shown side by side.
     fn large_values(&self) -> String {
-        let scene = &self.model.viewing.scene;
+        let scene = &self.model.focus.scene;
         let Some(measure) = scene.measure else { return String::new() };
         let views: Vec<_> = self.model.frame.clusters.iter().collect();
         let value = |value: Measurement| format!("{:?} {:?}", value.amount, value.grade);

@@ -1,0 +1,62 @@
+//! Decides which step of the scenario the focus follows.
+
+use figure::staging::{self, ShownPanels};
+use scenario::Step;
+use view::ClusterView;
+
+use crate::model::Model;
+use crate::model::classroom::lesson::LessonStage;
+use crate::model::session::Session;
+
+/// A step whose `look` selects the scene.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct SceneStep {
+    pub(crate) step: usize,
+    /// Whether the step has ended at the moment that is shown.
+    pub(crate) is_done: bool,
+}
+
+impl SceneStep {
+    pub(crate) fn step_in(self, session: &Session) -> &Step {
+        &session.run().scenario().steps[self.step]
+    }
+
+    /// Which clusters get a panel for this step, judged by their views at the step's end. While the
+    /// step plays, the previous step decides, so that a difference is revealed only at the end.
+    pub(super) fn sides_in(self, session: &Session) -> ShownPanels {
+        let deciding_step = if self.is_done { self.step } else { self.step.saturating_sub(1) };
+
+        // A step that has not been played has no views to compare.
+        let end = session.run().last_moment_of_step(deciding_step);
+        let Some(frame) = end.and_then(|end| session.timeline().frame_at(end)) else {
+            return ShownPanels::default();
+        };
+        let views: Vec<&ClusterView> = frame.clusters.iter().collect();
+        let step = &session.run().scenario().steps[deciding_step];
+        staging::sides_for_step(step, &session.releases(), &views)
+    }
+}
+
+impl Model {
+    /// The scenario's step that determines the scene and the texts at the shown moment. `None` in
+    /// free play and in an exercise.
+    pub(super) fn choose_step(&self) -> Option<SceneStep> {
+        // A lesson knows its step and whether it is done. The `None` arms are outside of lessons.
+        let step = match self.lesson_stage() {
+            Some(LessonStage::Before(step) | LessonStage::Playing(step)) => {
+                return Some(SceneStep { step, is_done: false });
+            }
+            Some(LessonStage::After(step)) => return Some(SceneStep { step, is_done: true }),
+            Some(LessonStage::Loading | LessonStage::Task | LessonStage::End) => return None,
+            None if self.is_on_tour() => self.tour_step(),
+            // The visitor has left the tour for free play.
+            None if self.is_tour_scenario() => return None,
+            // A step's scene would point at the answer to an exercise.
+            None if self.shows_exercise() && self.frame.clusters.len() == 1 => return None,
+            // The step that the visitor has gone back to, or else that of the last action.
+            None => self.playback.step.or_else(|| self.guide.last_action.as_ref()?.step)?,
+        };
+        let end = self.runs.on_screen().run().last_moment_of_step(step);
+        Some(SceneStep { step, is_done: end.is_some_and(|end| end <= self.frame.at) })
+    }
+}
