@@ -54,7 +54,7 @@ pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
 /// The scene of a step; `None` if the step has no `look` line.
 pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
     Some(Scene {
-        counts_hidden_regions: !scenario.is_tour(),
+        is_tour: scenario.is_tour(),
         command_words: command_words(scenario),
         ..scene_from_looks(&step.scenes)?
     })

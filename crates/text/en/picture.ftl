@@ -285,6 +285,13 @@ measure-dead = { $count ->
     [one] dead member
    *[other] dead members
 }
+measure-dead-learners = { $count ->
+    [one] dead learner
+   *[other] dead learners
+}
+measure-of-table = { $measure } of { $table }
+measure-of-tables = { $measure } of { $count } tables
+measure-in-region = { $measure } in Region { $region }
 measure-lost = { $count ->
     [one] write lost
    *[other] writes lost

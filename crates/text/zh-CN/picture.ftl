@@ -261,6 +261,12 @@ measure-stopped = { $count ->
 measure-dead = { $count ->
    *[other] 个残留成员
 }
+measure-dead-learners = { $count ->
+   *[other] 个残留 Learner
+}
+measure-of-table = { $measure }（{ $table }）
+measure-of-tables = { $measure }（{ $count } 张表）
+measure-in-region = { $measure }（Region { $region }）
 measure-lost = { $count ->
    *[other] 次写入丢失
 }

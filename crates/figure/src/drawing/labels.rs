@@ -71,6 +71,9 @@ pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String
     let (amount, count) = match value.amount {
         Amount::Nothing => ("–".to_owned(), 0),
         Amount::Count(count) => (count.to_string(), count),
+        Amount::DeadLearners(count) => {
+            return (count.to_string(), text!(lang, "measure-dead-learners", count));
+        }
         Amount::Percent(percent) => (format!("{percent}%"), 0),
         Amount::OutOf(count, wanted) => (format!("{count}/{wanted}"), 0),
         Amount::Stage(RecoveryStage::Finished) => (text!(lang, "large-finished"), 0),

@@ -8,9 +8,10 @@
 
 use sim::health::Health;
 use text::text;
+use view::EntityRef;
 use view::guide::Verdict;
 use view::picture::{Band, ClickTarget, HiddenRegions, PanelLayout, Span};
-use view::scene::{Grade, Measurement};
+use view::scene::{Grade, Measurement, SubjectName};
 
 use super::item::{Area, Color, ControlRole, Depth, Paint};
 use super::pen::{Font, ItemName, Pen};
@@ -19,11 +20,11 @@ use super::{application, labels};
 /// A footer with less room has only the release and the verdict.
 const MIN_EMS_FOR_QUIET_NOTE: f64 = 16.0;
 
-/// Draws the header if the panel has a value, and the other texts in the footer or the gutter.
+/// Draws the header of a panel in a contrast, and the other texts in the footer or the gutter.
 pub(super) fn draw(pen: &mut Pen<'_>) {
-    if let Some(value) = pen.panel.measurement {
-        draw_background(pen, value.panel_grade);
-        draw_header(pen, value);
+    if let Some(tint) = pen.panel.tint {
+        draw_background(pen, tint);
+        draw_header(pen, tint);
     }
     if pen.layout.footer.height > 0.0 {
         draw_footer(pen);
@@ -41,7 +42,7 @@ fn draw_background(pen: &mut Pen<'_>, grade: Grade) {
 }
 
 /// Draws the release and its role (such as "with the bug") on the left, and the value on the right.
-fn draw_header(pen: &mut Pen<'_>, value: Measurement) {
+fn draw_header(pen: &mut Pen<'_>, tint: Grade) {
     let Pen { em, layout, .. } = *pen;
     let PanelLayout { content, head: band, .. } = *layout;
     let heading = pen.panel.heading.clone().unwrap_or_default();
@@ -54,10 +55,15 @@ fn draw_header(pen: &mut Pen<'_>, value: Measurement) {
     pen.draw_text(("release", 0, 0), &release, (content.left, title_y), title_font);
 
     let beside_release = content.width - pen.text_width(&release, title_font) - em;
-    let value_width = draw_value(pen, value, beside_release);
+    let value = pen.panel.measurement;
+    let value_width = value.map_or(0.0, |value| draw_value(pen, value, beside_release));
 
     // The role takes up to two lines below the release. It is green only in a green panel.
-    let font = Font::small(value.grade.max(value.panel_grade).into()).bold().align_left();
+    let grade = match value {
+        Some(value) if pen.picture.scene.compares_releases => value.grade.max(tint),
+        Some(_) | None => tint,
+    };
+    let font = Font::small(grade.into()).bold().align_left();
     let max_width = content.width - value_width - 0.5 * em;
     let lines = pen.wrapped(&heading.role, font, max_width, 2);
     let lines = lines.unwrap_or_else(|| vec![pen.ellipsized(&heading.role, font, max_width)]);
@@ -86,9 +92,41 @@ fn draw_value(pen: &mut Pen<'_>, value: Measurement, max_width: f64) -> f64 {
     let font = font.sized((max_width / pen.text_width(&amount, font)).clamp(1.0, max_size));
     pen.draw_text(("value", 0, 0), &amount, (right, band.top + 0.42 * height_in_ems * em), font);
 
-    let label_font = Font::small(Color::Soft).align_right();
-    pen.draw_text(("measure", 0, 0), &label, (right, band.bottom() - 0.9 * em), label_font);
-    pen.text_width(&amount, font).max(pen.text_width(&label, label_font))
+    pen.text_width(&amount, font).max(draw_value_label(pen, label))
+}
+
+/// Draws the name of the `measure` below the value, with its subject if that leaves room for the
+/// release's role. If the subject is not drawn, the label is a link to it. Returns its width.
+fn draw_value_label(pen: &mut Pen<'_>, measure: String) -> f64 {
+    let Pen { em, layout, lang, panel, .. } = *pen;
+    let subject = &panel.value_subject;
+    let font = match subject.link {
+        Some(_) => Font::small(Color::Kv).bold().align_right(),
+        None => Font::small(Color::Soft).align_right(),
+    };
+    let arrow = if subject.link.is_some() { " →" } else { "" };
+
+    let named = match &subject.name {
+        Some(SubjectName::Table(table)) => text!(lang, "measure-of-table", measure, table),
+        Some(SubjectName::Tables(count)) => text!(lang, "measure-of-tables", measure, count),
+        Some(SubjectName::Region(region)) => text!(lang, "measure-in-region", measure, region),
+        None => measure.clone(),
+    } + arrow;
+    let role_width = layout.content.width - pen.text_width(&named, font) - 0.5 * em;
+    let mut headings = pen.picture.panels.iter().filter_map(|panel| panel.heading.as_ref());
+    let has_room = role_width > 0.0
+        && headings.all(|heading| pen.wrapped(&heading.role, font.bold(), role_width, 2).is_some());
+    let label = if has_room { named } else { measure + arrow };
+
+    let width = pen.text_width(&label, font);
+    let right = layout.content.right();
+    pen.draw_text(("measure", 0, 0), &label, (right, layout.head.bottom() - 0.9 * em), font);
+    if let Some(region) = subject.link {
+        let target = ClickTarget::Entity(EntityRef::Region(region));
+        let area = Area::new(Span { left: right - width, width }, layout.head);
+        pen.add_control(ControlRole::Button, target, text!(lang, "elsewhere-show", region), area);
+    }
+    width
 }
 
 /// The release of a panel that is shown alone, unless it stands for all clusters.

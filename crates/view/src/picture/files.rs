@@ -82,6 +82,8 @@ pub fn compose_from_files(
         cluster: 0,
         heading: None,
         measurement: None,
+        value_subject: Default::default(),
+        tint: None,
         verdict: None,
         layout: PanelLayout::for_panels(&grid, &scene, &[&columns], has_lookup).remove(0),
         components: None,

@@ -35,7 +35,8 @@ use sim::{Cluster, Millis, RegionId, StoreId};
 
 use crate::guide::{Health, Verdict};
 use crate::scene::{
-    ContrastMeasure, Layer, Measurement, Scene, SceneSubject, ZoomLevel, differing_measure,
+    ContrastMeasure, Grade, Layer, Measurement, Scene, SceneSubject, ValueSubject, ZoomLevel,
+    differing_measure, panel_grade,
 };
 use crate::{ClusterView, EntityRef};
 pub use badges::FaultBadge;
@@ -86,6 +87,9 @@ pub struct Panel {
     pub heading: Option<Heading>,
     /// The value by which it is compared, if panels stand side by side.
     pub measurement: Option<Measurement>,
+    pub value_subject: ValueSubject,
+    /// The colour of its background, if panels stand side by side.
+    pub tint: Option<Grade>,
     /// The verdict on the whole cluster, where the scene has one.
     pub verdict: Option<Verdict>,
     /// The positions of its parts, relative to the panel's corner.
@@ -268,6 +272,8 @@ fn compose_fitting(
     let body_ems = layouts[0].body.height / grid.em;
     let plan = groups::plan_rows(&views, &columns, &scene, focus, body_ems);
     let measurements = measurements(&views, &scene);
+    let value_subject =
+        measurements.first().map(|value| ValueSubject::new(value.measure, &views, &scene));
     let mut panels = Vec::new();
     for (index, ((input, layout), lookup)) in inputs.iter().zip(layouts).zip(lookups).enumerate() {
         let PanelInput { cluster, view, detail, .. } = *input;
@@ -275,10 +281,17 @@ fn compose_fitting(
             rows::RowSource { view, detail, panel_index: index, columns: &columns[index], focus };
         let region_detail =
             scene.region().and_then(|region| RegionDetail::new(&source, region, &views));
+        let measurement = measurements.get(index).copied();
+        let tint = match measurement {
+            Some(value) => Some(value.panel_grade),
+            None => (views.len() > 1).then(|| panel_grade(Grade::Neutral, view, &scene)),
+        };
         let mut panel = Panel {
             cluster,
             heading: input.heading.clone(),
-            measurement: measurements.get(index).copied(),
+            measurement,
+            value_subject: value_subject.clone().unwrap_or_default(),
+            tint,
             verdict: panel_verdict(view, &scene, grid.is_side_by_side()),
             layout,
             components: scene.layers.has(Layer::Components).then(|| Components::from_view(view)),
@@ -292,11 +305,7 @@ fn compose_fitting(
             columns: columns[index].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|groups| source.block(groups)).collect(),
-            hidden_regions: if scene.counts_hidden_regions {
-                source.count_hidden(&plan.hidden)
-            } else {
-                None
-            },
+            hidden_regions: if scene.is_tour { None } else { source.count_hidden(&plan.hidden) },
             region_detail,
             messages: Vec::new(),
         };
@@ -309,7 +318,7 @@ fn compose_fitting(
 /// The value by which each cluster is compared with the others; empty for a single cluster. It is
 /// the measure that the scene names, or else one in which the clusters differ, or else the verdict.
 fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
-    if views.len() <= 1 {
+    if views.len() <= 1 || !scene.has_value {
         return Vec::new();
     }
     let measure = scene.measure.or_else(|| differing_measure(views, scene));

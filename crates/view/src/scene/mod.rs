@@ -6,16 +6,22 @@
 //! both. `value.rs` chooses the number by which clusters are compared side by side.
 
 mod value;
+mod value_subject;
 
 use std::cmp::Reverse;
 
 pub use commands::look::{ContrastMeasure, Layer, Layers, SceneSubject};
-use sim::{RegionId, StoreId};
+use sim::{EventKind, RegionId, StoreId};
 
-use crate::ClusterView;
 use crate::picture::{RegionHealth, region_health};
 use crate::state::cluster_view::{RegionRow, SpaceState, StoreView, differing_rows};
-pub use value::{Amount, Grade, Measurement, contrast_measure, differing_measure};
+use crate::why::event_subject;
+use crate::{ClusterView, EntityRef};
+pub(crate) use value::panel_grade;
+pub use value::{
+    Amount, Grade, Measurement, contrast_measure, differing_measure, diverging_measure,
+};
+pub use value_subject::{SubjectName, ValueSubject};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
 const MANY_REGIONS: usize = 60;
@@ -32,10 +38,15 @@ pub struct Scene {
     pub layers: Layers,
     /// The measure shown above each compared cluster. By default, the first in which they differ.
     pub measure: Option<ContrastMeasure>,
+    /// Whether compared clusters show a large value at all.
+    pub has_value: bool,
+    /// Whether the clusters got the same commands, so that a difference is one of their releases.
+    pub compares_releases: bool,
     /// Whether a scenario's author chose the scene. It then hides more that is not its subject.
     pub is_authored: bool,
-    /// Whether a count of the hidden Regions is shown. The tour is about one Region alone.
-    pub counts_hidden_regions: bool,
+    /// Whether it is a step of the tour. That is about one Region alone, so it neither counts the
+    /// hidden Regions nor names the subject of its large value.
+    pub is_tour: bool,
     /// The words of a runbook's commands. A card shows its store's host if that is among them.
     pub command_words: Vec<String>,
 }
@@ -67,8 +78,10 @@ impl Scene {
             zoom,
             layers,
             measure: None,
+            has_value: true,
+            compares_releases: true,
             is_authored: false,
-            counts_hidden_regions: true,
+            is_tour: false,
             command_words: Vec::new(),
         }
     }
@@ -92,6 +105,40 @@ impl Scene {
             .with(Layer::Components, views.iter().any(|view| view.pd.is_troubled()))
             .with(Layer::Counts, has_groups && zoom == ZoomLevel::Cluster);
         scene
+    }
+
+    /// The scene that shows an event: its Region from close by, the failing lookups of its store,
+    /// or else the whole cluster.
+    pub fn for_event(event: &EventKind, views: &[&ClusterView]) -> Scene {
+        if let EventKind::ResolveFailed { store, .. } = *event {
+            return Scene {
+                subject: SceneSubject::Lookups,
+                stores: vec![store],
+                ..Scene::default()
+            };
+        }
+        match event_subject(event).and_then(EntityRef::region) {
+            Some(region) => Scene::with_zoom(ZoomLevel::Region(region)),
+            None => Scene::for_free_play(views, ZoomLevel::Cluster),
+        }
+    }
+
+    /// The Region to enlarge in order to see `entity`; `None` if the scene includes it already.
+    pub fn link_to(&self, entity: EntityRef, view: &ClusterView) -> Option<RegionId> {
+        let is_part = |row: &&RegionRow| match entity {
+            EntityRef::Region(region) | EntityRef::Peer(region, _) => row.region == region,
+            EntityRef::Table(table) => row.table_id == Some(table) && !row.is_index,
+            EntityRef::Store(_) | EntityRef::Pd => false,
+        };
+        self.link_to_rows(view.matrix.rows.iter().map(|row| &**row).filter(is_part))
+    }
+
+    /// The first of `rows`, unless the scene includes one of them.
+    fn link_to_rows<'a>(&self, rows: impl Iterator<Item = &'a RegionRow>) -> Option<RegionId> {
+        let draws_regions = self.subject != SceneSubject::Lookups;
+        let mut rows = rows.peekable();
+        let first = rows.peek()?.region;
+        if draws_regions && rows.any(|row| self.is_about(row)) { None } else { Some(first) }
     }
 
     /// The Region of a close-up.
@@ -169,7 +216,7 @@ impl SceneOverrides {
                 scene.subject = SceneSubject::default();
                 scene.stores = Vec::new();
                 scene.is_authored = false;
-                scene.counts_hidden_regions = true;
+                scene.is_tour = false;
             } else if scene.subject == SceneSubject::Lookups {
                 // A scene about lookups has no close-up, so only its address caches remain.
                 scene.subject = SceneSubject::default();

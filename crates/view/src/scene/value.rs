@@ -6,14 +6,14 @@ use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::Health;
 use sim::sorted::SortedSet;
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
 
 use super::{ContrastMeasure, Scene, SceneSubject};
-use crate::ClusterView;
 use crate::state::cluster_view::{
     FailedLookups, LookupState, RegionRow, StatusInPd, StoreView, TableView,
 };
 use crate::state::participation::VoterCount;
+use crate::{ClusterView, EntityRef};
 
 /// The value of a measure in one cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +32,8 @@ pub enum Amount {
     /// The cluster has nothing to measure, such as no table with a TiFlash replica.
     Nothing,
     Count(u64),
+    /// The dead members on TiFlash stores, where the clusters differ in those.
+    DeadLearners(u64),
     /// A share, from 0 to 100.
     Percent(u64),
     /// A number, and the number that is wanted.
@@ -80,19 +82,46 @@ pub fn differing_measure(views: &[&ClusterView], scene: &Scene) -> Option<Contra
         SceneSubject::Tables(_) => &[],
         SceneSubject::States => &[ContrastMeasure::State],
         SceneSubject::Routes => &[ContrastMeasure::Routes],
-        SceneSubject::Lookups => {
-            &[ContrastMeasure::Blacklisted, ContrastMeasure::Lookups, ContrastMeasure::LogLines]
-        }
+        SceneSubject::Lookups => &[ContrastMeasure::Blacklisted, ContrastMeasure::Lookups],
     };
-    preferred.iter().copied().chain(ContrastMeasure::ALL).find(|measure| {
+    // Log lines are only a symptom, and are counted only if a step asks for them.
+    let others =
+        ContrastMeasure::ALL.into_iter().filter(|measure| *measure != ContrastMeasure::LogLines);
+    first_differing(preferred.iter().copied().chain(others), views, scene)
+}
+
+/// The measure that shows how clusters have diverged over `subject`. `None` if they differ only in
+/// measures that are about something else.
+pub fn diverging_measure(
+    subject: Option<EntityRef>,
+    views: &[&ClusterView],
+    scene: &Scene,
+) -> Option<ContrastMeasure> {
+    use ContrastMeasure as M;
+    let related: &[ContrastMeasure] = match subject {
+        _ if scene.subject == SceneSubject::Lookups => &[M::Blacklisted, M::Lookups],
+        Some(EntityRef::Region(_) | EntityRef::Peer(..)) => &[M::Dead, M::Routes, M::Unavailable],
+        Some(EntityRef::Store(_)) => &[M::State, M::Recovery],
+        Some(EntityRef::Table(_)) => &[M::Change, M::Tiflash],
+        Some(EntityRef::Pd) | None => &[M::Recovery],
+    };
+    first_differing(related.iter().copied(), views, scene)
+}
+
+fn first_differing(
+    mut measures: impl Iterator<Item = ContrastMeasure>,
+    views: &[&ClusterView],
+    scene: &Scene,
+) -> Option<ContrastMeasure> {
+    measures.find(|measure| {
         let values = Measurement::for_each_cluster(*measure, views, scene);
         values.windows(2).any(|pair| pair[0].differs_from(pair[1]))
     })
 }
 
 /// The measure to show for clusters that have differed in `earlier` before. A repair ends that
-/// difference, but the measure stays, so that its good end can be seen. `None` stands for the
-/// verdict on the whole cluster.
+/// difference, but the measure stays, so that its good end can be seen. `None` if there is
+/// nothing to compare.
 pub fn contrast_measure(
     views: &[&ClusterView],
     scene: &Scene,
@@ -126,8 +155,13 @@ impl Measurement {
         scene: &Scene,
     ) -> Vec<Measurement> {
         let store = compared_store(views, scene);
-        let values: Vec<(Amount, Grade)> =
+        let mut values: Vec<(Amount, Grade)> =
             views.iter().map(|view| measure_cluster(measure, view, scene, store)).collect();
+        if measure == ContrastMeasure::Dead
+            && let Some(learners) = differing_dead_learners(views, scene)
+        {
+            values = learners;
+        }
 
         let mut measurements = Vec::new();
         for (view, &(amount, mut grade)) in views.iter().zip(&values) {
@@ -150,7 +184,10 @@ impl Measurement {
     /// Counts depend on the luck of elections and timers, so only another grade is a difference.
     fn differs_from(self, other: Measurement) -> bool {
         match (self.amount, other.amount) {
-            (Amount::Count(_), Amount::Count(_)) => self.grade != other.grade,
+            // A count that has stopped growing is no worse than none.
+            (Amount::Count(_), Amount::Count(_)) => {
+                self.grade.max(Grade::Neutral) != other.grade.max(Grade::Neutral)
+            }
             // Both have accepted the change. The TiFlash progress tells how far each has come.
             (Amount::Hanging, Amount::Held(false)) | (Amount::Held(false), Amount::Hanging) => {
                 false
@@ -160,9 +197,28 @@ impl Measurement {
     }
 }
 
+/// The dead TiFlash learners of the enlarged Region in each cluster, if their numbers differ. The
+/// demoted voters, which every release keeps for a while, would blur that difference.
+fn differing_dead_learners(views: &[&ClusterView], scene: &Scene) -> Option<Vec<(Amount, Grade)>> {
+    let mut values = Vec::new();
+    for view in views {
+        let members = view.matrix.members(view.matrix.row(scene.region()?)?);
+        let count = members
+            .filter(|(cell, store)| store.engine == Engine::TiFlash && cell.condition.is_dead())
+            .count();
+        values.push((Amount::DeadLearners(count as u64), Grade::good_if(count == 0)));
+    }
+    values.windows(2).any(|pair| pair[0] != pair[1]).then_some(values)
+}
+
 /// The colour of a panel whose value has this grade. The panel is red if its value is bad, or if
 /// writes in the scene fail. It is green only if the whole application works.
-fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Grade {
+pub(crate) fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Grade {
+    // A colour would blame the release for what the visitor did to its cluster.
+    if !scene.compares_releases {
+        return Grade::Neutral;
+    }
+
     let rows = || view.matrix.rows.iter().map(|row| &**row);
     let can_write_everywhere = view.can_write_everywhere();
     let can_write_in_scene = if rows().all(|row| scene.is_about(row)) {
@@ -270,8 +326,8 @@ fn measure_cluster(
             fault_count(rows().filter(|row| is_wrong(row)).count())
         }
         ContrastMeasure::Blacklisted => fault_count(count_blacklisted_running_stores(view)),
-        ContrastMeasure::Lookups => sum_failed_lookups(view, |lookup| lookup.count),
-        ContrastMeasure::LogLines => sum_failed_lookups(view, |lookup| lookup.logged),
+        ContrastMeasure::Lookups => sum_failed_lookups(view, scene, |lookup| lookup.count),
+        ContrastMeasure::LogLines => sum_failed_lookups(view, scene, |lookup| lookup.logged),
         ContrastMeasure::Voters => {
             // While PD moves a replica, a Region has more working voters than are wanted. But
             // voters that do not work are never hidden, however few are wanted.
@@ -306,11 +362,23 @@ fn count_blacklisted_running_stores(view: &ClusterView) -> usize {
     blacklisted.len()
 }
 
-/// Sums a field over the failed lookups. The grade is good once no store retries any more.
-fn sum_failed_lookups(view: &ClusterView, field: fn(&FailedLookups) -> u64) -> (Amount, Grade) {
+/// Sums a field over the failed lookups. A sum that has stopped growing still counts failures, so
+/// it is gray. Only the tour, whose text says that the lookups have ended, shows it as good news.
+fn sum_failed_lookups(
+    view: &ClusterView,
+    scene: &Scene,
+    field: fn(&FailedLookups) -> u64,
+) -> (Amount, Grade) {
     let lookups = &view.matrix.failed_lookups;
-    let has_ended = lookups.iter().all(|lookup| lookup.state != LookupState::Retrying);
-    (Amount::Count(lookups.iter().map(field).sum()), Grade::good_if(has_ended))
+    let sum = lookups.iter().map(field).sum();
+    let grade = if lookups.iter().any(|lookup| lookup.state == LookupState::Retrying) {
+        Grade::Broken
+    } else if sum == 0 || scene.is_tour {
+        Grade::Good
+    } else {
+        Grade::Neutral
+    };
+    (Amount::Count(sum), grade)
 }
 
 /// Grades a store's status in PD. It is good if it matches reality: Up for a running store, and
@@ -332,7 +400,7 @@ fn store_status_grade(view: &ClusterView, store: StoreId) -> Grade {
 }
 
 /// The tables of the scene that want a TiFlash replica.
-fn tiflash_tables<'a>(
+pub(super) fn tiflash_tables<'a>(
     view: &'a ClusterView,
     scene: &'a Scene,
 ) -> impl Iterator<Item = &'a TableView> {
