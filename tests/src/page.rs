@@ -55,6 +55,8 @@ pub fn three_seconds(browser: &Browser) -> Result<()> {
 pub fn play_to_the_end(browser: &Browser) -> Result<()> {
     browser.type_all("speed", FASTEST)?;
     browser.test_id("play-all")?.click()?;
+    browser.wait_until("the end of the story", || Ok(elapsed(browser)? == STORY_END_MS))?;
+    browser.test_id("play-all")?.click()?;
     browser.wait_until("the end of the run", || Ok(elapsed(browser)? == TWO_HOURS_MS))
 }
 

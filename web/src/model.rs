@@ -15,6 +15,7 @@ pub(crate) mod classroom;
 pub(crate) mod clock;
 pub(crate) mod console;
 pub(crate) mod drawer;
+pub(crate) mod divergence;
 pub(crate) mod exercise;
 pub(crate) mod file;
 pub(crate) mod workers;
@@ -50,6 +51,7 @@ pub(crate) mod story_frame;
 pub(crate) mod tour;
 mod update;
 pub(crate) mod viewing;
+pub(crate) mod why;
 pub(crate) mod clusters;
 
 use sim::sorted::SortedSet;
@@ -192,8 +194,9 @@ pub(crate) enum SeekTarget {
     Newest,
     /// One unit away from the shown moment.
     Step(StepUnit, TimeDirection),
-    /// The moment at which the clusters begin to differ.
+    /// The place at which the clusters diverge.
     Divergence,
+    Event(focus::ClusterEvent),
 }
 
 /// The size of a step on the timeline.

@@ -108,6 +108,31 @@ no-event-yet-incident = All clusters are healthy. Select “Start” to run the 
 no-event-yet = There is no event to list yet. Select a store or a table, or enter a command.
 why = Why?
 clusters-diverge = The clusters diverge here
+cluster-own-commands = got different commands
+focus-past = Back at { $time }:
+focus-to-end = Back to the end
+focus-step-playing = This step is under way. The picture shows how far it has come.
+focus-step-altered = You have changed this run, so the step’s words may not hold.
+focus-event-only = This happened only in { $clusters }. { $cause }
+focus-cause-in = In { $release }: { $cause }
+diverge-commands = You ran different commands in the clusters.
+diverge-commands-here = The commands differ from here
+diverge-commands-sentence = Only { $release } got `{ $command }`. From here on, a difference says nothing about the releases.
+diverge-dead = { $count ->
+    [one] The releases diverge: { $release } keeps a dead learner listed.
+   *[other] The releases diverge: { $release } keeps { $count } dead learners listed.
+}
+diverge-dead-sentence = { $count ->
+    [one] Region { $region } has lost its learner on { $stores }. Only { $other } has removed it from the list of members.
+   *[other] Region { $region } has lost its learners on { $stores }. Only { $other } has removed them from the list of members.
+}
+diverge-over = The releases diverge over { $subject }.
+diverge-recovery = The releases diverge in unsafe recovery.
+diverge-lookups = The releases diverge when an address lookup fails.
+diverge-side = In { $release }: { $event }.
+diverge-first-side = At { $time } in { $release }: { $event }.
+diverge-side-not = In { $release }, that did not happen then.
+diverge-details = { $event }, but with different details in each release.
 beliefs = Members of the Region, by source
 belief-leader = leader
 belief-pd = PD cache
@@ -502,7 +527,8 @@ build-hint = Each form creates a command, which runs in the clusters selected in
 
 why-cache-log = A store asks PD for the address of another store, and caches the answer. Its latest log lines about this address:
 why-because = because
-why-earlier = This has changed since you asked. Earlier:
+why-nothing = There is nothing to explain yet. Make something fail, or select a Region, a store or an event.
+why-in = In { $clusters }
 why-events = { $count ->
     [one] 1 event led to it
    *[other] { $count } events led to it
@@ -512,10 +538,19 @@ why-also = also because
 why-decided-by = depends on
 why-go-there = Go to this moment
 why-not-so = No event in this cluster explains this yet.
-why-in-world = Show the causes in cluster
+why-in-other = Show the answer for { $release }
 why-details = The chain of causes
 why-details-with-log = The chain of causes and the log
 why-state = { $state }.
+why-at = At { $time }: { $event }
+why-no-majority = With { $voters } working, there is no majority to elect a leader.
+why-was-left-listed = Unsafe recovery left the dead learner on store { $store } listed in Region { $region }
+why-was-down = The replica of Region { $region } on store { $store } was reported as down
+why-was-blocked = PD could not repair Region { $region }
+why-was-paused = Store { $store } was paused
+why-was-scheduled = PD created operator { $name } for Region { $region }
+why-was-given-up = Store { $store } got no address for store { $target }, and gave up
+why-was-asking = Store { $store } got no address for store { $target }, and kept asking
 why-is-leaderless = Region { $region } has lost its leader
 why-is-leader = Store { $store } was elected to lead Region { $region }
 why-is-force-leader = Store { $store } was made the leader of Region { $region } without a majority

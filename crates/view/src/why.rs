@@ -10,6 +10,7 @@ mod election;
 mod path;
 mod question;
 mod scope;
+mod subject;
 mod summary;
 pub mod refused;
 #[cfg(test)]
@@ -25,7 +26,7 @@ pub use about::event_subject;
 pub use path::{Cause, CausePath, DecidedBy};
 pub use question::Question;
 pub use scope::broken_scope;
-pub use summary::WhySummary;
+pub use summary::{WhySummary, past_event_clause};
 
 use crate::words::narration::{EventFailure, Importance, significance};
 
@@ -113,7 +114,7 @@ impl WhyGraph {
 }
 
 /// Whether the event is an unsafe recovery leaving behind a member that it should have removed.
-fn leaves_dead_member(kind: &EventKind) -> bool {
+pub fn leaves_dead_member(kind: &EventKind) -> bool {
     let failure = significance(kind).failure;
     failure == Some(EventFailure::LearnerSkipped) || failure == Some(EventFailure::OrphanIgnored)
 }

@@ -40,7 +40,7 @@ fn a_finger_moves_along_the_time_line_and_opens_the_layers() -> Result<()> {
     browser.tap("[data-testid=scrubber]")?;
     // Quiet stretches are drawn short: the middle of the line is some moment in between.
     browser.wait_until("a moment in between", || Ok((1_000..19_000).contains(&shown()?)))?;
-    browser.tap("[data-testid=to-now]")?;
+    browser.tap("[data-touch=suggestion]")?;
     browser.wait_until("the newest moment", || Ok(shown()? == 20_000))?;
     browser.tap("[data-testid=layers]")?;
     browser.center("[data-testid=layer-caches]")?;

@@ -111,3 +111,12 @@ fn a_belief_of_pd_names_its_store_beside_the_state_of_another() {
     let texts = Play::after("stop store 1; wait 30s; stop store 2").texts(ZoomLevel::Cluster);
     assert!(texts.contains("1: Disconnected") && texts.contains("2: Up?"), "{texts}");
 }
+
+#[test]
+fn failed_lookups_that_have_ended_are_gray() {
+    let failing = "stop store 5; stop pd; wait 3m";
+    let ended =
+        measure(&format!("{failing}; start pd; start store 5; wait 2m"), ContrastMeasure::Lookups);
+    assert!(matches!(ended.amount, Amount::Count(1..)), "{ended:?}");
+    assert_eq!((ended.grade, ended.panel_grade), (Grade::Neutral, Grade::Neutral));
+}

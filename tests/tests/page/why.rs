@@ -49,11 +49,12 @@ fn an_answer_begins_with_two_sentences_without_identifiers() -> Result<()> {
     )?;
     let cluster = &run.clusters()[0].cluster;
     let (events, names) = (cluster.events(), TableNames::from_cluster(cluster));
+    let view = view::Projector::default().project(cluster);
     let told = |question: Question| {
         let event = question.answer(events).expect("it has an answer");
         let path = CausePath::new(events, event, &cluster.behaviors(), &names, Lang::En);
         let WhySummary { state, root_cause: root, .. } =
-            WhySummary::new(question, &path, events, &names, Lang::En);
+            WhySummary::new(question, &path, events, &view, Lang::En);
         format!("{state} {root}")
     };
     assert_eq!(

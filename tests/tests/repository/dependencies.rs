@@ -50,7 +50,10 @@ const MAY_KNOW: [(&str, &[&str]); 23] = [
         "diagnosis-page",
         &["real-cluster", "figure", "cluster-files", "diagnosis", "sim", "text", "view"],
     ),
-    ("web", &["course", "explore", "figure", "scenario", "sim", "text", "tool-output", "view"]),
+    (
+        "web",
+        &["course", "explore", "figure", "scenario", "seeds", "sim", "text", "tool-output", "view"],
+    ),
     ("xtask", &["server"]),
     (
         "tests",

@@ -3,17 +3,31 @@
 
 use figure::action_bar::action_bar;
 use figure::terms;
+use sim::RegionId;
 use text::text;
+use view::Lang;
 use view::guide::TroubleElsewhere;
+use view::words::clock::format_minutes;
 use yew::{Callback, Html, html};
 
 use super::send_on_event;
+use crate::model::focus::Landmark;
 use crate::model::guide::GuideMsg;
 use crate::model::side_panel::{NARRATOR_WHY_ID, SidePanelMsg};
-use crate::model::{Model, Msg};
+use crate::model::{LayoutMode, Model, Msg};
 
 pub(crate) fn headline(model: &Model) -> Html {
-    html! { <h1 data-testid="headline">{ terms::headline(&model.guide.headline) }</h1> }
+    // The divergence is a named place of the run, and nobody takes it for the present.
+    let is_divergence = matches!(model.focus.landmark, Some(Landmark::Divergence(_)));
+    let time = format_minutes(model.focus.moment.0);
+    html! {
+        <h1 data-testid="headline">
+            if model.is_looking_back() && !is_divergence {
+                <span class="caution">{ text!(model.lang, "focus-past", time) }{ " " }</span>
+            }
+            { terms::headline(&model.guide.headline) }
+        </h1>
+    }
 }
 
 /// The narrator's sentence, between the note on an undone action and the line on trouble in
@@ -35,21 +49,34 @@ pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
                 { " " }
                 <span class="elsewhere" data-testid="elsewhere">
                     { text }{ " " }
-                    <button type="button" class="screen-link"
-                        onclick={send_on_event(send, Msg::Guide(GuideMsg::ShowRegion(*region)))}>
-                        { text!(model.lang, "elsewhere-show", region) }
-                    </button>
+                    { region_link(*region, model.lang, send) }
                 </span>
+            }
+            if let Some(region) = model.guide.subject_link {
+                { " " }<span class="elsewhere">{ region_link(region, model.lang, send) }</span>
+            }
+            if model.focus.told_step().is_some() && model.is_scenario_altered() {
+                { " " }<span class="caution">{ model.lang.text("focus-step-altered") }</span>
             }
         </p>
     }
 }
 
-/// The *Why?* button for the narrator's headline. Disabled if there is no question.
+/// The link that moves the focus to a Region.
+pub(super) fn region_link(region: RegionId, lang: Lang, send: &Callback<Msg>) -> Html {
+    html! {
+        <button type="button" class="screen-link"
+            onclick={send_on_event(send, Msg::Guide(GuideMsg::ShowRegion(region)))}>
+            { text!(lang, "elsewhere-show", region) }
+        </button>
+    }
+}
+
+/// The *Why?* button for the headline. Outside the lab, it is disabled without a question.
 pub(crate) fn narrator_why_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="screen-link" id={NARRATOR_WHY_ID}
-            disabled={model.guide.why.is_none()}
+            disabled={model.guide.why.is_none() && model.mode != LayoutMode::Lab}
             onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::AskNarrator))}>
             { model.lang.text("why") }
         </button>

@@ -22,6 +22,8 @@ pub(crate) struct Props {
     pub(crate) summaries: Rc<Vec<(Vec<usize>, Summary)>>,
     pub(crate) blocks: Rc<Vec<MergedBlock>>,
     pub(crate) cluster_names: Vec<String>,
+    /// The index in the run of the first of these clusters.
+    pub(crate) first_cluster: usize,
     pub(crate) send: Callback<Msg>,
 }
 
@@ -85,7 +87,7 @@ fn comparison_text(props: &Props) -> String {
 
 fn sentence(props: &Props, clusters: &[usize], summary: &Summary) -> Html {
     let why = summary.why.zip(clusters.first()).map(|(question, &cluster)| {
-        let asked = WhyQuestion { cluster, question };
+        let asked = WhyQuestion { cluster: props.first_cluster + cluster, question };
         why_button(
             format!("why-summary-{cluster}"),
             asked,

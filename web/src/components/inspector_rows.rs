@@ -122,5 +122,11 @@ fn row_label(props: &Props, row: &InspectorRow) -> Html {
 /// The row's *Why?* button, if it has a question.
 fn row_why_button(props: &Props, id: String, cluster: usize, row: &InspectorRow) -> Html {
     let Some(question) = row.why else { return Html::default() };
-    why_button(id, WhyQuestion { cluster, question }, &row.label, props.lang, &props.send)
+    why_button(
+        id,
+        WhyQuestion { cluster: props.first_cluster + cluster, question },
+        &row.label,
+        props.lang,
+        &props.send,
+    )
 }

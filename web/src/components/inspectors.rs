@@ -6,7 +6,7 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Html, html};
 
 use super::inspector_blocks::InspectorBlocks;
-use super::just_happened::JustHappened;
+use super::just_happened::{JustHappened, divergence_row};
 use super::send_on_event;
 use crate::model::side_panel::SidePanelMsg;
 use crate::model::{Model, Msg};
@@ -16,9 +16,11 @@ pub(super) fn inspector_content(model: &Model, open: Tab, send: &Callback<Msg>) 
     let lang = model.lang;
     match open {
         Tab::Story => html! {
-            <JustHappened {lang} items={model.side_texts.events.clone()}
-                nothing={no_events_text(model)} cluster_names={model.cluster_names()}
-                divergence={model.side_texts.divergence.clone()} send={send.clone()} />
+            <>
+                { divergence_row(model, send) }
+                <JustHappened {lang} items={model.side_texts.events.clone()} send={send.clone()}
+                    nothing={no_events_text(model)} cluster_names={model.cluster_names()} />
+            </>
         },
         _ => inspector_blocks(model, send),
     }
@@ -35,6 +37,8 @@ fn no_events_text(model: &Model) -> String {
 /// describe, if that is not the shown one.
 fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
+    let clusters = model.side_panel.content_clusters.clone();
+    let cluster_names = model.cluster_names().get(clusters.clone()).unwrap_or_default().to_vec();
     html! {
         <>
             if model.playback.cursor.is_some() && model.side_panel.content_at != model.frame.at {
@@ -44,8 +48,8 @@ fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
                 </p>
             }
             <InspectorBlocks {lang} blocks={model.side_panel.blocks.clone()}
-                summaries={model.side_panel.summaries.clone()} cluster_names={model.cluster_names()}
-                send={send.clone()} />
+                summaries={model.side_panel.summaries.clone()} {cluster_names}
+                first_cluster={clusters.start} send={send.clone()} />
         </>
     }
 }

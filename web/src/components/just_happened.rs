@@ -12,14 +12,16 @@ use super::cluster::cluster_prefix;
 use super::fold::Fold;
 use super::inspectors::why_button;
 use super::send_on_event;
-use crate::model::side_texts::{DivergenceSide, DivergenceText, EventItem};
-use crate::model::{Msg, SeekTarget};
+use crate::model::divergence::DivergenceCause;
+use crate::model::focus::ClusterEvent;
+use crate::model::side_panel::SidePanelMsg;
+use crate::model::side_texts::EventItem;
+use crate::model::{Model, Msg, SeekTarget};
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) items: Rc<Vec<EventItem>>,
-    pub(crate) divergence: Option<Rc<DivergenceText>>,
     /// The text to show while there are no events.
     pub(crate) nothing: String,
     pub(crate) cluster_names: Vec<String>,
@@ -37,13 +39,10 @@ impl Component for JustHappened {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, items, divergence, nothing: empty_text, .. } = ctx.props();
+        let Props { lang, items, nothing: empty_text, .. } = ctx.props();
         html! {
             <section class="panel happened" data-testid="happened"
                 aria-label={lang.text("tab-story")}>
-                if let Some(divergence) = divergence {
-                    { divergence_summary(ctx.props(), divergence) }
-                }
                 if items.is_empty() {
                     <p class="mute">{ empty_text }</p>
                 } else {
@@ -83,36 +82,47 @@ fn event_row(props: &Props, index: usize, item: &EventItem) -> Html {
     }
 }
 
+/// The event's sentence, as a link that moves the focus to it, and its *Why?* button.
 fn event_text(props: &Props, why_id: String, item: &EventItem) -> Html {
     let why = item.why.map(|asked| why_button(why_id, asked, &item.text, props.lang, &props.send));
+    let event = ClusterEvent { cluster: item.clusters[0], id: item.id };
     html! {
-        <p>{ cluster_prefix(&props.cluster_names, &item.clusters) }{ &item.text }{ for why }</p>
-    }
-}
-
-/// A link to the moment at which the clusters diverge, and what happened there on each side.
-fn divergence_summary(props: &Props, divergence: &DivergenceText) -> Html {
-    let Props { lang, send, .. } = props;
-    let at = divergence.at;
-    html! {
-        <div class="diverged">
-            <button type="button" class="link" data-testid="to-divergence"
-                onclick={send_on_event(send, Msg::Seek(SeekTarget::Divergence))}>
-                { lang.text("clusters-diverge") }{ " · " }{ format_minutes(at.0) }
+        <p class="event">
+            <button type="button" class="event-link" title={props.lang.text("why-go-there")}
+                onclick={send_on_event(&props.send, Msg::Seek(SeekTarget::Event(event)))}>
+                { cluster_prefix(&props.cluster_names, &item.clusters) }{ &item.text }
             </button>
-            { for divergence.sides.iter().map(|side| divergence_side(props, side)) }
-        </div>
+            { for why }
+        </p>
     }
 }
 
-/// The event in one cluster at the moment of divergence, with a *Why?* button.
-fn divergence_side(props: &Props, side: &DivergenceSide) -> Html {
-    let Props { lang, ref send, ref cluster_names, .. } = *props;
+/// The link to the place at which the clusters diverge, if they do.
+pub(super) fn divergence_row(model: &Model, send: &Callback<Msg>) -> Html {
+    let Some(place) = model.runs.on_screen().divergence() else { return Html::default() };
+    let lang = model.lang;
+    let label = match place.cause {
+        DivergenceCause::Command => lang.text("diverge-commands-here"),
+        DivergenceCause::Release { .. } => lang.text("steps-diverge"),
+    };
+    let visit_and_ask = {
+        let send = send.clone();
+        move |_| {
+            send.emit(Msg::Seek(SeekTarget::Divergence));
+            send.emit(Msg::SidePanel(SidePanelMsg::AskNarrator));
+        }
+    };
     html! {
-        <div class="side-of">
-            { cluster_prefix(cluster_names, &[side.cluster]) }{ &side.text }
-            { why_button(format!("why-divergence-{}", side.cluster), side.why, &side.text, lang,
-                send) }
+        <div class="divergence-row">
+            <button type="button" data-testid="to-divergence"
+                onclick={send_on_event(send, Msg::Seek(SeekTarget::Divergence))}>
+                { format_minutes(place.at.0) }{ " · " }{ label }
+            </button>
+            if place.cause != DivergenceCause::Command {
+                <button type="button" class="ask" id="why-divergence" onclick={visit_and_ask}>
+                    { lang.text("why") }
+                </button>
+            }
         </div>
     }
 }

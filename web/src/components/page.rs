@@ -104,7 +104,9 @@ fn action_row(model: &Model, send: &Callback<Msg>) -> Html {
     let is_exercise = model.frame.clusters.len() == 1 && model.shows_exercise();
     html! {
         <>
-            if model.has_steps() && is_playground_or_lab && !is_exercise {
+            if model.has_steps() && is_playground_or_lab && !is_exercise
+                && !model.is_looking_back()
+            {
                 { next_step_button(model, send) }
             }
             { guide::quick_actions(model, send) }

@@ -2,15 +2,14 @@
 //! order. Optional steps, such as cures, and the exercise are offered afterwards.
 
 use scenario::Step;
-use sim::Millis;
-use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
 use super::exercise::{exercise_task, exercise_title, solutions};
+use super::just_happened::divergence_row;
 use super::{send_on_event, with_inline_code};
 use crate::model::exercise::{ExerciseMsg, turn_start};
 use crate::model::tour::TourMsg;
-use crate::model::{Model, Msg, SeekTarget};
+use crate::model::{Model, Msg};
 
 /// A step's text is folded after the sentence that reaches this length. It is in bytes, so that a
 /// Chinese character counts for as much as it says.
@@ -114,8 +113,10 @@ fn numbered_steps(model: &Model, send: &Callback<Msg>) -> Html {
     // A difference after the last step comes from what the visitor did.
     let in_story = diverged_at.filter(|at| run.story_end().is_none_or(|end| *at <= end));
     let diverging_step = in_story.and_then(|at| run.step_at(at));
-    // A step's text can give the exercise's solution away.
-    let explained = if model.has_exercise_in_panel() { None } else { model.explained_step() };
+    // A step's text can give the exercise's solution away, and an action can make it untrue.
+    let has_acted = model.guide.last_action.as_ref().is_some_and(|action| action.step.is_none());
+    let explained =
+        if model.has_exercise_in_panel() || has_acted { None } else { model.explained_step() };
 
     let steps = run.scenario().steps.iter().enumerate().filter(|(_, step)| !step.optional);
     html! {
@@ -127,21 +128,11 @@ fn numbered_steps(model: &Model, send: &Callback<Msg>) -> Html {
                         if explained == Some(index) { { step_text(model, step) } }
                     </div>
                     if diverging_step == Some(index) {
-                        { for diverged_at.map(|at| divergence_row(model, at, send)) }
+                        { divergence_row(model, send) }
                     }
                 </li>
             }) }
         </ol>
-    }
-}
-
-fn divergence_row(model: &Model, at: Millis, send: &Callback<Msg>) -> Html {
-    html! {
-        <button type="button" class="divergence-row" data-testid="to-divergence"
-            onclick={send_on_event(send, Msg::Seek(SeekTarget::Divergence))}>
-            <span>{ format_minutes(at.0) }{ " · " }{ model.lang.text("steps-diverge") }</span>
-            <b>{ model.lang.text("why") }</b>
-        </button>
     }
 }
 

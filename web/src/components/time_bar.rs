@@ -86,7 +86,8 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     let (text, button) = if is_in_past {
         let to_newest_button = ("to-newest", "to-now", Msg::Seek(SeekTarget::Newest));
         let key = if model.playback.clock.is_playing() { "looking-back" } else { "paused-in-past" };
-        (lang.text(key).into(), Some(to_newest_button))
+        // The link is needed only where the filled button does not lead back.
+        (lang.text(key).into(), (!model.is_looking_back()).then_some(to_newest_button))
     } else if model.notice == Some(Notice::PausedWhileQuiet) {
         // The clock has stopped because nothing new has happened for a long time.
         return html! { <span role="status">{ lang.text("paused-quiet") }</span> };

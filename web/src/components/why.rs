@@ -11,32 +11,37 @@ use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
 use super::advice::what_helps;
+use super::cluster::joined_names;
 use super::fold::Fold;
+use super::guide::region_link;
 use super::log;
 use super::send_on_event;
 use super::{send_if_some, with_inline_code};
-use crate::model::side_panel::{SidePanelMsg, WhyAnswer};
-use crate::model::{Model, Msg};
+use crate::model::focus::ClusterEvent;
+use crate::model::side_panel::{NARRATOR_WHY_ID, SidePanelMsg, WhyQuestion};
+use crate::model::why::WhyAnswer;
+use crate::model::{LayoutMode, Model, Msg, SeekTarget};
 
 /// The number of log entries below the causes.
 const LOG_LINES: usize = 3;
 
-/// The panel with the answer to the open question, if there is one.
+/// The answer about the focus, if *Why?* is open: the content of the lab's tab, or else a card.
 pub(super) fn why_panel(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(answer) = model.side_panel.why_answer.clone() else { return Html::default() };
+    let is_card = model.mode != LayoutMode::Lab;
+    let Some(answer) = model.side_panel.why_answer.clone() else {
+        let nothing = model.lang.text("why-nothing");
+        return html! { if !is_card { <p class="panel mute">{ nothing }</p> } };
+    };
     let releases = model.cluster_names();
-    let asked_about = answer.narrated.as_ref().map(|(headline, _)| headline);
-    let is_outdated = asked_about.is_some_and(|headline| *headline != model.guide.headline);
-    html! { <WhyPanel lang={model.lang} {answer} {is_outdated} {releases} send={send.clone()} /> }
+    html! { <WhyPanel lang={model.lang} {answer} {is_card} {releases} send={send.clone()} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct Props {
     lang: Lang,
     answer: Rc<WhyAnswer>,
-    /// Whether the narrator has moved on from the headline that was asked about. The answer stays,
-    /// because the visitor may still be reading it.
-    is_outdated: bool,
+    /// Whether it floats above the page, and so needs a title and a button that closes it.
+    is_card: bool,
     /// The release of each cluster.
     releases: Vec<String>,
     send: Callback<Msg>,
@@ -67,12 +72,13 @@ impl Component for WhyPanel {
         let title = props.lang.text("why");
         html! {
             <section class="panel causes" aria-label={title} data-testid="why" {onkeydown}>
-                <h2>
-                    { title }
-                    if props.releases.len() > 1 { { cluster_switch(props) } }
-                    <button type="button" class="quiet" id="why-close" onclick={close}
-                        aria-label={props.lang.text("close")}>{ "✕" }</button>
-                </h2>
+                if props.is_card {
+                    <h2>
+                        { title }
+                        <button type="button" class="quiet" id="why-close" onclick={close}
+                            aria-label={props.lang.text("close")}>{ "✕" }</button>
+                    </h2>
+                }
                 <div class="in-short" data-testid="why-summary" aria-live="polite">
                     { short_answer(props) }
                 </div>
@@ -93,10 +99,7 @@ fn short_answer(props: &Props) -> Html {
     match (&props.answer.narrated, &props.answer.summary) {
         (Some((headline, mechanism)), summary) => html! {
             <>
-                <p>
-                    if props.is_outdated { { props.lang.text("why-earlier") }{ " " } }
-                    <b>{ headline }</b>
-                </p>
+                { heading(props, headline) }
                 <p>{ mechanism.text(props.lang) }</p>
                 // Any other root cause is the visitor's own action, which the headline has told.
                 if let Some(bug) = summary.as_ref().filter(|summary| summary.is_caused_by_bug) {
@@ -106,12 +109,13 @@ fn short_answer(props: &Props) -> Html {
         },
         (None, Some(summary)) => html! {
             <>
-                <p><b>{ &summary.state }</b></p>
+                { heading(props, &summary.state) }
+                if let Some(obstacle) = &summary.obstacle { <p>{ obstacle }</p> }
                 <p>{ with_inline_code(&summary.root_cause) }</p>
             </>
         },
         // No event in this cluster answers the question.
-        (None, None) => html! { <p>{ props.lang.text("why-not-so") }</p> },
+        (None, None) => heading(props, props.lang.text("why-not-so")),
     }
 }
 
@@ -141,23 +145,33 @@ fn chain_and_log(props: &Props) -> Html {
     }
 }
 
-/// A button for each cluster's release, which asks the same question in that cluster.
-fn cluster_switch(props: &Props) -> Html {
+/// The statement that is explained, the clusters in which it holds, and links to what it leaves out.
+fn heading(props: &Props, statement: &str) -> Html {
+    let Props { lang, ref answer, ref releases, ref send, .. } = *props;
+    let names: Vec<_> = answer.clusters.iter().map(|cluster| releases[*cluster].clone()).collect();
+    let clusters = joined_names(&names, lang);
+    let ask_in_other = |asked: &WhyQuestion| {
+        let ask = SidePanelMsg::AskWhy(*asked, NARRATOR_WHY_ID.into());
+        html! {
+            <button type="button" class="screen-link" data-testid="why-in-other"
+                onclick={send_on_event(send, Msg::SidePanel(ask))}>
+                { text!(lang, "why-in-other", release = releases[asked.cluster]) }
+            </button>
+        }
+    };
     html! {
-        <span class="segments" role="group" aria-label={props.lang.text("why-in-world")}>
-            { for props.releases.iter().enumerate().map(|(cluster, release)| {
-                let is_asked = cluster == props.answer.asked.cluster;
-                html! {
-                    <button type="button" class={classes!(is_asked.then_some("on"))}
-                        aria-pressed={is_asked.to_string()}
-                        onclick={send_on_event(
-                            &props.send, Msg::SidePanel(SidePanelMsg::AskInCluster(cluster))
-                        )}>
-                        { release }
-                    </button>
+        <>
+            <p class="why-heading"><b>{ with_inline_code(statement) }</b></p>
+            <p class="why-scope">
+                if names.len() > 1 {
+                    <span>{ text!(lang, "inspect-same", clusters) }</span>
+                } else if releases.len() > 1 {
+                    <span>{ text!(lang, "why-in", clusters) }</span>
                 }
-            }) }
-        </span>
+                { for answer.other_questions.iter().map(ask_in_other) }
+                { for answer.subject_link.map(|region| region_link(region, lang, send)) }
+            </p>
+        </>
     }
 }
 
@@ -215,14 +229,12 @@ fn cause_item(props: &Props, cause: &Cause, connective: &'static str) -> Html {
 
 /// A cause's sentence after `connective` (such as "because"), with a button to go to its moment.
 fn cause_sentence(props: &Props, cause: &Cause, connective: &'static str) -> Html {
-    let Cause { at, subject, .. } = *cause;
+    let event = ClusterEvent { cluster: props.answer.asked.cluster, id: cause.event };
     html! {
         <p>
             <button type="button" class="link when" title={props.lang.text("why-go-there")}
-                onclick={send_on_event(
-                    &props.send, Msg::SidePanel(SidePanelMsg::Visit(at, subject))
-                )}>
-                <time>{ Elapsed(at).to_string() }</time>
+                onclick={send_on_event(&props.send, Msg::Seek(SeekTarget::Event(event)))}>
+                <time>{ Elapsed(cause.at).to_string() }</time>
             </button>
             if !connective.is_empty() {
                 <em>{ connective }</em>

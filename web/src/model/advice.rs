@@ -13,7 +13,8 @@ use view::why;
 use view::{ClusterView, Lang, Projector};
 
 use super::console::{Console, ConsoleEntry, EntryKind};
-use super::side_panel::{WhyAnswer, WhyQuestion};
+use super::side_panel::WhyQuestion;
+use super::why::WhyAnswer;
 
 /// The most scheduled items that a copy of the cluster simulates in one slice.
 const SLICE_ITEMS: usize = 150;

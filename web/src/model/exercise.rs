@@ -8,6 +8,7 @@ use view::state::replicas::ReplicasByTable;
 
 use super::classroom::lesson::LessonStage;
 use super::clock::PlayMode;
+use super::focus::Landmark;
 use super::session::AfterReplay;
 use super::{Effect, InputSubmission, LayoutMode, Model, SeekTarget, Update};
 
@@ -199,8 +200,8 @@ impl Model {
     /// The index of the step that the shown moment belongs to. If the cursor was sent to a step,
     /// that step counts, because steps that take no time share their moment with others.
     pub(super) fn shown_step(&self) -> Option<usize> {
-        if self.playback.cursor.is_some() && self.playback.step.is_some() {
-            return self.playback.step;
+        if let Some(Landmark::Step(step)) = self.playback.visited {
+            return Some(step);
         }
         self.runs.on_screen().run().step_at(self.shown_at())
     }

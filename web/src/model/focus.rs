@@ -6,24 +6,37 @@
 //! focus from that, so start reading there.
 
 mod inspected;
+mod landmark;
+mod question;
 mod scene;
 mod split;
 mod step;
 
+use std::ops::Range;
+
 use figure::staging::ShownPanels;
-use sim::RegionId;
-use view::EntityRef;
+use sim::{Millis, RegionId};
 use view::inspect::InspectorFocus;
 use view::scene::{ContrastMeasure, Scene};
+use view::{ClusterView, EntityRef};
 
 use super::Model;
+pub(crate) use landmark::{ClusterEvent, Landmark};
+pub(crate) use question::WhyTopic;
 pub(super) use split::SplitSearch;
-pub(crate) use step::SceneStep;
+pub(crate) use step::{SceneStep, moment_of_result};
 
 #[derive(Debug, Default)]
 pub(crate) struct Focus {
     /// The Region, store or table that the screen is about; `None` for the whole cluster.
     pub(crate) subject: Option<EntityRef>,
+    /// The clusters that the screen is about: all of them, or the one that is shown alone.
+    pub(crate) clusters: Range<usize>,
+    pub(crate) moment: Millis,
+    /// Whether the run has gone on beyond `moment`.
+    pub(crate) is_past: bool,
+    /// The step or event that writes the headline. Without one, the narrator does.
+    pub(crate) landmark: Option<Landmark>,
     /// The step of the scenario whose `look` selects the scene.
     pub(crate) step: Option<SceneStep>,
     pub(crate) scene: Scene,
@@ -39,13 +52,48 @@ pub(crate) struct Focus {
     settled_measure: Option<ContrastMeasure>,
 }
 
+impl Focus {
+    /// The step that writes the headline, if one does.
+    pub(crate) fn told_step(&self) -> Option<SceneStep> {
+        self.step.filter(|step| self.landmark == Some(Landmark::Step(step.step)))
+    }
+}
+
 impl Model {
     /// Derives the focus for the shown moment. Later parts depend on earlier ones.
     pub(super) fn choose_focus(&mut self) {
+        self.focus.moment = self.shown_at();
+        self.focus.is_past = self.playback.cursor.is_some();
+        self.end_visit_if_left();
         self.focus.step = self.choose_step();
+        self.focus.landmark = self.choose_landmark();
         self.choose_scene();
-        self.focus.subject = self.selected.or(self.focus.scene.region().map(EntityRef::Region));
+        self.focus.clusters = match self.focus.sides {
+            ShownPanels::One(cluster) => cluster..cluster + 1,
+            ShownPanels::Shared | ShownPanels::All => 0..self.frame.clusters.len(),
+        };
+        self.focus.subject = self.choose_subject();
         self.focus.inspected = self.choose_inspected();
+    }
+
+    /// The selection, or else the subject of the visited event, or else the enlarged Region. Only
+    /// what the scene includes can be the subject.
+    fn choose_subject(&self) -> Option<EntityRef> {
+        let scene = &self.focus.scene;
+        let is_drawn = |entity: &EntityRef| scene.link_to(*entity, self.focused_view()).is_none();
+        let asked_for = self.selected.into_iter().chain(self.visited_subject()).find(is_drawn);
+        asked_for.or(scene.region().map(EntityRef::Region))
+    }
+
+    /// The view of the first cluster in the focus.
+    pub(super) fn focused_view(&self) -> &ClusterView {
+        self.cluster_view(self.focus.clusters.start)
+    }
+
+    /// Whether the visitor has gone back in time, so that the headline says so, and the filled
+    /// button leads to the newest moment. Steps and lessons have their own way on.
+    pub(crate) fn is_looking_back(&self) -> bool {
+        self.focus.is_past && self.focus.told_step().is_none() && !self.activity().is_course()
     }
 
     /// The indices of the clusters that have a panel in the picture.

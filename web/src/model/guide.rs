@@ -3,11 +3,13 @@
 //! its suggestion. The *narrator* makes its texts from the events. A *cure* is a repair that the
 //! diagnosis proposes. An *action* is one step of the scenario, or the commands of one click.
 //!
-//! Start at [`Model::refresh_guide`]. `narration` fills the texts, `history` groups commands into
-//! actions, `acting` tracks the action in progress, and `pace` adapts the speed to the events.
+//! Start at [`Model::refresh_guide`]. `narration` fills the texts, `landmarks` has those of a
+//! visited event, `history` groups commands into actions,
+//! `acting` tracks the action in progress, and `pace` adapts the speed to the events.
 
 pub(super) mod acting;
 pub(crate) mod history;
+mod landmarks;
 mod narration;
 mod pace;
 
@@ -48,6 +50,10 @@ pub(crate) struct Guide {
     pub(crate) headline: String,
     pub(crate) sentence: String,
     pub(crate) elsewhere: Option<TroubleElsewhere>,
+    /// A Region that the headline is about, if the picture shows another one.
+    pub(crate) subject_link: Option<RegionId>,
+    /// The headline that `why` explains. It is the narrator's, even if a step's title is shown.
+    pub(super) why_heading: String,
     /// Says what Undo has taken back, until the next action.
     pub(crate) undo_note: Option<String>,
     pub(crate) why: Option<NarratorWhy>,
@@ -108,10 +114,11 @@ impl Model {
         let has_new_actions = self.guide.history.update(self.runs.on_screen());
         self.guide.last_action = self.guide.history.last_action_at(self.shown_at());
 
-        // Choose the scene, and note whether it shows other clusters or another Region now.
-        let old_subject = (self.focus.sides, self.focus.scene.region());
+        // Choose the focus, and note whether it has moved.
+        let old_subject = (self.focus.sides, self.focus.scene.region(), self.focus.landmark);
         self.choose_focus();
-        let has_subject_changed = (self.focus.sides, self.focus.scene.region()) != old_subject;
+        let has_subject_changed =
+            (self.focus.sides, self.focus.scene.region(), self.focus.landmark) != old_subject;
         // On the tour, this may be the end of an act.
         self.mark_act_seen();
 
@@ -119,7 +126,7 @@ impl Model {
         let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_sentence_read();
         let is_outdated = has_new_actions || has_health_changed || has_subject_changed;
         // A step of the scenario has texts of its own, which must always match its scene.
-        let follows_step = self.focus.step.is_some();
+        let follows_step = self.focus.told_step().is_some();
         if must_narrate || is_read || is_outdated || follows_step {
             self.update_narration();
         }
@@ -180,6 +187,12 @@ impl Model {
         let label_of = |step: &scenario::Step| {
             step.instruction.as_ref().unwrap_or(&step.title).get(lang).to_owned()
         };
+        if self.is_looking_back() {
+            return Some(SuggestedButton {
+                label: lang.text("focus-to-end").to_owned(),
+                is_waiting: false,
+            });
+        }
         let label = match (self.next_on_tour(), &self.guide.bar.suggestion) {
             (Some(TourNext::Step(step)), _) => label_of(&steps[step]),
             (Some(TourNext::Part(part)), _) => label_of(self.tour.part(part).steps.first()?),

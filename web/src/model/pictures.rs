@@ -9,13 +9,14 @@ use figure::drawing::{Drawing, DrawnMessage, MOVEMENT_MS, Movement, Track};
 use figure::staging::{self, ShownPanels};
 use scenario::Run;
 use sim::{Millis, StoreId};
-use view::Lang;
 use view::picture::{Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Traffic, compose};
 use view::scene::Scene;
 use view::state::timeline::Frame;
 use view::words::narration::{Importance, significance};
+use view::{EntityRef, Lang};
 
 use super::clusters::cluster_suffix;
+use super::focus::SceneStep;
 use super::{LayoutMode, Model, RegionDisplay};
 
 /// One frame of the picture, as the component draws it.
@@ -79,6 +80,7 @@ struct PictureSource {
 struct PictureOptions {
     scene: Scene,
     sides: ShownPanels,
+    told_step: Option<SceneStep>,
     clusters: Vec<usize>,
     focus: PictureFocus,
     size: Size,
@@ -324,12 +326,15 @@ impl Model {
                 && !old.options.focus.replicas_to_fix.is_empty()
         };
         let replicas_to_fix = match self.pictures.source.as_ref().filter(is_reusable) {
+            // Until the visitor takes up the exercise, its marks would have no explanation.
+            _ if self.mode == LayoutMode::Lab && !self.has_exercise_in_panel() => Vec::new(),
             Some(old) => old.options.focus.replicas_to_fix.clone(),
             None => self.replicas_to_fix(0),
         };
         PictureOptions {
             scene: self.focus.scene.clone(),
             sides: self.focus.sides,
+            told_step: self.focus.told_step(),
             clusters: self.shown_clusters(),
             focus: PictureFocus { replicas_to_fix, ..self.picture_focus() },
             size,
@@ -356,13 +361,17 @@ impl Model {
         let session = self.runs.on_screen();
         let scenario = session.run().scenario();
         let releases = session.releases();
-        let ended_step = self.focus.step.filter(|step| step.is_done);
+        let ended_step =
+            self.focus.told_step().filter(|step| step.is_done && !self.is_scenario_altered());
         let ended_step = ended_step.map(|step| step.step_in(session));
         let panel_input = |(&cluster, detail)| {
             let release = releases[cluster];
             let spec = ended_step.and_then(|step| staging::spec_for_release(step, release));
             let mut heading = staging::panel_heading(scenario, spec, release, self.lang);
             heading.release += &cluster_suffix(&releases, cluster);
+            if !scene.compares_releases {
+                heading.role = self.lang.text("cluster-own-commands").to_owned();
+            }
             // A panel that stands for all clusters names no release.
             let heading = (self.focus.sides != ShownPanels::Shared).then_some(heading);
             PanelInput { cluster, view: self.cluster_view(cluster), detail, heading }
@@ -412,7 +421,10 @@ impl Model {
         let mut focus = PictureFocus::default();
         // Outside the lab, a selection matters only while its menu is open.
         if is_lab || self.overlays.menu.is_some() {
-            focus.selected = self.hovered.or(self.selected);
+            // An enlarged Region needs no outline to be recognized as the subject.
+            let enlarged = self.focus.scene.region().map(EntityRef::Region);
+            let subject = self.focus.subject.filter(|subject| Some(*subject) != enlarged);
+            focus.selected = self.hovered.or(self.selected).or(subject);
         }
         if is_lab {
             focus.filtered_regions = self.filter.shown_regions.clone();
@@ -425,7 +437,7 @@ impl Model {
     }
 
     /// The simulation at the shown moment. An earlier moment has one only after a replay.
-    fn run_at(&self, moment: Millis) -> Option<&Run> {
+    pub(super) fn run_at(&self, moment: Millis) -> Option<&Run> {
         match self.playback.cursor {
             None => Some(self.runs.on_screen().run()),
             Some(_) => self.past_replay.ready_run().filter(|run| run.now() == moment),

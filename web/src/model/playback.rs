@@ -11,6 +11,7 @@ use sim::ids::SECOND;
 use view::state::timeline::{Frame, MarkerKind};
 
 use super::clock::{Clock, PlayMode};
+use super::focus::Landmark;
 use super::session::Session;
 use super::viewing::ViewMsg;
 use super::{Msg, SeekTarget, StepUnit, TimeDirection};
@@ -38,9 +39,9 @@ pub(crate) struct Playback {
     pub(crate) is_scrubbed: bool,
     /// How much longer the cursor has to rest before scrubbing counts as ended.
     scrub_rest_ms: f64,
-    /// The step that the cursor was sent to. The moment alone cannot tell, because some steps take
-    /// no time.
-    pub(super) step: Option<usize>,
+    /// The step or event that the cursor was sent to. The moment alone cannot tell, because several
+    /// can share it.
+    pub(super) visited: Option<Landmark>,
     /// The unit by which the step buttons move.
     pub(crate) step_unit: StepUnit,
     /// The moment up to which the current frame simulates.
@@ -77,6 +78,7 @@ impl Playback {
     /// Shows the newest moment, `now`, of a run that has replaced another.
     pub(super) fn forget_run(&mut self, now: Millis) {
         self.cursor = None;
+        self.visited = None;
         self.frame_goal = now;
         self.since_view_ms = 0.0;
         self.clock.end_quiet_stretch();
@@ -84,7 +86,7 @@ impl Playback {
 
     /// Puts the cursor at `moment`, or removes it if that is not before the newest moment, `now`.
     pub(super) fn move_cursor(&mut self, moment: Millis, now: Millis) {
-        self.step = None;
+        self.visited = None;
         self.cursor = if moment < now { Some(moment) } else { None };
     }
 

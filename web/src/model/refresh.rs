@@ -81,7 +81,7 @@ impl Model {
     /// Recomputes the stale parts of the derived state. Later parts depend on earlier ones.
     pub(crate) fn refresh(&mut self) {
         let stale = std::mem::take(&mut self.stale);
-        let old_region = self.focus.scene.region();
+        let old_inspected = (self.focus.inspected, self.focus.clusters.clone());
         if stale.rows {
             self.refresh_differences();
             self.filter.update_rows(&self.frame.clusters, &self.differing_regions);
@@ -97,7 +97,11 @@ impl Model {
                 self.update_past_replay();
             }
         }
-        if stale.inspector || self.focus.scene.region() != old_region {
+        let has_focus_moved = (self.focus.inspected, self.focus.clusters.clone()) != old_inspected;
+        if has_focus_moved || stale.narration {
+            self.side_panel.skip_throttle();
+        }
+        if stale.inspector || stale.guide {
             self.refresh_side_panel();
         }
     }

@@ -15,10 +15,11 @@ use view::state::timeline::Frame;
 
 use super::clock::PlayMode;
 use super::exercise::ExerciseState;
-use super::focus::{Focus, SplitSearch};
+use super::focus::{Focus, SplitSearch, WhyTopic};
 use super::history::{Bookmark, Bookmarks, PastReplay};
 use super::journal::JournalSection;
 use super::panel_tabs::PanelTabs;
+use super::refresh::Derived;
 use super::session::{AfterReplay, Session, compared_clusters, is_begun};
 use super::side_texts::SideTexts;
 use super::{Effect, FilterAndZoom, Model, Notice, Update, journal};
@@ -396,6 +397,7 @@ impl Model {
         self.side_panel.forget_run();
         self.past_replay = PastReplay::default();
         self.guide.forget_run();
+        self.viewing.why_topic = WhyTopic::Headline;
         self.tour.has_left = false;
         self.exercise.answer_link = None;
         self.playback.forget_run(self.run().now());
@@ -418,6 +420,7 @@ impl Model {
             self.split = SplitSearch::default();
         }
         self.select_frame();
+        self.invalidate(Derived::Texts);
     }
 
     /// Takes the previous run off the screen, where it stayed during the current one's replay.
@@ -426,6 +429,7 @@ impl Model {
             self.side_texts = SideTexts::default();
             self.split = SplitSearch::default();
             self.side_panel.forget_run();
+            self.viewing.why_topic = WhyTopic::Headline;
             self.past_replay = PastReplay::default();
         }
     }

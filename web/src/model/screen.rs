@@ -183,7 +183,7 @@ impl Model {
     /// Handles Escape. It closes the *Why?* panel first, then the selection and an enlarged Region.
     /// With neither that panel nor such a Region open, it leaves an embedded cluster.
     fn handle_escape(&mut self) -> Option<Effect> {
-        if self.side_panel.shows_why() || self.side_panel.why_answer.is_some() {
+        if self.side_panel.shows_why() {
             self.invalidate(Derived::Inspector);
             return self.side_panel.close_why();
         }
@@ -224,7 +224,6 @@ impl Model {
     pub(crate) fn open_lab(&mut self) {
         if self.mode == LayoutMode::Playground {
             self.mode = LayoutMode::Lab;
-            self.side_panel.tabs.is_why_open = self.side_panel.why_answer.is_some();
             self.invalidate(Derived::InspectorTab);
         }
     }

@@ -8,21 +8,22 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use scenario::{
-    ClusterConfig, ConsoleOutcome, Divergence, IssuedRequest, RecordedInput, RecordedOutcome,
-    Replay, Request, Run, RunInput, RunRecord, SavedRun, Scenario, Text,
+    ClusterConfig, ConsoleOutcome, IssuedRequest, RecordedInput, RecordedOutcome, Replay, Request,
+    Run, RunInput, RunRecord, SavedRun, Scenario, Text,
 };
 use sim::event::OperatorName;
 use sim::ids::SECOND;
 use sim::sorted::SortedSet;
 use sim::{Event, Millis, RegionId, Release};
 use tool_output::log::FoldedLog;
-use view::state::cluster_view::{RegionRow, differing_rows};
+use view::state::cluster_view::RegionRow;
 use view::state::timeline::{Frame, MarkerKind, StretchKind, TimelineMarker};
 use view::words::narration::{EventFailure, Importance, significance};
 use view::{ClusterView, Projector, Timeline};
 
 use super::StepUnit;
 use super::clock::PlayMode;
+use super::divergence::{DivergencePlace, DivergenceSearch};
 use super::history::Bookmarks;
 use super::runs::UNNUMBERED;
 
@@ -86,8 +87,7 @@ pub(crate) struct Session {
     seen_operators: SortedSet<(usize, RegionId, OperatorName)>,
     /// How many of the run's requests were scanned for markers.
     scanned_requests: usize,
-    /// Whether the timeline has its marker for the first difference between the clusters.
-    has_diverged: bool,
+    divergence: DivergenceSearch,
 }
 
 /// Whether a run has caught up with its record.
@@ -144,7 +144,7 @@ impl Session {
             changed_at: Millis::ZERO,
             seen_operators: SortedSet::new(),
             scanned_requests: 0,
-            has_diverged: false,
+            divergence: DivergenceSearch::default(),
         }
     }
 
@@ -254,7 +254,8 @@ impl Session {
     /// if the slice has ended in the middle of a simulated millisecond.
     fn advance_slice(&mut self, goal: Millis, playing: PlayMode) -> bool {
         let now = self.run.now();
-        let until = goal.min(now.after(SLICE_MS)).max(now);
+        let step_end = self.last_moment_of_step_wait().filter(|end| *end > now);
+        let until = goal.min(now.after(SLICE_MS)).min(step_end.unwrap_or(goal)).max(now);
         let began_mid_moment = self.run.is_mid_moment();
         let mut item_budget = SLICE_ITEMS;
         while self.can_advance_to(until) && !self.has_step_ended(playing) {
@@ -270,8 +271,18 @@ impl Session {
                 break;
             }
         }
-        self.capture_if_due();
+        if step_end == Some(self.run.now()) || self.is_capture_due() {
+            self.capture();
+        }
         true
+    }
+
+    /// The millisecond before a step's wait ends. It needs a view for the visitor who selects the
+    /// step later, because the view at the end itself has the next step's commands in it.
+    fn last_moment_of_step_wait(&self) -> Option<Millis> {
+        let wait = self.run.active_wait()?;
+        let is_of_step = self.run.issued()[wait.request_index].origin.step().is_some();
+        is_of_step.then(|| Millis(wait.deadline.0.saturating_sub(1)))
     }
 
     /// Performs an input now. If it is a request, returns its index among the run's requests.
@@ -340,7 +351,8 @@ impl Session {
         for (log, simulated) in self.logs.iter_mut().zip(self.run.clusters()) {
             log.read(simulated.cluster.events(), &simulated.cluster.behaviors());
         }
-        self.add_markers();
+        self.mark_commands();
+        self.search_divergence();
     }
 
     /// How the timeline draws the time up to now. It compresses quiet stretches. The playground and
@@ -439,13 +451,6 @@ impl Session {
         &notable[..notable.partition_point(|index| *index < event_count)]
     }
 
-    /// Records a view if the last one is old.
-    fn capture_if_due(&mut self) {
-        if self.is_capture_due() {
-            self.capture();
-        }
-    }
-
     /// Makes sure that the newest view shows the present. In a quiet stretch such an extra view is
     /// temporary, so that the timeline does not grow with every frame.
     pub(super) fn capture_to_show(&mut self) {
@@ -453,7 +458,8 @@ impl Session {
         if self.run.is_mid_moment() || !self.timeline.newest().is_some_and(is_shown) {
             let is_due = self.is_capture_due();
             self.capture();
-            self.is_newest_temporary = self.is_quiet() && !is_due;
+            let shows_divergence = self.diverged_at() == Some(self.run.now());
+            self.is_newest_temporary = self.is_quiet() && !is_due && !shows_divergence;
         }
     }
 
@@ -473,8 +479,8 @@ impl Session {
         now.since(last_permanent.map_or(Millis::ZERO, |frame| frame.at)) >= interval_ms
     }
 
-    /// Adds timeline markers for the new commands, and for the clusters' first visible difference.
-    fn add_markers(&mut self) {
+    /// Adds timeline markers for the new commands.
+    fn mark_commands(&mut self) {
         let issued = self.run.issued();
         for IssuedRequest { at, request, outcomes, .. } in &issued[self.scanned_requests..] {
             if let Request::Command(_) = request {
@@ -492,8 +498,17 @@ impl Session {
             }
         }
         self.scanned_requests = issued.len();
+    }
 
-        if let Some(at) = self.first_seen_to_differ() {
+    /// Continues the search for the place at which the clusters diverge, and marks its result.
+    fn search_divergence(&mut self) {
+        if self.divergence.is_finished {
+            return;
+        }
+        self.divergence.advance(&self.run, self.timeline.newest().expect("it was just recorded"));
+        if self.divergence.is_finished
+            && let Some(at) = self.diverged_at()
+        {
             let kind = MarkerKind::Divergence;
             self.timeline.add_marker(TimelineMarker {
                 at,
@@ -501,20 +516,7 @@ impl Session {
                 label: String::new(),
                 event: None,
             });
-            self.has_diverged = true;
         }
-    }
-
-    /// The newest moment, if it is the first at which the clusters look different. Their events may
-    /// have diverged earlier, in a way that changes nothing on the screen.
-    fn first_seen_to_differ(&self) -> Option<Millis> {
-        if self.has_diverged {
-            return None;
-        }
-        let (left, right, _) = self.run.first_divergence()?;
-        let Frame { at, clusters, .. } = &**self.timeline.newest()?;
-        let differing = differing_rows(&clusters[left].matrix, &clusters[right].matrix);
-        (!differing.is_empty()).then_some(*at)
     }
 
     pub(crate) fn log(&self, cluster: usize) -> &FoldedLog {
@@ -533,18 +535,12 @@ impl Session {
         &self.timeline
     }
 
-    /// When the clusters first look different. If they never do, when their events diverge.
-    pub(crate) fn diverged_at(&self) -> Option<Millis> {
-        let mut markers = self.timeline.markers().iter();
-        match markers.find(|marker| marker.kind == MarkerKind::Divergence) {
-            Some(marker) => Some(marker.at),
-            None => self.first_divergence().map(|(_, _, divergence)| divergence.at),
-        }
+    pub(crate) fn divergence(&self) -> Option<DivergencePlace> {
+        self.divergence.place
     }
 
-    /// The indices of the two clusters whose events diverge first, and that divergence.
-    pub(crate) fn first_divergence(&self) -> Option<(usize, usize, &Divergence)> {
-        self.run.first_divergence()
+    pub(crate) fn diverged_at(&self) -> Option<Millis> {
+        Some(self.divergence.place?.at)
     }
 
     /// The release of each cluster; `None` for a mixture of behaviors.

@@ -1,21 +1,20 @@
 //! The lab's side panel: which inspector (tab) is open, its content, and the answer to *Why?*.
 //! Only the open inspector is built, and not in every frame.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use sim::sorted::SortedSet;
-use sim::{EventId, Millis, RegionId};
-use view::guide::Mechanism;
+use sim::{Millis, RegionId};
 use view::inspect::{self, InspectorFocus, MergedBlock, Summary, Tab};
-use view::why::{CausePath, Question, WhySummary};
-use view::words::narration::TableNames;
+use view::why::Question;
 use view::{EntityRef, Lang};
 
-use super::advice::SuggestedFix;
+use super::focus::WhyTopic;
 use super::panel_tabs::{PanelTab, PanelTabs};
 use super::refresh::Derived;
-use super::side_texts::{LogEntry, connection_log};
-use super::{Effect, LayoutMode, Model, SeekTarget, Update};
+use super::why::WhyAnswer;
+use super::{Effect, LayoutMode, Model, Update};
 
 /// How often the panel is updated while time passes, in wall-clock milliseconds.
 const REBUILD_INTERVAL_MS: f64 = 250.0;
@@ -36,11 +35,7 @@ pub(crate) enum SidePanelMsg {
     AskWhy(WhyQuestion, String),
     /// Ask *Why?* about the narrator's headline.
     AskNarrator,
-    /// Ask the same question about the cluster at this index.
-    AskInCluster(usize),
     CloseWhy,
-    /// Go to a moment, and select the entity that it is about.
-    Visit(Millis, Option<EntityRef>),
 }
 
 /// An entry of the lab's menu of tools. A tool takes room only while it is open.
@@ -62,26 +57,6 @@ pub(crate) struct WhyQuestion {
     pub(crate) question: Question,
 }
 
-/// The content of the *Why?* panel.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct WhyAnswer {
-    pub(crate) asked: WhyQuestion,
-    /// The event that was asked about; `None` if it has not happened in this cluster.
-    event: Option<EventId>,
-    /// The narrator's headline and the mechanism behind it, if the question is about that headline.
-    pub(crate) narrated: Option<(String, Mechanism)>,
-    /// The state and its cause, in two sentences.
-    pub(crate) summary: Option<WhySummary>,
-    /// The chain of events that led to it.
-    pub(crate) path: Option<CausePath>,
-    pub(crate) fix: Option<SuggestedFix>,
-    /// The log lines about the address, if the question is about an address cache.
-    pub(crate) log: Option<Vec<LogEntry>>,
-    lang: Lang,
-    /// The element to which the focus returns.
-    opener: String,
-}
-
 #[derive(Default)]
 pub(crate) struct SidePanel {
     pub(super) tabs: PanelTabs,
@@ -95,7 +70,11 @@ pub(crate) struct SidePanel {
     pub(crate) blocks: Rc<Vec<MergedBlock>>,
     /// The moment that the content describes.
     pub(crate) content_at: Millis,
+    /// The clusters that the content describes. Its indexes count from the first of them.
+    pub(crate) content_clusters: Range<usize>,
     pub(crate) why_answer: Option<Rc<WhyAnswer>>,
+    /// The ID of the element to which the keyboard's focus returns from *Why?*.
+    why_opener: String,
     /// The inputs that the content was built from. The numbers are the clusters' fingerprints.
     made_from: Option<(Tab, InspectorFocus, Lang, Vec<u64>)>,
     /// The wall-clock time since a frame has last updated the panel.
@@ -109,7 +88,7 @@ impl SidePanel {
         self.open_tools.contains(&tool)
     }
 
-    /// Whether the lab's *Why?* tab is open.
+    /// Whether *Why?* is open, as the lab's tab or as a card.
     pub(crate) fn shows_why(&self) -> bool {
         self.tabs.is_why_open
     }
@@ -132,14 +111,9 @@ impl SidePanel {
 
     /// Closes the *Why?* panel. Returns the effect that restores the focus.
     pub(super) fn close_why(&mut self) -> Option<Effect> {
-        self.tabs.is_why_open = false;
-        let answer = self.why_answer.take()?;
-        Some(Effect::Focus(answer.opener.clone()))
-    }
-
-    /// Closes the *Why?* panel if it answers the narrator's headline, which a new action replaces.
-    pub(super) fn close_narrated_why(&mut self) {
-        self.why_answer.take_if(|answer| answer.narrated.is_some());
+        self.why_answer = None;
+        let was_open = std::mem::take(&mut self.tabs.is_why_open);
+        was_open.then(|| Effect::Focus(self.why_opener.clone()))
     }
 
     /// Opens a tab that the visitor has chosen, and drops the answer to an earlier question.
@@ -168,8 +142,7 @@ impl Model {
             }
             SidePanelMsg::OpenSteps => self.side_panel.open(PanelTab::Steps),
             SidePanelMsg::OpenWhy => {
-                self.side_panel.open(PanelTab::Why);
-                self.answer_narrator_why();
+                self.reveal_why("worlds".into());
             }
             SidePanelMsg::ToggleTool(tool) => {
                 if !self.side_panel.open_tools.remove(&tool) {
@@ -183,28 +156,16 @@ impl Model {
                 self.invalidate(Derived::Texts);
             }
             SidePanelMsg::AskWhy(asked, opener) => {
-                self.answer_why(asked, opener);
-                effects.push(self.reveal_why());
+                self.ask_why(asked);
+                effects.push(self.reveal_why(opener));
             }
             SidePanelMsg::AskNarrator => {
-                self.answer_narrator_why();
-                effects.push(self.reveal_why());
-            }
-            SidePanelMsg::AskInCluster(cluster) => {
-                if let Some(answer) = self.side_panel.why_answer.clone() {
-                    let asked = WhyQuestion { cluster, ..answer.asked };
-                    self.answer_why(asked, answer.opener.clone());
-                }
+                self.viewing.why_topic = WhyTopic::Headline;
+                effects.push(self.reveal_why(NARRATOR_WHY_ID.into()));
             }
             SidePanelMsg::CloseWhy => {
                 effects.extend(self.side_panel.close_why());
                 self.invalidate(Derived::Inspector);
-            }
-            SidePanelMsg::Visit(moment, entity) => {
-                effects.extend(self.seek(SeekTarget::Moment(moment)).effects);
-                if entity.is_some() {
-                    self.select(entity);
-                }
             }
         }
         Update { redraw: true, effects }
@@ -212,12 +173,12 @@ impl Model {
 
     /// Shows the answer to *Why?*, which is a tab in the lab and a card elsewhere. Returns the
     /// effect that gives it the focus.
-    fn reveal_why(&mut self) -> Effect {
-        if self.mode != LayoutMode::Lab {
-            return Effect::Focus("why-close".to_owned());
-        }
-        self.side_panel.tabs.choose(PanelTab::Why);
-        Effect::Focus("sheet".to_owned())
+    fn reveal_why(&mut self, opener: String) -> Effect {
+        self.side_panel.open(PanelTab::Why);
+        self.side_panel.why_opener = opener;
+        self.side_panel.skip_throttle();
+        self.invalidate(Derived::Texts);
+        Effect::Focus(if self.mode == LayoutMode::Lab { "sheet" } else { "why-close" }.to_owned())
     }
 
     /// Opens *Why?* for a question that was asked in the picture, to which the focus will return.
@@ -231,8 +192,10 @@ impl Model {
         if self.playback.is_scrubbing() {
             return;
         }
-        self.translate_why();
         self.update_past_replay();
+        if self.side_panel.shows_why() && self.is_panel_due() {
+            self.refresh_why();
+        }
         if let Some(tab) = self.open_inspector() {
             self.rebuild_inspector(tab);
         }
@@ -279,15 +242,21 @@ impl Model {
         let focus = self.focus.inspected;
         // At an earlier moment, the replayed copy of the run is inspected.
         let run = self.past_replay.ready_run().unwrap_or(self.runs.on_screen().run());
-        let clusters =
-            || run.clusters().iter().map(|simulated| &simulated.cluster).zip(&self.frame.clusters);
+        let clusters = || {
+            self.focus
+                .clusters
+                .clone()
+                .map(|index| (&run.clusters()[index].cluster, &self.frame.clusters[index]))
+        };
 
         // A cluster's fingerprint stands for its state, so equal inputs give the same content.
         let fingerprints = clusters()
             .flat_map(|(cluster, view)| [cluster.fingerprint(), view.fingerprint])
             .collect();
         let inputs = Some((tab, focus, self.lang, fingerprints));
-        if self.side_panel.made_from == inputs {
+        if self.side_panel.made_from == inputs
+            && self.side_panel.content_clusters == self.focus.clusters
+        {
             return;
         }
         let blocks: Vec<_> = clusters()
@@ -298,82 +267,7 @@ impl Model {
         self.side_panel.summaries = Rc::new(inspect::merge_summaries(summaries));
         self.side_panel.blocks = Rc::new(inspect::merge_blocks(&blocks));
         self.side_panel.content_at = run.now();
+        self.side_panel.content_clusters = self.focus.clusters.clone();
         self.side_panel.made_from = inputs;
-    }
-
-    /// Answers *Why?* from the events up to the shown moment, and starts the search for a fix.
-    /// `opener` is the ID of the element to which the focus returns.
-    fn answer_why(&mut self, asked: WhyQuestion, opener: String) {
-        let Some(view) = self.frame.clusters.get(asked.cluster) else { return };
-        let events = self.runs.on_screen().events(asked.cluster);
-        let events_so_far = &events[..view.event_count.min(events.len())];
-        let event = asked.question.answer(events_so_far);
-
-        // The search for a fix needs the simulation, which an earlier moment gets by a replay.
-        let run = match self.playback.cursor {
-            None => Some(self.runs.on_screen().run()),
-            Some(_) => self.past_replay.ready_run(),
-        };
-        let fix = self.advice.start_for_question(asked, run);
-        self.build_why_answer(asked, event, fix, opener);
-    }
-
-    /// Answers *Why?* for the narrator's present headline.
-    fn answer_narrator_why(&mut self) {
-        let Some(why) = self.guide.why else { return };
-        self.answer_why(why.asked, NARRATOR_WHY_ID.to_owned());
-        if let (Some(answer), Some(mechanism)) = (&mut self.side_panel.why_answer, why.mechanism) {
-            Rc::make_mut(answer).narrated = Some((self.guide.headline.clone(), mechanism));
-        }
-    }
-
-    /// Rebuilds the answer to *Why?* if the language has changed.
-    fn translate_why(&mut self) {
-        let lang = self.lang;
-        let Some(answer) = self.side_panel.why_answer.clone().filter(|answer| answer.lang != lang)
-        else {
-            return;
-        };
-        // Only the present headline exists in the new language.
-        if answer.narrated.is_some() && self.guide.why.is_some() {
-            self.answer_narrator_why();
-        } else {
-            let WhyAnswer { asked, event, fix, opener, .. } = &*answer;
-            self.build_why_answer(*asked, *event, fix.clone(), opener.clone());
-        }
-    }
-
-    /// Builds the *Why?* panel for `event`, which is what the question asks about.
-    fn build_why_answer(
-        &mut self,
-        asked: WhyQuestion,
-        event: Option<EventId>,
-        fix: Option<SuggestedFix>,
-        opener: String,
-    ) {
-        let lang = self.lang;
-        let names = TableNames::from_tables(&self.frame.clusters[asked.cluster].tables);
-        let behaviors = self.runs.on_screen().behaviors()[asked.cluster].behaviors;
-        let events = self.runs.on_screen().events(asked.cluster);
-        let path = event.map(|event| CausePath::new(events, event, &behaviors, &names, lang));
-        let summary =
-            path.as_ref().map(|path| WhySummary::new(asked.question, path, events, &names, lang));
-
-        // A question about an address lookup also shows the store's log lines about it.
-        let event_count = self.cluster_view(asked.cluster).event_count;
-        let log = if let Question::Resolve(from, to) = asked.question {
-            Some(connection_log(
-                self.runs.on_screen(),
-                asked.cluster,
-                event_count,
-                (from, to),
-                lang,
-            ))
-        } else {
-            None
-        };
-        let answer =
-            WhyAnswer { asked, event, narrated: None, summary, path, fix, log, lang, opener };
-        self.side_panel.why_answer = Some(Rc::new(answer));
     }
 }

@@ -1,6 +1,6 @@
-//! The texts beside the picture: the recent events, the point at which the clusters diverge, the
-//! logs, and the labels of the timeline's markers. They are cached, and rebuilt only when their
-//! inputs change. A *frame* holds the views of all clusters at the shown moment.
+//! The texts beside the picture: the recent events, the logs, and the labels of the timeline's
+//! markers. They are cached, and rebuilt only when their inputs change. A *frame* holds the views
+//! of all clusters at the shown moment.
 
 use std::mem::discriminant;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use sim::{Event, EventId, EventKind, Millis, StoreId};
 use tool_output::log::{self, Level, RepeatedLine};
 use view::Lang;
 use view::why::Question;
-use view::words::narration::{Importance, TableNames, describe, describe_fixed};
+use view::words::narration::{Importance, TableNames, describe};
 use view::words::phrases;
 
 use super::side_panel::WhyQuestion;
@@ -29,8 +29,6 @@ const MAX_LOG_ENTRIES: usize = 16;
 pub(crate) struct SideTexts {
     /// The recent notable events, newest first.
     pub(crate) events: Rc<Vec<EventItem>>,
-    /// Where the clusters diverge, if that is at or before the shown moment.
-    pub(crate) divergence: Option<Rc<DivergenceText>>,
     /// Each cluster's log, newest first.
     pub(crate) logs: Rc<Vec<Vec<LogEntry>>>,
     /// The labels of the timeline's markers, by time.
@@ -69,23 +67,6 @@ pub(crate) struct MarkerLabel {
     pub(crate) text: String,
 }
 
-/// The moment at which two clusters diverge, and what each of them did then.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct DivergenceText {
-    pub(crate) at: Millis,
-    pub(crate) sides: Vec<DivergenceSide>,
-    lang: Lang,
-}
-
-/// The behavior of one cluster at the divergence.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct DivergenceSide {
-    pub(crate) cluster: usize,
-    pub(crate) text: String,
-    /// The question of its *Why?* button.
-    pub(crate) why: WhyQuestion,
-}
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LogEntry {
     pub(crate) file: String,
@@ -106,8 +87,7 @@ impl SideTexts {
         }
     }
 
-    /// Rebuilds the list of recent events and the text of the divergence, each only if what it was
-    /// built from has changed.
+    /// Rebuilds the list of recent events, if there is a new one or the language has changed.
     pub(super) fn update_events(&mut self, session: &Session, frame: &Frame, lang: Lang) {
         let views = frame.clusters.iter().enumerate();
         let newest_events =
@@ -116,14 +96,6 @@ impl SideTexts {
         if self.events_key != cache_key {
             self.events = Rc::new(recent_events(session, frame, lang));
             self.events_key = cache_key;
-        }
-
-        // The divergence is described only once the shown moment has reached it.
-        let diverged_at = session.diverged_at().filter(|at| *at <= frame.at);
-        let cached = self.divergence.as_ref().map(|text| (text.at, text.lang));
-        if cached != diverged_at.map(|at| (at, lang)) {
-            let text = diverged_at.and_then(|at| divergence_text(session, frame, at, lang));
-            self.divergence = text.map(Rc::new);
         }
     }
 
@@ -286,41 +258,6 @@ fn repeats_command(events: &[Event], index: usize) -> bool {
             | EventKind::DiskLost(_)
     );
     is_about_store && effect.causes.iter().any(is_command)
-}
-
-/// Describes what each of the two clusters did when they first diverged. `at` is the moment that
-/// the text states. `None` if the clusters have not diverged.
-fn divergence_text(
-    session: &Session,
-    frame: &Frame,
-    at: Millis,
-    lang: Lang,
-) -> Option<DivergenceText> {
-    let (left, right, divergence) = session.first_divergence()?;
-
-    // Describes one cluster's side. Each argument is a cluster's index and its diverging event.
-    let side = |(cluster, event_id): (usize, Option<EventId>),
-                (other_cluster, other_id): (usize, Option<EventId>)| {
-        let event_id = event_id?;
-        let names = TableNames::from_tables(&frame.clusters[cluster].tables);
-        let sentence = describe(event_by_id(session.events(cluster), event_id)?, &names, lang);
-        let text = if sentence.importance == Importance::Routine {
-            // This cluster has only a routine event here, because it avoids the other one's bug,
-            // and avoiding a bug causes no event. Describe how it avoids the other's event instead.
-            let other_event = event_by_id(session.events(other_cluster), other_id?)?;
-            let behaviors = session.behaviors()[cluster].behaviors;
-            describe_fixed(&other_event.kind, &behaviors, lang)?
-        } else {
-            sentence.text
-        };
-        let why = WhyQuestion { cluster, question: Question::Event(event_id) };
-        Some(DivergenceSide { cluster, text, why })
-    };
-
-    let left = (left, divergence.left);
-    let right = (right, divergence.right);
-    let sides = [side(left, right), side(right, left)].into_iter().flatten();
-    Some(DivergenceText { at, sides: sides.collect(), lang })
 }
 
 fn event_by_id(events: &[Event], EventId(index): EventId) -> Option<&Event> {

@@ -205,11 +205,16 @@ fn the_incident_played_through_leaves_one_world_stuck() {
     );
     assert_eq!(model.cluster_view(1).totals.tables_unavailable, 0);
     assert_eq!(model.cluster_view(1).totals.dead_peers, 0);
-    assert!(model.runs.current.first_divergence().is_some());
+    assert!(model.runs.current.divergence().is_some());
     let scenario = library::load("tikv-18440").expect("the incident is part of the program");
     let mut run = Run::from_releases(scenario, &[Release::V8_5_2, Release::V8_5_8], None)
         .expect("the library's setups are sound");
     run.run_to_end();
+    // With no step left, Play all goes on to the scenario's end.
+    send(&mut model, Msg::PlayAll);
+    while model.wants_frames() {
+        frame(&mut model);
+    }
     let expected = run.clusters()[0].cluster.fingerprint();
     assert_eq!(model.cluster_view(0).fingerprint, expected, "frames make no difference");
 }
@@ -302,10 +307,10 @@ fn causes_are_shown_visited_and_closed_with_the_focus_where_it_was() {
     send(&mut model, Msg::SetPreference(Preference::Lang(Lang::Zh)));
     let shown = model.side_panel.why_answer.clone().expect("the answer stays");
     assert_ne!(shown.path, answer.path, "the causes are in the other language");
-    let visit = SidePanelMsg::Visit(causes[0].at, causes[0].subject);
-    send(&mut model, Msg::SidePanel(visit));
+    let event = super::focus::ClusterEvent { cluster: 1, id: causes[0].event };
+    send(&mut model, Msg::Seek(SeekTarget::Event(event)));
     assert_eq!(model.playback.cursor, Some(causes[0].at));
-    assert_eq!(model.selected, Some(EntityRef::Store(sim::StoreId(502))));
+    assert_eq!(model.focus.subject, Some(EntityRef::Store(sim::StoreId(502))));
     let update = model.update(Msg::SidePanel(SidePanelMsg::CloseWhy));
     assert_eq!(update.effects, [Effect::Focus("opener".to_owned())]);
     assert_eq!(model.side_panel.why_answer, None);
@@ -385,6 +390,7 @@ mod own_lessons;
 mod exercise;
 mod exploring;
 mod fading;
+mod focus;
 mod free_play;
 mod gone;
 mod guide;

@@ -20,9 +20,10 @@ mod viewing;
 
 use view::EntityRef;
 
+use super::focus::WhyTopic;
 use super::library::LibraryMsg;
 use super::refresh::Derived;
-use super::{Effect, Model, Msg, Preference, RegionDisplay, StoredValue, Update};
+use super::{Effect, LayoutMode, Model, Msg, Preference, RegionDisplay, StoredValue, Update};
 pub(crate) use inputs::InputSubmission;
 
 impl Model {
@@ -148,6 +149,15 @@ impl Model {
     /// Sets the selection. The side panel follows with the entity's inspector.
     pub(super) fn select(&mut self, entity: Option<EntityRef>) {
         self.selected = entity;
+        // Outside the lab, a selection only marks what the open menu belongs to.
+        if self.mode == LayoutMode::Lab
+            && let Some(entity) = entity
+        {
+            self.bring_into_focus(entity);
+            self.viewing.why_topic = WhyTopic::Selection;
+        } else {
+            self.viewing.why_topic = WhyTopic::Headline;
+        }
         self.invalidate(Derived::InspectorTab);
     }
 

@@ -6,6 +6,7 @@ use sim::{RegionId, StoreId};
 use view::scene::{Layer, Scene, SceneOverrides, SceneSubject, ZoomLevel};
 
 use super::classroom::lesson::{LessonStage, lesson_steps};
+use super::focus::WhyTopic;
 use super::pictures::PictureAnimator;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -31,6 +32,7 @@ pub(crate) struct ViewChoices {
     /// The cluster that is shown where only one fits.
     pub(crate) single_cluster: usize,
     pub(super) shows_all_regions: bool,
+    pub(super) why_topic: WhyTopic,
     /// While the mouse is over the scene: the stores that had cards of their own when it entered.
     /// They keep them, so that nothing moves away under the pointer.
     pub(super) pinned_stores: Option<Vec<StoreId>>,

@@ -592,6 +592,7 @@ impl Run {
         }
         self.record.until = moment;
         self.execute_due_lines();
+        self.compare_clusters();
     }
 
     /// Whether [`Run::advance_bounded`] has left a moment partly simulated.

@@ -336,7 +336,7 @@ fn panel_verdict(view: &ClusterView, scene: &Scene, is_side_by_side: bool) -> Op
 }
 
 /// Adapts a scene to the clusters' state, which its author may not have foreseen.
-fn adapt_scene(scene: &Scene, views: &[&ClusterView]) -> Scene {
+pub fn adapt_scene(scene: &Scene, views: &[&ClusterView]) -> Scene {
     let mut scene = scene.clone();
     let rows = || views.iter().flat_map(|view| view.matrix.rows.iter());
 

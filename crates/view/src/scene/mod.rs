@@ -19,7 +19,8 @@ use crate::why::event_subject;
 use crate::{ClusterView, EntityRef};
 pub(crate) use value::panel_grade;
 pub use value::{
-    Amount, Grade, Measurement, contrast_measure, differing_measure, diverging_measure,
+    Amount, Grade, Measurement, contrast_measure, dead_learner_stores, differing_measure,
+    diverging_measure,
 };
 pub use value_subject::{SubjectName, ValueSubject};
 
@@ -108,7 +109,7 @@ impl Scene {
     }
 
     /// The scene that shows an event: its Region from close by, the failing lookups of its store,
-    /// or else the whole cluster.
+    /// its table, or else the whole cluster.
     pub fn for_event(event: &EventKind, views: &[&ClusterView]) -> Scene {
         if let EventKind::ResolveFailed { store, .. } = *event {
             return Scene {
@@ -117,10 +118,16 @@ impl Scene {
                 ..Scene::default()
             };
         }
-        match event_subject(event).and_then(EntityRef::region) {
-            Some(region) => Scene::with_zoom(ZoomLevel::Region(region)),
-            None => Scene::for_free_play(views, ZoomLevel::Cluster),
+        let subject = event_subject(event);
+        if let Some(region) = subject.and_then(EntityRef::region) {
+            return Scene::with_zoom(ZoomLevel::Region(region));
         }
+        let mut scene = Scene::default();
+        let mut tables = views[0].tables.iter();
+        if let Some(table) = tables.find(|table| subject == Some(EntityRef::Table(table.id))) {
+            scene.subject = SceneSubject::Tables(vec![table.name.to_string()]);
+        }
+        scene
     }
 
     /// The Region to enlarge in order to see `entity`; `None` if the scene includes it already.

@@ -2,11 +2,11 @@
 //! of unavailable Regions. A `ContrastMeasure` says what is measured, and a `Grade` gives its
 //! colour.
 
-use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::Health;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
+use sim::{RegionId, StoreId};
 
 use super::{ContrastMeasure, Scene, SceneSubject};
 use crate::state::cluster_view::{
@@ -100,7 +100,9 @@ pub fn diverging_measure(
     use ContrastMeasure as M;
     let related: &[ContrastMeasure] = match subject {
         _ if scene.subject == SceneSubject::Lookups => &[M::Blacklisted, M::Lookups],
-        Some(EntityRef::Region(_) | EntityRef::Peer(..)) => &[M::Dead, M::Routes, M::Unavailable],
+        Some(EntityRef::Region(_) | EntityRef::Peer(..)) => {
+            &[M::Dead, M::Routes, M::Unavailable, M::Recovery]
+        }
         Some(EntityRef::Store(_)) => &[M::State, M::Recovery],
         Some(EntityRef::Table(_)) => &[M::Change, M::Tiflash],
         Some(EntityRef::Pd) | None => &[M::Recovery],
@@ -197,15 +199,19 @@ impl Measurement {
     }
 }
 
+/// The TiFlash stores on which a Region lists a member that does not answer.
+pub fn dead_learner_stores(view: &ClusterView, region: RegionId) -> Vec<StoreId> {
+    let Some(row) = view.matrix.row(region) else { return Vec::new() };
+    let learners = view.matrix.members(row).filter(|(_, store)| store.engine == Engine::TiFlash);
+    learners.filter(|(cell, _)| cell.condition.is_dead()).map(|(_, store)| store.id).collect()
+}
+
 /// The dead TiFlash learners of the enlarged Region in each cluster, if their numbers differ. The
 /// demoted voters, which every release keeps for a while, would blur that difference.
 fn differing_dead_learners(views: &[&ClusterView], scene: &Scene) -> Option<Vec<(Amount, Grade)>> {
     let mut values = Vec::new();
     for view in views {
-        let members = view.matrix.members(view.matrix.row(scene.region()?)?);
-        let count = members
-            .filter(|(cell, store)| store.engine == Engine::TiFlash && cell.condition.is_dead())
-            .count();
+        let count = dead_learner_stores(view, scene.region()?).len();
         values.push((Amount::DeadLearners(count as u64), Grade::good_if(count == 0)));
     }
     values.windows(2).any(|pair| pair[0] != pair[1]).then_some(values)

@@ -1,12 +1,11 @@
 //! The chain of causes as the page shows it, from an event back to a command or a failure. Each
-//! step has its time, its text, its subject, and the release behavior that decided it, if any.
+//! step has its time, its text, and the release behavior that decided it, if any.
 
 use sim::event::Event;
 use sim::{EventId, Millis, ReleaseBehaviors};
 
-use super::{WhyGraph, about, event_index};
+use super::{WhyGraph, event_index};
 use crate::Lang;
-use crate::state::entity::EntityRef;
 use crate::words::behavior::{self, BehaviorValueText};
 use crate::words::narration::{Importance, TableNames, describe, significance};
 
@@ -31,8 +30,6 @@ pub struct Cause {
     pub importance: Importance,
     /// The release behavior that decided the event, with its value in this cluster.
     pub decided_by: Option<DecidedBy>,
-    /// The part of the cluster that the event concerns.
-    pub subject: Option<EntityRef>,
     /// The event's causes outside the chain. Their own causes are not listed.
     pub other_causes: Vec<Cause>,
 }
@@ -69,7 +66,6 @@ impl CausePath {
                 text: sentence.text,
                 importance: sentence.importance,
                 decided_by,
-                subject: about::event_subject(&event.kind),
                 other_causes: others,
             }
         };

@@ -9,14 +9,18 @@ use sim::{Command, Event, EventKind as E, PdCommand, StoreId};
 use text::text;
 
 use super::{CausePath, Question, event_index, leaves_dead_member};
-use crate::Lang;
+use crate::state::participation::VoterCount;
+use crate::words::clock::format_minutes;
 use crate::words::narration::{TableNames, describe, describe_blocked_reason};
+use crate::{ClusterView, Lang};
 
 /// An answer for somebody who does not know TiKV's internals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WhySummary {
     /// The state or event that was asked about.
     pub state: String,
+    /// The reason why that state lasts, where the chain of causes does not tell it.
+    pub obstacle: Option<String>,
     /// The bug that the chain of causes leads through, or else the command or event at its end.
     pub root_cause: String,
     /// Whether the root cause is a bug of the release.
@@ -24,19 +28,25 @@ pub struct WhySummary {
 }
 
 impl WhySummary {
-    /// Summarizes `path`, the chain of causes that answers `question`.
+    /// Summarizes `path`, the chain of causes that answers `question` at the moment of `view`.
     pub fn new(
         question: Question,
         path: &CausePath,
         events: &[Event],
-        names: &TableNames,
+        view: &ClusterView,
         lang: Lang,
     ) -> WhySummary {
+        let names = &TableNames::from_tables(&view.tables);
         let chain: Vec<_> =
             path.causes.iter().map(|cause| &events[event_index(cause.event)]).collect();
         let answer = chain[0];
-        let state = question_clause(question, &answer.kind, lang)
-            .unwrap_or_else(|| event_clause(answer, names, lang));
+        let state = if question.is_about_past(view) {
+            let event = past_event_clause(answer, names, lang);
+            text!(lang, "why-at", time = format_minutes(answer.at.0), event)
+        } else {
+            question_clause(question, &answer.kind, lang)
+                .unwrap_or_else(|| event_clause(answer, names, lang))
+        };
 
         // If the chain leads through a bug of unsafe recovery, that bug is the root cause: the
         // recovery ignored a learner that it had destroyed, or skipped one on a failed store.
@@ -50,15 +60,44 @@ impl WhySummary {
         } else if let E::Commanded(command) = &last.kind {
             text!(lang, "why-root-command", cause = command_clause(command, lang))
         } else if chain.len() > 1 {
-            text!(lang, "why-root-event", cause = event_clause(last, names, lang))
+            text!(lang, "why-root-event", cause = past_event_clause(last, names, lang))
         } else {
             text!(lang, "why-root-none")
         };
         WhySummary {
             state: text!(lang, "why-state", state),
+            obstacle: missing_majority(question, view, lang),
             root_cause: root,
             is_caused_by_bug: bug.is_some(),
         }
+    }
+}
+
+/// Says that a Region cannot elect a leader, if that is so and `question` asks about its leader.
+fn missing_majority(question: Question, view: &ClusterView, lang: Lang) -> Option<String> {
+    let Question::Leader(region) = question else { return None };
+    let row = view.matrix.row(region).filter(|row| !view.matrix.can_elect(row))?;
+    let VoterCount { working, total } = row.voter_count();
+    Some(text!(lang, "why-no-majority", voters = text!(lang, "summary-voters", working, total)))
+}
+
+/// An event as a clause in plain words, which does not claim that its state still lasts.
+pub fn past_event_clause(event: &Event, names: &TableNames, lang: Lang) -> String {
+    match &event.kind {
+        E::LearnerSkipped { region, peer } | E::OrphanIgnored { region, peer } => {
+            text!(lang, "why-was-left-listed", region, store = peer.store)
+        }
+        E::PeerDown { region, peer } => text!(lang, "why-was-down", region, store = peer.store),
+        E::RepairBlocked { region, .. } => text!(lang, "why-was-blocked", region),
+        E::StorePaused(store) => text!(lang, "why-was-paused", store),
+        E::OperatorCreated { region, name, .. } => {
+            text!(lang, "why-was-scheduled", region, name = name.name())
+        }
+        E::ResolveFailed { store, target, verdict: ResolveVerdict::Blacklisted, .. } => {
+            text!(lang, "why-was-given-up", store, target)
+        }
+        E::ResolveFailed { store, target, .. } => text!(lang, "why-was-asking", store, target),
+        _ => event_clause(event, names, lang),
     }
 }
 

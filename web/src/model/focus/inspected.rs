@@ -2,26 +2,33 @@
 //! kind, whatever the subject of the focus is.
 
 use scenario::{Query, Request};
-use sim::RegionId;
+use sim::{RegionId, StoreId};
 use view::EntityRef;
 use view::inspect::InspectorFocus;
+use view::state::cluster_view::RegionRow;
+use view::why::Question;
 
 use crate::model::Model;
 
 impl Model {
-    /// The Region, store and table that the inspectors show. Each follows the selected or hovered
-    /// entity, and otherwise is the one that is most likely to be in trouble.
+    /// The Region, store and table that the inspectors show. Each is the subject or belongs to it,
+    /// or else is the one in the scene that is most likely to be in trouble.
     pub(super) fn choose_inspected(&self) -> InspectorFocus {
-        let view = self.cluster_view(0);
-        let entity = self.selected.or(self.hovered);
+        let view = self.focused_view();
+        let entity = self.focus.subject;
         let region = self.inspected_region();
 
-        // The default store is the one that has failed most often to look an address up.
         let failed_lookups = view.matrix.failed_lookups.iter();
         let most_failing =
             failed_lookups.max_by_key(|lookup| lookup.count).map(|lookup| lookup.from);
         let first_store = view.matrix.stores.first().map(|store| store.id);
-        let store = entity.and_then(EntityRef::store).or(most_failing).or(first_store);
+        let in_scene = self.focus.scene.stores.first().copied();
+        let store = entity
+            .and_then(EntityRef::store)
+            .or(in_scene)
+            .or_else(|| self.store_of_last_action())
+            .or(most_failing)
+            .or(first_store);
 
         let table = match entity {
             Some(EntityRef::Table(table)) => Some(table),
@@ -37,19 +44,30 @@ impl Model {
         InspectorFocus { region, store, table: table.or(fallback.map(|table| table.id)) }
     }
 
-    /// The Region that the inspectors show. In order of preference, it is pinned, selected,
-    /// hovered, enlarged, different between the clusters, queried by the scenario, unavailable, or
-    /// simply the first.
+    /// The store that the visitor's last action was about, if it was about one.
+    pub(crate) fn store_of_last_action(&self) -> Option<StoreId> {
+        let action = self.guide.last_action.as_ref()?;
+        self.focus.clusters.clone().find_map(|cluster| {
+            let command = Question::Event((*action.first_events.get(cluster)?)?);
+            command.subject(self.events_so_far(cluster))?.store()
+        })
+    }
+
+    /// The Region that is pinned, selected or enlarged. Otherwise one of the scene that differs
+    /// between the clusters, is queried by the scenario, is unavailable, or simply comes first.
     fn inspected_region(&self) -> Option<RegionId> {
-        let region_of = |entity: Option<EntityRef>| entity.and_then(EntityRef::region);
-        let pointed_at = region_of(self.selected).or(region_of(self.hovered));
-        if let Some(region) =
-            self.side_panel.pinned_region.or(pointed_at).or(self.focus.scene.region())
-        {
+        let scene = &self.focus.scene;
+        let of_subject = self.focus.subject.and_then(EntityRef::region);
+        if let Some(region) = self.side_panel.pinned_region.or(of_subject).or(scene.region()) {
             return Some(region);
         }
 
-        let regions = || self.cluster_view(0).matrix.rows.iter().map(|row| row.region);
+        let is_in_focus = |row: &RegionRow| match self.focus.subject {
+            Some(EntityRef::Table(table)) => row.table_id == Some(table),
+            Some(_) | None => scene.is_about(row),
+        };
+        let rows = &self.focused_view().matrix.rows;
+        let regions = || rows.iter().filter(|row| is_in_focus(row)).map(|row| row.region);
         let exists = |wanted: &RegionId| regions().any(|region| region == *wanted);
         let differs = |region: &RegionId| self.differing_regions.contains(region);
         let queried = self.queried_region().filter(exists);
@@ -58,7 +76,7 @@ impl Model {
             return queried;
         }
         let unavailable =
-            || regions().find(|region| self.cluster_view(0).matrix.outages.contains_key(region));
+            || regions().find(|region| self.focused_view().matrix.outages.contains_key(region));
         regions().find(differs).or(queried).or_else(unavailable).or_else(|| regions().next())
     }
 

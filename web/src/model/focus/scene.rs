@@ -3,14 +3,19 @@
 
 use figure::staging::{self, ShownPanels};
 use scenario::Scenario;
-use sim::RegionId;
-use view::scene::{Layer, Scene, SceneSubject, ZoomLevel, contrast_measure, worst_region};
+use sim::{Millis, RegionId};
+use view::picture::adapt_scene;
+use view::scene::{
+    ContrastMeasure, Layer, Scene, SceneSubject, ZoomLevel, contrast_measure, diverging_measure,
+    worst_region,
+};
 use view::state::timeline::Frame;
 use view::{ClusterView, EntityRef};
 
 use super::split::{are_alike, has_one_sided_command, is_at_rest};
-use super::{Focus, SceneStep};
+use super::{ClusterEvent, Focus, Landmark, SceneStep, WhyTopic};
 use crate::model::Model;
+use crate::model::divergence::first_separate_command;
 
 impl Focus {
     /// The Region that zooming in shows: that of the scene or step, then the selected one, then one
@@ -28,21 +33,27 @@ impl Focus {
 }
 
 impl Model {
-    /// Chooses the scene and its sides: first as the step or the events suggest, and then with the
-    /// visitor's choices.
+    /// Chooses the scene and its sides: first as a landmark or free play suggests, and then with
+    /// the visitor's choices.
     pub(super) fn choose_scene(&mut self) {
         let session = self.runs.on_screen();
         let step_with_look =
             self.focus.step.filter(|step| !step.step_in(session).scenes.is_empty());
         let is_mouse_over = self.viewing.pinned_stores.is_some();
-        if let Some(step) = step_with_look {
+        if let Some(event) = self.visited_event() {
+            self.follow_event(event);
+        } else if let Some(step) = step_with_look {
             self.follow_step(step);
-        } else if !is_mouse_over || self.playback.cursor.is_some() {
+        } else if !is_mouse_over || self.focus.is_past {
             self.follow_free_play();
         } else {
             // The scene stays, so that nothing moves under the pointer. But the step's text is
             // gone, so the picture shows its own labels again.
             self.focus.base_scene.is_authored = false;
+            self.focus.base_scene.is_tour = false;
+            if has_one_sided_command(session, self.focus.moment) {
+                self.focus.sides = ShownPanels::All;
+            }
         }
 
         let mut scene = self.focus.base_scene.clone();
@@ -59,36 +70,74 @@ impl Model {
         self.focus.scene = overrides.apply_to(scene);
 
         self.focus.sides = self.adjusted_sides();
-        if self.focus.sides == ShownPanels::All && step_with_look.is_none() {
-            self.choose_measure();
+        // The tour repairs one release as a part of its comparison.
+        self.focus.scene.compares_releases = self.separated_at().is_none() || self.is_on_tour();
+        let is_value_authored = step_with_look.is_some() && self.focus.scene.measure.is_some();
+        if self.focus.sides == ShownPanels::All && !is_value_authored {
+            self.focus.scene.measure = self.choose_measure();
+            self.focus.scene.has_value = self.focus.scene.measure.is_some();
         }
     }
 
-    /// Chooses the measure in which the clusters differ. It is updated only when they are at rest,
-    /// so that the large value does not change with each passing event.
-    fn choose_measure(&mut self) {
+    /// The time of the first command that only one cluster got, if the focus has reached it.
+    fn separated_at(&self) -> Option<Millis> {
+        let (_, command) = first_separate_command(self.runs.on_screen().run())?;
+        (command.at <= self.focus.moment).then_some(command.at)
+    }
+
+    /// The measure of the large value; `None` if the releases differ in none.
+    fn choose_measure(&mut self) -> Option<ContrastMeasure> {
         let views: Vec<&ClusterView> = self.frame.clusters.iter().collect();
-        let focus = &mut self.focus;
-        if focus.settled_measure.is_none() || views.iter().all(|view| is_at_rest(view)) {
-            let earlier = self.split.measure_at(self.frame.at);
-            focus.settled_measure = contrast_measure(&views, &focus.scene, earlier);
+        let scene = &self.focus.scene;
+        // A new difference would be the visitor's doing. The one that the releases had before
+        // stays, so that a repair of one cluster can take it to its good end. But it must not
+        // hide an outage.
+        if let Some(separated_at) = self.separated_at() {
+            let earlier = self.split.measure_at(Millis(separated_at.0.checked_sub(1)?))?;
+            let has_outage = views.iter().any(|view| !view.can_write_everywhere());
+            return Some(if has_outage { ContrastMeasure::Unavailable } else { earlier });
         }
-        focus.scene.measure = focus.settled_measure;
+        if self.visited_event().is_some() {
+            return diverging_measure(self.visited_subject(), &views, scene);
+        }
+
+        // While time passes, the value must not change with each passing event.
+        let is_settled = self.focus.is_past || views.iter().all(|view| is_at_rest(view));
+        if is_settled || self.focus.settled_measure.is_none() {
+            let earlier = self.split.measure_at(self.frame.at);
+            self.focus.settled_measure = contrast_measure(&views, scene, earlier);
+        }
+        self.focus.settled_measure
     }
 
-    /// The sides that the step or the events have chosen, adjusted to the number of clusters and to
-    /// the visitor's wish to see them all.
+    /// The suggested sides, adjusted to the number of clusters and to what the visitor has asked for.
     fn adjusted_sides(&self) -> ShownPanels {
         let cluster_count = self.frame.clusters.len();
-        match self.focus.sides {
-            _ if cluster_count == 1 => ShownPanels::Shared,
-            _ if self.viewing.wants_both || cluster_count > 2 => ShownPanels::All,
+        let alone = match self.focus.sides {
+            _ if cluster_count == 1 => return ShownPanels::Shared,
+            _ if self.viewing.wants_both || cluster_count > 2 => return ShownPanels::All,
+            ShownPanels::All => return ShownPanels::All,
+            ShownPanels::Shared if are_alike(&self.frame) => return ShownPanels::Shared,
             // One picture cannot stand for clusters that look different.
-            ShownPanels::Shared if !are_alike(&self.frame) => {
-                ShownPanels::One(self.viewing.single_cluster.min(cluster_count - 1))
-            }
-            sides @ (ShownPanels::Shared | ShownPanels::One(_) | ShownPanels::All) => sides,
-        }
+            ShownPanels::Shared => self.viewing.single_cluster.min(cluster_count - 1),
+            ShownPanels::One(cluster) => cluster,
+        };
+        let asks_about_other =
+            matches!(self.viewing.why_topic, WhyTopic::Asked(asked) if asked.cluster != alone);
+        if asks_about_other { ShownPanels::All } else { ShownPanels::One(alone) }
+    }
+
+    /// Takes the base scene from a visited event. All clusters are shown if they differ there.
+    fn follow_event(&mut self, event: ClusterEvent) {
+        let session = self.runs.on_screen();
+        let views: Vec<&ClusterView> = self.frame.clusters.iter().collect();
+        self.focus.base_scene = Scene::for_event(&event.in_run(session.run()).kind, &views);
+
+        let is_in_all =
+            (0..views.len()).all(|cluster| event.counterpart_in(cluster, session).is_some());
+        let is_divergence = matches!(self.focus.landmark, Some(Landmark::Divergence(_)));
+        let is_shared = is_in_all && !is_divergence && are_alike(&self.frame);
+        self.focus.sides = if is_shared { ShownPanels::Shared } else { ShownPanels::All };
     }
 
     /// Takes the base scene and the sides from the `look` line of a step.
@@ -101,6 +150,10 @@ impl Model {
             // The scene highlights the stores that the step's result is about. Before the step has
             // ended, that would give away the answer to the lesson's question.
             scene.stores.clear();
+        }
+        if scene.subject == SceneSubject::Routes {
+            // Such a `look` names no Region, but enlarges one that PD has wrong.
+            scene = adapt_scene(&scene, &self.frame.clusters.iter().collect::<Vec<_>>());
         }
         self.focus.base_scene = scene;
         self.focus.sides = scene_step.sides_in(session);

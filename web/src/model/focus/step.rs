@@ -1,9 +1,11 @@
 //! Decides which step of the scenario the focus follows.
 
 use figure::staging::{self, ShownPanels};
-use scenario::Step;
+use scenario::{Request, Run, Step};
+use sim::Millis;
 use view::ClusterView;
 
+use super::Landmark;
 use crate::model::Model;
 use crate::model::classroom::lesson::LessonStage;
 use crate::model::session::Session;
@@ -37,10 +39,43 @@ impl SceneStep {
     }
 }
 
+/// The moment that shows the result of a finished step. A step ends in the millisecond in which the
+/// next one begins. If that one begins with a command, the millisecond before has to do.
+pub(crate) fn moment_of_result(run: &Run, step: usize) -> Option<Millis> {
+    let last_own = run.last_moment_of_step(step)?;
+    let shared = last_own.after(1);
+    let mut of_later_steps = run
+        .issued()
+        .iter()
+        .filter(|issued| issued.at == shared && issued.origin.step() > Some(step))
+        .peekable();
+    let is_undisturbed = of_later_steps.peek().is_some()
+        && of_later_steps.all(|issued| !matches!(issued.request, Request::Command(_)));
+    Some(if is_undisturbed && shared < run.now() { shared } else { last_own })
+}
+
 impl Model {
-    /// The scenario's step that determines the scene and the texts at the shown moment. `None` in
+    /// Whether the visitor's commands or releases have made the run differ from the one that the
+    /// scenario's texts were written for.
+    pub(crate) fn is_scenario_altered(&self) -> bool {
+        if self.activity().is_course() {
+            return false;
+        }
+        let session = self.runs.on_screen();
+        let mut actions = self.guide.history.actions.iter();
+        let has_acted =
+            actions.any(|action| action.step.is_none() && action.at <= self.focus.moment);
+        has_acted || session.releases()[0] != Some(session.scenario.releases[0])
+    }
+
+    /// The scenario's step that determines the scene at the shown moment. `None` in
     /// free play and in an exercise.
     pub(super) fn choose_step(&self) -> Option<SceneStep> {
+        let visited_step = match self.playback.visited {
+            Some(Landmark::Step(step)) => Some(step),
+            Some(Landmark::Event(_) | Landmark::Divergence(_)) => return None,
+            None => None,
+        };
         // A lesson knows its step and whether it is done. The `None` arms are outside of lessons.
         let step = match self.lesson_stage() {
             Some(LessonStage::Before(step) | LessonStage::Playing(step)) => {
@@ -54,9 +89,9 @@ impl Model {
             // A step's scene would point at the answer to an exercise.
             None if self.shows_exercise() && self.frame.clusters.len() == 1 => return None,
             // The step that the visitor has gone back to, or else that of the last action.
-            None => self.playback.step.or_else(|| self.guide.last_action.as_ref()?.step)?,
+            None => visited_step.or_else(|| self.guide.last_action.as_ref()?.step)?,
         };
         let end = self.runs.on_screen().run().last_moment_of_step(step);
-        Some(SceneStep { step, is_done: end.is_some_and(|end| end <= self.frame.at) })
+        Some(SceneStep { step, is_done: end.is_some_and(|end| end <= self.focus.moment) })
     }
 }

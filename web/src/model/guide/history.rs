@@ -30,7 +30,7 @@ pub(crate) struct ActionHistory {
 
 impl ActionHistory {
     /// Rebuilds the list if the run has changed. Returns whether it was rebuilt.
-    pub(super) fn update(&mut self, session: &Session) -> bool {
+    pub(crate) fn update(&mut self, session: &Session) -> bool {
         let issued = session.run().issued();
         let source = Some((session.number, issued.len()));
         if self.source == source {

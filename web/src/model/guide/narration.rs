@@ -26,14 +26,20 @@ impl Model {
             sentence = text!(lang, "episode-skipping", store);
         }
 
-        let scene_step = self.focus.step;
+        self.guide.why_heading.clone_from(&headline);
         if self.shows_replay_progress() {
             // The picture hurries through past moments, which must not be told as the present.
             headline = text!(lang, "replaying-run");
             sentence.clear();
-        } else if let Some(scene_step) = scene_step {
+        } else if let Some(scene_step) = self.focus.told_step() {
             self.apply_step_texts(scene_step, &mut headline, &mut sentence);
-        } else if self.guide.last_action.is_none() && !self.is_tour_scenario() {
+        } else if let Some(words) = self.visited_words() {
+            headline = words.headline;
+            sentence = words.sentence.unwrap_or(sentence);
+        } else if self.guide.last_action.is_none()
+            && !self.is_tour_scenario()
+            && !self.focus.is_past
+        {
             // Before the first action, the headline introduces the scenario.
             let scenario = self.runs.on_screen().run().scenario();
             let is_playground = scenario.warm_up_end().is_some();
@@ -45,14 +51,25 @@ impl Model {
         if headline != self.guide.headline || sentence != self.guide.sentence {
             self.guide.pace.begin_reading();
         }
+        if self.is_on_tour() {
+            self.guide.why_heading.clone_from(&headline);
+        }
         self.guide.headline = headline;
         self.guide.sentence = sentence;
         self.guide.is_episode_under_way = narration.is_under_way;
 
-        // A step says itself where to look. In the course, a pointer to the trouble or to its
+        // A landmark says itself where to look. In the course, a pointer to the trouble or to its
         // mechanism would give the task away.
         let is_course = self.activity().is_course();
-        self.guide.elsewhere = narration.elsewhere.filter(|_| scene_step.is_none() && !is_course);
+        self.guide.elsewhere = None;
+        self.guide.subject_link = None;
+        if self.focus.landmark.is_none() && !is_course {
+            let link = question
+                .and_then(|question| self.link_to_subject(WhyQuestion { cluster, question }));
+            // One link is enough, and trouble matters more.
+            self.guide.subject_link = if narration.elsewhere.is_none() { link } else { None };
+            self.guide.elsewhere = narration.elsewhere;
+        }
         self.guide.why = question.map(|question| NarratorWhy {
             asked: WhyQuestion { cluster, question },
             mechanism: if is_course { None } else { Some(mechanism) },
@@ -121,6 +138,8 @@ impl Model {
             // repeats the label of the button that has started it instead.
             *headline = format!("{}…", button_label.get(lang));
             *sentence = step.text.get(lang).to_owned();
+        } else if step.has_title() && !self.is_tour_scenario() {
+            *sentence = text!(lang, "focus-step-playing");
         }
     }
 

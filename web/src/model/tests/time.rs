@@ -296,7 +296,7 @@ fn a_wait_that_is_typed_ends_where_it_says() {
 }
 
 /// Plays a whole incident, in as few frames as can be.
-fn played_through(id: &str) -> Model {
+pub(super) fn played_through(id: &str) -> Model {
     let mut model = page();
     send(&mut model, Msg::OpenScenario(id.into()));
     model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
@@ -322,15 +322,6 @@ fn a_step_that_is_done_shows_its_moment_again() {
     let inputs = model.run().record().inputs.len();
     send(&mut model, Msg::PlayStep(None));
     assert_eq!(model.run().record().inputs.len(), inputs, "there is none after the last");
-}
-
-#[test]
-fn one_goes_to_where_the_clusters_look_different() {
-    let mut model = played_through("tikv-18440");
-    send(&mut model, Msg::Seek(SeekTarget::Divergence));
-    assert!(!model.differing_regions.is_empty());
-    send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Story)));
-    assert!(model.side_texts.divergence.is_some(), "and reads why");
 }
 
 mod slow {

@@ -124,7 +124,7 @@ fn a_repair_in_free_play_keeps_the_large_value_and_so_does_its_link() {
     type_line(&mut model, "stop store 5");
     let end = model.run().now().after(5_000);
     watch(&mut model, |model| model.frame.at >= end);
-    assert!(large_values(&mut model).iter().all(|(_, grade)| *grade == Grade::Broken));
+    assert!(matches!(large_values(&mut model)[..], [(_, Grade::Broken), (_, Grade::Broken)]));
 }
 
 #[test]

@@ -103,7 +103,7 @@ impl Model {
             return;
         }
 
-        let has_inspector = self.open_inspector().is_some();
+        let has_inspector = self.open_inspector().is_some() || self.side_panel.shows_why();
         let is_needed = has_inspector || self.focus.scene.layers.has(Layer::Logs);
         let shows_newest = self.playback.cursor.is_none();
         if shows_newest || !is_needed {

@@ -262,7 +262,7 @@ impl Model {
             self.run().issued()[index].outcomes.contains(&Some(ConsoleOutcome::Done))
         });
         if is_command && has_succeeded {
-            self.side_panel.close_narrated_why();
+            self.follow_action();
         }
         self.start_clock_after_input(is_wait, is_command && has_succeeded);
         Update::redraw()
@@ -279,7 +279,7 @@ impl Model {
             PlayMode::Paused | PlayMode::Freely if is_wait => {
                 self.playback.clock.mode = PlayMode::UntilStepEnd;
             }
-            PlayMode::Paused if is_successful_command => self.play_after_command(),
+            PlayMode::Paused if is_successful_command => self.play_freely(),
             PlayMode::Paused
             | PlayMode::Freely
             | PlayMode::UntilStepEnd

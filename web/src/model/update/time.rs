@@ -8,6 +8,7 @@ use sim::Millis;
 
 use crate::model::clock::PlayMode;
 use crate::model::exercise::turn_start;
+use crate::model::focus::{Landmark, moment_of_result};
 use crate::model::playback::recorded_moment;
 use crate::model::refresh::Derived;
 use crate::model::{InputSubmission, Model, Notice, SeekTarget, StepUnit, TimeDirection, Update};
@@ -60,23 +61,18 @@ impl Model {
         self.notice.take_if(|notice| *notice == Notice::PausedWhileQuiet);
     }
 
-    /// Starts the clock, so that the visitor sees what a command leads to. In an incident in the
-    /// lab, the steps decide when time passes, except for a write in slow motion.
-    pub(super) fn play_after_command(&mut self) {
-        let is_write = self.guide.pace.is_in_slow_motion(self.run().now());
-        if self.plays_automatically() || self.is_in_exercise() || !self.has_steps() || is_write {
-            self.play_freely();
-        }
-    }
-
     /// Queues all remaining steps. Each begins at the very moment at which the one before it ends,
-    /// however long a frame takes.
+    /// however long a frame takes. The clock stops with the last step, whose words then fit it. If
+    /// no step is left, the clock runs to the scenario's end.
     pub(crate) fn play_all(&mut self) -> Update {
         if self.runs.current.is_replaying() {
             return Update::nothing();
         }
         self.playback.cursor = None;
-        self.playback.clock.start(PlayMode::UntilScenarioEnd);
+        self.release_focus();
+        let has_steps_left = self.has_steps() && self.run().story_end().is_none();
+        let mode = if has_steps_left { PlayMode::UntilStepEnd } else { PlayMode::UntilScenarioEnd };
+        self.playback.clock.start(mode);
         let run = self.run();
         let steps = run.scenario().steps.iter().enumerate();
         let remaining = steps
@@ -95,7 +91,22 @@ impl Model {
             }
             SeekTarget::Moment(moment) => moment,
             SeekTarget::Newest => old_now,
-            SeekTarget::Divergence => self.runs.current.diverged_at().unwrap_or(self.shown_at()),
+            SeekTarget::Divergence => {
+                let Some(place) = self.runs.current.divergence() else { return Update::nothing() };
+                return self.visit(Landmark::Divergence(place.cause), place.at);
+            }
+            SeekTarget::Event(event) => {
+                let Some(moment) = event.first_shown_at(&self.runs.current) else {
+                    return Update::nothing();
+                };
+                self.viewing.single_cluster = event.cluster;
+                return self.visit(Landmark::Event(event), moment);
+            }
+            SeekTarget::Step(unit @ StepUnit::Divergence, direction)
+                if self.recorded_moment(unit, direction).is_some() =>
+            {
+                return self.seek(SeekTarget::Divergence);
+            }
             SeekTarget::Step(unit, direction) => self.reach_next_moment(unit, direction),
         };
         if seek != SeekTarget::Newest {
@@ -104,6 +115,8 @@ impl Model {
         let now = self.run().now();
         self.playback.move_cursor(destination, now);
         self.select_frame();
+        // Two moments can share a frame, and still have different words.
+        self.invalidate(Derived::Narration);
 
         // A step forward from the newest moment has extended the run.
         let mut effects = Vec::new();
@@ -114,6 +127,16 @@ impl Model {
             }
         }
         Update { redraw: true, effects }
+    }
+
+    /// Moves the focus to a step or an event, which is shown at `moment`.
+    fn visit(&mut self, landmark: Landmark, moment: Millis) -> Update {
+        // The landmark belongs to the current run.
+        self.drop_previous_run();
+        let update = self.seek(SeekTarget::Moment(moment));
+        self.playback.visited = Some(landmark);
+        self.release_focus();
+        update
     }
 
     /// Returns the moment that is one `unit` away from the shown one. A step forward from the
@@ -155,17 +178,17 @@ impl Model {
         }
 
         // A step that was played already is not played again: show its last moment.
-        let revisited = index.or_else(|| self.next_played_step());
-        if let Some(end) = revisited.and_then(|index| self.run().last_moment_of_step(index)) {
-            let update = self.seek(SeekTarget::Moment(end));
-            self.playback.step = revisited;
-            return update;
+        if let Some(index) = index.or_else(|| self.next_played_step())
+            && let Some(end) = moment_of_result(self.run(), index)
+        {
+            return self.visit(Landmark::Step(index), end);
         }
 
         let Some(index) = index.or_else(|| self.run().next_step()) else {
             return self.click_button(SUGGESTION_BUTTON, None);
         };
         self.playback.cursor = None;
+        self.release_focus();
         self.playback.clock.start(PlayMode::UntilStepEnd);
         self.submit(InputSubmission::Inputs(vec![RunInput::StartStep(index)]))
     }
@@ -177,6 +200,7 @@ impl Model {
         if turn_start(self.run()).is_none() {
             return Update::nothing();
         }
+        self.release_focus();
         self.playback.clock.start(PlayMode::UntilStepEnd);
         self.exercise.pauses_when_solved = true;
         let inputs = vec![RunInput::StartStep(index)];

@@ -4,17 +4,54 @@ use sim::RegionId;
 use view::EntityRef;
 use view::scene::ZoomLevel;
 
+use crate::model::focus::WhyTopic;
 use crate::model::refresh::Derived;
 use crate::model::viewing::ViewMsg;
-use crate::model::{Model, Update};
+use crate::model::{LayoutMode, Model, Update};
 
 impl Model {
     pub(crate) fn handle_view(&mut self, msg: ViewMsg) -> Update {
         let close_up = || self.focus.region_to_enlarge(&self.frame);
         self.viewing.update(msg, &self.focus.scene, close_up, &self.pictures);
-        self.invalidate(Derived::Guide);
-        self.invalidate(Derived::InspectorTab);
+        self.invalidate(Derived::Texts);
+        self.side_panel.skip_throttle();
         Update::redraw()
+    }
+
+    /// Selects an entity, and enlarges a Region of it if the picture shows something else.
+    pub(crate) fn bring_into_focus(&mut self, entity: EntityRef) {
+        self.selected = Some(entity);
+        let mut views = self.frame.clusters.iter();
+        if let Some(region) = views.find_map(|view| self.focus.scene.link_to(entity, view)) {
+            self.viewing.overrides.zoom = Some(ZoomLevel::Region(region));
+        }
+    }
+
+    /// Drops the visitor's zoom level, selection and question, so that a step or an event can
+    /// show its own subject.
+    pub(super) fn release_focus(&mut self) {
+        self.viewing.reset_zoom();
+        self.select(None);
+    }
+
+    /// Lets the focus follow an action that was just carried out, and no longer an earlier
+    /// question or a selected store.
+    pub(super) fn follow_action(&mut self) {
+        self.playback.visited = None;
+        self.viewing.why_topic = WhyTopic::Headline;
+        // Outside the lab, the answer covers the picture in which the action is to be seen.
+        if self.mode != LayoutMode::Lab {
+            self.side_panel.close_why();
+        }
+        self.guide.history.update(self.runs.on_screen());
+        self.guide.last_action = self.guide.history.actions.last().cloned();
+        if let Some(EntityRef::Store(_)) = self.selected
+            && let Some(store) = self.store_of_last_action()
+        {
+            self.selected = Some(EntityRef::Store(store));
+        }
+        self.invalidate(Derived::Narration);
+        self.invalidate(Derived::Inspector);
     }
 
     /// Shows a Region enlarged, and selects it.

@@ -1,0 +1,187 @@
+//! Each part of the screen follows the focus. These tests hold the words of single screens, and
+//! `random` holds the data of seeded plays.
+
+mod random;
+
+use std::fmt::Write;
+
+use expect_test::expect_file;
+use sim::StoreId;
+use view::picture::{Panel, Size};
+use view::scene::{Amount, SubjectName, ValueSubject};
+
+use super::time::played_through;
+use super::*;
+use crate::model::focus::ClusterEvent;
+use crate::model::guide::GuideMsg;
+
+fn lab(id: &str) -> Model {
+    let scenario = library::load(id).expect("it is in the library");
+    let releases: Vec<_> = scenario.releases.into_iter().collect();
+    let mut model = Model::new(scenario, &releases);
+    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+    replay(&mut model);
+    model
+}
+
+/// Enters lines that are separated by semicolons, and lets each `wait` end.
+fn enter(model: &mut Model, lines: &str) {
+    for line in lines.split("; ") {
+        type_line(model, line);
+        while line.starts_with("wait") && model.has_work() {
+            frame(model);
+        }
+    }
+}
+
+fn panels(model: &mut Model) -> Vec<Panel> {
+    send(model, ScreenMsg::Resized(Size::new(1000, 520)).into());
+    model.draw_scene(16.0, false);
+    model.pictures.picture().expect("it has a size").panels.clone()
+}
+
+fn amounts(model: &mut Model) -> Vec<Amount> {
+    panels(model).iter().filter_map(|panel| Some(panel.measurement?.amount)).collect()
+}
+
+fn ask(model: &mut Model, question: Question) {
+    let asked = WhyQuestion { cluster: 0, question };
+    send(model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));
+}
+
+fn why_state(model: &Model) -> String {
+    let answer = model.side_panel.why_answer.as_ref().expect("Why? is open");
+    answer.summary.as_ref().expect("an event answers it").state.clone()
+}
+
+#[test]
+fn the_large_value_names_its_table_and_links_to_it_from_another_one() {
+    let mut model = lab(library::PLAYGROUND);
+    enter(&mut model, "stop store 1,2,502; wait 30s");
+    enter(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502; wait 3m");
+    enter(&mut model, "ALTER TABLE shop.orders SET TIFLASH REPLICA 1");
+    enter(&mut model, "ALTER TABLE shop.stock SET TIFLASH REPLICA 1; wait 2m");
+    for (shown, link) in [(30, Some(RegionId(60))), (60, None)] {
+        send(&mut model, Msg::Guide(GuideMsg::ShowRegion(RegionId(shown))));
+        assert_eq!(amounts(&mut model), [Amount::Percent(0), Amount::Percent(100)]);
+        let name = Some(SubjectName::Table("stock".into()));
+        assert_eq!(panels(&mut model)[0].value_subject, ValueSubject { name, link });
+    }
+}
+
+#[test]
+fn different_commands_are_no_comparison_of_releases() {
+    let mut model = lab(library::PLAYGROUND);
+    let stopped_at = model.run().now();
+    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
+    enter(&mut model, "stop store 1; wait 1m");
+
+    assert_eq!(model.runs.current.diverged_at(), Some(stopped_at));
+    assert_eq!(amounts(&mut model), []);
+    let roles: Vec<_> =
+        panels(&mut model).into_iter().filter_map(|panel| Some(panel.heading?.role)).collect();
+    assert_eq!(roles, ["got different commands"; 2]);
+
+    send(&mut model, Msg::Seek(SeekTarget::Divergence));
+    assert_eq!(model.guide.headline, "You ran different commands in the clusters.");
+}
+
+#[test]
+fn why_stays_true_while_time_passes_and_dates_an_earlier_event() {
+    let mut model = lab(library::PLAYGROUND);
+    enter(&mut model, "wait 1s; stop store 1; wait 1s");
+    ask(&mut model, Question::Leader(RegionId(60)));
+    assert_eq!(why_state(&model), "Region 60 has lost its leader.");
+    enter(&mut model, "wait 1m");
+    assert!(why_state(&model).ends_with("was elected to lead Region 60."), "{}", why_state(&model));
+
+    let stop = Question::Process(StoreId(1)).answer(model.events_so_far(0)).expect("it stopped");
+    ask(&mut model, Question::Event(stop));
+    assert!(why_state(&model).starts_with("At 00:"), "{}", why_state(&model));
+
+    send(&mut model, Msg::Seek(SeekTarget::Event(ClusterEvent { cluster: 0, id: stop })));
+    assert_eq!(model.guide.headline, "Store 1 stopped.");
+    assert_eq!(model.focus.inspected.store, Some(StoreId(1)));
+}
+
+#[test]
+fn the_past_is_not_the_welcome_screen_and_the_filled_button_leads_back() {
+    let mut model = lab(library::PLAYGROUND);
+    let welcome = model.guide.headline.clone();
+    let start = model.run().now();
+    enter(&mut model, "wait 5s; stop store 1; wait 5s");
+
+    send(&mut model, Msg::Seek(SeekTarget::Moment(start)));
+    assert_ne!(model.guide.headline, welcome);
+    assert_eq!(model.filled_button().expect("there is a way on").label, "Back to the end");
+    send(&mut model, Msg::Guide(GuideMsg::ClickButton("suggestion".into(), None)));
+    assert_eq!(model.focus.moment, model.run().now());
+}
+
+#[test]
+fn an_action_takes_over_from_a_selected_step_and_starts_the_clock() {
+    let mut model = lab("pd-10350");
+    send(&mut model, Msg::PlayStep(None));
+    while model.has_work() {
+        frame(&mut model);
+    }
+    send(&mut model, Msg::PlayStep(Some(0)));
+    assert!(model.focus.told_step().is_some());
+
+    type_line(&mut model, "stop store 1");
+    assert_eq!(model.focus.landmark, None);
+    assert!(model.playback.clock.is_playing());
+}
+
+#[test]
+fn the_incident_ends_with_its_last_step_and_diverges_in_one_region_of_both_releases() {
+    let mut model = played_through("tikv-18440");
+    assert_eq!(Some(model.focus.moment), model.run().story_end());
+    assert!(model.guide.headline.starts_with("Half an hour later"));
+
+    send(&mut model, Msg::Seek(SeekTarget::Divergence));
+    assert_eq!(model.guide.headline, "The releases diverge: 8.5.2 keeps 2 dead learners listed.");
+    assert_eq!(model.focus.scene.region(), Some(RegionId(52894)));
+    assert!(model.differing_regions.contains(&RegionId(52894)));
+    assert_eq!(amounts(&mut model), [Amount::DeadLearners(2), Amount::DeadLearners(0)]);
+
+    send(&mut model, Msg::Seek(SeekTarget::Newest));
+    enter(&mut model, "wait 1m");
+    assert_eq!(model.focus.landmark, None, "the step's half hour is over");
+}
+
+#[test]
+fn a_selected_step_shows_its_own_end_and_not_an_older_view() {
+    let mut model = played_through("cache-masks-the-change");
+    for (step, last_moment) in [(0, 19_399), (1, 20_000)] {
+        send(&mut model, Msg::PlayStep(Some(step)));
+        assert_eq!(model.frame.at, Millis(last_moment));
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn the_divergence_of_each_incident_reads_as_recorded() {
+        let mut transcript = String::new();
+        for id in library::incident_ids() {
+            let mut model = played_through(id);
+            if model.runs.current.divergence().is_none() {
+                writeln!(transcript, "{id}: none").expect("a string takes any text");
+                continue;
+            }
+            send(&mut model, Msg::Seek(SeekTarget::Divergence));
+            let amounts = amounts(&mut model);
+            let Model { focus, guide, .. } = &model;
+            let lines = [
+                format!("{id}: {:?} at {} s", focus.scene.zoom, focus.moment.0 / 1_000),
+                guide.headline.clone(),
+                guide.sentence.clone(),
+                format!("{:?}: {amounts:?}", focus.scene.measure),
+            ];
+            writeln!(transcript, "{}", lines.join("\n  ")).expect("a string takes any text");
+        }
+        expect_file!["divergences.txt"].assert_eq(&transcript);
+    }
+}
