@@ -18,7 +18,7 @@ use sim::{Event, Millis, RegionId, Release};
 use tool_output::log::FoldedLog;
 use view::state::cluster_view::RegionRow;
 use view::state::timeline::{Frame, MarkerKind, StretchKind, TimelineMarker};
-use view::words::narration::{EventFailure, Importance, significance};
+use view::words::narration::{EventFailure, Importance, is_listed, significance};
 use view::{ClusterView, Projector, Timeline};
 
 use super::StepUnit;
@@ -71,8 +71,9 @@ pub(crate) struct Session {
     /// Whether the newest view was only recorded to be shown, and is replaced by the next.
     is_newest_temporary: bool,
     logs: Vec<FoldedLog>,
-    /// For each cluster, the indices of its notable events.
-    notable: Vec<Vec<usize>>,
+    /// For each cluster, the indices of the events that the list of events shows.
+    listed: Vec<Vec<usize>>,
+    notable_count: usize,
     /// For each cluster, how many events were scanned for notable ones.
     scanned_events: Vec<usize>,
     /// For each cluster, the failures that it has had.
@@ -137,7 +138,8 @@ impl Session {
             timeline: Timeline::default(),
             is_newest_temporary: false,
             logs: vec![FoldedLog::default(); cluster_count],
-            notable: vec![Vec::new(); cluster_count],
+            listed: vec![Vec::new(); cluster_count],
+            notable_count: 0,
             scanned_events: vec![0; cluster_count],
             seen_failures: vec![SortedSet::new(); cluster_count],
             last_notable_at: Millis::ZERO,
@@ -326,7 +328,7 @@ impl Session {
 
     /// The number of notable events in all clusters together.
     pub(crate) fn notable_count(&self) -> usize {
-        self.notable.iter().map(Vec::len).sum()
+        self.notable_count
     }
 
     /// Records the present view of each cluster on the timeline, and updates logs and markers.
@@ -405,8 +407,11 @@ impl Session {
             let event_count = self.events(cluster).len();
             for index in self.scanned_events[cluster]..event_count {
                 let event = &self.run.clusters()[cluster].cluster.events()[index];
+                if is_listed(event) {
+                    self.listed[cluster].push(index);
+                }
                 if is_notable(event) {
-                    self.notable[cluster].push(index);
+                    self.notable_count += 1;
                     self.last_notable_at = self.last_notable_at.max(event.at);
                     self.timeline.add_stop(event.at);
                 }
@@ -445,10 +450,10 @@ impl Session {
         }
     }
 
-    /// The indices of the notable events among a cluster's first `event_count` events.
-    pub(crate) fn notable(&self, cluster: usize, event_count: usize) -> &[usize] {
-        let notable = &self.notable[cluster];
-        &notable[..notable.partition_point(|index| *index < event_count)]
+    /// The indices of the listed events among a cluster's first `event_count` events.
+    pub(crate) fn listed(&self, cluster: usize, event_count: usize) -> &[usize] {
+        let listed = &self.listed[cluster];
+        &listed[..listed.partition_point(|index| *index < event_count)]
     }
 
     /// Makes sure that the newest view shows the present. In a quiet stretch such an extra view is

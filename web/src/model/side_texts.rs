@@ -27,7 +27,7 @@ const MAX_LOG_ENTRIES: usize = 16;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct SideTexts {
-    /// The recent notable events, newest first.
+    /// The recent listed events, newest first.
     pub(crate) events: Rc<Vec<EventItem>>,
     /// Each cluster's log, newest first.
     pub(crate) logs: Rc<Vec<Vec<LogEntry>>>,
@@ -40,7 +40,7 @@ pub(crate) struct SideTexts {
     logs_key: Option<LogsCacheKey>,
 }
 
-/// The cache key of the events: the index of each cluster's newest notable event.
+/// The cache key of the events: the index of each cluster's newest listed event.
 type EventsCacheKey = (Vec<Option<usize>>, Lang);
 /// The cache key of the logs: how much each cluster has logged.
 type LogsCacheKey = (Vec<usize>, LogFilter, Lang);
@@ -91,7 +91,7 @@ impl SideTexts {
     pub(super) fn update_events(&mut self, session: &Session, frame: &Frame, lang: Lang) {
         let views = frame.clusters.iter().enumerate();
         let newest_events =
-            views.map(|(cluster, view)| session.notable(cluster, view.event_count).last().copied());
+            views.map(|(cluster, view)| session.listed(cluster, view.event_count).last().copied());
         let cache_key = Some((newest_events.collect(), lang));
         if self.events_key != cache_key {
             self.events = Rc::new(recent_events(session, frame, lang));
@@ -197,7 +197,7 @@ fn recent_events(session: &Session, frame: &Frame, lang: Lang) -> Vec<EventItem>
     rows.into_iter().map(|(_, item)| item).collect()
 }
 
-/// The most recent notable events of all clusters, newest first.
+/// The most recent listed events of all clusters, newest first.
 fn shared_events<'a>(session: &'a Session, frame: &Frame) -> Vec<SharedEvent<'a>> {
     let mut listed: Vec<SharedEvent<'a>> = Vec::new();
     for (cluster, view) in frame.clusters.iter().enumerate() {
@@ -221,7 +221,7 @@ fn shared_events<'a>(session: &'a Session, frame: &Frame) -> Vec<SharedEvent<'a>
     listed
 }
 
-/// The indices of the newest notable events among a cluster's first `event_count`, newest first.
+/// The indices of the newest listed events among a cluster's first `event_count`, newest first.
 /// Events that only repeat a command are left out.
 fn listable_events(
     session: &Session,
@@ -231,7 +231,7 @@ fn listable_events(
     // Many events can share a row, so a cluster supplies more events than the list has rows.
     const MAX_EVENTS_PER_CLUSTER: usize = 10 * MAX_EVENT_ITEMS;
     let events = session.events(cluster);
-    let newest_first = session.notable(cluster, event_count).iter().rev().copied();
+    let newest_first = session.listed(cluster, event_count).iter().rev().copied();
     newest_first.filter(move |index| !repeats_command(events, *index)).take(MAX_EVENTS_PER_CLUSTER)
 }
 

@@ -1,5 +1,7 @@
 //! Going back, doing something else, and coming back.
 
+use view::words::narration::{Importance, significance};
+
 use super::*;
 
 /// Lets seconds pass.
@@ -161,11 +163,13 @@ fn playing_records_every_notable_moment() {
         }
     }
     let session = &model.runs.current;
-    for index in session.notable(0, usize::MAX) {
-        let at = session.events(0)[*index].at;
+    let events = session.events(0).iter();
+    let notable =
+        events.filter(|event| significance(&event.kind).importance >= Importance::Notable);
+    for at in notable.clone().map(|event| event.at) {
         assert_eq!(session.timeline().frame_at(at).map(|frame| frame.at), Some(at));
     }
-    assert!(session.notable(0, usize::MAX).len() > 3);
+    assert!(notable.count() > 3);
 }
 
 #[test]

@@ -47,6 +47,27 @@ fn events_of_one_kind_share_a_row() {
 }
 
 #[test]
+fn the_events_list_the_elections_and_moves_that_follow_an_action() {
+    for (line, expected) in [
+        ("stop store 1", "became leader"),
+        ("pd-ctl scheduler add evict-leader-scheduler 2", "operator evict-leader"),
+        ("add store 6 tikv", "operator balance-region"),
+    ] {
+        let is_listed = |model: &mut Model| {
+            model.fill_panels();
+            model.side_texts.events.iter().any(|row| row.text.contains(expected))
+        };
+        let mut model = lab_after(&[], Tab::Story);
+        assert!(!is_listed(&mut model), "{line}");
+        type_line(&mut model, line);
+        for _ in 0..40 {
+            send(&mut model, TICK);
+        }
+        assert!(is_listed(&mut model), "{line}: {:#?}", model.side_texts.events);
+    }
+}
+
+#[test]
 fn a_cluster_gets_a_letter_only_beside_another_of_its_release() {
     let mut model = lab_after(&[], Tab::Story);
     send(&mut model, Msg::Clusters(ClusterMsg::Copy(0)));
