@@ -150,8 +150,9 @@ impl Model {
     /// The commands of the last action. Of a lesson's step, only the learner's own command counts.
     pub(crate) fn last_action_lines(&self) -> &[String] {
         let Some(last_action) = &self.guide.last_action else { return &[] };
-        let steps = &self.runs.on_screen().run().scenario().steps;
-        match last_action.step.and_then(|index| steps.get(index)) {
+        let scenario = self.runs.on_screen().run().scenario();
+        match last_action.step.and_then(|index| scenario.steps.get(index)) {
+            Some(step) if scenario.setup_steps().contains(&step) => &[],
             Some(step) if self.activity().is_course() && !step.optional => {
                 // The learner's command comes first, and is listed only if it has succeeded.
                 let learner_command = step.learner_request().map(ToString::to_string);
