@@ -129,7 +129,7 @@ fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
         open_story_end(&page.browser)?;
         page.press(".mark-label.divergence")?;
         page.wait_for("[data-testid='chip-differs']:not(.none)")?;
-        page.press_id("suggestion")?;
+        page.press("#suggestion")?;
         page.wait_for_time(STORY_END_MS)?;
         show_whole_clusters(&page.browser)?;
         let replicas = || page.browser.count("[data-target^='peer:']");
@@ -150,7 +150,7 @@ fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
         page.press("[data-testid=why] .moment, [data-testid=why] ol button")?;
         page.browser
             .wait_until("an earlier moment", || Ok(elapsed(&page.browser)? != STORY_END_MS))?;
-        page.press_id("suggestion")?;
+        page.press("#suggestion")?;
         page.wait_for_time(STORY_END_MS)?;
         ensure!(state(&page.browser)? == now, "looking back has changed something");
         Ok(())

@@ -83,11 +83,16 @@ fn marker_button(index: usize, marker: &MarkerLabel, send: &Callback<Msg>) -> Ht
         MarkerKind::Refusal | MarkerKind::Failure => "failure",
         MarkerKind::Divergence => "divergence",
     };
+    let target = if *kind == MarkerKind::Divergence {
+        SeekTarget::Divergence
+    } else {
+        SeekTarget::Moment(at)
+    };
     html! {
         <li key={index}>
             <button type="button" class={classes!("mark-label", class)}
                 title={format!("{} {text}", Elapsed(at))}
-                onclick={send_on_event(send, Msg::Seek(SeekTarget::Moment(at)))}>{ text }</button>
+                onclick={send_on_event(send, Msg::Seek(target))}>{ text }</button>
         </li>
     }
 }

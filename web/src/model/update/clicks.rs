@@ -15,7 +15,7 @@ use view::why::Question;
 use crate::model::menu::{MenuAnchor, MenuNote};
 use crate::model::side_panel::WhyQuestion;
 use crate::model::viewing::ViewMsg;
-use crate::model::{InputSubmission, Model, SeekTarget, Update};
+use crate::model::{Effect, InputSubmission, Model, SeekTarget, Update};
 
 impl Model {
     /// Handles a click on a part of a cluster's picture, at `point` in the window.
@@ -147,7 +147,12 @@ impl Model {
     /// Handles the action bar's filled button: the tour's next step, or the suggested action.
     fn follow_suggestion(&mut self, place: MenuAnchor) -> Update {
         if self.is_looking_back() {
-            return self.seek(SeekTarget::Newest);
+            let mut update = self.seek(SeekTarget::Newest);
+            // In an incident, the button gives way to that of the steps.
+            if self.has_steps() {
+                update.effects.push(Effect::FocusPicture);
+            }
+            return update;
         }
         if let Some(next) = self.next_on_tour() {
             return self.continue_tour(next);
