@@ -108,7 +108,7 @@ fn random_entity(model: &Model, random: &mut Prng) -> EntityRef {
 fn random_move(model: &Model, random: &mut Prng) -> Vec<Msg> {
     let cluster = random.below(model.frame.clusters.len());
     let view = model.cluster_view(cluster);
-    let notable = model.runs.current.notable(cluster, view.event_count);
+    let listed = model.runs.current.listed(cluster, view.event_count);
     let steps = 0..model.run().scenario().steps.len();
     let played: Vec<usize> = steps.filter(|step| model.run().is_step_done(*step)).collect();
 
@@ -121,8 +121,8 @@ fn random_move(model: &Model, random: &mut Prng) -> Vec<Msg> {
         }
         5 => Msg::Seek(SeekTarget::Moment(Millis(random.between(0, model.run().now().0)))),
         6 => Msg::Seek(random.one_of(&[SeekTarget::Divergence, SeekTarget::Newest])),
-        7 if !notable.is_empty() => {
-            let id = EventId(random.one_of(notable) as u64);
+        7 if !listed.is_empty() => {
+            let id = EventId(random.one_of(listed) as u64);
             Msg::Seek(SeekTarget::Event(ClusterEvent { cluster, id }))
         }
         8 => Msg::SidePanel(SidePanelMsg::Open(random.one_of(&[Tab::Region, Tab::Store]))),
@@ -166,7 +166,9 @@ fn check_move(model: &Model, msg: &Msg) {
         assert_eq!(focus.moment, moment);
     } else if let Msg::Seek(SeekTarget::Event(visited)) = *msg {
         let event = visited.in_run(model.run());
-        assert_eq!((focus.moment, focus.subject), (event.at, event_subject(&event.kind)));
+        assert_eq!(focus.subject, event_subject(&event.kind));
+        let mut recorded = model.runs.current.timeline().frames().iter().map(|frame| frame.at);
+        assert_eq!(Some(focus.moment), recorded.find(|at| *at >= event.at));
         assert!(focus.clusters.contains(&visited.cluster));
     } else if *msg == Msg::Console(ConsoleMsg::Submit) {
         let issued = model.run().issued().last().expect("a command was typed");
