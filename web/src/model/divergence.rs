@@ -107,10 +107,12 @@ fn visibility(event: &EventKind, views: [&ClusterView; 2]) -> Visibility {
     if look_alike(views[0], views[1]) {
         return Visibility::Hidden;
     }
-    // Which cluster elects its leaders first is chance. Until then, PD's lists are out of date too.
-    let is_electing = views.iter().any(|view| Verdict::from_view(view).is_electing());
+    // During a recovery and the elections after it, PD's lists are out of date, and it is chance
+    // which cluster is ahead.
+    let is_unsettled = views.iter().all(|view| view.is_recovering())
+        || views.iter().any(|view| Verdict::from_view(view).is_electing());
     let scene = Scene::for_event(event, &views);
-    if is_electing || diverging_measure(event_subject(event), &views, &scene).is_none() {
+    if is_unsettled || diverging_measure(event_subject(event), &views, &scene).is_none() {
         return Visibility::InPicture;
     }
     Visibility::InLargeValue

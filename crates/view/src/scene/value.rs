@@ -87,7 +87,10 @@ pub fn differing_measure(views: &[&ClusterView], scene: &Scene) -> Option<Contra
     // Log lines are only a symptom, and are counted only if a step asks for them.
     let others =
         ContrastMeasure::ALL.into_iter().filter(|measure| *measure != ContrastMeasure::LogLines);
-    first_differing(preferred.iter().copied().chain(others), views, scene)
+    preferred.iter().copied().chain(others).find(|measure| {
+        let values = Measurement::for_each_cluster(*measure, views, scene);
+        values.windows(2).any(|pair| pair[0].differs_from(pair[1]))
+    })
 }
 
 /// The measure that shows how clusters have diverged over `subject`. `None` if they differ only in
@@ -101,23 +104,15 @@ pub fn diverging_measure(
     let related: &[ContrastMeasure] = match subject {
         _ if scene.subject == SceneSubject::Lookups => &[M::Blacklisted, M::Lookups],
         Some(EntityRef::Region(_) | EntityRef::Peer(..)) => {
-            &[M::Dead, M::Routes, M::Unavailable, M::Recovery]
+            &[M::Dead, M::Recovery, M::Routes, M::Unavailable]
         }
         Some(EntityRef::Store(_)) => &[M::State, M::Recovery],
         Some(EntityRef::Table(_)) => &[M::Change, M::Tiflash],
         Some(EntityRef::Pd) | None => &[M::Recovery],
     };
-    first_differing(related.iter().copied(), views, scene)
-}
-
-fn first_differing(
-    mut measures: impl Iterator<Item = ContrastMeasure>,
-    views: &[&ClusterView],
-    scene: &Scene,
-) -> Option<ContrastMeasure> {
-    measures.find(|measure| {
+    related.iter().copied().find(|measure| {
         let values = Measurement::for_each_cluster(*measure, views, scene);
-        values.windows(2).any(|pair| pair[0].differs_from(pair[1]))
+        values.windows(2).any(|pair| pair[0].differs_clearly_from(pair[1]))
     })
 }
 
@@ -181,6 +176,16 @@ impl Measurement {
             measurements.push(Measurement { measure, amount, grade, panel_grade });
         }
         measurements
+    }
+
+    /// Whether the amounts show the difference, and not only their colours.
+    fn differs_clearly_from(self, other: Measurement) -> bool {
+        const CLEAR_RATIO: u64 = 4;
+        let are_close = match (self.amount, other.amount) {
+            (Amount::Count(a), Amount::Count(b)) => a.max(b) < CLEAR_RATIO * a.min(b),
+            _ => false,
+        };
+        self.differs_from(other) && !are_close
     }
 
     /// Counts depend on the luck of elections and timers, so only another grade is a difference.
