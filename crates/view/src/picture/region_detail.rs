@@ -255,20 +255,29 @@ impl ReplicaLog {
 
         let last_index = peer.map_or(disk.last_index, PeerFsm::last_index);
         let commit_index = peer.map_or(disk.commit, PeerFsm::commit_index);
-        let has_own_uncommitted = last_index > commit_index
-            && peer.is_some_and(|peer| has_appended_last_entry(cluster, peer));
         Some(ReplicaLog {
             store: store.id(),
             term: peer.map_or(disk.term, PeerFsm::term),
             last_index,
             drawn_index: last_index,
             commit_index,
-            own_uncommitted: if has_own_uncommitted { last_index - commit_index } else { 0 },
+            own_uncommitted: peer.map_or(0, |peer| count_own_uncommitted(cluster, peer)),
             internal_entries: peer.map_or(0, internal_entries),
             is_candidate: matches!(role, Some(RaftRole::Candidate | RaftRole::PreCandidate)),
             is_hibernated,
             election_timer: if has_timer { peer.map(PeerFsm::election_timer) } else { None },
         })
+    }
+}
+
+/// See [`ReplicaLog::own_uncommitted`]. The entries that a new leader has inherited do not count:
+/// its predecessor may have committed them without its knowledge.
+fn count_own_uncommitted(cluster: &Cluster, peer: &PeerFsm) -> u64 {
+    let last_index = peer.last_index();
+    let mut uncommitted = peer.commit_index() + 1..=last_index;
+    match uncommitted.find(|index| peer.term_at(*index) == peer.term_at(last_index)) {
+        Some(first_own) if has_appended_last_entry(cluster, peer) => last_index + 1 - first_own,
+        Some(_) | None => 0,
     }
 }
 
