@@ -12,7 +12,7 @@ use sim::traffic::{TrafficContent, TrafficMessage};
 use sim::{Cluster, Millis, StoreId};
 
 use super::columns::running_store_column;
-use super::{Panel, PdActivity, Row};
+use super::{Panel, PdActivity, ReplicaState, Row};
 use crate::scene::{Layer, Layers};
 use crate::state::links::LinkFault;
 
@@ -198,7 +198,8 @@ impl Traffic {
                 motion: Some(motion),
             })
         };
-        self.flights.iter().filter_map(dot).collect()
+        let shown = self.flights.iter().filter(|flight| !is_losing_vote(&flight.message, panel));
+        shown.filter_map(dot).collect()
     }
 
     /// A flight with the next ID, which sets out at once and takes `duration_ms` of wall time.
@@ -418,6 +419,22 @@ fn is_vote_without_effect(message: &TrafficMessage, panel: &Panel) -> bool {
     message.content.is_vote() && panel.rows().any(|row| is_in_row(row) && row.accepts_writes)
 }
 
+/// Whether a close-up shows a working leader, and this vote or request for one did not elect it.
+/// Such a message would seem to say that the leader has lost.
+fn is_losing_vote(message: &TrafficMessage, panel: &Panel) -> bool {
+    let mut members = panel.region_detail.iter().flat_map(|detail| &detail.row.members);
+    let Some(leader) = members.find(|member| member.state == ReplicaState::Leader) else {
+        return false;
+    };
+    let leader = Node::Store(leader.store);
+    match message.content {
+        TrafficContent::RequestPreVote | TrafficContent::RequestVote => message.from != leader,
+        TrafficContent::Granted => message.to != leader,
+        TrafficContent::VoteRefused => true,
+        _ => false,
+    }
+}
+
 fn is_answer(content: TrafficContent) -> bool {
     use TrafficContent::{
         Address, Granted, Has, HeartbeatResponse, LacksEntries, NoAddress, VoteRefused,
@@ -532,7 +549,7 @@ pub(super) fn still_dots(
     layers: Layers,
 ) -> Vec<Dot> {
     let mut dots: Vec<Dot> = Vec::new();
-    for message in messages {
+    for message in messages.iter().filter(|message| !is_losing_vote(message, panel)) {
         let Some(route @ DotRoute::Arc(..)) = route(message, panel, layers) else { continue };
         // An arc has room for only a few dots.
         if dots.iter().filter(|dot| dot.route == route).count() < LONGEST_EXCHANGE {
