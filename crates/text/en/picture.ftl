@@ -22,6 +22,7 @@ picture-follower-means = copies and votes
 picture-leaderless-means = has no leader
 picture-leads = leads { $count } of these
 picture-leads-short = leads { $count }
+picture-leads-share = leads { $count } of { $all } Regions
 picture-candidate = Candidate
 picture-candidate-means = asks for votes
 picture-learner = Learner
@@ -52,6 +53,10 @@ picture-ahead-short = is ahead
 picture-behind = a voter, but behind
 picture-behind-short = is behind
 picture-behind-by = { $count } behind
+picture-entries-behind = { $count ->
+    [one] { $count } entry behind
+   *[other] { $count } entries behind
+}
 picture-term = term { $term }
 picture-asleep = { $term }, hibernating
 picture-member = { $role } on { $store }
@@ -90,6 +95,8 @@ picture-list-members = Members of Region { $region }
 picture-list-members-short = Members
 picture-list-stores = Stores that it knows
 picture-list-stores-short = Stores
+picture-in-store-list = Store list:
+picture-in-member-list = Member list: { $remark }
 picture-pd-silent = Does not answer
 picture-pd-wrong-id = Wrong cluster ID
 picture-pd-leader = leader
@@ -216,6 +223,8 @@ picture-lost = { $count ->
 }
 picture-lost-short = { $count } lost
 picture-regions = { $count } Regions
+picture-regions-number = { $count }
+picture-regions-unit = Regions
 picture-of-table = of table { $table }
 picture-of-table-short = of { $table }
 picture-verdict-cluster = Cluster
@@ -260,6 +269,10 @@ picture-was-not-found = Was not found
 picture-no-answer = No answer
 picture-answered-once = { $answer }: { $state }
 picture-answered-times = { $answer }, { $count } times
+picture-log-repeats = { $count ->
+    [one] once
+   *[other] { $count } times
+}
 
 ## The large value of a contrast
 

@@ -57,7 +57,7 @@ fn a_replica_that_receives_nothing_keeps_its_blocks_and_says_how_far_behind_it_i
         let kept = if store == 1 { peer.commit_index() } else { peer.last_index() };
         let behind = cluster.leader_of(STOCK).expect("a majority is left").commit_index() - kept;
         assert!(
-            play.texts(CLOSE).contains(&format!("| {behind} behind")),
+            play.texts(CLOSE).contains(&format!("| {behind} entries behind")),
             "{fault}: {}",
             play.texts(CLOSE)
         );

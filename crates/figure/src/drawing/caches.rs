@@ -369,7 +369,7 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     pen.draw_rect(("log", 0, 0), Depth::Card, Area::new(span, band), 0.4, background);
 
     // The number of repeats goes on the right.
-    let repeats = format!("×{count}");
+    let repeats = text!(pen.lang, "picture-log-repeats", count);
     let repeats_font = Font::small(color).bold().align_right();
     pen.draw_text(("log", 0, 1), &repeats, (span.right() - 0.5 * em, band.middle()), repeats_font);
 
@@ -380,8 +380,9 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let wordings = [
         format!("[{level}] [\"{message}\"] [store_id={}]", lookup.target),
         format!("[{level}] [\"{message}\"]"),
-        pen.ellipsized(message, font, max_width),
+        message.to_owned(),
+        message.split_once(',').map_or(message, |(first_clause, _)| first_clause).to_owned(),
     ];
-    let text = pen.first_fitting(&wordings, font, max_width).unwrap_or(&wordings[2]);
-    pen.draw_text(("log", 0, 2), text, (span.left + 0.5 * em, band.middle()), font);
+    let text = pen.fitting_or_ellipsized(&wordings, font, max_width);
+    pen.draw_text(("log", 0, 2), &text, (span.left + 0.5 * em, band.middle()), font);
 }

@@ -123,6 +123,8 @@ pub enum Glyph {
     Slash,
     /// A share of a circle's outline, clockwise from the top.
     Timer(f64),
+    /// A share of a filled circle, clockwise from the top.
+    Sector(f64),
     /// The n-th quarter of a diamond that breaks.
     Shard(usize),
 }

@@ -13,7 +13,7 @@ use view::Lang;
 use view::guide::health_text;
 use view::picture::{
     CacheEntry, CacheState, Column, FaultBadge, HiddenRegions, Panel, PdActivity, PdBelief,
-    Picture, ReplicaState, Row, RowMember, ShownLookup, TableBlock,
+    PdEntryStatus, Picture, ReplicaState, Row, RowMember, ShownLookup, TableBlock,
 };
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement};
 use view::state::cluster_view::StatusInPd;
@@ -236,11 +236,38 @@ fn stage_key(stage: RecoveryStage) -> &'static str {
     }
 }
 
-/// "PD", with its remark if it has one.
+/// "PD", with its remark if it has one. If its bar may only count some members, as in "×3", their
+/// stores follow.
 pub(super) fn describe_pd(panel: &Panel, lang: Lang) -> String {
-    let Some(activity) = panel.pd_activity else { return "PD".to_owned() };
-    let (_, wordings) = pd_remark(activity, lang);
-    format!("PD: {}", wordings[0])
+    let mut description = "PD".to_owned();
+    if let Some(activity) = panel.pd_activity {
+        let (_, wordings) = pd_remark(activity, lang);
+        description += &format!(": {}", wordings[0]);
+    }
+    if let Some(detail) = &panel.region_detail
+        && detail.pd_entries.iter().any(|entry| panel.columns[entry.column].stores.len() > 1)
+    {
+        let listed = detail
+            .pd_entries
+            .iter()
+            .filter(|entry| matches!(entry.status, PdEntryStatus::Correct | PdEntryStatus::Stale));
+        let stores: Vec<String> = listed.map(|entry| entry.store.to_string()).collect();
+        if !stores.is_empty() {
+            let members = text!(lang, "picture-in-member-list", remark = lang.list(&stores));
+            description += &format!(". {members}");
+        }
+    }
+    description
+}
+
+/// The wordings of a card's entry in PD's bar: the IDs of its stores, or else their zone or number.
+pub(super) fn store_ids(column: &Column, lang: Lang) -> Vec<String> {
+    let ids = column.id_label();
+    if !ids.starts_with('×') {
+        return vec![ids];
+    }
+    let counted = text!(lang, "picture-stores", count = column.stores.len());
+    if column.is_lost_zone { vec![column.zone.clone(), counted, ids] } else { vec![counted, ids] }
 }
 
 /// Whether PD would accept a card's stores if they started again.
@@ -395,7 +422,12 @@ pub(super) fn role_note(
     }
 
     if let Some(LogOffset::BehindBy(count)) = log_offset {
-        return Some((true, vec![text!(lang, "picture-behind-by", count), format!("−{count}")]));
+        let wordings = vec![
+            text!(lang, "picture-entries-behind", count),
+            text!(lang, "picture-behind-by", count),
+            format!("−{count}"),
+        ];
+        return Some((true, wordings));
     }
     if let Some(key) = out_of_reach_note(row, member) {
         return Some((true, texts(&[key], lang)));
@@ -529,7 +561,9 @@ pub(super) fn table_status(block: &TableBlock, shows_losses: bool, lang: Lang) -
         StatusLine { grade: Grade::Broken, wordings }
     }];
 
-    if let Some(tiflash) = tiflash_status(block, lang) {
+    if let Some(mut tiflash) = tiflash_status(block, lang) {
+        // The narrowest gutter has no room for a space after the sign.
+        tiflash.wordings.push(format!("{}TiFlash", grade_sign(tiflash.grade)));
         lines.push(tiflash);
     }
     if shows_losses && block.lost_writes > 0 {
@@ -618,7 +652,11 @@ fn role_on_store(member: &RowMember, lang: Lang) -> String {
 }
 
 pub(super) fn describe_member(row: &Row, member: &RowMember, lang: Lang) -> String {
-    format!("{}: {}", region_name(row, lang), role_on_store(member, lang))
+    let mut parts = vec![role_on_store(member, lang)];
+    if super::leader_share::leads_some(member) {
+        parts.push(text!(lang, "picture-leads", count = member.leader_count));
+    }
+    format!("{}: {}", region_name(row, lang), lang.list(&parts))
 }
 
 pub(super) fn describe_row(row: &Row, lang: Lang) -> String {

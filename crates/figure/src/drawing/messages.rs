@@ -5,7 +5,7 @@
 
 use sim::traffic::TrafficContent;
 use view::Lang;
-use view::picture::{Band, Dot, DotMotion, DotRoute, PanelLayout};
+use view::picture::{Band, Dot, DotMotion, DotRoute, Grid, PanelLayout};
 use view::scene::Layer;
 
 use super::item::{
@@ -14,7 +14,7 @@ use super::item::{
 use super::movement::{Pose, point_on_curve};
 use super::pen::{Font, Pen, straight_curve, width_in_ems};
 use super::region_detail::{self, ReplicaLayout};
-use super::{application, caches, labels, rows};
+use super::{Drawing, application, caches, clear_path, labels, rows};
 
 /// The number of straight segments that approximate a flight's curve.
 const PATH_SEGMENTS: u32 = 12;
@@ -24,9 +24,6 @@ const MAX_LABELS: u32 = 4;
 
 /// A narrow panel has fewer labels, which would pile up there: one for so many ems of its width.
 const EMS_PER_LABEL: f64 = 15.0;
-
-/// The least distance between two labels on one route, as a share of the route.
-const MIN_LABEL_DISTANCE: f64 = 0.15;
 
 /// A message's shapes, and the curve along which they fly.
 #[derive(Clone, Debug, PartialEq)]
@@ -163,53 +160,59 @@ impl MessagePaths {
     }
 }
 
+/// A label in flight, which later ones must neither cover nor repeat on its route.
+struct ShownLabel {
+    route: DotRoute,
+    text: String,
+    area: Area,
+}
+
 /// Appends the messages of one panel, except those whose route the panel does not show.
 pub(super) fn draw(
     messages: &mut Vec<DrawnMessage>,
+    drawing: &Drawing,
     paths: &MessagePaths,
     dots: &[Dot],
     lang: Lang,
 ) {
     let (corner_x, corner_y) = paths.corner;
     let fitting_labels = (paths.layout.content.width / (EMS_PER_LABEL * paths.em)) as u32;
-    let mut labels_left = fitting_labels.clamp(1, MAX_LABELS);
-    let mut shown_labels: Vec<(&Dot, String)> = Vec::new();
+    let max_labels = fitting_labels.clamp(1, MAX_LABELS) as usize;
+    let in_drawing = |curve: [Point; 3]| curve.map(|(x, y)| (x + corner_x, y + corner_y));
+    let mut shown_labels: Vec<ShownLabel> = Vec::new();
     for dot in dots {
-        let Some(mut curve) = paths.curve(dot.route) else { continue };
+        let Some(path) = paths.curve(dot.route) else { continue };
+        let is_arc = matches!(dot.route, DotRoute::Arc(..));
+        let label_path = in_drawing(if is_arc { paths.above_symbols(path) } else { path });
 
         // Only the close view of one Region has log indexes in its labels.
-        let is_close_view = matches!(dot.route, DotRoute::Arc(..) | DotRoute::FromApp(_));
-        let mut label = if labels_left > 0 {
+        let is_close_view = is_arc || matches!(dot.route, DotRoute::FromApp(_));
+        let mut curve = in_drawing(path);
+        let mut label = None;
+        if let Some(text) =
             labels::message_label(dot.content, paths.shows_indexes && is_close_view, lang)
-        } else {
-            None
-        };
-        // A message that waits to start is invisible, so its label does not count.
-        if let Some(text) = &label
-            && !dot.is_waiting()
+            && let pill = pill_area(&text, paths.em)
+            && let Some(clear_part) = clear_path::longest_clear_part(drawing, label_path, pill)
         {
-            // A message is a dot if its label would repeat or cover another one on its route.
-            let is_in_the_way = |(other, other_text): &(&Dot, String)| {
-                let is_near = (other.progress - dot.progress).abs() < MIN_LABEL_DISTANCE;
-                other.route == dot.route && (other_text == text || is_near)
+            // The message keeps this curve while it is a dot among other labels, or it would jump.
+            curve = clear_part;
+            let area = pill.moved(point_on_curve(curve, dot.progress));
+            let is_in_the_way = |other: &ShownLabel| {
+                other.area.overlaps(area) || (other.route == dot.route && other.text == text)
             };
-            if shown_labels.iter().any(is_in_the_way) {
-                label = None;
-            } else {
-                shown_labels.push((dot, text.clone()));
-                labels_left -= 1;
+            if dot.is_waiting() {
+                // The message is still invisible, so its label does not count.
+                label = Some(text);
+            } else if shown_labels.len() < max_labels && !shown_labels.iter().any(is_in_the_way) {
+                label = Some(text.clone());
+                shown_labels.push(ShownLabel { route: dot.route, text, area });
             }
         }
-        let is_labeled_arc = label.is_some() && matches!(dot.route, DotRoute::Arc(..));
-        if is_labeled_arc {
-            curve = paths.above_symbols(curve);
-        }
 
+        let has_trail = is_arc && label.is_some() && dot.content.is_vote() && !dot.is_waiting();
         let shapes = message_shapes(paths, dot, label, is_close_view);
-        let curve = curve.map(|(x, y)| (x + corner_x, y + corner_y));
-        let has_trail = is_labeled_arc && dot.content.is_vote() && !dot.is_waiting();
         let trail = has_trail.then(|| DrawingItem {
-            shape: Shape::Curve(curve),
+            shape: Shape::Curve(label_path),
             paint: Paint::outline(Color::Soft, Stroke::Thin),
             ..shapes[0].clone()
         });
@@ -266,9 +269,7 @@ fn message_shapes(
     let origin = (0.0, 0.0);
     if let Some(label) = label {
         let font = Font::small(if dot.is_slow { color } else { Color::Paper }).bold();
-        let is_bold = true;
-        let width = (width_in_ems(&label, is_bold) * font.ems + 0.9) * em;
-        add(Shape::Box(Area::centered_at(origin, width, 1.3 * em), 0.65 * em), background);
+        add(Shape::Box(pill_area(&label, em), 0.65 * em), background);
         add(font.text(&label, origin, em), Paint::fill(font.color));
     } else if let TrafficContent::Entries(_) = dot.content {
         let width = if is_close_view { 1.4 * em } else { 0.75 * em };
@@ -277,4 +278,11 @@ fn message_shapes(
         add(Shape::Glyph(Glyph::Circle, origin, 0.24 * em), Paint::fill(color));
     }
     shapes
+}
+
+/// The background of a message's label, around the origin.
+fn pill_area(label: &str, em: f64) -> Area {
+    let is_bold = true;
+    let width = (width_in_ems(label, is_bold) * Grid::SMALL_TEXT + 0.9) * em;
+    Area::centered_at((0.0, 0.0), width, 1.3 * em)
 }

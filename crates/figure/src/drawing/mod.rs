@@ -14,9 +14,11 @@
 
 mod application;
 mod caches;
+mod clear_path;
 mod components;
 mod file;
 mod item;
+mod leader_share;
 mod log_summary;
 mod log_window;
 mod still_log;
@@ -30,6 +32,7 @@ mod pd;
 mod pen;
 mod pd_records;
 mod rows;
+mod row_labels;
 mod stores;
 mod svg;
 mod labels;
@@ -117,7 +120,7 @@ impl Drawing {
     pub fn draw_messages(&self, dots: &[&[Dot]], lang: Lang) -> Vec<DrawnMessage> {
         let mut messages = Vec::new();
         for (paths, dots) in self.message_paths.iter().zip(dots) {
-            messages::draw(&mut messages, paths, dots, lang);
+            messages::draw(&mut messages, self, paths, dots, lang);
         }
         messages
     }

@@ -8,7 +8,7 @@
 use sim::store::Engine;
 use text::text;
 use view::EntityRef;
-use view::picture::{ClickTarget, PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span};
+use view::picture::{ClickTarget, Panel, PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span};
 use view::scene::SceneSubject;
 
 use super::item::{Area, Color, ControlRole, Depth, ExitAnimation, Paint, Point, Stroke};
@@ -58,7 +58,10 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         None if scene.subject == SceneSubject::Lookups => {
             pd_records::draw_addresses(pen, available)
         }
-        None => pd_records::draw_states(pen, available),
+        None => {
+            let available = draw_store_list_name(pen, available);
+            pd_records::draw_states(pen, available);
+        }
     }
     draw_remark(pen);
 }
@@ -100,6 +103,28 @@ fn draw_name(pen: &mut Pen<'_>, bar: Span, is_unavailable: bool) -> Span {
         pen.draw_text(("pd", 0, 1), "PD", (bar.left - 0.5 * em, y), font.align_right());
     }
     bar
+}
+
+/// Whether PD's remark is about its list of members, while its bar shows its list of stores. Each
+/// then needs its name, or "No record" and "Still listed" would seem to contradict each other.
+fn mixes_lists(panel: &Panel) -> bool {
+    let is_about_members = matches!(panel.pd_activity, Some(PdActivity::LearnerInTheWay(_)));
+    is_about_members && panel.region_detail.is_none() && panel.lookup.is_none()
+}
+
+/// Names the list of stores if any panel [mixes the lists](mixes_lists). Returns the part of `bar`
+/// that remains free.
+fn draw_store_list_name(pen: &mut Pen<'_>, bar: Span) -> Span {
+    if !pen.picture.panels.iter().any(mixes_lists) {
+        return bar;
+    }
+    let name = pen.lang.text("picture-in-store-list");
+    let font = Font::small(Color::Soft).align_left();
+    let padding = 0.5 * pen.em;
+    pen.draw_text(("list-name", 1, 0), name, (bar.left + padding, pen.layout.pd.middle()), font);
+
+    let used = padding + pen.text_width(name, font);
+    Span { left: bar.left + used, width: bar.width - used }
 }
 
 /// Places boxes in a row, each as near to its preferred place as it can be without overlap.
@@ -375,11 +400,20 @@ fn draw_remark(pen: &mut Pen<'_>) {
         return;
     }
 
-    let (color, wordings) = labels::pd_remark(activity, pen.lang);
+    let (color, mut wordings) = labels::pd_remark(activity, pen.lang);
+    if mixes_lists(pen.panel) {
+        for wording in &mut wordings {
+            *wording = text!(pen.lang, "picture-in-member-list", remark = wording.as_str());
+        }
+    }
     let left = layout.gutter.right();
     let right = layout.content.right();
     let font = Font::small(color).bold();
-    let text = pen.fitting_or_ellipsized(&wordings, font, right - left - em);
+    // The bubble reaches into the gutter only if no wording fits above the cards.
+    let text = match pen.first_fitting(&wordings, font, right - left - em) {
+        Some(text) => text.to_owned(),
+        None => pen.ellipsized(&wordings[wordings.len() - 1], font, layout.content.width - em),
+    };
 
     // A remark about one replica goes above that replica's card, and any other in the middle.
     let subject_column = match activity {

@@ -27,7 +27,8 @@ pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
     // Each entry would like to be above its card, and is at most as wide as an equal slot.
     let mut preferred = Vec::new();
     for (_, column, card) in pen.cards() {
-        let min_width = pen.text_width(&column.id_label(), font.bold()) + 0.9 * em;
+        let wordings = labels::store_ids(column, pen.lang);
+        let min_width = pen.text_width(&wordings[0], font.bold()) + 0.9 * em;
         let width = (0.7 * card.width).min(4.0 * em).max(min_width).min(slot_width - 0.2 * em);
         preferred.push((card.middle(), width));
     }
@@ -49,7 +50,8 @@ pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
         let card_id = card_id(column);
         let area = Area::centered_at((span.middle(), y), span.width, height);
         let font = Font::normal(color).sized(font.ems).bold();
-        let text = pen.ellipsized(&column.id_label(), font, span.width);
+        let text =
+            pen.fitting_or_ellipsized(&labels::store_ids(column, pen.lang), font, span.width);
         pen.draw_rect(("listed", card_id, 0), Depth::Mark, area, 0.4, paint);
         pen.draw_text(("listed", card_id, 1), &text, area.center(), font);
         if !has_address {
@@ -125,9 +127,8 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         if has_plain_state(column) && !is_highlighted(pen, column) {
             let named =
                 labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
-            // The bare state is the last resort, except for a removed store in a side-by-side view.
-            let allows_bare_state = !pen.is_contrast() || labels::can_return(column);
-            wordings = if allows_bare_state { [named, wordings].concat() } else { named };
+            // The bare state is the last resort.
+            wordings = [named, wordings].concat();
         }
         // A belief would seem to contradict a state beside it, unless it names its own stores. Only
         // its shortest wording can follow a name, as in "store 2: Up?".
@@ -163,6 +164,7 @@ fn lay_out_labels(
 
     let mut texts = Vec::new();
     let mut preferred = Vec::new();
+    let mut tight = Vec::new();
     for label in labels {
         let text = match level {
             Some(level) => label.wording(level).to_owned(),
@@ -182,7 +184,13 @@ fn lay_out_labels(
             text_width.max(label.cards.width.min(equal_share + 0.5 * em) - 0.4 * em)
         };
         preferred.push((label.cards.middle(), width));
+        tight.push((label.cards.middle(), text_width));
         texts.push(text);
+    }
+
+    // Beside a label that exceeds its share, the others may have no room to widen.
+    if preferred.iter().map(|(_, width)| width + gap).sum::<f64>() > available.width {
+        preferred = tight;
     }
     (texts, place_without_overlap(&preferred, available, gap))
 }

@@ -24,6 +24,9 @@ use super::{application, labels, log_window, replica_symbols};
 /// The height of a line of a note, in ems.
 const NOTE_LINE_HEIGHT: f64 = 1.1;
 
+/// A missing block is faint, so that the stack looks shorter.
+pub(super) const MISSING_OPACITY: f64 = 0.55;
+
 /// The vertical layout of a card in a close view: symbol, role, note and log, from top to bottom.
 /// A part that does not fit has no height.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -341,8 +344,7 @@ fn draw_log_stack(
         let block =
             pen.draw_rect(("block", member.store.0, entry_id), Depth::Mark, area, 0.25, paint);
         block.exit = exit;
-        // A missing block is faint, so that the stack looks shorter.
-        block.opacity = if is_missing { 0.55 } else { 1.0 };
+        block.opacity = if is_missing { MISSING_OPACITY } else { 1.0 };
         if shows_indexes && !is_missing {
             let name = ("index", member.store.0, entry_id);
             pen.draw_text(name, &index.to_string(), area.center(), Font::small(Color::Ink)).exit =

@@ -90,10 +90,6 @@ pub(super) fn draw(
             0.75 * outer_radius,
             Paint::outline(color, stroke),
         ),
-        // In a row of several Regions, a small dot says that the store leads some of them.
-        ReplicaState::Follower if member.leader_count > 0 => {
-            (("leads", region, store), Glyph::Circle, 0.45 * radius, Paint::fill(color))
-        }
         _ => return,
     };
     pen.draw_glyph(name, glyph, center, radius, paint).opacity = opacity;

@@ -10,16 +10,16 @@ use sim::store::Engine;
 use text::text;
 use view::EntityRef;
 use view::picture::{
-    Band, ClickTarget, Panel, PanelLayout, RegionHealth, ReplicaState, Row, RowMember, Span,
-    TableBlock,
+    Band, ClickTarget, Panel, PanelLayout, RegionHealth, ReplicaState, Row, RowMember, TableBlock,
 };
-use view::scene::{Grade, Layer};
+use view::scene::Layer;
 use view::state::links::LinkFault;
 
 use super::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke};
-use super::labels;
 use super::pen::{Font, MIN_CONTROL_PX, Pen, straight_curve};
 use super::replica_symbols::{self, DIMMED_OPACITY};
+use super::row_labels::{RowLabels, draw_table_status};
+use super::{labels, leader_share};
 
 /// The maximum height of a row, in ems.
 const MAX_ROW_HEIGHT: f64 = 3.6;
@@ -103,20 +103,23 @@ fn block_height(block: &TableBlock, row_height: f64, text_lines: f64) -> f64 {
 /// Draws every block with its rows.
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let panel = pen.panel;
-    let id_width = id_column_width(pen);
+    let bands = block_bands(panel, pen.em);
+    // All rows are equally high.
+    let row_height = bands.iter().flat_map(|(_, rows)| rows).next().map_or(0.0, |row| row.height);
+    let row_labels = RowLabels::new(pen, row_height);
     // Uneventful rows are only dimmed if some row in the picture is worth attention.
     let has_notable_row = pen.picture.panels.iter().flat_map(Panel::rows).any(|row| !row.is_quiet);
 
     let mut used_labels = Vec::new();
-    let blocks = panel.blocks.iter().zip(block_bands(panel, pen.em));
+    let blocks = panel.blocks.iter().zip(bands);
     for (block_index, (block, (block_band, row_bands))) in blocks.enumerate() {
-        draw_table_status(pen, block_index, block, block_band, id_width);
+        draw_table_status(pen, block_index, block, block_band, row_labels.width);
         for (row, band) in block.rows.iter().zip(row_bands) {
             if row.regions.is_empty() {
                 continue;
             }
             let is_dimmed = has_notable_row && row.is_quiet;
-            draw_row_id(pen, row, band, id_width);
+            row_labels.draw(pen, row, band);
             draw_row_line(pen, row, band, is_dimmed);
             draw_replicas(pen, row, band, is_dimmed, &mut used_labels);
             // On a broken row, the note would read as the reason.
@@ -126,6 +129,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         }
     }
     draw_legend(pen, &used_labels);
+    leader_share::draw_legend(pen);
 }
 
 /// Explains one unusual symbol below the cards, if they were too narrow for its label. It takes the
@@ -161,125 +165,6 @@ fn draw_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
     pen.draw_text(("legend", 0, 0), text, (right, y), font);
     // No Region has the ID 0, so the symbol's keys are its own.
     replica_symbols::draw(pen, 0, member, center, 0.5 * em, 1.0);
-}
-
-/// The width that the Regions' IDs take in the gutter, or 0 if they are left out: a narrow gutter
-/// keeps its room for the tables' names, and a real cluster's picture has no single Regions.
-fn id_column_width(pen: &Pen<'_>) -> f64 {
-    let font = Font::small(Color::Soft).bold();
-    let widths = pen.panel.rows().map(|row| pen.text_width(&labels::row_number(row), font));
-    let width = widths.fold(0.0, f64::max) + 0.5 * pen.em;
-    let has_room = pen.layout.gutter.width - width >= 4.15 * pen.em;
-    if has_room && !pen.picture.is_from_files { width } else { 0.0 }
-}
-
-/// Draws a table's name in the gutter, and as many lines of its status as fit, the worst first.
-fn draw_table_status(
-    pen: &mut Pen<'_>,
-    block_index: usize,
-    block: &TableBlock,
-    band: Band,
-    id_width: f64,
-) {
-    let Pen { em, lang, layout, .. } = *pen;
-    let span = Span { left: layout.gutter.left, width: layout.gutter.width - id_width - 0.25 * em };
-
-    // If all panels of a contrast have lost the same number of writes, the story's text says so
-    // once, and the status leaves it out.
-    let differs = |panel: &Panel| panel.blocks[block_index].lost_writes != block.lost_writes;
-    let shows_losses = !pen.is_contrast() || pen.picture.panels.iter().any(differs);
-    let mut status = labels::table_status(block, shows_losses, lang);
-
-    // The block of a single table is a button that selects it.
-    if let [(table, name)] = &block.tables[..] {
-        let full_status: Vec<_> = status.iter().map(|line| line.wordings[0].clone()).collect();
-        let label = format!("{name}: {}", lang.list(&full_status));
-        let target = ClickTarget::Entity(EntityRef::Table(*table));
-        pen.add_control(ControlRole::Button, target, label, Area::new(span, band));
-    }
-
-    let worst = trim_status(pen, &mut status, band);
-
-    // The items' keys have the table's ID. A block without tables gets an ID near `u64::MAX`
-    // instead, which no table has.
-    let id = block.tables.first().map_or(u64::MAX - block_index as u64, |(table, _)| table.0);
-    let name_y = band.middle() - status.len() as f64 * PanelLayout::LINE_HEIGHT * em / 2.0;
-    // Without a line of status, the name itself shows the worst grade.
-    let name_grade = if status.is_empty() { worst } else { Grade::Good };
-    let (name, font) = table_title(pen, block, name_grade, span.width);
-    pen.draw_text(("table", id, 0), &name, (span.left, name_y), font.align_left());
-    let mut widest_line: f64 = 0.0;
-    for (index, line) in status.iter().enumerate() {
-        let y = name_y + (index + 1) as f64 * PanelLayout::LINE_HEIGHT * em;
-        let font = Font::small(line.grade.into()).bold();
-        let text = pen.fitting_or_ellipsized(&line.wordings, font, span.width);
-        pen.draw_text(("status", id, index as u64), &text, (span.left, y), font.align_left());
-        widest_line = widest_line.max(pen.text_width(&text, font));
-    }
-
-    // A status that comes close to the Regions' IDs would be read with them, as in "TiFlash 0% 60".
-    if id_width > 0.0 && widest_line > span.width - 0.8 * em {
-        let x = span.right() + 0.17 * em;
-        let paint = Paint::outline(Color::Dim, Stroke::Thin);
-        pen.draw_line(("status-rule", id, 0), (x, band.top), (x, band.bottom()), paint);
-    }
-}
-
-/// Sorts a table's status lines, the worst first, and keeps those that fit into `band` below the
-/// table's name. Returns the worst grade, even if its line did not fit.
-fn trim_status(pen: &Pen<'_>, status: &mut Vec<labels::StatusLine>, band: Band) -> Grade {
-    // A healthy table gets one line of status, or two in a scene about particular tables.
-    if status.iter().all(|line| line.grade == Grade::Good) {
-        status.truncate(if pen.picture.scene.tables().is_empty() { 1 } else { 2 });
-    }
-    status.stable_sort_by_key(|line| std::cmp::Reverse(line.grade));
-    let worst = status.first().map_or(Grade::Good, |line| line.grade);
-
-    let em = pen.em;
-    let max_lines = ((band.height + 0.3 * em) / (PanelLayout::LINE_HEIGHT * em)).max(1.0) as usize;
-    // The name takes one of the lines.
-    status.truncate(max_lines - 1);
-    worst
-}
-
-/// A block's name, cut to `max_width`, and its font. A bad `grade` adds its sign and its color.
-fn table_title(pen: &Pen<'_>, block: &TableBlock, grade: Grade, max_width: f64) -> (String, Font) {
-    let mut name = labels::table_name(block, pen.lang);
-    let normal_font = Font::normal(Color::Ink).bold();
-    let font = if block.tables.is_empty() && block.caption.is_none() {
-        Font::small(Color::Soft)
-    } else if grade != Grade::Good {
-        name = format!("{} {name}", labels::grade_sign(grade));
-        Font::small(grade.into()).bold()
-    } else if pen.text_width(&name, normal_font) > max_width {
-        Font::small(Color::Ink).bold()
-    } else {
-        normal_font
-    };
-    (pen.ellipsized(&name, font, max_width), font)
-}
-
-/// Draws a row's Region ID, or its number of Regions. A click on it opens the close view.
-/// `width` is 0 if the gutter leaves the IDs out.
-fn draw_row_id(pen: &mut Pen<'_>, row: &Row, band: Band, width: f64) {
-    if width == 0.0 {
-        return;
-    }
-    let region = row.regions[0];
-    let right = pen.layout.gutter.right();
-    let color = if row.health == RegionHealth::Broken { Color::Broken } else { Color::Soft };
-    let font = Font::small(color).bold().align_right();
-    let position = (right - 0.4 * pen.em, band.middle());
-    pen.draw_text(("row", region.0, 0), &labels::row_number(row), position, font);
-
-    let area = Area::new(Span { left: right - width, width }, band);
-    let label = labels::describe_row(row, pen.lang);
-    pen.add_control(
-        ControlRole::Button,
-        ClickTarget::Entity(EntityRef::Region(region)),
-        label,
-        area,
-    );
 }
 
 /// Joins each of a row's replicas with the previous one of its network partition. A line is red and
@@ -467,14 +352,9 @@ fn draw_symbol(
         let mask_radius = if member.state.leads() { radius } else { 0.72 * radius };
         pen.draw_glyph(name, Glyph::Circle, center, mask_radius, Paint::fill(Color::Card));
     }
-    replica_symbols::draw(
-        pen,
-        region,
-        member,
-        center,
-        radius,
-        if is_dimmed { DIMMED_OPACITY } else { 1.0 },
-    );
+    let opacity = if is_dimmed { DIMMED_OPACITY } else { 1.0 };
+    replica_symbols::draw(pen, region, member, center, radius, opacity);
+    leader_share::draw(pen, row, member, center, radius, opacity);
 }
 
 /// Labels a kind of symbol the first time that there is room for it, so that the picture needs no
@@ -519,8 +399,7 @@ fn symbol_wordings(pen: &Pen<'_>, member: &RowMember) -> Vec<String> {
     if is_ordinary(member) && pen.picture.is_from_files && !member.is_learner {
         // A real cluster's files do not tell which voter leads now.
         vec![lang.text("picture-voter").to_owned()]
-    } else if member.state == ReplicaState::Follower && member.leader_count > 0 {
-        // In a row of several Regions, the store leads some of them.
+    } else if leader_share::leads_some(member) {
         let count = member.leader_count;
         vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
     } else {

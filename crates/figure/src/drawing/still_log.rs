@@ -1,6 +1,6 @@
 //! Draws the Raft log of a replica that does not follow its leader. The other stacks move up with
-//! the leader's log. This one shows the end of the replica's own log, so it changes only when that
-//! log does.
+//! the leader's log. This one shows the end of the replica's own log, and above it a few dashed
+//! blocks for all that it lacks.
 
 use text::text;
 use view::picture::{RegionDetail, ReplicaLog, RowMember};
@@ -10,11 +10,14 @@ use super::item::{Color, Depth, ExitAnimation, Paint, Stroke};
 use super::log_summary::{LogOffset, LogSummary, MAX_STRANDED_BLOCKS};
 use super::log_window::INIT_LOG_INDEX;
 use super::pen::{Font, Pen};
-use super::region_detail::{ReplicaLayout, block_area, entry_id, stack_size};
+use super::region_detail::{MISSING_OPACITY, ReplicaLayout, block_area, entry_id, stack_size};
 use super::replica_symbols;
 
 /// A replica that lacks no more entries than this may merely be behind a slow link.
 const MAX_ENTRIES_IN_FLIGHT: u64 = 5;
+
+/// The most dashed blocks on a stack. The replica's note has the true number.
+const MAX_MISSING_BLOCKS: u64 = 2;
 
 #[derive(Clone, Copy)]
 pub(super) struct StillLog {
@@ -48,7 +51,7 @@ impl StillLog {
     }
 
     /// Draws the last committed entries, and above them the first uncommitted ones and their
-    /// number.
+    /// number, or else the first missing ones.
     pub(super) fn draw(
         self,
         pen: &mut Pen<'_>,
@@ -64,7 +67,12 @@ impl StillLog {
         // The number takes the top places of the stack, if that leaves two for blocks.
         let label_places = (0.85 * pen.em / pitch).ceil() as u64;
         let has_label = log.own_uncommitted > 0 && capacity >= label_places + 2;
-        let places = if has_label { capacity - label_places } else { capacity };
+        let missing = if log.own_uncommitted > 0 {
+            0
+        } else {
+            self.behind.min(MAX_MISSING_BLOCKS).min(capacity / 2)
+        };
+        let places = capacity - if has_label { label_places } else { missing };
         let top_index =
             last_kept + log.own_uncommitted.min(MAX_STRANDED_BLOCKS).min(places.div_ceil(2));
         let newest_first = (INIT_LOG_INDEX + 1..=top_index).rev();
@@ -95,6 +103,13 @@ impl StillLog {
                 )
                 .exit = exit;
             }
+        }
+
+        for offset in 0..missing {
+            let name = ("block", member.store.0, entry_id(detail, log.last_index + 1 + offset));
+            let area = block_area(pen, member, body, indexes.len() as u64 + offset, pitch);
+            let paint = Paint::outline(Color::Warn, Stroke::Dashed);
+            pen.draw_rect(name, Depth::Mark, area, 0.25, paint).opacity = MISSING_OPACITY;
         }
 
         if has_label {

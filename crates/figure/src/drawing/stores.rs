@@ -171,8 +171,9 @@ fn draw_lost_zone(pen: &mut Pen<'_>, column: &Column, card: Span) {
 fn draw_name_and_switch(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     let column = &pen.panel.columns[column_index];
 
-    // A real cluster's cards can be taller than the window, so the name is repeated on top.
-    if pen.picture.is_from_files {
+    // A real cluster's cards can be taller than the window. Only then is the name repeated on top.
+    const LOW_WINDOW_PX: f64 = 600.0;
+    if pen.picture.is_from_files && pen.layout.body.height > LOW_WINDOW_PX {
         let wordings = [column.name(), column.id_label()];
         let position = (card.middle(), pen.layout.body.top - 0.9 * pen.em);
         let font = Font::small(Color::Ink).bold();

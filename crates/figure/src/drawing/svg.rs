@@ -225,6 +225,10 @@ impl PathData {
                 self.add('M', &[x, y - r])
                     .add('A', &[r, r, 0.0, large_arc_flag, 1.0, x + r * sin, y - r * cos])
             }
+            Glyph::Sector(share) => {
+                self.glyph(Glyph::Timer(share), (x, y), radius);
+                self.add('L', &[x, y]).add('z', &[])
+            }
             Glyph::Shard(quarter) => {
                 // A triangle at the center. The quarters count clockwise from the upper right one.
                 let right = if quarter < 2 { r } else { -r };

@@ -1,0 +1,70 @@
+//! Shows who leads in a row of several Regions. A store's symbol has a filled sector for its share
+//! of the leaders, so the sectors of a row add up to one leader's filled circle.
+
+use text::text;
+use view::picture::{ReplicaState, Row, RowMember};
+
+use super::item::{Color, Glyph, Paint, Point};
+use super::pen::{Font, Pen};
+use super::replica_symbols;
+
+/// A share of the symbol's outer radius. The sector stays clear of the outline, unlike the half
+/// circle of a replica in a joint state.
+const SECTOR_RADIUS: f64 = 0.58;
+
+/// Whether a member leads some of its row's Regions, but not all.
+pub(super) fn leads_some(member: &RowMember) -> bool {
+    member.state == ReplicaState::Follower && member.leader_count > 0
+}
+
+/// Draws a member's sector, if it has one, into its symbol of this outer `radius`.
+pub(super) fn draw(
+    pen: &mut Pen<'_>,
+    row: &Row,
+    member: &RowMember,
+    center: Point,
+    radius: f64,
+    opacity: f64,
+) {
+    if leads_some(member) {
+        let name = ("leads", row.regions[0].0, member.store.0);
+        let paint = Paint::fill(Color::Kv);
+        pen.draw_glyph(name, sector(row, member), center, SECTOR_RADIUS * radius, paint).opacity =
+            opacity;
+    }
+}
+
+fn sector(row: &Row, member: &RowMember) -> Glyph {
+    Glyph::Sector(member.leader_count as f64 / row.regions.len() as f64)
+}
+
+/// Explains the panel's first sector above the tables' names, unless a remark of PD or a lookup may
+/// reach there.
+pub(super) fn draw_legend(pen: &mut Pen<'_>) {
+    let Pen { em, layout, panel, lang, .. } = *pen;
+    if panel.pd_activity.is_some() || panel.lookup.is_some() || pen.is_contrast() {
+        return;
+    }
+    let mut members =
+        panel.rows().flat_map(|row| row.members.iter().map(move |member| (row, member)));
+    let Some((row, member)) = members.find(|(_, member)| leads_some(member)) else { return };
+
+    let radius = 0.65 * em;
+    let y = layout.pd_gap.middle();
+    let center = (layout.gutter.left + 0.5 * em, y);
+    // No Region has this ID, so the symbol's keys are its own.
+    replica_symbols::draw(pen, u64::MAX, member, center, radius, 1.0);
+    let paint = Paint::fill(Color::Kv);
+    pen.draw_glyph(
+        ("share-legend", 0, 0),
+        sector(row, member),
+        center,
+        SECTOR_RADIUS * radius,
+        paint,
+    );
+
+    let text =
+        text!(lang, "picture-leads-share", count = member.leader_count, all = row.regions.len());
+    let font = Font::small(Color::Soft).align_left();
+    pen.draw_text(("share-legend", 0, 1), &text, (layout.gutter.left + 1.3 * em, y), font);
+}
