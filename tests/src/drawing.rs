@@ -50,6 +50,13 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
     faults
 }
 
+/// A fault for each text that is cut short. Only the names that users choose may be too long.
+pub fn shortened_texts(drawing: &Drawing) -> impl Iterator<Item = String> {
+    // After a space, the dots are a sign of their own: an address that does not answer.
+    let shortened = drawing.texts().filter(|text| text.ends_with('…') && !text.ends_with(" …"));
+    shortened.map(|text| format!("“{text}” is cut short"))
+}
+
 /// Whether the name of a role is not clearly nearer to the replica above it than to the next below.
 fn is_between_replicas(text: &TextShape, drawing: &Drawing) -> bool {
     if !["Leader", "Follower", "Learner"].contains(&text.content.as_str()) {

@@ -90,24 +90,18 @@ fn check_live(moment: &Moment, address: &str, place: &str, faults: &mut Vec<Stri
     }
 }
 
-/// Every step can be read in every format and language, shows the Region that it names, and can be
-/// told from the step before it by its picture alone, unless charts take the picture's place.
+/// In every format, a step shows the Region that it names, and can be told from the step before it
+/// by its picture alone, unless charts take the picture's place.
 fn check_scenes(story: &Story, faults: &mut Vec<String>) {
     for format in SceneFormat::ALL {
         let mut before: Option<Drawing> = None;
         for moment in &story.moments {
             let place = format!("{}, “{}”, {format:?}", story.id, moment.title.en);
-            let pictures = Lang::ALL.map(|lang| (moment.picture(format.size(), lang), lang));
-            if moment.scene.region().is_some_and(|it| pictures[0].0.scene.region() != Some(it)) {
+            let picture = moment.picture(format.size(), Lang::En);
+            if moment.scene.region().is_some_and(|it| picture.scene.region() != Some(it)) {
                 faults.push(format!("{place}: lacks the Region that it opens"));
             }
-            let [drawing, chinese] =
-                pictures.map(|(picture, lang)| Drawing::from_picture(&picture, lang));
-            for fault in
-                [&drawing, &chinese].iter().flat_map(|it| tests::drawing::faults(it, format.size()))
-            {
-                faults.push(format!("{place}: {fault}"));
-            }
+            let drawing = Drawing::from_picture(&picture, Lang::En);
             let is_shown = !moment.scene.layers.has(Layer::Monitoring);
             if is_shown && before.is_some_and(|before| !is_told_apart(&before, &drawing)) {
                 faults.push(format!("{place}: looks like the step before"));

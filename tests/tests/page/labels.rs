@@ -16,10 +16,10 @@ use view::state::write_bars::write_bars;
 use view::state::write_counts::WriteCounts;
 use view::{ClusterView, EntityRef, Lang, Projector};
 
-const DESKTOP: Size = Size::new(1_345, 579);
+pub(super) const DESKTOP: Size = Size::new(1_345, 579);
 pub(super) const STOCK: RegionId = RegionId(60);
 pub(super) const CLOSE: ZoomLevel = ZoomLevel::Region(STOCK);
-const BOTH_DISTANCES: [ZoomLevel; 2] = [CLOSE, ZoomLevel::Cluster];
+pub(super) const BOTH_DISTANCES: [ZoomLevel; 2] = [CLOSE, ZoomLevel::Cluster];
 
 /// The front page's cluster, in the release with the bug. TiKV 1 leads Region 60, and TiKV 5 is
 /// behind a slow link.
@@ -70,7 +70,7 @@ impl Play {
         self.wait(0);
     }
 
-    fn picture(&self, scene: &Scene, size: Size) -> Picture {
+    pub(super) fn picture(&self, scene: &Scene, size: Size) -> Picture {
         let detail = RaftDetail::from_cluster(self.cluster(), &self.view, scene);
         let input = PanelInput { cluster: 0, view: &self.view, detail: &detail, heading: None };
         compose(&[input], scene, &PictureFocus::default(), size)
@@ -550,6 +550,39 @@ fn a_follower_with_a_full_disk_says_that_it_takes_no_new_writes() {
     let play = Play::after("fill disk of 2 to 100%; wait 10s; fill disk of 1 to 100%; wait 10s");
     let texts = play.texts(CLOSE);
     assert_eq!(texts.matches("Follower | takes no new writes").count(), 2, "{texts}");
+}
+
+#[test]
+fn a_new_leader_is_not_behind_while_it_learns_what_is_committed() {
+    let mut play = Play::after("fill disk of 2 to 100%; wait 20s; fill disk of 1 to 100%");
+    for _ in 0..100 {
+        play.wait(200);
+        let texts = play.texts(CLOSE);
+        let note = texts.split(" | ").skip_while(|text| *text != "Leader").nth(1);
+        assert!(note.is_none_or(|note| !note.contains("behind")), "{texts}");
+    }
+    assert_eq!(play.cluster().leader_of(STOCK).map(|leader| leader.store()), Some(StoreId(5)));
+}
+
+#[test]
+fn a_replica_that_is_far_behind_has_a_lower_stack() {
+    let play = Play::after("pause store 2; wait 20s");
+    assert!(play.blocks_on(2) < play.blocks_on(1));
+}
+
+#[test]
+fn a_row_of_several_regions_explains_its_count_and_its_leaders() {
+    let scenario = library::load("tikv-18440").expect("it is in the library");
+    let mut play = Play::after("");
+    play.run = Run::from_releases(scenario, &[sim::Release::V8_5_2], None).expect("it can be run");
+    play.projector = Projector::default();
+    play.wait(SECOND);
+
+    let picture = play.picture(&Scene::default(), Size::new(932, 474));
+    let drawing = Drawing::from_picture(&picture, Lang::En);
+    let texts: Vec<_> = drawing.texts().collect();
+    assert!(texts.iter().any(|text| text.starts_with("leads ")), "{texts:?}");
+    assert!(texts.windows(2).any(|lines| lines == ["5", "Regions"]), "{texts:?}");
 }
 
 #[test]

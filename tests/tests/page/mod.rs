@@ -3,12 +3,14 @@
 mod actions;
 mod advice;
 mod clients;
+mod drawings;
 mod evidence;
 mod exports;
 mod figure;
 mod first_view;
 mod judgement;
 mod labels;
+mod message_labels;
 mod playground;
 mod precheck;
 mod runbook;

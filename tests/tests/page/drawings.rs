@@ -1,0 +1,139 @@
+//! The drawing of every step of every story, tour and lesson can be read. With `ALL_SCREENS=1`, the
+//! live pictures are checked in more windows, and also in Chinese.
+
+use figure::moment::{SceneFormat, thumbnail};
+use figure::{Moment, Story};
+use scenario::library;
+use tests::drawing::{faults, shortened_texts};
+use view::Lang;
+use view::picture::Size;
+
+/// The live picture in windows of 1366×768 and 390×844: on the front page, and beside the panel of
+/// the lab or of a lesson.
+const USUAL_SIZES: [Size; 5] = [
+    Size::new(1_276, 460),
+    Size::new(932, 474),
+    Size::new(911, 564),
+    Size::new(364, 474),
+    Size::new(364, 338),
+];
+
+/// The same in larger windows, on a tablet, on a small phone, and above an open drawer.
+const OTHER_SIZES: [Size; 8] = [
+    Size::new(1_800, 720),
+    Size::new(1_345, 579),
+    Size::new(984, 594),
+    Size::new(720, 600),
+    Size::new(620, 460),
+    Size::new(336, 480),
+    Size::new(911, 320),
+    Size::new(932, 276),
+];
+
+/// The sizes and languages in which a moment is checked.
+fn screens(moment: &Moment) -> Vec<(Size, Lang)> {
+    let wants_all = std::env::var_os("ALL_SCREENS").is_some();
+    let mut screens = Vec::new();
+    for lang in Lang::ALL {
+        let mut sizes = Vec::new();
+        if wants_all || lang == Lang::En {
+            sizes.extend(USUAL_SIZES);
+        }
+        if wants_all {
+            sizes.extend(OTHER_SIZES);
+        }
+        // A live page shows one release at a time if both do not fit.
+        sizes.retain(|size| size.fits_panels(moment.panels.len()));
+        sizes.extend(SceneFormat::ALL.map(SceneFormat::size));
+        screens.extend(sizes.into_iter().map(|size| (size, lang)));
+    }
+    screens
+}
+
+/// Plays a scenario of the library without its cures and solutions, which have no drawings.
+fn play_story(id: &str) -> Story {
+    let mut scenario = library::load(id).expect("it is in the library");
+    scenario.steps.retain(|step| !step.optional);
+    Story::from_scenario(&scenario)
+}
+
+fn assert_legible(ids: impl Iterator<Item = &'static str>) {
+    let mut found = Vec::new();
+    for story in ids.map(play_story) {
+        assert!(!story.moments.is_empty(), "{}", story.id);
+        let task = story.task.iter().map(|task| &task.start);
+        for moment in story.moments.iter().chain(task) {
+            let mut drawings = Vec::new();
+            for (size, lang) in screens(moment) {
+                drawings.push((moment.drawing(size, lang), size, lang));
+            }
+            if story
+                .causes
+                .iter()
+                .any(|cause| story.scenario.steps[cause.step].title == moment.title)
+            {
+                let size = Size::new(350, 240);
+                drawings.extend(Lang::ALL.map(|lang| (thumbnail(moment, lang), size, lang)));
+            }
+
+            for (drawing, size, lang) in drawings {
+                let Size { width, height, .. } = size;
+                let place =
+                    format!("{}, “{}”, {width}×{height}, {lang:?}", story.id, moment.title.en);
+                for fault in faults(&drawing, size).into_iter().chain(shortened_texts(&drawing)) {
+                    found.push(format!("{place}: {fault}"));
+                }
+            }
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn a_long_table_name_is_wrapped_before_it_is_cut() {
+    let file = "scenario names\nreleases 8.5.8\nstore 1,2,3 tikv\n\
+                table shop.customer_address regions 1\ntable shop.customeraddress regions 1\n\
+                step\nlook all on 1\nwait 1s\n";
+    let story = Story::from_scenario(&scenario::Scenario::parse("", file).expect("it is valid"));
+
+    let drawing = story.moments[0].drawing(Size::new(364, 474), Lang::En);
+
+    let texts = drawing.texts().collect::<Vec<_>>().join(" | ");
+    assert!(texts.contains("customer_ | address"), "{texts}");
+    assert_eq!(shortened_texts(&drawing).count(), 1, "{texts}");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn each_step_of_an_incident_is_legible() {
+        assert_legible(library::incident_ids());
+    }
+
+    #[test]
+    fn each_step_of_the_tour_and_of_a_lesson_is_legible() {
+        assert_legible(library::tour_ids().chain(library::LESSONS.iter().copied()));
+    }
+
+    #[test]
+    fn the_story_of_18440_names_its_lists_and_counts() {
+        let story = play_story("tikv-18440");
+        let texts = |moment: &Moment| {
+            let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
+            drawing.texts().collect::<Vec<_>>().join(" ")
+        };
+        let [.., lookups, ending] = &story.moments[..] else { panic!("it has nine steps") };
+
+        for (moment, words) in [
+            (ending, "Store list: No record"),
+            (ending, "Member list: “Still listed"),
+            (ending, "stock ✓ Writes ✕ TiFlash"),
+            (ending, "stock ✓ Writes ✓ TiFlash"),
+            (lookups, " times"),
+        ] {
+            assert!(texts(moment).contains(words), "no “{words}” in {}", texts(moment));
+        }
+        assert!(!texts(lookups).contains('×'), "{}", texts(lookups));
+    }
+}
