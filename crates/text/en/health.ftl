@@ -36,6 +36,7 @@ advice-no-tiflash = { $count ->
     [one] { $tables } has no working TiFlash replica
    *[other] { $tables } have no working TiFlash replica
 }
+advice-lost-rows = Rows of { $tables } are lost, because Regions are created empty.
 advice-lost-writes = { $count ->
     [one] { $count } acknowledged write is lost.
    *[other] { $count } acknowledged writes are lost.

@@ -32,6 +32,7 @@ advice-unwritable = { $tables } 无法写入
 advice-no-tiflash = { $count ->
    *[other] { $tables } 没有可用的 TiFlash 副本
 }
+advice-lost-rows = 有 Region 被重建为空，{ $tables } 因此丢失数据行。
 advice-lost-writes = { $count ->
    *[other] 丢失 { $count } 次已确认的写入。
 }

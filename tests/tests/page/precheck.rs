@@ -91,6 +91,19 @@ fn store_not_up(issues: &[HealthIssue]) -> Option<(StoreId, Option<StoreStatus>)
 }
 
 #[test]
+fn advice_that_creates_a_region_empty_says_which_table_loses_rows() {
+    let mut run = quiet();
+    ask(&mut run, "stop store 1,2,3");
+    pass(&mut run, MINUTE);
+    let found = advice(&run);
+    let warnings = |index: usize| {
+        AdviceText::from_advice(&found[index], Lang::En).warnings(None, Lang::En).concat()
+    };
+    assert_eq!(warnings(0), "");
+    assert!(warnings(1).contains("Rows of test.t"), "{found:?}");
+}
+
+#[test]
 fn a_quiet_cluster_is_healthy_once_its_leaders_have_reported() {
     let mut run = cluster("");
     assert!(issues(&run).contains(&HealthIssue::UnknownToPd(TABLE)), "{:?}", issues(&run));

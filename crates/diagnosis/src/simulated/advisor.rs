@@ -22,6 +22,8 @@ pub struct Advice {
     pub gives_up: Vec<StoreId>,
     /// Acknowledged writes that are lost by it.
     pub lost_writes: u64,
+    /// The tables that lose rows by it, because Regions of theirs are created empty.
+    pub emptied_tables: Vec<String>,
     /// How the whole cluster ended.
     pub ending: Ending,
 }

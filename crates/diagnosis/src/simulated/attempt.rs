@@ -58,6 +58,8 @@ struct Baseline {
     at: Millis,
     given_up: BTreeSet<StoreId>,
     lost_writes: u64,
+    /// See [`CureAttempt::empty_region_counts`].
+    empty_regions: Vec<usize>,
 }
 
 impl CureAttempt {
@@ -144,6 +146,7 @@ impl CureAttempt {
             at: now,
             given_up: self.cluster.given_up_stores().collect(),
             lost_writes: self.cluster.client_stats().lost(),
+            empty_regions: self.empty_region_counts().collect(),
         });
         now
     }
@@ -290,6 +293,12 @@ impl CureAttempt {
         self.cluster.given_up_stores().filter(is_new)
     }
 
+    /// For each table in TiDB's order, how many of its Regions recoveries have created empty.
+    fn empty_region_counts(&self) -> impl Iterator<Item = usize> {
+        let stats = self.cluster.client_stats();
+        self.cluster.tidb().tables().map(|table| stats.created_empty_in(table.id))
+    }
+
     /// The result of an attempt that has helped.
     fn current_advice(&self) -> Advice {
         let start = self.baseline.as_ref().expect("an attempt that has ended has begun");
@@ -305,12 +314,17 @@ impl CureAttempt {
             }
         }
 
+        let counts = self.empty_region_counts().zip(&start.empty_regions);
+        let tables = self.cluster.tidb().tables().zip(counts);
+        let emptied = tables.filter(|(_, (now, before))| now > *before);
+
         Advice {
             steps: self.steps.clone(),
             cures: self.tried_cures.clone(),
             takes_ms: self.cluster.now().since(start.at),
             gives_up: gives_up.into_iter().collect(),
             lost_writes: self.cluster.client_stats().lost() - start.lost_writes,
+            emptied_tables: emptied.map(|(table, _)| table.name.clone()).collect(),
             ending: self.ending.clone(),
         }
     }

@@ -19,6 +19,8 @@ pub struct AdviceText {
     pub takes_ms: u64,
     /// How many acknowledged writes the repair lost in the copy.
     pub lost_writes: u64,
+    /// The tables that lost rows in the copy, because Regions of theirs were created empty.
+    pub emptied_tables: Vec<String>,
     /// Whether the whole copy ended healthy.
     pub ends_healthy: bool,
     /// What worked in the copy and after how long, as a clause.
@@ -34,6 +36,7 @@ impl AdviceText {
             gives_up: advice.gives_up.iter().map(|store| store.0).collect(),
             takes_ms: advice.takes_ms,
             lost_writes: advice.lost_writes,
+            emptied_tables: advice.emptied_tables.clone(),
             ends_healthy: advice.ending.healthy_after_ms.is_some(),
             result: result_clause(advice, lang),
             still_broken: broken_clauses(&advice.ending, lang),
@@ -61,6 +64,10 @@ impl AdviceText {
         }
         if self.lost_writes > 0 {
             warnings.push(text!(lang, "advice-lost-writes", count = self.lost_writes));
+        }
+        if !self.emptied_tables.is_empty() {
+            let tables = short_list(lang, &self.emptied_tables);
+            warnings.push(text!(lang, "advice-lost-rows", tables));
         }
         warnings
     }

@@ -73,10 +73,11 @@ impl Remedy {
         for group in group_by(trials, ending) {
             let text = &group[0].text;
             let releases = releases_of(&group);
+            let warnings = text.warnings(releases.as_deref(), lang);
             results.push(TrialResult {
                 sentence: text.result_sentence(releases.as_deref(), lang),
-                is_good: text.ends_healthy && text.lost_writes == 0,
-                warnings: text.warnings(releases.as_deref(), lang),
+                is_good: text.ends_healthy && warnings.is_empty(),
+                warnings,
             });
         }
 
