@@ -30,6 +30,7 @@ advice-ends-writable = writes work after { $time }
 advice-ends-cured = this problem is gone after { $time }
 advice-still-broken = Still broken: { $faults }.
 advice-still-broken-in = Still broken in { $releases }: { $faults }.
+advice-also-takes = Further steps: { $repairs }.
 advice-and = { $first }; { $next }
 advice-unwritable = { $tables } cannot be written
 advice-no-tiflash = { $count ->

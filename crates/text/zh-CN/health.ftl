@@ -27,6 +27,7 @@ advice-ends-writable = { $time } 后写入恢复
 advice-ends-cured = { $time } 后这个问题消失
 advice-still-broken = 仍有故障：{ $faults }。
 advice-still-broken-in = { $releases } 中仍有故障：{ $faults }。
+advice-also-takes = 还需要：{ $repairs }。
 advice-and = { $first }；{ $next }
 advice-unwritable = { $tables } 无法写入
 advice-no-tiflash = { $count ->

@@ -43,12 +43,13 @@ fn remedy_item(remedy: &Remedy, lang: Lang) -> Html {
 
 fn trial_result(result: &TrialResult) -> Html {
     html! {
-        <>
+        <div class="trial-result">
             <p class={classes!(result.is_good.then_some("trial-good"))}>{ &result.sentence }</p>
+            if let Some(repairs) = &result.other_repairs { <p>{ repairs }</p> }
             { for result.warnings.iter().map(|warning| html! {
                 <p class="trial-warning">{ warning }</p>
             }) }
-        </>
+        </div>
     }
 }
 

@@ -1,6 +1,7 @@
 //! Words "What helps": the advice for several clusters, grouped into remedies. What the clusters
 //! share is said once, and a release is named only where they differ.
 
+use diagnosis::simulated::PlayableCure;
 use text::text;
 use tool_output::answer::{Advice, AdviceText};
 
@@ -22,6 +23,8 @@ pub struct Remedy {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrialResult {
     pub sentence: String,
+    /// Names the repairs that the result took besides the one in the title.
+    pub other_repairs: Option<String>,
     /// Whether the whole copy ended healthy, and lost nothing.
     pub is_good: bool,
     pub warnings: Vec<String>,
@@ -68,7 +71,8 @@ impl Remedy {
 
         let mut results = Vec::new();
         let ending = |trial: &Trial<'_>| {
-            trial.text.result.clone() + &trial.text.warnings(None, lang).concat()
+            let others = other_repairs(trial.advice, view, lang).unwrap_or_default();
+            others + &trial.text.result + &trial.text.warnings(None, lang).concat()
         };
         for group in group_by(trials, ending) {
             let text = &group[0].text;
@@ -76,6 +80,7 @@ impl Remedy {
             let warnings = text.warnings(releases.as_deref(), lang);
             results.push(TrialResult {
                 sentence: text.result_sentence(releases.as_deref(), lang),
+                other_repairs: other_repairs(group[0].advice, view, lang),
                 is_good: text.ends_healthy && warnings.is_empty(),
                 warnings,
             });
@@ -96,10 +101,21 @@ impl Remedy {
     }
 }
 
-/// Names the cure that gives stores up, or else the first, as its button does.
+/// The cure that gives stores up, or else the first.
+fn main_cure(advice: &Advice) -> Option<&PlayableCure> {
+    advice.cures.iter().find(|cure| !cure.gives_up.is_empty()).or(advice.cures.first())
+}
+
+fn other_repairs(advice: &Advice, view: &ClusterView, lang: Lang) -> Option<String> {
+    let others = advice.cures.iter().filter(|cure| Some(*cure) != main_cure(advice));
+    let labels = others.map(|cure| action_for_cure(cure, view, lang).label);
+    let repairs = labels.reduce(|first, next| text!(lang, "advice-and", first, next))?;
+    Some(text!(lang, "advice-also-takes", repairs))
+}
+
+/// Names the main cure as its button does.
 fn title(advice: &Advice, view: &ClusterView, lang: Lang) -> String {
-    let drastic = advice.cures.iter().find(|cure| !cure.gives_up.is_empty());
-    let Some(cure) = drastic.or(advice.cures.first()) else { return text!(lang, "advice-wait") };
+    let Some(cure) = main_cure(advice) else { return text!(lang, "advice-wait") };
     let repair = action_for_cure(cure, view, lang).label;
     match given_up_stores(advice, view, lang) {
         Some(stores) => text!(lang, "advice-if-data-lost", stores, repair),
