@@ -32,20 +32,26 @@ pub(crate) fn link(browser: &Browser) -> Result<String> {
     Ok(serde_json::from_value(browser.test_id("course-link")?.property("value")?)?)
 }
 
-/// Takes the steps of the open lesson with `select`, which presses an element.
-fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<usize> {
-    let mut predictions = 0;
+/// Skips what plays in the open lesson, and returns the name of the stage that it then stops at.
+pub(crate) fn wait_for_learner(browser: &Browser) -> Result<String> {
     let stage = "const { stage } = document.querySelector('[data-stage]')?.dataset ?? {};
         if (stage === 'playing') document.querySelector('[data-testid=lesson-skip]').click();
         return ['before', 'after', 'task'].includes(stage) ? stage : '';";
+    let mut name = json!("");
+    browser.wait_until("a stage that waits for the learner", || {
+        name = browser.execute(stage, &[])?;
+        browser.wait_for_rest()?;
+        Ok(name != "")
+    })?;
+    Ok(serde_json::from_value(name)?)
+}
+
+/// Takes the steps of the open lesson with `select`, which presses an element.
+fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<usize> {
+    let mut predictions = 0;
     // A button that does not respond must fail the test, not keep it running.
     for _ in 0..100 {
-        let mut name = json!("");
-        browser.wait_until("a stage that waits for the learner", || {
-            name = browser.execute(stage, &[])?;
-            browser.wait_for_rest()?;
-            Ok(name != "")
-        })?;
+        let name = wait_for_learner(browser)?;
         if name == "task" {
             return Ok(predictions);
         }

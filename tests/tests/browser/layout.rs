@@ -1,40 +1,20 @@
 //! On each screen nothing overlaps or is too small to read, and the scene has the most room.
+//!
+//! `faults.js` says what a fault is, and `every_screen` leads through the site. The test in this
+//! file makes further demands on the front page.
+
+mod every_screen;
+mod survey;
 
 use anyhow::{Result, ensure};
 use tests::page::{enter, set_language, wait_for_text};
 use tests::playground::{self, SIZES};
 use tests::{browser::Browser, engine::Engine};
 
+use survey::{evaluate, layout_faults};
+
 /// Left, top, right and bottom, in CSS pixels of the window.
 type Area = [f64; 4];
-
-/// The visible part of each line of text. Messages travel over them by design.
-/// A line's box is taller than its letters, so a fifth is taken off at the top and the bottom.
-const INK: &str = "const app = document.querySelector('[data-testid=live]'), found = [];
-    const add = (name, element, { left, top, right, bottom, height }) => {
-        if (element.closest('.p-messages, .skip, .unseen, option, title')) return;
-        if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) return;
-        [top, bottom] = [top + height / 5, bottom - height / 5];
-        for (let outer = element; outer !== app; outer = outer.parentElement) {
-            const { display, overflow } = getComputedStyle(outer);
-            // Chromium lays out the children of a hidden SVG group.
-            if (display === 'none') return;
-            if (overflow === 'visible') continue;
-            const clip = outer.getBoundingClientRect();
-            [left, right] = [Math.max(left, clip.left), Math.min(right, clip.right)];
-            [top, bottom] = [Math.max(top, clip.top), Math.min(bottom, clip.bottom)];
-        }
-        if (left + 1 < right && top + 1 < bottom) found.push([name, [left, top, right, bottom]]);
-    };
-    const texts = document.createTreeWalker(app, NodeFilter.SHOW_TEXT), range = new Range();
-    for (let text; text = texts.nextNode();) {
-        if (!text.data.trim()) continue;
-        range.selectNodeContents(text);
-        // A line that ends in an ellipsis is reported twice.
-        const lines = new Map([...range.getClientRects()].map(line => [line.top, line]));
-        for (const line of lines.values()) add(text.data, text.parentElement, line);
-    }
-    return found;";
 
 /// The size in pixels of the smallest visible text in an element, with the scale of its picture.
 pub(crate) const SMALLEST_TEXT: &str = "const sizes = [];
@@ -82,11 +62,8 @@ fn overlaps(parts: &[(String, Area)]) -> Vec<String> {
 
 fn faults(browser: &Browser, (width, height): (u32, u32)) -> Result<Vec<String>> {
     let window = [0.0, 0.0, f64::from(width), f64::from(height)];
-    let ink: Vec<(String, Area)> = serde_json::from_value(browser.execute(INK, &[])?)?;
-    ensure!(ink.len() > 20, "the screen is nearly empty: {ink:?}");
-    let mut faults = [overlaps(&ink), overlaps(&areas(browser, BLOCKS)?)].concat();
-    let outside = ink.iter().filter(|(_, area)| area[0] < -1.0 || window[2] + 1.0 < area[2]);
-    faults.extend(outside.map(|(name, _)| format!("{name:?} leaves the window")));
+    let mut faults = layout_faults(browser, &[])?;
+    faults.extend(overlaps(&areas(browser, BLOCKS)?));
     let smallest = browser.execute(SMALLEST_TEXT, &["[data-testid=picture]".into()])?;
     if smallest.as_f64() < Some(13.0) {
         faults.push(format!("a label has {smallest} px"));
@@ -135,10 +112,8 @@ fn nothing_overlaps_and_the_scene_has_the_most_room() -> Result<()> {
     }
     playground::open(&browser)?;
     playground::pause(&browser)?;
-    let ink: Vec<(String, Area)> = serde_json::from_value(browser.execute(INK, &[])?)?;
-    let mut texts: Vec<_> = ink.iter().map(|(text, _)| text.as_str()).collect();
-    // A text has an area for each of its lines. Short labels do repeat.
-    texts.dedup_by(|a, b| a == b && a.len() > 30);
+    let texts: Vec<String> =
+        serde_json::from_value(evaluate(&browser, "pageTexts().map(text => text.words)")?)?;
     let is_word = |word: &&str| word.contains(char::is_alphabetic);
     let words = texts.iter().flat_map(|text| text.split_whitespace()).filter(is_word).count();
     ensure!(words <= 115, "the first screen has {words} words: {texts:?}");
@@ -154,5 +129,30 @@ fn nothing_overlaps_and_the_scene_has_the_most_room() -> Result<()> {
     browser.test_id("drawer-fold")?.click()?;
     faults.extend(faults_on_all_screens(&browser, "lab")?);
     ensure!(faults.is_empty(), "{}", faults.join("\n"));
+    Ok(())
+}
+
+#[test]
+fn each_kind_of_fault_is_found() -> Result<()> {
+    let page = "<p>under</p><p data-css='margin-top: -1.4em'>over</p>
+        <p data-css='width: 3em'>only some words each line</p>
+        <pre data-css='height: 1.4em; overflow: auto'>first\nsecond</pre>
+        <p data-css='width: 2em; overflow: hidden; text-overflow: ellipsis'>TiFlash</p>
+        <p data-css='position: absolute; left: 99vw'>Outside</p>
+        <button data-css='margin-top: 100vh'>Continue</button>";
+    let browser = Browser::open()?;
+    // The page's security policy ignores the attribute `style`.
+    let show = "document.body.innerHTML = arguments[0];
+        for (const part of document.body.children) part.style.cssText = part.dataset.css;";
+    browser.execute(show, &[page.into()])?;
+    let expected = [
+        "“under” overlaps “over”",
+        "“only some words each line” is squeezed",
+        "a box hides part of “first\nsecond”",
+        "“TiFlash” is shortened",
+        "“Outside” leaves the window",
+        "button is out of view",
+    ];
+    assert_eq!(layout_faults(&browser, &["button"])?, expected);
     Ok(())
 }

@@ -21,7 +21,7 @@ const SIZES: [(u32, u32); 3] = [(1280, 800), (700, 420), (390, 844)];
 const OVER_THE_STORY: &str = "[data-detour=shown], dialog.lab[open]";
 
 /// Keeps the hidden frame from getting its address. The story is then never at rest after a step.
-const NO_SIMULATION: &str =
+pub(crate) const NO_SIMULATION: &str =
     "Object.defineProperty(HTMLIFrameElement.prototype, 'src', { set() {} })";
 
 /// What is shown of the story: its headline, and the number of releases in its scene.
