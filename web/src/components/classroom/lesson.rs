@@ -14,7 +14,7 @@ use super::{can_link_to_site, problems};
 use crate::components::exercise::{exercise_task, exercise_title, hand_in_controls, solutions};
 use crate::components::exercise_status::{exercise_status, is_solved_and_settled};
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID, is_set_up};
+use crate::model::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
 use crate::model::guide::GuideMsg;
 use crate::model::{Model, Msg};
 
@@ -79,7 +79,7 @@ fn stage_parts(
         LessonStage::Before(index) | LessonStage::Playing(index) | LessonStage::After(index) => {
             let step = &model.run().scenario().steps[index];
             StageParts {
-                title: html! { if !is_set_up(step) { <h2>{ step_title(model, index) }</h2> } },
+                title: html! { if !step.is_setup() { <h2>{ step_title(model, index) }</h2> } },
                 text: current_step(model, lesson, index, stage, send),
                 way_on: step_controls(model, lesson, index, stage, send),
             }

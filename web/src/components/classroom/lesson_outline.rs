@@ -6,7 +6,7 @@ use yew::{Callback, Html, html};
 use super::lesson_step::{new_terms, step_title};
 use super::{all_lessons_link, glossary_button};
 use crate::components::{send_from_dropdown, with_inline_code};
-use crate::model::classroom::lesson::{LessonMsg, LessonStage, is_set_up, lesson_steps, result_of};
+use crate::model::classroom::lesson::{LessonMsg, LessonStage, lesson_steps, result_of};
 use crate::model::{LayoutMode, Model, Msg};
 
 /// A dash for each step and for the task, beside the menu of steps. That menu also restarts or
@@ -23,7 +23,7 @@ pub(super) fn outline(model: &Model, stage: LessonStage, send: &Callback<Msg>) -
         LessonStage::Task | LessonStage::End => usize::MAX,
     };
     // Steps that only set the cluster up are not listed.
-    let listed = || lesson_steps(scenario).filter(|(_, step)| !is_set_up(step));
+    let listed = || lesson_steps(scenario).filter(|(_, step)| !step.is_setup());
     let finished_count = listed().filter(|(index, _)| *index < current).count();
     let count = listed().count() + usize::from(scenario.exercise.is_some());
     let item = |index: usize| {

@@ -11,8 +11,7 @@ use super::checklist::checklist;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::classroom::checklist::is_unsafe_recovery;
 use crate::model::classroom::lesson::{
-    LessonMsg, LessonStage, LessonState, PREDICTION_ID, STEP_CONTROLS_ID, is_set_up, lesson_steps,
-    result_of,
+    LessonMsg, LessonStage, LessonState, PREDICTION_ID, STEP_CONTROLS_ID, lesson_steps, result_of,
 };
 use crate::model::{Model, Msg};
 
@@ -23,7 +22,7 @@ pub(super) fn step_title(model: &Model, index: usize) -> Html {
     if scenario.steps[index].has_title() {
         return with_inline_code(scenario.steps[index].title.get(lang));
     }
-    let so_far = lesson_steps(scenario).filter(|(other, step)| *other <= index && !is_set_up(step));
+    let so_far = lesson_steps(scenario).filter(|(other, step)| *other <= index && !step.is_setup());
     text!(lang, "lesson-step", number = so_far.count()).into()
 }
 

@@ -332,7 +332,7 @@ impl LessonState {
                 let step = &scenario.steps[index];
                 let is_skipped = self.read_steps.contains(index);
                 // A skipped step, or a first one that only sets the cluster up, passes at once.
-                self.is_hurried = is_skipped || (index == 0 && is_set_up(step));
+                self.is_hurried = is_skipped || (index == 0 && step.is_setup());
                 arrival.step_to_play = (is_skipped || is_silent(step)).then_some(index);
                 arrival.reached_step = Some(index);
             }
@@ -443,11 +443,6 @@ fn is_silent(step: &Step) -> bool {
     let has_words = step.text != Text::default() || !step.terms.is_empty();
     let is_only_title = step.has_title() && result_of(step).is_none();
     !has_words && !is_only_title && step.prediction.is_none() && step.instruction.is_none()
-}
-
-/// Whether a step only sets the cluster up, so that the learner need not know of it.
-pub(crate) fn is_set_up(step: &Step) -> bool {
-    is_silent(step) && result_of(step).is_none()
 }
 
 /// The run with which a lesson begins: one cluster, before the first step. Even a warm-up is left
