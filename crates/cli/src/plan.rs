@@ -95,7 +95,7 @@ pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
 /// line is a comment that says so, which the parser skips.
 fn write_masked(snapshot: &Snapshot, mut file: &mut dyn Write, lang: Lang) -> io::Result<()> {
     writeln!(file, "# {}", lang.text("plan-masked"))?;
-    snapshot.clone().masked().write(&mut file)
+    cluster_files::write(&snapshot.clone().masked(), &mut file)
 }
 
 /// Parses a store's ID, for clap.

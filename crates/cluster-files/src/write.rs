@@ -17,186 +17,184 @@ use crate::metadata::{EndLine, FORMAT_VERSION, MetadataLine, StoredLogMatch};
 use crate::read::ParsedSettings;
 use crate::{LogPosition, Problem, RecoveryStage, Snapshot, Store};
 
-impl Snapshot {
-    /// Writes stores, Regions, placement rules and the stages of a recovery as PD prints them, then
-    /// tables and Raft log positions. Metadata lines around them keep problems and other facts.
-    ///
-    /// # Errors
-    /// If `out` cannot be written.
-    pub fn write(&self, out: &mut impl Write) -> io::Result<()> {
-        write_metadata(out, MetadataLine::Format(FORMAT_VERSION))?;
-        // A `Notice` stores a problem of the original input files.
-        for problem in self.problems.iter().filter(|problem| needs_storing(problem)) {
-            write_metadata(out, MetadataLine::Notice(truncate_region_list(problem.clone())))?;
-        }
-
-        write_list(out, "stores", self.stores.values().map(|store| self.store_json(store)))?;
-        // The Regions whose key ranges are known come first.
-        let regions_with_ranges = self.regions_with_ranges().len();
-        let regions = self.regions.iter().enumerate();
-        let regions =
-            regions.map(|(index, region)| self.region_json(region, index < regions_with_ranges));
-        write_list(out, "regions", regions)?;
-        for rule in &self.rules {
-            writeln!(out, "{}", rule_json(rule))?;
-        }
-        for stage in &self.recovery {
-            writeln!(out, "{}", stage_json(stage))?;
-        }
-        self.write_tables(out)?;
-        self.write_log_positions(out)?;
-
-        // A `Sighting` stores a known message that was found in a log.
-        for log_match in &self.log_matches {
-            write_metadata(out, MetadataLine::Sighting(StoredLogMatch::from_log_match(log_match)))?;
-        }
-        write_metadata(out, MetadataLine::End(Box::new(self.end_line())))
+/// Writes stores, Regions, placement rules and the stages of a recovery as PD prints them, then
+/// tables and Raft log positions. Metadata lines around them keep problems and other facts.
+///
+/// # Errors
+/// If `out` cannot be written.
+pub fn write(snapshot: &Snapshot, out: &mut impl Write) -> io::Result<()> {
+    write_metadata(out, MetadataLine::Format(FORMAT_VERSION))?;
+    // A `Notice` stores a problem of the original input files.
+    for problem in snapshot.problems.iter().filter(|problem| needs_storing(problem)) {
+        write_metadata(out, MetadataLine::Notice(truncate_region_list(problem.clone())))?;
     }
 
-    /// Writes the replicas' Raft log positions as a tab-separated table.
-    fn write_log_positions(&self, out: &mut impl Write) -> io::Result<()> {
-        writeln!(out, "REGION_ID\tSTORE_ID\tTERM\tLAST_INDEX\tCOMMIT_INDEX\tAPPLIED_INDEX")?;
-        for ((region, store), position) in &self.log_positions {
-            let LogPosition { term, last_index, commit, applied } = position;
-            writeln!(out, "{region}\t{store}\t{term}\t{last_index}\t{commit}\t{applied}")?;
-        }
-        Ok(())
+    write_list(out, "stores", snapshot.stores.values().map(|store| store_json(snapshot, store)))?;
+    // The Regions whose key ranges are known come first.
+    let regions_with_ranges = snapshot.regions_with_ranges().len();
+    let regions = snapshot.regions.iter().enumerate();
+    let regions =
+        regions.map(|(index, region)| region_json(snapshot, region, index < regions_with_ranges));
+    write_list(out, "regions", regions)?;
+    for rule in &snapshot.rules {
+        writeln!(out, "{}", rule_json(rule))?;
     }
-
-    /// The facts that have no place in PD's or TiDB's output, for the file's last line.
-    fn end_line(&self) -> EndLine {
-        let nodes = self.nodes.iter().map(|(id, status)| (id.clone(), status.name().to_owned()));
-        EndLine {
-            has_tombstones: self.has_tombstones,
-            has_tiflash_replicas: self.has_tiflash_replicas,
-            has_all_rules: self.has_all_rules,
-            logs_read: self.logs_read.try_into().unwrap_or(u32::MAX),
-            settings: ParsedSettings::from_snapshot(self),
-            pd_members: self.pd_members.clone(),
-            listed_pd_members: self.listed_pd_members.clone(),
-            unstarted_pd_members: self.unstarted_pd_members.clone(),
-            shared_pd_addresses: self.shared_pd_addresses.clone(),
-            shows_pd_leader: self.shows_pd_leader,
-            pd_utc_offset_s: self.pd_utc_offset_s,
-            quiet_logs: self.quiet_logs.try_into().unwrap_or(u32::MAX),
-            nodes: nodes.collect(),
-            topology: self.topology.clone(),
-            has_empty_region_list: self.has_empty_region_list,
-        }
+    for stage in &snapshot.recovery {
+        writeln!(out, "{}", stage_json(stage))?;
     }
+    write_tables(snapshot, out)?;
+    write_log_positions(snapshot, out)?;
 
-    /// Writes the name and the TiFlash replicas of each table as an SQL row in JSON.
-    fn write_tables(&self, out: &mut impl Write) -> io::Result<()> {
-        let ids = self.table_names.keys().chain(self.tiflash_replicas.keys());
-        for id in ids.chain(self.tiflash_progress.keys()).collect::<BTreeSet<_>>() {
-            let name = self.database_and_name(*id);
-            let progress = self.tiflash_progress.get(id);
-            // The progress is kept in ten-thousandths, and TiDB prints it as a fraction.
-            let fraction = |points: u64| format!("{}.{:04}", points / 10_000, points % 10_000);
-            let row = json!({
-                "TABLE_ID": id.0,
-                "TABLE_SCHEMA": name.map(|(database, _)| database),
-                "TABLE_NAME": name.map(|(_, table)| table),
-                "PARTITION_NAME": self.partitions.get(id),
-                "REPLICA_COUNT": self.tiflash_replicas.get(id),
-                "LOCATION_LABELS": self.tiflash_labels.get(id).map(|labels| labels.join(",")),
-                "AVAILABLE": progress.map(|progress| progress.is_available),
-                "PROGRESS": progress.map(|progress| fraction(progress.progress_bp)),
-            });
-            writeln!(out, "{row}")?;
-        }
-        Ok(())
+    // A `Sighting` stores a known message that was found in a log.
+    for log_match in &snapshot.log_matches {
+        write_metadata(out, MetadataLine::Sighting(StoredLogMatch::from_log_match(log_match)))?;
     }
+    write_metadata(out, MetadataLine::End(Box::new(end_line(snapshot))))
+}
 
-    /// A Region as `pd-ctl region` prints it. `has_range` says that its keys and epoch are known.
-    fn region_json(&self, region: &Region, has_range: bool) -> RegionJson {
-        let RegionId(id) = region.id;
-        // If the input listed only the stores of the peers, the reader gave each peer the ID 0 and
-        // guessed its role. Write only the stores then, so that the guesses do not become facts.
-        let has_only_stores = !has_range
-            && region.peers.iter().all(|peer| peer.id == PeerId(0))
-            && self.problems.iter().any(|problem| matches!(problem, Problem::NoRoles { .. }));
-        if has_only_stores {
-            let peer_stores = region.peers.iter().map(|peer| peer.store.0).collect();
-            return RegionJson { id, peer_stores, ..RegionJson::default() };
-        }
-
-        let peers_among = |ids: &SortedSet<PeerId>| -> Vec<PeerJson> {
-            let peers = region.peers.iter().filter(|peer| ids.contains(&peer.id));
-            peers.map(|peer| self.peer_json(peer)).collect()
-        };
-        let leader = self.leaders.get(&region.id).and_then(|leader| region.peer(*leader));
-        RegionJson {
-            id,
-            range: has_range.then(|| RangeJson {
-                start_key: region.start.to_string(),
-                end_key: region.end.to_string(),
-                epoch: EpochJson { conf_ver: region.epoch.conf_ver, version: region.epoch.version },
-            }),
-            peer_stores: Vec::new(),
-            peers: region.peers.iter().map(|peer| self.peer_json(peer)).collect(),
-            leader: leader.map(|peer| self.peer_json(&peer)),
-            down_peers: peers_among(&self.down_peers)
-                .into_iter()
-                .map(|peer| DownJson {
-                    down_seconds: self.down_seconds.get(&PeerId(peer.id)).copied(),
-                    peer,
-                })
-                .collect(),
-            pending_peers: peers_among(&self.pending_peers),
-            // The size 0 is how PD shows a Region that has not reported to its current leader.
-            approximate_size: if self.unreported_regions.contains(&region.id) {
-                Some(0)
-            } else {
-                self.region_sizes_mib.get(&region.id).copied()
-            },
-        }
+/// Writes the replicas' Raft log positions as a tab-separated table.
+fn write_log_positions(snapshot: &Snapshot, out: &mut impl Write) -> io::Result<()> {
+    writeln!(out, "REGION_ID\tSTORE_ID\tTERM\tLAST_INDEX\tCOMMIT_INDEX\tAPPLIED_INDEX")?;
+    for ((region, store), position) in &snapshot.log_positions {
+        let LogPosition { term, last_index, commit, applied } = position;
+        writeln!(out, "{region}\t{store}\t{term}\t{last_index}\t{commit}\t{applied}")?;
     }
+    Ok(())
+}
 
-    /// A peer as PD prints it. `role` is kvproto's number, which is left out for a voter.
-    fn peer_json(&self, peer: &Peer) -> PeerJson {
-        PeerJson {
-            role_name: peer.role.name(),
-            id: peer.id.0,
-            store_id: peer.store.0,
-            role: match peer.role {
-                PeerRole::Voter => None,
-                PeerRole::Learner => Some(1),
-                PeerRole::IncomingVoter => Some(2),
-                PeerRole::DemotingVoter => Some(3),
-            },
-            is_learner: peer.role == PeerRole::Learner,
-            is_witness: self.witnesses.contains(&peer.id),
-        }
+/// The facts that have no place in PD's or TiDB's output, for the file's last line.
+fn end_line(snapshot: &Snapshot) -> EndLine {
+    let nodes = snapshot.nodes.iter().map(|(id, status)| (id.clone(), status.name().to_owned()));
+    EndLine {
+        has_tombstones: snapshot.has_tombstones,
+        has_tiflash_replicas: snapshot.has_tiflash_replicas,
+        has_all_rules: snapshot.has_all_rules,
+        logs_read: snapshot.logs_read.try_into().unwrap_or(u32::MAX),
+        settings: ParsedSettings::from_snapshot(snapshot),
+        pd_members: snapshot.pd_members.clone(),
+        listed_pd_members: snapshot.listed_pd_members.clone(),
+        unstarted_pd_members: snapshot.unstarted_pd_members.clone(),
+        shared_pd_addresses: snapshot.shared_pd_addresses.clone(),
+        shows_pd_leader: snapshot.shows_pd_leader,
+        pd_utc_offset_s: snapshot.pd_utc_offset_s,
+        quiet_logs: snapshot.quiet_logs.try_into().unwrap_or(u32::MAX),
+        nodes: nodes.collect(),
+        topology: snapshot.topology.clone(),
+        has_empty_region_list: snapshot.has_empty_region_list,
     }
+}
 
-    /// A store as `pd-ctl store` prints it. The fields `engine_assumed`, `local_heartbeat_ms` and
-    /// `tiup_node` are not PD's: they keep what was learned from other sources.
-    fn store_json(&self, store: &Store) -> Value {
-        let meta = &store.meta;
-
-        // Without `now_ms`, the heartbeats came from SQL, and have no time zone.
-        let (heartbeat_ms, local_heartbeat_ms) = match self.now_ms {
-            Some(_) => (store.last_heartbeat, None),
-            None => (None, store.last_heartbeat),
-        };
-        let fields = json!({
-            "id": meta.id.0,
-            "address": meta.address,
-            "labels": labels_json(store),
-            "engine_assumed": (!store.has_labels).then_some(true),
-            "version": store.version,
-            // PD gives the heartbeat in nanoseconds, and the start in seconds.
-            "last_heartbeat": heartbeat_ms.map(|millis| millis.saturating_mul(1_000_000)),
-            "local_heartbeat_ms": local_heartbeat_ms,
-            "start_timestamp": store.started_ms.map(|millis| millis / 1_000),
-            "peer_address": store.peer_address,
-            "tiup_node": store.node,
-            "physically_destroyed": store.is_destroyed.then_some(true),
-            "state_name": store.status.map(StoreStatus::name),
+/// Writes the name and the TiFlash replicas of each table as an SQL row in JSON.
+fn write_tables(snapshot: &Snapshot, out: &mut impl Write) -> io::Result<()> {
+    let ids = snapshot.table_names.keys().chain(snapshot.tiflash_replicas.keys());
+    for id in ids.chain(snapshot.tiflash_progress.keys()).collect::<BTreeSet<_>>() {
+        let name = snapshot.database_and_name(*id);
+        let progress = snapshot.tiflash_progress.get(id);
+        // The progress is kept in ten-thousandths, and TiDB prints it as a fraction.
+        let fraction = |points: u64| format!("{}.{:04}", points / 10_000, points % 10_000);
+        let row = json!({
+            "TABLE_ID": id.0,
+            "TABLE_SCHEMA": name.map(|(database, _)| database),
+            "TABLE_NAME": name.map(|(_, table)| table),
+            "PARTITION_NAME": snapshot.partitions.get(id),
+            "REPLICA_COUNT": snapshot.tiflash_replicas.get(id),
+            "LOCATION_LABELS": snapshot.tiflash_labels.get(id).map(|labels| labels.join(",")),
+            "AVAILABLE": progress.map(|progress| progress.is_available),
+            "PROGRESS": progress.map(|progress| fraction(progress.progress_bp)),
         });
-        json!({ "store": without_nulls(fields), "status": without_nulls(status_json(store)) })
+        writeln!(out, "{row}")?;
     }
+    Ok(())
+}
+
+/// A Region as `pd-ctl region` prints it. `has_range` says that its keys and epoch are known.
+fn region_json(snapshot: &Snapshot, region: &Region, has_range: bool) -> RegionJson {
+    let RegionId(id) = region.id;
+    // If the input listed only the stores of the peers, the reader gave each peer the ID 0 and
+    // guessed its role. Write only the stores then, so that the guesses do not become facts.
+    let has_only_stores = !has_range
+        && region.peers.iter().all(|peer| peer.id == PeerId(0))
+        && snapshot.problems.iter().any(|problem| matches!(problem, Problem::NoRoles { .. }));
+    if has_only_stores {
+        let peer_stores = region.peers.iter().map(|peer| peer.store.0).collect();
+        return RegionJson { id, peer_stores, ..RegionJson::default() };
+    }
+
+    let peers_among = |ids: &SortedSet<PeerId>| -> Vec<PeerJson> {
+        let peers = region.peers.iter().filter(|peer| ids.contains(&peer.id));
+        peers.map(|peer| peer_json(snapshot, peer)).collect()
+    };
+    let leader = snapshot.leaders.get(&region.id).and_then(|leader| region.peer(*leader));
+    RegionJson {
+        id,
+        range: has_range.then(|| RangeJson {
+            start_key: region.start.to_string(),
+            end_key: region.end.to_string(),
+            epoch: EpochJson { conf_ver: region.epoch.conf_ver, version: region.epoch.version },
+        }),
+        peer_stores: Vec::new(),
+        peers: region.peers.iter().map(|peer| peer_json(snapshot, peer)).collect(),
+        leader: leader.map(|peer| peer_json(snapshot, &peer)),
+        down_peers: peers_among(&snapshot.down_peers)
+            .into_iter()
+            .map(|peer| DownJson {
+                down_seconds: snapshot.down_seconds.get(&PeerId(peer.id)).copied(),
+                peer,
+            })
+            .collect(),
+        pending_peers: peers_among(&snapshot.pending_peers),
+        // The size 0 is how PD shows a Region that has not reported to its current leader.
+        approximate_size: if snapshot.unreported_regions.contains(&region.id) {
+            Some(0)
+        } else {
+            snapshot.region_sizes_mib.get(&region.id).copied()
+        },
+    }
+}
+
+/// A peer as PD prints it. `role` is kvproto's number, which is left out for a voter.
+fn peer_json(snapshot: &Snapshot, peer: &Peer) -> PeerJson {
+    PeerJson {
+        role_name: peer.role.name(),
+        id: peer.id.0,
+        store_id: peer.store.0,
+        role: match peer.role {
+            PeerRole::Voter => None,
+            PeerRole::Learner => Some(1),
+            PeerRole::IncomingVoter => Some(2),
+            PeerRole::DemotingVoter => Some(3),
+        },
+        is_learner: peer.role == PeerRole::Learner,
+        is_witness: snapshot.witnesses.contains(&peer.id),
+    }
+}
+
+/// A store as `pd-ctl store` prints it. The fields `engine_assumed`, `local_heartbeat_ms` and
+/// `tiup_node` are not PD's: they keep what was learned from other sources.
+fn store_json(snapshot: &Snapshot, store: &Store) -> Value {
+    let meta = &store.meta;
+
+    // Without `now_ms`, the heartbeats came from SQL, and have no time zone.
+    let (heartbeat_ms, local_heartbeat_ms) = match snapshot.now_ms {
+        Some(_) => (store.last_heartbeat, None),
+        None => (None, store.last_heartbeat),
+    };
+    let fields = json!({
+        "id": meta.id.0,
+        "address": meta.address,
+        "labels": labels_json(store),
+        "engine_assumed": (!store.has_labels).then_some(true),
+        "version": store.version,
+        // PD gives the heartbeat in nanoseconds, and the start in seconds.
+        "last_heartbeat": heartbeat_ms.map(|millis| millis.saturating_mul(1_000_000)),
+        "local_heartbeat_ms": local_heartbeat_ms,
+        "start_timestamp": store.started_ms.map(|millis| millis / 1_000),
+        "peer_address": store.peer_address,
+        "tiup_node": store.node,
+        "physically_destroyed": store.is_destroyed.then_some(true),
+        "state_name": store.status.map(StoreStatus::name),
+    });
+    json!({ "store": without_nulls(fields), "status": without_nulls(status_json(store)) })
 }
 
 /// A store's labels as PD lists them. For TiFlash, they begin with the label `engine`.

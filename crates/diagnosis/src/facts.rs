@@ -23,7 +23,7 @@ use sim::{PeerId, Release, ScheduleConfig, StoreId, TableId};
 use crate::RecoveryProgress;
 use crate::findings::{balancing, down_nodes, given_up};
 use crate::recovery::tables::TableIds;
-use cluster_files::{Problem, Snapshot, Store};
+use cluster_snapshot::{Problem, Snapshot, Store};
 
 /// A Region count too high for PD's exception from `low-space-ratio` for stores with few Regions.
 const MANY_REGIONS: u64 = u64::MAX;

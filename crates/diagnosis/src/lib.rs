@@ -1,7 +1,7 @@
 //! Says what is wrong with a cluster, what cures it, and whether a command is safe.
 //!
 //! Start at [`Report::new`].
-//! The input is a [`cluster_files::Snapshot`]: the parsed files of a real cluster. [`facts`] hands
+//! The input is a [`cluster_snapshot::Snapshot`], read from a cluster's files. [`facts`] hands
 //! it to the rules of [`sim::health`], and [`findings`] gives each of their results its evidence,
 //! its causes and its cures, whose steps are in [`cure`]. [`recovery`] predicts the effect of
 //! `unsafe remove-failed-stores`, and [`before`] says whether a command is safe. A [`Report`] holds

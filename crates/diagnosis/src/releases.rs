@@ -1,6 +1,6 @@
 //! The releases on which a recovery is simulated.
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::Release;
 use sim::release::OnlineRecovery;
 use text::{Lang, text};

@@ -1,6 +1,6 @@
 //! Converts the stores of a real cluster's snapshot into those of a simulated cluster.
 
-use cluster_files::Store;
+use cluster_snapshot::Store;
 use sim::setup::StoreSetup;
 use sim::store::{StoreMeta, StoreState, StoreStatus};
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use diagnosis::Report;
 use diagnosis::recovery::tables::TableIds;
 use diagnosis::report::plan_report::advice;

@@ -85,7 +85,7 @@ fn two_samples_tell_a_moving_scale_in_from_a_stuck_one() {
 fn a_masked_file_keeps_the_doubt_about_a_new_leader() {
     let input = sample("resigned-8s");
     let mut file = Vec::new();
-    input.clone().masked().write(&mut file).expect("memory can be written to");
+    cluster_files::write(&input.clone().masked(), &mut file).expect("memory can be written to");
     let masked = operator::read(&[("masked".to_owned(), String::from_utf8_lossy(&file).into())]);
     assert_eq!(masked.problems, input.problems);
     assert_eq!(masked.unreported_regions, input.unreported_regions);

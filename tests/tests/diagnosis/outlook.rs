@@ -145,7 +145,7 @@ fn keys_without_a_region_long_after_a_recovery_are_unavailable() {
     assert_eq!(report.health_unless_muted(), Health::Unknown);
 
     let mut masked = Vec::new();
-    input.masked().write(&mut masked).expect("memory can be written to");
+    cluster_files::write(&input.masked(), &mut masked).expect("memory can be written to");
     let masked = operator::read(&[("masked".to_owned(), String::from_utf8_lossy(&masked).into())]);
     assert_eq!(exam::report(&masked).health, Health::Unavailable);
 }

@@ -336,7 +336,7 @@ fn the_first_screen_starts_the_stores_and_the_member_of_a_lost_zone() {
 fn a_masked_file_keeps_what_logs_and_members_show() {
     for name in ["tidb-17186", "tidb-operator-3349", "tiup-881", "damaged-sst", "forced-scale-in"] {
         let (input, mut file) = (case(name), Vec::new());
-        input.clone().masked().write(&mut file).expect("memory can be written to");
+        cluster_files::write(&input.clone().masked(), &mut file).expect("memory can be written to");
         let text = String::from_utf8_lossy(&file).into_owned();
         assert!(!text.contains("pd-1") && !text.contains("10.0.1."), "{text}");
         let outline = |input: &Snapshot| {

@@ -58,7 +58,8 @@ impl Situation {
     /// Replaces the files by their masked file.
     pub(super) fn masked(mut self) -> Situation {
         let mut bytes = Vec::new();
-        operator::read(&self.files).masked().write(&mut bytes).expect("memory takes it");
+        cluster_files::write(&operator::read(&self.files).masked(), &mut bytes)
+            .expect("memory takes it");
         self.files.clear();
         self.with("ticket.txt", &String::from_utf8(bytes).expect("it is text"))
     }

@@ -7,7 +7,7 @@ use serde_json::Value;
 use tests::project::{cargo, metadata};
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 23] = [
+const MAY_KNOW: [(&str, &[&str]); 24] = [
     ("server", &[]),
     ("wasm", &["diagnosis-page", "jq", "scenario", "sim", "sim-checks", "web"]),
     ("jq", &[]),
@@ -18,13 +18,14 @@ const MAY_KNOW: [(&str, &[&str]); 23] = [
     ("scenario", &["commands", "sim", "text"]),
     ("tool-output", &["commands", "diagnosis", "sim", "text"]),
     ("view", &["commands", "diagnosis", "sim", "text", "tool-output"]),
-    ("real-cluster", &["cluster-files", "diagnosis", "scenario", "sim", "text"]),
+    ("real-cluster", &["cluster-snapshot", "diagnosis", "scenario", "sim", "text"]),
     ("course", &["commands", "scenario", "sim", "text", "view"]),
     ("explore", &["commands", "scenario", "seeds", "sim", "text", "view"]),
     ("site", &["explore", "figure", "scenario", "sim", "text", "tool-output", "view"]),
     ("figure", &["scenario", "sim", "text", "tool-output", "view"]),
-    ("cluster-files", &["sim", "text"]),
-    ("diagnosis", &["cluster-files", "commands", "seeds", "sim", "text"]),
+    ("cluster-snapshot", &["sim", "text"]),
+    ("cluster-files", &["cluster-snapshot", "sim", "text"]),
+    ("diagnosis", &["cluster-files", "cluster-snapshot", "commands", "seeds", "sim", "text"]),
     ("sim-checks", &["explore", "scenario", "seeds", "sim"]),
     (
         "regionscope",
@@ -143,6 +144,17 @@ fn the_page_holds_each_large_crate_once() -> Result<()> {
     for wanted in ONCE {
         let versions = crates.iter().filter(|(name, _)| *name == wanted).count();
         assert_eq!(versions, 1, "{wanted} comes in several versions");
+    }
+    Ok(())
+}
+
+/// `diagnosis` may know the reader for its tests only.
+#[test]
+fn neither_the_lab_nor_the_generator_waits_for_the_reader() -> Result<()> {
+    for package in ["web", "regionscope-site"] {
+        let tree = String::from_utf8(cargo(&["tree", "--edges=normal", "--package", package])?)?;
+        assert!(tree.contains("regionscope-cluster-snapshot"), "{tree}");
+        assert!(!tree.contains("regionscope-cluster-files"), "{tree}");
     }
     Ok(())
 }

@@ -4,21 +4,13 @@
 use std::cell::Cell;
 use std::io::{self, Read};
 
+use cluster_snapshot::archive_limits::{MAX_FILES, MAX_LAYERS, MAX_UNPACKED_BYTES, MAX_ZIP_BYTES};
 use flate2::read::{DeflateDecoder, MultiGzDecoder};
 use rawzip::{CompressionMethod, ZipArchive};
 
 use super::{ContentKind, Reader, file, to_printable};
 use crate::Problem;
 use crate::problem::ArchiveFault;
-
-/// How many bytes one input file may unpack to.
-pub(crate) const MAX_UNPACKED_BYTES: u64 = 4 << 30;
-/// The largest zip file. Its directory is at its end, so it is held in memory.
-pub(crate) const MAX_ZIP_BYTES: u64 = 256 << 20;
-/// How many files one input file may contain.
-pub(crate) const MAX_FILES: u64 = 10_000;
-/// How deeply archives may be nested. A `.log.gz` in a `.tar.gz` in a `.zip` has four layers.
-pub(crate) const MAX_LAYERS: usize = 4;
 
 /// How many bytes are read to recognise a format: one tar block, as tar's signature lies furthest.
 const HEAD_BYTES: u64 = 512;

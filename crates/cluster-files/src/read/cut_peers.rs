@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use cluster_snapshot::DEFAULT_MAX_REPLICAS;
 use sim::region::{PeerRole, Region};
 use sim::{PeerId, RegionId};
 
 use crate::problem::ListKind;
-use crate::snapshot::DEFAULT_MAX_REPLICAS;
 use crate::{Problem, Snapshot};
 
 /// If rows may be missing, drops those of the Regions `from_rows` that have too few voters. The

@@ -15,7 +15,7 @@ use sim::tiup::TiupRole;
 use super::encoding::DecodingReader;
 use super::json::{self, Tape};
 use super::json_values::{AnswerContents, MaskedState};
-use super::line::{self, ContentKind, LineKind};
+use super::line::{self, LineKind};
 use super::log_sources::LogSources;
 use super::origin::{self, AnswerOrigin};
 use super::regions::ParsedRegion;
@@ -24,7 +24,7 @@ use super::table::{self, TableParser};
 use super::tikv_ctl::{self, RaftLogDump};
 use super::tiup::{self, DisplayedNode};
 use super::{Reader, pd, rules, settings};
-use crate::problem::{DamageCause, ExportFault, FileLine, ListKind};
+use crate::problem::{ContentKind, DamageCause, ExportFault, FileLine, ListKind};
 use crate::topology::DisplayScope;
 use crate::{Problem, RecoveryStage};
 

@@ -12,14 +12,13 @@ use sim::store::StoreStatus;
 
 use super::file::FileParser;
 use super::json::Value;
-use super::line::ContentKind;
 use super::pd_members::PdMemberEntry;
 use super::regions::ParsedRegion;
 use super::table::PrintedRow;
 use super::{insert_max, pd, settings, tikv_ctl, to_printable, units};
 use crate::errors::KnownError;
 use crate::metadata::{EndLine, FIRST_VERSIONED_FORMAT, FORMAT_VERSION, MetadataLine};
-use crate::problem::{DamageCause, ListKind};
+use crate::problem::{ContentKind, DamageCause, ListKind};
 use crate::{Problem, RecoveryStage};
 
 /// The contents of the current answer's elements so far.

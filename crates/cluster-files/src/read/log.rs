@@ -12,10 +12,11 @@ use jiff::civil::{DateTime, date};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
-use super::line::{ContentKind, split_pod_prefix};
+use super::line::split_pod_prefix;
 use super::log_errors::{self, is_crash_trace, is_fatal};
-use super::{pd_members, to_printable};
+use super::{ContentKind, to_printable};
 use crate::errors::{KnownError, separate_store_zero};
+use crate::topology::url_address;
 use crate::{LastError, LogMatch, LogMessage};
 
 // The subjects in a message's kind. No real store, Region or table has the ID 0.
@@ -521,7 +522,7 @@ fn pd_member_address(line: &str) -> Option<&str> {
     let (_, rest) = line.rsplit_once("endpoints")?;
     let rest = rest.trim_start_matches(['=', ':', '"', '\\']);
     let url = rest.split(['"', '\\', ' ']).next()?.trim_end().trim_end_matches(']');
-    Some(pd_members::url_address(url))
+    Some(url_address(url))
 }
 
 /// The part of a log line from its message on. Kubernetes puts a backslash before each quote.

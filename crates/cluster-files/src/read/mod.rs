@@ -40,17 +40,15 @@ mod cross_checks;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufRead};
 
+use cluster_snapshot::keys::keyspace_and_table;
 use sim::region::{PeerRole, Region};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
-use crate::keys::keyspace_and_table;
+use crate::problem::ContentKind;
 use crate::{Problem, RecoveryStage, Snapshot, Store};
-pub(crate) use archive::{MAX_FILES, MAX_LAYERS, MAX_UNPACKED_BYTES, MAX_ZIP_BYTES};
 pub use encoding::decode;
-pub use line::ContentKind;
 use pd_members::PdMemberMerger;
-pub use pd_members::url_address;
 use regions::{Contradictions, ParsedRegion, RegionDetailLevel, RegionRange};
 use rows::ParsedTableName;
 use rules::RuleMerger;

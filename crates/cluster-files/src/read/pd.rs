@@ -15,8 +15,7 @@ use sim::{PeerId, RegionId, StoreId};
 use super::json::Value;
 use super::regions::{ParsedRegion, RegionDetailLevel};
 use super::units;
-use crate::Store;
-use crate::snapshot::RecoveryStage;
+use crate::{RecoveryStage, Store};
 
 /// The first of these fields that an object has. People rename fields with `--jq`.
 fn first_field<'a>(value: Value<'a>, names: &[&str]) -> Option<Value<'a>> {

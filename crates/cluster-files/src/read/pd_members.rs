@@ -7,6 +7,7 @@ use super::json::Value;
 use super::tiup::DisplayedNode;
 use super::to_printable;
 use crate::Snapshot;
+use crate::topology::url_address;
 
 /// An entry of `pd-ctl health` or `pd-ctl member`.
 pub(super) enum PdMemberEntry {
@@ -38,11 +39,6 @@ impl PdMemberEntry {
             uses_tls: url.starts_with("https://"),
         })
     }
-}
-
-/// The host and port of a URL.
-pub fn url_address(url: &str) -> &str {
-    url.split_once("://").map_or(url, |(_, address)| address).trim_end_matches('/')
 }
 
 /// The PD members in all files so far, by address. A member is Up only if every entry says so.

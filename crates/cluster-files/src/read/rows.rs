@@ -12,12 +12,11 @@ use sim::{PeerId, RegionId, StoreId, TableId};
 use super::file::FileParser;
 use super::json::{self, Tape};
 use super::json_values::MaskedState;
-use super::line::ContentKind;
 use super::regions::{ParsedRegion, RegionDetailLevel, RegionRange};
 use super::source::ByteSource;
 use super::table::{PrintedRow, TableEvent};
 use super::{insert_max, pd, units};
-use crate::problem::{DamageCause, ListKind};
+use crate::problem::{ContentKind, DamageCause, ListKind};
 use crate::{LogPosition, Store, TiflashProgress};
 
 /// TiDB gives its in-memory tables IDs from here on. They have no keys. TiDB: `SystemSchemaIDFlag`.
@@ -302,7 +301,7 @@ impl FileParser<'_> {
         Some(())
     }
 
-    /// Reads a replica's Raft log position, as [`Snapshot::write`](crate::Snapshot::write) writes
+    /// Reads a replica's Raft log position, as [`write`](crate::write()) writes
     /// it.
     fn read_log_position_row(&mut self, row: PrintedRow<'_>) -> Option<()> {
         let replica = (RegionId(row.number("REGION_ID")?), StoreId(row.number("STORE_ID")?));

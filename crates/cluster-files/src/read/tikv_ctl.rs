@@ -8,7 +8,7 @@ use sim::{RegionId, StoreId};
 use super::json::Value;
 use super::pd;
 use super::regions::ParsedRegion;
-use crate::snapshot::LogPosition;
+use crate::LogPosition;
 
 /// The Raft log positions on one store. The output does not say which store that is.
 #[derive(Default)]

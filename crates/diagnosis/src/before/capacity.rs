@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::{Facts, StoreFacts};

@@ -10,9 +10,8 @@ use sim::tiup::{TiupRole, host_and_port, is_pd_node_id, node_id};
 use sim::{Command, PdCommand, Release, StoreId};
 use text::{Lang, text};
 
-use cluster_files::read::url_address;
-use cluster_files::topology::TiupNode;
-use cluster_files::{Snapshot, Store};
+use cluster_snapshot::topology::{TiupNode, url_address};
+use cluster_snapshot::{Snapshot, Store};
 
 /// A command whose safety can be checked.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -38,7 +38,7 @@ use crate::findings::given_up::GivenUpStores;
 use crate::findings::{down_nodes, settings};
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::{MajorityVerdict, Report};
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// How many issues of a table are spelled out.
 const MAX_LISTED_ISSUES: usize = 10;

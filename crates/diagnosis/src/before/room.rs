@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::health::{Facts, RegionFacts, StoreFacts};
 use sim::region::{Peer, Region};

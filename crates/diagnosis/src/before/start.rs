@@ -1,7 +1,7 @@
 //! The safety checks for every command that starts nodes: whether one of them holds the data of a
 //! store that was given up. A restart, a reload and a reboot also start the nodes that are stopped.
 
-use cluster_files::{Snapshot, Store};
+use cluster_snapshot::{Snapshot, Store};
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
 use text::{short_list, text};

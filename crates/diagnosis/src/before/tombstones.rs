@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster_files::{Snapshot, Store};
+use cluster_snapshot::{Snapshot, Store};
 use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
 use text::{short_list, text};

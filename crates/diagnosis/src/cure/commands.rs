@@ -22,7 +22,7 @@ use crate::cure::traits::StepProgram;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
 use crate::recovery::forecast::FailureRisk;
 use crate::releases::LATEST;
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// The placeholder for the host of a new store, which its number follows.
 pub const NEW_HOST: &str = "NEW_HOST_";

@@ -3,7 +3,7 @@
 //! The simulation has TiUP only, so no command changes anything through Operator. A step says what
 //! has to happen there, links Operator's documentation, and asks PD for the result.
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::host_and_port;

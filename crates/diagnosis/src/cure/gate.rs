@@ -2,7 +2,7 @@
 //! be hours old by then. PD itself is no guard: it accepts the recovery of a running Offline store,
 //! and deletes a healthy member.
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
 

@@ -1,7 +1,7 @@
 //! Translates the steps of a cure into *requests*: the commands and waits of a simulated cluster.
 //! Each step has requests, is marked as [`NotSimulated`], or fails with a [`TranslationError`].
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use commands::{Bound, ClusterMeasure, Condition, DEFAULT_LIMIT_MS, Query, Request, Wait};
 use sim::command::{AddOperator, MachineCommand, MemberKey, RemoveFailStores, Scheduler};
 use sim::file::{FileCommand, FileContent, FileReader};

@@ -8,7 +8,7 @@ use sim::tiup::{host_and_port, node_id};
 use sim::{RegionId, StoreId};
 
 use super::deploy::is_kubernetes;
-use cluster_files::{Problem, Snapshot, Store, mask};
+use cluster_snapshot::{Problem, Snapshot, Store, mask};
 
 /// The end of a TiFlash store's address in PD, if it has the default port.
 const TIFLASH_DEFAULT_PORT_SUFFIX: &str = ":3930";

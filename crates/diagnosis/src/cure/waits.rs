@@ -10,7 +10,7 @@ use sim::{PeerId, RegionId, StoreId, TableId};
 use text::{Lang, text};
 
 use super::shell::{self, jq_is_any_of};
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// A condition that a cure waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Why PD does not spread the replicas evenly: a scheduler is missing, or the Regions are empty.
 
-use cluster_files::{Snapshot, Store};
+use cluster_snapshot::{Snapshot, Store};
 use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
 

@@ -17,7 +17,7 @@ use crate::RecoveryProgress;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::releases::LATEST;
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// A bug of TiKV or PD for which the library has an incident.
 pub(crate) struct KnownBug {

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster_files::Snapshot;
-use cluster_files::topology::TiupNode;
+use cluster_snapshot::Snapshot;
+use cluster_snapshot::topology::TiupNode;
 use sim::StoreId;
 use sim::health::Code;
 use sim::store::StoreStatus;

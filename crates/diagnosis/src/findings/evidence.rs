@@ -14,8 +14,8 @@ use sim::tidb::PROGRESS_FULL;
 
 use super::{ExplainContext, down_nodes, key_gaps, pd_members, settings};
 use crate::RecoveryProgress;
-use cluster_files::errors::KnownError;
-use cluster_files::{LastError, Problem, Snapshot};
+use cluster_snapshot::errors::KnownError;
+use cluster_snapshot::{LastError, Problem, Snapshot};
 
 /// How many lines of one kind are given.
 const MAX_EXAMPLES: usize = 3;

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::{HealthFinding, RecoveryFacts};

@@ -1,7 +1,7 @@
 //! The evidence and the advice for *gaps*: keys that still have no Region in PD long after an
 //! unsafe recovery.
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::health::Code;
 use sim::region::Key;
 use sim::store::Engine;

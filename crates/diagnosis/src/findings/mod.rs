@@ -40,7 +40,7 @@ use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, tombstone_warning};
 use crate::cure::traits::PermanentLoss;
 use crate::{FailurePlan, Forecast};
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// Something that is wrong with the cluster, or worth a note, explained for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]

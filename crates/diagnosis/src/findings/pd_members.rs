@@ -1,6 +1,6 @@
 //! The cures for PD itself: members that are down or lost, and a PD that has lost its data.
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::health::Code;
 use sim::tiup::host_and_port;

@@ -1,7 +1,7 @@
 //! Finds in the logs and in TiUP's topology why a store is *silent*, that is sends PD no
 //! heartbeats, so that a start is advised only where it can help.
 
-use cluster_files::{Snapshot, Store};
+use cluster_snapshot::{Snapshot, Store};
 use sim::StoreId;
 use sim::health::log::{LogMatch, LogMessage};
 use sim::health::{Code, Facts, HealthFinding};

@@ -1,6 +1,6 @@
 //! The next steps when the input contains the error message of a tool such as pd-ctl.
 
-use cluster_files::errors::{KnownError, NextInput};
+use cluster_snapshot::errors::{KnownError, NextInput};
 use sim::health::HealthFinding;
 use sim::health::log::LogMessage;
 use text::text;

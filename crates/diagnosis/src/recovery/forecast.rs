@@ -18,7 +18,7 @@ use crate::recovery::simulation::{
 };
 use crate::recovery::tables::TableIds;
 use crate::releases::LATEST;
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// The predicted result of a plan's recovery on one release.
 #[derive(Clone, Debug, PartialEq, Eq)]

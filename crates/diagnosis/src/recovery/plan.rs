@@ -18,7 +18,7 @@ use crate::recovery::bring_back::{BringBack, NoSetReason, ShortagePatterns};
 use crate::recovery::tables::{self, OutsideLoss, TableLoss};
 use crate::recovery::tolerance::{self, FailureLevel};
 use crate::recovery::warning::PlanWarning;
-use cluster_files::{Problem, Snapshot};
+use cluster_snapshot::{Problem, Snapshot};
 
 /// The consequences of some failed stores, and of an unsafe recovery that gives them up.
 #[derive(Clone, Debug, PartialEq, Eq)]

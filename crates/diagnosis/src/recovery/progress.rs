@@ -14,7 +14,7 @@ use sim::{RegionId, StoreId, TableId};
 use text::{Lang, short_list, text};
 
 use crate::FailurePlan;
-use cluster_files::{RecoveryStage, Snapshot};
+use cluster_snapshot::{RecoveryStage, Snapshot};
 
 /// Stores send a heartbeat every 10 s, and report with the one after they have done what PD wants.
 /// After 40 s, and since 8.5.7 after 60 s, PD asks again. PD: `storeRequestInterval`.

@@ -17,7 +17,7 @@ use crate::findings::give_up::{self, required_upgrade};
 use crate::recovery::simulation::Chance;
 use crate::recovery::tiflash::TiflashResets;
 use crate::{FailurePlan, Forecast, RecoveryProgress};
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 impl PlannedCommand {
     /// All steps of the plan's recovery on the forecast's release; if it is over, only the checks

@@ -8,7 +8,7 @@ use sim::health::recovery::RecoveryAction;
 use sim::region::{Key, Region};
 use sim::sorted::StableSort;
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// A table, and how many of its Regions are lost. PD merges small tables into one Region: such a
 /// Region counts for each of them.

@@ -11,7 +11,7 @@ use sim::store::Engine;
 use crate::recovery::simulation::TiflashRepair;
 use crate::recovery::tables::TableIds;
 use crate::{FailurePlan, Forecast};
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// The tables to reset after the planned recovery.
 #[derive(Default)]

@@ -13,7 +13,7 @@ use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};
 
-use cluster_files::{Snapshot, Store};
+use cluster_snapshot::{Snapshot, Store};
 
 /// The labels that tell where a store is, where no placement rule names them: those of TiDB's
 /// documentation, the widest first.

@@ -12,7 +12,7 @@ use crate::FailurePlan;
 use crate::findings::bugs;
 use crate::recovery::bring_back::NoSetReason;
 use crate::recovery::plan::{PARTITION_NAMES_QUERY, TABLE_NAMES_QUERY};
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// Something about the stores or the Regions that the operator has to know before a recovery.
 #[derive(Clone, Debug, PartialEq, Eq)]

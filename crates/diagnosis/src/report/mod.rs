@@ -23,7 +23,7 @@ use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::findings::evidence::{last_errors_of_silent_stores, running_releases};
 use crate::findings::{ExplainContext, Finding, order_by_cause, outlook};
 use crate::{FailurePlan, Forecast, MajorityVerdict};
-use cluster_files::{Problem, Snapshot};
+use cluster_snapshot::{Problem, Snapshot};
 
 /// The user's choices for a report.
 #[derive(Clone, Debug, Default)]

@@ -26,7 +26,7 @@ use crate::recovery::tiflash::TiflashResets;
 use crate::recovery::tolerance::{self, FailureLevel, GroupLoss, Mislabeled};
 use crate::recovery::warning::PlanWarning;
 use crate::{FailurePlan, MajorityVerdict, RecoveryProgress, Report};
-use cluster_files::{Problem, Snapshot};
+use cluster_snapshot::{Problem, Snapshot};
 
 /// How many rows of a list are shown at once.
 const MAX_ROWS: usize = 20;

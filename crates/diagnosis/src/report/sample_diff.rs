@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use cluster_files::{Snapshot, Store};
+use cluster_snapshot::{Snapshot, Store};
 use sim::health::{Code, Diagnosis};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::{Engine, StoreStatus};

@@ -1,7 +1,7 @@
 //! Describes a simulated cluster as a snapshot, as if from the files of a real one. It has only the
 //! parts that cures read.
 
-use cluster_files::{Snapshot, Store, TiflashProgress};
+use cluster_snapshot::{Snapshot, Store, TiflashProgress};
 use sim::health::{Facts, LeaderState};
 use sim::sorted::StableSort;
 use sim::{Cluster, Release};

@@ -12,7 +12,7 @@ mod input;
 mod requests;
 
 use ::commands::Request;
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::command::MachineCommand;
 use sim::health::{Code, Diagnosis, Facts, ProcessState, Severity};
 use sim::sorted::StableSort;

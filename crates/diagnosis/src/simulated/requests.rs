@@ -2,7 +2,7 @@
 //! steps, such as repairing the network, become commands that end the injected fault.
 
 use ::commands::Request;
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::command::MachineCommand;
 use sim::disk::GIB;
 use sim::fault::{Fault, Links, Node};

@@ -22,7 +22,7 @@ pub(crate) fn read(files: &[(&str, &[u8])]) -> Snapshot {
 
 pub(crate) fn written(snapshot: &Snapshot) -> String {
     let mut text = Vec::new();
-    snapshot.write(&mut text).expect("memory can be written");
+    cluster_files::write(snapshot, &mut text).expect("memory can be written");
     String::from_utf8(text).expect("it is text")
 }
 

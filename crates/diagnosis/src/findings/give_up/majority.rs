@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::event::RecoveryStage;
 use sim::health::recovery::{RecoveryAssessment, RecoveryStep};
 use sim::health::{Facts, RecoveryFacts};

@@ -19,7 +19,7 @@ mod new_stores;
 mod nodes;
 mod steps;
 
-use cluster_files::{Snapshot, Store};
+use cluster_snapshot::{Snapshot, Store};
 use sim::health::Facts;
 use sim::health::recovery::RecoveryStep;
 use sim::store::StoreStatus;

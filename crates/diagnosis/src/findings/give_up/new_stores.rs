@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::health::{Facts, StoreRecordState};
 use sim::store::{Engine, StoreMeta, StoreStatus};

@@ -1,7 +1,7 @@
 //! The steps that stop and remove the nodes of lost stores. TiUP and Kubernetes know a node by its
 //! address, and act on whatever runs there. So PD is first asked whether that is a living store.
 
-use cluster_files::{Snapshot, Store};
+use cluster_snapshot::{Snapshot, Store};
 use sim::StoreId;
 use sim::store::Engine;
 

@@ -1,6 +1,6 @@
 //! Lists the steps of a [`GiveUpPlan`], in the order in which they are carried out.
 
-use cluster_files::Store;
+use cluster_snapshot::Store;
 use sim::StoreId;
 use sim::health::Facts;
 use sim::health::recovery::RecoveryStep;

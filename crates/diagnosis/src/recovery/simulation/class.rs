@@ -8,7 +8,7 @@ use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::StableSort as _;
 use sim::store::{Engine, StoreStatus};
 
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// Whether a store takes part in the recovery, or why not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

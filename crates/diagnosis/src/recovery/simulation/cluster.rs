@@ -13,7 +13,7 @@ use sim::{PeerId, RegionId, Setup, StoreId, TableId};
 use super::class::{KnownStores, RegionClass};
 use super::order::LogOrder;
 use crate::setup::{OfflinePolicy, store_setup};
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// A simulated Region that stands for all real Regions of one class, in one log order.
 #[derive(Clone, Copy, Debug)]

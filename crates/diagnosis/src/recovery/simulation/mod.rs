@@ -25,7 +25,7 @@ use sim::{Release, StoreId};
 
 use class::{KnownStores, RegionClass};
 use cluster::Representative;
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 use order::LogOrder;
 use run::{DataOutcome, RecoveryRun, RegionOutcome};
 use sim::health::quorum::{self, QuorumState};

@@ -9,7 +9,7 @@ use sim::release::LeaderChoice;
 use sim::store::Engine;
 
 use super::class::RegionClass;
-use cluster_files::LogPosition;
+use cluster_snapshot::LogPosition;
 
 /// The most orders that one class of Regions is tried with. Seven living TiKV replicas with three
 /// of TiFlash have 56.

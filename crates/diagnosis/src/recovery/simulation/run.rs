@@ -16,7 +16,7 @@ use sim::{
 
 use super::class::KnownStores;
 use super::cluster::{self, Representative};
-use cluster_files::Snapshot;
+use cluster_snapshot::Snapshot;
 
 /// Any seed will do: no forecast reports anything that is random.
 const SEED: u64 = 16;

@@ -73,7 +73,7 @@ static KNOWN_ERRORS: [KnownError; 19] = [
 
 /// Turns a failed lookup of store 0 into its known error. No store has that ID, so the lookup says
 /// nothing about a removed store. Any other message stays as it is.
-pub(crate) fn separate_store_zero(message: LogMessage) -> LogMessage {
+pub fn separate_store_zero(message: LogMessage) -> LogMessage {
     if message == LogMessage::StoreNotFound(StoreId(0)) {
         LogMessage::CommonError(STORE_ZERO)
     } else {
@@ -83,11 +83,11 @@ pub(crate) fn separate_store_zero(message: LogMessage) -> LogMessage {
 
 impl KnownError {
     /// The first entry that matches a line.
-    pub(crate) fn find_in_line(line: &str) -> Option<&'static KnownError> {
+    pub fn find_in_line(line: &str) -> Option<&'static KnownError> {
         KNOWN_ERRORS.iter().find(|known| known.phrases.iter().any(|phrase| line.contains(phrase)))
     }
 
-    pub(crate) fn from_key(key: &str) -> Option<&'static KnownError> {
+    pub fn from_key(key: &str) -> Option<&'static KnownError> {
         KNOWN_ERRORS.iter().find(|known| known.key == key)
     }
 
@@ -97,7 +97,7 @@ impl KnownError {
     }
 
     /// The log message under which a snapshot records this error.
-    pub(crate) fn message(&self) -> LogMessage {
+    pub fn message(&self) -> LogMessage {
         match self.next_input {
             _ if self.key == NOT_BOOTSTRAPPED => LogMessage::NotBootstrapped,
             Some(_) => LogMessage::CommonError(self.key),

@@ -39,7 +39,7 @@ pub struct TiupNode {
     /// TiUP's name of its role, such as `tikv` or `grafana`.
     pub role_name: String,
     /// `None` for `N/A`, and for any state that is not understood.
-    #[serde(with = "crate::metadata::node_status")]
+    #[serde(with = "crate::stored::node_status")]
     pub status: Option<StoreStatus>,
     /// The column `Data Dir`. Masking removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -72,8 +72,13 @@ impl TiupNode {
 }
 
 /// Orders the stores that have had one address: Tombstones first, and then by age.
-pub(crate) fn succession_order(store: &Store) -> (bool, StoreId) {
+pub fn succession_order(store: &Store) -> (bool, StoreId) {
     (store.status != Some(StoreStatus::Tombstone), store.meta.id)
+}
+
+/// The host and port of a URL.
+pub fn url_address(url: &str) -> &str {
+    url.split_once("://").map_or(url, |(_, address)| address).trim_end_matches('/')
 }
 
 impl Snapshot {

@@ -19,7 +19,7 @@ const TABLE_BITS: u32 = 36;
 const GROUP_BYTES: usize = 8;
 
 /// The keyspace and the table of an encoded key. `None` unless it is a table key in a keyspace.
-pub(crate) fn keyspace_and_table(key: &Key) -> Option<(u32, TableId)> {
+pub fn keyspace_and_table(key: &Key) -> Option<(u32, TableId)> {
     // The table ID has eight bytes, with the sign bit flipped. The first group's marker, 0xFF,
     // comes after three of them.
     let [b'x', a, b, c, b't', 0x80, 0, 0, 0xFF, rest @ ..] = key.bytes() else { return None };

@@ -6,9 +6,9 @@ use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
 use text::{Lang, short_list, text};
 
-use crate::metadata::{region_ids, store_ids};
-pub use crate::read::ContentKind;
-use crate::read::{MAX_FILES, MAX_LAYERS, MAX_UNPACKED_BYTES, MAX_ZIP_BYTES};
+use crate::archive_limits::{MAX_FILES, MAX_LAYERS, MAX_UNPACKED_BYTES, MAX_ZIP_BYTES};
+pub use crate::content_kind::ContentKind;
+use crate::stored::{region_ids, store_ids};
 
 /// Something in the input that is missing, unreadable or implausible. The variants are in the
 /// order of their importance. Masked files store the names of variants and fields.
@@ -383,7 +383,7 @@ impl Problem {
     }
 
     /// Whether entries of this list were lost when it was read.
-    pub(crate) fn is_cut_in(&self, list: ListKind) -> bool {
+    pub fn is_cut_in(&self, list: ListKind) -> bool {
         use Problem::{CountTooHigh, Cut, Unreadable};
         let (CountTooHigh { of, .. } | Cut { of, .. } | Unreadable { of, .. }) = self else {
             return false;

@@ -14,7 +14,7 @@ use crate::topology::Topology;
 use crate::{LogMatch, Problem};
 
 /// PD's default, used if there is neither a rule nor a Region to go by.
-pub(crate) const DEFAULT_MAX_REPLICAS: u64 = 3;
+pub const DEFAULT_MAX_REPLICAS: u64 = 3;
 
 /// How many Regions are enough to tell the usual number of voters.
 const SAMPLED_REGIONS: usize = 1_000;

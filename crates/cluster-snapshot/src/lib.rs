@@ -1,0 +1,25 @@
+//! What is known of a cluster at one time: its stores, Regions, settings and log messages.
+//!
+//! Start at [`Snapshot`]. The crate `cluster-files` reads one from a real cluster's files, and
+//! `diagnosis` makes one of a simulated cluster. Each [`Problem`] in it is something missing or
+//! wrong in the input. For a ticket, a snapshot can be *masked* ([`mask`]), which replaces
+//! addresses, keys and names. Nothing here judges the cluster: `diagnosis` does.
+
+mod snapshot;
+pub mod errors;
+pub mod keys;
+mod names;
+mod stores;
+pub mod topology;
+pub mod problem;
+mod content_kind;
+pub mod archive_limits;
+mod stored;
+pub mod mask;
+
+pub use problem::Problem;
+pub use sim::health::log::{LogMatch, LogMessage};
+pub use snapshot::{
+    Config, DEFAULT_MAX_REPLICAS, LastError, LogPosition, RecoveryStage, Snapshot, Store,
+    TiflashProgress,
+};
