@@ -45,7 +45,9 @@ pub(crate) enum Profile {
     Release,
 }
 
-const QUICK_FLAGS: [&str; 2] = ["-Cdebug-assertions=off", "-Cstrip=debuginfo"];
+/// Without `lto=off`, rustc optimizes the codegen units of a crate once more, together, which takes
+/// a third of its build.
+const QUICK_FLAGS: [&str; 3] = ["-Cdebug-assertions=off", "-Clto=off", "-Cstrip=debuginfo"];
 
 /// The crates that run in every frame, which the quick build optimizes at level 1, with their
 /// numbers of codegen units: fewer units speed up a full build, more speed up a rebuild.

@@ -159,6 +159,25 @@ fn neither_the_lab_nor_the_generator_waits_for_the_reader() -> Result<()> {
     Ok(())
 }
 
+/// Otherwise Cargo compiles syn, and every macro that uses it, again for each build.
+#[test]
+fn each_version_of_syn_has_the_same_features_in_all_builds() -> Result<()> {
+    let syn_in = |build: &str| -> Result<BTreeSet<String>> {
+        let arguments = format!("tree --prefix=none --format={{p}}:{{f}} {build}");
+        let tree = String::from_utf8(cargo(&arguments.split(' ').collect::<Vec<_>>())?)?;
+        let lines = tree.lines().filter(|line| line.starts_with("syn "));
+        Ok(lines.map(|line| line.trim_end_matches(" (*)").to_owned()).collect())
+    };
+    let native = syn_in("--workspace --exclude=xtask")?;
+    for build in
+        ["--package=xtask", "--package=wasm --features=site --target=wasm32-unknown-unknown"]
+    {
+        let other = syn_in(build)?;
+        assert!(!other.is_empty() && other.is_subset(&native), "{build}: {other:#?}\n{native:#?}");
+    }
+    Ok(())
+}
+
 /// The two halves of wasm-bindgen refuse to work together unless they are of one version.
 #[test]
 fn wasm_bindgen_is_bound_by_its_own_version() -> Result<()> {
