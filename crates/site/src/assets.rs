@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result, ensure};
+use page_template::page_references;
 use sha2::{Digest, Sha256};
 
 use crate::{Bundle, Files, plan_page};
@@ -175,36 +176,4 @@ fn script_references(script: &str) -> Vec<&str> {
     let names = script.split("\"./").skip(1).filter_map(|rest| rest.split('"').next());
     // wasm-bindgen names a module's imports `./NAME_bg.js`, but there is no such file.
     names.filter(|name| is_hashed(name) && !name.ends_with("_bg.js")).collect()
-}
-
-/// The local files that a page refers to in `link`, `script` and `img` tags, and as the preview
-/// image in a `meta` tag.
-pub(crate) fn page_references(page: &str) -> Vec<&str> {
-    let tags = page.split('<').filter_map(|tag| tag.split_once('>').map(|(tag, _)| tag));
-    let references = tags.filter_map(|tag| {
-        let attribute = match tag.split_whitespace().next()? {
-            "link" => "href=\"",
-            "script" | "img" => "src=\"",
-            "meta" if tag.contains(":image\"") => "content=\"",
-            _ => return None,
-        };
-        let (_, value) = tag.split_once(attribute)?;
-        value.split_once('"').map(|(value, _)| value)
-    });
-    // A colon marks an absolute URL or a `data:` URL.
-    references.filter(|name| !name.contains(':') && !name.is_empty()).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn files_that_a_page_names_are_found() {
-        let page =
-            "<link rel=\"icon\" href=\"a.svg\"><script type=\"module\" src=\"b.js\"></script>
-            <meta property=\"og:image\" content=\"c.png\"><meta name=\"x\" content=\"d\">
-            <a href=\"#e\">f</a><link rel=\"canonical\" href=\"https://x/g\">";
-        assert_eq!(page_references(page), ["a.svg", "b.js", "c.png"]);
-    }
 }

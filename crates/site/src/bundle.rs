@@ -8,7 +8,7 @@ use std::path::Path;
 use anyhow::{Context, Result};
 
 use crate::assets::LAB_PAGE;
-use crate::{Files, live_pages, manifest};
+use crate::{Files, manifest};
 
 /// The compiled files, those of `public/` and the manual, by their plain names. `cargo xtask`
 /// builds them.
@@ -44,7 +44,7 @@ impl Bundle {
             if let Ok(text) = str::from_utf8(&content) {
                 // The lab's page must become a template again.
                 let text = if name == LAB_PAGE {
-                    live_pages::with_empty_slots(text)
+                    page_template::with_empty_slots(text)
                 } else {
                     text.to_owned()
                 };

@@ -1,10 +1,11 @@
 //! The page that lists the incidents, grouped by subject below the one to start with.
 
 use figure::{Moment, Story};
+use page_template::PLAYGROUND_STORY;
 use scenario::Scenario;
 use yew::{Html, html};
 
-use crate::pages::{PLAYGROUND_STORY, PageContext, story_path};
+use crate::pages::{PageContext, story_path};
 
 /// The text key of each group's name, and its incidents. Any other story comes after them.
 const GROUPS: [(&str, &[&str]); 4] = [

@@ -4,27 +4,16 @@
 //! the simulation has loaded, they show a poster: a static copy of the app's first screen.
 
 use figure::header::language_folder;
+pub(crate) use page_template::AppMode;
+use page_template::{FRONT, PLAYGROUND, PageVariant, fill_slots};
 use scenario::library;
 use text::{Lang, text};
 use yew::{Html, html};
 
-use crate::assets::{LAB_PAGE, page_references};
-use crate::pages::{FRONT, PLAYGROUND, PageContext, alternate_links};
+use crate::assets::LAB_PAGE;
+use crate::pages::{PageContext, alternate_links};
 use crate::poster::Poster;
 use crate::{embedding, render_html};
-
-/// The slots of the template. Each lies between `<!--NAME-->` and `<!--/NAME-->`.
-const SLOTS: [&str; 4] = ["head", "style", "poster", "dialogs"];
-
-/// The mode in which a page starts the app.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum AppMode {
-    Playground,
-    Lab,
-    Course,
-    /// For an iframe in another site. The simulation loads only on the first interaction.
-    Embed,
-}
 
 /// A page that runs the app.
 pub(crate) struct LivePage<'a> {
@@ -65,38 +54,15 @@ impl LivePage<'_> {
         )
     }
 
-    /// The template, which is written for the lab, adapted to this page's mode, folder and
-    /// language.
     fn template(&self, poster: &Poster) -> String {
         let PageContext { lang, root, assets, .. } = self.place;
-        let lab = String::from_utf8_lossy(&assets.by_name[LAB_PAGE].content);
-        let mode = match self.mode {
-            AppMode::Lab => return lab.into_owned(),
-            AppMode::Playground => "data-mode=\"playground\"",
-            // `data-asked` hides the poster's screen, which shows the playground and not the
-            // course.
-            AppMode::Course => "data-mode=\"course\" data-course data-asked",
-            AppMode::Embed => "data-mode=\"embed\" data-waits",
+        let variant = PageVariant {
+            mode: self.mode,
+            lang_tag: lang.tag(),
+            root,
+            run: poster.link.as_deref(),
         };
-
-        // Drop the preload of the wasm module, which would compete with the first picture, and the
-        // web manifest and the title, which are the lab's.
-        let is_kept = |line: &&str| {
-            !["rel=\"preload\"", "rel=\"manifest\"", "<title>"].iter().any(|tag| line.contains(tag))
-        };
-        let mut page: String = lab.split_inclusive('\n').filter(is_kept).collect();
-
-        // The template's links are relative to `lab/`.
-        for file in page_references(&lab) {
-            let path = file.strip_prefix("../").map_or(format!("lab/{file}"), str::to_owned);
-            page = page.replace(&format!("\"{file}\""), &format!("\"{root}{path}\""));
-        }
-
-        let mut attributes = format!("lang=\"{}\" data-lang=\"{}\"", lang.tag(), &lang.tag()[..2]);
-        if let Some(link) = &poster.link {
-            attributes += &format!(" data-run=\"{link}\"");
-        }
-        page.replacen("lang=\"en\" data-mode=\"lab\"", &format!("{attributes} {mode}"), 1)
+        variant.adapt(&String::from_utf8_lossy(&assets.by_name[LAB_PAGE].content))
     }
 
     /// The page's own part of `<head>`: its title, data for search engines, and early scripts.
@@ -165,25 +131,4 @@ fn parameter_problems(lang: Lang) -> Html {
             <button type="button">{ lang.text("close") }</button>
         </div>
     }
-}
-
-/// Recovers the template from the lab's page of a built site.
-pub(crate) fn with_empty_slots(page: &str) -> String {
-    fill_slots(page, Default::default())
-}
-
-/// Replaces the content of each slot of `page`. `contents` are in the order of [`SLOTS`].
-fn fill_slots(page: &str, contents: [String; SLOTS.len()]) -> String {
-    let mut page = page.to_owned();
-    for (slot, content) in SLOTS.iter().zip(contents) {
-        let open = format!("<!--{slot}-->");
-        let close = format!("<!--/{slot}-->");
-        if let Some(start) = page.find(&open)
-            && let Some(end) = page.find(&close)
-            && start < end
-        {
-            page.replace_range(start + open.len()..end, &content);
-        }
-    }
-    page
 }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
-use crate::assets::{self, Assets};
+use crate::assets::Assets;
 use crate::{Files, digest};
 
 /// The name of the manifest, in the site's root.
@@ -59,7 +59,7 @@ pub(crate) fn asset_paths(manifest: &[u8]) -> Result<BTreeMap<String, String>> {
 
 /// The paths of all hashed files that a page loads, directly or through its scripts.
 fn assets_loaded_by<'a>(page: &str, assets: &'a Assets) -> BTreeSet<&'a str> {
-    let links = assets::page_references(page);
+    let links = page_template::page_references(page);
     let mut paths = BTreeSet::new();
     for asset in assets.by_name.values().filter(|asset| asset.is_hashed()) {
         if links.iter().any(|link| link.ends_with(&asset.path)) {

@@ -11,6 +11,7 @@ use figure::header::{SiteHeader, SiteSection, language_folder};
 use figure::terms::Glossary;
 use figure::{Story, moment};
 use futures::executor::block_on;
+use page_template::{COURSE, FRONT, LAB, PLAYGROUND, PLAYGROUND_STORY};
 use scenario::{Scenario, library};
 use text::{Lang, text};
 use yew::{Html, html};
@@ -81,16 +82,9 @@ impl PageContext<'_> {
     }
 }
 
-pub(crate) const FRONT: &str = "index.html";
-pub(crate) const PLAYGROUND: &str = "playground.html";
-const COURSE: &str = "course/index.html";
 const INCIDENTS: &str = "incidents/index.html";
-const LAB: &str = "lab/index.html";
 const LIVE: &str = "live.html";
 const PLAN: &str = "plan.html";
-
-/// The incident that the playground reproduces. Its story was the front page of earlier releases.
-pub(crate) const PLAYGROUND_STORY: &str = "tikv-18440";
 
 /// The path of the page that shows an author's cluster live.
 pub fn live_page(scenario: &Scenario) -> String {

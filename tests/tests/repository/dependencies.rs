@@ -7,8 +7,9 @@ use serde_json::Value;
 use tests::project::{cargo, metadata};
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 24] = [
+const MAY_KNOW: [(&str, &[&str]); 25] = [
     ("server", &[]),
+    ("page-template", &[]),
     ("wasm", &["diagnosis-page", "jq", "scenario", "sim", "sim-checks", "web"]),
     ("jq", &[]),
     ("seeds", &[]),
@@ -21,7 +22,10 @@ const MAY_KNOW: [(&str, &[&str]); 24] = [
     ("real-cluster", &["cluster-snapshot", "diagnosis", "scenario", "sim", "text"]),
     ("course", &["commands", "scenario", "sim", "text", "view"]),
     ("explore", &["commands", "scenario", "seeds", "sim", "text", "view"]),
-    ("site", &["explore", "figure", "scenario", "sim", "text", "tool-output", "view"]),
+    (
+        "site",
+        &["explore", "figure", "page-template", "scenario", "sim", "text", "tool-output", "view"],
+    ),
     ("figure", &["scenario", "sim", "text", "tool-output", "view"]),
     ("cluster-snapshot", &["sim", "text"]),
     ("cluster-files", &["cluster-snapshot", "sim", "text"]),
@@ -55,7 +59,7 @@ const MAY_KNOW: [(&str, &[&str]); 24] = [
         "web",
         &["course", "explore", "figure", "scenario", "seeds", "sim", "text", "tool-output", "view"],
     ),
-    ("xtask", &["server"]),
+    ("xtask", &["page-template", "server"]),
     (
         "tests",
         &[
