@@ -48,6 +48,8 @@ const packLesson = async (run, title) => {
   /** @type {Map<string, string>} */
   const files = new Map();
   await packReferences(app, files);
+  // Under `cargo xtask serve`, the lab has no hashed files until the whole site is built.
+  if (files.size === 0) throw new Error("lab/index.html: not built yet");
   files.set("lab/index.html", await pack(new Blob([app])));
   const unpack = await base64(await download(new URL("./unpack-lab.js", import.meta.url)));
 

@@ -15,12 +15,15 @@ use wasm_bindgen_cli_support::Bindgen;
 use crate::{
     folder, manual,
     optimise::WasmOpt,
-    quiet,
+    quiet::{self, OnProgress},
     workspace::{self, WASM, Workspace},
 };
 
+/// The module of the playground, the lab and the course.
+pub(crate) const LAB_MODULE: &str = "regionscope";
+
 /// The modules that visitors load; see `crates/wasm`.
-const MODULES: [&str; 3] = ["regionscope", "planner", "jq"];
+pub(crate) const MODULES: [&str; 3] = [LAB_MODULE, "planner", "jq"];
 
 /// The module that only tests and benches load.
 pub(crate) const PROBES: &str = "probes";
@@ -61,8 +64,13 @@ const HOT_CRATES: [(&str, u8); 5] = [
 
 /// Builds the bundle into `out`, which is emptied first.
 pub(crate) fn build(workspace: &Workspace, profile: Profile, out: &Path) -> Result<()> {
+    collect_sources(workspace, out)?;
+    build_modules(workspace, profile, &MODULES, out, &|_| {})
+}
+
+/// Empties `out`, and writes the files of the bundle that need no compiler.
+pub(crate) fn collect_sources(workspace: &Workspace, out: &Path) -> Result<()> {
     folder::remove(out)?;
-    build_modules(workspace, profile, &MODULES, out)?;
     folder::copy(&workspace.root().join("public"), out)?;
     manual::pack(workspace.root(), out)?;
     pack_library(workspace.root(), &out.join("library.txt"))?;
@@ -75,15 +83,24 @@ pub(crate) fn build_modules(
     profile: Profile,
     names: &[&str],
     out: &Path,
+    on_progress: OnProgress,
 ) -> Result<()> {
     let mut cargo = cargo(workspace, "build", profile)?;
     for name in names {
         cargo.args(["--example", &format!("{name}_module")]);
     }
+    if names == [LAB_MODULE] {
+        // The packages of the other modules are selected, but not built. That gives shared
+        // dependencies their final features, so that they are not compiled again.
+        cargo.args(["--features=wasm/lab", "--package=diagnosis-page", "--package=regionscope-jq"]);
+    } else {
+        cargo.arg("--features=site");
+    }
     if names.contains(&PROBES) {
         cargo.args(["--features", PROBES]);
     }
-    quiet::run(&mut cargo, "compiling to WebAssembly").context("the page does not compile")?;
+    quiet::run_with_progress(&mut cargo, "compiling to WebAssembly", on_progress)
+        .context("the page does not compile")?;
 
     let (profile_folder, wasm_opt) = match profile {
         Profile::Quick => ("debug", None),
@@ -100,7 +117,7 @@ pub(crate) fn build_modules(
 
 /// A Cargo command, such as `build` or `clippy`, for the wasm modules.
 pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> Result<Command> {
-    let mut cargo = workspace.cargo(&[command, "--package", "wasm", "--features", "site"]);
+    let mut cargo = workspace.cargo(&[command, "--package", "wasm"]);
     cargo.args(["--target", WASM, "--target-dir"]).arg(workspace.target());
     // In wasm, raft-rs uses prost, whose build script runs `protoc`.
     if env::var_os("PROTOC").is_none() {

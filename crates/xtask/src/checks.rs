@@ -221,7 +221,7 @@ const LINTED: [&str; 4] =
 fn lint_wasm(checks: &CheckRun) -> Result<()> {
     bundle::add_wasm_target(checks.workspace)?;
     let mut clippy = bundle::cargo(checks.workspace, "clippy", Profile::Quick)?;
-    clippy.args(["--examples", "--locked", "--", "-D", "warnings"]);
+    clippy.args(["--features=site", "--examples", "--locked", "--", "-D", "warnings"]);
     quiet::run(&mut clippy, "linting").map(drop)
 }
 

@@ -45,7 +45,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
 /// Builds the bundle, and then the program with `cargo_build`. If the program's build script built
 /// the bundle, its inner Cargo would inherit the linker and the C compiler of the outer one.
 fn build_program(workspace: &Workspace, mut cargo_build: Command) -> Result<()> {
-    let bundle_folder = workspace.target().join("bundle");
+    let bundle_folder = workspace.bundle();
     bundle::build(workspace, Profile::Release, &bundle_folder)?;
     cargo_build.args(["--release", "--locked", "--package", PROGRAM]);
     workspace::run(cargo_build.env("REGIONSCOPE_BUNDLE", bundle_folder))

@@ -42,7 +42,7 @@ use crate::{bundle::Profile, page::BuildOptions, workspace::Workspace};
 const USAGE: &str = "\
 The project's tasks
 
-cargo xtask serve [--port 8080]  build the page, serve it on this machine, rebuild on change
+cargo xtask serve [--port 8080]  serve the site as it is built, playground first; rebuild on change
 cargo xtask quick [-- TEST…]     run the native tests without the slow ones, or the named tests
 cargo xtask test                 run all native tests, and the main journeys in Chromium
 cargo xtask test remaining       run what CI adds: linters, all seeds, the other browser tests
@@ -102,9 +102,7 @@ fn run(arguments: &[String]) -> Result<()> {
             sizes::report(&workspace)
         }
         // For the program's build script.
-        ["bundle"] => {
-            bundle::build(&workspace, Profile::Release, &workspace.target().join("bundle"))
-        }
+        ["bundle"] => bundle::build(&workspace, Profile::Release, &workspace.bundle()),
         ["third-party", folder] => native_tests::third_party(&workspace, folder),
         ["third-party"] => bail!("name the folder that has `cases` and `corpus`"),
         ["dist"] => dist::run(&workspace),

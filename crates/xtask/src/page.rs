@@ -3,6 +3,7 @@
 use std::{
     env,
     fs::{self, File},
+    net::TcpListener,
     path::{Path, PathBuf},
 };
 
@@ -10,8 +11,9 @@ use anyhow::{Context, Result};
 use server::{Request, Response, Server};
 
 use crate::{
-    bundle::{self, PROBES, Profile},
-    folder, quiet,
+    bundle::{self, LAB_MODULE, MODULES, PROBES, Profile},
+    folder,
+    quiet::{self, OnProgress},
     test_program::TESTED_PACKAGES,
     workspace::Workspace,
 };
@@ -29,16 +31,51 @@ impl BuildOptions<'_> {
     pub(crate) const RELEASE: Self = BuildOptions { profile: Profile::Release, address: None };
 }
 
+/// The stages of a build, in their order.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum BuildStage {
+    #[default]
+    LabModule,
+    OtherModules,
+    Generator,
+    Pages,
+}
+
 /// Builds the site into `dist/`. The earlier site stays until the build has succeeded.
 pub(crate) fn build(workspace: &Workspace, options: BuildOptions) -> Result<()> {
+    build_with_progress(workspace, options, &|_| Ok(()), &|_| {})
+}
+
+/// Like [`build`], and calls `on_stage` as each stage after the first begins. The bundle then has
+/// the results of the earlier stages.
+pub(crate) fn build_with_progress(
+    workspace: &Workspace,
+    options: BuildOptions,
+    on_stage: &dyn Fn(BuildStage) -> Result<()>,
+    on_progress: OnProgress,
+) -> Result<()> {
     bundle::add_wasm_target(workspace)?;
     let _lock = lock_page(workspace)?;
-    let [bundle, site] = ["bundle", "site"].map(|name| workspace.target().join(name));
-    bundle::build(workspace, options.profile, &bundle)?;
+    let bundle = workspace.bundle();
+    bundle::collect_sources(workspace, &bundle)?;
 
+    // Published modules are built side by side, because optimizing one takes a single core.
+    let mut modules = MODULES.to_vec();
+    if options.profile == Profile::Quick {
+        bundle::build_modules(workspace, options.profile, &[LAB_MODULE], &bundle, on_progress)?;
+        modules.retain(|name| *name != LAB_MODULE);
+        on_stage(BuildStage::OtherModules)?;
+    }
+    bundle::build_modules(workspace, options.profile, &modules, &bundle, on_progress)?;
+
+    on_stage(BuildStage::Generator)?;
     let mut cargo = workspace.cargo(&["build", "--bin", "site"]);
-    quiet::run(cargo.args(TESTED_PACKAGES), "compiling the site's generator")
+    cargo.args(TESTED_PACKAGES);
+    quiet::run_with_progress(&mut cargo, "compiling the site's generator", on_progress)
         .context("the site generator does not compile")?;
+
+    on_stage(BuildStage::Pages)?;
+    let site = workspace.target().join("site");
     let generator =
         workspace.target().join("debug/site").with_extension(env::consts::EXE_EXTENSION);
     folder::remove(&site)?;
@@ -70,7 +107,7 @@ pub(crate) fn copy_for_tests(workspace: &Workspace, probes: Option<Profile>) -> 
 
     let Some(profile) = probes else { return Ok(site) };
     let probes = site.join("lab").join(PROBES);
-    bundle::build_modules(workspace, profile, &[PROBES], &probes)?;
+    bundle::build_modules(workspace, profile, &[PROBES], &probes, &|_| {})?;
     // A driver's script cannot import a module in Firefox; an element of the page can.
     let start = "import init, * as probes from './probes.js';
 await init();
@@ -81,11 +118,17 @@ window.probes = probes;
 }
 
 /// The Content-Security-Policy of a strict host. The site has to work under it, and under its own.
-const HOST_POLICY: &str = "default-src 'self'; \
+pub(crate) const HOST_POLICY: &str = "default-src 'self'; \
     script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data: blob:; \
     object-src 'none'; base-uri 'self'; form-action 'none'";
 
-/// Serves `folder` on loopback, at `port` or one of the nine after it; 0 takes any free port.
+/// Listens on loopback, at `port` or one of the nine after it; 0 takes any free port.
+pub(crate) fn listen(port: u16) -> Result<TcpListener> {
+    server::listen("127.0.0.1", port..=port.saturating_add(9))
+        .with_context(|| format!("cannot listen at port {port}; name another with --port"))
+}
+
+/// Serves `folder` at a port that [`listen`] chooses.
 pub(crate) fn serve(folder: &Path, port: u16) -> Result<Server> {
     serve_with(folder, port, |_, response| {
         response.with_header("Content-Security-Policy", HOST_POLICY)
@@ -98,10 +141,8 @@ pub(crate) fn serve_with(
     port: u16,
     finish: impl Fn(&Request, Response) -> Response + Send + Sync + 'static,
 ) -> Result<Server> {
-    let listener = server::listen("127.0.0.1", port..=port.saturating_add(9))
-        .with_context(|| format!("cannot listen at port {port}; name another with --port"))?;
     let folder = folder.to_owned();
-    Ok(Server::start(listener, move |request| {
+    Ok(Server::start(listen(port)?, move |request| {
         finish(request, server::respond(request, |path| fs::read(folder.join(path)).ok()))
     })?)
 }

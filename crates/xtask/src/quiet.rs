@@ -1,5 +1,6 @@
 //! Runs a program and hides its output, which matters only if it fails.
 
+use std::fmt::{self, Display};
 use std::io::{self, BufRead, BufReader};
 use std::process::Command;
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -23,29 +24,62 @@ pub(crate) struct CapturedOutput {
 }
 
 impl CapturedOutput {
-    /// Prints the lines that may explain a failure.
-    pub(crate) fn print(&self) {
+    /// The lines that may explain a failure.
+    pub(crate) fn explanation(&self) -> String {
+        let mut text = String::new();
         for line in &self.lines {
             if !is_progress(line) && !is_passed_test(line) && !is_cargo_json(line) {
-                println!("{line}");
+                text += &format!("{line}\n");
             }
         }
+        text
     }
 }
 
-/// Like [`capture`], but if the program fails, prints its output and returns an error.
+/// The error of a program that has failed.
+#[derive(Debug)]
+pub(crate) struct ProgramFailure {
+    command_line: String,
+    /// Its output, which has been printed already.
+    pub(crate) explanation: String,
+}
+
+impl Display for ProgramFailure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} failed", self.command_line)
+    }
+}
+
+/// Is called with each of Cargo's lines about its progress.
+pub(crate) type OnProgress<'a> = &'a dyn Fn(&str);
+
+/// Like [`capture`], but if the program fails, prints its output and returns a [`ProgramFailure`].
 pub(crate) fn run(command: &mut Command, activity: &str) -> Result<Vec<String>> {
-    let output = capture(command, activity)?;
+    run_with_progress(command, activity, &|_| {})
+}
+
+/// Like [`run`], for a caller that also shows the progress elsewhere.
+pub(crate) fn run_with_progress(
+    command: &mut Command,
+    activity: &str,
+    on_progress: OnProgress,
+) -> Result<Vec<String>> {
+    let output = capture(command, activity, on_progress)?;
     if !output.is_success {
-        output.print();
-        bail!("{} failed", workspace::command_line(command));
+        let explanation = output.explanation();
+        print!("{explanation}");
+        bail!(ProgramFailure { command_line: workspace::command_line(command), explanation });
     }
     Ok(output.lines)
 }
 
 /// Runs a program to its end and collects its output. Every 30 s, it prints `activity` (such as
 /// "linting") with the progress so far.
-pub(crate) fn capture(command: &mut Command, activity: &str) -> Result<CapturedOutput> {
+pub(crate) fn capture(
+    command: &mut Command,
+    activity: &str,
+    on_progress: OnProgress,
+) -> Result<CapturedOutput> {
     let (output, writer) = io::pipe()?;
     let child = command.stdout(writer.try_clone()?).stderr(writer).spawn();
     // `command` keeps its copies of the pipe's writer open, so replace them: else there is no EOF.
@@ -66,7 +100,12 @@ pub(crate) fn capture(command: &mut Command, activity: &str) -> Result<CapturedO
     let mut next_report = PROGRESS_INTERVAL;
     loop {
         match receiver.recv_timeout(next_report.saturating_sub(stopwatch.elapsed())) {
-            Ok(line) => lines.push(line),
+            Ok(line) => {
+                if is_progress(&line) {
+                    on_progress(line.trim());
+                }
+                lines.push(line);
+            }
             Err(RecvTimeoutError::Disconnected) => break,
             Err(RecvTimeoutError::Timeout) => {
                 println!("   {stopwatch} {activity}{}", progress_suffix(&lines));

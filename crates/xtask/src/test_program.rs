@@ -63,10 +63,10 @@ impl TestCounts {
     /// Runs a command whose output has the format of Rust's test programs, and counts its tests.
     /// Prints the output if it fails. `activity` is for the progress line.
     pub(crate) fn from_command(command: &mut Command, activity: &str) -> Result<TestCounts> {
-        let output = quiet::capture(command, activity)?;
+        let output = quiet::capture(command, activity, &|_| {})?;
         let counts = TestCounts::parse(&output);
         if !output.is_success {
-            output.print();
+            print!("{}", output.explanation());
             // A program that aborts reports no failed test, but must still count as a failure.
             ensure!(!counts.failed.is_empty(), "{} failed", workspace::command_line(command));
         }

@@ -41,6 +41,11 @@ impl Workspace {
         &self.target
     }
 
+    /// The compiled files from which the site is generated.
+    pub(crate) fn bundle(&self) -> PathBuf {
+        self.target.join("bundle")
+    }
+
     /// The finished static site.
     pub(crate) fn dist(&self) -> PathBuf {
         self.root.join("dist")
