@@ -16,7 +16,7 @@ jobs:
       matrix:
         include:
           - { name: lint, checks: format js licences lint doc }
-          - { name: native, checks: chromium compile unit random shell }
+          - { name: native, checks: chromium compile unit shell }
           - { name: browser, checks: page journeys details smoke }
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest

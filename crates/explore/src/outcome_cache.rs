@@ -78,7 +78,7 @@ mod tests {
         /// A run also waits for conditions, which read the cluster from outside.
         #[test]
         fn a_shared_play_of_an_incident_is_that_of_each_release() {
-            for id in ["pd-9624", "tikv-17875", "pd-10350"] {
+            for id in seeds::sample(["pd-9624", "tikv-17875", "pd-10350"], 3) {
                 let run = Rerun::from_saved(SavedRun::at_start(
                     library::load(id).expect("it is in the library"),
                 ));

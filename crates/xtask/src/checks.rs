@@ -44,7 +44,7 @@ const CHECKS: [Check; 20] = {
         check("chromium", "Chromium, its driver and a Chinese font are there", Plain(chromium)),
         check("compile", "the native tests compile", Plain(compile)),
         check("quick", "the native tests pass, without the slow ones", Tests(quick)),
-        check("unit", "the native tests pass, with few seeds", Tests(unit)),
+        check("unit", "the native tests pass", Tests(unit)),
         check("random", "the random tests pass with all seeds", Tests(random)),
         check("shell", "shellcheck accepts the scripts of the cures", Plain(shell)),
         check("page", "the page builds", Plain(build_page)),
@@ -73,9 +73,10 @@ const CHECKS: [Check; 20] = {
 /// The README's command, `cargo xtask test`.
 const USUAL: [&str; 5] = ["chromium", "compile", "unit", "page", "journeys"];
 
-/// `cargo xtask test remaining`, which CI runs after that.
-const REMAINING: [&str; 10] =
-    ["format", "js", "licences", "lint", "doc", "random", "shell", "page", "details", "smoke"];
+/// `cargo xtask test remaining`, which CI runs after that. It lacks `random`, because CI gives
+/// `unit` all seeds.
+const REMAINING: [&str; 9] =
+    ["format", "js", "licences", "lint", "doc", "shell", "page", "details", "smoke"];
 
 /// The checks that run in parallel, because each leaves a core idle for long: it waits for a
 /// download, for the last test of a program, or for one large crate.

@@ -16,6 +16,8 @@ use crate::workspace::{self, Workspace};
 pub(crate) const TESTED_PACKAGES: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
 
 pub(crate) struct TestProgram {
+    /// The name of its Cargo target.
+    pub(crate) name: String,
     path: PathBuf,
     /// The folder of its package, in which Cargo would run it.
     folder: PathBuf,
@@ -41,10 +43,11 @@ impl TestProgram {
             let message: Value = line.parse().context("Cargo's message is no JSON")?;
             if message["profile"]["test"] == true
                 && let Some(path) = message["executable"].as_str()
+                && let Some(name) = message["target"]["name"].as_str()
                 && let Some(manifest) = message["manifest_path"].as_str()
             {
                 let folder = Path::new(manifest).with_file_name("");
-                programs.push(TestProgram { path: path.into(), folder });
+                programs.push(TestProgram { name: name.to_owned(), path: path.into(), folder });
             }
         }
         ensure!(!programs.is_empty(), "Cargo has built no test program");

@@ -259,7 +259,8 @@ mod slow {
     fn every_script_cures_its_cluster_and_stops_at_a_failure() {
         let chosen = std::env::var("CURES").unwrap_or_default();
         let (mut steps, mut wrong) = (Vec::new(), Vec::new());
-        for case in Case::all().iter().filter(|case| case.value("case").contains(&chosen)) {
+        let cases = Case::all().into_iter().filter(|case| case.value("case").contains(&chosen));
+        for case in seeds::sample(cases, 7) {
             for release in case.releases() {
                 let mut run = case.broken(release);
                 let tried = case.cure(&mut run).and_then(|cure| {
@@ -278,7 +279,9 @@ mod slow {
         let untried: Vec<_> = KINDS.split(' ').filter(|it| !kinds.contains(*it)).collect();
         let unlisted: Vec<_> =
             kinds.iter().filter(|it| KINDS.split(' ').all(|k| k != *it)).collect();
-        assert!(untried.is_empty() || !chosen.is_empty(), "no case has {untried:?}");
+        if chosen.is_empty() && seeds::takes_all_cases() {
+            assert!(untried.is_empty(), "no case has {untried:?}");
+        }
         assert!(unlisted.is_empty(), "KINDS lacks {unlisted:?}");
     }
 }

@@ -53,7 +53,7 @@ mod slow {
     fn every_line_can_be_read_and_is_named_in_both_languages() {
         // Most lines are offered in many menus.
         let mut parsed = BTreeMap::new();
-        for id in library::incident_ids() {
+        for id in seeds::sample(library::incident_ids(), 4) {
             at_moments(id, |_, view| {
                 for thing in things(&view) {
                     let (en, zh) =
@@ -120,7 +120,9 @@ mod slow {
     fn what_is_said_to_make_no_sense_is_refused_or_changes_nothing_to_be_seen() {
         let mut tried = 0;
         at_moments("tikv-18440", |run, view| {
-            for action in all_of(&view).iter().filter(|action| action.disabled_reason.is_some()) {
+            let disabled =
+                all_of(&view).into_iter().filter(|action| action.disabled_reason.is_some());
+            for action in seeds::sample(disabled, 7) {
                 if !matches!(action.request, Request::Command(_)) {
                     continue;
                 }
@@ -224,7 +226,7 @@ mod slow {
             lines.extend(all_of(&view).into_iter().map(|action| action.request.to_string()));
         });
         let (mut lost, mut tried) = (Vec::new(), BTreeSet::new());
-        for line in &lines {
+        for line in seeds::sample(&lines, 5) {
             let bare = line.trim_end_matches(';');
             for (at, _) in bare.match_indices(' ') {
                 let begun = &bare[..=at];

@@ -219,7 +219,7 @@ mod slow {
     #[test]
     fn advice_in_the_incidents_keeps_its_promise() {
         let mut count = Count::default();
-        for id in library::incident_ids() {
+        for id in seeds::sample(library::incident_ids(), 6) {
             let scenario = library::load(id).expect("the id is one of the list");
             for release in scenario.releases {
                 let run = Run::from_releases(scenario.clone(), &[release], None);
@@ -233,7 +233,10 @@ mod slow {
                 }
             }
         }
-        count.assert_enough();
+        assert!(count.given > 0 && count.recoveries > 0, "no recovery was advised");
+        if seeds::takes_all_cases() {
+            count.assert_enough();
+        }
     }
 }
 

@@ -87,7 +87,7 @@ mod slow {
 
     #[test]
     fn the_releases_that_are_contrasted_part() {
-        for scenario in scenarios() {
+        for scenario in seeds::sample(scenarios(), 4) {
             let pair = scenario.releases;
             let mut run = Run::from_releases(scenario, &pair, None).expect("it is sound");
             run.run_to_end();

@@ -153,7 +153,7 @@ mod slow {
     /// Each takes as long as its length, and no more memory than the reader's limits.
     #[test]
     fn endless_input_of_one_kind_is_read_to_its_end() {
-        for pattern in [
+        let patterns = [
             "[",
             "{",
             "\"",
@@ -190,7 +190,8 @@ mod slow {
             "*** 1. row ***\nA: 1\n",
             "select a\n",
             "\u{A0}",
-        ] {
+        ];
+        for pattern in seeds::sample(patterns, 6) {
             let text = pattern.repeat((1 << 18) / pattern.len());
             let endless = BufReader::new(text.as_bytes().chain(text.as_bytes()));
             let mut reader = Reader::default();
