@@ -52,10 +52,11 @@ pub(crate) enum Profile {
 /// a third of its build.
 const QUICK_FLAGS: [&str; 3] = ["-Cdebug-assertions=off", "-Clto=off", "-Cstrip=debuginfo"];
 
-/// The crates that run in every frame, which the quick build optimizes at level 1, with their
+/// The crates that the page runs most, which the quick build optimizes at level 1, with their
 /// numbers of codegen units: fewer units speed up a full build, more speed up a rebuild.
-const HOT_CRATES: [(&str, u8); 5] = [
+const HOT_CRATES: [(&str, u8); 6] = [
     ("regionscope-sim", 4),
+    ("regionscope-commands", 1),
     ("regionscope-view", 8),
     ("regionscope-figure", 8),
     ("web", 8),
