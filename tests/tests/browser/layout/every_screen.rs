@@ -1,7 +1,9 @@
 //! Leads the survey through every screen of the site. Its parts are tests of their own, so that
 //! they run side by side.
 
-use anyhow::Result;
+use std::collections::BTreeSet;
+
+use anyhow::{Result, ensure};
 use scenario::library;
 use serde_json::json;
 use tests::browser::Browser;
@@ -167,6 +169,28 @@ fn of_the_other_pages() -> Result<()> {
                     .forEach(fold => { fold.open = true; })";
                 browser.run(unfold, &[])?;
                 survey.look(browser, &format!("{folder}plan-{example}"), &[".result h1"])?;
+            }
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn of_the_manual() -> Result<()> {
+    let linked_pages = "const folder = new URL('.', location).href;
+        return [...document.links].map(link => link.origin + link.pathname)
+            .filter(address => address.startsWith(folder) && address.endsWith('.html'))
+            .map(address => address.slice(folder.length));";
+    Survey::run(|browser, survey| {
+        for folder in survey.folders() {
+            browser.visit(&format!("../{folder}docs/index.html"))?;
+            let pages: BTreeSet<String> =
+                serde_json::from_value(browser.execute(linked_pages, &[])?)?;
+            ensure!(pages.contains("playground.html"), "the contents list only {pages:?}");
+            for page in pages {
+                let page = format!("{folder}docs/{page}");
+                browser.visit(&format!("../{page}"))?;
+                survey.look(browser, &page, &[])?;
             }
         }
         Ok(())
