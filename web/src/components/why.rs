@@ -145,7 +145,7 @@ fn chain_and_log(props: &Props) -> Html {
     }
 }
 
-/// The statement that is explained, the clusters in which it holds, and links to what it leaves out.
+/// The explained statement, the clusters in which it holds, and links to what it leaves out.
 fn heading(props: &Props, statement: &str) -> Html {
     let Props { lang, ref answer, ref releases, ref send, .. } = *props;
     let names: Vec<_> = answer.clusters.iter().map(|cluster| releases[*cluster].clone()).collect();

@@ -110,7 +110,7 @@ impl Model {
         self.focus.settled_measure
     }
 
-    /// The suggested sides, adjusted to the number of clusters and to what the visitor has asked for.
+    /// The suggested sides, adjusted to the number of clusters and to the visitor's wishes.
     fn adjusted_sides(&self) -> ShownPanels {
         let cluster_count = self.frame.clusters.len();
         let alone = match self.focus.sides {
