@@ -181,8 +181,7 @@ fn document_has(selector: &str) -> bool {
 /// Closes the `<details>` panels that are open over or beside the page, and returns whether there
 /// were any. If the focus was inside a panel, it moves to that panel's summary.
 pub(crate) fn close_open_details() -> bool {
-    // The behaviors, the dropdowns, the last action's commands, and an exercise's
-    // solutions.
+    // The behaviors, the dropdowns, the last action's commands, and folds such as the solutions.
     let selector = "details:is(.knobs, .layers, .ran, .to-try)[open]";
     let first_open = || document()?.query_selector(selector).ok()?;
     let was_open = first_open().is_some();

@@ -63,7 +63,7 @@ impl Component for ConsolePanel {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, console, shows_answers, target, send } = ctx.props();
         // The entries of the last command go into a status region, which screen readers announce.
-        // They do so only if it was there before, so it stays while it shows no entries.
+        // They announce only changes to an existing region, so it is rendered even when empty.
         let entry_count = if *shows_answers { console.entries.len() } else { 0 };
         let latest_start = console.last_answer_start.unwrap_or(entry_count).min(entry_count);
         let entry = |index: usize| {

@@ -6,8 +6,8 @@ use yew::{Component, Context, Html, Properties};
 use crate::effects::{self, busy::BusyGuard};
 use crate::model::Model;
 
-/// Computes the content of a [`Deferred`] panel. While the panel is held, returns
-/// `None`, which leaves the panel as it is.
+/// Computes the content of a [`Deferred`] panel. Returns `None` while the panel is held (throttled,
+/// or the timeline is dragged), which leaves it as it is.
 pub(super) fn unless_held(model: &Model, content: impl FnOnce() -> Html) -> Option<Html> {
     if model.is_panel_held() { None } else { Some(content()) }
 }

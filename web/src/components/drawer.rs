@@ -17,7 +17,7 @@ pub(super) fn drawer(model: &Model, send: &Callback<Msg>) -> Html {
     }
     let drawer = model.drawer;
     let is_open = drawer.tab.is_some();
-    // The folded drawer is the console's prompt. It needs that tab only for earlier answers.
+    // The folded drawer shows the prompt, so it needs the Console tab only for earlier answers.
     let has_console_tab = model.has_console() && (is_open || !model.console.entries.is_empty());
     let class = classes!(
         "drawer",

@@ -69,7 +69,7 @@ fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
     };
     let toggle_pin = send_from_dropdown(send, Msg::SidePanel(SidePanelMsg::TogglePin));
     let close_lab = send.reform(|_| {
-        // The menu disappears, and would take the focus with it.
+        // The menu disappears with the lab, so move the keyboard's focus first.
         effects::focus("screen");
         ScreenMsg::ToggleLab.into()
     });

@@ -177,7 +177,7 @@ fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
     };
     let navigate = |msg: ScreenMsg| {
         send.reform(move |_| {
-            // The lab does not have this link, which would take the focus with it.
+            // This link disappears in the lab, so move the keyboard's focus first.
             if msg == ScreenMsg::ToggleLab {
                 effects::focus("screen");
             }

@@ -11,8 +11,8 @@ use crate::model::exercise::{ExerciseMsg, turn_start};
 use crate::model::tour::TourMsg;
 use crate::model::{Model, Msg};
 
-/// A step's text is folded after the sentence that reaches this length. It is in bytes, so that a
-/// Chinese character counts for as much as it says.
+/// A step's text is folded after the sentence that reaches this length. It is in bytes, because a
+/// Chinese character (three bytes) says about as much as three letters.
 const LEAD_LENGTH: usize = 100;
 
 /// The scenario's text, its steps and its cures. The exercise folds the steps away.

@@ -145,7 +145,8 @@ fn chain_and_log(props: &Props) -> Html {
     }
 }
 
-/// The explained statement, the clusters in which it holds, and links to what it leaves out.
+/// The explained statement and the clusters in which it holds. Links lead to the other clusters'
+/// answers, and to its Region if that is not drawn.
 fn heading(props: &Props, statement: &str) -> Html {
     let Props { lang, ref answer, ref releases, ref send, .. } = *props;
     let names: Vec<_> = answer.clusters.iter().map(|cluster| releases[*cluster].clone()).collect();

@@ -194,7 +194,7 @@ fn entity_at((x, y): (i32, i32)) -> Option<EntityRef> {
 const CLEARANCE_PX: i32 = 24;
 /// The least distance between a menu and the window's edges.
 const WINDOW_MARGIN_PX: i32 = 8;
-/// The element ID of the lab's Tools, which lead to the menu of the selected entity.
+/// The element ID of the lab's Tools button, whose dropdown opens the selected entity's menu.
 const SELECTION_MENU_BUTTON_ID: &str = "tools";
 
 /// Positions the popup element `id` inside the window. It takes the first position that exists:

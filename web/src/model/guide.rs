@@ -4,8 +4,8 @@
 //! diagnosis proposes. An *action* is one step of the scenario, or the commands of one click.
 //!
 //! Start at [`Model::refresh_guide`]. `narration` fills the texts, `landmarks` has those of a
-//! visited event, `history` groups commands into actions,
-//! `acting` tracks the action in progress, and `pace` adapts the speed to the events.
+//! visited event, `history` groups commands into actions, `acting` tracks the action in progress,
+//! and `pace` adapts the speed to the events.
 
 pub(super) mod acting;
 pub(crate) mod history;

@@ -279,8 +279,8 @@ impl Session {
         true
     }
 
-    /// The millisecond before a step's wait ends. It needs a view for the visitor who selects the
-    /// step later, because the view at the end itself has the next step's commands in it.
+    /// The millisecond before a step's wait ends. A view is recorded there for revisiting the step,
+    /// because the view at the end itself already includes the next step's commands.
     fn last_moment_of_step_wait(&self) -> Option<Millis> {
         let wait = self.run.active_wait()?;
         let is_of_step = self.run.issued()[wait.request_index].origin.step().is_some();

@@ -38,7 +38,7 @@ pub(crate) struct WhyAnswer {
     fault: Option<AdvisedFault>,
 }
 
-/// Tells one fault from the next. A search for advice takes long, so it starts again only if this
+/// The cache key of the advice. A search for advice is slow, so it starts again only if this
 /// changes, and not whenever time passes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct AdvisedFault {

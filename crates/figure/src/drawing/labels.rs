@@ -236,8 +236,8 @@ fn stage_key(stage: RecoveryStage) -> &'static str {
     }
 }
 
-/// "PD", with its remark if it has one. If its bar may only count some members, as in "×3", their
-/// stores follow.
+/// "PD", with its remark if it has one. The members' stores follow if PD's bar may show some of
+/// them only as a count, such as "×3".
 pub(super) fn describe_pd(panel: &Panel, lang: Lang) -> String {
     let mut description = "PD".to_owned();
     if let Some(activity) = panel.pd_activity {

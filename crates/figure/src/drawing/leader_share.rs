@@ -38,8 +38,8 @@ fn sector(row: &Row, member: &RowMember) -> Glyph {
     Glyph::Sector(member.leader_count as f64 / row.regions.len() as f64)
 }
 
-/// Explains the panel's first sector above the tables' names, unless a remark of PD or a lookup may
-/// reach there.
+/// Draws a legend for the panel's first sector above the tables' names. It is left out in a
+/// contrast, and where PD's remark or a lookup could overlap it.
 pub(super) fn draw_legend(pen: &mut Pen<'_>) {
     let Pen { em, layout, panel, lang, .. } = *pen;
     if panel.pd_activity.is_some() || panel.lookup.is_some() || pen.is_contrast() {

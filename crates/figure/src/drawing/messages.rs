@@ -194,7 +194,7 @@ pub(super) fn draw(
             && let pill = pill_area(&text, paths.em)
             && let Some(clear_part) = clear_path::longest_clear_part(drawing, label_path, pill)
         {
-            // The message keeps this curve while it is a dot among other labels, or it would jump.
+            // Use this curve even while the label is hidden, or the message would jump.
             curve = clear_part;
             let area = pill.moved(point_on_curve(curve, dot.progress));
             let is_in_the_way = |other: &ShownLabel| {

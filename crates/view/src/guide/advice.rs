@@ -1,5 +1,5 @@
-//! Words "What helps": the advice for several clusters, grouped into remedies. What the clusters
-//! share is said once, and a release is named only where they differ.
+//! The texts of "What helps": the advice for several clusters, grouped into remedies. What the
+//! clusters share is said once, and a release is named only where they differ.
 
 use diagnosis::simulated::PlayableCure;
 use text::text;

@@ -98,7 +98,7 @@ fn fault_question(row: &RegionRow, view: &ClusterView) -> Option<Question> {
     Some(Q::Member(row.region, store.id))
 }
 
-/// An event's subject. A command has that of the first event which it causes at once.
+/// An event's subject. One without a subject, such as a command, takes that of an immediate effect.
 fn subject_of_event_or_effect(id: EventId, events: &[Event]) -> Option<EntityRef> {
     let (event, later) = events.get(event_index(id)..)?.split_first()?;
     let at_once = later.iter().take_while(|other| other.at == event.at);

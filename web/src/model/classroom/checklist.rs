@@ -14,8 +14,8 @@ pub(crate) const ITEM_KEYS: [&str; 3] =
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Checklist {
     pub(crate) ticked: [bool; ITEM_KEYS.len()],
-    /// Whether it has held back a command that has not run since. A task shows it only then: any
-    /// earlier it would suggest the recovery, and any later a second one.
+    /// Whether it has held back a command that has not run since. A task shows the checklist only
+    /// while this is true, because it would otherwise suggest running an unsafe recovery.
     pub(crate) has_held_back: bool,
 }
 

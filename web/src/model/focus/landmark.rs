@@ -71,7 +71,7 @@ impl Model {
         event_subject(&self.visited_event()?.in_run(self.runs.on_screen().run()).kind)
     }
 
-    /// Ends the visit to a landmark once time passes, or another Region than its own is enlarged.
+    /// Ends a visit once time passes, or once the visitor enlarges a Region other than the event's.
     pub(super) fn end_visit_if_left(&mut self) {
         let own_region = self.visited_subject().and_then(EntityRef::region);
         let looks_elsewhere = self.visited_event().is_some()

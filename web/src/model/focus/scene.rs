@@ -89,9 +89,8 @@ impl Model {
     fn choose_measure(&mut self) -> Option<ContrastMeasure> {
         let views: Vec<&ClusterView> = self.frame.clusters.iter().collect();
         let scene = &self.focus.scene;
-        // A new difference would be the visitor's doing. The one that the releases had before
-        // stays, so that a repair of one cluster can take it to its good end. But it must not
-        // hide an outage.
+        // After a command for one cluster only, a new difference says nothing about the releases.
+        // Keep the earlier measure, so that it shows the repair's progress, unless writes fail.
         if let Some(separated_at) = self.separated_at() {
             let earlier = self.split.measure_at(Millis(separated_at.0.checked_sub(1)?))?;
             let has_outage = views.iter().any(|view| !view.can_write_everywhere());
@@ -110,7 +109,7 @@ impl Model {
         self.focus.settled_measure
     }
 
-    /// The suggested sides, adjusted to the number of clusters and to the visitor's wishes.
+    /// The suggested sides, adjusted to the number of clusters and to the visitor's choices.
     fn adjusted_sides(&self) -> ShownPanels {
         let cluster_count = self.frame.clusters.len();
         let alone = match self.focus.sides {

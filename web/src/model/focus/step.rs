@@ -40,7 +40,7 @@ impl SceneStep {
 }
 
 /// The moment that shows the result of a finished step. A step ends in the millisecond in which the
-/// next one begins. If that one begins with a command, the millisecond before has to do.
+/// next one begins. If the next one begins with a command, this is the millisecond before.
 pub(crate) fn moment_of_result(run: &Run, step: usize) -> Option<Millis> {
     let last_own = run.last_moment_of_step(step)?;
     let shared = last_own.after(1);
@@ -68,8 +68,8 @@ impl Model {
         has_acted || session.releases()[0] != Some(session.scenario.releases[0])
     }
 
-    /// The scenario's step that determines the scene at the shown moment. `None` in
-    /// free play and in an exercise.
+    /// The scenario's step that determines the scene at the shown moment. `None` in free play, in
+    /// an exercise with one cluster, and while an event or the divergence is visited.
     pub(super) fn choose_step(&self) -> Option<SceneStep> {
         let visited_step = match self.playback.visited {
             Some(Landmark::Step(step)) => Some(step),

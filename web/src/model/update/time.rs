@@ -62,8 +62,8 @@ impl Model {
     }
 
     /// Queues all remaining steps. Each begins at the very moment at which the one before it ends,
-    /// however long a frame takes. The clock stops with the last step, whose words then fit it. If
-    /// no step is left, the clock runs to the scenario's end.
+    /// however long a frame takes. The clock stops after the last step, so that its text still
+    /// matches the picture. If no step is left, the clock runs to the scenario's end.
     pub(crate) fn play_all(&mut self) -> Update {
         if self.runs.current.is_replaying() {
             return Update::nothing();

@@ -34,8 +34,8 @@ impl Model {
         self.select(None);
     }
 
-    /// Lets the focus follow an action that was just carried out, and no longer an earlier
-    /// question or a selected store.
+    /// Moves the focus to the action that was just carried out. This ends a visit and drops an
+    /// earlier question. If a store is selected, the action's store takes its place.
     pub(super) fn follow_action(&mut self) {
         self.playback.visited = None;
         self.viewing.why_topic = WhyTopic::Headline;

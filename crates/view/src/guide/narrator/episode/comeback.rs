@@ -102,8 +102,8 @@ fn explain_catching_up(episode: &Episode<'_>, stores: &[StoreId]) -> String {
     }
 }
 
-/// Lets the outcome of a repair say what became of the writes that a deposed leader had accepted.
-/// They are replaced within moments, but are what the visitor wanted to know.
+/// Makes the outcome of a repair say how many uncommitted writes of a deposed leader were
+/// discarded. The new leader overwrites them too quickly for the visitor to see it.
 pub(super) fn with_discarded_writes(episode: &Episode<'_>, stage: Statement) -> Statement {
     let is_repair = matches!(episode.action, Action::Start(_) | Action::RestoreLinks(_));
     if !is_repair || stage.urgency != Urgency::Healthy {
