@@ -69,7 +69,7 @@ fn send_on_event<E>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {
 /// Like [`send_on_event`], for an item of a dropdown, which closes first.
 fn send_from_dropdown<E: 'static>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {
     send.reform(move |_| {
-        crate::effects::close_open_details();
+        crate::effects::close_dropdowns();
         msg.clone()
     })
 }

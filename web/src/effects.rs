@@ -180,9 +180,16 @@ fn document_has(selector: &str) -> bool {
 
 /// Closes the `<details>` panels that are open over or beside the page, and returns whether there
 /// were any. If the focus was inside a panel, it moves to that panel's summary.
-pub(crate) fn close_open_details() -> bool {
+fn close_open_details() -> bool {
     // The behaviors, the dropdowns, the last action's commands, and folds such as the solutions.
-    let selector = "details:is(.knobs, .layers, .ran, .to-try)[open]";
+    close_details("details:is(.knobs, .layers, .ran, .to-try)[open]")
+}
+
+pub(crate) fn close_dropdowns() {
+    close_details("details.layers[open]");
+}
+
+fn close_details(selector: &str) -> bool {
     let first_open = || document()?.query_selector(selector).ok()?;
     let was_open = first_open().is_some();
     while let Some(details) = first_open() {

@@ -119,7 +119,7 @@ pub(super) fn divergence_row(model: &Model, send: &Callback<Msg>) -> Html {
                 { format_minutes(place.at.0) }{ " · " }{ label }
             </button>
             if place.cause != DivergenceCause::Command {
-                <button type="button" class="ask" id="why-divergence" onclick={visit_and_ask}>
+                <button type="button" class="ask" onclick={visit_and_ask}>
                     { lang.text("why") }
                 </button>
             }

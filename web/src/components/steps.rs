@@ -213,13 +213,16 @@ fn step_button(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -
     // A numbered step can be played only when it is the next one. A finished step stays enabled,
     // because a click on it goes back to the moment when it was played.
     let is_enabled = step.optional || is_done || run.next_step() == Some(index);
+    // Steps are counted as in their story, which leaves the setup out.
+    let number = index.checked_sub(run.scenario().setup_steps().len()).map(|before| before + 1);
+    let title = if number.is_some() { step.title.get(lang) } else { lang.text("steps-setup") };
     html! {
         <button type="button" {class} aria-disabled={(!is_enabled).to_string()}
             aria-current={is_current.then_some("step")} data-testid={format!("step-{index}")}
             onclick={is_enabled.then(|| send_on_event(send, Msg::PlayStep(Some(index))))}>
-            if !step.optional { <span class="sign" aria-hidden="true">{ index + 1 }</span> }
+            if !step.optional { <span class="sign" aria-hidden="true">{ for number }</span> }
             <span>
-                { with_inline_code(step.title.get(lang)) }
+                { with_inline_code(title) }
                 if let Some((_, outcome)) = outcome { <small>{ outcome.get(lang) }</small> }
             </span>
         </button>

@@ -110,16 +110,16 @@ impl AdviceQueue {
 
     /// Starts the search for a fix of what a *Why?* question is about, and cancels that of an
     /// earlier question. `run` is the simulation at the shown moment. Returns the pending fix, or
-    /// `None` if there is no simulation or nothing is broken.
+    /// `None` if nothing is broken.
     pub(super) fn start_for_question(
         &mut self,
         asked: WhyQuestion,
-        run: Option<&Run>,
+        run: &Run,
     ) -> Option<SuggestedFix> {
         // Only the searches for the console go on; there is one *Why?* panel at a time.
         self.searches.retain(|search| matches!(search.destination, AdviceDestination::Console(_)));
 
-        let clusters = run?.clusters();
+        let clusters = run.clusters();
         let cluster = &clusters[asked.cluster].cluster;
         let scope = why::broken_scope(asked.question, cluster)?;
         // Commands go to all clusters, and may end differently in each release.

@@ -28,7 +28,7 @@ pub(crate) struct DivergencePlace {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DivergenceCause {
-    /// See [`first_separate_command`].
+    /// See [`first_targeted_command`].
     Command,
     /// The cluster `other` lacks `event`. It may have had another one `instead`.
     Release { event: ClusterEvent, other: usize, instead: Option<ClusterEvent> },
@@ -55,7 +55,7 @@ impl DivergenceSearch {
     /// Continues the search with the `newest` frame of the run.
     pub(super) fn advance(&mut self, run: &Run, newest: &Frame) {
         // After a separate command, the frames no longer show what the releases alone have done.
-        if let Some((_, command)) = first_separate_command(run) {
+        if let Some((_, command)) = first_targeted_command(run) {
             self.place
                 .get_or_insert(DivergencePlace { at: command.at, cause: DivergenceCause::Command });
             self.is_finished = true;
@@ -79,7 +79,7 @@ impl DivergenceSearch {
 
 /// The first command that one cluster has carried out and another was not sent, with the index of
 /// the cluster that got it.
-pub(super) fn first_separate_command(run: &Run) -> Option<(usize, &IssuedRequest)> {
+pub(super) fn first_targeted_command(run: &Run) -> Option<(usize, &IssuedRequest)> {
     let is_done = |outcome: &Option<ConsoleOutcome>| *outcome == Some(ConsoleOutcome::Done);
     run.issued()
         .iter()

@@ -54,7 +54,7 @@ pub(crate) struct Focus {
 
 impl Focus {
     /// The step that writes the headline, if one does.
-    pub(crate) fn told_step(&self) -> Option<SceneStep> {
+    pub(crate) fn headline_step(&self) -> Option<SceneStep> {
         self.step.filter(|step| self.landmark == Some(Landmark::Step(step.step)))
     }
 }
@@ -93,7 +93,7 @@ impl Model {
     /// Whether the visitor has gone back in time, so that the headline says so, and the filled
     /// button leads to the newest moment. Steps and lessons have their own way on.
     pub(crate) fn is_looking_back(&self) -> bool {
-        self.focus.is_past && self.focus.told_step().is_none() && !self.activity().is_course()
+        self.focus.is_past && self.focus.headline_step().is_none() && !self.activity().is_course()
     }
 
     /// The indices of the clusters that have a panel in the picture.

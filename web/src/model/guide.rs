@@ -126,7 +126,7 @@ impl Model {
         let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_sentence_read();
         let is_outdated = has_new_actions || has_health_changed || has_subject_changed;
         // A step of the scenario has texts of its own, which must always match its scene.
-        let follows_step = self.focus.told_step().is_some();
+        let follows_step = self.focus.headline_step().is_some();
         if must_narrate || is_read || is_outdated || follows_step {
             self.update_narration();
         }

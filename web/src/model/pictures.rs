@@ -80,7 +80,7 @@ struct PictureSource {
 struct PictureOptions {
     scene: Scene,
     sides: ShownPanels,
-    told_step: Option<SceneStep>,
+    headline_step: Option<SceneStep>,
     clusters: Vec<usize>,
     focus: PictureFocus,
     size: Size,
@@ -334,7 +334,7 @@ impl Model {
         PictureOptions {
             scene: self.focus.scene.clone(),
             sides: self.focus.sides,
-            told_step: self.focus.told_step(),
+            headline_step: self.focus.headline_step(),
             clusters: self.shown_clusters(),
             focus: PictureFocus { replicas_to_fix, ..self.picture_focus() },
             size,
@@ -362,7 +362,7 @@ impl Model {
         let scenario = session.run().scenario();
         let releases = session.releases();
         let ended_step =
-            self.focus.told_step().filter(|step| step.is_done && !self.is_scenario_altered());
+            self.focus.headline_step().filter(|step| step.is_done && !self.is_scenario_altered());
         let ended_step = ended_step.map(|step| step.step_in(session));
         let panel_input = |(&cluster, detail)| {
             let release = releases[cluster];

@@ -397,7 +397,7 @@ impl Model {
         self.side_panel.forget_run();
         self.past_replay = PastReplay::default();
         self.guide.forget_run();
-        self.viewing.why_topic = WhyTopic::Headline;
+        self.forget_question();
         self.tour.has_left = false;
         self.exercise.answer_link = None;
         self.playback.forget_run(self.run().now());

@@ -195,6 +195,10 @@ impl Model {
         self.update_past_replay();
         if self.side_panel.shows_why() && self.is_panel_due() {
             self.refresh_why();
+            // The lab restarts the interval when it draws its panel, but a card has no panel.
+            if self.mode != LayoutMode::Lab {
+                self.side_panel.waited_ms = 0.0;
+            }
         }
         if let Some(tab) = self.open_inspector() {
             self.rebuild_inspector(tab);

@@ -9,12 +9,12 @@ use view::guide::Mechanism;
 use view::why::{CausePath, Question, WhySummary, broken_scope};
 use view::words::narration::TableNames;
 
-use super::Model;
 use super::advice::SuggestedFix;
 use super::focus::{ClusterEvent, WhyTopic};
 use super::guide::NarratorWhy;
 use super::side_panel::WhyQuestion;
 use super::side_texts::{LogEntry, connection_log};
+use super::{LayoutMode, Model};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct WhyAnswer {
@@ -60,6 +60,15 @@ impl Model {
         }
     }
 
+    /// Lets the lab's tab explain the headline again. Elsewhere, this closes the card, which would
+    /// cover the picture.
+    pub(super) fn forget_question(&mut self) {
+        self.viewing.why_topic = WhyTopic::Headline;
+        if self.mode != LayoutMode::Lab {
+            self.side_panel.close_why();
+        }
+    }
+
     /// A cluster's events up to the moment of the focus.
     pub(super) fn events_so_far(&self, cluster: usize) -> &[Event] {
         &self.runs.on_screen().events(cluster)[..self.cluster_view(cluster).event_count]
@@ -96,7 +105,7 @@ impl Model {
             answer.fix.clone_from(&old_answer.fix);
         } else if answer.fault.is_some() {
             let run = self.past_replay.ready_run().unwrap_or(self.runs.on_screen().run());
-            answer.fix = self.advice.start_for_question(answer.asked, Some(run));
+            answer.fix = self.advice.start_for_question(answer.asked, run);
         }
         self.side_panel.why_answer = Some(Rc::new(answer));
     }

@@ -289,7 +289,9 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
             // The finding matters more than the hidden Regions, which keep only a sign and a
             // number.
             let width = max_width.max(layout.content.width - 3.5 * em);
-            text = pen.ellipsized(&finding, Font::small(color).bold(), width);
+            if pen.text_width(&finding, Font::small(color).bold()) <= width {
+                text = finding;
+            }
         }
         notes.push((counted_verdict_name(pen), color, text));
         if let Some(note) = verdict.quiet_note(lang)

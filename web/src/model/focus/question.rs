@@ -21,6 +21,13 @@ impl Model {
     /// The question about the focus. Only the narrator's own question comes with a mechanism.
     pub(crate) fn focus_question(&self) -> Option<NarratorWhy> {
         let asked = match self.viewing.why_topic {
+            // The visitor has gone back to before the thing that was asked about.
+            WhyTopic::Asked(asked)
+                if self.focus.is_past
+                    && asked.question.answer(self.events_so_far(asked.cluster)).is_none() =>
+            {
+                None
+            }
             WhyTopic::Asked(asked) => Some(asked),
             WhyTopic::Selection => self.subject_question().or_else(|| self.landmark_question()),
             WhyTopic::Headline => self.landmark_question(),
@@ -39,7 +46,7 @@ impl Model {
                 question: Question::Event(event.id),
             });
         }
-        if self.focus.told_step().is_none() || !matches!(self.activity(), Activity::Free) {
+        if self.focus.headline_step().is_none() || !matches!(self.activity(), Activity::Free) {
             return None;
         }
         self.if_answerable(Question::about_scene(&self.focus.scene, self.focused_view())?)

@@ -15,7 +15,7 @@ use view::{ClusterView, EntityRef};
 use super::split::{are_alike, has_one_sided_command, is_at_rest};
 use super::{ClusterEvent, Focus, Landmark, SceneStep, WhyTopic};
 use crate::model::Model;
-use crate::model::divergence::first_separate_command;
+use crate::model::divergence::first_targeted_command;
 
 impl Focus {
     /// The Region that zooming in shows: that of the scene or step, then the selected one, then one
@@ -81,7 +81,7 @@ impl Model {
 
     /// The time of the first command that only one cluster got, if the focus has reached it.
     fn separated_at(&self) -> Option<Millis> {
-        let (_, command) = first_separate_command(self.runs.on_screen().run())?;
+        let (_, command) = first_targeted_command(self.runs.on_screen().run())?;
         (command.at <= self.focus.moment).then_some(command.at)
     }
 

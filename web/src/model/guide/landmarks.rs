@@ -12,7 +12,7 @@ use view::words::clock::format_minutes;
 use view::words::narration::TableNames;
 
 use crate::model::Model;
-use crate::model::divergence::{DivergenceCause, first_separate_command};
+use crate::model::divergence::{DivergenceCause, first_targeted_command};
 use crate::model::focus::{ClusterEvent, Landmark};
 use crate::model::side_panel::WhyQuestion;
 
@@ -69,7 +69,7 @@ impl Model {
 
     fn separate_command_words(&self) -> Option<LandmarkWords> {
         let lang = self.lang;
-        let (cluster, issued) = first_separate_command(self.runs.on_screen().run())?;
+        let (cluster, issued) = first_targeted_command(self.runs.on_screen().run())?;
         let release = self.cluster_name(cluster);
         let sentence = text!(lang, "diverge-commands-sentence", release, command = issued.request);
         Some(LandmarkWords { headline: text!(lang, "diverge-commands"), sentence: Some(sentence) })

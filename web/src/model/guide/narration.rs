@@ -31,7 +31,7 @@ impl Model {
             // The picture hurries through past moments, which must not be told as the present.
             headline = text!(lang, "replaying-run");
             sentence.clear();
-        } else if let Some(scene_step) = self.focus.told_step() {
+        } else if let Some(scene_step) = self.focus.headline_step() {
             self.apply_step_texts(scene_step, &mut headline, &mut sentence);
         } else if let Some(words) = self.visited_words() {
             headline = words.headline;

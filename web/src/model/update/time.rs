@@ -69,7 +69,7 @@ impl Model {
             return Update::nothing();
         }
         self.playback.cursor = None;
-        self.release_focus();
+        self.reset_focus_choices();
         let has_steps_left = self.has_steps() && self.run().story_end().is_none();
         let mode = if has_steps_left { PlayMode::UntilStepEnd } else { PlayMode::UntilScenarioEnd };
         self.playback.clock.start(mode);
@@ -91,6 +91,10 @@ impl Model {
             }
             SeekTarget::Moment(moment) => moment,
             SeekTarget::Newest => old_now,
+            // The run on the screen is about to be replaced, and its landmarks with it.
+            SeekTarget::Divergence | SeekTarget::Event(_) if self.runs.previous.is_some() => {
+                return Update::nothing();
+            }
             SeekTarget::Divergence => {
                 let Some(place) = self.runs.current.divergence() else { return Update::nothing() };
                 return self.visit(Landmark::Divergence(place.cause), place.at);
@@ -135,7 +139,7 @@ impl Model {
         self.drop_previous_run();
         let update = self.seek(SeekTarget::Moment(moment));
         self.playback.visited = Some(landmark);
-        self.release_focus();
+        self.reset_focus_choices();
         update
     }
 
@@ -188,7 +192,7 @@ impl Model {
             return self.click_button(SUGGESTION_BUTTON, None);
         };
         self.playback.cursor = None;
-        self.release_focus();
+        self.reset_focus_choices();
         self.playback.clock.start(PlayMode::UntilStepEnd);
         self.submit(InputSubmission::Inputs(vec![RunInput::StartStep(index)]))
     }
@@ -200,7 +204,7 @@ impl Model {
         if turn_start(self.run()).is_none() {
             return Update::nothing();
         }
-        self.release_focus();
+        self.reset_focus_choices();
         self.playback.clock.start(PlayMode::UntilStepEnd);
         self.exercise.pauses_when_solved = true;
         let inputs = vec![RunInput::StartStep(index)];

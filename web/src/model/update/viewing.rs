@@ -4,10 +4,9 @@ use sim::RegionId;
 use view::EntityRef;
 use view::scene::ZoomLevel;
 
-use crate::model::focus::WhyTopic;
 use crate::model::refresh::Derived;
 use crate::model::viewing::ViewMsg;
-use crate::model::{LayoutMode, Model, Update};
+use crate::model::{Model, Update};
 
 impl Model {
     pub(crate) fn handle_view(&mut self, msg: ViewMsg) -> Update {
@@ -29,7 +28,7 @@ impl Model {
 
     /// Drops the visitor's zoom level, selection and question, so that a step or an event can
     /// show its own subject.
-    pub(super) fn release_focus(&mut self) {
+    pub(super) fn reset_focus_choices(&mut self) {
         self.viewing.reset_zoom();
         self.select(None);
     }
@@ -38,11 +37,7 @@ impl Model {
     /// earlier question. If a store is selected, the action's store takes its place.
     pub(super) fn follow_action(&mut self) {
         self.playback.visited = None;
-        self.viewing.why_topic = WhyTopic::Headline;
-        // Outside the lab, the answer covers the picture in which the action is to be seen.
-        if self.mode != LayoutMode::Lab {
-            self.side_panel.close_why();
-        }
+        self.forget_question();
         self.guide.history.update(self.runs.on_screen());
         self.guide.last_action = self.guide.history.actions.last().cloned();
         if let Some(EntityRef::Store(_)) = self.selected

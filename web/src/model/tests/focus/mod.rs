@@ -126,7 +126,7 @@ fn an_action_takes_over_from_a_selected_step_and_starts_the_clock() {
         frame(&mut model);
     }
     send(&mut model, Msg::PlayStep(Some(0)));
-    assert!(model.focus.told_step().is_some());
+    assert!(model.focus.headline_step().is_some());
 
     type_line(&mut model, "stop store 1");
     assert_eq!(model.focus.landmark, None);

@@ -226,7 +226,7 @@ fn check_headline(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
     let Model { focus, guide, .. } = model;
     if focus.is_past {
         coverage.insert("past");
-        assert!(model.is_looking_back() || focus.told_step().is_some());
+        assert!(model.is_looking_back() || focus.headline_step().is_some());
     }
     let subject = match focus.landmark {
         Some(Landmark::Step(step)) => {
