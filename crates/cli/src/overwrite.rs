@@ -49,8 +49,8 @@ pub(crate) fn origin(path: &Path, recognize: Recognizer) -> Option<FileOrigin> {
     Some(origin)
 }
 
-/// A text as it was before Git's `core.autocrlf` converted its line ends, which is no edit. `None`
-/// if the content has no CRLF, or is not text.
+/// Converts CRLF back to LF, so that Git's `core.autocrlf` does not count as an edit. `None` if the
+/// content has no CRLF, or is not text.
 pub(crate) fn restore_line_feeds(content: &[u8]) -> Option<Vec<u8>> {
     let text = str::from_utf8(content).ok()?;
     text.contains("\r\n").then(|| text.replace("\r\n", "\n").into_bytes())

@@ -82,7 +82,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         is_isolation_ignored: is_isolation_ignored(snapshot),
         scheduling: scheduling_facts(snapshot),
         recovery,
-        // Only a simulation knows these two. A real cluster shows them in its logs.
+        // Only a simulation knows these four. A real cluster's network faults show in its logs.
         cut_links: SortedSet::new(),
         message_losses: Default::default(),
         routine: Default::default(),

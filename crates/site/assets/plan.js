@@ -11,7 +11,7 @@ let worker;
 let [sent, planned] = [0, 0];
 // The example makes room for a cluster of one's own.
 let isExample = false;
-// A report on new files is read from its verdict on. After a switch, the reader stays at the picture.
+// New files scroll the page up to the verdict. Switching a store on or off keeps the scroll position.
 let hasNewFiles = false;
 // The stores that are switched off, once the reader has changed that.
 let failed;

@@ -1,5 +1,5 @@
-// The pictures on the tour's cards come from the site's generator. A page that `cargo xtask serve`
-// has served before that hides them, and shows them once they are built.
+// The pictures on the tour's cards come from the site's generator. Under `cargo xtask serve`, a page
+// can open before the generator has run. This hides each missing picture, and retries until it loads.
 
 const POLL_MS = 2_000;
 

@@ -17,9 +17,9 @@ use crate::workspace::{self, Workspace};
 const ALL_SEEDS: &str = "ALL_SEEDS";
 const ALL_CASES: &str = "ALL_CASES";
 
-/// Selects the unit tests of `sim`, without optimization: that would take far longer than they run.
-/// The two other packages have no library. They only give the dependencies the features with which
-/// those are already built.
+/// Selects the unit tests of `sim`, unoptimized: optimizing takes far longer than running them.
+/// The two other packages have no library, so `--lib` builds nothing of them. Selecting them keeps
+/// the features of shared dependencies the same, so that those are not compiled again.
 const SIM_UNIT_TESTS: [&str; 7] = [
     "--package=regionscope-sim",
     "--package=regionscope",

@@ -153,7 +153,7 @@ fn the_page_holds_each_large_crate_once() -> Result<()> {
     Ok(())
 }
 
-/// `diagnosis` may know the reader for its tests only.
+/// `diagnosis` may have `cluster-files` only as a dev-dependency.
 #[test]
 fn neither_the_lab_nor_the_generator_waits_for_the_reader() -> Result<()> {
     for package in ["web", "regionscope-site"] {

@@ -98,8 +98,8 @@ impl BestAttempts {
         let index = self.table.rows().len();
         self.table.work_slice();
 
-        // Of equally good attempts the last is handed in. So the whole run wins over its solved
-        // beginning only if it is better, as after the learner has reset a leftover setting.
+        // The solved prefix is queued last, so it wins a tie. The whole run is handed in only if it
+        // is better: for example, if the learner went on to reset a leftover setting.
         if let Some(solution) = self.earlier_solution(index) {
             self.table.enqueue(Submission::new(Ok(solution.clone().into())));
             self.attempts.push(solution);

@@ -111,9 +111,9 @@ fn csv_line(cells: &[String]) -> String {
     String::from_utf8_lossy(&bytes[..len + written]).into_owned()
 }
 
-/// Puts an apostrophe before each part of a cell that a spreadsheet could take for a formula. One
-/// that expects semicolons or tabs between cells ignores our quotes, and splits the cell at those
-/// characters and at line breaks.
+/// Puts an apostrophe before each part of a cell that a spreadsheet could take for a formula.
+/// A spreadsheet that expects semicolons or tabs as separators ignores our quotes, and splits the
+/// cell at those characters and at line breaks.
 fn escape_formulas(cell: &str) -> String {
     let mut escaped = String::new();
     for part in cell.split_inclusive([';', '\t', '\r', '\n']) {

@@ -30,7 +30,7 @@ pub(super) struct CureAttempt {
     pub(super) stopped: StoppedStores,
     /// The result, once the scope is healthy.
     pub(super) advice: Option<Advice>,
-    /// The whole cluster as it was last seen before that.
+    /// Tracks whether writes work until `advice` is set. From then on, its own `ending` is updated.
     ending: Ending,
     scope: HealthScope,
     replay: Replay,

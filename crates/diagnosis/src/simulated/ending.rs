@@ -4,7 +4,7 @@
 use sim::Cluster;
 use sim::health::{Code, Diagnosis, Severity};
 
-/// All times are simulated milliseconds since the cure began.
+/// The state of the whole copy after a cure. Times are simulated milliseconds since the cure began.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ending {
     /// When the whole cluster was healthy; `None` if something stays broken.

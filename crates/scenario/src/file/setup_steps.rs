@@ -16,8 +16,8 @@ impl Step {
 }
 
 impl Scenario {
-    /// The setup steps with which the story begins. If no step has a title, a missing title does
-    /// not show what the author means to publish, and there are none.
+    /// The setup steps with which the story begins. Empty if no step has a title: the author then
+    /// does not use titles to mark the steps to publish.
     pub fn setup_steps(&self) -> Vec<&Step> {
         let story_steps = || self.steps.iter().filter(|step| !step.optional);
         if !story_steps().any(Step::has_title) {

@@ -10,8 +10,8 @@ use crate::proto::event::RecoveryStage;
 use crate::proto::request::ReadFrom;
 
 impl Cluster {
-    /// The Regions that take no writes, each with the finding that says why. A write also needs a
-    /// timestamp from PD.
+    /// The Regions that take no writes, each with the finding that says why. The caller has to
+    /// check that PD gives timestamps, which a write also needs.
     pub fn outages(&self) -> SortedMap<RegionId, Code> {
         self.outages_in(&Diagnosis::from_facts(&self.facts()))
     }
@@ -29,7 +29,7 @@ impl Cluster {
         outages
     }
 
-    /// Whether any client can write every row of a table at this instant: none of its Regions has
+    /// Whether every client can write every row of a table at this instant: none of its Regions has
     /// an outage, and even a client without cached routes finds their leaders.
     pub fn is_writable(&self, table: TableId) -> bool {
         // A read of all rows takes the same routes.

@@ -226,8 +226,8 @@ pub struct TableFacts {
     pub is_tiflash_ready: Option<bool>,
 }
 
-/// The passing effects of routine work and of a run's first elections, which only the simulation
-/// can tell from faults. The rules report them as notes. A change of replicas still waits for them.
+/// The transient effects of routine work and of a run's first elections, which only the simulation
+/// can tell from faults. The rules report them as notes. `precheck` still counts them as issues.
 #[derive(Clone, Debug, Default)]
 pub struct RoutineFacts {
     /// Work that is under way, or still shows in PD's records.

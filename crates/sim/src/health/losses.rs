@@ -4,7 +4,7 @@ use crate::base::ids::{RegionId, StoreId};
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::proto::fault::{MessageFaults, MessageKind};
 
-/// Only the simulation knows these. Each pair of stores is a sender and a receiver.
+/// The lost messages, by sender and receiver. Empty for a real cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MessageLosses {
     /// The faults that drop every message that they select.

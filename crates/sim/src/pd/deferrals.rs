@@ -1,4 +1,4 @@
-//! Spares the rule checker the Regions that would only be told to wait for a store limit.
+//! Caches the rule checker's answer for Regions that have to wait for a store limit.
 //!
 //! After a store is lost, most Regions wait for the same few limits, and all are due whenever one
 //! limit has room for one peer. The checker's answer depends on where a Region's members are, and
@@ -12,8 +12,8 @@ use crate::base::ids::Millis;
 use crate::base::region::Peer;
 use crate::proto::placement::Rule;
 
-/// The Regions that one patrol has deferred since it last did anything else. A new operator uses up
-/// store limits, and so changes how long others have to wait.
+/// The Regions that one patrol has deferred. Any other result of a check clears the list, because a
+/// new operator uses up store limits, and so changes how long others have to wait.
 #[derive(Default)]
 pub(super) struct Deferrals(Vec<Deferral>);
 

@@ -85,7 +85,7 @@ impl AdviceText {
     }
 }
 
-/// The best news that is true of the copy.
+/// Words the best result that the copy reached: healthy, else writable, else cured in its scope.
 fn result_clause(advice: &Advice, lang: Lang) -> String {
     // From a minute on, round up to whole minutes.
     let rounded =

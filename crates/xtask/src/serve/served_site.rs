@@ -11,7 +11,7 @@ use super::waiting_page::{self, BuildProgress};
 use crate::page::BuildStage;
 use crate::quiet::ProgramFailure;
 
-/// The build writes to it, and the server's threads read it.
+/// The site as far as it is built. The build updates it, and the server's threads read it.
 pub(super) struct ServedSite {
     dist: PathBuf,
     state: Mutex<State>,
@@ -19,10 +19,10 @@ pub(super) struct ServedSite {
 
 #[derive(Default)]
 struct State {
-    /// They stay when the site is complete: an open page loads its workers and scenarios late.
+    /// Kept after the site is complete: an open page loads its workers and scenarios late.
     early_files: Files,
     progress: BuildProgress,
-    /// Until then, `dist` is missing, or was built from other sources.
+    /// Whether a build has succeeded. Before that, `dist` is missing or may be out of date.
     is_complete: bool,
 }
 

@@ -126,7 +126,7 @@ function isSqueezed({ lines, element }) {
 }
 
 /**
- * What the innermost box that cuts a text off does wrong. Prose may scroll, but a command may not:
+ * The fault, if any, of the innermost box that clips a text. Prose may scroll, but a command may not:
  * the reader would take the part for the whole.
  * @param {PageText} text
  */

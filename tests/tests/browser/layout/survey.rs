@@ -27,7 +27,7 @@ pub(super) fn layout_faults(browser: &Browser, ways_on: &[&str]) -> Result<Vec<S
 }
 
 pub(super) struct Survey {
-    /// The window has the first of them.
+    /// The first is the window's current size.
     sizes: Vec<(u32, u32)>,
     /// English is last, because the tests find buttons by their English labels.
     languages: Vec<(&'static str, &'static str)>,

@@ -2,7 +2,7 @@
 //! read from the files and logs of a real cluster. The simulation sees its state directly, so the
 //! fields that only serve to interpret such files stay empty or false.
 //!
-//! Start reading at [`Cluster::facts`]. The other files tell passing states from faults.
+//! Start reading at [`Cluster::facts`]. The other files tell transient states from faults.
 
 mod range_changes;
 mod routine;
@@ -417,8 +417,8 @@ fn table_facts(table: &Table) -> TableFacts {
     }
 }
 
-/// Marks each table as not ready of which some Region has no member on TiFlash. TiDB asks for the
-/// progress only from time to time, and until then calls the replica ready.
+/// Marks a table's TiFlash replica as not ready if one of its Regions has no member on TiFlash.
+/// TiDB itself calls the replica ready until it next polls the progress.
 fn mark_tables_without_learner(facts: &mut Facts<'_>) {
     let mut without_learner: SortedSet<TableId> = SortedSet::new();
     for listed in &facts.regions {

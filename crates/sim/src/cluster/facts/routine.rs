@@ -51,7 +51,7 @@ impl Cluster {
         has_majority(region, votes_at_once).then_some(candidate)
     }
 
-    /// Adds the passing effects of routine work to [`Facts::routine`].
+    /// Adds the transient effects of routine work to [`Facts::routine`].
     pub(super) fn add_routine_work(&self, facts: &mut Facts<'_>) {
         for index in 0..facts.regions.len() {
             let listed = facts.regions[index];
@@ -109,7 +109,7 @@ impl Cluster {
     }
 
     /// TiDB's progress dips if it polls while a learner moves or splits. Returns that work, if it
-    /// explains every Region that TiDB misses of a table.
+    /// explains every Region of the table that TiDB has found missing on TiFlash.
     fn work_behind_progress_dip(&self, table: &Table, facts: &Facts<'_>) -> Option<RoutineWork> {
         if !table.available || table.held_replica_count.is_some() {
             return None;

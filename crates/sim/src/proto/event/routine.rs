@@ -4,7 +4,7 @@ use super::{EventKind, OperatorName};
 use crate::base::ids::{Millis, RegionId};
 use crate::base::sorted::SortedMap;
 
-/// Work that a healthy cluster does, too. It gets a quiet note, and leaves the verdict alone.
+/// Work that a healthy cluster does, too. It is reported as a note, and not as a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RoutineWork {
     Balancing,
