@@ -190,7 +190,7 @@ pub(crate) fn parse_lesson(name: &str, text: &str) -> Result<Lesson> {
     // Open the text as a run first, only because that has the better error messages.
     source::parse_file(name, text)?;
     if let FileKind::Link(_) = FileKind::from_text(text) {
-        let link = Lesson::from_link(text);
+        let link = Lesson::from_link_in(text);
         return link.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
     Ok(Lesson::parse(text)?)

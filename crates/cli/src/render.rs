@@ -203,9 +203,9 @@ fn write_all_slides(story: &Story, folder: &Path, force: bool, lang: Lang) -> Re
     }
 
     // An earlier version of the story may have published its setup, or have had more steps.
-    let of_setup = (1..=story.setup_step_count).map(slide_path).filter(|path| path.exists());
+    let setup_slides = (1..=story.setup_step_count).map(slide_path).filter(|path| path.exists());
     let past_end = (story.last_step_number() + 1..).map(slide_path);
-    for path in of_setup.chain(past_end.take_while(|path| path.exists())) {
+    for path in setup_slides.chain(past_end.take_while(|path| path.exists())) {
         remove_stale_slide(&path)?;
         remove_stale_parts(&path, 1)?;
     }

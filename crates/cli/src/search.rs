@@ -190,10 +190,9 @@ fn is_real_cluster_input(name: &str) -> bool {
     if library::source_text(name).is_some() {
         return false;
     }
-    let has_other_content =
-        |text: String| !course::FileKind::from_text(&text).may_be_cluster_data();
+    let has_own_format = |text: String| !course::FileKind::from_text(&text).may_be_cluster_data();
     let is_scenario =
-        || name.ends_with(".scn") || source::read_file_text(name).is_ok_and(has_other_content);
+        || name.ends_with(".scn") || source::read_file_text(name).is_ok_and(has_own_format);
     let path = Path::new(name);
     path.is_dir() || (path.is_file() && !is_scenario())
 }

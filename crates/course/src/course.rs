@@ -208,7 +208,7 @@ impl Handout {
         }
         let lesson = match FileKind::from_text(text) {
             FileKind::Scenario => Lesson::parse(text).map_err(|error| parse_error_text(&error)),
-            FileKind::Link(_) => Lesson::from_link(text),
+            FileKind::Link(_) => Lesson::from_link_in(text),
             other => Err(other.explanation()),
         };
         lesson.map(Handout::Lesson)

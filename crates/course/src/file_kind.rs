@@ -1,7 +1,7 @@
 //! Tells RegionScope's files apart by their content. A reader that gets the wrong kind of file can
 //! then say what the file is and what opens it, instead of reporting a syntax error.
 
-use scenario::{OpenedRun, Text};
+use scenario::{OpenedRun, SavedRun, Text};
 
 use crate::class::find_submissions;
 use crate::{Course, progress, with_line_feeds};
@@ -85,9 +85,11 @@ impl FileKind {
         if Course::from_file_or_link(text).is_some() {
             return FileKind::Course;
         }
+        // A log may quote an address with a parameter such as `?rev=5`, which is none of ours.
+        let is_meant_as_link = SavedRun::is_link(text) || text.contains("incident=");
         match OpenedRun::from_address(text) {
-            Some(opened) => FileKind::Link(Box::new(opened)),
-            None => FileKind::Unknown,
+            Some(opened) if opened.is_ok() || is_meant_as_link => FileKind::Link(Box::new(opened)),
+            Some(_) | None => FileKind::Unknown,
         }
     }
 

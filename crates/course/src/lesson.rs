@@ -56,6 +56,16 @@ impl Lesson {
         Ok(Lesson::parse(file).unwrap_or_else(|_| printed()))
     }
 
+    /// Like [`Lesson::from_link`], for a link that may stand among words or in markup.
+    ///
+    /// # Errors
+    /// If the text has no link that opens.
+    pub fn from_link_in(text: &str) -> Result<Lesson, Text> {
+        let mut words = text.split(|c: char| c.is_whitespace() || "\"'<>()".contains(c));
+        Lesson::from_link(text)
+            .or_else(|error| words.find_map(|word| Lesson::from_link(word).ok()).ok_or(error))
+    }
+
     /// The link to hand out, starting at `v2.`.
     ///
     /// # Errors

@@ -71,10 +71,13 @@ fn faults(browser: &Browser, (width, height): (u32, u32)) -> Result<Vec<String>>
     // In a small window, the lab's instruments take their room from the picture.
     if window[2] >= 1280.0 || browser.count("[data-testid=instruments]")? == 0 {
         let size = |area| shared(area, window).iter().product::<f64>();
-        let pictures = areas(browser, ".screen-stage")?;
-        let share = pictures.iter().map(|(_, area)| size(*area)).sum::<f64>() / size(window);
-        if share < 0.45 {
-            faults.push(format!("the cluster fills {:.1} %", 100.0 * share));
+        // The stage is the picture with its drawer, which may take only a little of that room.
+        for (part, least_share) in [(".screen-stage", 0.45), (".picture-box", 0.4)] {
+            let share = areas(browser, part)?.iter().map(|(_, area)| size(*area)).sum::<f64>()
+                / size(window);
+            if share < least_share {
+                faults.push(format!("{part} fills {:.1} %", 100.0 * share));
+            }
         }
         let controls = areas(browser, ".action-bar, .time-bar")?;
         let below = controls.iter().filter(|(_, area)| window[3] + 1.0 < area[3]);

@@ -55,3 +55,10 @@ fn a_diagnosis_says_what_opens_a_file_that_it_skips() {
         assert!(status == Some(2) && text.contains(advice), "{line}: {text}");
     }
 }
+
+#[test]
+fn a_lesson_is_found_among_words_but_a_log_is_no_link() {
+    let link = include_str!("../../../../tests/compat/bf39e856/own-lesson-link.txt").trim();
+    assert!(course::Handout::from_file_or_link(&format!("Try {link} by Friday!")).is_ok());
+    assert!(course::FileKind::from_text("[WARN] GET /keys?rev=5").may_be_cluster_data());
+}

@@ -32,16 +32,16 @@ impl ServedSite {
     }
 
     pub(super) fn respond(&self, request: &Request) -> Response {
-        let state = self.state();
-        let early_file = |path: &str| state.early_files.get(path).cloned();
-        if state.is_complete {
+        let early_file = |path: &str| self.state().early_files.get(path).cloned();
+        let is_complete = self.state().is_complete;
+        if is_complete {
             let built_file = |path: &str| fs::read(self.dist.join(path)).ok().map(Arc::from);
             return server::respond(request, |path| built_file(path).or_else(|| early_file(path)));
         }
 
         let response = server::respond(request, early_file);
         if response.status == 404 {
-            waiting_page::respond(request, &state.progress)
+            waiting_page::respond(request, &self.state().progress)
         } else {
             response
         }
