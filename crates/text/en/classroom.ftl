@@ -259,6 +259,7 @@ editor-hand-out = Hand out to a class
 editor-link = Link to the lesson
 lesson-cause = The cause was:
 console-not-reached = The wait gave up at { $time }. Its condition does not hold.
+console-wait-unfinished = Not over yet. The next command ran at { $time }, during this wait.
 oncall-needless-why = It did not help the repair.
 oncall-caused-warning = It caused the warning above.
 oncall-harmless = The result is the same without it. It did no harm, and may still be good practice.

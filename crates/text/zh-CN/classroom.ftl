@@ -259,6 +259,7 @@ editor-hand-out = 分发给学员
 editor-link = 课程链接
 lesson-cause = 真正的原因是：
 console-not-reached = 等待已在 { $time } 超时，条件没有成立。
+console-wait-unfinished = 尚未结束。下一条命令在等待期间的 { $time } 执行。
 oncall-needless-why = 这条命令对修复没有帮助。
 oncall-caused-warning = 上面的隐患由这条命令造成。
 oncall-harmless = 不执行这条命令，结果也一样。它没有造成损害，也可能仍是规范操作。

@@ -2,19 +2,19 @@
 
 use view::Lang;
 use view::guide::{CommandListing, Remedy, TrialResult};
-use view::words::clock::Elapsed;
+use view::words::clock::format_minutes;
 use yew::{Html, classes, html};
 
 use crate::model::advice::SuggestedFix;
 
-/// The remedies, or a note that they are being tried. `releases` names each cluster.
+/// The remedies, or a note that they are being tried. `releases` names the tried clusters.
 pub(super) fn what_helps(fix: &SuggestedFix, releases: &[String], lang: Lang) -> Html {
     let remedies = fix.advice.as_ref().map(|advice| Remedy::all(advice, releases, &fix.view, lang));
     html! {
         <div class="what-helps" aria-live="polite" data-testid="fix">
             <h3>
                 { lang.text("advice-title") }{ " " }
-                <time>{ Elapsed(fix.view.at).to_string() }</time>
+                <time>{ format_minutes(fix.view.at.0) }</time>
             </h3>
             if let Some(remedies) = remedies {
                 { for remedies.iter().map(|remedy| remedy_item(remedy, lang)) }

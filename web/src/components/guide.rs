@@ -55,8 +55,8 @@ pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
             if let Some(region) = model.guide.subject_link {
                 { " " }<span class="elsewhere">{ region_link(region, model.lang, send) }</span>
             }
-            if model.focus.headline_step().is_some() && model.is_scenario_altered() {
-                { " " }<span class="caution">{ model.lang.text("focus-step-altered") }</span>
+            if let Some(note) = model.altered_step_note() {
+                { " " }<span class="caution">{ terms::with_code(&note) }</span>
             }
         </p>
     }

@@ -72,7 +72,8 @@ fn comparison_text(props: &Props) -> String {
     let unfolded = props.differing_blocks().filter(|block| block.fold.is_none());
     let rows = unfolded.flat_map(|block| &block.rows).filter(|row| row.differs);
     let labels: Vec<&str> = rows.map(MergedRow::label).collect();
-    if !labels.is_empty() {
+    // If the sentences differ, they tell the main difference, from which the rows only follow.
+    if !labels.is_empty() && props.summaries.len() <= 1 {
         text!(props.lang, "inspect-differs-in", rows = short_list(props.lang, &labels))
     } else if props.summaries.len() > 1
         || props.differing_blocks().any(|block| block.fold.is_none())

@@ -114,9 +114,11 @@ fn numbered_steps(model: &Model, send: &Callback<Msg>) -> Html {
     let in_story = diverged_at.filter(|at| run.story_end().is_none_or(|end| *at <= end));
     let diverging_step = in_story.and_then(|at| run.step_at(at));
     // A step's text can give the exercise's solution away, and an action can make it untrue.
-    let has_acted = model.guide.last_action.as_ref().is_some_and(|action| action.step.is_none());
-    let explained =
-        if model.has_exercise_in_panel() || has_acted { None } else { model.explained_step() };
+    let explained = if model.has_exercise_in_panel() || model.is_scenario_altered() {
+        None
+    } else {
+        model.explained_step()
+    };
 
     let steps = run.scenario().steps.iter().enumerate().filter(|(_, step)| !step.optional);
     html! {

@@ -47,6 +47,13 @@ struct Props {
     send: Callback<Msg>,
 }
 
+impl Props {
+    /// The names of the clusters that have this answer.
+    fn answered_for(&self) -> Vec<String> {
+        self.answer.clusters.iter().map(|cluster| self.releases[*cluster].clone()).collect()
+    }
+}
+
 struct WhyPanel;
 
 impl Component for WhyPanel {
@@ -86,7 +93,7 @@ impl Component for WhyPanel {
                     { cause_details(props) }
                 }
                 if let Some(fix) = &props.answer.fix {
-                    { what_helps(fix, &props.releases, props.lang) }
+                    { what_helps(fix, &props.answered_for(), props.lang) }
                 }
             </section>
         }
@@ -149,7 +156,7 @@ fn chain_and_log(props: &Props) -> Html {
 /// answers, and to its Region if that is not drawn.
 fn heading(props: &Props, statement: &str) -> Html {
     let Props { lang, ref answer, ref releases, ref send, .. } = *props;
-    let names: Vec<_> = answer.clusters.iter().map(|cluster| releases[*cluster].clone()).collect();
+    let names = props.answered_for();
     let clusters = joined_names(&names, lang);
     let ask_in_other = |asked: &WhyQuestion| {
         let ask = SidePanelMsg::AskWhy(*asked, NARRATOR_WHY_ID.into());

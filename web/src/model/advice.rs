@@ -114,6 +114,7 @@ impl AdviceQueue {
     pub(super) fn start_for_question(
         &mut self,
         asked: WhyQuestion,
+        affected: &[usize],
         run: &Run,
     ) -> Option<SuggestedFix> {
         // Only the searches for the console go on; there is one *Why?* panel at a time.
@@ -122,8 +123,9 @@ impl AdviceQueue {
         let clusters = run.clusters();
         let cluster = &clusters[asked.cluster].cluster;
         let scope = why::broken_scope(asked.question, cluster)?;
-        // Commands go to all clusters, and may end differently in each release.
-        let advisors = clusters.iter().map(|other| Advisor::new(&other.cluster, scope)).collect();
+        // The same commands may end differently in each release that has the fault.
+        let advisors =
+            affected.iter().map(|index| Advisor::new(&clusters[*index].cluster, scope)).collect();
         self.searches
             .push_back(AdviceSearch { advisors, destination: AdviceDestination::WhyPanel(asked) });
         Some(SuggestedFix { view: Rc::new(Projector::default().project(cluster)), advice: None })

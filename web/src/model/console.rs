@@ -318,6 +318,17 @@ impl Console {
             }
         }
     }
+
+    /// Says that a typed `wait` is still running. The transcript would otherwise read as if the
+    /// next command had come after it.
+    pub(super) fn report_unfinished_wait(&mut self, run: &Run, lang: Lang) {
+        if run.is_idle() {
+            return;
+        }
+        let Some(wait) = self.pending_wait.as_ref().map(ToString::to_string) else { return };
+        let text = text!(lang, "console-wait-unfinished", time = Elapsed(run.now()));
+        self.push_entry(ConsoleEntry::from_page(&wait, EntryKind::Done, text));
+    }
 }
 
 /// Cuts jq's output to the limits, and adds a note if it was longer. An error of jq is the last

@@ -5,15 +5,18 @@
 use std::mem::discriminant;
 use std::rc::Rc;
 
+use scenario::{ConsoleOutcome, Request, Run};
 use sim::ids::SECOND;
 use sim::sorted::StableSort;
-use sim::{Event, EventId, EventKind, Millis, StoreId};
+use sim::{Command, Event, EventId, EventKind, Millis, StoreId};
+use text::text;
 use tool_output::log::{self, Level, RepeatedLine};
 use view::Lang;
 use view::why::Question;
 use view::words::narration::{Importance, TableNames, describe};
 use view::words::phrases;
 
+use super::clusters::cluster_name;
 use super::side_panel::WhyQuestion;
 use super::{LogFilter, Session};
 use view::state::timeline::{Frame, MarkerKind, TimelineMarker};
@@ -166,7 +169,7 @@ impl SharedEvent<'_> {
             && self.event.at.since(earlier.event.at) <= SAME_ROW_MS
     }
 
-    fn to_item(&self, frame: &Frame, lang: Lang) -> EventItem {
+    fn to_item(&self, session: &Session, frame: &Frame, lang: Lang) -> EventItem {
         let cluster = self.clusters[0];
         let names = TableNames::from_tables(&frame.clusters[cluster].tables);
         let sentence = describe(self.event, &names, lang);
@@ -175,7 +178,7 @@ impl SharedEvent<'_> {
             id: self.id,
             at: self.event.at,
             clusters: self.clusters.clone(),
-            text: sentence.text,
+            text: with_refusals(sentence.text, self.event, session.run(), lang),
             importance: sentence.importance,
             why: (!self.event.causes.is_empty()).then_some(why),
             similar: Vec::new(),
@@ -183,14 +186,33 @@ impl SharedEvent<'_> {
     }
 }
 
+/// Adds to the `text` of a command's event which clusters refused the command. They have no event
+/// for it, and would seem never to have got it.
+pub(super) fn with_refusals(text: String, event: &Event, run: &Run, lang: Lang) -> String {
+    let EventKind::Commanded(command) = &event.kind else { return text };
+    let request = Request::Command(Command::clone(command));
+    let issued =
+        run.issued().iter().find(|issued| issued.at == event.at && issued.request == request);
+    let mut refusing = Vec::new();
+    for (cluster, outcome) in issued.iter().flat_map(|issued| &issued.outcomes).enumerate() {
+        if let Some(ConsoleOutcome::Refused(_)) = outcome {
+            refusing.push(cluster_name(run, cluster, lang));
+        }
+    }
+    if refusing.is_empty() {
+        return text;
+    }
+    text!(lang, "focus-event-refused", event = text, releases = lang.list(&refusing))
+}
+
 /// The rows of the list of events, newest first.
 fn recent_events(session: &Session, frame: &Frame, lang: Lang) -> Vec<EventItem> {
     let mut rows: Vec<(SharedEvent<'_>, EventItem)> = Vec::new();
     for event in shared_events(session, frame) {
         if let Some((_, row)) = rows.iter_mut().find(|(newest, _)| newest.shares_row_with(&event)) {
-            row.similar.push(event.to_item(frame, lang));
+            row.similar.push(event.to_item(session, frame, lang));
         } else if rows.len() < MAX_EVENT_ITEMS {
-            let item = event.to_item(frame, lang);
+            let item = event.to_item(session, frame, lang);
             rows.push((event, item));
         }
     }

@@ -101,11 +101,13 @@ impl Model {
         let Some(question) = self.focus_question() else { return };
         let mut answer = self.build_why_answer(question);
 
-        if let Some(old_answer) = old_answer.filter(|old| old.fault == answer.fault) {
+        if let Some(old_answer) =
+            old_answer.filter(|old| old.fault == answer.fault && old.clusters == answer.clusters)
+        {
             answer.fix.clone_from(&old_answer.fix);
         } else if answer.fault.is_some() {
             let run = self.past_replay.ready_run().unwrap_or(self.runs.on_screen().run());
-            answer.fix = self.advice.start_for_question(answer.asked, run);
+            answer.fix = self.advice.start_for_question(answer.asked, &answer.clusters, run);
         }
         self.side_panel.why_answer = Some(Rc::new(answer));
     }

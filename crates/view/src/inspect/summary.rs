@@ -59,11 +59,16 @@ fn region_summary(cluster: &Cluster, view: &ClusterView, region: RegionId, lang:
 
     let VoterCount { working, total } = row.voter_count();
     let voters = text!(lang, "summary-voters", working, total);
+    let is_leader_out_of_reach = row
+        .leader
+        .and_then(|store| row.replica_on(store))
+        .is_some_and(|replica| replica.participation.is_out_of_reach());
     let sentence = match row.leader.map(|store| store_label(cluster, store)) {
         Some(leader) if view.can_write(row) => text!(lang, "summary-leads", leader, voters),
         Some(leader) if !view.matrix.can_elect(row) => {
             text!(lang, "summary-leads-alone", leader, voters)
         }
+        Some(leader) if is_leader_out_of_reach => text!(lang, "summary-leads-cut-off", leader),
         Some(leader) => text!(lang, "summary-leads-writes-fail", leader, voters),
         None if view.matrix.can_elect(row) => text!(lang, "summary-no-leader-yet", voters),
         None => text!(lang, "summary-no-majority", voters),

@@ -94,6 +94,9 @@ impl Model {
         if !matches!(self.activity(), Activity::Free) || self.mode == LayoutMode::Embed {
             return true;
         }
+        if self.is_scenario_altered() {
+            return false;
+        }
         let session = self.runs.on_screen();
         let step = scene_step.step_in(session);
 

@@ -15,6 +15,7 @@ use crate::model::Model;
 use crate::model::divergence::{DivergenceCause, first_targeted_command};
 use crate::model::focus::{ClusterEvent, Landmark};
 use crate::model::side_panel::WhyQuestion;
+use crate::model::side_texts::with_refusals;
 
 pub(super) struct LandmarkWords {
     pub(super) headline: String,
@@ -42,7 +43,9 @@ impl Model {
         let session = self.runs.on_screen();
         let event = visited.in_run(session.run());
         let names = TableNames::from_tables(&self.cluster_view(visited.cluster).tables);
-        let headline = text!(lang, "headline", clause = past_event_clause(event, &names, lang));
+        let clause =
+            with_refusals(past_event_clause(event, &names, lang), event, session.run(), lang);
+        let headline = text!(lang, "headline", clause);
         if event.causes.is_empty() {
             return LandmarkWords { headline, sentence: None };
         }

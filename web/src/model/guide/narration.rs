@@ -2,6 +2,7 @@
 //! (`view::guide::Narration`), unless the scenario's step has texts of its own.
 
 use figure::staging;
+use scenario::ConsoleOutcome;
 use sim::{Millis, RegionId};
 use text::text;
 use view::guide::{Awaited, LastAction, NarratedCluster, Narration, zone_or_store_names};
@@ -74,6 +75,28 @@ impl Model {
             asked: WhyQuestion { cluster, question },
             mechanism: if is_course { None } else { Some(mechanism) },
         });
+    }
+
+    /// The warning that the visitor has changed the run in which the focus's step plays. It names a
+    /// command of the step that all clusters have refused, if there is one.
+    pub(crate) fn altered_step_note(&self) -> Option<String> {
+        let step = self.focus.step?.step;
+        if !self.is_scenario_altered() {
+            return None;
+        }
+        let note = text!(self.lang, "focus-step-altered");
+        let is_refusal =
+            |outcome: &Option<ConsoleOutcome>| matches!(outcome, Some(ConsoleOutcome::Refused(_)));
+        let refused = self.runs.on_screen().run().issued().iter().find(|issued| {
+            issued.origin.step() == Some(step)
+                && issued.at <= self.focus.moment
+                && issued.outcomes.iter().all(is_refusal)
+        });
+        let Some(refused) = refused else { return Some(note) };
+        Some(format!(
+            "{note} {}",
+            text!(self.lang, "focus-step-refused", command = refused.request)
+        ))
     }
 
     fn shows_replay_progress(&self) -> bool {

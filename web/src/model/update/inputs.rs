@@ -253,6 +253,10 @@ impl Model {
             self.console.echo(wait);
         }
 
+        if is_command {
+            self.console.report_unfinished_wait(self.runs.current.run(), self.lang);
+        }
+
         let issued = self.runs.current.perform(input);
         self.show_answers(issued);
         self.select_frame();

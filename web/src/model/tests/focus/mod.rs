@@ -145,6 +145,15 @@ fn the_incident_ends_with_its_last_step_and_diverges_in_one_region_of_both_relea
     assert!(model.differing_regions.contains(&RegionId(52894)));
     assert_eq!(amounts(&mut model), [Amount::DeadLearners(2), Amount::DeadLearners(0)]);
 
+    send(&mut model, Msg::SidePanel(SidePanelMsg::OpenWhy));
+    while model.has_work() {
+        frame(&mut model);
+    }
+    let answer = model.side_panel.why_answer.clone().expect("Why? is open");
+    let advice = answer.fix.as_ref().and_then(|fix| fix.advice.as_ref()).expect("it can be cured");
+    assert_eq!((&answer.clusters[..], advice.len()), (&[0][..], 1), "8.5.8 needs no advice");
+
+    send(&mut model, Msg::SidePanel(SidePanelMsg::CloseWhy));
     send(&mut model, Msg::Seek(SeekTarget::Newest));
     enter(&mut model, "wait 1m");
     assert_eq!(model.focus.landmark, None, "the step's half hour is over");
@@ -157,6 +166,37 @@ fn a_selected_step_shows_its_own_end_and_not_an_older_view() {
         send(&mut model, Msg::PlayStep(Some(step)));
         assert_eq!(model.frame.at, Millis(last_moment));
     }
+}
+
+#[test]
+fn a_step_of_a_changed_run_leaves_the_headline_to_the_narrator_and_names_its_refused_command() {
+    let mut model = lab("cache-masks-the-change");
+    enter(&mut model, "stop store 1; wait 1s");
+    send(&mut model, Msg::PlayStep(None));
+    while model.has_work() {
+        frame(&mut model);
+    }
+
+    assert_eq!(model.focus.landmark, None);
+    let note = model.altered_step_note().expect("the run was changed");
+    assert!(note.ends_with("`stop store 1` was refused."), "{note}");
+}
+
+#[test]
+fn a_command_in_the_events_names_the_release_that_refused_it() {
+    let mut model = lab("pd-10350");
+    enter(&mut model, "wait 30s; pd-ctl store delete 4; wait 1s");
+    send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Story)));
+    let rows = &model.side_texts.events;
+    assert!(rows.iter().any(|row| row.text.ends_with("delete 4 (refused in master)")), "{rows:?}");
+}
+
+#[test]
+fn the_console_says_that_a_command_did_not_wait() {
+    let mut model = lab(library::PLAYGROUND);
+    type_line(&mut model, "wait 1m");
+    type_line(&mut model, "stop store 1");
+    assert!(model.console.entries.iter().any(|entry| entry.text.starts_with("Not over yet.")));
 }
 
 mod slow {

@@ -159,7 +159,8 @@ fn check_move(model: &Model, msg: &Msg) {
     {
         assert_eq!(focus.subject, model.selected);
     } else if let Msg::PlayStep(Some(step)) = *msg {
-        assert_eq!(focus.landmark, Some(Landmark::Step(step)));
+        assert_eq!(focus.step.map(|shown| shown.step), Some(step));
+        assert_eq!(focus.landmark.is_none(), model.is_scenario_altered());
         let end = model.run().last_moment_of_step(step).expect("it was played");
         assert!((end..=end.after(1)).contains(&focus.moment));
     } else if let Msg::Seek(SeekTarget::Moment(moment)) = *msg {
