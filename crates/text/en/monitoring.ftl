@@ -14,7 +14,7 @@ alerts-facts = { $nodes } · since { $time }
 monitoring-more = { $more } more
 
 chart-stores = as PD sees them
-chart-regions = Regions with such a peer
+chart-regions = affected Regions
 chart-leaders = as PD knows them
 chart-latency = 99%
 chart-errors = failed statements a minute

@@ -269,6 +269,7 @@ picture-was-not-found = Was not found
 picture-no-answer = No answer
 picture-answered-once = { $answer }: { $state }
 picture-answered-times = { $answer }, { $count } times
+picture-log-this-line = this line: { $repeats }
 picture-log-repeats = { $count ->
     [one] once
    *[other] { $count } times
@@ -324,7 +325,7 @@ measure-lookups = { $count ->
 }
 measure-log-lines = { $count ->
     [one] log line
-   *[other] log lines
+   *[other] log lines in all
 }
 measure-voters = TiKV replicas
 measure-verdict = whole cluster

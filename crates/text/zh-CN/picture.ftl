@@ -245,6 +245,7 @@ picture-was-not-found = 当时找不到
 picture-no-answer = 无响应
 picture-answered-once = { $answer }：{ $state }
 picture-answered-times = { $answer }（已 { $count } 次）
+picture-log-this-line = 此行 { $repeats }
 picture-log-repeats = { $count } 次
 
 ## The large value of a contrast

@@ -103,6 +103,19 @@ fn a_long_table_name_is_wrapped_before_it_is_cut() {
     assert_eq!(shortened_texts(&drawing).count(), 1, "{texts}");
 }
 
+#[test]
+fn the_whole_cluster_names_the_roles_once() {
+    let file = "scenario roles\nreleases 8.5.8\nstore 1,2,3 tikv\n\
+                table shop.stock regions 1\nstep\nlook all on 1\nwait 1s\n";
+    let story = Story::from_scenario(&scenario::Scenario::parse("", file).expect("it is valid"));
+
+    let drawing = story.moments[0].drawing(Size::new(984, 594), Lang::En);
+
+    for role in ["Leader", "Follower"] {
+        assert_eq!(drawing.texts().filter(|text| *text == role).count(), 1, "{role}");
+    }
+}
+
 mod slow {
     use super::*;
 

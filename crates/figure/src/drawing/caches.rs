@@ -12,7 +12,7 @@ use view::picture::{
     Band, CacheEntry, CacheState, ClickTarget, Column, Grid, LookupLogLine, PanelLayout,
     ShownLookup, Span,
 };
-use view::scene::SceneSubject;
+use view::scene::{ContrastMeasure, SceneSubject};
 
 use super::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
 use super::labels;
@@ -371,7 +371,6 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     // The number of repeats goes on the right.
     let repeats = text!(pen.lang, "picture-log-repeats", count);
     let repeats_font = Font::small(color).bold().align_right();
-    pen.draw_text(("log", 0, 1), &repeats, (span.right() - 0.5 * em, band.middle()), repeats_font);
 
     // The line gets the remaining width, with as much detail as fits.
     let font = Font::small(color).align_left();
@@ -384,5 +383,14 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
         message.split_once(',').map_or(message, |(first_clause, _)| first_clause).to_owned(),
     ];
     let text = pen.fitting_or_ellipsized(&wordings, font, max_width);
+
+    // Beside the total of all log lines, the number says what it counts if there is room left.
+    let has_total =
+        pen.panel.measurement.is_some_and(|value| value.measure == ContrastMeasure::LogLines);
+    let explained = text!(pen.lang, "picture-log-this-line", repeats = repeats.as_str());
+    let free_width = span.width - pen.text_width(&text, font) - 1.4 * em;
+    let fits = pen.text_width(&explained, repeats_font) <= free_width;
+    let repeats = if has_total && fits { explained } else { repeats };
+    pen.draw_text(("log", 0, 1), &repeats, (span.right() - 0.5 * em, band.middle()), repeats_font);
     pen.draw_text(("log", 0, 2), &text, (span.left + 0.5 * em, band.middle()), font);
 }

@@ -122,9 +122,10 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         let column = &columns[first];
         let Some((color, mut wordings)) = state(column) else { continue };
 
-        // A highlighted label has a line to its card. Any other label has to name its stores, or a
-        // reader would take "Down" in PD's bar for the state of PD itself.
-        if has_plain_state(column) && !is_highlighted(pen, column) {
+        // A label has to name its stores, or a reader would take "Down" in PD's bar for the state
+        // of PD itself. The line of a highlighted label does that only among other cards.
+        let spans_all_cards = first == 0 && last + 1 == columns.len();
+        if has_plain_state(column) && (spans_all_cards || !is_highlighted(pen, column)) {
             let named =
                 labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
             // The bare state is the last resort.

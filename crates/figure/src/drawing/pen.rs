@@ -242,6 +242,13 @@ impl<'a> Pen<'a> {
         area
     }
 
+    /// Whether a text that has been drawn so far reaches into `area`.
+    pub(super) fn has_text_in(&self, area: Area) -> bool {
+        let area = area.moved(self.corner);
+        let mut items = self.drawing.items.iter();
+        items.any(|item| matches!(&item.shape, Shape::Text(text) if text.area().overlaps(area)))
+    }
+
     pub(super) fn text_width(&self, text: &str, font: Font) -> f64 {
         width_in_ems(text, font.is_bold) * font.ems * self.em
     }

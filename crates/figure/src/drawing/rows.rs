@@ -12,7 +12,7 @@ use view::EntityRef;
 use view::picture::{
     Band, ClickTarget, Panel, PanelLayout, RegionHealth, ReplicaState, Row, RowMember, TableBlock,
 };
-use view::scene::Layer;
+use view::scene::{Layer, SceneSubject};
 use view::state::links::LinkFault;
 
 use super::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke};
@@ -130,6 +130,48 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     }
     draw_legend(pen, &used_labels);
     leader_share::draw_legend(pen);
+    draw_role_legend(pen, &used_labels);
+}
+
+/// Explains the ordinary roles that got no label within the cards. The legend is at the right end
+/// of the gap below PD's bar, and gives way to any other text there.
+fn draw_role_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
+    let Pen { em, layout, panel, picture, .. } = *pen;
+    let has_lines_to_pd = panel.lookup.is_some() || picture.scene.subject == SceneSubject::States;
+    if has_lines_to_pd || picture.is_from_files || pen.is_contrast() {
+        return;
+    }
+
+    let rows = panel.blocks.iter().flat_map(|block| &block.rows);
+    let mut members: Vec<&RowMember> = rows.flat_map(|row| &row.members).collect();
+    members.retain(|member| is_ordinary(member) && !leader_share::leads_some(member));
+    members.stable_sort_by_key(|member| member.state);
+    let mut entries: Vec<(&RowMember, String)> = Vec::new();
+    for member in members {
+        let label = label_kind(&symbol_wordings(pen, member));
+        if !used_labels.contains(&label) && entries.iter().all(|(_, other)| *other != label) {
+            entries.push((member, label));
+        }
+    }
+
+    let font = Font::small(Color::Soft).align_left();
+    let symbol_width = 2.0 * em;
+    let width: f64 =
+        entries.iter().map(|(_, label)| symbol_width + pen.text_width(label, font)).sum();
+    let mut left = layout.content.right() - 0.3 * em - width;
+    // The zones' backgrounds reach into the bottom of the gap.
+    let y = layout.pd_gap.middle() - 0.1 * em;
+    let area = Area::centered_at((left + width / 2.0, y), width, em);
+    if left < layout.content.left || pen.has_text_in(area) {
+        return;
+    }
+    for (index, (member, label)) in (1_u64..).zip(entries) {
+        left += symbol_width;
+        // No Region has such an ID, so the symbol's keys are its own.
+        replica_symbols::draw(pen, u64::MAX - index, member, (left - 0.75 * em, y), 0.5 * em, 1.0);
+        pen.draw_text(("role-legend", index, 0), &label, (left, y), font);
+        left += pen.text_width(&label, font);
+    }
 }
 
 /// Explains one unusual symbol below the cards, if they were too narrow for its label. It takes the

@@ -246,7 +246,10 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
         }
         wordings.push(column.engine.map_or("", |engine| engine.name()));
         let above = (x, y - 1.1 * em);
-        let upper_width = if column.host.is_some() { card.width } else { max_width };
+        // A host may take the card's whole width. So may the engine of several stores, because
+        // "×4" alone names nothing.
+        let is_needed = column.host.is_some() || number.starts_with('×');
+        let upper_width = if is_needed { card.width } else { max_width };
         let upper_item = ("engine", card_id(column), 0);
         pen.draw_first_fitting(upper_item, &wordings, above, Font::small(color), upper_width);
         pen.draw_text(name_item, &number, (x, y), small);

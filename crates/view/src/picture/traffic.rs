@@ -549,7 +549,11 @@ pub(super) fn still_dots(
     layers: Layers,
 ) -> Vec<Dot> {
     let mut dots: Vec<Dot> = Vec::new();
-    for message in messages.iter().filter(|message| !is_losing_vote(message, panel)) {
+    for message in messages {
+        // A request for votes that stands still would say that the election is not over.
+        if is_losing_vote(message, panel) || is_vote_without_effect(message, panel) {
+            continue;
+        }
         let Some(route @ DotRoute::Arc(..)) = route(message, panel, layers) else { continue };
         // An arc has room for only a few dots.
         if dots.iter().filter(|dot| dot.route == route).count() < LONGEST_EXCHANGE {

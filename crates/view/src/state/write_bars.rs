@@ -137,6 +137,11 @@ impl WriteBar {
         // While a write waits for a leader, it is neither answered nor refused. So a hanging write
         // counts as failing, too, and so does an unavailable cluster that answers nothing.
         let is_silent = last.findings.health == Health::Unavailable && !has_succeeded;
+        // Without clients, the bar shows what writes would meet: an outage may spare some Regions.
+        if is_silent && !has_clients && !last.matrix.outages.is_empty() {
+            let is_partial = last.matrix.rows.iter().any(|row| !is_blocked(last, row.region));
+            return WriteBar { has_succeeded: is_partial, has_failed: true };
+        }
         WriteBar { has_succeeded, has_failed: has_refusal || last.has_hanging_writes || is_silent }
     }
 
