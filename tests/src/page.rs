@@ -56,6 +56,8 @@ pub fn play_to_the_end(browser: &Browser) -> Result<()> {
     browser.type_all("speed", FASTEST)?;
     browser.test_id("play-all")?.click()?;
     browser.wait_until("the end of the story", || Ok(elapsed(browser)? == STORY_END_MS))?;
+    // Play all stops with the last step. From there, it plays the rest of the run.
+    browser.find("[data-testid=play][aria-label=Play]")?;
     browser.test_id("play-all")?.click()?;
     browser.wait_until("the end of the run", || Ok(elapsed(browser)? == TWO_HOURS_MS))
 }
@@ -154,6 +156,32 @@ pub fn set_language(browser: &Browser, tag: &str) -> Result<()> {
 pub fn enter(browser: &Browser, line: &str) -> Result<()> {
     browser.type_all("console-input", line)?;
     browser.test_id("console-input")?.send_keys(ENTER)
+}
+
+/// Performs an action that starts the paused clock, such as a successful command, and pauses again
+/// before any simulated time has passed. Errors if the clock does not start.
+pub fn pause_after(browser: &Browser, action: impl FnOnce() -> Result<()>) -> Result<()> {
+    // The observer runs in the task that draws the Pause button, and so before the next frame.
+    let watch = "const button = () => document.querySelector('[data-testid=play]');
+        const playLabel = button().getAttribute('aria-label');
+        window.hasPausedAgain = false;
+        new MutationObserver((_, observer) => {
+            if (button().getAttribute('aria-label') === playLabel) return;
+            observer.disconnect();
+            button().click();
+            window.hasPausedAgain = true;
+        }).observe(document, { subtree: true, childList: true, attributeFilter: ['aria-label'] });";
+    browser.run(watch, &[])?;
+    action()?;
+    browser.wait_until("a start of the clock", || {
+        Ok(browser.execute("return window.hasPausedAgain", &[])? == true)
+    })?;
+    browser.wait_for_rest()
+}
+
+/// Pauses the clock of an English page, unless it has already stopped by itself.
+pub fn pause_if_playing(browser: &Browser) -> Result<()> {
+    browser.run("document.querySelector('[data-testid=play][aria-label=Pause]')?.click()", &[])
 }
 
 /// Reloads the page, and waits for the new document.

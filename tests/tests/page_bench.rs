@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use scenario::library;
 use serde_json::{Value, json};
 use tests::keys::ESCAPE;
-use tests::page::{elapsed, enter, part};
+use tests::page::{elapsed, enter, part, pause_if_playing};
 use tests::{browser::Browser, playground};
 
 /// Defines `painted()`, which resolves after the current frame, and `percentile(times, share)`.
@@ -218,7 +218,7 @@ fn scrubbing(browser: &Browser) -> Result<()> {
     browser.type_all("speed", "6")?;
     browser
         .wait_until("ten recorded minutes", || Ok(elapsed(browser)?.parse::<u64>()? >= 600_000))?;
-    browser.test_id("play")?.click()?;
+    pause_if_playing(browser)?;
     let script = "const slider = document.querySelector('[data-testid=scrubber]');
         const shown = () => document.querySelector('[data-testid=elapsed]').dataset.ms;
         const times = []; let place = 1;
@@ -272,7 +272,8 @@ fn branching(browser: &Browser) -> Result<()> {
     let [seen, replayed] = measure(browser, script)?;
     println!("branch-seen\t{seen:.1} ms to the frame painted");
     println!("branch-replayed\t{replayed:.0} ms");
-    Ok(())
+    // The command has started the clock. An earlier pause would count towards the measured time.
+    pause_if_playing(browser)
 }
 
 /// The module's memory after ten recorded minutes of both worlds.

@@ -8,7 +8,7 @@ use serde_json::json;
 use tests::keys::{DOWN, ENTER, TAB, UP};
 use tests::page::{
     STORES, STORY_END_MS, choose, elapsed, ensure_no_errors, open_incident, open_story_end,
-    set_language, show_whole_clusters, state, three_seconds,
+    pause_after, set_language, show_whole_clusters, state, three_seconds,
 };
 use tests::{browser::Browser, engine::Engine, project};
 
@@ -145,7 +145,7 @@ fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
         }
         // What the first inspector tells can be gone to and asked about.
         page.press_id("inspect-story")?;
-        page.press("#sheet .ask")?;
+        page.press("[data-testid=happened] .ask")?;
         page.press("[data-testid=why-details] summary")?;
         page.press("[data-testid=why] .moment, [data-testid=why] ol button")?;
         page.browser
@@ -214,7 +214,7 @@ fn branches_and_runs_that_were_left_are_switched_to_by_the_sheet() -> Result<()>
         page.wait_for_time("2000")?;
         page.browser.type_all("console-input", "stop store 5")?;
         page.focus("[data-testid=console-input]")?;
-        page.browser.press(ENTER)?;
+        pause_after(&page.browser, || page.browser.press(ENTER))?;
         page.wait_for("[data-testid='branch-2']")?;
         page.wait_for_time("2000")?;
         ensure!(state(&page.browser)? != old, "the two futures are the same");

@@ -67,7 +67,6 @@ fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
     browser.wait_until("a cluster without the table", || Ok(regions()? == 0))?;
     submit(&browser, "table", &[])?;
     answered("CREATE TABLE test.t1;")?;
-    browser.test_id("play")?.click()?;
     browser.wait_until("the table's first region", || Ok(regions()? == 1))?;
     submit(&browser, "spread", &[("table", "test.t1"), ("regions", "5")])?;
     answered("SPLIT TABLE test.t1 BETWEEN (0) AND (10000) REGIONS 5;")?;

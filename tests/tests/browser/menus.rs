@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
 use tests::keys::{DOWN, ENTER, ESCAPE, RIGHT, TAB};
-use tests::page::{part, wait_for_switch, wait_for_text};
+use tests::page::{part, pause_after, wait_for_switch, wait_for_text};
 
 /// A right click in the middle of the first element that matches, as the browser reports it.
 const RIGHT_CLICK: &str = "
@@ -35,7 +35,7 @@ fn right_click_on_a_store_stops_it_and_says_which_command_did() -> Result<()> {
     let menu = browser.test_id("menu")?;
     ensure!(menu.text()?.contains("stop store 5"), "the command is not shown");
     browser.wait_until("the focus in the menu", || Ok(focused(&browser)?.starts_with("menu")))?;
-    browser.press(ENTER)?;
+    pause_after(&browser, || browser.press(ENTER))?;
     wait_for_switch(&browser, 5, false)?;
     ensure!(browser.count("[data-testid=menu]")? == 0, "the menu stays open");
     browser.test_id("drawer-console")?.click()?;

@@ -165,7 +165,10 @@ fn whole_site_is_kept_on_request_and_stands_in_for_a_failing_host() -> Result<()
         }
         disconnect(browser, site)?;
         browser.go(&format!("{root}zh/incidents/"))?;
-        wait_for_cards(browser, ".incidents img")?;
+        browser.find(".incidents:lang(zh) .large-values")?;
+        // Pictures are kept too, even those that no visited page has shown.
+        let decode = "return Object.assign(new Image(), { src: arguments[0] }).decode()";
+        browser.execute(decode, &[json!(format!("{root}zh/pictures/tour-replica-card.svg"))])?;
         browser.go(&format!("{root}plan.html"))?;
         plan_the_example(browser)?;
         browser.go(&format!("{root}lab/"))?;

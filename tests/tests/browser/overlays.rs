@@ -6,7 +6,7 @@ use std::env;
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::keys::{ENTER, ESCAPE};
-use tests::page::{open_story_end, part, set_language};
+use tests::page::{enter, open_story_end, part, pause_after, set_language};
 use tests::{browser::Browser, playground};
 
 use crate::access::Axe;
@@ -310,11 +310,8 @@ fn whatever_is_opened_and_closed_by_keys_gives_the_focus_back() -> Result<()> {
 #[test]
 fn causes_of_a_refusal_are_read_and_left_by_keys() -> Result<()> {
     let browser = Browser::open()?;
-    for _ in 0..2 {
-        browser.type_all("console-input", "stop store 6")?;
-        browser.focus("#console-input")?;
-        browser.press(ENTER)?;
-    }
+    pause_after(&browser, || enter(&browser, "stop store 6"))?;
+    enter(&browser, "stop store 6")?;
     browser.execute("document.activeElement.blur()", &[])?;
     let answer = browser.test_id("last-answer")?;
     ensure!(answer.text()?.contains("tiup cluster display"), "what shows it: {}", answer.text()?);

@@ -4,8 +4,8 @@ use anyhow::{Result, bail, ensure};
 use serde_json::json;
 use tests::keys::{ENTER, ESCAPE, TAB};
 use tests::page::{
-    DRAWN, STORES, choose, elapsed, ensure_no_errors, part, state, text_of, wait_for_switch,
-    wait_for_text,
+    DRAWN, STORES, choose, elapsed, ensure_no_errors, part, pause_if_playing, state, text_of,
+    wait_for_switch, wait_for_text,
 };
 use tests::playground::{self, SUGGESTION, SUGGESTIONS};
 use tests::{browser::Browser, engine::Engine};
@@ -227,7 +227,7 @@ fn keys_lead_to_the_bug_and_each_verdict_is_announced() -> Result<()> {
     shows_the_bug_beside_its_fix(&browser)?;
     // Both releases are degraded, so only the finding tells them apart. It is read out in a pause,
     // which may have begun by itself.
-    browser.run("document.querySelector('[data-testid=play][aria-label=Pause]')?.click()", &[])?;
+    pause_if_playing(&browser)?;
     wait_for_text(&browser, ANNOUNCEMENT, "block TiFlash")?;
     let is_read = "return window.region.checkVisibility() && !region.closest('[aria-hidden]')";
     ensure!(browser.execute(is_read, &[])? == true, "the live region was replaced or hidden");

@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use tests::browser::Browser;
 use tests::keys::ESCAPE;
-use tests::page::{ENTER, STORES, elapsed, enter, reload, show_tools, wait_for_text};
+use tests::page::{ENTER, STORES, elapsed, enter, pause_after, reload, show_tools, wait_for_text};
 
 use crate::access::Axe;
 
@@ -84,7 +84,8 @@ fn a_second_tab_erases_nothing() -> Result<()> {
     begin_work(&browser)?;
     browser.go("about:blank")?;
     switch_tab(&browser, &first)?;
-    enter(&browser, "stop store 6")?;
+    // A running clock would save this tab's run again at any moment.
+    pause_after(&browser, || enter(&browser, "stop store 6"))?;
     new_tab(&browser)?;
     browser.visit("?incident=own-cluster")?;
     browser.test_id("go-back")?.click()?;

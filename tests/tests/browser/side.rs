@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
 use tests::keys::{DOWN, ENTER, ESCAPE};
-use tests::page::{STORY_END_MS, elapsed, part, show_tools, wait_for_text};
+use tests::page::{STORY_END_MS, elapsed, enter, part, pause_after, show_tools, wait_for_text};
 
 fn focused(browser: &Browser) -> Result<String> {
     let id = browser.execute("return document.activeElement.id", &[])?;
@@ -28,15 +28,12 @@ fn inspectors_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Res
     for key in "stop store 502".chars() {
         browser.press(key)?;
     }
-    browser.press(ENTER)?;
+    pause_after(&browser, || browser.press(ENTER))?;
     browser.type_all("inspector", "story")?;
     browser.type_all("speed", "5")?;
-    browser.test_id("play")?.click()?;
-    browser.wait_until("a question to ask".to_owned(), || {
-        let asks =
-            browser.execute("return document.querySelectorAll('#sheet .ask').length", &[])?;
-        Ok(asks != 0)
-    })?;
+    // PD misses the store within this wait. The clock then stops, so the list of events stays.
+    enter(&browser, "wait 40s")?;
+    browser.find("[data-testid=play][aria-label=Play]")?;
     browser.focus("#sheet .ask")?;
     let opener = focused(&browser)?;
     browser.press(ENTER)?;
@@ -65,7 +62,7 @@ fn the_lab_shows_one_tab_and_cuts_nothing_off_on_a_laptop() -> Result<()> {
     browser.visit(&format!("?incident=tikv-18440&at={STORY_END_MS}"))?;
     browser.wait_until("the end of the story", || Ok(elapsed(&browser)? == STORY_END_MS))?;
     wait_for_text(&browser, "[data-testid=incident] :checked", "tikv#18440 · Tables")?;
-    browser.find("[data-testid=step-4] ~ [data-testid=to-divergence]")?;
+    browser.find("[data-testid=step-4] ~ .divergence-row [data-testid=to-divergence]")?;
     let tabs_top = "return document.querySelector('.inspector-head').getBoundingClientRect().top";
     let top = browser.execute(tabs_top, &[])?;
     for button in ["open-exercise", "inspect-why", "inspect-story"] {

@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
 use tests::keys::{ESCAPE, RIGHT};
-use tests::page::{elapsed, open_story_end, scrub, state, three_seconds};
+use tests::page::{ENTER, elapsed, open_story_end, pause_after, scrub, state, three_seconds};
 
 /// The clusters as drawn. The order of attributes depends on what was drawn before.
 fn picture(browser: &Browser) -> Result<serde_json::Value> {
@@ -37,11 +37,11 @@ fn scrubbing_back_and_forth_finds_the_same_picture() -> Result<()> {
     Ok(())
 }
 
-/// Types a line in the console, and leaves the console.
+/// Enters a command without letting time pass, and leaves the console.
 fn command(browser: &Browser, line: &str) -> Result<()> {
     let input = browser.test_id("console-input")?;
     input.send_keys(line)?;
-    input.send_keys("\u{e007}")?;
+    pause_after(browser, || input.send_keys(ENTER))?;
     browser.execute("document.activeElement.blur()", &[]).map(drop)
 }
 
