@@ -43,7 +43,7 @@ pub struct Scene {
     pub has_value: bool,
     /// Whether the clusters got the same commands, so that a difference is one of their releases.
     pub compares_releases: bool,
-    /// Whether a scenario's author chose the scene. It then hides more that is not its subject.
+    /// Whether a step or an event chose the scene. It then hides more that is not its subject.
     pub is_authored: bool,
     /// Whether it is a step of the tour. That is about one Region alone, so it neither counts the
     /// hidden Regions nor names the subject of its large value.
@@ -120,7 +120,7 @@ impl Scene {
         }
         let subject = event_subject(event);
         if let Some(region) = subject.and_then(EntityRef::region) {
-            return Scene::with_zoom(ZoomLevel::Region(region));
+            return Scene { is_authored: true, ..Scene::with_zoom(ZoomLevel::Region(region)) };
         }
         let mut scene = Scene::default();
         let mut tables = views[0].tables.iter();
