@@ -51,7 +51,13 @@ impl Model {
         let effects = match msg {
             ExerciseMsg::Open => {
                 self.exercise.is_opened = true;
-                let mut effects = self.seek(SeekTarget::Newest).effects;
+                // An exercise in prevention begins before the story's failure.
+                let is_start_passed = turn_start(self.run()) < self.run().story_end();
+                let mut effects = if is_start_passed {
+                    self.handle_exercise(ExerciseMsg::BackToStart).effects
+                } else {
+                    self.seek(SeekTarget::Newest).effects
+                };
                 effects.push(Effect::Focus("turn".into()));
                 effects
             }

@@ -36,8 +36,13 @@ pub(super) fn members_block(
         let Some(member) = cell.member else { continue };
         let role = role_name(member.role, row.leader == Some(store.id), lang);
         let log = if cell.participation.is_running() { log_on(store.id) } else { None };
+        let uncommitted = log.map_or(0, |log| log.own_uncommitted);
         let log_cell = match log.map(|log| log.entries_behind(committed)) {
             None => plain_cell("–"),
+            // The log of a leader that was cut off is long, but its end is not the Region's.
+            Some(_) if uncommitted > 0 && cell.participation.is_out_of_reach() => {
+                plain_cell(text!(lang, "picture-uncommitted-count", count = uncommitted))
+            }
             Some(0) => plain_cell(lang.text("inspect-up-to-date")),
             Some(count) => plain_cell(text!(lang, "picture-behind-by", count)),
         };

@@ -199,6 +199,15 @@ fn the_console_says_that_a_command_did_not_wait() {
     assert!(model.console.entries.iter().any(|entry| entry.text.starts_with("Not over yet.")));
 }
 
+#[test]
+fn an_exercise_in_prevention_opens_before_the_failure() {
+    let mut model = played_through("pd-5044");
+    let start = model.exercise_start();
+    send(&mut model, Msg::Exercise(ExerciseMsg::Open));
+    replay(&mut model);
+    assert_eq!(Some(model.focus.moment), start);
+}
+
 mod slow {
     use super::*;
 

@@ -102,3 +102,10 @@ fn in_the_whole_cluster_the_inspector_opens_on_an_unavailable_region() {
 
     assert_eq!(visitor.model.focus.inspected.region, Some(RegionId(40)));
 }
+
+#[test]
+fn the_log_of_a_leader_that_was_cut_off_is_not_up_to_date() {
+    let panel = lab_after(&["store 1 > Isolate"], Tab::Region).side_panel;
+    let (_, old_leader) = &panel.blocks[0].rows[0].versions[0];
+    assert!(old_leader.cells[1].text.ends_with(" uncommitted"), "{old_leader:?}");
+}
