@@ -1,4 +1,4 @@
-//! What is known of a cluster at one time: its stores, Regions, settings and log messages.
+//! A snapshot of a cluster at one time: its stores, Regions, settings and log messages.
 //!
 //! Start at [`Snapshot`]. The crate `cluster-files` reads one from a real cluster's files, and
 //! `diagnosis` makes one of a simulated cluster. Each [`Problem`] in it is something missing or

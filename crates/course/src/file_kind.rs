@@ -12,7 +12,7 @@ pub const ALL_RUNS_HEADER: &str = "== regionscope runs 2";
 /// Begins the metadata lines of a masked file.
 const MASKED_MARK: &str = "{\"regionscope\":";
 
-/// What a text seems to be. It may still be damaged.
+/// The kind of file that a text seems to be. The file may still be damaged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileKind {
     /// A scenario, a lesson or a saved run.

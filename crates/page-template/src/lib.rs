@@ -26,7 +26,7 @@ pub enum AppMode {
     Embed,
 }
 
-/// What sets a page apart from the lab's, for which the template is written.
+/// A page's differences from the lab's page, for which the template is written.
 pub struct PageVariant<'a> {
     pub mode: AppMode,
     /// Such as `zh-CN`.

@@ -23,9 +23,9 @@ pub struct AdviceText {
     pub emptied_tables: Vec<String>,
     /// Whether the whole copy ended healthy.
     pub ends_healthy: bool,
-    /// What worked in the copy and after how long, as a clause.
+    /// The trial's result and its duration, as a clause.
     pub result: String,
-    /// What stayed broken anywhere in the copy, each as a clause.
+    /// The faults that remained anywhere in the copy, each as a clause.
     pub still_broken: Vec<String>,
 }
 

@@ -16,7 +16,7 @@ pub struct Remedy {
     pub results: Vec<TrialResult>,
     /// Empty if time alone helps.
     pub listings: Vec<CommandListing>,
-    /// What must never be done after the commands.
+    /// The warning against starting the given-up stores afterwards.
     pub caution: Option<String>,
 }
 

@@ -1,4 +1,4 @@
-//! What is served at each stage of the first build, with the real template and scripts.
+//! Tests the responses at each stage of the first build, with the real template and scripts.
 
 use anyhow::Context;
 use page_template::page_references;

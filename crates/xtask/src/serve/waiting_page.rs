@@ -42,7 +42,7 @@ const OPEN_PLAYGROUND: Text = ["Open the playground", "打开沙盒"];
 #[derive(Default)]
 pub(super) struct BuildProgress {
     pub(super) stage: BuildStage,
-    /// What Cargo does, in its own words.
+    /// Cargo's latest line of progress.
     pub(super) activity: String,
     pub(super) failure: Option<String>,
 }
