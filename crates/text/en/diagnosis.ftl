@@ -226,63 +226,8 @@ bug-fixed = { $issue } is fixed in { $fixed }
 bug-fixed-elsewhere = { $issue } is not fixed in any release of the { $line } line. { $fixed } has the fix
 bug-open = { $issue } is not fixed in any release
 
-## Is it safe to do this now?
+## Two samples
 
-before-safe = Safe: { $command }
-before-unsafe = Unsafe: { $command }
-before-unknown = Unknown whether this is safe: { $command }
-before-unsupported = expected a command that stops, starts or restarts stores or a host, scales in, removes Tombstones or sets TiFlash replicas, such as “tiup cluster restart NAME -N HOST:PORT”, “restart host HOST” or “pd-ctl store delete 4”
-before-incomplete = The files do not show all stores and all Regions with their down and pending peers
-before-no-such-node = No store in these files matches { $node }
-before-pd = The command also affects PD’s members, which are not checked
-before-pd-unlisted = The command may stop members of PD. Add the output of `pd-ctl health`
-before-pd-keeps-majority = PD keeps { $left } of its { $all } members
-before-pd-loses-majority = PD would have { $left } of its { $all } members, which is not a majority. The command affects { $nodes }
-before-recovering = Unsafe recovery is running, and needs every living store
-before-no-restart = The command restarts nothing. The new files take effect when each node restarts
-before-loses-majority = { $count ->
-    [one] One Region
-   *[other] { $count } Regions
-} would have no majority of healthy voters without { $stores }. Region IDs: { $regions }
-before-last-tiflash = { $count ->
-    [one] One Region
-   *[other] { $count } Regions
-} would have no TiFlash replica without { $stores }, so queries on TiFlash would fail. Region IDs: { $regions }
-before-changing = PD is changing the voters of these Regions, or does not know their leaders: { $regions }. Check again when the Regions have settled
-before-may-serve = PD gets no heartbeats from { $stores }, which may still be serving requests. If no process is running there, the command does no harm. Otherwise it stops a store that these Regions need: { $regions }
-before-keeps-majority = Without { $stores }, every Region keeps a majority of healthy voters, and a TiFlash replica if it has one
-before-keeps-majority-each = Every Region keeps a majority of healthy voters while these stores restart one at a time: { $stores }
-before-forced = `--force` deletes the data of a living store before PD has copied that data to other stores: { $stores }
-before-forced-silent = `--force` deletes the data of { $stores }, which is not Down yet and may merely be unable to reach PD. Scale in without `--force`, or wait until the store is Down
-before-forced-deletes = `--force` deletes the store’s data at once
-before-stays-offline = The store would stay Offline
-before-doubtful-targets = PD may wait for these stores to take replicas or leaders: { $stores }. They send no heartbeats, or are unreachable, slow or full. Repair them first
-before-no-room = The stores that would take the replicas have { $room } GiB left below `low-space-ratio`, and { $needed } GiB have to move
-before-no-room-on-store = { $store } has { $room } GiB left below `low-space-ratio`, and would have to take about { $needed } GiB
-before-table-may-not-fit = { $store } has { $room } GiB left below `low-space-ratio`, and would get up to { $needed } GiB of the table. Whether that fits depends on how well TiFlash compresses it
-before-other-pd = The command names the PD at { $address }, which is not one of the members in these files: { $members }
-before-shared-pd-address = Several members have the client URL { $address }, and only one of them is known to be running
-before-rules-unknown = The stores have labels, and the placement rules were not given. Add the output of `pd-ctl config placement-rules show`
-before-space-unknown = The files do not show the stores’ disk space. Add the output of `pd-ctl store`
-before-drains = PD’s rule checker finds a place for every replica of { $stores }
-before-waits = The change would be delayed. { $cause }
-before-members-on-tombstones = Regions still have members on these removed stores: { $stores }. If their records are removed, other stores look up their addresses endlessly
-before-no-members = No Region has a member on a Tombstone
-before-stop-tombstones = Stop the processes of the Tombstone stores two minutes before you run the command. Otherwise other stores may keep looking up their addresses (tikv#17875)
-before-no-such-table = In these files, no table or more than one has the name { $table }. Add the output of this query: { $query }
-before-drops-replicas = After this statement, queries on TiFlash fail for the table. If you add TiFlash replicas later, the data has to be copied again
-before-no-change = The statement changes nothing: the table’s TiFlash replica count is already { $count }, and every replica is complete
-before-table-healthy = Every Region of the table has a leader, and all its members are healthy
-before-few-tiflash-stores = Each replica needs its own TiFlash store with free space. The statement asks for a replica count of { $count }, and the number of such stores is { $stores }
-before-pd-is-out = PD has no majority. A store that stops now cannot start again
-before-forced-roll = With `--force`, TiUP moves no leaders first, and goes on after a node has failed to start. A bad setting would stop every node
-before-unreported = These Regions have not reported to PD’s leader, so their down peers are not known: { $regions }. Check again in a minute
-before-dr-auto-sync = The cluster uses DR Auto-Sync, which is not checked. Without the stores of one site, writes wait until PD has switched to asynchronous replication
-before-busy = These stores are busy, as after a start, and may not be able to take over yet: { $stores }
-before-last-compute = The command affects every TiFlash compute node. Queries on TiFlash fail while none runs
-before-last-learner = The command affects the only learners that a placement rule keeps for these Regions: { $regions }
-before-only-leader = The placement rules allow only { $stores } to lead these Regions, so their leaders cannot move before the restart: { $regions }
-before-loses-isolation = Afterwards only { $left } values of `{ $label }` are left for { $count } voters, so the failure of a single { $label } can cost Regions their majority
 motion-heading = In the { $time } between the two samples
 motion-nothing = No scale-in, scale-out or TiFlash replica is under way, and no peer has stayed behind
 motion-none = The two samples cannot be compared. Each must list all stores and Regions, from a PD whose leader has not just changed, and the second must be newer than the first
@@ -295,38 +240,3 @@ motion-scale-out = { $store } is filling up, and went from { $before } to { $aft
 motion-not-filling = { $store } is not filling up, and still has { $after } replicas. The average per store is { $average }
 motion-tiflash = The TiFlash replica of { $table } went from { $before }% to { $after }%
 motion-peers = Of { $before } down or pending peers, { $left } are still behind
-before-unfinished-moves = PD may still be moving a replica to { $stores }. The scale-in then waits until that operator times out: see `pd-ctl operator show`
-before-unplaced = The files show that { $finding }. They do not show which node is affected, so find the cause first
-before-unread = A file is unreadable, empty or cut off, or contains a tool’s error message. That file might have shown a fault
-before-unfit = { $store } does not count as healthy, because of the finding “{ $finding }”
-before-stop-anyway = These stores were given up, and must be stopped anyway: { $stores }. While they run, their old data can cause split brain, which is worse than an outage. Diagnose again after the stop
-before-disputed = PD counts on these nodes, but TiUP does not show them as Up: { $nodes }. Check them, and save the files again
-before-other-cluster = These files come from the cluster { $name }, but the command names another cluster
-before-downgrade = The cluster runs { $own }. TiUP refuses an older release
-before-dead-machines = These stores do not report to PD: { $stores }. If TiUP cannot reach one of their machines, the command fails at that machine
-before-tidb = TiDB servers are not checked. When a TiDB server stops, its clients lose their connections
-before-all-of-pd = The command stops every member of PD, so no transaction can begin
-before-pauses-tiflash = Queries on TiFlash fail for these tables while { $stores } restarts, since it has their only replica. Reads from TiKV and writes go on. Give the tables a second TiFlash replica, or accept the pause with `--accept-tiflash-pause`
-before-pause-accepted = Queries on TiFlash fail for these tables while { $stores } restarts. You have accepted this pause
-before-needless = Every Region has its majority, so unsafe recovery has nothing to repair
-before-gives-up-living = These stores report to PD, so their data is not lost: { $stores }
-before-gives-up = The command gives up data for good, and no file shows that these stores cannot come back. `regionscope plan` shows what would be lost
-before-tombstones = These stores are Tombstone already, so PD has nothing to move: { $stores }
-before-tombstones-needed = These Tombstone stores hold voters of Regions that have no majority: { $stores }. The files show no recovery that has given these stores up. Keep their data
-before-tombstones-deployed = TiUP still lists the nodes of these Tombstones: { $nodes }. Without their records, PD lets them register again with their old data, which after a recovery can cause split brain. First remove the nodes: with `tiup cluster prune` if TiUP has scaled in all of them, and otherwise with `tiup cluster scale-in --force`
-before-tombstones-unlisted = The files do not show the deployment. Make sure that no Tombstone still has a node, which could register again with its old data
-before-deployment-unknown = Stores were given up, and the files do not show whether their nodes are still deployed. Such a node must never return with its old data. With TiUP, add the whole output of `tiup cluster display`
-before-prunes = Safe only if you scaled in all of these with TiUP: { $nodes }. The command removes only the nodes that TiUP has scaled in, and deletes their data. It then erases the records of all Tombstones, so a node that it leaves behind could return with its old data
-before-prunes-suspect = A recovery with `--auto-detect` names no store, so it may have given up the stores of these nodes: { $nodes }. The command can erase their Tombstones, but removes only the nodes that TiUP has scaled in. A node that it leaves behind could return with its old data, and cause split brain
-before-prunes-unlisted = The command removes only the nodes that TiUP has scaled in, and deletes their data. It then erases the records of all Tombstones, so first remove the node of any other Tombstone with `tiup cluster scale-in --force`
-before-prunes-given-up = Stores were given up, and TiUP still lists these nodes: { $nodes }. The command removes only the nodes that TiUP has scaled in, but can erase the records of all Tombstones. A node that it leaves behind could then return with its old data, and cause split brain. First remove the listed nodes with `tiup cluster scale-in --force`
-before-starts = The command stops nothing, and starts no store that these files show to be given up
-before-starts-given-up = The command can start { $store }, which was given up. Such a store must never run again: its old data can cause split brain
-before-starts-tombstone = The command starts { $store }, which is a Tombstone and may have been given up. PD refuses it, so leave its node out
-before-starts-suspect = The command can start { $store }, which has no member of any Region. If `tikv-ctl unsafe-recover` has given it up, its old data can cause split brain
-before-starts-unlisted = The command can start these nodes, for which PD lists no store: { $nodes }. They may hold the old data of stores that were given up, which can cause split brain
-before-no-tidb-left = None of the TiDB servers that TiUP lists would be Up: { $nodes }. Unless there are others, no SQL client can connect
-before-stops-others = The command also stops these nodes, whose clients lose their connections: { $nodes }
-before-other-namespace = These files have no such Pod in the namespace { $namespace }, so they may come from another cluster
-before-rolling = Leaders are being evicted, and a rolling restart or an upgrade may be under way. It could stop another store at any moment, so let it finish first
-before-offline-upgrade = The command restarts nothing. It is meant for a stopped cluster, and current releases of TiUP refuse it while the cluster runs

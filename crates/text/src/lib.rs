@@ -31,6 +31,7 @@ pub use encoding::Encoding;
 macro_rules! files_in {
     ($folder:literal) => {
         concat!(
+            include_str!(concat!("../", $folder, "/before.ftl")),
             include_str!(concat!("../", $folder, "/classroom.ftl")),
             include_str!(concat!("../", $folder, "/cluster.ftl")),
             include_str!(concat!("../", $folder, "/console.ftl")),
