@@ -14,6 +14,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::Args;
 use serde::Deserialize;
+use sim::health::has_pd_majority;
 
 use crate::pd::{PdConnection, PdHttpClient, RetryPolicy};
 use crate::{ExitReason, output, terminal};
@@ -179,8 +180,7 @@ impl Download {
 
         let down: Vec<&str> =
             members.iter().filter(|member| !member.health).map(|member| &*member.name).collect();
-        let has_lost_majority = !down.is_empty() && 2 * down.len() >= members.len();
-        if has_lost_majority {
+        if !down.is_empty() && !has_pd_majority(members.len() - down.len(), members.len()) {
             // The names come from the network, and must not control the terminal.
             let down = down.join(", ").replace(char::is_control, " ");
             bail!("PD has no majority without these members: {down}");

@@ -15,6 +15,7 @@ mod monitoring;
 mod no_panic;
 mod pd_control_jq;
 mod pd_ctl;
+mod pd_majority;
 mod pd_placement;
 mod pd_unsafe_recovery;
 mod refusals;

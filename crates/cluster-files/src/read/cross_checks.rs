@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim::StoreId;
 use sim::health::log::LogMessage;
+use sim::health::quorum::has_majority;
 use sim::ids::{MINUTE, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
@@ -137,7 +138,7 @@ fn count_suspect_voters(
 ) -> BTreeMap<StoreId, VoterCounts> {
     let is_down = |peer: &Peer| snapshot.down_peers.contains(&peer.id);
     let is_suspect =
-        |peer: &&Peer| down_voters.contains_key(&peer.store) || !is_up(snapshot, peer.store);
+        |peer: &Peer| down_voters.contains_key(&peer.store) || !is_up(snapshot, peer.store);
 
     let mut counts: BTreeMap<StoreId, VoterCounts> = BTreeMap::new();
     for region in &snapshot.regions {
@@ -145,9 +146,8 @@ fn count_suspect_voters(
         // would report it. A leader is assumed if a majority of voters is on unsuspected stores, or
         // if any voter is reported down, since only a leader makes such a report.
         let voters = || region.peers.iter().filter(is_voter);
-        let has_majority = 2 * voters().filter(is_suspect).count() < voters().count();
-        let can_report = has_majority || voters().any(is_down);
-        for peer in voters().filter(is_suspect) {
+        let can_report = has_majority(region, |peer| !is_suspect(&peer)) || voters().any(is_down);
+        for peer in voters().filter(|peer| is_suspect(peer)) {
             let count = counts.entry(peer.store).or_default();
             count.total += 1;
             count.working += u64::from(can_report && !is_down(peer));

@@ -199,6 +199,26 @@ fn only_a_store_with_nearly_all_voters_down_makes_the_list_stale() {
 }
 
 #[test]
+fn a_joint_region_vouches_for_a_voter_only_with_both_of_its_majorities() {
+    let stores = "STORE_ID,ADDRESS,STORE_STATE_NAME\n2,b:1,Up\n3,c:1,Up\n4,d:1,Up\n";
+    let region = |id: u64, role_on_4: &str, down_peers: &str| {
+        let voters = format!(r#"{{"id":{id}2,"store_id":2}},{{"id":{id}3,"store_id":3}}"#);
+        let third = format!(r#"{{"id":{id}4,"store_id":4,"role_name":"{role_on_4}"}}"#);
+        format!(r#"{{"id":{id},"peers":[{voters},{third}],"down_peers":[{down_peers}]}}"#)
+    };
+    let first = region(1, "Voter", r#"{"peer":{"id":12,"store_id":2}}"#);
+    let second = region(2, "Voter", r#"{"peer":{"id":22,"store_id":2}}"#);
+
+    // In a joint state, one configuration of Region 3 has only stores 2 and 3. Without store 2, it
+    // has no leader that could report the voter as down.
+    for (role, is_stale) in [("Voter", false), ("IncomingVoter", true), ("DemotingVoter", true)] {
+        let snapshot = of(&format!("{stores}{first}{second}{}", region(3, role, "")));
+        let stale = Problem::ReportedDown { stores: vec![StoreId(2)] };
+        assert_eq!(snapshot.problems.contains(&stale), is_stale, "{role}");
+    }
+}
+
+#[test]
 fn only_missing_regions_contradict_a_store() {
     let with =
         |count: &str| of(&(STORES.replace("2, \"region_count\": 2", count) + REGIONS)).problems;

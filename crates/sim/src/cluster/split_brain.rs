@@ -5,8 +5,9 @@
 use super::Cluster;
 use crate::base::causes;
 use crate::base::ids::{RegionId, StoreId};
+use crate::health::quorum::has_majority;
 use crate::proto::event::{EventKind, EventSubject};
-use crate::tikv::raftstore::{PeerFsm, Store, has_quorum_without};
+use crate::tikv::raftstore::{PeerFsm, Store};
 
 impl Cluster {
     /// The Regions whose keys have had two leaders at some time, each with its own majority.
@@ -72,8 +73,9 @@ impl Cluster {
             })
         };
         let members = leader.region().peers.iter().map(|peer| peer.store);
-        let (following, others): (Vec<StoreId>, Vec<StoreId>) = members.partition(follows);
-        let has_majority = leader.is_leader() && has_quorum_without(leader.region(), &others);
-        has_majority.then_some(following)
+        let following: Vec<StoreId> = members.filter(follows).collect();
+        let leads_majority = leader.is_leader()
+            && has_majority(leader.region(), |peer| following.contains(&peer.store));
+        leads_majority.then_some(following)
     }
 }

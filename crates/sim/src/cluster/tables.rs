@@ -8,6 +8,7 @@ use super::Cluster;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, TableId};
 use crate::base::region::Key;
 use crate::base::store::{Engine, StoreState};
+use crate::health::quorum::has_majority;
 use crate::proto::command::TableCommand;
 use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::policy::PlacementPolicy;
@@ -15,7 +16,7 @@ use crate::proto::refusal::{Refusal, TableError};
 use crate::runtime::event_queue::Scheduled;
 use crate::tidb::ddl::{GC_INTERVAL_MS, GC_LIFE_TIME_MS};
 use crate::tidb::{DroppedTable, SYSTEM_SCHEMAS};
-use crate::tikv::raftstore::{PeerFsm, Store, has_quorum_without};
+use crate::tikv::raftstore::{PeerFsm, Store};
 
 /// How long TiDB keeps retrying a split. client-go: `splitRegionBackoff`.
 const SPLIT_TIMEOUT_MS: u64 = 20 * SECOND;
@@ -232,8 +233,8 @@ impl Cluster {
     pub(super) fn working_leader_store(&self, region: RegionId) -> Option<StoreId> {
         let leader = self.leader_of(region)?;
         let silent = self.silent_members(leader);
-        let answers =
-            has_quorum_without(leader.region(), &silent) && !silent.contains(&leader.store());
+        let answers = has_majority(leader.region(), |peer| !silent.contains(&peer.store))
+            && !silent.contains(&leader.store());
         answers.then_some(leader.store())
     }
 

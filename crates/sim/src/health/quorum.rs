@@ -1,5 +1,5 @@
 //! Whether a Region can still elect a leader while some stores are dead, and if not, how many
-//! voters it lacks.
+//! voters it lacks. Also whether PD's members can elect theirs.
 
 use crate::base::ids::StoreId;
 use crate::base::region::{Peer, PeerRole, Region};
@@ -49,6 +49,11 @@ pub fn quorum_state(
 /// Whether the peers that answer are enough to elect a leader and to commit.
 pub fn has_majority(region: &Region, is_answering: impl Fn(Peer) -> bool) -> bool {
     voter_configurations(region).all(|voters| missing_votes(voters, &is_answering) == 0)
+}
+
+/// Whether PD can elect a leader while `up` of `all` its members run. Exactly half is too few.
+pub fn has_pd_majority(up: usize, all: usize) -> bool {
+    up > all / 2
 }
 
 /// The configurations of `region` that lack a majority. Empty if it can elect a leader.

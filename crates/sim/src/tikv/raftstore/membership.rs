@@ -65,7 +65,7 @@ fn change_one(region: &mut Region, change: PeerChange, promoted: PeerRole, demot
 }
 
 /// Whether the voters outside `failed` form a quorum, in both halves of a joint configuration.
-pub(crate) fn has_quorum_without(region: &Region, failed: &[StoreId]) -> bool {
+pub(super) fn has_quorum_without(region: &Region, failed: &[StoreId]) -> bool {
     let majority_lives = |is_voter: fn(PeerRole) -> bool| {
         let mut voters = 0_u64;
         let mut alive = 0_u64;

@@ -45,7 +45,6 @@ pub use peer::{
     TICK_MS,
 };
 
-pub(crate) use membership::has_quorum_without;
 pub(crate) use peer::Outbox;
 pub(crate) use storage::{INIT_LOG_INDEX, INIT_LOG_TERM};
 
