@@ -4,6 +4,7 @@ mod determinism;
 mod exploring;
 mod faults;
 mod fuzz;
+mod given_up;
 mod hibernation;
 mod incident;
 mod interrupt;

@@ -13,6 +13,7 @@ mod count_rows;
 mod disks;
 mod pd_messages;
 mod faults;
+mod given_up;
 mod growth;
 mod history;
 mod hosts;
@@ -88,6 +89,7 @@ pub struct Cluster {
     delivered_messages: u64,
     /// How many events the invariants have been checked against.
     checked_events: usize,
+    given_up: given_up::GivenUpStores,
     /// Events that only log a refused start or heartbeat. The fingerprint leaves them out.
     logged_refusals: usize,
     sizes: RegionSizes,
@@ -132,6 +134,7 @@ impl Cluster {
             pd_due: None,
             delivered_messages: 0,
             checked_events: 0,
+            given_up: given_up::GivenUpStores::default(),
             logged_refusals: 0,
             sizes: RegionSizes::from_setup(setup),
             history: HistoryMeter::default(),
@@ -347,17 +350,6 @@ impl Cluster {
         self.ctx.checker.expects_two_leaders(region)
     }
 
-    /// The stores that were ever marked as Tombstone, or left out of an unsafe recovery. Their
-    /// peers may have been replaced, so they should not be started again.
-    pub fn given_up_stores(&self) -> impl Iterator<Item = StoreId> {
-        self.ctx.checker.given_up().iter().copied()
-    }
-
-    /// The given-up stores whose peers an unsafe recovery has replaced.
-    pub fn replaced_stores(&self) -> impl Iterator<Item = StoreId> {
-        self.ctx.checker.replaced().iter().copied()
-    }
-
     /// The given-up stores that were started again nevertheless.
     pub fn returned_stores(&self) -> impl Iterator<Item = StoreId> {
         self.ctx.checker.returned().iter().copied()
@@ -371,7 +363,7 @@ impl Cluster {
 
         let Some(record) = self.pd.stores().get(&peer.store) else {
             // A peer works without PD's record of its store, as it does after `pd-recover`.
-            let works = has_peer && self.given_up_stores().all(|store| store != peer.store);
+            let works = has_peer && !self.given_up.contains(peer.store);
             return if works { None } else { Some(DeadReason::StoreErased) };
         };
         if record.state == StoreState::Tombstone {
@@ -491,19 +483,10 @@ impl Cluster {
     /// Checks the invariants that the events since the last check could have violated, and emits an
     /// event for each new violation.
     fn check_invariants(&mut self) {
-        // First update the checker's records and the Region sizes with the new events.
+        // First update the given-up stores and the Region sizes with the new events.
+        self.record_given_up_stores();
         for event in &self.ctx.events.all()[self.checked_events..] {
-            self.ctx.checker.record_event(&event.kind);
             self.sizes.record_event(&event.kind);
-            // An unsafe recovery replaces the peers on all stores that do not take part in it. The
-            // checker learns which stores those are as soon as the recovery changes any peer.
-            if let EventKind::RecoveryStage { stage, .. } = event.kind
-                && stage.changes_peers()
-            {
-                let reporting_stores: SortedSet<StoreId> =
-                    self.pd.recovery().progress().map(|(store, _)| store).collect();
-                self.ctx.checker.record_recovery(self.stores.keys().copied(), &reporting_stores);
-            }
         }
 
         let violations = invariants::safety_violations(self, &self.events()[self.checked_events..]);

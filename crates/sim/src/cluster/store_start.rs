@@ -167,8 +167,7 @@ impl Cluster {
 
         // An unsafe recovery may have rebuilt this store's Regions elsewhere while it was away. Its
         // old peers can then elect a second leader, so warn the invariant checker of their return.
-        let was_given_up =
-            self.ctx.checker.given_up().contains(&id) || self.pd.once_tombstone().contains(&id);
+        let was_given_up = self.given_up.contains(id) || self.pd.once_tombstone().contains(&id);
         if was_given_up {
             self.ctx.checker.record_return(id, store.regions_on_disk().into_iter());
         }

@@ -27,12 +27,12 @@ impl Cluster {
         let changed = store.remove_fail_stores(request);
         changed.iter().for_each(|region| self.ctx.checker.record_edit(*region, cause));
 
-        // tikv-ctl does not tell PD, so the checker records which failed stores still have a peer
+        // tikv-ctl does not tell PD, so the cluster records which failed stores still have a peer
         // of a changed Region. Starting one of them again could give that Region a second leader.
         let failed = request.failed.iter().filter_map(|id| self.stores.get(id));
         for store in failed.filter(|store| !store.is_running()) {
             if changed.iter().any(|region| store.has_peer_on_disk(*region)) {
-                self.ctx.checker.record_replaced(store.id());
+                self.given_up.record_removed_by_tikv_ctl(store.id(), cause);
             }
         }
     }

@@ -122,7 +122,9 @@ impl Run {
             Harm::LostWrites => {
                 cause_of(&|kind| matches!(kind, E::EntriesLost { .. } | E::EmptyRegionCreated(_)))
             }
-            Harm::StartedGivenUp(stores) => observed.given_up.request_that_started(stores),
+            Harm::StartedGivenUp(stores) => {
+                observed.node_starts.request_that_started(cluster, stores)
+            }
             Harm::FewReplicas(rule) => {
                 observed.watch_of(rule)?.request_that_removed(cluster, &observed.commands)
             }

@@ -132,13 +132,14 @@ impl Run {
         let Some(judge) = &self.judge else { return Vec::new() };
         let Some(exercise) = &self.scenario.exercise else { return Vec::new() };
         let observed = &judge.observations[cluster_index];
+        let cluster = &self.clusters[cluster_index].cluster;
 
         let mut harms = Vec::new();
         if !exercise.rules.keeps_given_up_stopped {
-            harms.extend(observed.given_up.harms());
+            harms.extend(observed.node_starts.harms(cluster));
         }
         if exercise.rules.kept_replicas.is_empty() {
-            harms.extend(observed.replica_harms(&self.clusters[cluster_index].cluster));
+            harms.extend(observed.replica_harms(cluster));
         }
         harms
     }

@@ -13,7 +13,7 @@ use sim::{Cluster, Millis, StoreId, TableId};
 
 use super::Harm;
 use super::blame::CommandLog;
-use super::given_up::GivenUpStores;
+use super::given_up::NodeStarts;
 use super::outage::Outages;
 use super::replicas::{ReplicaWatch, rules_to_watch};
 use super::settings::SettingsLog;
@@ -52,7 +52,7 @@ pub(super) struct Observations {
     pub(super) breaches: Vec<Option<Breach>>,
     pub(super) commands: CommandLog,
     pub(super) outages: Outages,
-    pub(super) given_up: GivenUpStores,
+    pub(super) node_starts: NodeStarts,
     replicas: Vec<ReplicaWatch>,
     pub(super) settings: SettingsLog,
     /// The downtime up to the latest sample.
@@ -186,7 +186,7 @@ impl Observations {
             breaches: vec![None; exercise.rules.bans.len()],
             commands: CommandLog::default(),
             outages: Outages::at_start(cluster),
-            given_up: GivenUpStores::at_start(cluster.events()),
+            node_starts: NodeStarts::at_start(cluster.events()),
             replicas: kept_replicas
                 .iter()
                 .map(|rule| ReplicaWatch::at_start(rule, cluster))
@@ -225,7 +225,7 @@ impl Observations {
         self.last_down_sample = has_unwritable_table.then_some(now);
         self.outages.sample(cluster, has_unwritable_table, &self.commands);
 
-        self.given_up.sample(cluster.events(), &self.commands);
+        self.node_starts.sample(cluster.events(), &self.commands);
         self.record_breaches(exercise, cluster);
         self.sample_goals(exercise, cluster);
     }
@@ -311,7 +311,7 @@ impl Observations {
             }
         }
         if rules.keeps_given_up_stopped {
-            harms.extend(self.given_up.harms());
+            harms.extend(self.node_starts.harms(cluster));
         }
 
         // The remaining limits apply only if the exercise sets them.

@@ -205,7 +205,7 @@ fn overlapping_regions(cluster: &Cluster) -> Vec<[Arc<Region>; 2]> {
     let checker = &cluster.ctx.checker;
     let mut leaders: Vec<Arc<Region>> = cluster
         .stores()
-        .filter(|store| is_in_service(cluster, store) && !checker.given_up().contains(&store.id()))
+        .filter(|store| is_in_service(cluster, store) && !cluster.given_up.contains(store.id()))
         .flat_map(|store| store.peers())
         // After a forced change of members, a second leader is expected and reported elsewhere.
         .filter(|peer| peer.serves() && !checker.expects_two_leaders(peer.region_id()))

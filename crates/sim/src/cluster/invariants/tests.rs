@@ -199,11 +199,8 @@ fn a_member_may_return_whose_removal_a_force_leader_lacks() {
 }
 
 #[test]
-fn a_store_that_a_recovery_did_without_is_given_up_and_may_disagree_on_its_return() {
-    let stores = || [StoreId(1), StoreId(2)].into_iter();
+fn a_given_up_store_may_disagree_on_its_return() {
     let mut checker = applied(8);
-    checker.record_recovery(stores(), &SortedSet::from([StoreId(1)]));
-    assert_eq!(checker.given_up(), &SortedSet::from([StoreId(2)]));
     checker.record_acknowledged(REGION, 8, 5);
     checker.record_return(StoreId(2), [REGION].into_iter());
     checker.check_new_leader(REGION, 6, PeerId(12), 8, of_term_5, false);

@@ -1,8 +1,5 @@
 //! The invariant checker: remembers as much of a run as the safety invariants need, and collects
 //! their violations. The checks themselves are in `history.rs`.
-//!
-//! A store is *replaced* once an unsafe recovery has gone on without it. It is *given up* once it
-//! is replaced or has been a Tombstone.
 
 mod history;
 
@@ -12,8 +9,6 @@ use history::RegionHistory;
 
 use crate::base::ids::{EventId, PeerId, RegionId, StoreId};
 use crate::base::region::RegionEpoch;
-use crate::base::store::StoreStatus;
-use crate::proto::event::EventKind;
 use crate::proto::invariant::Violation;
 
 #[derive(Debug, Default)]
@@ -23,11 +18,6 @@ pub(crate) struct InvariantChecker {
     epochs: SortedMap<(RegionId, StoreId), (PeerId, RegionEpoch)>,
     /// Peers destroyed on a store, each with its region.
     destroyed: SortedMap<(StoreId, PeerId), RegionId>,
-    /// Stores that were Tombstones at some time, even if their record was erased since, and the
-    /// replaced stores, whether PD knew them or not.
-    given_up: SortedSet<StoreId>,
-    /// Stores that a recovery went on without: other replicas have taken the place of theirs.
-    replaced: SortedSet<StoreId>,
     /// Stores that were given up and then started again.
     returned: SortedSet<StoreId>,
     /// Regions that `tikv-ctl` has changed outside of Raft, each with the last such command.
@@ -45,13 +35,6 @@ pub(crate) struct InvariantChecker {
 }
 
 impl InvariantChecker {
-    /// Marks a store as given up when an event says that it has become a Tombstone.
-    pub(crate) fn record_event(&mut self, kind: &EventKind) {
-        if let EventKind::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } = kind {
-            self.given_up.insert(*store);
-        }
-    }
-
     /// Records that a split or merge has moved keys. If two leaders are possible in their old
     /// Region, they are in the new one too.
     pub(crate) fn record_keys_moved(&mut self, from: RegionId, to: RegionId) {
@@ -60,24 +43,6 @@ impl InvariantChecker {
         } else if self.expects_two_leaders(from) {
             self.expect_two_leaders(to);
         }
-    }
-
-    /// Records that a recovery changes peers. All stores other than `reporting` count as replaced,
-    /// even those that PD does not know.
-    pub(crate) fn record_recovery(
-        &mut self,
-        stores: impl Iterator<Item = StoreId>,
-        reporting: &SortedSet<StoreId>,
-    ) {
-        for store in stores.filter(|store| !reporting.contains(store)) {
-            self.record_replaced(store);
-        }
-    }
-
-    /// Records that Regions were forced to go on without the peers of this store.
-    pub(crate) fn record_replaced(&mut self, store: StoreId) {
-        self.given_up.insert(store);
-        self.replaced.insert(store);
     }
 
     /// Records that a given-up store has started again. Its `regions` may now have two leaders,
@@ -122,16 +87,6 @@ impl InvariantChecker {
     /// The stores that were given up and started again.
     pub(crate) fn returned(&self) -> &SortedSet<StoreId> {
         &self.returned
-    }
-
-    /// The stores that were given up at some time.
-    pub(crate) fn given_up(&self) -> &SortedSet<StoreId> {
-        &self.given_up
-    }
-
-    /// The stores that a recovery went on without at some time.
-    pub(crate) fn replaced(&self) -> &SortedSet<StoreId> {
-        &self.replaced
     }
 
     pub(crate) fn violations(&self) -> &[Violation] {
