@@ -39,6 +39,7 @@ mod tikv_test;
 mod tiup;
 mod waits;
 
+mod abbreviations;
 mod complete;
 mod error;
 mod flags;
@@ -62,6 +63,7 @@ mod yaml;
 use menu::MenuItemSpec;
 use words::{Word, Words};
 
+pub use abbreviations::SubcommandMatching;
 pub use complete::{Candidate, Completion, CompletionNames, complete};
 pub use config_queries::ConfigQuery;
 pub use error::{Expected, ParseError, Problem};
@@ -171,22 +173,26 @@ pub fn reply(command: &sim::Command) -> &'static str {
     Request::Command(command.clone()).syntax().map_or("", |syntax| syntax.reply)
 }
 
-/// Reads one line.
+/// Reads one line, whose subcommands are written in full.
 ///
 /// # Errors
 /// Where the line goes wrong and what would be right; the real tool's answer where it has one.
 pub fn parse(line: &str) -> Result<Request, ParseError> {
-    parse_line(1, line)
+    parse_line(1, line, SubcommandMatching::Exact)
 }
 
 /// Parses the line with this `line_number` of a file.
 ///
 /// # Errors
 /// As [`parse`].
-pub fn parse_line(line_number: usize, line: &str) -> Result<Request, ParseError> {
+pub fn parse_line(
+    line_number: usize,
+    line: &str,
+    matching: SubcommandMatching,
+) -> Result<Request, ParseError> {
     // Refuse a line that is too long, or has invisible characters.
     Words::check_line(line_number, line)?;
-    let request = parse_request(line_number, line)?;
+    let request = parse_request(line_number, line, matching)?;
 
     // Inline JSON or YAML is printed with all its fields, so it can outgrow the typed line. Saved
     // runs hold the printed line, which therefore has to pass the same check.
@@ -204,7 +210,11 @@ fn may_contain_json_or_yaml(line: &str) -> bool {
 
 /// Parses a line of any kind: SQL, a pipeline, or a single command. `number` is the line number for
 /// errors.
-fn parse_request(number: usize, line: &str) -> Result<Request, ParseError> {
+fn parse_request(
+    number: usize,
+    line: &str,
+    matching: SubcommandMatching,
+) -> Result<Request, ParseError> {
     let mut words = Words::new(number, line);
     if words.is_empty() {
         return Err(words.error_at_end(Problem::Empty));
@@ -226,18 +236,19 @@ fn parse_request(number: usize, line: &str) -> Result<Request, ParseError> {
     let error_at = |column, problem| ParseError { line: number, column, problem };
     if let Some((command, programs)) = shell::split_at(line, '|') {
         if let Some(joined) = piped_into_pd_ctl(command, programs) {
-            return parse_request(number, &joined).map_err(|error| error_at(1, error.problem));
+            return parse_request(number, &joined, matching)
+                .map_err(|error| error_at(1, error.problem));
         }
         let pipe_column = command.chars().count() + 1;
-        let request = parse_line(number, command)?;
+        let request = parse_line(number, command, matching)?;
         return pipes::pipe_into(request, programs)
             .map_err(|problem| error_at(pipe_column, problem));
     }
     if let Some((command, filter)) = jq::split_off_filter(line) {
-        let request = parse_line(number, &command)?;
+        let request = parse_line(number, &command, matching)?;
         return jq::with_filter(request, filter).map_err(|problem| error_at(1, problem));
     }
-    parse_single_command(number, line, words)
+    parse_single_command(number, line, words, matching)
 }
 
 /// Parses a line without SQL, pipes or `--jq`: a request for help, a command of tikv-ctl or the
@@ -246,10 +257,11 @@ fn parse_single_command(
     number: usize,
     line: &str,
     mut words: Words<'_>,
+    matching: SubcommandMatching,
 ) -> Result<Request, ParseError> {
     words.unquote();
     words.strip_path();
-    if let Some(topic) = help_topic(&words) {
+    if let Some(topic) = help_topic(&words, matching) {
         return help::parse_topic(&Words::new(number, &topic)).map_err(|error| ParseError {
             line: number,
             column: 1,
@@ -258,6 +270,7 @@ fn parse_single_command(
     }
 
     let is_for_pd_ctl = skip_pd_ctl(&mut words)?;
+    matching.expand(&mut words, is_for_pd_ctl);
     // Of `tiup ctl:VERSION tikv`, the call above has left `tikv`, which stands for tikv-ctl.
     if words.skip("tikv") {
         return tikv_ctl::parse(&mut words);
@@ -279,9 +292,10 @@ fn parse_single_command(
 
 /// If the line asks a tool for help (`--help`, `pd-ctl help`, or `pd-ctl` alone), returns the words
 /// of the command that it asks about.
-fn help_topic(words: &Words<'_>) -> Option<String> {
+fn help_topic(words: &Words<'_>, matching: SubcommandMatching) -> Option<String> {
     let mut rest = words.clone();
     let is_for_pd_ctl = skip_pd_ctl(&mut rest).ok()?;
+    matching.expand(&mut rest, is_for_pd_ctl);
     let has_help_command = is_for_pd_ctl && (rest.is_empty() || rest.skip("help"));
     let mut topic: Vec<&str> = rest.rest().map(|word| word.text).collect();
 

@@ -204,6 +204,10 @@ impl<'a> Words<'a> {
         Some(word)
     }
 
+    pub(crate) fn rest_mut(&mut self) -> &mut [Word<'a>] {
+        &mut self.words[self.next..]
+    }
+
     pub fn rest(&self) -> impl Iterator<Item = Word<'a>> {
         self.words[self.next..].iter().copied()
     }

@@ -16,6 +16,7 @@ mod monitoring;
 mod no_panic;
 mod pd_control_jq;
 mod pd_ctl;
+mod pd_ctl_abbreviations;
 mod pd_majority;
 mod pd_placement;
 mod pd_unsafe_recovery;

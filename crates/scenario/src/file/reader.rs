@@ -16,7 +16,7 @@ use super::{InputMode, StepRole, exercise, lesson, variant};
 use commands::parse_condition;
 use commands::parse_line;
 use commands::words::{Word, Words, number};
-use commands::{ParseError, Problem};
+use commands::{ParseError, Problem, SubcommandMatching};
 
 /// The maximum file size, which is enough for about twenty thousand Regions.
 pub const MAX_FILE_BYTES: usize = 8 << 20;
@@ -158,7 +158,9 @@ impl ScenarioParser {
                 (_, None) => self.parse_header_line(keyword, words),
                 ("cause", _) => self.parse_cause(words),
                 ("solution" | "mistake", _) => Err(keyword.expected("expect-exercise-first")),
-                (_, Some((_, step))) => parse_step_line(step, keyword, line, words),
+                (_, Some((_, step))) => {
+                    parse_step_line(step, keyword, line, words, self.releases.unwrap_or_default())
+                }
             },
         }
     }
@@ -237,7 +239,9 @@ impl ScenarioParser {
             }
             ("title", Some(step)) => append_text(&mut step.title, line, words),
             ("text", Some(step)) => append_text(&mut step.text, line, words),
-            (_, Some(step)) => parse_step_line(step, keyword, line, words),
+            (_, Some(step)) => {
+                parse_step_line(step, keyword, line, words, self.releases.unwrap_or_default())
+            }
             (_, None) => exercise.parse_line(keyword, line, words),
         }
     }
@@ -407,6 +411,7 @@ fn parse_step_line(
     keyword: Word<'_>,
     line: &str,
     mut words: Words<'_>,
+    releases: Releases,
 ) -> Result<(), ParseError> {
     match keyword.text {
         // A command that is only shown, not simulated. Its text is kept as written.
@@ -423,7 +428,8 @@ fn parse_step_line(
             lesson::parse_lesson_line(step, keyword, line, words)?
         }
         _ => {
-            let request = parse_line(keyword.line, line)?;
+            let matching = SubcommandMatching::from_releases(releases);
+            let request = parse_line(keyword.line, line, matching)?;
             let written = line.trim().to_owned();
             step.lines.push(StepLine {
                 line_number: keyword.line,

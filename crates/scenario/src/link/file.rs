@@ -32,10 +32,10 @@ use crate::file::{FileError, Scenario, lesson, reader, variant};
 use crate::run::ClusterTarget;
 use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord, validate_record};
 use crate::{library, migration, revision};
-use commands::parse_line;
 use commands::words::Span;
 use commands::words::{Word, Words};
 use commands::{ParseError, Problem};
+use commands::{SubcommandMatching, parse_line};
 
 /// The line that separates the scenario from the run section.
 const RUN: &str = "run";
@@ -368,7 +368,7 @@ fn parse_request_from(
 ) -> Result<commands::Request, ParseError> {
     let indent = first.column - 1;
     let rest: String = line.trim_end().chars().skip(indent).collect();
-    parse_line(line_number, &(" ".repeat(indent) + &rest))
+    parse_line(line_number, &(" ".repeat(indent) + &rest), SubcommandMatching::Exact)
 }
 
 /// Parses a cluster's letter into its index.

@@ -27,7 +27,7 @@ use crate::divergence::{Divergence, DivergenceFinder};
 use crate::file::{ConditionCheck, Expectation, Scenario, Step, StepLine};
 use commands::{ConditionStatus, wait_status};
 pub use commands::{ConsoleOutcome, holds, measure_value};
-use commands::{Problem, Request, Wait};
+use commands::{ParseError, Problem, Request, SubcommandMatching, Wait};
 use judge::JudgeState;
 pub use judge::{Attempt, AttemptSettler, Blame, Harm, PdSettings, StartMismatch, changes_cluster};
 pub use limit::RunLimit;
@@ -96,6 +96,12 @@ impl SimulatedCluster {
 pub enum ClusterTarget {
     All,
     One(usize),
+}
+
+impl ClusterTarget {
+    fn includes(self, cluster_index: usize) -> bool {
+        self == ClusterTarget::All || self == ClusterTarget::One(cluster_index)
+    }
 }
 
 /// Where a request comes from.
@@ -480,6 +486,20 @@ impl Run {
         self.perform(RunInput::StartStep(step));
     }
 
+    /// Parses a line that the user has typed for the `target` clusters. It may abbreviate pd-ctl's
+    /// subcommands if all their releases allow that.
+    ///
+    /// # Errors
+    /// As [`commands::parse`].
+    pub fn parse_typed(&self, line: &str, target: ClusterTarget) -> Result<Request, ParseError> {
+        let targeted =
+            self.clusters.iter().enumerate().filter(|(index, _)| target.includes(*index));
+        let releases = targeted.map(|(_, SimulatedCluster { release, cluster })| {
+            release.unwrap_or_else(|| Release::closest_to_behaviors(&cluster.behaviors()))
+        });
+        commands::parse_line(1, line, SubcommandMatching::from_releases(releases))
+    }
+
     /// Issues a request of the user: see [`Run::perform`].
     pub fn issue(&mut self, request: Request, target: ClusterTarget) -> Option<usize> {
         self.perform(RunInput::Issue { request, target })
@@ -746,15 +766,13 @@ impl Run {
     fn execute_request(&mut self, origin: RequestOrigin, request: Request, target: ClusterTarget) {
         let at = self.now();
         let request_index = self.issued.len();
-        let is_targeted =
-            |index| target == ClusterTarget::All || target == ClusterTarget::One(index);
         let mut outcomes: Vec<Option<ConsoleOutcome>> = vec![None; self.clusters.len()];
 
         match &request {
             Request::Command(command) => {
                 self.notify_judge_of_command(origin);
                 for (index, simulated) in self.clusters.iter_mut().enumerate() {
-                    if is_targeted(index) {
+                    if target.includes(index) {
                         outcomes[index] = Some(simulated.apply(command));
                     }
                 }
@@ -763,7 +781,7 @@ impl Run {
             // computes its answer.
             Request::Query(_) => {
                 for (index, outcome) in outcomes.iter_mut().enumerate() {
-                    if is_targeted(index) {
+                    if target.includes(index) {
                         *outcome = Some(ConsoleOutcome::Asked);
                     }
                 }

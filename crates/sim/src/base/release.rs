@@ -1088,6 +1088,12 @@ impl Release {
         Version::parse(self.name()).is_none_or(|version| !LTS.contains(&version.line))
     }
 
+    /// Whether its pd-ctl accepts the beginning of a subcommand, as it does before 8.3 (pd#8414).
+    /// This is no release behavior, because a cluster only ever gets the whole command.
+    pub fn accepts_abbreviations(self) -> bool {
+        self < Release::V8_3_0
+    }
+
     /// The line of a release with long-term support, such as `8.5`.
     pub fn line(self) -> Option<&'static str> {
         let (line, _) = self.name().rsplit_once('.')?;
