@@ -14,7 +14,7 @@ use clap::Args;
 use clap_complete::engine::ArgValueCompleter;
 use scenario::{
     ClusterTarget, RecordedInput, Request, Run, RunInput, SavedRun, SimulatedCluster, lesson_help,
-    parse, split_pasted,
+    split_pasted,
 };
 use sim::ids::SECOND;
 use sim::{Millis, Release};
@@ -231,7 +231,7 @@ impl Console {
                 self.save(&mut out, file, true)?;
             }
             ["save", file] => self.save(&mut out, file, false)?,
-            _ => match parse(line) {
+            _ => match self.run.parse_typed(line, ClusterTarget::All) {
                 Ok(request) => self.issue_request(&mut out, request)?,
                 Err(error) => {
                     // Point a caret at the error's column in the line above, and add a hint.

@@ -138,6 +138,7 @@ impl Console {
     pub(super) fn parse_lines(
         &mut self,
         text: &str,
+        run: &Run,
         target: ClusterTarget,
         lang: Lang,
     ) -> Vec<RunInput> {
@@ -155,7 +156,7 @@ impl Console {
                 self.clear();
                 continue;
             }
-            match scenario::parse(&line) {
+            match run.parse_typed(&line, target) {
                 Ok(request) => inputs.push(RunInput::Issue { request, target }),
                 Err(error) => self.show_answer([ConsoleEntry {
                     error_column: Some(error.column),

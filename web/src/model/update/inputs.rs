@@ -100,7 +100,7 @@ impl Model {
                 (requests.into_iter().map(issue).collect(), Some(place))
             }
             InputSubmission::Text(text) => {
-                (self.console.parse_lines(&text, target, self.lang), None)
+                (self.console.parse_lines(&text, self.runs.current.run(), target, self.lang), None)
             }
             InputSubmission::Request(request) => {
                 self.console.add_to_history(&request.to_string());
