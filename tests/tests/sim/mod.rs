@@ -26,4 +26,5 @@ mod tikv_force_leader;
 mod tikv_merge;
 mod tikv_names;
 mod tikv_raft_client;
+mod tikv_replay;
 mod tikv_unsafe_recovery;
