@@ -11,7 +11,7 @@ use super::leader::{LEASE_MS, PdState, RESIGN_MS};
 use super::operator::Priority;
 use super::region_tree::RegionInfo;
 use super::scheduling::OperatorPlan;
-use super::store_life::Deletion;
+use super::store_deletion::Deletion;
 use super::stores::{StoreRecord, Weights};
 use super::unsafe_recovery::RecoveryRequest;
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId};

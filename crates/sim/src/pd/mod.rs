@@ -43,6 +43,7 @@ mod schedulers;
 mod scheduling;
 pub mod steps;
 mod store_check;
+pub mod store_deletion;
 mod store_labels;
 mod store_life;
 pub mod store_load;

@@ -4,23 +4,15 @@
 
 use super::Pd;
 use super::region_tree::RegionInfo;
+use super::store_deletion::{Deletion, RegisteredStore, deletion_error};
 use super::stores::StoreRecord;
 use crate::base::ids::{EventId, HOUR, Millis, StoreId};
 use crate::base::release::StoreDeleteCheck;
-use crate::base::store::{Engine, StoreMeta, StoreState};
+use crate::base::store::{StoreMeta, StoreState};
 use crate::proto::config_error::ConfigError;
 use crate::proto::event::{EventKind, EventLog};
 use crate::proto::refusal::{Refusal, StartError, StoreStateError};
 use crate::proto::setting::Setting;
-
-/// How `store delete` takes a store out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Deletion {
-    /// Its peers move to other stores first.
-    Drain,
-    /// `force`: its machine is gone for good.
-    Force,
-}
 
 impl Pd {
     /// Whether a store that starts may register.
@@ -142,56 +134,20 @@ impl Pd {
     /// Whether a store may be deleted. PD drains it, so enough others have to be left for its
     /// peers; with `force` it takes the store for physically destroyed, and checks nothing.
     pub(super) fn check_delete(&self, store: StoreId, deletion: Deletion) -> Result<(), Refusal> {
-        let refused = |fault| Err(Refusal::StoreDelete { store, fault });
-        let Some(record) = self.stores.get(&store) else {
-            return refused(StoreStateError::NotFound);
+        let registered = |record: &StoreRecord| RegisteredStore {
+            id: record.meta.id,
+            engine: record.meta.engine,
+            state: record.state,
+            physically_destroyed: record.physically_destroyed,
+            is_evicted: self.schedulers.evicts(record.meta.id),
         };
-        match record.state {
-            StoreState::Tombstone => refused(StoreStateError::Removed),
-            // A forced deletion cannot be turned back into an ordinary one.
-            StoreState::Offline if record.physically_destroyed && deletion == Deletion::Drain => {
-                refused(StoreStateError::Destroyed)
-            }
-            StoreState::Offline => Ok(()),
-            StoreState::Up if deletion == Deletion::Force => Ok(()),
-            StoreState::Up => match self.check_replicas(record) {
-                Some(fault) => refused(fault),
-                None => Ok(()),
-            },
+        let stores: Vec<_> = self.stores.values().map(registered).collect();
+        let is_counted =
+            |engine| self.behaviors.decide(|check: StoreDeleteCheck| check.counts(engine));
+        match deletion_error(&stores, store, deletion, self.max_replicas(), is_counted) {
+            Some(fault) => Err(Refusal::StoreDelete { store, fault }),
+            None => Ok(()),
         }
-    }
-
-    /// The reason why a store cannot be drained, if any: fewer Up stores than `max-replicas` would
-    /// be left, or none that may lead. Up is the record's state, so a dead store counts until it is
-    /// deleted.
-    /// PD: `cluster.go:checkReplicaBeforeOfflineStore`.
-    fn check_replicas(&self, record: &StoreRecord) -> Option<StoreStateError> {
-        // Depending on the release, this check covers no store, all of them, or only TiKV's.
-        let is_counted = |engine| {
-            self.behaviors.decide(|check| match check {
-                StoreDeleteCheck::Unchecked => false,
-                StoreDeleteCheck::AllStores => true,
-                StoreDeleteCheck::TikvStores => engine == Engine::TiKv,
-            })
-        };
-        if !is_counted(record.meta.engine) {
-            return None;
-        }
-
-        let stays = |other: &&StoreRecord| {
-            other.state == StoreState::Up
-                && is_counted(other.meta.engine)
-                && other.meta.id != record.meta.id
-        };
-        let mut remaining = self.stores.values().filter(stays);
-        let up = remaining.clone().count() as u64;
-        let need = self.max_replicas();
-        if up < need {
-            return Some(StoreStateError::NotEnough { up, need });
-        }
-        // The evict-leader scheduler keeps leaders off its stores.
-        let are_all_evicted = remaining.all(|other| self.schedulers.evicts(other.meta.id));
-        are_all_evicted.then_some(StoreStateError::NoLeaderStore)
     }
 
     /// Checks `store cancel-delete`: the store must be Offline, and not deleted by force.

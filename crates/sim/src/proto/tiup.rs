@@ -86,6 +86,24 @@ impl TiupAction {
         }
     }
 
+    /// Whether TiUP has to copy files to a node's machine, and so fails unless it reaches it.
+    /// TiUP: `manager/reload.go`, `manager/upgrade.go`, `manager/scale_in.go`.
+    pub fn must_copy_files_to(&self, is_node_selected: bool) -> bool {
+        match self {
+            // The configuration of all nodes is refreshed, whichever are selected.
+            Self::Reload(rolling) => !rolling.force,
+            // Even with `--force`, an upgrade gives every machine new monitoring agents.
+            Self::Upgrade(..) | Self::ScaleOut(_) | Self::ScaleOutPd(_) => true,
+            Self::ScaleIn { force } => !force && !is_node_selected,
+            Self::Stop | Self::Start | Self::Restart | Self::Prune { .. } => false,
+        }
+    }
+
+    /// Whether TiUP refuses the command while the cluster runs. TiUP: `manager/upgrade.go:Upgrade`.
+    pub fn needs_stopped_cluster(&self) -> bool {
+        matches!(self, Self::Upgrade(_, rolling) if rolling.skip_restart && !rolling.force)
+    }
+
     /// Whether the command has `--force`.
     pub fn is_forced(&self) -> bool {
         match self {
@@ -107,6 +125,14 @@ pub struct Rolling {
     pub transfer_timeout_s: u64,
     /// `reload --skip-restart` or `upgrade --offline`: only files are replaced.
     pub skip_restart: bool,
+}
+
+impl Rolling {
+    /// Whether each TiKV node hands over its leaders before its restart. TiUP first asks the node's
+    /// process for their number, and so fails at a stopped one. TiUP: `spec/tikv.go:PreRestart`.
+    pub fn evicts_leaders(self, deployed_tikv_nodes: usize) -> bool {
+        !self.force && !self.skip_restart && deployed_tikv_nodes > 1
+    }
 }
 
 impl Default for Rolling {

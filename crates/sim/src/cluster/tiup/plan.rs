@@ -3,7 +3,8 @@
 //! TiUP: `pkg/cluster/manager` and `pkg/cluster/operation`.
 //!
 //! The *topology* is TiUP's list of deployed nodes. Throughout, `all` holds its stores, `nodes` the
-//! stores that a command selects, and `pd` the selected members of PD.
+//! stores that a command selects, `refreshed` those that get new files, and `pd` the selected
+//! members of PD.
 
 use super::has_node_id;
 use super::steps::TiupStep;
@@ -83,24 +84,22 @@ impl Cluster {
         let mut nodes = self.tiup_nodes(&command.nodes);
         let members = self.pd.members().deployed();
         let pd: Vec<_> = members.filter(|member| command.nodes.includes_member(*member)).collect();
+        let is_selected = |id: &StoreId| nodes.iter().any(|node| node.id == *id);
+        let mut refreshed = in_start_order(&all);
+        refreshed.retain(|id| command.action.must_copy_files_to(is_selected(id)));
+
         let mut skipped = Vec::new();
         let steps = match &command.action {
             TiupAction::Stop => stop_steps(&nodes, &pd),
             TiupAction::Start => start_steps(&nodes, &pd),
             TiupAction::Restart => [stop_steps(&nodes, &pd), start_steps(&nodes, &pd)].concat(),
-            // The configuration of all nodes is refreshed, whichever are selected.
             TiupAction::Reload(rolling) => {
-                if !rolling.force {
-                    self.check_ssh_reachable(&in_start_order(&all))?;
-                }
+                self.check_ssh_reachable(&refreshed)?;
                 self.plan_rolling(&nodes, &pd, *rolling)?
             }
-            // Even with `--force`, every machine must be reachable, to get new monitoring agents.
-            // TiUP: `manager/upgrade.go:Upgrade`.
             TiupAction::Upgrade(release, rolling) => {
-                self.check_ssh_reachable(&in_start_order(&all))?;
-                // An upgrade without restarts (`--offline`) is only for a stopped cluster.
-                if !rolling.force && rolling.skip_restart && self.pd.has_leader() {
+                self.check_ssh_reachable(&refreshed)?;
+                if command.action.needs_stopped_cluster() && self.pd.has_leader() {
                     return Err(TiupError::NotStopped.into());
                 }
                 // The real TiUP would fail at a store that cannot restart. Saved runs upgrade after
@@ -113,10 +112,11 @@ impl Cluster {
                     .concat()
             }
             TiupAction::ScaleIn { force } => {
-                [self.plan_pd_scale_in(&pd)?, self.plan_scale_in(&nodes, &all, *force)?].concat()
+                let pd_steps = self.plan_pd_scale_in(&pd)?;
+                [pd_steps, self.plan_scale_in(&nodes, &all, refreshed, *force)?].concat()
             }
-            TiupAction::ScaleOut(new_nodes) => self.plan_scale_out(new_nodes, &all)?,
-            TiupAction::ScaleOutPd(hosts) => self.plan_pd_scale_out(hosts, &all)?,
+            TiupAction::ScaleOut(new_nodes) => self.plan_scale_out(new_nodes, &all, refreshed)?,
+            TiupAction::ScaleOutPd(hosts) => self.plan_pd_scale_out(hosts, refreshed)?,
             TiupAction::Prune { .. } => self.plan_prune(&all)?,
         };
         Ok(TiupPlan { steps, skipped })
@@ -176,9 +176,8 @@ impl Cluster {
             steps.push(TiupStep::RaiseLimits);
         }
 
-        // `--force` skips the handover, and a single store has no other to hand over to.
         let all_tikv = NodeSelector::Roles(vec![TiupRole::Tikv]);
-        let evicts_leaders = !rolling.force && self.tiup_nodes(&all_tikv).len() > 1;
+        let evicts_leaders = rolling.evicts_leaders(self.tiup_nodes(&all_tikv).len());
         let timeout_ms = rolling.transfer_timeout_s.saturating_mul(SECOND);
         for id in stores {
             if evicts_leaders {
@@ -228,6 +227,7 @@ impl Cluster {
         &self,
         nodes: &[&StoreMeta],
         all: &[&StoreMeta],
+        refreshed: Vec<StoreId>,
         force: bool,
     ) -> Result<Vec<TiupStep>, Refusal> {
         // At least one TiKV store has to stay.
@@ -251,10 +251,8 @@ impl Cluster {
         }
 
         // The nodes stay in the topology, marked as scaled in, until `prune` destroys them.
-        let mut staying = in_start_order(all);
-        staying.retain(|id| !leaving.contains(id));
         let final_steps =
-            [TiupStep::MarkScaledIn(leaving.clone()), TiupStep::RefreshConfig(staying)];
+            [TiupStep::MarkScaledIn(leaving.clone()), TiupStep::RefreshConfig(refreshed)];
         Ok(leaving.into_iter().map(TiupStep::Delete).chain(final_steps).collect())
     }
 
@@ -275,7 +273,7 @@ impl Cluster {
     fn plan_pd_scale_out(
         &self,
         hosts: &[String],
-        all: &[&StoreMeta],
+        refreshed: Vec<StoreId>,
     ) -> Result<Vec<TiupStep>, Refusal> {
         let members = self.pd.members();
         // A name is taken if TiUP's topology has it, or PD's own list of members.
@@ -298,7 +296,7 @@ impl Cluster {
             taken.push(member);
             steps.push(TiupStep::JoinPd(member));
         }
-        steps.push(TiupStep::RefreshConfig(in_start_order(all)));
+        steps.push(TiupStep::RefreshConfig(refreshed));
         Ok(steps)
     }
 
@@ -308,6 +306,7 @@ impl Cluster {
         &self,
         new_nodes: &[NewNode],
         all: &[&StoreMeta],
+        refreshed: Vec<StoreId>,
     ) -> Result<Vec<TiupStep>, Refusal> {
         let mut used_addresses: Vec<&str> = all.iter().map(|node| node.address.as_str()).collect();
         for NewNode { engine, address, .. } in new_nodes {
@@ -326,7 +325,7 @@ impl Cluster {
         }
         let stores = new_nodes.iter().map(|node| self.new_store_meta(node)).collect();
         self.check_growth(&Command::AddStores(stores)).map_err(Refusal::Limit)?;
-        Ok(vec![TiupStep::Deploy(new_nodes.to_vec()), TiupStep::RefreshConfig(in_start_order(all))])
+        Ok(vec![TiupStep::Deploy(new_nodes.to_vec()), TiupStep::RefreshConfig(refreshed)])
     }
 
     /// Plans `prune`: destroys the nodes that TiUP has scaled in and that are Tombstones by now. PD
