@@ -10,6 +10,10 @@ use sim::tiup::TiupRole;
 
 use crate::{Snapshot, Store};
 
+/// The role of the microservice that gives out timestamps. PD does not take over when all its nodes
+/// are down. PD: `cluster.go:checkTSOService`.
+pub const TSO_ROLE: &str = "tso";
+
 /// The output of `tiup cluster display`. Masked files store the names of the fields and variants
 /// in this module.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,12 +48,26 @@ pub struct TiupNode {
     /// The column `Data Dir`. Masking removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub data_dir: Option<String>,
+    /// Whether TiUP names it below the table, as a Tombstone that `prune` removes.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_prunable: bool,
 }
 
 impl TiupNode {
     /// `None` for a role other than PD, TiKV, TiFlash and TiDB.
     pub fn role(&self) -> Option<TiupRole> {
         TiupRole::ALL.into_iter().find(|role| role.name() == self.role_name)
+    }
+
+    /// The component whose work the node does or shares. `None` for a role that the database does
+    /// not depend on, such as monitoring and TiCDC.
+    pub fn component(&self) -> Option<TiupRole> {
+        match self.role_name.as_str() {
+            TSO_ROLE | "scheduling" | "resource-manager" | "router" => Some(TiupRole::Pd),
+            "tiproxy" | "pump" => Some(TiupRole::Tidb),
+            "tikv-worker" => Some(TiupRole::Tikv),
+            _ => self.role(),
+        }
     }
 
     /// `None` unless the node runs a store.

@@ -295,6 +295,8 @@ impl<'a> FileParser<'a> {
             // The greater name wins, so that the order of the files does not matter.
             let cluster_name = &mut self.reader.snapshot.cluster_name;
             *cluster_name = cluster_name.take().max(Some(name));
+        } else if let Some(addresses) = tiup::parse_prunable_addresses(text) {
+            self.reader.stores.prunable_addresses.extend(addresses);
         } else if tiup::shows_tls(text) {
             self.reader.snapshot.pd_uses_tls = true;
         } else if let Some(version) = tiup::parse_cluster_version(text) {

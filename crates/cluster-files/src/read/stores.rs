@@ -33,6 +33,8 @@ pub(super) struct StoreMerger {
     pub(super) has_complete_list: bool,
     /// The rows of `tiup cluster display`.
     pub(super) tiup_nodes: BTreeSet<DisplayedNode>,
+    /// The addresses that it lists below its table, as those that `prune` removes.
+    pub(super) prunable_addresses: BTreeSet<String>,
     /// The running stores that one file shows as Offline, and a file of the same minute as
     /// Tombstone.
     just_removed: BTreeSet<StoreId>,
@@ -70,7 +72,10 @@ impl StoreMerger {
         for row in &self.tiup_nodes {
             // A node is Up only if all its rows say so.
             if !row.node.is_up() || !nodes.contains_key(&row.id) {
-                nodes.insert(row.id.clone(), row.node.clone());
+                let mut node = row.node.clone();
+                node.is_prunable =
+                    self.prunable_addresses.iter().any(|address| row.has_address(address));
+                nodes.insert(row.id.clone(), node);
             }
         }
 

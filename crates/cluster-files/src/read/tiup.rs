@@ -6,7 +6,8 @@ use sim::tiup::host_and_port;
 use crate::topology::{DisplayScope, TiupNode};
 
 /// The flags of `tiup cluster display` that are known to leave out no node.
-const UNFILTERING_FLAGS: [&str; 7] = [
+const UNFILTERING_FLAGS: [&str; 14] = [
+    "--versions",
     "--uptime",
     "--process",
     "--numa",
@@ -14,6 +15,12 @@ const UNFILTERING_FLAGS: [&str; 7] = [
     "--status-timeout",
     "--ssh",
     "--ssh-timeout",
+    "--wait-timeout",
+    "--native-ssh",
+    "--concurrency",
+    "-c",
+    "--yes",
+    "-y",
 ];
 
 /// A row of the table of nodes.
@@ -75,6 +82,13 @@ pub(super) fn parse_total_nodes(line: &str) -> Option<usize> {
     count.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
+/// Parses the line after `There are some nodes can be pruned:`. It has the addresses of stores,
+/// which for TiFlash are not node IDs. TiUP: `operation/destroy.go:DestroyClusterTombstone`.
+pub(super) fn parse_prunable_addresses(line: &str) -> Option<Vec<String>> {
+    let list = line.trim().strip_prefix("Nodes: [")?.strip_suffix(']')?;
+    Some(list.split_whitespace().map(str::to_owned).collect())
+}
+
 /// Whether this is the line above the table that TiUP prints for a cluster with TLS.
 pub(super) fn shows_tls(line: &str) -> bool {
     line.trim().strip_prefix("TLS encryption:").is_some_and(|value| value.contains("enabled"))
@@ -108,8 +122,12 @@ impl DisplayedNode {
 
         let mut flags = words.flat_map(|word| word.split('|'));
         let status = |word: &str| StoreStatus::ALL.into_iter().find(|status| status.name() == word);
-        let node =
-            TiupNode { role_name, status: flags.find_map(status), data_dir: parse_data_dir(line) };
+        let node = TiupNode {
+            role_name,
+            status: flags.find_map(status),
+            data_dir: parse_data_dir(line),
+            is_prunable: false,
+        };
         // Without a known role, only the column `Host` tells a row from other text.
         if node.role().is_none() && !repeats_host {
             return None;
