@@ -173,7 +173,7 @@ impl Snapshot {
 
         for (id, mut node) in std::mem::take(&mut self.topology.nodes) {
             // Any word can stand in the column of roles.
-            if node.role().is_none() {
+            if node.component().is_none() {
                 node.role_name = "other".to_owned();
             }
             node.data_dir = None;

@@ -63,7 +63,9 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         knows_stores: !snapshot.problems.iter().any(Problem::may_hide_failed_stores),
         knows_tombstones: snapshot.has_tombstones,
         node_states: snapshot.nodes.values().copied().collect(),
-        down_node_roles: down_nodes::unexplained(snapshot).map(|(_, node)| node.role()).collect(),
+        down_node_roles: down_nodes::unexplained(snapshot)
+            .map(|(_, node)| node.component())
+            .collect(),
         running_given_up_stores: given_up::running_stores(snapshot, recovery.as_ref()),
         stores_left_empty: balancing::stores_left_empty(snapshot),
         has_no_regions: has_no_regions(snapshot),

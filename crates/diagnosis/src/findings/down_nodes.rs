@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_snapshot::Snapshot;
-use cluster_snapshot::topology::TiupNode;
+use cluster_snapshot::topology::{TSO_ROLE, TiupNode};
 use sim::StoreId;
-use sim::health::Code;
+use sim::health::{Code, Facts};
 use sim::store::StoreStatus;
 use sim::tiup::{TiupRole, host_and_port};
 use text::{Lang, short_list, text};
@@ -50,7 +50,8 @@ pub(crate) fn disputed(snapshot: &Snapshot) -> Vec<&String> {
 
 /// The nodes of the finding `NodeDown`, or else those of `OtherNodeDown`.
 fn nodes_of(snapshot: &Snapshot, code: Code) -> impl Iterator<Item = (&String, &TiupNode)> {
-    unexplained(snapshot).filter(move |(_, node)| node.role().is_some() == (code == Code::NodeDown))
+    unexplained(snapshot)
+        .filter(move |(_, node)| node.component().is_some() == (code == Code::NodeDown))
 }
 
 pub(super) fn evidence(
@@ -67,6 +68,12 @@ pub(super) fn evidence(
     })
 }
 
+/// Whether TiUP lists nodes of a role, and all of them are down.
+fn is_role_down(snapshot: &Snapshot, role: &str) -> bool {
+    let nodes = || snapshot.topology.nodes.values().filter(|node| node.role_name == role);
+    nodes().next().is_some() && nodes().all(TiupNode::is_down)
+}
+
 /// Asks for the nodes' logs. No start is advised: a node that PD does not know may hold the data of
 /// a store that was given up.
 pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
@@ -74,10 +81,11 @@ pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
     let nodes = || nodes_of(snapshot, Code::NodeDown);
     let mut explanation = Explanation::new(Prognosis::Unknown);
 
-    let servers =
-        || snapshot.topology.nodes.values().filter(|node| node.role() == Some(TiupRole::Tidb));
-    if servers().next().is_some() && servers().all(TiupNode::is_down) {
+    if is_role_down(snapshot, TiupRole::Tidb.name()) {
         explanation.causes.push(text!(lang, "cause-no-tidb"));
+    }
+    if is_role_down(snapshot, TSO_ROLE) {
+        explanation.causes.push(text!(lang, "cause-no-tso"));
     }
 
     let without_store = nodes()
@@ -102,17 +110,26 @@ pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
     explanation.cured_by([PlannedCommand::by_hand(note)])
 }
 
-/// A summary that names the machines of the `silent` stores, if each has several nodes, and all of
-/// them are down.
-pub(super) fn lost_hosts(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<String> {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+/// For the address of each node, whether it is down. Tombstones are left out, since PD does not
+/// show whether they run.
+pub(crate) fn down_by_address<'a>(
+    snapshot: &'a Snapshot,
+    facts: &Facts<'a>,
+) -> BTreeMap<&'a String, bool> {
     let stores = facts.stores.values().filter(|store| !store.is_removed());
     let other_nodes = snapshot.topology.nodes.iter().filter(|(_, node)| node.engine().is_none());
     let mut is_down: BTreeMap<&String, bool> =
         other_nodes.map(|(id, node)| (id, node.is_down())).collect();
     is_down.extend(snapshot.pd_members.iter().map(|(id, is_up)| (id, !is_up)));
     is_down.extend(stores.map(|store| (&store.meta.address, store.is_silent())));
+    is_down
+}
 
+/// A summary that names the machines of the `silent` stores, if each has several nodes, and all of
+/// them are down.
+pub(super) fn lost_hosts(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<String> {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let is_down = down_by_address(snapshot, facts);
     let is_lost = |host: &&str| {
         let mut nodes = is_down.iter().filter(|(address, _)| host_and_port(address).0 == *host);
         nodes.clone().count() > 1 && nodes.all(|(_, is_down)| *is_down)

@@ -44,8 +44,8 @@ pub struct Facts<'a> {
     pub knows_tombstones: bool,
     /// The states that TiUP shows of nodes that are not Up, and not among the stores.
     pub node_states: SortedSet<StoreStatus>,
-    /// The role of each node that TiUP shows as Down or N/A, unless the state of a store or of PD
-    /// explains that. `None` stands for any other role, such as Grafana.
+    /// The component of each node that TiUP shows as Down or N/A, unless the state of a store or of
+    /// PD explains that. `None` stands for a role outside the database, such as Grafana.
     pub down_node_roles: Vec<Option<TiupRole>>,
     /// The stores that were given up, and report to PD all the same.
     pub running_given_up_stores: Vec<StoreId>,
