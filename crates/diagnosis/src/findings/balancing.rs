@@ -8,9 +8,6 @@ use crate::facts::has_new_pd_leader;
 
 const BALANCERS: [&str; 2] = ["balance-leader-scheduler", "balance-region-scheduler"];
 
-/// From so many Regions on, PD does not balance the empty ones. PD: `isEmptyRegionAllowBalance`.
-const MANY_REGIONS: usize = 100;
-
 /// PD: `EmptyRegionApproximateSize`.
 const EMPTY_REGION_MIB: u64 = 1;
 
@@ -41,11 +38,17 @@ pub(crate) fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
     counts.into_iter().filter(|(_, count)| *count < average / 10).map(|(id, _)| id).collect()
 }
 
+/// From so many Regions on, PD does not balance the empty ones. PD: `isEmptyRegionAllowBalance`,
+/// `InitClusterRegionThreshold`.
+fn empty_region_threshold(snapshot: &Snapshot) -> usize {
+    if snapshot.is_older_than((6, 6)) == Some(true) { 50 } else { 100 }
+}
+
 /// The unfilled stores, if nine in ten Regions are so small that PD does not balance them.
 pub(crate) fn stores_left_empty(snapshot: &Snapshot) -> Vec<StoreId> {
     let all = snapshot.regions.len();
     let empty = snapshot.region_sizes_mib.values().filter(|mib| **mib <= EMPTY_REGION_MIB).count();
-    if all < MANY_REGIONS || 10 * empty < 9 * all {
+    if all < empty_region_threshold(snapshot) || 10 * empty < 9 * all {
         return Vec::new();
     }
     unfilled_stores(snapshot)
