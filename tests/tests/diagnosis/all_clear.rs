@@ -234,6 +234,19 @@ fn empty_regions_explain_a_store_that_stays_empty() {
 }
 
 #[test]
+fn before_6_6_pd_stops_balancing_empty_regions_in_a_smaller_cluster() {
+    let setup = "store 1,2,3 tikv\ntable db.t regions 60 size 1";
+    let added = || {
+        Situation::after(
+            setup,
+            "pd-ctl config set region-schedule-limit 0; add store 4 tikv; wait 2m",
+        )
+    };
+    assert_eq!(added().with_version("6.5.12").finding(Code::EmptyRegions).stores, [StoreId(4)]);
+    assert!(!added().with_version("6.6.0").printed().contains(Code::EmptyRegions.name()));
+}
+
+#[test]
 fn an_empty_list_of_regions_is_an_outage_only_if_the_stores_have_none() {
     let empty = r#"{"count":0,"regions":[]}"#;
     let filtered = sound().without("region.json").with("region.json", empty);
@@ -348,7 +361,7 @@ fn a_stop_has_to_leave_a_tidb_server() {
     with_second("Down")
         .answers("restart host tikv-1", Unknown, "None of the TiDB servers")
         .answers("restart host tikv-2", Safe, "keeps a majority")
-        .answers("tiup cluster reload prod", Safe, "one at a time");
+        .answers("tiup cluster reload prod", Unknown, "no node is known to run: b");
 }
 
 #[test]
@@ -364,8 +377,9 @@ fn a_pod_of_another_namespace_is_unknown() {
 fn a_stop_during_a_rolling_restart_is_unknown() {
     let rolling =
         "wait 2m; restart store 1; wait 40s; pd-ctl scheduler add evict-leader-scheduler 2";
-    Situation::after(FIVE, rolling)
-        .answers("stop store 3", Unknown, "rolling restart")
-        .answers("tiup cluster reload prod -R tikv", Safe, "one at a time")
-        .answers("tiup cluster upgrade prod v8.5.5 --offline", Safe, "for a stopped cluster");
+    Situation::after(FIVE, rolling).answers("stop store 3", Unknown, "rolling restart").answers(
+        "tiup cluster reload prod -R tikv",
+        Safe,
+        "one at a time",
+    );
 }

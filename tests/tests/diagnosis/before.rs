@@ -3,9 +3,9 @@
 use cluster_files::Reader;
 use diagnosis::before::Safety::{self, Safe, Unknown, Unsafe};
 use scenario::{Condition, holds};
-use sim::health::Health;
+use sim::health::{Code, Health};
 use tests::console::type_line;
-use tests::exam;
+use tests::exam::{self, truth};
 use tests::operator::cluster;
 
 use super::archives;
@@ -94,6 +94,8 @@ fn usual_spellings_get_an_answer() {
         ("tiup cluster reload prod -R tidb", Unknown, "TiDB servers are not checked"),
         ("tiup cluster patch prod tikv.tar.gz -R tikv --overwrite", Safe, "one at a time"),
         ("tiup cluster upgrade prod v6.5.0", Unsafe, "refuses an older release"),
+        ("tiup cluster upgrade prod v8.5.1", Unsafe, "refuses an older release"),
+        ("tiup cluster stop prod -N pd-9:2379", Unknown, "names no member of PD"),
         ("tiup cluster reload test -R tikv", Unknown, "from the cluster prod"),
         ("ssh root@tikv-1 sudo reboot", Safe, "TiKV 1"),
     ] {
@@ -110,7 +112,8 @@ fn usual_spellings_get_an_answer() {
 fn a_command_that_changes_nothing_is_safe_beside_a_fault() {
     let replicas = |count| format!("ALTER TABLE shop.orders SET TIFLASH REPLICA {count}");
     Situation::after(FIVE, "stop store 1; wait 1m")
-        .answers("tiup cluster reload prod --skip-restart", Safe, "restarts nothing")
+        .answers("tiup cluster reload prod --skip-restart", Unknown, "known to run: tikv-1")
+        .answers("tiup cluster patch prod a.tar.gz -R tiflash --offline", Safe, "restarts nothing")
         .answers(&replicas(2), Safe, "changes nothing")
         .answers(&replicas(1), Unsafe, "store 1");
     Situation::after(FIVE, "stop store 6; wait 1m").answers(&replicas(2), Unsafe, "store 6");
@@ -202,4 +205,129 @@ fn only_a_rolling_restart_of_tidb_is_safe_beside_stores() {
         .answers("tiup cluster reload prod -R tikv,tidb", Safe, "TiDB servers")
         .answers("tiup cluster stop prod -N tikv-1:20160,tidb-1:4000", Unknown, "TiDB servers")
         .answers("tiup cluster scale-in prod -N tikv-1:20160,tidb-1:4000", Unknown, "TiDB servers");
+}
+
+/// Checks the answer about a command, and that the command does fail in the simulation.
+#[track_caller]
+fn assert_fails(situation: Situation, command: &str, safety: Safety, words: &str) {
+    let mut situation = situation.without_logs().with_display("");
+    situation.answers(command, safety, words);
+    assert!(truth::run_to_end(&mut situation.run, command).is_some(), "{command} succeeds");
+}
+
+#[test]
+fn a_deletion_that_pd_refuses_is_not_safe() {
+    let small = || Situation::after("store 1 tikv\nstore 6,7,8 tiflash", "wait 1s");
+    let two = "tiup cluster scale-in prod -N tiflash-6:9000,tiflash-7:9000";
+    small()
+        .answers("tiup cluster scale-in prod -N tiflash-6:9000", Safe, "finds a place")
+        .answers("tiup cluster scale-in prod -N tiflash-6:3930", Unsafe, "no node with the ID")
+        .answers(&format!("{two} --force"), Unsafe, "PD refuses to delete TiFlash 7");
+    small().without("config.json").answers(two, Unknown, "pd-ctl config show");
+    small().with_version("5.4.3").answers(two, Safe, "finds a place");
+    assert_fails(small(), two, Unsafe, "would be 2, and `max-replicas` is 3");
+
+    let delete = "pd-ctl store delete 4";
+    assert_fails(
+        Situation::after(FIVE, &format!("{delete}; wait 10m")),
+        delete,
+        Unknown,
+        "already",
+    );
+
+    let evict = [1, 2, 3].map(|id| format!("pd-ctl scheduler add evict-leader-scheduler {id}"));
+    let evicted = Situation::after("store 1,2,3,4 tikv", &evict.join("; "));
+    assert_fails(evicted, delete, Unsafe, "keeps leaders off");
+}
+
+#[test]
+fn a_command_that_tiup_refuses_or_abandons_is_not_safe() {
+    let down = "stop store 5; wait 50m";
+    let cut = "cut 5 pd; stop store 5; wait 50m";
+    let deleted = "pd-ctl store delete 5; wait 10m";
+    let removed = "tiup cluster scale-in prod -N tikv-5:20160 --force; wait 1m";
+    let erased = "tiup cluster scale-in prod -N tikv-5:20160; wait 10m; \
+                  pd-ctl store remove-tombstone";
+    for (history, command, safety, words) in [
+        ("wait 1s", "upgrade prod v8.5.8 --offline", Unsafe, "for a stopped cluster"),
+        (down, "reload prod -R tikv", Unsafe, "abandons"),
+        (down, "upgrade prod v8.5.8", Unsafe, "abandons"),
+        (deleted, "reload prod", Unsafe, "is a Tombstone"),
+        (deleted, "upgrade prod v8.5.8", Unsafe, "is a Tombstone"),
+        (deleted, "scale-in prod -N tikv-5:20160", Unknown, "fails without `--force`"),
+        (cut, "reload prod -R tiflash", Unknown, "known to run: tikv-5"),
+        (cut, "restart prod -N tikv-5:20160", Unknown, "known to run: tikv-5"),
+        (cut, "scale-in prod -N tikv-4:20160", Unknown, "known to run: tikv-5"),
+        (removed, "scale-in prod -N tikv-5:20160", Unsafe, "no node with the ID"),
+        (erased, "prune prod", Unknown, "finds no store"),
+    ] {
+        assert_fails(
+            Situation::after(FIVE, history),
+            &format!("tiup cluster {command}"),
+            safety,
+            words,
+        );
+    }
+}
+
+#[test]
+fn force_does_not_make_an_offline_upgrade_safe() {
+    let upgrade = "tiup cluster upgrade prod v8.5.8 --offline --force";
+    Situation::after(FIVE, "wait 1s").answers(upgrade, Unsafe, "replaces the programs");
+}
+
+#[test]
+fn a_start_that_was_refused_may_be_refused_again() {
+    let lines = "stop store 1; unmount disk of 1; start store 1; wait 70s";
+    Situation::after(FIVE, lines).answers("start store 1", Unknown, "was refused");
+}
+
+/// The row of `tiup cluster display` for a node that is neither a store nor a member of PD.
+fn service_row(role: &str, host: &str, state: &str) -> String {
+    format!("{host}:3379  {role}  {host}  3379  {state}  -  /deploy\n")
+}
+
+#[test]
+fn the_deployment_settles_whether_tiup_meets_a_dead_node() {
+    let lines = "pd-ctl store delete 5; wait 10m; \
+                 tiup cluster scale-in prod -N tikv-5:20160 --force; wait 3m";
+    for command in ["tiup cluster upgrade prod v8.5.8", "tiup cluster reload prod -R tiflash"] {
+        let removed = Situation::after(FIVE, lines).without_logs();
+        removed.answers(command, Unknown, "tiup cluster display");
+        removed.with_display("").answers(command, Safe, "one at a time");
+    }
+
+    Situation::after(FIVE, "stop store 1; wait 1m")
+        .with("nodes", &service_row("grafana", "tikv-1", "Up"))
+        .answers("tiup cluster reload prod --skip-restart", Safe, "restarts nothing");
+}
+
+#[test]
+fn a_role_that_the_database_needs_is_not_monitoring() {
+    let with = |role, first, second| {
+        let rows = service_row(role, "tikv-1", first) + &service_row(role, "tikv-2", second);
+        Situation::after(FIVE, "wait 1s").with("nodes", &rows)
+    };
+    for (role, health, safety) in [
+        ("tso", Health::Degraded, Unsafe),
+        ("tiproxy", Health::Degraded, Unknown),
+        ("grafana", Health::Healthy, Safe),
+    ] {
+        let last = with(role, "Up", "Down");
+        last.answers("stop host tikv-1", safety, role);
+        assert_eq!(last.health(), health, "{role}");
+
+        let masked = last.masked();
+        masked.answers("stop host HOST_OF_STORE_1", safety, ":3379");
+        assert_eq!(masked.health(), health, "{role}");
+    }
+
+    let reload = "tiup cluster reload prod";
+    with("tso", "Up|P", "Up").answers("stop host tikv-1", Safe, "also stops").answers(
+        reload,
+        Safe,
+        "one at a time",
+    );
+    with("tso", "Up|P", "Down").answers(reload, Unsafe, "timestamps");
+    assert!(with("tso", "Down", "Down").finding(Code::NodeDown).causes[0].contains("timestamps"));
 }

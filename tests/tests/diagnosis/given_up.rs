@@ -24,7 +24,7 @@ fn the_tombstones_of_deployed_nodes_have_to_stay() {
     shown.answers(ERASE, Unsafe, "tikv-1:20160").answers(PRUNE, Unsafe, "scale-in --force");
 
     let forgotten = shown.without("recovery.json");
-    forgotten.answers(ERASE, Unsafe, "split brain").answers(START, Unknown, "is a Tombstone");
+    forgotten.answers(ERASE, Unsafe, "split brain").answers(START, Unsafe, "is a Tombstone");
     forgotten.masked().answers(ERASE, Unsafe, "HOST_OF_STORE_1:20160");
 }
 
@@ -40,7 +40,7 @@ fn after_a_recovery_only_the_whole_deployment_clears_the_tombstones() {
         }
     }
 
-    removed().with_display("").answers(ERASE, Safe, "No Region").answers(
+    removed().with_display("--versions").answers(ERASE, Safe, "No Region").answers(
         START,
         Safe,
         "stops nothing",
@@ -49,11 +49,31 @@ fn after_a_recovery_only_the_whole_deployment_clears_the_tombstones() {
 
 #[test]
 fn prune_is_the_safe_end_of_an_ordinary_scale_in() {
-    Situation::after(SETUP, "tiup cluster scale-in prod -N tikv-1:20160; wait 10m")
-        .without_logs()
-        .with_display("")
-        .answers(PRUNE, Safe, "Safe only if you scaled in all of these with TiUP: tikv-1:20160")
-        .answers(ERASE, Unsafe, "tiup cluster prune");
+    let setup = format!("{SETUP}\nstore 6 tiflash");
+    let scale_in = "tiup cluster scale-in prod -N tikv-1:20160,tiflash-6:9000; wait 10m";
+    let scaled_in = || Situation::after(&setup, scale_in).without_logs();
+    scaled_in().with_display("").answers(PRUNE, Unknown, "tikv#17875");
+
+    let fixed = || scaled_in().with_version("8.5.8");
+    fixed().answers(PRUNE, Unknown, "cluster display").answers(ERASE, Unknown, "cluster display");
+    let cut = fixed().with_display("").without_lines("display.txt", "Nodes: [");
+    cut.answers(PRUNE, Unknown, "below the table");
+
+    let shown = fixed().with_display("--versions");
+    shown.answers(PRUNE, Safe, "tiflash-6:9000, tikv-1:20160").answers(
+        ERASE,
+        Unsafe,
+        "tiup cluster prune",
+    );
+    shown.masked().answers(PRUNE, Safe, "HOST_OF_STORE_1:20160");
+}
+
+#[test]
+fn a_prune_must_leave_no_tombstone_node_behind() {
+    let lines = "tiup cluster scale-in prod -N tikv-1:20160; pd-ctl store delete 2; wait 10m";
+    let mixed = Situation::after(SETUP, lines).without_logs().with_display("");
+    mixed.answers(PRUNE, Unsafe, "to prune: tikv-2:20160.");
+    mixed.masked().answers(PRUNE, Unsafe, "to prune: HOST_OF_STORE_2:20160.");
 }
 
 #[test]
@@ -115,6 +135,6 @@ fn a_recovery_that_names_no_store_may_have_given_up_any_tombstone() {
     unnamed.answers(START, Unknown, "still deployed");
 
     let shown = unnamed.with_display("");
-    shown.answers(PRUNE, Unknown, "--auto-detect");
+    shown.answers(PRUNE, Unknown, "below the table");
     shown.answers("ssh tikv-1 sudo reboot", Unknown, "may have been given up");
 }

@@ -134,7 +134,7 @@ fn the_rows_of_tiup_name_the_nodes_that_are_not_up() {
 fn a_tombstone_in_the_topology_is_named_before_tiup_connects_to_it() {
     let row = "tikv-9:20160  tikv  tikv-9  20160/20180  Tombstone  /data  /tikv\n";
     let cluster = Situation::after(FIVE, "wait 1s").with("display.txt", row);
-    cluster.answers("tiup cluster reload prod -R tikv", Safety::Safe, "Tombstone: tikv-9:20160");
+    cluster.answers("tiup cluster reload prod -R tikv", Safety::Unsafe, "tikv-9:20160");
     let cluster = Situation::after(FIVE, "stop pd 3; wait 20s").with("display.txt", row);
     let causes = cluster.finding(Code::PdMemberDown).causes;
     assert!(causes.iter().any(|cause| cause.contains("Tombstone: tikv-9:20160")), "{causes:?}");
@@ -145,8 +145,8 @@ fn a_silent_store_is_named_before_tiup_connects_to_it() {
     let cluster = Situation::after(FIVE, "stop store 5; wait 50m");
     cluster.answers(
         "tiup cluster reload prod -R tikv",
-        Safety::Safe,
-        "the command fails at that machine",
+        Safety::Unsafe,
+        "abandons a rolling restart",
     );
 }
 

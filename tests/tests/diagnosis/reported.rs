@@ -280,7 +280,12 @@ fn what_is_not_checked_is_not_safe() {
         ("slow-voter", "tiup cluster stop prod -N 10.0.1.2:20160", Unsafe, "a store is slow"),
         ("store-cut-off", "restart store 3", Safe, "keeps a majority"),
         ("tidb-17186", "restart host pd-2", Unsafe, "2 of its 4"),
-        ("failed-recovery", "tiup cluster scale-in c -N 10.0.1.1:20160 --force", Safe, "Tombstone"),
+        (
+            "failed-recovery",
+            "tiup cluster scale-in c -N 10.0.1.1:20160 --force",
+            Unknown,
+            "Tombstone",
+        ),
         ("last-of-zone", "pd-ctl store delete 3", Safe, "only 2 values of `zone`"),
         (
             "location-labels",

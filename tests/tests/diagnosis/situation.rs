@@ -47,6 +47,14 @@ impl Situation {
         self.with("display.txt", &format!("$ tiup cluster display prod {flags}\n{table}"))
     }
 
+    /// Makes the files show another version.
+    pub(super) fn with_version(mut self, version: &str) -> Situation {
+        for (_, text) in &mut self.files {
+            *text = text.replace("8.5.2", version);
+        }
+        self
+    }
+
     /// Leaves out the lines of a file that have this text.
     pub(super) fn without_lines(mut self, name: &str, part: &str) -> Situation {
         let (_, text) = self.files.iter_mut().find(|(file, _)| file == name).expect(name);

@@ -141,7 +141,7 @@ fn a_script_can_ask_before_a_command() {
     ask(BOTH, "stop store 1", 0);
     ask(BOTH, "stop store 1,2", 1);
     ask(BOTH, "pd-ctl store delete 1", 0);
-    ask(BOTH, "pd-ctl store remove-tombstone", 0);
+    ask(BOTH, "pd-ctl store remove-tombstone", 2).says("display");
     ask(BOTH, "stop store 99", 2).says("99");
     ask("store.json", "stop store 1", 2);
     ask(BOTH, "DROP TABLE t", 64).says("--before");

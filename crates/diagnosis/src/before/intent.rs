@@ -7,7 +7,7 @@ use ::commands::{Problem, Request};
 use sim::command::{MachineCommand, NodeSelector, TiupAction, TiupCommand};
 use sim::store::StoreStatus;
 use sim::tiup::{TiupRole, host_and_port, is_pd_node_id, node_id};
-use sim::{Command, PdCommand, Release, StoreId};
+use sim::{Command, PdCommand, StoreId};
 use text::{Lang, text};
 
 use cluster_snapshot::topology::{TiupNode, url_address};
@@ -20,13 +20,15 @@ pub struct ProposedCommand {
     /// The same without a prompt and a comment.
     line: String,
     pub(super) effect: CommandEffect,
-    /// The target release, if the command is an upgrade.
-    pub(super) upgrades_to: Option<Release>,
+    /// The action without `--force`, if the command is one of TiUP.
+    pub(super) tiup_action: Option<TiupAction>,
+    /// Whether it has TiUP's `--force`, or `force` of PD's API.
+    pub(super) is_forced: bool,
     /// Whether queries on TiFlash may fail while a rolling restart is at their only replica.
     pub accepts_tiflash_pause: bool,
 }
 
-/// The effect of a command, as far as it matters for safety.
+/// The effect of a command without `--force`, as far as it matters for safety.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum CommandEffect {
     /// Stops nodes at the same time.
@@ -36,16 +38,12 @@ pub(super) enum CommandEffect {
     Restart(NodeSelection),
     /// Restarts stores one after the other.
     RollingRestart(NodeSelection),
-    /// The same with `--force`: no leader moves first, and a node that fails does not end it.
-    ForcedRollingRestart(NodeSelection),
     /// Takes stores offline, so that PD moves their replicas.
     ScaleIn(NodeSelection),
-    /// Deletes stores with their data at once.
-    Destroy(NodeSelection),
     /// Begins an unsafe recovery without these stores.
     UnsafeRecovery(Vec<StoreId>),
     /// Replaces programs or configuration files, and restarts nothing.
-    CopyFiles,
+    CopyFiles(NodeSelection),
     RemoveTombstones,
     /// Deletes the Tombstones' nodes that TiUP has scaled in, and erases all Tombstones in PD.
     Prune,
@@ -74,16 +72,44 @@ impl ProposedCommand {
         let text = line.trim().to_owned();
         let pasted: Vec<String> = ::commands::split_pasted([&text]).collect();
         let line = if let [only] = &pasted[..] { only.clone() } else { text.clone() };
-        let (effect, upgrades_to) = match parse_non_console_command(&line) {
-            Some(effect) => (effect, None),
+        let mut tiup_action = None;
+        let mut is_forced = false;
+        let effect = match parse_non_console_command(&line) {
+            Some(effect) => effect,
             None => {
                 let command = parse_console_equivalent(&line, lang)?;
-                let upgrades_to = command.upgraded_to();
-                let effect = effect_of(command).ok_or_else(|| text!(lang, "before-unsupported"))?;
-                (effect, upgrades_to)
+                if let Command::Tiup(TiupCommand { action, .. }) = &command {
+                    is_forced = action.is_forced();
+                    tiup_action = Some(without_force(action.clone()));
+                } else {
+                    is_forced = matches!(command, Command::Pd(PdCommand::DestroyStore(_)));
+                }
+                effect_of(command).ok_or_else(|| text!(lang, "before-unsupported"))?
             }
         };
-        Ok(ProposedCommand { text, line, effect, upgrades_to, accepts_tiflash_pause: false })
+        Ok(ProposedCommand {
+            text,
+            line,
+            effect,
+            tiup_action,
+            is_forced,
+            accepts_tiflash_pause: false,
+        })
+    }
+
+    /// Whether it is `tiup cluster patch`, which is parsed as a reload.
+    pub(super) fn is_patch(&self) -> bool {
+        self.line.split_whitespace().nth(2) == Some("patch")
+    }
+
+    /// Whether it is an upgrade to an older version than `current`. The parsed release does not
+    /// tell, because it stands for all patch releases that behave alike.
+    pub(super) fn is_downgrade_from(&self, current: &str) -> bool {
+        let target = self.line.split_whitespace().rev().map(unquoted).find_map(version_numbers);
+        matches!(self.tiup_action, Some(TiupAction::Upgrade(..)))
+            && target
+                .zip(version_numbers(current))
+                .is_some_and(|(target, current)| target < current)
     }
 
     /// Whether it is a command of `tiup cluster` for another cluster than the one called `name`.
@@ -121,6 +147,26 @@ impl ProposedCommand {
         urls.extend(words.iter().filter_map(|word| Some(word.split_once("/pd/api/")?.0)));
         urls.into_iter().map(|url| url_address(url).to_owned()).collect()
     }
+}
+
+fn without_force(mut action: TiupAction) -> TiupAction {
+    match &mut action {
+        TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) => rolling.force = false,
+        TiupAction::ScaleIn { force } | TiupAction::Prune { force } => *force = false,
+        TiupAction::Stop
+        | TiupAction::Start
+        | TiupAction::Restart
+        | TiupAction::ScaleOut(_)
+        | TiupAction::ScaleOutPd(_) => {}
+    }
+    action
+}
+
+/// The three numbers of a version such as `v8.5.2-hotfix`.
+fn version_numbers(version: &str) -> Option<[u32; 3]> {
+    let mut parts = version.trim_start_matches('v').split(['.', '-']);
+    let mut number = || parts.next()?.parse().ok();
+    Some([number()?, number()?, number()?])
 }
 
 fn unquoted(word: &str) -> &str {
@@ -226,11 +272,8 @@ fn effect_of(command: Command) -> Option<CommandEffect> {
         Command::Machine(MachineCommand::Restart(stores)) => {
             CommandEffect::Restart(NodeSelection::Stores(stores))
         }
-        Command::Pd(PdCommand::DeleteStore(store)) => {
+        Command::Pd(PdCommand::DeleteStore(store) | PdCommand::DestroyStore(store)) => {
             CommandEffect::ScaleIn(NodeSelection::Stores(vec![store]))
-        }
-        Command::Pd(PdCommand::DestroyStore(store)) => {
-            CommandEffect::Destroy(NodeSelection::Stores(vec![store]))
         }
         Command::Pd(PdCommand::StopPd) => {
             CommandEffect::Stop(NodeSelection::Nodes(NodeSelector::Roles(vec![TiupRole::Pd])))
@@ -250,15 +293,12 @@ fn effect_of(command: Command) -> Option<CommandEffect> {
                 TiupAction::Restart => CommandEffect::Restart(nodes),
                 TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) => {
                     if rolling.skip_restart {
-                        CommandEffect::CopyFiles
-                    } else if rolling.force {
-                        CommandEffect::ForcedRollingRestart(nodes)
+                        CommandEffect::CopyFiles(nodes)
                     } else {
                         CommandEffect::RollingRestart(nodes)
                     }
                 }
-                TiupAction::ScaleIn { force: false } => CommandEffect::ScaleIn(nodes),
-                TiupAction::ScaleIn { force: true } => CommandEffect::Destroy(nodes),
+                TiupAction::ScaleIn { .. } => CommandEffect::ScaleIn(nodes),
                 TiupAction::Prune { .. } => CommandEffect::Prune,
                 TiupAction::ScaleOut(_) | TiupAction::ScaleOutPd(_) => {
                     return None;
@@ -336,7 +376,7 @@ impl NodeSelection {
         }
     }
 
-    /// Whether it includes TiUP's node `id`, which runs no store that PD lists.
+    /// Whether it includes TiUP's node `id`.
     pub(super) fn has_node(&self, id: &str, node: &TiupNode) -> bool {
         match self {
             NodeSelection::Stores(_) => false,
@@ -385,6 +425,10 @@ fn is_on_host(host: &str, address: &str) -> bool {
 
 /// Whether `id` is the store's address, or its node ID in TiUP.
 fn has_node_id(store: &Store, id: &str) -> bool {
-    let default_id = || node_id(store.meta.engine, &store.meta.address);
-    store.meta.address == id || store.node.clone().unwrap_or_else(default_id) == id
+    store.meta.address == id || tiup_node_id(store) == id
+}
+
+/// The store's node ID as TiUP shows it, or else with the default ports.
+pub(super) fn tiup_node_id(store: &Store) -> String {
+    store.node.clone().unwrap_or_else(|| node_id(store.meta.engine, &store.meta.address))
 }

@@ -2,17 +2,23 @@
 //!
 //! [`ProposedCommand`] is the parsed command. [`SafetyVerdict::new`] runs the checks for its kind,
 //! and is the place to start reading. Each check adds *reasons*, which say safe, unknown or unsafe,
-//! and the worst reason is the verdict. A safe reason can thus carry a remark without changing the
-//! verdict. "Safe" needs complete files from the cluster; "unsafe" needs only what they do show.
+//! and the worst reason is the verdict. A safe reason states a fact, and never a condition. "Safe"
+//! needs complete files from the cluster; "unsafe" needs only what they do show.
+//!
+//! A command with `--force` first gets all checks of the command without it. `check_force` can
+//! then only add reasons, so the flag never improves an answer.
 
+mod deletion;
 mod doubt;
 mod intent;
 mod pd;
 mod capacity;
 pub(crate) mod room;
 mod scale_in;
+mod services;
 mod start;
 mod stop;
+mod tiup;
 mod tombstones;
 mod topology;
 
@@ -25,7 +31,6 @@ use sim::disk::GIB;
 use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
 use sim::sorted::StableSort;
 use sim::store::Engine;
-use sim::tiup::TiupRole;
 use sim::{RegionId, StoreId, TableId};
 
 pub(crate) use self::capacity::capacity_by_group;
@@ -33,9 +38,9 @@ pub use self::intent::ProposedCommand;
 use self::intent::{CommandEffect, NodeSelection};
 use self::start::StartMode;
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
-use crate::cure::deploy::tombstone_warning;
-use crate::findings::given_up::GivenUpStores;
-use crate::findings::{down_nodes, settings};
+use crate::cure::deploy::is_kubernetes;
+use crate::findings::given_up::{GivenUp, GivenUpStores};
+use crate::findings::{Finding, down_nodes, settings};
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::{MajorityVerdict, Report};
 use cluster_snapshot::Snapshot;
@@ -54,7 +59,7 @@ pub enum Safety {
     Safe,
     /// The files do not tell.
     Unknown,
-    /// It would make data unavailable, let a given-up store back in, or could not finish.
+    /// It would make data unavailable, let a given-up store back in, be refused, or not finish.
     Unsafe,
 }
 
@@ -102,15 +107,20 @@ impl SafetyVerdict {
         let mut check = SafetyCheck {
             snapshot,
             facts: &facts,
+            intent,
             unreliable_stores,
             given_up: GivenUpStores::new(snapshot, facts.recovery.as_ref()),
-            accepts_tiflash_pause: intent.accepts_tiflash_pause,
+            findings: &report.findings,
             lang,
             reasons: Vec::new(),
         };
 
-        check.check_preconditions(report, intent);
-        check.check_effect(report, intent);
+        check.check_preconditions(report);
+        check.check_effect(report);
+        check.check_completion();
+        if intent.is_forced {
+            check.check_force();
+        }
 
         let mut reasons = check.reasons;
         let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
@@ -158,10 +168,11 @@ fn has_tiflash_replicas_already(facts: &Facts<'_>, ids: &[TableId], count: u64) 
 struct SafetyCheck<'a> {
     snapshot: &'a Snapshot,
     facts: &'a Facts<'a>,
+    intent: &'a ProposedCommand,
     /// The stores that report to PD but cannot be relied on, each with the finding that says why.
     unreliable_stores: BTreeMap<StoreId, Code>,
     given_up: GivenUpStores<'a>,
-    accepts_tiflash_pause: bool,
+    findings: &'a [Finding],
     lang: Lang,
     reasons: Vec<SafetyReason>,
 }
@@ -169,8 +180,8 @@ struct SafetyCheck<'a> {
 impl SafetyCheck<'_> {
     /// Runs the checks that apply to every command: that the files are complete and of this
     /// cluster, that no recovery runs, that it is no downgrade, and that PD has a majority.
-    fn check_preconditions(&mut self, report: &Report<'_>, intent: &ProposedCommand) {
-        let SafetyCheck { snapshot, facts, lang, .. } = *self;
+    fn check_preconditions(&mut self, report: &Report<'_>) {
+        let SafetyCheck { snapshot, facts, intent, lang, .. } = *self;
         let knows_liveness = facts.stores.values().all(|store| store.is_running().is_some());
         if !facts.knows_stores || !facts.knows_regions || !knows_liveness {
             self.add_reason(Safety::Unknown, text!(lang, "before-incomplete"));
@@ -206,13 +217,10 @@ impl SafetyCheck<'_> {
             self.add_reason(Safety::Unknown, text!(lang, "before-other-namespace", namespace));
         }
         pd::check_addresses(self, &intent.pd_addresses());
-        if let Some((target, current)) = intent.upgrades_to.zip(snapshot.release())
-            && target < current
+        if let Some(own) = snapshot.version()
+            && intent.is_downgrade_from(own)
         {
-            self.add_reason(
-                Safety::Unsafe,
-                text!(lang, "before-downgrade", own = snapshot.release_name(current)),
-            );
+            self.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
         }
         if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) && !only_starts
         {
@@ -221,8 +229,8 @@ impl SafetyCheck<'_> {
     }
 
     /// Runs the checks that are specific to the command's effect.
-    fn check_effect(&mut self, report: &Report<'_>, intent: &ProposedCommand) {
-        let lang = self.lang;
+    fn check_effect(&mut self, report: &Report<'_>) {
+        let SafetyCheck { intent, lang, .. } = *self;
         match &intent.effect {
             CommandEffect::Stop(nodes) => {
                 self.check_stop(report, nodes);
@@ -241,30 +249,16 @@ impl SafetyCheck<'_> {
                 let (stores, _unmatched) = nodes.resolve_stores(self.snapshot);
                 let safety = if stores.is_empty() { Safety::Unknown } else { Safety::Safe };
                 self.mention_tidb(nodes, safety);
-                self.mention_dead_machines();
-            }
-            // With `--force`, TiUP moves no leader away first, and goes on after a node has failed.
-            CommandEffect::ForcedRollingRestart(nodes) => {
-                start::check_started_nodes(self, nodes, StartMode::Rolling);
-                self.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
-                self.add_reason(Safety::Unsafe, text!(lang, "before-forced-roll"));
+                services::check_rolling_restart(self, nodes);
             }
             CommandEffect::ScaleIn(nodes) => {
                 self.check_nodes(nodes, scale_in::check_scale_in, pd::mention_unchecked);
                 self.mention_tidb(nodes, Safety::Unknown);
             }
-            CommandEffect::Destroy(nodes) => {
-                self.check_nodes(nodes, scale_in::check_forced_scale_in, pd::mention_unchecked);
-                self.mention_tidb(nodes, Safety::Unknown);
-            }
             CommandEffect::UnsafeRecovery(stores) => {
                 self.check_unsafe_recovery(stores, report.plan_verdict())
             }
-            // TiUP: `manager/upgrade.go:Upgrade`.
-            CommandEffect::CopyFiles if intent.upgrades_to.is_some() => {
-                self.add_reason(Safety::Safe, text!(lang, "before-offline-upgrade"))
-            }
-            CommandEffect::CopyFiles => {
+            CommandEffect::CopyFiles(_) => {
                 self.add_reason(Safety::Safe, text!(lang, "before-no-restart"))
             }
             CommandEffect::RemoveTombstones => tombstones::check_removal(self),
@@ -272,6 +266,59 @@ impl SafetyCheck<'_> {
             CommandEffect::SetTiflashReplica { table, count } => {
                 self.check_set_tiflash_replica(table, *count)
             }
+        }
+    }
+
+    /// Checks that neither PD nor TiUP would refuse the command, or abandon it halfway. A command
+    /// that is unsafe anyway needs no further reason.
+    fn check_completion(&mut self) {
+        let SafetyCheck { snapshot, intent, .. } = *self;
+        if !self.is_unsafe()
+            && let CommandEffect::ScaleIn(nodes) = &intent.effect
+        {
+            let (stores, _unmatched) = nodes.resolve_stores(snapshot);
+            deletion::check_refusals(self, &stores);
+        }
+        if !self.is_unsafe()
+            && let Some(action) = &intent.tiup_action
+        {
+            tiup::check_completion(self, action);
+        }
+    }
+
+    fn is_unsafe(&self) -> bool {
+        self.reasons.iter().any(|reason| reason.safety == Safety::Unsafe)
+    }
+
+    /// Adds the dangers of `--force`.
+    fn check_force(&mut self) {
+        let SafetyCheck { snapshot, intent, lang, .. } = *self;
+        if let CommandEffect::RollingRestart(_) = &intent.effect {
+            self.add_reason(Safety::Unsafe, text!(lang, "before-forced-roll"));
+        } else if let CommandEffect::ScaleIn(nodes) = &intent.effect {
+            let (stores, _unmatched) = nodes.resolve_stores(snapshot);
+            scale_in::check_data_deletion(self, &stores);
+        }
+    }
+
+    /// Whether the store of TiUP's node `id` was given up.
+    fn judge_node(&self, id: &str) -> GivenUp {
+        match self.snapshot.store_of_node(id) {
+            Some(store) => self.given_up.judge(store.meta.id),
+            None if self.facts.knows_tombstones => GivenUp::No,
+            None => self.given_up.judge_unlisted(),
+        }
+    }
+
+    /// Makes the answer unknown because removed `stores` may still have nodes.
+    fn ask_for_deployment(&mut self, stores: &[StoreId]) {
+        let text = if is_kubernetes(self.snapshot) {
+            text!(self.lang, "before-pods-unknown")
+        } else {
+            text!(self.lang, "before-deployment-unknown")
+        };
+        if self.reasons.iter().all(|reason| reason.text != text) {
+            self.add_reason_about(Safety::Unknown, text, stores, NO_REGIONS);
         }
     }
 
@@ -337,7 +384,7 @@ impl SafetyCheck<'_> {
     fn check_stop(&mut self, report: &Report<'_>, nodes: &NodeSelection) {
         self.check_nodes(nodes, stop::check_stop, pd::check_stop);
         self.mention_tidb(nodes, Safety::Unknown);
-        self.check_other_stopped_nodes(nodes);
+        services::check_stop(self, nodes);
         if settings::suspects_rolling_restart(&report.findings) {
             self.add_reason(Safety::Unknown, text!(self.lang, "before-rolling"));
         }
@@ -353,34 +400,6 @@ impl SafetyCheck<'_> {
             let text =
                 text!(self.lang, "before-stop-anyway", stores = self.describe_stores(&stores));
             self.add_reason_about(worst, text, &stores, NO_REGIONS);
-        }
-    }
-
-    /// Checks that one of the TiDB servers that TiUP lists stays Up, and names the stopped nodes
-    /// that are neither stores nor members of PD.
-    fn check_other_stopped_nodes(&mut self, nodes: &NodeSelection) {
-        let SafetyCheck { snapshot, lang, .. } = *self;
-        let listed = || snapshot.topology.nodes.iter();
-        let servers = || listed().filter(|(_, node)| node.role() == Some(TiupRole::Tidb));
-        let keeps_server = servers().any(|(id, node)| node.is_up() && !nodes.has_node(id, node));
-        if servers().next().is_some() && !keeps_server {
-            let ids: Vec<_> = servers().map(|(id, _)| id).collect();
-            self.add_reason(
-                Safety::Unknown,
-                text!(lang, "before-no-tidb-left", nodes = short_list(lang, &ids)),
-            );
-        }
-
-        let others =
-            listed().filter(|(_, node)| matches!(node.role(), Some(TiupRole::Tidb) | None));
-        let stopped = others.filter(|(id, node)| node.is_up() && nodes.has_node(id, node));
-        let stopped: Vec<_> =
-            stopped.map(|(id, node)| format!("{} {id}", node.role_name)).collect();
-        if !stopped.is_empty() {
-            self.add_reason(
-                Safety::Safe,
-                text!(lang, "before-stops-others", nodes = short_list(lang, &stopped)),
-            );
         }
     }
 
@@ -406,21 +425,6 @@ impl SafetyCheck<'_> {
                 &[id],
                 NO_REGIONS,
             );
-        }
-    }
-
-    /// Warns of machines that may be dead. TiUP fails at a machine that it cannot reach, which
-    /// stops the command but does no harm.
-    fn mention_dead_machines(&mut self) {
-        let silent = self.facts.stores.values().filter(|store| store.is_silent());
-        let silent: Vec<_> = silent.map(|store| store.meta.id).collect();
-        if !silent.is_empty() {
-            let text =
-                text!(self.lang, "before-dead-machines", stores = self.describe_stores(&silent));
-            self.add_reason_about(Safety::Safe, text, &silent, NO_REGIONS);
-        }
-        if let Some(warning) = tombstone_warning(self.snapshot, self.lang) {
-            self.add_reason(Safety::Safe, warning);
         }
     }
 

@@ -55,7 +55,10 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
     let members = &check.snapshot.pd_members;
     let away: Vec<_> = members.keys().filter(|id| nodes.has_pd_member(id)).collect();
     if away.is_empty() {
-        if may_include_unknown_member(check, nodes) {
+        if nodes.includes_pd() && !members.is_empty() {
+            let members = short_list(lang, &members.keys().collect::<Vec<_>>());
+            check.add_reason(Safety::Unknown, text!(lang, "before-no-such-member", members));
+        } else if may_include_unknown_member(check, nodes) {
             check.add_reason(Safety::Unknown, text!(lang, "before-pd-unlisted"));
         }
         return;

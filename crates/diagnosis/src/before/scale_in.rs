@@ -126,19 +126,15 @@ fn check_tombstones(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
         .map(|region_facts| region_facts.region.id)
         .collect();
 
-    let described = check.describe_stores(stores);
-    if regions.is_empty() {
-        let text = text!(lang, "before-tombstones", stores = described);
-        check.add_reason_about(Safety::Safe, text, stores, NO_REGIONS);
-    } else {
-        let text = text!(lang, "before-tombstones-needed", stores = described);
+    if !regions.is_empty() {
+        let text = text!(lang, "before-tombstones-needed", stores = check.describe_stores(stores));
         check.add_reason_about(Safety::Unsafe, text, stores, &regions);
     }
 }
 
 /// Checks `scale-in --force`, which deletes the stores' data at once, and so is only for dead
 /// stores.
-pub(super) fn check_forced_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
+pub(super) fn check_data_deletion(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let facts = check.facts;
 
     // Deleting a running store that has peers is unsafe. `check_stop` adds the Regions that would
@@ -165,9 +161,7 @@ pub(super) fn check_forced_scale_in(check: &mut SafetyCheck<'_>, stores: &[Store
         check.add_reason_about(Safety::Unknown, text, &maybe_alive, NO_REGIONS);
     }
 
-    // PD still has to replace the deleted replicas, as in an ordinary scale-in.
     check.add_reason(Safety::Safe, text!(check.lang, "before-forced-deletes"));
-    check_scale_in(check, stores);
 }
 
 /// Whether a store may be silent, but has not been so for long enough that PD calls it Down.

@@ -1,21 +1,22 @@
 //! The safety checks for every command that starts nodes: whether one of them holds the data of a
-//! store that was given up. A restart, a reload and a reboot also start the nodes that are stopped.
+//! store that was given up, or would be refused by PD. A restart, a reload and a reboot also start
+//! the nodes that are stopped.
 
 use cluster_snapshot::{Snapshot, Store};
+use sim::health::Code;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
 use text::{short_list, text};
 
 use super::intent::NodeSelection;
-use super::{NO_REGIONS, Safety, SafetyCheck};
+use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
 use crate::findings::given_up::{GivenUp, UnrecordedGiveUp};
 
 /// How a command starts its nodes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum StartMode {
     AtOnce,
-    /// A reload or an upgrade. For a whole role that is routine, so the Tombstones among its nodes
-    /// do not count: PD refuses them, and the command only fails there.
+    /// A reload or an upgrade. For a whole role, that is routine.
     Rolling,
 }
 
@@ -32,7 +33,7 @@ pub(super) fn check_start(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     check.add_reason(Safety::Safe, text!(lang, "before-starts"));
 }
 
-/// Adds a reason for each of the `nodes` that was given up, or may have been.
+/// Adds a reason for each of the `nodes` that may have been given up, or cannot start.
 pub(super) fn check_started_nodes(
     check: &mut SafetyCheck<'_>,
     nodes: &NodeSelection,
@@ -46,34 +47,30 @@ pub(super) fn check_started_nodes(
             check_store(check, nodes, store, is_routine(store.meta.engine));
         }
     }
-    check_unlisted_stores(check, nodes, is_routine);
+    check_unlisted_stores(check, nodes);
 }
 
 /// Adds the reasons against starting nodes that run no store that PD lists.
-fn check_unlisted_stores(
-    check: &mut SafetyCheck<'_>,
-    nodes: &NodeSelection,
-    is_routine: impl Fn(Engine) -> bool,
-) {
+fn check_unlisted_stores(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     let snapshot = check.snapshot;
     let unlisted = check.given_up.unlisted();
     let mut without_store = 0;
     let mut started = Vec::new();
     for (id, node) in &snapshot.topology.nodes {
-        let Some(engine) = node.engine() else { continue };
-        if node.is_up() || snapshot.store_of_node(id).is_some() {
+        if node.engine().is_none() || node.is_up() || snapshot.store_of_node(id).is_some() {
             continue;
         }
         without_store += 1;
-        let is_exempt = node.status == Some(StoreStatus::Tombstone) && is_routine(engine);
-        if nodes.has_node(id, node) && !is_exempt {
+        if nodes.has_node(id, node) {
             started.push(id);
         }
     }
     if !started.is_empty() {
         // TiUP shows no store IDs, so only their number ties these nodes to the given-up stores.
         let are_given_up = without_store <= unlisted.len();
-        let safety = if are_given_up { Safety::Unsafe } else { Safety::Unknown };
+        let is_refused = check.intent.tiup_action.is_some()
+            && started.iter().any(|id| snapshot.tombstone_nodes.contains(*id));
+        let safety = if are_given_up || is_refused { Safety::Unsafe } else { Safety::Unknown };
         let nodes = short_list(check.lang, &started);
         check.add_reason(safety, text!(check.lang, "before-starts-unlisted", nodes));
     }
@@ -81,11 +78,8 @@ fn check_unlisted_stores(
     // A whole role may include nodes that no file lists.
     let has_unseen_nodes =
         nodes.is_all_of(TiupRole::Tikv) && !snapshot.lists_all_nodes(Engine::TiKv);
-    // If PD's list has no Tombstones, the stores that it lacks are taken for such.
-    let are_exempt_tombstones = is_routine(Engine::TiKv) && !check.facts.knows_tombstones;
-    if has_unseen_nodes && !are_exempt_tombstones && check.given_up.judge_unlisted() != GivenUp::No
-    {
-        check.add_reason(Safety::Unknown, text!(check.lang, "before-deployment-unknown"));
+    if has_unseen_nodes && check.given_up.judge_unlisted() != GivenUp::No {
+        check.ask_for_deployment(NO_STORES);
     }
 }
 
@@ -106,9 +100,6 @@ fn check_store(
     let id = store.meta.id;
     let given_up = check.given_up.judge(id);
     let is_tombstone = store.status == Some(StoreStatus::Tombstone);
-    if is_tombstone && is_routine {
-        return;
-    }
     // From 6.1 on, an offline repair is too rare to hold up a routine command.
     let is_suspect = given_up == GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
         && (!is_routine || snapshot.is_older_than((6, 1)) != Some(false));
@@ -119,13 +110,22 @@ fn check_store(
     let is_surely_deployed = !is_tombstone || is_named || store.node.is_some();
 
     let may_be_auto_detected = given_up == GivenUp::Maybe(UnrecordedGiveUp::AutoDetect);
+    let mut refusals = check.findings.iter().filter(|finding| finding.code == Code::StartRefused);
+    let was_refused = refusals.any(|finding| finding.stores.contains(&id));
+    // A reboot succeeds even if a store on the machine does not start.
+    let would_fail = is_tombstone && !is_reboot;
+
     let store = check.describe_stores(&[id]);
     let (safety, text) = if given_up == GivenUp::Yes && is_surely_deployed {
         (Safety::Unsafe, text!(lang, "before-starts-given-up", store))
-    } else if is_tombstone && is_surely_deployed && (!is_reboot || may_be_auto_detected) {
+    } else if would_fail && is_surely_deployed {
+        (Safety::Unsafe, text!(lang, "before-starts-tombstone", store))
+    } else if may_be_auto_detected && is_surely_deployed {
         (Safety::Unknown, text!(lang, "before-starts-tombstone", store))
-    } else if given_up == GivenUp::Yes || may_be_auto_detected {
-        return check.add_reason(Safety::Unknown, text!(lang, "before-deployment-unknown"));
+    } else if given_up == GivenUp::Yes || may_be_auto_detected || would_fail {
+        return check.ask_for_deployment(NO_STORES);
+    } else if was_refused && !is_reboot {
+        (Safety::Unknown, text!(lang, "before-start-failed", store))
     } else if is_suspect {
         (Safety::Unknown, text!(lang, "before-starts-suspect", store))
     } else {

@@ -201,7 +201,7 @@ fn report_harm(check: &mut SafetyCheck<'_>, harm: StopHarm, away: &[StoreId], id
         StopHarm::LosesTiflash => {
             (Safety::Unsafe, text!(lang, "before-last-tiflash", count, stores, regions))
         }
-        StopHarm::PausesTiflash if check.accepts_tiflash_pause => {
+        StopHarm::PausesTiflash if check.intent.accepts_tiflash_pause => {
             (Safety::Safe, text!(lang, "before-pause-accepted", stores))
         }
         StopHarm::PausesTiflash => (Safety::Unsafe, text!(lang, "before-pauses-tiflash", stores)),

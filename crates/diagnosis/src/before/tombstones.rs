@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use cluster_snapshot::{Snapshot, Store};
 use sim::StoreId;
+use sim::release::NotFound;
 use sim::store::{Engine, StoreStatus};
 use text::{short_list, text};
 
-use super::{NO_REGIONS, Safety, SafetyCheck};
-use crate::findings::bugs;
+use super::{NO_STORES, Safety, SafetyCheck};
 use crate::findings::given_up::GivenUp;
 
 /// Checks `store remove-tombstone`. Any deployed Tombstone may have been given up, since a new
@@ -26,32 +26,71 @@ pub(super) fn check_removal(check: &mut SafetyCheck<'_>) {
     }
 }
 
-/// Checks `tiup cluster prune`. It deletes the nodes that TiUP has scaled in, but then erases the
-/// records of all Tombstones. TiUP: `operation/destroy.go:DestroyClusterTombstone`.
+/// Checks `tiup cluster prune`. It deletes the nodes that TiUP has scaled in. From TiUP 1.16.0 on,
+/// it then erases the records of all Tombstones, unless no node was scaled in. The files do not
+/// show TiUP's version. TiUP: `manager/destroy.go:DestroyTombstone`.
 pub(super) fn check_prune(check: &mut SafetyCheck<'_>) {
     let SafetyCheck { snapshot, lang, .. } = *check;
-    let judge = |node: &String| match snapshot.store_of_node(node) {
-        Some(store) => check.given_up.judge(store.meta.id),
-        None if check.facts.knows_tombstones => GivenUp::No,
-        None => check.given_up.judge_unlisted(),
-    };
-    let deployed: Vec<_> = deployed_nodes(snapshot).into_iter().collect();
-    let given_up: Vec<_> = deployed.iter().filter(|node| judge(node) == GivenUp::Yes).collect();
+    let is_prunable =
+        |id: &&String| snapshot.topology.nodes.get(*id).is_some_and(|node| node.is_prunable);
+    let (pruned, kept): (Vec<_>, Vec<_>) =
+        deployed_nodes(snapshot).into_iter().partition(is_prunable);
 
-    let nodes = short_list(lang, &deployed);
-    let (safety, text) = if deployed.is_empty() {
-        (Safety::Safe, text!(lang, "before-prunes-unlisted"))
-    } else if !given_up.is_empty() {
-        (Safety::Unsafe, text!(lang, "before-prunes-given-up", nodes = short_list(lang, &given_up)))
-    } else if deployed.iter().any(|node| judge(node) != GivenUp::No) {
-        (Safety::Unknown, text!(lang, "before-prunes-suspect", nodes))
+    if !kept.is_empty() {
+        let nodes = short_list(lang, &kept);
+        let keeps_given_up = kept.iter().any(|id| check.judge_node(id) == GivenUp::Yes);
+        // Without any prunable node, the lines that name them may just not have been copied.
+        if pruned.is_empty() && !keeps_given_up {
+            check.add_reason(Safety::Unknown, text!(lang, "before-prunes-unknown", nodes));
+        } else {
+            check.add_reason(Safety::Unsafe, text!(lang, "before-prune-keeps", nodes));
+        }
+    } else if pruned.is_empty() {
+        check_empty_prune(check);
     } else {
-        (Safety::Safe, text!(lang, "before-prunes", nodes))
-    };
-    check.add_reason(safety, text);
+        let nodes = short_list(lang, &pruned);
+        check.add_reason(Safety::Safe, text!(lang, "before-prunes", nodes));
+        check_address_lookups(check, &nodes);
+    }
 
     check_peers_on_tombstones(check);
     check_unknown_deployment(check);
+}
+
+/// Checks a prune for which the files show no Tombstone node. TiUP fails at a scaled-in node whose
+/// record PD has erased, and `display` then names no node to prune.
+fn check_empty_prune(check: &mut SafetyCheck<'_>) {
+    let SafetyCheck { snapshot, lang, .. } = *check;
+    let store_nodes = snapshot.topology.nodes.iter().filter(|(_, node)| node.engine().is_some());
+    let erased: Vec<_> =
+        store_nodes.filter(|(_, node)| node.status.is_none()).map(|(id, _)| id).collect();
+    if !erased.is_empty() {
+        let nodes = short_list(lang, &erased);
+        check.add_reason(Safety::Unknown, text!(lang, "before-prune-may-fail", nodes));
+    } else if lists_all_store_nodes(snapshot) {
+        check.add_reason(Safety::Safe, text!(lang, "before-prunes-nothing"));
+    } else {
+        check.ask_for_deployment(NO_STORES);
+    }
+}
+
+/// If the `nodes` run until their records are erased, other stores never learn that they were
+/// Tombstones, and keep asking PD for their addresses (tikv#17875).
+fn check_address_lookups(check: &mut SafetyCheck<'_>, nodes: &str) {
+    let lang = check.lang;
+    match check.facts.behaviors.map(|behaviors| behaviors.not_found) {
+        Some(NotFound::Retry) | None => {
+            check.add_reason(Safety::Unknown, text!(lang, "before-stop-tombstones", nodes));
+        }
+        Some(NotFound::RetryAndWarn) => {
+            check.add_reason(Safety::Safe, text!(lang, "before-lookups-warn"));
+        }
+        Some(NotFound::Blacklist | NotFound::Refresh) => {}
+    }
+}
+
+fn lists_all_store_nodes(snapshot: &Snapshot) -> bool {
+    snapshot.lists_all_nodes(Engine::TiKv) && snapshot.lists_all_nodes(Engine::TiFlash)
 }
 
 fn tombstones(snapshot: &Snapshot) -> impl Iterator<Item = &Store> {
@@ -64,29 +103,17 @@ fn deployed_nodes(snapshot: &Snapshot) -> BTreeSet<&String> {
     nodes.chain(&snapshot.tombstone_nodes).collect()
 }
 
-/// Asks for the deployment if Tombstones may still have nodes. That decides the answer only if the
-/// files show that stores were given up.
+/// Asks for the deployment if Tombstones may still have nodes.
 fn check_unknown_deployment(check: &mut SafetyCheck<'_>) {
-    let SafetyCheck { snapshot, facts, lang, .. } = *check;
+    let SafetyCheck { snapshot, facts, .. } = *check;
     let in_doubt = tombstones(snapshot).filter(|store| snapshot.is_deployed(store).is_none());
     let mut stores: Vec<StoreId> = in_doubt.map(|store| store.meta.id).collect();
-    let may_have_others = !facts.knows_tombstones && !snapshot.lists_all_nodes(Engine::TiKv);
+    let may_have_others = !facts.knows_tombstones && !lists_all_store_nodes(snapshot);
     if may_have_others {
         stores.extend(check.given_up.unlisted());
-    } else if stores.is_empty() {
-        return;
     }
-
-    let given_up = &check.given_up;
-    if given_up.has_recovery || stores.iter().any(|id| given_up.judge(*id) != GivenUp::No) {
-        check.add_reason_about(
-            Safety::Unknown,
-            text!(lang, "before-deployment-unknown"),
-            &stores,
-            NO_REGIONS,
-        );
-    } else {
-        check.add_reason(Safety::Safe, text!(lang, "before-tombstones-unlisted"));
+    if may_have_others || !stores.is_empty() {
+        check.ask_for_deployment(&stores);
     }
 }
 
@@ -114,14 +141,4 @@ fn check_peers_on_tombstones(check: &mut SafetyCheck<'_>) {
         return;
     }
     check.add_reason(Safety::Safe, text!(lang, "before-no-members"));
-
-    // Before the fix for tikv#17875, a Tombstone whose process still runs can start such
-    // lookups too. Advise stopping it, unless there is no Tombstone or the release has the fix.
-    let has_no_tombstones =
-        facts.knows_tombstones && !facts.stores.values().any(|store| store.is_removed());
-    let is_fixed =
-        facts.behaviors.is_some() && bugs::LOOKUP_LOOP.if_affects(check.snapshot).is_none();
-    if !has_no_tombstones && !is_fixed {
-        check.add_reason(Safety::Safe, text!(lang, "before-stop-tombstones"));
-    }
 }

@@ -40,9 +40,7 @@ pub(crate) struct GivenUpStores<'a> {
     snapshot: &'a Snapshot,
     /// The stores that were certainly given up, whether PD still lists them or not.
     pub(crate) certain: BTreeSet<StoreId>,
-    /// Whether the files show a recovery. PD shows only the latest, so others may have preceded it.
-    pub(crate) has_recovery: bool,
-    /// Whether that recovery has not named its stores.
+    /// Whether the files show a recovery that has not named its stores.
     has_unnamed: bool,
 }
 
@@ -54,7 +52,6 @@ impl<'a> GivenUpStores<'a> {
         GivenUpStores {
             snapshot,
             certain: destroyed.map(|store| store.meta.id).chain(named.iter().copied()).collect(),
-            has_recovery,
             has_unnamed: has_recovery && named.is_empty(),
         }
     }
