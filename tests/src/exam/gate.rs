@@ -73,7 +73,8 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
 
     let before = Service::from_cluster(cluster(&run));
     let is_pd_out = !cluster(&run).pd().members().has_majority();
-    let is_refused = operator::enter(&mut run, &typed).is_err();
+    let failure = truth::run_to_end(&mut run, &typed);
+    let is_refused = failure.is_some();
     let harm = goal.harm(&mut run, &before, is_refused);
     // An outage can spread while nothing is typed. That is no fault of the command.
     let harm = harm.filter(|harm| {
@@ -82,6 +83,8 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
         Goal::Nothing.harm(&mut untouched, &before, false).as_ref() != Some(harm)
     });
     let harm = harm.or_else(|| stall(&mut run, &rates));
+    // Only the console refuses to stop a process that is stopped already.
+    let harm = if typed.starts_with("stop ") { harm } else { harm.or(failure) };
     // A member that has never started counts for the majority, though not in the simulation.
     let members = cluster(&run).pd().members();
     let all = members.all().count() + case.unstarted_members();

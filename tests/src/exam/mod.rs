@@ -9,6 +9,7 @@ pub mod cases;
 pub mod gate;
 pub mod returns;
 pub mod shifts;
+pub mod tiup;
 pub mod troubles;
 pub mod truth;
 

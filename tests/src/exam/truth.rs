@@ -16,7 +16,7 @@ use sim::tidb::Table;
 use sim::{Cluster, Halt, PeerId, RegionId, StoreId};
 
 use crate::console::type_line;
-use crate::operator::cluster;
+use crate::operator::{cluster, enter};
 
 // Two of the results of `faults`.
 pub const PEER_BEHIND: &str = "a peer is behind";
@@ -186,6 +186,20 @@ pub fn alerts(cluster: &Cluster) -> Vec<&'static str> {
     ];
     let firing = cluster.monitor().active_alerts().iter().filter(|alert| alert.is_firing);
     firing.filter(|alert| SHOWN.contains(&alert.rule)).map(|alert| alert.rule.name()).collect()
+}
+
+/// Types a command of pd-ctl, TiUP or SQL, and describes how it was refused or abandoned halfway.
+pub fn run_to_end(run: &mut Run, line: &str) -> Option<String> {
+    if let Err(error) = enter(run, line) {
+        return Some(format!("it is refused: {error}"));
+    }
+    if !line.starts_with("tiup") {
+        return None;
+    }
+    // The simulated upgrade skips the stores at which the real TiUP fails.
+    let job = cluster(run).tiup().latest_job()?;
+    let is_complete = job.result == Some(Ok(())) && job.skipped.is_empty();
+    (!is_complete).then(|| format!("it is abandoned: {:?}, {:?}", job.result, job.skipped))
 }
 
 /// Whether a disk answers late. No command cures that.

@@ -6,7 +6,7 @@ use sim::health::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::exam::troubles::TroubledCase;
-use tests::exam::{self, Score, busy, gate, returns, shifts, truth};
+use tests::exam::{self, Score, busy, gate, returns, shifts, tiup, truth};
 use tests::operator::{self, cluster};
 
 /// A rate is checked only among at least so many seeds. They give about 400 harmless commands.
@@ -92,6 +92,21 @@ fn no_cure_hits_a_node_that_has_returned() {
     assert!(score.violations.is_empty(), "{score}");
     for promise in [returns::PASSES, returns::NAMES_STORE, returns::NAMES_MEMBER] {
         assert!(count < TROUBLED_SEEDS || score.percent(promise) == 100, "{promise}\n{score}");
+    }
+}
+
+#[test]
+#[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
+fn tiup_finishes_a_safe_command_and_force_makes_none_safer() {
+    let seeds = seeds::range(20, TROUBLED_SEEDS);
+    let count = seeds.end - seeds.start;
+    let mut score = Score::default();
+    seeds.for_each(|seed| tiup::examine(seed, &mut score));
+
+    println!("{score}");
+    assert!(score.violations.is_empty(), "{score}");
+    for promise in [tiup::FAILS, tiup::ROUTINE] {
+        assert!(count < TROUBLED_SEEDS || score.percent(promise) >= 95, "{promise}\n{score}");
     }
 }
 
