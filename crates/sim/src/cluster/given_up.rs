@@ -15,7 +15,7 @@ use crate::proto::command::{Command, PdCommand};
 use crate::proto::event::EventKind;
 
 #[derive(Debug, Default)]
-pub(super) struct GivenUpStores {
+pub(super) struct GiveUpHistory {
     /// Stores that were Tombstones at some time, even if their record was erased since, and the
     /// replaced stores, whether PD knew them or not.
     all: SortedSet<StoreId>,
@@ -28,7 +28,7 @@ pub(super) struct GivenUpStores {
     detected: Vec<StoreId>,
 }
 
-impl GivenUpStores {
+impl GiveUpHistory {
     /// Records that `tikv-ctl unsafe-recover` has taken this store's peers out of their Regions.
     pub(super) fn record_removed_by_tikv_ctl(&mut self, store: StoreId, command: EventId) {
         self.record_replaced(store);

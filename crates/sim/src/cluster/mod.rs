@@ -89,7 +89,7 @@ pub struct Cluster {
     delivered_messages: u64,
     /// How many events the invariants have been checked against.
     checked_events: usize,
-    given_up: given_up::GivenUpStores,
+    given_up: given_up::GiveUpHistory,
     /// Events that only log a refused start or heartbeat. The fingerprint leaves them out.
     logged_refusals: usize,
     sizes: RegionSizes,
@@ -134,7 +134,7 @@ impl Cluster {
             pd_due: None,
             delivered_messages: 0,
             checked_events: 0,
-            given_up: given_up::GivenUpStores::default(),
+            given_up: given_up::GiveUpHistory::default(),
             logged_refusals: 0,
             sizes: RegionSizes::from_setup(setup),
             history: HistoryMeter::default(),
