@@ -180,8 +180,8 @@ episode-writes-still-fail = { $done }. Writes still fail
 episode-writes-still-wait = { $done }, but your app cannot write yet
 episode-some-writes-still-wait = { $done }, but some writes still fail
 episode-pd-forgot-regions = { $count ->
-    [one] After a recovery, PD forgets where Regions are. Your app is looking for Region { $region }, whose leader will report within a minute.
-   *[other] After a recovery, PD forgets where Regions are. Your app is looking for { $count } of them, whose leaders will report within a minute.
+    [one] After a recovery, PD forgets where Regions are. Your app is looking for Region { $region }, whose leader usually reports within a minute.
+   *[other] After a recovery, PD forgets where Regions are. Your app is looking for { $count } of them, whose leaders usually report within a minute.
 }
 episode-voters-left = { $working ->
     [0] { $done }: none of { $total } voters is left, so writes stop

@@ -159,8 +159,8 @@ episode-writes-still-fail = { $done }，写入仍然失败
 episode-writes-still-wait = { $done }，但应用还无法写入
 episode-some-writes-still-wait = { $done }，但部分写入仍然失败
 episode-pd-forgot-regions = { $count ->
-    [1] 恢复结束后，PD 会忘记各个 Region 的位置。应用正在查找 Region { $region }，它的 Leader 会在一分钟内重新上报。
-   *[other] 恢复结束后，PD 会忘记各个 Region 的位置。应用正在查找其中 { $count } 个，它们的 Leader 会在一分钟内重新上报。
+    [1] 恢复结束后，PD 会忘记各个 Region 的位置。应用正在查找 Region { $region }，它的 Leader 通常在一分钟内重新上报。
+   *[other] 恢复结束后，PD 会忘记各个 Region 的位置。应用正在查找其中 { $count } 个，它们的 Leader 通常在一分钟内重新上报。
 }
 episode-voters-left = { $working ->
     [0] { $done }：{ $total } 个 Voter 全部不可用，写入中断
