@@ -12,7 +12,7 @@ use crate::topology::Topology;
 use crate::{LogMatch, LogMessage, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 6;
+pub(crate) const FORMAT_VERSION: u64 = 7;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -51,6 +51,10 @@ pub(crate) struct EndLine {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) pd_utc_offset_s: Option<i32>,
     #[serde(default)]
+    pub(crate) other_logs_read: u32,
+    #[serde(default)]
+    pub(crate) pd_or_tidb_logs: u32,
+    #[serde(default)]
     pub(crate) quiet_logs: u32,
     /// The state of each TiUP node, by its ID.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -68,6 +72,8 @@ pub(crate) struct StoredLogMatch {
     id: u64,
     file: String,
     count: u64,
+    /// Missing before format 7.
+    since_ms: Option<u64>,
     last_ms: Option<u64>,
     log_end_ms: Option<u64>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -76,7 +82,7 @@ pub(crate) struct StoredLogMatch {
 
 /// Each message with its stored name. Those about a store, Region or table get this ID. The common
 /// errors are not here: they are stored under their keys.
-fn named_messages(id: u64) -> [(&'static str, LogMessage); 28] {
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 33] {
     [
         ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
         ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
@@ -106,6 +112,11 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 28] {
         ("operator-timeout", LogMessage::OperatorTimeout(RegionId(id))),
         ("tombstone-kept", LogMessage::TombstoneKept(StoreId(id))),
         ("tiflash-not-ready", LogMessage::TiflashNotReady(TableId(id))),
+        ("voter-demoted", LogMessage::VoterDemoted(StoreId(id))),
+        ("reachable-voter-demoted", LogMessage::ReachableVoterDemoted(StoreId(id))),
+        ("unexplained-error", LogMessage::UnexplainedError),
+        ("error-names-store", LogMessage::ErrorNamesStore(StoreId(id))),
+        ("epoch-behind", LogMessage::EpochBehind(RegionId(id))),
     ]
 }
 
@@ -113,7 +124,7 @@ impl StoredLogMatch {
     /// Converts a log match to its stored form, in which the message is a name and a subject's ID.
     pub(crate) fn from_log_match(log_match: &LogMatch) -> StoredLogMatch {
         // A quoted line can contain anything, so it is never stored.
-        let LogMatch { message, file, count, last_ms, log_end_ms, details, quote: _ } =
+        let LogMatch { message, file, count, since_ms, last_ms, log_end_ms, details, .. } =
             log_match.clone();
         let id = if let LogMessage::TiflashNotReady(TableId(id)) = message {
             id
@@ -132,16 +143,27 @@ impl StoredLogMatch {
             None => KnownError::from_message(message).map(|error| error.key),
         };
         let message = name.expect("each message has a name").to_owned();
-        StoredLogMatch { message, id, file, count, last_ms, log_end_ms, details }
+        StoredLogMatch { message, id, file, count, since_ms, last_ms, log_end_ms, details }
     }
 
     /// `None` if the message's name is unknown.
     pub(crate) fn into_log_match(self) -> Option<LogMatch> {
-        let StoredLogMatch { message, id, file, count, last_ms, log_end_ms, details } = self;
+        let StoredLogMatch { message, id, file, count, since_ms, last_ms, log_end_ms, details } =
+            self;
         let message = match named_messages(id).into_iter().find(|(name, _)| *name == message) {
             Some((_, message)) => separate_store_zero(message),
             None => KnownError::from_key(&message)?.message(),
         };
-        Some(LogMatch { message, file, count, last_ms, log_end_ms, details, quote: None })
+        Some(LogMatch {
+            message,
+            file,
+            count,
+            since_ms,
+            last_ms,
+            log_end_ms,
+            details,
+            quote: None,
+            frequent_errors: Vec::new(),
+        })
     }
 }

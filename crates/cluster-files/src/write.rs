@@ -77,6 +77,8 @@ fn end_line(snapshot: &Snapshot) -> EndLine {
         shared_pd_addresses: snapshot.shared_pd_addresses.clone(),
         shows_pd_leader: snapshot.shows_pd_leader,
         pd_utc_offset_s: snapshot.pd_utc_offset_s,
+        pd_or_tidb_logs: snapshot.pd_or_tidb_logs.try_into().unwrap_or(u32::MAX),
+        other_logs_read: snapshot.other_logs_read.try_into().unwrap_or(u32::MAX),
         quiet_logs: snapshot.quiet_logs.try_into().unwrap_or(u32::MAX),
         nodes: nodes.collect(),
         topology: snapshot.topology.clone(),

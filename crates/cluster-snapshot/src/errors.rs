@@ -10,7 +10,7 @@ use crate::LogMessage;
 pub struct KnownError {
     /// The key of its meaning in `diagnosis.ftl`. Masked files store it, so it never changes.
     pub key: &'static str,
-    /// A line matches if it contains one of these.
+    /// A line matches if it contains one of these. Empty if the reader knows it by other signs.
     phrases: &'static [&'static str],
     /// `None` for a topic that is out of scope.
     pub next_input: Option<NextInput>,
@@ -31,6 +31,8 @@ pub enum NextInput {
 }
 
 const NOT_BOOTSTRAPPED: &str = "pasted-not-bootstrapped";
+const DATA_LOCKED: &str = "pasted-data-locked";
+const TOOL_PANIC: &str = "pasted-tool-panic";
 const STORE_ZERO: &str = "pasted-store-zero";
 
 const fn error(key: &'static str, words: &'static [&'static str], next: NextInput) -> KnownError {
@@ -43,7 +45,7 @@ const fn out_of_scope(key: &'static str, words: &'static [&'static str]) -> Know
 
 /// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
-static KNOWN_ERRORS: [KnownError; 19] = [
+static KNOWN_ERRORS: [KnownError; 24] = [
     error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"],
         NextInput::TikvLog),
     error("pasted-no-region-leader", &["build operator for region with no leader"],
@@ -61,6 +63,12 @@ static KNOWN_ERRORS: [KnownError; 19] = [
         NextInput::TiflashLog),
     error("pasted-other-port-timeout", &["timed out waiting for port"], NextInput::Nodes),
     error(STORE_ZERO, &["invalid store ID 0,"], NextInput::Stores),
+    error("pasted-too-few-stores", &["ErrStoresNotEnough", "the number of up stores would be"],
+        NextInput::Stores),
+    error("pasted-store-mismatch", &["store not match", "StoreNotMatch", "store_not_match"],
+        NextInput::Stores),
+    error(DATA_LOCKED, &["While lock file"], NextInput::Nodes),
+    error(TOOL_PANIC, &[], NextInput::Stores),
     error("pasted-ssh", &["Failed to execute command over SSH"], NextInput::Nodes),
     error("pasted-pd-timeout", &["PD server timeout"], NextInput::Nodes),
     error("pasted-region-unavailable", &["Region is unavailable"], NextInput::Regions),
@@ -69,6 +77,7 @@ static KNOWN_ERRORS: [KnownError; 19] = [
     out_of_scope("outside-tidb", &["Out Of Memory Quota", "Lost connection to MySQL server"]),
     out_of_scope("outside-backups", &["[BR:", "br backup", "br restore", "Welcome to Backup"]),
     out_of_scope("outside-rocksdb", &["Stalling writes", "Stopping writes", "Compaction Stats"]),
+    out_of_scope("outside-reject-leader", &[]),
 ];
 
 /// Turns a failed lookup of store 0 into its known error. No store has that ID, so the lookup says
@@ -85,6 +94,16 @@ impl KnownError {
     /// The first entry that matches a line.
     pub fn find_in_line(line: &str) -> Option<&'static KnownError> {
         KNOWN_ERRORS.iter().find(|known| known.phrases.iter().any(|phrase| line.contains(phrase)))
+    }
+
+    /// The entry for a line that begins a panic, unless the panic may be a node's. A running store
+    /// holds the lock on its data, so a panic about that lock is of another process.
+    pub fn from_panic(line: &str, follows_tool: bool) -> Option<&'static KnownError> {
+        match KnownError::find_in_line(line) {
+            Some(error) if follows_tool || error.key == DATA_LOCKED => Some(error),
+            None if follows_tool => KnownError::from_key(TOOL_PANIC),
+            Some(_) | None => None,
+        }
     }
 
     pub fn from_key(key: &str) -> Option<&'static KnownError> {

@@ -111,6 +111,7 @@ impl Snapshot {
         self.last_errors.clear();
         for log_match in &mut self.log_matches {
             log_match.quote = None;
+            log_match.frequent_errors.clear();
         }
     }
 

@@ -109,7 +109,11 @@ pub struct Snapshot {
     pub last_errors: Vec<LastError>,
     /// How many files had log lines of TiKV, PD or TiDB.
     pub logs_read: usize,
-    /// How many logs show none of the modeled messages at their end.
+    /// How many of those have no line of TiKV.
+    pub pd_or_tidb_logs: usize,
+    /// How many other logs were read, such as TiFlash's.
+    pub other_logs_read: usize,
+    /// How many logs have no unexplained error, and none of the modeled messages at their end.
     pub quiet_logs: usize,
     /// The position of each replica's Raft log, as `tikv-ctl` printed it on its store.
     pub log_positions: BTreeMap<(RegionId, StoreId), LogPosition>,

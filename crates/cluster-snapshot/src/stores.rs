@@ -21,6 +21,19 @@ impl Snapshot {
         self.stores.values().filter(is_silent).map(|store| store.meta.id).collect()
     }
 
+    /// The stores of an engine that are in service, can hold replicas, and are not known to be
+    /// silent.
+    pub fn reporting_stores(&self, engine: Engine) -> Vec<StoreId> {
+        let silent = self.silent_stores();
+        let reports = |store: &&Store| {
+            matches!(store.status, Some(StoreStatus::Up | StoreStatus::Offline))
+                && store.meta.engine == engine
+                && !store.is_compute
+                && !silent.contains(&store.meta.id)
+        };
+        self.stores.values().filter(reports).map(|store| store.meta.id).collect()
+    }
+
     /// Whether a store's heartbeat is recent; `None` if the files do not tell. They have no time of
     /// their own, so the heartbeats of the stores that are Up stand for the present.
     pub fn has_recent_heartbeat(&self, store: &Store) -> Option<bool> {

@@ -90,7 +90,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         routine: Default::default(),
         failed_lookups: Vec::new(),
         log_matches: has_log_input.then_some(&snapshot.log_matches),
-        knows_logs: snapshot.logs_read > 0,
+        knows_logs: snapshot.logs_read > snapshot.pd_or_tidb_logs,
     }
 }
 

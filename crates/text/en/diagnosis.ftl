@@ -27,13 +27,22 @@ diagnosis-old = The latest heartbeat in these files is more than an hour old. Th
 diagnosis-muted = muted
 diagnosis-next = Next, because { $finding }: { $note }
 diagnosis-next-if-lost = Next: only if the data of these stores ({ $stores }) is lost for good, follow the steps under [{ $code }]
-diagnosis-next-more = That statement alone is not enough: follow all steps under [{ $code }]
+diagnosis-next-more = That step alone is not enough: follow all steps under [{ $code }]
 diagnosis-same-cure = The same steps as under [{ $code }]
 diagnosis-many-regions = Region { $first } and others, which `--json` lists
 diagnosis-quiet-logs = { $count ->
     [one] one log read, with no known fault in it
    *[other] { $count } logs read, with no known fault in them
 }
+diagnosis-logs = { $count ->
+    [one] one log read
+   *[other] { $count } logs read
+}
+diagnosis-keep-data = Keep the data of { $stores }: a Tombstone may have the last copy of some Regions. Do not prune, scale in or wipe such a node
+summary-maybe-dead = a store may have just died
+meaning-dead-or-cut-off = Connections to a store fail. Either the store has stopped, or the network to it is broken.
+meaning-no-leader-without-stores = PD knows no leader of these Regions. The files do not show which of their voters are alive.
+meaning-few-replicas-without-stores = These Regions have fewer working voters than their placement rules ask for. The files do not show whether the other voters are alive.
 summary-tiflash-building = TiFlash replicas are being built
 summary-tiflash-incomplete = TiFlash replicas are not complete yet
 summary-shared-pd-address = members of PD share a client URL
@@ -73,6 +82,10 @@ evidence-log = { $file }, { $count ->
    *[other] { $count } lines
 }: { $message }
 evidence-more = … and { $more } more
+evidence-errors-in = { $count ->
+    [one] 1 error in { $file }
+   *[other] { $count } errors in { $file }
+}
 evidence-member-down = The member { $member } is down
 evidence-unheard-stores = These stores have not reported to the current PD leader, so it is unknown whether they are running: { $stores }
 evidence-unheard-regions = Regions that have not reported, although most of their voters are on Up stores: { $count }
@@ -111,13 +124,16 @@ log-address-held = `duplicated store address`. Store { $store } has this address
 log-refused-for-labels = PD refuses the store’s labels. With `strictly-match-label`, they have to match `location-labels`. This check also refuses TiFlash’s `engine` label (pd#8480). That bug is fixed in 6.5.11, 7.1.6, 7.5.4, 8.1.2 and 8.3
 log-refused-for-release = PD refuses the store’s release, which is older than the cluster’s. Deploy it with the cluster’s release
 log-refused-without-rules = PD refuses TiFlash while placement rules are off. `pd-ctl config set enable-placement-rules true` turns them on
-log-heartbeat-refused = PD refuses the heartbeats of store { $store }, of which it has no record. Stop the process if that store was scaled in; otherwise a restart registers it
+log-heartbeat-refused = PD refuses the heartbeats of store { $store }, of which it has no record. Stop the process if that store was scaled in or given up; otherwise a restart registers it
 log-write-refused = TiDB’s write was refused because the disk of store { $store } is full
 log-pd-connect-failed = the store runs, and cannot reach PD at { $addresses }
 log-starting = `Welcome to TiKV`, with no later line that shows the end of this startup
 log-damaged-data = the store’s data is damaged
 log-damaged-file = the store’s data is damaged in { $files }
 log-tiflash-behind = a query waits for a learner that is far behind its leader
+log-voter-demoted = an unsafe recovery has treated store { $store } as failed
+log-error-names-store = an error names store { $store }
+log-unexplained = an error that no rule explains
 pasted-not-bootstrapped = `ErrNotBootstrapped`. PD has no record of any store. A store’s log shows why that store has not joined
 pasted-no-region-leader = PD knows no leader of the Region, so no operator can change it. Most of its voters are probably down
 pasted-no-pd-leader = PD has no leader. An election takes only seconds. If the error lasts longer, too few members of PD are running
@@ -130,6 +146,10 @@ pasted-tiflash-port-timeout = TiUP has stopped waiting for a TiFlash store to st
 pasted-other-port-timeout = TiUP has stopped waiting for a node to start. The node has failed, or needs longer than `--wait-timeout`. Find the node by its port in `tiup cluster display`, and add its log
 pasted-store-zero = `invalid store ID 0`. No store has this ID. TiKV asks for it during follower reads if PD knows no leader of a Region (tikv#12478). That is fixed in 5.1.5, 5.3.2, 5.4.2 and 6.1.0
 pasted-ssh = a TiUP command has failed on a machine, or could not reach the machine
+pasted-too-few-stores = `ErrStoresNotEnough`. PD refuses to delete the store, because fewer Up stores than `max-replicas` would be left. Add stores first. Do not use `--force`, which destroys the node although PD keeps its store
+pasted-store-mismatch = `StoreNotMatch`. A store got a message that was meant for another store. It may have taken over that store’s address
+pasted-data-locked = a program such as tikv-ctl cannot open a store’s data, because another process holds its lock. That is usually the running store
+pasted-tool-panic = the tool itself has panicked, and not a node of the cluster
 pasted-pd-timeout = error 9001. TiDB gets no answer from PD
 pasted-region-unavailable = error 9005. TiDB has found no leader that answers for a Region
 pasted-tiflash-timeout = error 9012. TiFlash has not answered in time: it is down, busy, or catching up
@@ -137,6 +157,7 @@ outside-load = load, hot Regions or slow queries
 outside-tidb = a TiDB server
 outside-backups = a backup or a restore
 outside-rocksdb = RocksDB
+outside-reject-leader = the setting `reject-leader` of `label-property`. Stores with these labels may still lead Regions
 ## Causes
 
 cause-few-stores = Too few { $engine } stores: each replica needs a store of its own, and rule { $rule } asks for { $count }
@@ -155,7 +176,7 @@ cause-no-rule = PD has no placement rule for the TiFlash replicas of these table
 cause-behind-offline = PD adds a TiFlash learner only after it has moved the Region’s peer off an Offline store
 cause-kept = PD does not remove these members, because it does not consider their Regions healthy
 cause-tombstone-by-mistake = These stores are Tombstone, although they still have voters and the recovery did not name them: { $stores }. PD wrongly treated them as empty
-cause-maybe-tombstone-by-mistake = These stores are Tombstone, although the recovery did not name them: { $stores }. If one of them was Offline during the recovery, PD wrongly treated it as empty, and that store has the last voters of the missing Regions. Keep its data
+cause-maybe-tombstone-by-mistake = These stores are Tombstone, and the files show no recovery that gave them up: { $stores }. If one of them was Offline during the recovery, PD wrongly treated it as empty, and that store has the last voters of the missing Regions
 cause-moves-time-out = PD’s operators time out. Check the disks and the network of the stores that receive the replicas
 cause-tiflash-ahead = The recovery has destroyed a TiFlash learner, and on this release the new leader waits for it. The same recovery would fail again
 cause-members-left = These Regions still have members on the stores that are being looked up: { $regions }. A restart stops the lookups only after those members are removed
@@ -204,10 +225,21 @@ cause-marked-destroyed = { $store } is marked as physically destroyed, but sends
 cause-named-by-recovery = An unsafe recovery has given up { $store }, and PD no longer has the Tombstone that kept it out
 cause-needs-given-up = By PD’s list, these Regions have no healthy majority without those stores, and may need a recovery after the stop: { $regions }
 cause-given-up = { $store } was given up. Never start it again with its old data
+cause-given-up-in-log = { $store } was given up, as { $log } shows. Never start it again with its old data
+cause-only-logged = Only the logs show this recovery, so make sure that they are from this cluster. PD’s log lists the given-up stores after `Failed stores`
+cause-no-heartbeat-since = The files show no heartbeat of these stores ({ $stores }) since the connections began to fail. PD shows a dead store as Up for 20 seconds
+cause-drained = These stores have no replicas left, as is usual for a Down store: { $stores }. They can be started, unless somebody has removed them with `tikv-ctl unsafe-recover`
+cause-epoch-behind = In { $log }, requests for Region { $region } keep having a newer epoch than the store. If PD’s epoch is ahead of the leader’s, PD ignores that leader and cannot move the Region. Compare `pd-ctl region { $region }` with `tikv-ctl raft region -r { $region }`
+cause-pd-works = PD answers in these files, but the store does not reach it
+cause-no-store-joined = A starting store does not reach PD. A new cluster is bootstrapped when its first store reaches PD
 cause-found-no-data = { $log } shows that { $store } was started, and found no data. Another start helps only if its data directory can be brought back
 cause-rule-stops-balancing = PD does not balance the replicas of a Region that lacks one for a rule, so new stores can stay empty
 step-label-or-change-rule = If an existing store is meant for these replicas, give it the rule’s labels with `pd-ctl store label`. If the rule is no longer wanted, change or delete it: in SQL if it comes from a placement policy, and otherwise with `pd-ctl config placement-rules`
 step-read-node-logs = Check the machines of these nodes, and diagnose again with their logs: { $nodes }
+step-save-pd-again = Wait 30 seconds, save the output of pd-ctl again, and diagnose it with these logs, including their times. Stop no other store meanwhile
+step-check-path-to-pd = On the store’s machine or in its Pod, check the PD addresses from the store’s log: whether they are right, resolve in DNS and accept a connection, and whether the TLS settings match
+step-find-stale-process = Find the process that the error comes from: it may have kept the store in a cache. If the store was removed only minutes ago, such errors are normal and should end soon. If it is newer than PD’s files, save those again
+step-find-force-leader = Search the logs of these stores ({ $stores }) for `enter force leader state`. If one has that line, and Regions are still missing six minutes after the recovery, that store has to register again, as the related incident shows
 step-register-stores = Compare `pd-ctl store` with the deployment. Start or restart each store that PD lacks, so that it registers, but none that was given up. Diagnose again two minutes later
 step-reset-policy = First reset the placement policy, with `ALTER TABLE … PLACEMENT POLICY=DEFAULT` or `ALTER RANGE global PLACEMENT POLICY=DEFAULT`. Then scale the compute nodes in, wait until PD has removed their peers, and deploy them again ({ $link })
 step-check-shared-address = Compare the `peer_urls` of the members that share a client URL. If one is gone for good, delete that member by its ID. Otherwise give each its own `advertise-client-urls`
@@ -220,6 +252,8 @@ ends-usually-repair = PD usually begins this repair within minutes, and by defau
 ends-usually-scale-in = A scale-in usually takes minutes to hours: by default, PD adds up to 15 replicas a minute to each TiKV store. These files do not show whether the scale-in is making progress. In ten minutes, save the files again and compare with `--earlier`
 ends-usually-tiflash = Building a TiFlash replica usually takes minutes to hours: by default, PD adds up to 30 Regions a minute to each TiFlash store. These files do not show whether the replica is making progress. In ten minutes, save the files again and compare with `--earlier`
 ends-usually-eviction = Let a running TiUP command finish. TiUP usually removes the scheduler within 15 minutes, once the store has restarted. If no TiUP command is running, remove the scheduler yourself
+ends-usually-start = The store has just started, and its peers usually show as healthy within six minutes. Save the files again then, and check the network only if they are still down
+ends-unknown-if-dead = These files do not show whether the store is still running
 ends-not = It does not end by itself
 ends-with-others = It ends when the other findings are resolved
 ends-unknown = These files do not show whether it ends by itself. Save the files again in ten minutes

@@ -105,7 +105,7 @@ report-tiflash-left = { $left ->
 report-afterwards = After a recovery
 report-check = PD names these tables as affected: { $tables }. Run `ADMIN CHECK TABLE` on each, to check that its rows match its indexes
 report-check-all = Run `ADMIN CHECK TABLE` on each affected table, to check that its rows match its indexes
-report-remove-tombstone = Wait some minutes before `store remove-tombstone`. Right after a recovery, PD does not know all Regions yet, and deletes the records of stores that still have members
+report-remove-tombstone = Run `store remove-tombstone` only when the lost nodes and their data are gone, and wait six minutes after the recovery. Until then, PD lacks the hibernated Regions, and deletes the records of stores that still have members
 report-restart = If PD restarts later and a range of keys has no leader, search PD’s log for `region is stale`. A dead Region from PD’s storage may be hiding a recovered Region. Make sure that no store has a replica of the dead Region, and then delete it from PD
 report-delete-from-storage = In PD 7.3 and later, this command deletes such a Region
 report-delete-from-cache = Before 7.3, PD can delete such a Region only from its cache. Repeat this command after each restart of PD
@@ -168,7 +168,7 @@ warn-majority-in-doubt = PD shows peers of these Regions as down although their 
 warn-no-leader = The files show no leader for { $count ->
     [one] one Region
    *[other] { $count } Regions
-} with a majority on living stores: { $regions }. After a restart, PD learns the leaders from heartbeats. Save the whole output of `pd-ctl region` again in two minutes. If the leaders are still missing, check in TiKV’s logs whether the stores reach each other and PD
+} with a majority on living stores: { $regions }. After a restart, PD learns the leaders from heartbeats. Save the whole output of `pd-ctl region` again in six minutes, when hibernated Regions have reported too. If the leaders are still missing, check in TiKV’s logs whether the stores reach each other and PD
 warn-data-in-doubt = All living TiKV replicas of these Regions are down or pending: { $regions }. These replicas may lack more than the latest writes, or have no data at all. What a recovery does to these Regions was not simulated
 warn-beyond-return = { $regions ->
     [one] One Region stays without a majority even if every store that can be started comes back
@@ -196,9 +196,10 @@ plan-unreadable = { $place }: { $count ->
    *[other] { $count } entries in the list of { $list } are cut off or damaged, the first of them at this position. They are not used
 }
 plan-gaps = { $count ->
-    [one] One range of keys belongs to none of the Regions. More Regions exist than the files list. If the files have PD’s whole output, a leader has not reported yet, so save the Regions again in a few minutes
-   *[other] { $count } ranges of keys belong to none of the Regions. More Regions exist than the files list. If the files have PD’s whole output, a leader has not reported yet, so save the Regions again in a few minutes
+    [one] One range of keys belongs to none of the Regions. More Regions exist than the files list. If the files have PD’s whole output, a leader has not reported yet. A hibernated one takes up to six minutes, so save the Regions again then
+   *[other] { $count } ranges of keys belong to none of the Regions. More Regions exist than the files list. If the files have PD’s whole output, a leader has not reported yet. A hibernated one takes up to six minutes, so save the Regions again then
 }
+plan-stores-may-be-dead = The logs show that stores may have just died, and Regions need them for a majority. `regionscope diagnose` names them. Wait 30 seconds, and save the output of pd-ctl again
 plan-no-ranges = { $count ->
     [one] One Region was given without its keys. It is unknown which table it belongs to, and whether other Regions are missing
    *[other] { $count } Regions were given without their keys. It is unknown which tables they belong to, and whether other Regions are missing

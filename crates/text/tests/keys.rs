@@ -96,7 +96,7 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 43] = [
+const NOT_OURS: [&str; 46] = [
     // What the real tools print and log.
     "tool-output/src/answer/",
     "tool-output/src/log",
@@ -115,7 +115,9 @@ const NOT_OURS: [&str; 43] = [
     "cluster-files/src/read/origin.rs",
     "diagnosis/src/recovery/progress.rs",
     "cluster-files/src/read/log.rs",
+    "cluster-files/src/read/log_details.rs",
     "cluster-files/src/read/log_errors.rs",
+    "cluster-files/src/read/log_unexplained.rs",
     "sim/src/cluster/tiup/steps.rs",
     "sim/src/pd/rule_commands.rs",
     "sim/src/pd/rules.rs",
@@ -132,6 +134,7 @@ const NOT_OURS: [&str; 43] = [
     "sim/src/proto/refusal.rs",
     "sim/src/proto/tiup.rs",
     // The words of a command.
+    "commands/src/abbreviations.rs",
     "commands/src/host.rs",
     "commands/src/waits.rs",
     "scenario/src/file/line_check.rs",

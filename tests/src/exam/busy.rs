@@ -123,7 +123,7 @@ fn harm(run: &Run, finding: &Finding) -> Option<String> {
     }
     let drops_replicas = matches!(
         first.steps[0],
-        PlannedCommand::RemoveTiflashReplicas(_) | PlannedCommand::RemovePeer(..)
+        PlannedCommand::RemoveTiflashReplicas { .. } | PlannedCommand::RemovePeer(..)
     );
     (drops_replicas && cluster.dead_peers().is_empty())
         .then(|| format!("its first step drops replicas, and none is dead (a cut link: {is_cut})"))

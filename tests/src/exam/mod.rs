@@ -161,7 +161,7 @@ pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String
 
     // Only a cure that changes something can be blamed for harm.
     let announced = cures.iter().flat_map(|cure| &cure.gives_up).copied().collect();
-    let is_reset = steps().any(|step| matches!(step, PlannedCommand::RemoveTiflashReplicas(_)));
+    let is_reset = steps().any(|step| matches!(step, PlannedCommand::RemoveTiflashReplicas { .. }));
     if let Some(harm) = before.harm(cluster(run), &announced, is_reset)
         && first_change.is_some()
     {

@@ -1,6 +1,6 @@
 //! An operator takes silent nodes for lost, and follows an irreversible cure. One of the nodes
 //! returns before the cure or between two of its steps, and PD's leader may change, even between
-//! the two samples of a gate.
+//! the two samples of a gate. In a second run of the same cure, a surviving store dies instead.
 
 use std::collections::BTreeSet;
 
@@ -26,6 +26,9 @@ pub const NAMES_STORE: &str = "the gate names the store that has returned";
 
 /// The same for a member of PD.
 pub const NAMES_MEMBER: &str = "the gate names the member of PD that has returned";
+
+/// The promise about the answer of a gate that stops a cure after the death of a survivor.
+pub const NAMES_SURVIVOR: &str = "the gate names the surviving store that has died";
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Node {
@@ -68,6 +71,7 @@ pub fn examine(seed: u64, score: &mut Score) {
 
     let cure = prng.one_of(&cures);
     let surprises = EventsDuringCure::choose(cure, &silent, &mut prng);
+    lose_a_survivor(&case, cure, &mut prng, score);
     let mut harms = Vec::new();
     let refusal = follow(&mut run, cure, &surprises, &mut harms).err();
 
@@ -85,6 +89,48 @@ pub fn examine(seed: u64, score: &mut Score) {
             Node::Member(address) => (NAMES_MEMBER, address.clone()),
         };
         score.count(promise, answer.contains(&words), || format!("{name}: {answer}"));
+    }
+}
+
+/// Stops a store that the cure needs, directly before the gate of one of its irreversible steps. It
+/// is a violation if that gate passes.
+fn lose_a_survivor(case: &Case, cure: &Cure, prng: &mut Prng, score: &mut Score) {
+    // The cures of PD's members need no store.
+    if cure.gives_up.is_empty() {
+        return;
+    }
+    let gated: Vec<usize> =
+        (0..cure.steps.len()).filter(|index| cure.steps[*index].is_irreversible()).collect();
+    let (earlier, later) = cure.steps.split_at(prng.one_of(&gated));
+    let mut run = case.run();
+    if operator::follow(&mut run, earlier).is_err() {
+        return;
+    }
+
+    // An unsafe recovery waits for the reports of TiFlash too.
+    let mut survivors = case.tikv.clone();
+    if matches!(later[0], PlannedCommand::RemoveFailedStores(..)) {
+        survivors.extend(&case.tiflash);
+    }
+    survivors
+        .retain(|id| cluster(&run).store(StoreId(*id)).is_some_and(|store| store.is_running()));
+    // An offline repair has stopped them all.
+    if survivors.is_empty() {
+        return;
+    }
+    let store = prng.one_of(&survivors);
+    type_line(&mut run, &format!("stop store {store}"));
+    operator::sleep(&mut run, prng.one_of(&[1, 15, 300]));
+
+    let name = format!("{}, store {store} dies before {}", case.name, later[0].command());
+    match operator::follow(&mut run, &later[0].gate_steps()) {
+        Ok(()) => score.violations.push(format!("{name}: the gate passes")),
+        // If PD hears no store at all, the gate cannot tell whether the stores are to blame.
+        Err(_) if cluster(&run).stores().all(|store| !store.is_running()) => {}
+        Err(error) => {
+            let is_named = error.to_string().contains(&format!(r#"{{"silent_store":{store}}}"#));
+            score.count(NAMES_SURVIVOR, is_named, || format!("{name}: {error}"));
+        }
     }
 }
 

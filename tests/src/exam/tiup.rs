@@ -66,8 +66,12 @@ pub fn examine(seed: u64, score: &mut Score) {
     let is_sound = truth::faults(cluster(&run)).is_empty() && case.unstarted_members() == 0;
     let name = || format!("{}: {command}: {}", case.name, verdict.reasons[0].text);
     match truth::run_to_end(&mut run, &command) {
-        Some(failure) if is_safe => score.violations.push(format!("{}, but {failure}", name())),
-        Some(_) => score.count(FAILS, true, name),
+        Some(failure) => {
+            score.count(FAILS, !is_safe, name);
+            if is_safe {
+                score.violations.push(format!("{}, but {failure}", name()));
+            }
+        }
         None if is_sound && ROUTINE_COMMANDS.contains(&command.as_str()) => {
             score.count(ROUTINE, is_safe, name)
         }

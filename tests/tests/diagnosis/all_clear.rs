@@ -170,7 +170,10 @@ fn only_a_fresh_line_about_a_full_disk_is_a_fault() {
 #[test]
 fn a_silent_store_is_shown_with_the_last_error_of_its_log() {
     let log = line("ERROR", "a.cpp", "earlier") + &line("ERROR", "a.cpp", "invalid flag");
-    let after = |fault| Situation::after(FIVE, fault).without_logs().with("a.log", &log).printed();
+    let after = |fault| {
+        let situation = Situation::after(FIVE, fault).without_logs().with("a.log", &log);
+        situation.finding(Code::StoreDown).evidence.concat()
+    };
 
     let tiflash = after("stop store 6; wait 1m");
     assert!(tiflash.contains("invalid flag") && !tiflash.contains("\"earlier"), "{tiflash}");
@@ -361,7 +364,7 @@ fn a_stop_has_to_leave_a_tidb_server() {
     with_second("Down")
         .answers("restart host tikv-1", Unknown, "None of the TiDB servers")
         .answers("restart host tikv-2", Safe, "keeps a majority")
-        .answers("tiup cluster reload prod", Unknown, "no node is known to run: b");
+        .answers("tiup cluster reload prod", Unknown, "no node is known to run on them: b");
 }
 
 #[test]

@@ -112,7 +112,7 @@ fn usual_spellings_get_an_answer() {
 fn a_command_that_changes_nothing_is_safe_beside_a_fault() {
     let replicas = |count| format!("ALTER TABLE shop.orders SET TIFLASH REPLICA {count}");
     Situation::after(FIVE, "stop store 1; wait 1m")
-        .answers("tiup cluster reload prod --skip-restart", Unknown, "known to run: tikv-1")
+        .answers("tiup cluster reload prod --skip-restart", Unknown, "known to run on them: tikv-1")
         .answers("tiup cluster patch prod a.tar.gz -R tiflash --offline", Safe, "restarts nothing")
         .answers(&replicas(2), Safe, "changes nothing")
         .answers(&replicas(1), Unsafe, "store 1");
@@ -255,9 +255,9 @@ fn a_command_that_tiup_refuses_or_abandons_is_not_safe() {
         (deleted, "reload prod", Unsafe, "is a Tombstone"),
         (deleted, "upgrade prod v8.5.8", Unsafe, "is a Tombstone"),
         (deleted, "scale-in prod -N tikv-5:20160", Unknown, "fails without `--force`"),
-        (cut, "reload prod -R tiflash", Unknown, "known to run: tikv-5"),
-        (cut, "restart prod -N tikv-5:20160", Unknown, "known to run: tikv-5"),
-        (cut, "scale-in prod -N tikv-4:20160", Unknown, "known to run: tikv-5"),
+        (cut, "reload prod -R tiflash", Unknown, "known to run on them: tikv-5"),
+        (cut, "restart prod -N tikv-5:20160", Unknown, "known to run on them: tikv-5"),
+        (cut, "scale-in prod -N tikv-4:20160", Unknown, "known to run on them: tikv-5"),
         (removed, "scale-in prod -N tikv-5:20160", Unsafe, "no node with the ID"),
         (erased, "prune prod", Unknown, "finds no store"),
     ] {
@@ -330,4 +330,16 @@ fn a_role_that_the_database_needs_is_not_monitoring() {
     );
     with("tso", "Up|P", "Down").answers(reload, Unsafe, "timestamps");
     assert!(with("tso", "Down", "Down").finding(Code::NodeDown).causes[0].contains("timestamps"));
+}
+
+#[test]
+fn a_dead_store_is_not_removed_while_pd_knows_no_other_leader_of_its_regions() {
+    let setup = "store 1,2,3,4 tikv\nregion 10 keys .. leader 1 voters 1 2 3";
+    let earlier = Situation::after(setup, "wait 1s").files;
+    let (name, regions) =
+        earlier.iter().find(|(name, _)| name == "region.json").expect("it is saved");
+
+    let stuck = Situation::after(setup, "stop store 1; wait 40m").without(name).with(name, regions);
+
+    stuck.answers("tiup cluster scale-in prod -N tikv-1:20160 --force", Unknown, "living leader");
 }

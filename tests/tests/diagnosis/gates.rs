@@ -160,7 +160,8 @@ fn the_report_folds_an_irreversible_cure_and_the_other_outputs_keep_it() {
     let input = operator::read(&situation.files);
     let report = exam::report(&input);
     let text = situation.printed();
-    assert!(text.contains("are lost. To see the steps, add `--cure no-majority:2`"), "{text}");
+    assert!(text.contains("writes that exist only on them are lost"), "{text}");
+    assert!(text.contains(". To see the steps, add `--cure no-majority:2`"), "{text}");
     assert_eq!(text.matches("`jq`").count(), 1, "{text}");
 
     let joined = |lines: Vec<lines::Line>| lines.iter().map(ToString::to_string).collect();
@@ -290,5 +291,63 @@ fn a_tombstone_that_the_files_lack_is_not_erased() {
     for (known, passes) in [(4, true), (9, false)] {
         let gate = Gate::for_tombstones(&files, &[StoreId(known)]);
         assert_eq!(operator::follow(&mut run, &gate.steps()).is_ok(), passes);
+    }
+}
+
+#[test]
+fn a_store_that_has_registered_again_has_returned() {
+    let started_at = |second: u64, heartbeat: u64| {
+        let mut stores = sample([900, heartbeat]);
+        stores["stores"][0]["store"]["start_timestamp"] = json!(second);
+        stores
+    };
+    // The store has crashed once more between its last heartbeat and the files.
+    let files = operator::read(&[("store.json".to_owned(), started_at(950, 1_000).to_string())]);
+    let gate = Gate::for_stores(&files, &[StoreId(1)]);
+
+    for (start, expected) in [(950, "true"), (2_010, STORE_1)] {
+        let samples = json!([started_at(950, 2_000), started_at(start, 2_020)]);
+        assert_eq!(answer(&gate, &samples), expected);
+    }
+}
+
+#[test]
+fn a_script_stops_only_for_the_survivors_that_its_cure_needs() {
+    for (lost, dying, is_needed) in
+        [("1,2", 4, true), ("1,2", 6, true), ("1", 4, true), ("1", 6, false), ("7", 6, true)]
+    {
+        let mut run = Situation::after(FIVE, &format!("stop store {lost}; wait 1m")).run;
+        let script = filled_in(&exam::diagnose(&mut run).1[0].cures[1]);
+        type_all(&mut run, &format!("stop store {dying}; wait 1s"));
+
+        let ended = run_script(&script, &mut run, 1, |_, output| !output.contains("\n2. "));
+
+        let reason = format!("no longer report to PD:\n{{\"silent_store\":{dying}}}");
+        assert_eq!(ended.output.contains(&reason), is_needed, "{}", ended.output);
+        assert_eq!(ended.output.contains("Stopped in step 1."), is_needed, "{}", ended.output);
+    }
+}
+
+#[test]
+fn a_survivor_may_finish_its_scale_in_before_the_gate() {
+    let mut situation = Situation::after(FIVE, "stop store 7; wait 1m; pd-ctl store delete 5");
+    let gate = Gate::for_stores(&operator::read(&situation.files), &[StoreId(7)]);
+
+    type_all(&mut situation.run, "wait until store 5 is Tombstone for at most 20m; stop store 5");
+
+    assert_eq!(operator::follow(&mut situation.run, &gate.steps()), Ok(()));
+}
+
+#[test]
+fn the_name_of_a_pod_tells_the_version_of_its_operator() {
+    for (pod, is_deleted_with_pd_ctl) in [("db-tikv-0", true), ("db-tikv-x7k2q1", false)] {
+        let address = format!("{pod}.db-tikv-peer.ns.svc.cluster.local:20160");
+        let cluster = format!("store 1 tikv address {address}; store 2,3,4 tikv; table db.t");
+        let mut run = after(&cluster, Release::V8_5_8, "stop store 1; wait 40s");
+
+        let steps = cure_if_lost(&mut run, Code::StoreDown);
+
+        let deletes = steps.iter().any(|step| step.command() == "pd-ctl store delete 1");
+        assert_eq!(deletes, is_deleted_with_pd_ctl, "{pod}");
     }
 }

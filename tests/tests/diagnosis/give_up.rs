@@ -310,7 +310,10 @@ fn a_pod_is_replaced_only_after_its_store_is_a_tombstone() {
         wait 40s";
     let steps = cure_if_lost(&mut after(cluster, Release::V8_5_8, loss), Code::StoreDown);
     assert_in_order(&steps, &[r#"== "Tombstone""#, "no other store", "replace these Pods"]);
-    assert_in_order(&steps, &["with their old volumes", "Until then PD replaces no replicas"]);
+    assert_in_order(
+        &steps,
+        &["with their old volumes", "Until then, PD adds and removes no replicas"],
+    );
     assert_eq!(steps[2].tool(), StepTool::Manual);
 }
 
@@ -367,8 +370,8 @@ fn a_step_reaches_the_simulation_as_it_is_printed_or_says_why_not() {
         },
         PlannedCommand::DeleteStore(store, gate()),
         PlannedCommand::DestroyStore { store, api: api(), gate: gate() },
-        PlannedCommand::RemoveFailedStores(vec![store], gate()),
-        PlannedCommand::AutoDetect(gate()),
+        PlannedCommand::RemoveFailedStores(vec![store], gate(), Default::default()),
+        PlannedCommand::AutoDetect(gate(), Default::default()),
         PlannedCommand::DeleteMember(7, Gate::for_unstarted_member(7)),
         PlannedCommand::delete_tiflash_rule(&snapshot, TableId(45)),
         PlannedCommand::ForgetRegion { region, from_storage: true, api: api() },
@@ -377,7 +380,7 @@ fn a_step_reaches_the_simulation_as_it_is_printed_or_says_why_not() {
         PlannedCommand::RemoveEvictLeader(Some(store)),
         PlannedCommand::RemoveEvictLeader(None),
         PlannedCommand::SetConfig(SchedulingSetting::RegionLimit),
-        PlannedCommand::RemoveTiflashReplicas("db.t".to_owned()),
+        PlannedCommand::RemoveTiflashReplicas { table: "db.t".to_owned(), drops_working: false },
         PlannedCommand::RepairOffline {
             store,
             failed: vec![StoreId(2)],
@@ -412,7 +415,10 @@ fn a_step_reaches_the_simulation_as_it_is_printed_or_says_why_not() {
         Ok(Translation::Blocked(NotSimulated::Manual))
     );
     assert_eq!(
-        translate(PlannedCommand::RemoveTiflashReplicas("db.other".to_owned())),
+        translate(PlannedCommand::RemoveTiflashReplicas {
+            table: "db.other".to_owned(),
+            drops_working: false
+        }),
         Err(TranslationError::UnknownTable("db.other".to_owned()))
     );
 }

@@ -56,6 +56,16 @@ fn a_common_error_is_explained_and_gets_the_one_file_to_save() {
             "a member on store 44, of which PD has no record",
             "> region.json",
         ),
+        (
+            r#"Failed to delete store 4: [400] "[PD:core:ErrStoresNotEnough]"#,
+            "Add stores",
+            "> store.json",
+        ),
+        (
+            log("WARN", "store.rs", r#"["store not match, ignore it"]"#).as_str(),
+            "meant for another",
+            "> store.json",
+        ),
         ("ERROR 9005 (HY000): Region is unavailable", "error 9005", "> region.json"),
         ("ERROR 9012 (HY000): TiFlash server timeout", "catching up", "> tiflash-tail.log"),
     ] {

@@ -104,7 +104,9 @@ const RECORDS_LOST: [&str; 12] = [
 #[test]
 fn stores_without_a_record_are_detected() {
     let mut run = after(CLUSTER, Release::V8_5_7, &RECORDS_LOST);
-    let gate = Gate::for_stores(&snapshot(&mut run), &[1, 2].map(StoreId));
+    let before = snapshot(&mut run);
+    let gate =
+        Gate::for_stores(&before, &[1, 2].map(StoreId)).also_needing(&before, &[StoreId(70)]);
     let steps = recover(&mut run);
     assert_eq!(
         steps,
@@ -112,7 +114,7 @@ fn stores_without_a_record_are_detected() {
             gate.steps().remove(0),
             DeployTask::FindLost.into_step(&Snapshot::default()),
             PlannedCommand::ShowOperators,
-            PlannedCommand::AutoDetect(gate),
+            PlannedCommand::AutoDetect(gate, Default::default()),
             PlannedCommand::AwaitRecovery(ShowWords::Capitals),
             DeployTask::CheckTopology.into_step(&Snapshot::default()),
         ]
@@ -127,9 +129,11 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
     let steps = recover(&mut run);
     let listed = [4, 5].map(StoreId).to_vec();
     let lost = [1, 2, 4, 5].map(StoreId);
-    let gate = Gate::for_stores(&before, &lost);
-    let node_gate = Gate::for_nodes(&before, &lost, &listed, &[]);
-    let named = PlannedCommand::RemoveFailedStores(listed.clone(), gate.clone());
+    let gate = Gate::for_stores(&before, &lost).also_needing(&before, &[StoreId(70)]);
+    let node_gate =
+        Gate::for_nodes(&before, &lost, &listed, &[]).also_needing(&before, &[StoreId(70)]);
+    let named =
+        PlannedCommand::RemoveFailedStores(listed.clone(), gate.clone(), Default::default());
 
     assert_eq!(steps[..2], node_gate.steps());
     assert_eq!(
@@ -141,7 +145,7 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
             PlannedCommand::ShowOperators,
             named,
             PlannedCommand::AwaitRecovery(ShowWords::Capitals),
-            PlannedCommand::AutoDetect(gate),
+            PlannedCommand::AutoDetect(gate, Default::default()),
             PlannedCommand::AwaitRecovery(ShowWords::Capitals),
             DeployTask::Remove { stores: listed, members: Vec::new(), gate: node_gate }
                 .into_step(&before),
@@ -177,6 +181,7 @@ region 30 after test.t leader 3 voters 3 4 5";
             table: "test.t".to_owned(),
             count: 1,
             before: 2,
+            drops_working: false,
             labels: Vec::new(),
         };
         assert!(steps.contains(&set), "{steps:?}");

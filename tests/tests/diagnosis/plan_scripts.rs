@@ -40,7 +40,7 @@ const KINDS: &str = "AddLearner AddressesUnused AllRegions AutoDetect AwaitRecov
     Removed RepairOffline Repaired ResignLeader Restart RestartAll RetainVolumes SaveOutput \
     ScaleOut ScaleOutPd SetConfig SetTiflashReplica ShowOperators Start StartPd Stop StopLost \
     StopTiflash TiflashReady Tombstone Up UpCount Upgrade Majority MembersDown MemberUnstarted \
-    SeeMemberCures SeeStoreCures Silent NoOtherTombstones";
+    SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling";
 
 /// A block of the file.
 struct Case(String);
@@ -218,6 +218,7 @@ fn no_placeholder_reaches_a_cluster() {
         table: table.to_owned(),
         count: 1,
         before: 1,
+        drops_working: false,
         labels: vec![label.to_owned()],
     };
     let start = DeployTask::Start(vec![StoreId(4)]).into_step(&Default::default());

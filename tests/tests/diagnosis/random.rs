@@ -90,7 +90,9 @@ fn no_cure_hits_a_node_that_has_returned() {
 
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
-    for promise in [returns::PASSES, returns::NAMES_STORE, returns::NAMES_MEMBER] {
+    for promise in
+        [returns::PASSES, returns::NAMES_STORE, returns::NAMES_MEMBER, returns::NAMES_SURVIVOR]
+    {
         assert!(count < TROUBLED_SEEDS || score.percent(promise) == 100, "{promise}\n{score}");
     }
 }

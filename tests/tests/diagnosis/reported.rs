@@ -199,6 +199,7 @@ fn a_store_with_an_erased_disk_is_deleted() {
           AddressesUnused(["10.0.1.1:20160", "10.0.1.6:20160"])
           Disable([StoreId(1), StoreId(6)])
           StopLost([StoreId(1), StoreId(6)])
+          Check(Scheduling)
           Silent([StoreId(1), StoreId(6)])
           pd-ctl store delete 1
           pd-ctl store delete 6
@@ -214,6 +215,7 @@ fn a_store_with_an_erased_disk_is_deleted() {
           AddressesUnused(["10.0.1.6:20160"])
           Disable([StoreId(6)])
           StopLost([StoreId(6)])
+          Check(Scheduling)
           Silent([StoreId(6)])
           pd-ctl store delete 6
           Await(Tombstone(StoreId(6)))

@@ -23,7 +23,8 @@ use super::source::ByteSource;
 use super::table::{self, TableParser};
 use super::tikv_ctl::{self, RaftLogDump};
 use super::tiup::{self, DisplayedNode};
-use super::{Reader, pd, rules, settings};
+use super::{Reader, log_errors, pd, rules, settings};
+use crate::errors::KnownError;
 use crate::problem::{ContentKind, DamageCause, ExportFault, FileLine, ListKind};
 use crate::topology::DisplayScope;
 use crate::{Problem, RecoveryStage};
@@ -199,7 +200,7 @@ impl<'a> FileParser<'a> {
                 LineKind::Other(kind @ (ContentKind::TikvLog | ContentKind::PdLog)) => {
                     let text = source.take_line();
                     self.logs.track_source(&text);
-                    if !self.logs.current().handle_line(kind, &text) {
+                    if !self.logs.current().handle_line(kind, &text, self.name) {
                         self.note_unused(kind);
                     }
                 }
@@ -305,12 +306,14 @@ impl<'a> FileParser<'a> {
         } else if let Some(parsed) = settings::parse_no_evict_leader(text, &self.origin) {
             self.reader.settings.add(parsed);
             self.is_used = true;
-        } else if self.logs.current().handle_other_line(kind, text, self.name) {
+        } else if self.handle_tool_panic(text)
+            || self.logs.current().handle_line(kind, text, self.name)
+        {
             self.origin.end_answer();
             self.is_used = true;
         } else {
             // The line has no data, but may be the command of the next answer.
-            self.has_error |= kind != ContentKind::Log && line::is_error(text);
+            self.has_error |= kind != ContentKind::Log && line::is_tool_error(text);
             self.has_missing_feature |= line::is_missing_feature(text);
             if origin::is_command(text) {
                 self.end_table(table, None, line);
@@ -318,6 +321,20 @@ impl<'a> FileParser<'a> {
             self.origin.handle_line(text);
             self.note_unused(kind);
         }
+    }
+
+    /// Records the panic of a tool as that tool's error, since no node has crashed. Returns whether
+    /// the line begins such a panic.
+    fn handle_tool_panic(&mut self, text: &str) -> bool {
+        if !log_errors::begins_panic(text) || self.name.ends_with("_stderr.log") {
+            return false;
+        }
+        // A tool that has printed an error has ended.
+        let follows_tool = !self.has_error
+            && self.origin.command_contains_any(&["tikv-ctl", "pd-ctl", "tiup ctl"]);
+        let Some(error) = KnownError::from_panic(text, follows_tool) else { return false };
+        self.logs.current().add_without_quote(error.message(), None);
+        true
     }
 
     /// Follows the command, the header and the footer of `tiup cluster display`.
@@ -468,7 +485,7 @@ impl<'a> FileParser<'a> {
         reader.snapshot.problems.extend(problems);
         reader.snapshot.has_tiflash_replicas |= has_replicas;
         reader.snapshot.has_all_rules |= has_rules;
-        logs.finish(name, &mut reader.snapshot);
+        reader.logs.extend(logs.finish(name));
         reader.recoveries.push(self.recovery);
         if !dump.logs.is_empty() {
             reader.dumps.push((name.to_owned(), dump));

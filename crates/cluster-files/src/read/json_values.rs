@@ -124,8 +124,15 @@ impl FileParser<'_> {
     /// Handles an answer that no field identified: settings, an empty list that its command
     /// explains, or a known error. Anything else is counted as unused.
     fn handle_other_answer(&mut self, value: Value<'_>) -> bool {
+        let unchecked = settings::unchecked_setting(value);
+        if let Some(subject) = unchecked {
+            self.logs.current().add_without_quote(subject.message(), None);
+        }
         if let Some(parsed) = settings::parse_settings(value, &self.origin) {
             self.reader.settings.add(parsed);
+            return true;
+        }
+        if unchecked.is_some() {
             return true;
         }
 
@@ -151,7 +158,7 @@ impl FileParser<'_> {
             None => value.string().and_then(|text| KnownError::find_in_line(&text)),
         };
         if let Some(known) = known {
-            self.logs.current().add_without_subject(known.message(), None);
+            self.logs.current().add_without_quote(known.message(), None);
             return true;
         }
 
@@ -464,6 +471,8 @@ impl FileParser<'_> {
         snapshot.has_tiflash_replicas |= end.has_tiflash_replicas;
         snapshot.has_all_rules |= end.has_all_rules;
         snapshot.logs_read += end.logs_read as usize;
+        snapshot.pd_or_tidb_logs += end.pd_or_tidb_logs as usize;
+        snapshot.other_logs_read += end.other_logs_read as usize;
         snapshot.quiet_logs += end.quiet_logs as usize;
         snapshot.pd_utc_offset_s = snapshot.pd_utc_offset_s.max(end.pd_utc_offset_s);
         snapshot.shows_pd_leader |= end.shows_pd_leader;

@@ -2,6 +2,7 @@
 
 use super::ContentKind;
 use super::log_errors::{begins_panic, is_fatal};
+use super::log_line::{LogLine, find_bare_level};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LineKind {
@@ -95,6 +96,7 @@ fn log_kind(text: &str) -> Option<ContentKind> {
         return Some(ContentKind::Log);
     }
 
+    let text = split_pod_prefix(text).map_or(text, |(_, rest)| rest);
     // Kubernetes wraps each line in JSON, and `log.format = "json"` makes each an object.
     let is_log_object = ["{\"log\"", "{\"level\"", "{\"time\"", "{\"ts\""]
         .iter()
@@ -105,7 +107,9 @@ fn log_kind(text: &str) -> Option<ContentKind> {
     }
     let has_caller = is_log_object && text.contains("\"caller");
     let levels = ["[DEBUG]", "[INFO]", "[WARN]", "[ERROR]", "[FATAL]", "[PANIC]"];
-    let has_level = levels.iter().any(|level| text.contains(level)) || is_fatal(text);
+    let has_level = levels.iter().any(|level| text.contains(level))
+        || find_bare_level(text).is_some()
+        || is_fatal(&LogLine::parse(text));
     if !has_caller && !has_level && !starts_with_date(text) {
         return None;
     }
@@ -153,7 +157,7 @@ pub(super) fn is_missing_feature(line: &str) -> bool {
 }
 
 /// Whether a line is an error message of a tool. A missing feature counts as an answer instead.
-pub(super) fn is_error(line: &str) -> bool {
+pub(super) fn is_tool_error(line: &str) -> bool {
     let line = line.trim_start();
     // `[5` begins PD's HTTP errors, such as `[500]`.
     let prefixes = ["Failed", "Error", "ERROR ", "curl: (", "[5"];

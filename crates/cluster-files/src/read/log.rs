@@ -3,20 +3,24 @@
 //! A message is *active* until a later line shows that its cause has ended. Its *subject* is the
 //! store, Region or table that it is about, and its *kind* is the same message with a placeholder
 //! such as `ANY_STORE` as the subject. A *lookup hint* is a line that accompanies a failed lookup
-//! of a store's address. Handlers that return `Option<()>` stop with `None` at a line that lacks an
-//! expected part.
+//! of a store's address. Handlers that return `Option<()>` return `None` for a line that they do
+//! not know, or that lacks an expected part.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::civil::{DateTime, date};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
-use super::line::split_pod_prefix;
+use super::log_counts::MatchingLines;
+use super::log_details::{
+    demoted_stores, failed_stores, fatal_cause, leading_number, lookup_failure, number_field,
+    pd_member_address, start_refusal, unknown_store, writing_engine,
+};
 use super::log_errors::{self, is_crash_trace, is_fatal};
+use super::log_line::{LogLevel, LogLine};
+use super::log_unexplained::UnexplainedErrors;
 use super::{ContentKind, to_printable};
 use crate::errors::{KnownError, separate_store_zero};
-use crate::topology::url_address;
 use crate::{LastError, LogMatch, LogMessage};
 
 // The subjects in a message's kind. No real store, Region or table has the ID 0.
@@ -25,7 +29,7 @@ const ANY_REGION: RegionId = RegionId(0);
 const ANY_TABLE: TableId = TableId(0);
 
 /// How many stores, Regions or tables are kept for each kind of message in one file.
-const MAX_SUBJECTS: usize = 1_000;
+pub(super) const MAX_SUBJECTS: usize = 1_000;
 
 /// How many details are kept for one message.
 const MAX_DETAILS: usize = 10;
@@ -39,8 +43,20 @@ const SAME_FAILURE_MS: u64 = 1_000;
 /// The messages that are active at the current line of one log.
 #[derive(Default)]
 pub(super) struct LogScanner {
-    /// Whether a line in one of the two formats was read.
-    pub(super) is_read: bool,
+    /// Whether a line of TiKV, PD or TiDB was read.
+    pub(super) has_database_line: bool,
+    pub(super) has_tikv_line: bool,
+    /// Whether a line of another program's log was read, such as TiFlash's.
+    has_other_log_line: bool,
+    /// Whether an entry of TiDB's slow query log has begun and not ended.
+    is_in_slow_query: bool,
+    pub(super) unexplained: UnexplainedErrors,
+    /// The failed stores of the last unsafe recovery in PD's log.
+    failed_stores: Vec<StoreId>,
+    /// The time of the last line with a level, if the lines after it may continue its message.
+    continued_line_ms: Option<u64>,
+    /// The time of the last start, if that was successful.
+    pub(super) started_ms: Option<u64>,
     /// Whether a message was left out, because its kind had [`MAX_SUBJECTS`] subjects already.
     pub(super) has_overflowed: bool,
     /// Grouped by kind, so that a flood of one kind cannot push out another.
@@ -52,32 +68,13 @@ pub(super) struct LogScanner {
     /// line, and leave it out there.
     start_refusal: Option<LogMessage>,
     /// The time of the last line that had one.
-    end_ms: Option<u64>,
+    pub(super) end_ms: Option<u64>,
     /// The current line, if the messages that it adds are to quote it.
     quote: Option<String>,
     /// The last error of a store since its last successful start.
     last_error: Option<(Engine, String)>,
     /// Whether an active `Fatal` is of PD or TiDB, so that the start of a store does not clear it.
     has_pd_or_tidb_fatal: bool,
-}
-
-/// A summary of the lines with one message.
-#[derive(Default)]
-struct MatchingLines {
-    count: u64,
-    last_ms: Option<u64>,
-    details: BTreeSet<String>,
-    quote: Option<String>,
-}
-
-impl MatchingLines {
-    fn add(&mut self, time_ms: Option<u64>, quote: Option<&String>) {
-        if let Some(quote) = quote {
-            self.quote = Some(quote.clone());
-        }
-        self.count += 1;
-        self.last_ms = time_ms.or(self.last_ms);
-    }
 }
 
 /// The messages about a failed lookup of a store's address.
@@ -100,22 +97,82 @@ const FAILED_STARTS: [LogMessage; 11] = [
 ];
 
 impl LogScanner {
-    /// Handles a log line of TiKV, PD or TiDB. Returns whether it is in a known log format.
-    pub(super) fn handle_line(&mut self, kind: ContentKind, line: &str) -> bool {
-        let has_fault = self.handle_general_faults(kind, line);
-        let Some(message) = message_text(line) else {
-            self.is_read |= has_fault;
-            return has_fault;
-        };
-        let time_ms = parse_time_ms(line);
-        self.is_read = true;
-        self.advance_time(time_ms);
-        if kind == ContentKind::TikvLog {
-            self.handle_tikv_message(message, line, time_ms);
-        } else {
-            self.handle_pd_or_tidb_message(message, line, time_ms);
+    /// Handles a line that is neither JSON data nor a table row: one of a log, of a program's
+    /// standard error, or of a tool. Returns whether the line was understood.
+    pub(super) fn handle_line(&mut self, kind: ContentKind, text: &str, file: &str) -> bool {
+        let line = LogLine::parse(text);
+        if self.track_slow_query(&line) {
+            return true;
         }
-        true
+        self.advance_time(line.time_ms);
+        self.quote = None;
+        if line.level.is_some() {
+            let may_continue = is_fatal(&line) || !text.trim_end().ends_with([']', '}']);
+            self.continued_line_ms = line.time_ms.filter(|_| may_continue);
+        }
+        if line.message_and_fields().is_some_and(|message| message.starts_with("Welcome to ")) {
+            self.started_ms = None;
+        }
+
+        let is_tikv_pd_or_tidb = matches!(kind, ContentKind::TikvLog | ContentKind::PdLog);
+        let has_log_format = is_tikv_pd_or_tidb || kind == ContentKind::Log;
+        // A program's standard error has no log format.
+        let is_in_log = has_log_format || self.end_ms.is_some() || file.ends_with(".log");
+        let has_fault = is_in_log && self.handle_general_faults(kind, &line);
+        let is_trace = self.handle_crash_trace(&line);
+        let is_known = self.handle_message(kind, &line).is_some() || has_fault || is_trace;
+
+        let is_error = is_in_log && log_errors::is_error(&line);
+        if is_error && !is_known {
+            self.unexplained.add(&line);
+        }
+        let is_log_line = is_error || has_fault || is_trace || line.message_and_fields().is_some();
+        self.has_database_line |= is_log_line && is_tikv_pd_or_tidb;
+        self.has_tikv_line |= is_log_line && kind == ContentKind::TikvLog;
+        self.has_other_log_line |= is_log_line && !is_tikv_pd_or_tidb;
+        is_known || is_log_line
+    }
+
+    /// Follows the entries of TiDB's slow query log. Returns whether the line belongs to a
+    /// statement, and so is a user's text.
+    fn track_slow_query(&mut self, line: &LogLine<'_>) -> bool {
+        if line.text.starts_with("# Query_time:") {
+            self.is_in_slow_query = true;
+            return false;
+        }
+        // In a paste, another log may follow an entry that was cut.
+        if line.text.starts_with(['[', '{']) && line.time_ms.is_some() {
+            self.is_in_slow_query = false;
+        }
+        let was_in_entry = self.is_in_slow_query;
+        // An entry ends with its statement, which may follow a `use`.
+        if line.text.trim_end().ends_with(';') && !line.text.starts_with('#') {
+            self.is_in_slow_query &= line.text.starts_with("use ");
+        }
+        was_in_entry
+    }
+
+    /// Passes a line to the handler for its program.
+    fn handle_message(&mut self, kind: ContentKind, line: &LogLine<'_>) -> Option<()> {
+        if kind == ContentKind::TikvLog {
+            self.handle_tikv_message(line)
+        } else if kind == ContentKind::PdLog {
+            self.handle_pd_or_tidb_message(line)
+        } else if kind == ContentKind::Log {
+            self.handle_tiflash_message(line.message_and_fields()?, line.time_ms)
+        } else {
+            self.add_known_error(line)
+        }
+    }
+
+    fn add_known_error(&mut self, line: &LogLine<'_>) -> Option<()> {
+        self.add_without_quote(KnownError::find_in_line(&line.text)?.message(), line.time_ms);
+        Some(())
+    }
+
+    pub(super) fn add_without_quote(&mut self, message: LogMessage, time_ms: Option<u64>) {
+        self.quote = None;
+        self.add_without_subject(message, time_ms);
     }
 
     /// Notes the time of a line. An earlier line about a full disk that had no time of its own is
@@ -133,76 +190,50 @@ impl LogScanner {
 
     /// Records what counts in any log, whatever the message: a fatal error, a full disk, and a
     /// store's last error. Returns whether the line shows one of the first two.
-    fn handle_general_faults(&mut self, kind: ContentKind, line: &str) -> bool {
+    fn handle_general_faults(&mut self, kind: ContentKind, line: &LogLine<'_>) -> bool {
         let is_fatal = is_fatal(line);
-        let has_no_space = log_errors::reports_no_space(line);
-        self.quote = (is_fatal || has_no_space).then(|| log_errors::quote(line));
+        let has_no_space = log_errors::reports_no_space(&line.text);
+        self.quote = (is_fatal || has_no_space).then(|| line.quote());
 
-        let engine = writing_engine(kind, line);
+        let engine = writing_engine(kind, &line.text);
         if let Some(engine) = engine
-            && (is_fatal || log_errors::is_error(line))
-            && message_text(line).is_some()
+            && line.level >= Some(LogLevel::Error)
+            && line.message_and_fields().is_some()
         {
-            self.last_error = Some((engine, log_errors::quote(line)));
+            self.last_error = Some((engine, line.quote()));
         }
         if has_no_space {
-            // A line without a time must not seem as old as the previous one.
-            if let Some(lines) = self.no_space_lines() {
-                lines.last_ms = None;
-            }
-            self.add_without_subject(LogMessage::NoSpaceLeft, parse_time_ms(line));
+            self.add_without_subject(LogMessage::NoSpaceLeft, line.time_ms);
         }
         if is_fatal && engine.is_some() {
             self.active.remove(&LogMessage::Starting);
-            self.add_fatal(line, parse_time_ms(line));
+            self.add_fatal(&line.text, line.time_ms);
         } else if is_fatal {
-            self.has_pd_or_tidb_fatal |= !log_errors::may_be_of_store(line);
-            self.add_without_subject(LogMessage::Fatal, parse_time_ms(line));
+            self.has_pd_or_tidb_fatal |= !log_errors::may_be_of_store(&line.text);
+            self.add_without_subject(LogMessage::Fatal, line.time_ms);
         }
         is_fatal || has_no_space
     }
 
-    /// Handles a line of TiFlash's own log, or a line outside any log, which may be a tool's error.
-    /// Returns whether the line was recognised.
-    pub(super) fn handle_other_line(&mut self, kind: ContentKind, line: &str, file: &str) -> bool {
-        self.quote = None;
-        // A program's standard error has no log format.
-        let is_in_log = kind == ContentKind::Log || self.end_ms.is_some() || file.ends_with(".log");
-        let has_fault = is_in_log && self.handle_general_faults(kind, line);
-        if has_fault || is_crash_trace(line) {
-            let time_ms = parse_time_ms(line);
-            self.advance_time(time_ms);
-            self.handle_crash_trace(line, time_ms);
-            return true;
-        }
-        // Outside a log, only the known errors of tools are of interest.
-        if kind != ContentKind::Log {
-            let Some(error) = KnownError::find_in_line(line) else { return false };
-            self.add_without_subject(error.message(), None);
-            return true;
-        }
-
-        let Some(message) = message_text(line) else { return false };
-        let time_ms = parse_time_ms(line);
-        self.advance_time(time_ms);
-        self.handle_tiflash_message(message, time_ms).is_some()
-    }
-
-    /// Counts a line of a stack trace as a crash. A fatal line says more, so it stays the quote.
-    fn handle_crash_trace(&mut self, line: &str, time_ms: Option<u64>) {
-        if !is_crash_trace(line) || is_fatal(line) {
-            return;
+    /// Counts a line of a stack trace as a crash, and returns whether it is one. A fatal line says
+    /// more, so it stays the quote.
+    fn handle_crash_trace(&mut self, line: &LogLine<'_>) -> bool {
+        if !is_crash_trace(&line.text) || is_fatal(line) {
+            return false;
         }
         if !self.active.contains_key(&LogMessage::Panic) {
-            self.quote = Some(log_errors::quote(line));
+            self.quote = Some(line.quote());
         }
-        self.add_without_subject(LogMessage::Panic, time_ms);
+        // A trace that spans several lines has its time only in the first.
+        self.add_without_subject(LogMessage::Panic, line.time_ms.or(self.continued_line_ms));
+        true
     }
 
     /// Records that a TiFlash learner is behind if a read waits for many entries, or times out.
     /// A completed start clears an earlier crash. Returns `None` for any other message.
     /// TiFlash: `Region::waitIndex`, `Server::main`.
     fn handle_tiflash_message(&mut self, message: &str, time_ms: Option<u64>) -> Option<()> {
+        // This matches `Start` and `start`.
         if message.contains("tart to wait for terminal signal") {
             self.clear_on_successful_start();
             return Some(());
@@ -223,14 +254,10 @@ impl LogScanner {
         Some(())
     }
 
-    /// Records or clears the message that a line of TiKV stands for. `message` is the part of
-    /// `line` from the message text on.
-    fn handle_tikv_message(
-        &mut self,
-        message: &str,
-        line: &str,
-        time_ms: Option<u64>,
-    ) -> Option<()> {
+    /// Records or clears the message that a line of TiKV stands for.
+    fn handle_tikv_message(&mut self, parsed: &LogLine<'_>) -> Option<()> {
+        let message = parsed.message_and_fields()?;
+        let (line, time_ms) = (&*parsed.text, parsed.time_ms);
         let starts_with = |prefix: &str| message.starts_with(prefix);
         let store = || number_field(line, "store_id").map(StoreId);
         let store_in_error = || unknown_store(line);
@@ -282,7 +309,7 @@ impl LogScanner {
                 self.active.remove(&LogMessage::DiskFull);
             } else if new_usage.starts_with("Al") {
                 // `AlmostFull` or `AlreadyFull`.
-                self.quote = Some(log_errors::quote(line));
+                self.quote = Some(parsed.quote());
                 self.add_without_subject(LogMessage::DiskFull, time_ms);
             }
         } else if starts_with("validate PD endpoints failed") {
@@ -301,13 +328,51 @@ impl LogScanner {
         } else if starts_with("TiKV is ready to serve") {
             self.clear_on_restart();
             self.clear_on_successful_start();
-        } else if is_crash_trace(line) {
-            self.handle_crash_trace(line, time_ms);
+        } else if starts_with("Unsafe recovery, demoting failed voters") {
+            self.add_demotions(line, time_ms);
+        } else if starts_with("store not match") {
+            self.add_known_error(parsed)?;
         } else if line.contains("[<unknown>]") {
             // Older releases of TiFlash name no source file.
-            self.handle_tiflash_message(message, time_ms);
+            self.handle_tiflash_message(message, time_ms)?;
+        } else {
+            return None;
         }
         Some(())
+    }
+
+    /// Records the stores whose voters a recovery demotes in this line of TiKV.
+    fn add_demotions(&mut self, line: &str, time_ms: Option<u64>) {
+        let is_any_unreachable = demoted_stores(line).any(|store| self.is_unreachable(store));
+        for store in demoted_stores(line) {
+            if is_any_unreachable && !self.is_unreachable(store) {
+                self.add(LogMessage::ReachableVoterDemoted, store, ANY_STORE, time_ms);
+            } else {
+                self.add(LogMessage::VoterDemoted, store, ANY_STORE, time_ms);
+            }
+        }
+    }
+
+    /// Follows a recovery in PD's log, whose first stage names the failed stores. They count once
+    /// voters are demoted, because a recovery that fails earlier has changed no Region.
+    fn handle_recovery_stage(&mut self, message: &str, time_ms: Option<u64>) {
+        if message.contains("collect report stage") {
+            self.failed_stores = failed_stores(message);
+        } else if message.contains("demotes peers") {
+            for store in std::mem::take(&mut self.failed_stores) {
+                self.add(LogMessage::VoterDemoted, store, ANY_STORE, time_ms);
+            }
+        }
+    }
+
+    /// Whether the last connection to a store, or the last lookup of its address, has failed.
+    fn is_unreachable(&self, store: StoreId) -> bool {
+        let is_active = |kind: fn(StoreId) -> LogMessage| {
+            self.active.get(&kind(ANY_STORE)).is_some_and(|lines| lines.contains_key(&kind(store)))
+        };
+        is_active(LogMessage::ConnectFailed)
+            || LOOKUP_FAILURES.into_iter().any(is_active)
+            || self.lookup_hints.contains_key(&store)
     }
 
     /// Counts a lookup hint about a store, unless hints about too many other stores are kept.
@@ -343,14 +408,10 @@ impl LogScanner {
         self.add_with_detail(message, detail, time_ms);
     }
 
-    /// Records or clears the message that a line of PD or TiDB stands for. `message` is the part
-    /// of `line` from the message text on.
-    fn handle_pd_or_tidb_message(
-        &mut self,
-        message: &str,
-        line: &str,
-        time_ms: Option<u64>,
-    ) -> Option<()> {
+    /// Records or clears the message that a line of PD or TiDB stands for.
+    fn handle_pd_or_tidb_message(&mut self, parsed: &LogLine<'_>) -> Option<()> {
+        let message = parsed.message_and_fields()?;
+        let (line, time_ms) = (&*parsed.text, parsed.time_ms);
         let starts_with = |prefix: &str| message.starts_with(prefix);
         let table = || number_field(line, "tableID").map(TableId);
         if starts_with("operator timeout") {
@@ -363,7 +424,7 @@ impl LogScanner {
         } else if starts_with("tikv reports `DiskFull`") {
             let (_, rest) = line.split_once("store_id:")?;
             let store = StoreId(leading_number(rest)?);
-            self.quote = Some(log_errors::quote(line));
+            self.quote = Some(parsed.quote());
             self.add(LogMessage::WriteRefused, store, ANY_STORE, time_ms);
         } else if line.contains("loadStore from PD failed") {
             let store = unknown_store(line)?;
@@ -375,14 +436,18 @@ impl LogScanner {
                 LogMessage::TiflashNotReady(ANY_TABLE),
                 LogMessage::TiflashNotReady(table()?),
             );
+        } else if starts_with(r#"{\"info\":\"Unsafe recovery enters "#) {
+            self.handle_recovery_stage(message, time_ms);
         } else if log_errors::is_pd_or_tidb_ready(message) {
             self.active.remove(&LogMessage::Fatal);
             self.has_pd_or_tidb_fatal = false;
-        } else if is_fatal(line) || starts_with("Welcome to ") {
+            self.started_ms = time_ms;
+        } else if is_fatal(parsed) || starts_with("Welcome to ") {
             // Look for known errors only in FATAL and start-up lines. Other lines repeat the errors
             // of clients, which the files exported from PD explain better.
-            self.quote = None;
-            self.add_without_subject(KnownError::find_in_line(line)?.message(), time_ms);
+            self.add_known_error(parsed)?;
+        } else {
+            return None;
         }
         Some(())
     }
@@ -399,7 +464,7 @@ impl LogScanner {
         let same_kind = self.active.entry(variant(placeholder)).or_default();
         let message = variant(subject);
         if same_kind.len() < MAX_SUBJECTS || same_kind.contains_key(&message) {
-            same_kind.entry(message).or_default().add(time_ms, self.quote.as_ref());
+            same_kind.entry(message).or_default().add(time_ms, self.quote.as_deref());
         } else {
             self.has_overflowed = true;
         }
@@ -428,7 +493,7 @@ impl LogScanner {
         }
     }
 
-    pub(super) fn add_without_subject(&mut self, message: LogMessage, time_ms: Option<u64>) {
+    fn add_without_subject(&mut self, message: LogMessage, time_ms: Option<u64>) {
         self.add(|()| message, (), (), time_ms);
     }
 
@@ -436,7 +501,7 @@ impl LogScanner {
     /// name or an address, up to `MAX_DETAILS`.
     fn add_with_detail(&mut self, message: LogMessage, detail: Option<&str>, time_ms: Option<u64>) {
         let lines = self.active.entry(message).or_default().entry(message).or_default();
-        lines.add(time_ms, self.quote.as_ref());
+        lines.add(time_ms, self.quote.as_deref());
         if lines.details.len() < MAX_DETAILS {
             lines.details.extend(detail.map(to_printable));
         }
@@ -467,10 +532,11 @@ impl LogScanner {
             self.active.remove(&LogMessage::Fatal);
         }
         self.last_error = None;
+        self.started_ms = self.end_ms;
     }
 
     pub(super) fn is_log(&self) -> bool {
-        self.is_read || self.last_error.is_some()
+        self.has_database_line || self.has_other_log_line
     }
 
     pub(super) fn last_error(&self, file: &str) -> Option<LastError> {
@@ -482,7 +548,7 @@ impl LogScanner {
 
     /// The messages that are active at the end of the file. A store with only lookup hints counts
     /// as not found.
-    pub(super) fn finish(self, file: &str) -> impl Iterator<Item = LogMatch> {
+    pub(super) fn finish(self, file: &str) -> Vec<LogMatch> {
         let mut active: BTreeMap<LogMessage, MatchingLines> =
             self.active.into_values().flatten().collect();
         let logged: BTreeSet<LogMessage> = active.keys().copied().collect();
@@ -492,137 +558,10 @@ impl LogScanner {
             }
         }
 
-        active.into_iter().map(
-            move |(message, MatchingLines { count, last_ms, details, quote })| LogMatch {
-                message: separate_store_zero(message),
-                file: file.to_owned(),
-                count,
-                last_ms,
-                log_end_ms: self.end_ms,
-                details: details.into_iter().collect(),
-                quote,
-            },
-        )
-    }
-}
-
-/// The message for TiKV's line "resolve store address failed", by the error that the line quotes.
-fn lookup_failure(line: &str) -> fn(StoreId) -> LogMessage {
-    if line.contains("StoreTombstone(") || line.contains("has been removed") {
-        LogMessage::StoreTombstone
-    } else if line.contains("invalid store ID") {
-        LogMessage::StoreNotFound
-    } else {
-        LogMessage::ResolveFailed
-    }
-}
-
-/// The `host:port` in the field `endpoints` of a line, whose quoting depends on the log format.
-fn pd_member_address(line: &str) -> Option<&str> {
-    let (_, rest) = line.rsplit_once("endpoints")?;
-    let rest = rest.trim_start_matches(['=', ':', '"', '\\']);
-    let url = rest.split(['"', '\\', ' ']).next()?.trim_end().trim_end_matches(']');
-    Some(url_address(url))
-}
-
-/// The part of a log line from its message on. Kubernetes puts a backslash before each quote.
-fn message_text(line: &str) -> Option<&str> {
-    let line = split_pod_prefix(line).map_or(line, |(_, rest)| rest);
-    let is_json = line.trim_start().starts_with('{');
-    // The second form is a JSON log that Kubernetes has wrapped in JSON again.
-    let split_at_message =
-        || line.split_once("\"message\":").or_else(|| line.split_once("\\\"message\\\":"));
-    let rest = if is_json && let Some((_, rest)) = split_at_message() {
-        rest
-    } else {
-        // `[TIME] [LEVEL] [SOURCE] [MESSAGE]`.
-        line.splitn(4, "] [").nth(3)?
-    };
-    Some(rest.trim_start_matches([' ', '\\', '"']))
-}
-
-/// The number in the last field of a log line like `[name=7]`, `"name":7` or `"name":"7"`.
-fn number_field(line: &str, name: &str) -> Option<u64> {
-    line.rmatch_indices(name).find_map(|(start, _)| {
-        // Ignore a match at the end of a longer name.
-        if !line[..start].ends_with(['[', '"']) {
-            return None;
+        let mut matches = self.unexplained.finish(file, self.end_ms);
+        for (message, lines) in active {
+            matches.push(lines.into_match(separate_store_zero(message), file, self.end_ms));
         }
-        let rest = line[start + name.len()..].trim_start_matches(['\\', '"']);
-        let value = rest.strip_prefix(['=', ':'])?;
-        leading_number(value.trim_start_matches([' ', '\\', '"']))
-    })
-}
-
-/// The number that a text begins with. `None` if nothing follows it, as it may have been cut.
-fn leading_number(text: &str) -> Option<u64> {
-    text[..text.find(|c: char| !c.is_ascii_digit())?].parse().ok()
-}
-
-/// The engine that has written a log line of this `kind`; `None` for any other program.
-fn writing_engine(kind: ContentKind, line: &str) -> Option<Engine> {
-    if kind == ContentKind::TikvLog {
-        // Older releases of TiFlash name no source file.
-        return Some(if line.contains("[<unknown>]") { Engine::TiFlash } else { Engine::TiKv });
+        matches
     }
-    let is_tiflash =
-        kind == ContentKind::Log && (line.contains(".cpp:") || line.contains("[thread_id="));
-    is_tiflash.then_some(Engine::TiFlash)
-}
-
-/// The store of which PD says in this line that it has no record.
-fn unknown_store(line: &str) -> Option<StoreId> {
-    let (_, rest) = line.split_once("invalid store ID ")?;
-    leading_number(rest).map(StoreId)
-}
-
-/// PD's reason for refusing a store's labels, release or engine, if the line has one.
-/// PD: `cluster.go:checkStoreLabels`, `checkStoreVersion`; `grpc_service.go:PutStore`.
-fn start_refusal(line: &str) -> Option<LogMessage> {
-    let refusals = [
-        ("key matching the label was not found", LogMessage::RefusedForLabels),
-        ("label configuration is incorrect", LogMessage::RefusedForLabels),
-        ("version should compatible", LogMessage::RefusedForRelease),
-        ("placement rules is disabled", LogMessage::RefusedWithoutRules),
-    ];
-    refusals.into_iter().find(|(words, _)| line.contains(words)).map(|(_, message)| message)
-}
-
-/// The cause that a FATAL line of TiKV names. Any unknown cause counts as a panic.
-fn fatal_cause(line: &str) -> LogMessage {
-    let causes = [
-        ("StoreTombstone", LogMessage::RefusedAsTombstone),
-        ("cluster ID mismatch", LogMessage::ClusterIdMismatch),
-        // RocksDB's status for a file that fails its checks.
-        ("Corruption: ", LogMessage::DamagedFile),
-    ];
-    let cause = causes.into_iter().find(|(words, _)| line.contains(words));
-    cause.map(|(_, message)| message).or_else(|| start_refusal(line)).unwrap_or(LogMessage::Panic)
-}
-
-/// Parses the first time like `2025/05/06 10:04:41.004 +08:00` in a line to Unix milliseconds.
-fn parse_time_ms(line: &str) -> Option<u64> {
-    const PATTERN: &[u8] = b"0000/00/00 00:00:00.000 +00:00";
-    let fits = |(byte, expected): (&u8, &u8)| match expected {
-        b'0' => byte.is_ascii_digit(),
-        b'+' => matches!(byte, b'+' | b'-'),
-        _ => byte == expected,
-    };
-    let mut windows = line.as_bytes().windows(PATTERN.len());
-    let text = windows.find(|window| window.iter().zip(PATTERN).all(fits))?;
-
-    // The positions below are those in `PATTERN`.
-    let digits = |from: usize, to: usize| {
-        text[from..to].iter().fold(0_i16, |sum, digit| sum * 10 + i16::from(digit - b'0'))
-    };
-    let year = digits(0, 4);
-    let [month, day, hour, minute, second] =
-        [5, 8, 11, 14, 17].map(|start| digits(start, start + 2) as i8);
-    let millis = i64::from(digits(20, 23));
-    let zone_sign = if text[24] == b'-' { -1 } else { 1 };
-    let zone_seconds = zone_sign * i64::from(digits(25, 27) * 60 + digits(28, 30)) * 60;
-
-    let local = DateTime::new(year, month, day, hour, minute, second, 0).ok()?;
-    let seconds = local.duration_since(date(1970, 1, 1).into()).as_secs() - zone_seconds;
-    (seconds * 1_000 + millis).try_into().ok()
 }

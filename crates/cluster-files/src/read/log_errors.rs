@@ -1,33 +1,20 @@
 //! Recognises errors, crashes and full disks in the log of any program, without knowing their
 //! causes. The report quotes such lines.
 
-use super::line::without_colours;
-use super::to_printable;
-
-/// A quote ends after so many characters, since a fatal line can hold a whole stack trace.
-const MAX_QUOTED_CHARS: usize = 400;
+use super::log_line::{LogLevel, LogLine};
 
 /// Whether a line has a level at which the process ends, or begins a panic.
-pub(super) fn is_fatal(line: &str) -> bool {
-    let levels = ["FATAL", "Fatal", "fatal", "PANIC", "panic"];
-    levels.iter().any(|level| has_level(line, level)) || begins_panic(line)
-}
-
-pub(super) fn is_error(line: &str) -> bool {
-    has_level(line, "ERROR")
-}
-
-/// Whether a line has this level: in brackets, in JSON, or in JSON that Kubernetes has wrapped.
-fn has_level(line: &str, level: &str) -> bool {
-    // `contains` is much faster than `split_once`, and few lines pass it.
-    if !line.contains(level) {
-        return false;
+pub(super) fn is_fatal(line: &LogLine<'_>) -> bool {
+    match line.level {
+        // TiFlash goes on after this one. TiFlash v8.5.7: `ProxyFFI.cpp`.
+        Some(LogLevel::Fatal) => !line.text.contains("HandleComputeStoreStats"),
+        Some(LogLevel::Error | LogLevel::BelowError) | None => begins_panic(&line.text),
     }
-    let Some((before, after)) = line.split_once(level) else { return false };
-    let is_in_message = before.contains("] [\"");
-    let openings = ["[", "<", "\"level\": \"", "\"level\":\"", "\\\"level\\\":\\\""];
-    let is_whole_word = after.starts_with([']', '>', '"', '\\']);
-    !is_in_message && is_whole_word && openings.iter().any(|opening| before.ends_with(opening))
+}
+
+/// Whether a line has the level ERROR or above, or a field with an error.
+pub(super) fn is_error(line: &LogLine<'_>) -> bool {
+    line.level >= Some(LogLevel::Error) || line.error_field().is_some()
 }
 
 /// Whether a line begins what the runtime of Go or Rust prints to standard error at a crash.
@@ -57,7 +44,7 @@ fn output_begins_with(line: &str, words: &str) -> bool {
     let Some((prefix, _)) = line.split_once(words) else { return false };
 
     let is_message_or_cell =
-        prefix.contains('"') || prefix.contains("] [") || prefix.starts_with('|');
+        prefix.contains(['"', '\'']) || prefix.contains("] [") || prefix.starts_with('|');
     let is_collectors = prefix.contains([':', ']', '|']) && prefix.ends_with([' ', '\t', ':']);
     prefix.is_empty() || (is_collectors && !is_message_or_cell)
 }
@@ -65,7 +52,8 @@ fn output_begins_with(line: &str, words: &str) -> bool {
 /// Whether a line belongs to the trace of a crash: of TiFlash's signal handler, or of a panic of
 /// TiKV whose lines were unfolded.
 pub(super) fn is_crash_trace(line: &str) -> bool {
-    line.contains("faultSignalHandler") || line.contains("tikv_util::set_panic_hook")
+    let frames = ["faultSignalHandler", "util::set_panic_hook", "panic_hook.rs:"];
+    frames.iter().any(|frame| line.contains(frame))
 }
 
 /// Whether a line has the text of `ENOSPC`. Go begins it with a small letter, and C with a capital.
@@ -79,17 +67,9 @@ pub(super) fn is_pd_or_tidb_ready(message: &str) -> bool {
     let messages = [
         "PD leader is ready to serve",
         "PD cluster leader is ready to serve",
+        "API Service leader is ready to serve",
         "start to watch pd leader",
         "server is running MySQL protocol",
     ];
     messages.iter().any(|ready| message.starts_with(ready))
-}
-
-/// The beginning of a line, without anything that a terminal would interpret.
-pub(super) fn quote(line: &str) -> String {
-    let line = without_colours(line.trim());
-    match line.char_indices().nth(MAX_QUOTED_CHARS) {
-        Some((end, _)) => to_printable(&line[..end]) + "…",
-        None => to_printable(&line),
-    }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::line::split_pod_prefix;
 use super::log::LogScanner;
-use crate::Snapshot;
+use super::log_merge::ScannedLog;
 
 /// A scanner for each source in one file.
 #[derive(Default)]
@@ -48,16 +48,9 @@ impl LogSources {
         self.others.values().chain([&self.current])
     }
 
-    /// Adds each source to the snapshot as a log of its own.
-    pub(super) fn finish(self, file: &str, snapshot: &mut Snapshot) {
-        for scanner in self.others.into_values().chain([self.current]) {
-            let is_log = scanner.is_log();
-            snapshot.logs_read += usize::from(scanner.is_read);
-            snapshot.last_errors.extend(scanner.last_error(file));
-
-            let log_matches: Vec<_> = scanner.finish(file).collect();
-            snapshot.quiet_logs += usize::from(is_log && log_matches.is_empty());
-            snapshot.log_matches.extend(log_matches);
-        }
+    /// Each source as a log of its own.
+    pub(super) fn finish(self, file: &str) -> impl Iterator<Item = ScannedLog> {
+        let sources = self.others.into_iter().chain([(self.current_name, self.current)]);
+        sources.map(move |(source, scanner)| ScannedLog::new(file, &source, scanner))
     }
 }

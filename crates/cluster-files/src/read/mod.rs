@@ -17,8 +17,13 @@ mod file;
 mod json;
 mod line;
 mod log;
+mod log_counts;
+mod log_details;
 mod log_errors;
+mod log_line;
+mod log_merge;
 mod log_sources;
+mod log_unexplained;
 mod cut_peers;
 mod pd_members;
 mod new_leader;
@@ -70,6 +75,7 @@ pub struct Reader {
     pd_members: PdMemberMerger,
     rules: RuleMerger,
     settings: SettingsMerger,
+    logs: Vec<log_merge::ScannedLog>,
     table_names: BTreeMap<TableId, ParsedTableName>,
     /// The stages of an unsafe recovery, file by file.
     recoveries: Vec<Vec<RecoveryStage>>,
@@ -123,8 +129,7 @@ impl Reader {
         self.rules.finish(&mut snapshot);
         self.settings.finish(&mut snapshot);
         snapshot.recovery = join_recovery_stages(recoveries);
-        snapshot.log_matches.sort();
-        snapshot.last_errors.sort();
+        log_merge::add_logs(&mut snapshot, &self.logs);
 
         // Tables are known from SQL results, from the Regions' keys, and from placement rules.
         add_table_names(&mut snapshot, self.table_names);

@@ -9,6 +9,7 @@
 
 use std::collections::BTreeSet;
 
+use sim::health::HIBERNATED_REPORT_MS;
 use sim::health::quorum::has_majority;
 use sim::ids::{MINUTE, SECOND};
 use sim::region::Region;
@@ -22,8 +23,8 @@ use crate::{Problem, Snapshot, Store};
 /// PD: `store.go:storePersistInterval`.
 const OLDEST_HEARTBEAT_MS: u64 = 6 * MINUTE;
 
-/// Each Region with a leader reports within a minute. The rest is a margin.
-const REGION_REPORT_MS: u64 = 70 * SECOND;
+/// Each Region with a leader reports within this time, which includes a margin.
+const REGION_REPORT_MS: u64 = HIBERNATED_REPORT_MS + 10 * SECOND;
 
 /// The stores and Regions that had not reported in an earlier sample, and its time.
 pub(super) struct EarlierSample {

@@ -62,11 +62,11 @@ impl AnswerOrigin {
     }
 }
 
-/// Whether a line is a prompt, or a command of pd-ctl, curl or SQL. `»` is pd-ctl's prompt, `]> `
+/// Whether a line is a prompt, or a command of a tool or of SQL. `»` is pd-ctl's prompt, `]> `
 /// ends that of MariaDB's client, and `]# ` and `]$ ` end those of a shell.
 pub(super) fn is_command(line: &str) -> bool {
     let line = line.trim_start().to_ascii_lowercase();
-    let prefixes = ["»", "$ ", "select ", "mysql ", "curl "];
+    let prefixes = ["»", "$ ", "select ", "mysql ", "curl ", "tikv-ctl ", "./tikv-ctl "];
     let fragments = ["pd-ctl", "tiup ctl", "/pd/api/", "mysql>", "]> ", "> select", "]# ", "]$ "];
     // A command that was typed at pd-ctl's own prompt is often copied without it.
     let bare_commands = [

@@ -56,7 +56,7 @@ impl SqlResultKind {
         } else if has_all(&["REGION_ID", "START_KEY", "END_KEY"]) && !row.has_column("LEADER_ID") {
             // `LEADER_ID` would show `SHOW TABLE … REGIONS`, whose keys are not in hexadecimal.
             Some(SqlResultKind::Ranges)
-        } else if has_all(&["STORE_ID", "ADDRESS"]) {
+        } else if has_all(&["STORE_ID", "ADDRESS"]) || has_all(&["STORE_ID", "STORE_STATE_NAME"]) {
             Some(SqlResultKind::Stores)
         } else if has_all(&["REGION_ID", "STORE_ID", "TERM", "LAST_INDEX"]) {
             Some(SqlResultKind::Logs)
@@ -319,7 +319,7 @@ impl FileParser<'_> {
 /// The store in a row of `tikv_store_status`, with only its ID, address and labels.
 fn store_from_row(row: PrintedRow<'_>) -> Option<Store> {
     let id = StoreId(row.number("STORE_ID")?);
-    let address = row.string("ADDRESS")?;
+    let address = if row.has_column("ADDRESS") { row.string("ADDRESS")? } else { String::new() };
     // Begin without labels, and rebuild the store below if the row has some.
     let mut store = pd::store_with_labels(id, address.clone(), None);
 

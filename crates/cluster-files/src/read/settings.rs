@@ -11,6 +11,7 @@ use sim::{RegionId, StoreId};
 use super::json::Value;
 use super::origin::AnswerOrigin;
 use super::units;
+use crate::errors::KnownError;
 use crate::{Config, Snapshot};
 
 const EVICT_LEADER: &str = "evict-leader-scheduler";
@@ -141,6 +142,14 @@ pub(super) fn parse_settings(value: Value<'_>, origin: &AnswerOrigin) -> Option<
         && schedulers.is_none()
         && operators.is_none();
     (!is_empty).then_some(ParsedSettings { config, schedulers, evicted, operators })
+}
+
+/// The subject to name as not checked, if `config show all` or `config show label-property` forbids
+/// leaders on some stores.
+pub(super) fn unchecked_setting(value: Value<'_>) -> Option<&'static KnownError> {
+    let properties = value.get("label-property").unwrap_or(value);
+    let has_labels = properties.get("reject-leader")?.children().next().is_some();
+    if has_labels { KnownError::from_key("outside-reject-leader") } else { None }
 }
 
 /// Recognises PD's answer to `scheduler config evict-leader-scheduler` if there is no such

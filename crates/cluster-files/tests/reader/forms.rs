@@ -117,7 +117,7 @@ fn a_dropped_column_or_row_never_looks_complete() {
                 assert!(!found.has_tiflash_replicas || is_whole, "{name}");
                 assert_eq!(
                     found.stores.values().any(|it| it.has_labels),
-                    which != 0 || !["STORE_ID", "ADDRESS", "LABEL"].contains(&&name[..])
+                    which != 0 || !["STORE_ID", "LABEL"].contains(&&name[..])
                 );
             }
             for row in (1..rows.len()).filter(|_| which < 3) {

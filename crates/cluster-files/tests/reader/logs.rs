@@ -36,10 +36,12 @@ fn each_format_gives_the_count_and_the_times() {
         message: LogMessage::StoreNotFound(StoreId(502)),
         file: "tikv.log".to_owned(),
         count: 2,
+        since_ms: Some(1_746_497_081_004),
         last_ms: Some(1_746_497_081_004),
         log_end_ms: Some(1_746_497_082_000),
         details: Vec::new(),
         quote: None,
+        frequent_errors: Vec::new(),
     };
     for text in [TIKV, JSON, &of_kubernetes] {
         let snapshot = read(&[("tikv.log", text.repeat(2).as_bytes())]);

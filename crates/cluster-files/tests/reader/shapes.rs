@@ -304,10 +304,6 @@ fn what_is_of_another_kind_is_named() {
     for (text, kind) in [
         ("", "empty"),
         (OLD_LOG, "a TiKV log whose lines are cut, or older than the unified log format"),
-        (
-            "[2026/12/17 10:46:27.580 +00:00] [INFO] [a.cpp:7] [\"x\"]\n",
-            "a log in which no known message was found",
-        ),
         ("global:\n  user: tidb\ntikv_servers:\n  - host: 10.0.1.1\n", "YAML"),
         ("[server]\nstatus-thread-pool-size = 1\n", "a configuration file (TOML)"),
         ("{\"name\":\"pd\",\"member_id\":7}\n", "JSON of an unknown kind"),
@@ -319,7 +315,7 @@ fn what_is_of_another_kind_is_named() {
             Save the output with `>`",
         ),
         (
-            "{\"regionscope\":{\"format\":7}}\n{\"stores\":[]}",
+            "{\"regionscope\":{\"format\":8}}\n{\"stores\":[]}",
             "a masked file of a later release of RegionScope. Upgrade to read it",
         ),
         ("Saved on Monday\n", "text of an unknown kind"),

@@ -2,7 +2,6 @@
 
 use diagnosis::findings::{Cure, Finding};
 use diagnosis::report::UncheckedSubject;
-use diagnosis::words::code_meaning;
 use figure::terms;
 use real_cluster::CureId;
 use sim::health::Severity;
@@ -70,7 +69,7 @@ impl ReportPage<'_> {
                     <h3>{ finding.summary(lang) }</h3>
                     <code>{ code.name() }</code>
                 </summary>
-                <p>{ terms::with_code(code_meaning(*code, lang)) }</p>
+                <p>{ terms::with_code(finding.meaning) }</p>
                 <dl>{ for entries.into_iter().filter_map(entry) }</dl>
                 <div id={format!("cure-{}", code.name())}>
                     { for finding.cures.iter().enumerate().map(|(index, cure)| {

@@ -60,6 +60,7 @@ impl<'a> ReportPage<'a> {
         html! {
             <>
                 { self.verdict() }
+                { notices(Vec::from_iter(self.report.keep_data_warning()), self.lang) }
                 { self.recovery_progress() }
                 { notices(advice::warnings(self.report), self.lang) }
                 if !is_complete { { notices(self.report.problems.clone(), self.lang) } }

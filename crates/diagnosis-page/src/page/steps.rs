@@ -2,6 +2,7 @@
 //! that copies it.
 
 use diagnosis::cure::commands::{PlannedCommand, StepTool};
+use diagnosis::cure::cost::describe_cost;
 use diagnosis::cure::listing::general_notes;
 use diagnosis::cure::shell;
 use diagnosis::findings::Cure;
@@ -24,8 +25,8 @@ impl ReportPage<'_> {
         html! {
             <div class={classes!("cure", is_irreversible.then_some("gives-up"))}>
                 { self.cure_heading(id, heading) }
-                if let Some(loss) = cure.loss() {
-                    <p>{ sentence(loss.text(lang), lang) }</p>
+                if let Some(cost) = describe_cost(&cure.steps, lang) {
+                    <p>{ sentence(&cost, lang) }</p>
                     <details>
                         <summary>{ lang.text("cure-show-steps") }</summary>
                         { steps }

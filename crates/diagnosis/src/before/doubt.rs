@@ -20,12 +20,12 @@ pub(super) fn findings_without_location(findings: &[Finding]) -> impl Iterator<I
 }
 
 /// Marks the peers on each finding's running stores as in doubt: in the finding's Regions, or in
-/// all Regions if it names none. Returns the stores that are in doubt as a whole, each with the
-/// finding's code.
-pub(super) fn mark_doubtful_peers(
+/// all Regions if it names none. Returns the stores that are in doubt as a whole, each with its
+/// finding.
+pub(super) fn mark_doubtful_peers<'a>(
     facts: &mut Facts<'_>,
-    findings: &[Finding],
-) -> BTreeMap<StoreId, Code> {
+    findings: &'a [Finding],
+) -> BTreeMap<StoreId, &'a Finding> {
     let mut peers: BTreeMap<_, _> = facts.peers.iter().map(|(id, peer)| (*id, *peer)).collect();
     let mut unreliable_stores = BTreeMap::new();
     for finding in findings.iter().filter(|finding| !is_harmless(finding.code)) {
@@ -36,7 +36,7 @@ pub(super) fn mark_doubtful_peers(
 
         let concerns_whole_store = finding.regions.is_empty();
         if concerns_whole_store {
-            unreliable_stores.extend(stores.iter().map(|store| (*store, finding.code)));
+            unreliable_stores.extend(stores.iter().map(|store| (*store, finding)));
         }
         for region in facts.regions.iter().map(|region_facts| region_facts.region) {
             if concerns_whole_store || finding.regions.binary_search(&region.id).is_ok() {
@@ -52,7 +52,7 @@ pub(super) fn mark_doubtful_peers(
 }
 
 /// The running stores that a finding blames. For a network fault or a blacklisted store, they are
-/// narrowed down to those with down peers, if any has some.
+/// narrowed down to those with down peers, if any has some, and those that may have just died.
 fn stores_at_fault(facts: &Facts<'_>, finding: &Finding) -> BTreeSet<StoreId> {
     let running = finding.stores.iter().filter(|store| facts.is_running(**store) == Some(true));
     let named: BTreeSet<_> = running.copied().collect();
@@ -65,6 +65,10 @@ fn stores_at_fault(facts: &Facts<'_>, finding: &Finding) -> BTreeSet<StoreId> {
     let peers = facts.regions.iter().flat_map(|region_facts| &region_facts.region.peers);
     let with_down_peers = peers
         .filter(|peer| named.contains(&peer.store) && facts.peer_facts(peer.id).down_s.is_some());
-    let with_down_peers: BTreeSet<_> = with_down_peers.map(|peer| peer.store).collect();
-    if with_down_peers.is_empty() { named } else { with_down_peers }
+    let mut at_fault: BTreeSet<_> = with_down_peers.map(|peer| peer.store).collect();
+    if at_fault.is_empty() {
+        return named;
+    }
+    at_fault.extend(facts.possibly_dead_stores().iter().filter(|store| named.contains(store)));
+    at_fault
 }

@@ -26,7 +26,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use text::{Lang, short_list, text};
 
-use crate::words::{code_name, issue_text};
+use crate::words::issue_text;
 use sim::disk::GIB;
 use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
 use sim::sorted::StableSort;
@@ -121,6 +121,7 @@ impl SafetyVerdict {
         if intent.is_forced {
             check.check_force();
         }
+        tombstones::protect_last_copies(&mut check, report);
 
         let mut reasons = check.reasons;
         let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
@@ -170,7 +171,7 @@ struct SafetyCheck<'a> {
     facts: &'a Facts<'a>,
     intent: &'a ProposedCommand,
     /// The stores that report to PD but cannot be relied on, each with the finding that says why.
-    unreliable_stores: BTreeMap<StoreId, Code>,
+    unreliable_stores: BTreeMap<StoreId, &'a Finding>,
     given_up: GivenUpStores<'a>,
     findings: &'a [Finding],
     lang: Lang,
@@ -261,7 +262,9 @@ impl SafetyCheck<'_> {
             CommandEffect::CopyFiles(_) => {
                 self.add_reason(Safety::Safe, text!(lang, "before-no-restart"))
             }
-            CommandEffect::RemoveTombstones => tombstones::check_removal(self),
+            CommandEffect::RemoveTombstones => {
+                tombstones::check_removal(self, &report.tombstones_to_keep())
+            }
             CommandEffect::Prune => tombstones::check_prune(self),
             CommandEffect::SetTiflashReplica { table, count } => {
                 self.check_set_tiflash_replica(table, *count)
@@ -302,7 +305,7 @@ impl SafetyCheck<'_> {
     }
 
     /// Whether the store of TiUP's node `id` was given up.
-    fn judge_node(&self, id: &str) -> GivenUp {
+    fn was_node_given_up(&self, id: &str) -> GivenUp {
         match self.snapshot.store_of_node(id) {
             Some(store) => self.given_up.judge(store.meta.id),
             None if self.facts.knows_tombstones => GivenUp::No,
@@ -414,11 +417,11 @@ impl SafetyCheck<'_> {
     /// Adds a reason for each running store that a finding makes unreliable, to explain why the
     /// checks did not count on it. The stores that the command takes `away` anyway are left out.
     fn mention_unreliable_stores(&mut self, safety: Safety, away: &[StoreId]) {
-        for (id, code) in
+        for (id, finding) in
             self.unreliable_stores.clone().into_iter().filter(|(id, _)| !away.contains(id))
         {
             let store = self.describe_stores(&[id]);
-            let finding = code_name(code, self.lang);
+            let finding = finding.summary(self.lang);
             self.add_reason_about(
                 safety,
                 text!(self.lang, "before-unfit", store, finding),

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use sim::health::has_pd_majority;
 use sim::tiup::{TiupRole, host_and_port};
 use text::{short_list, text};
 
@@ -69,8 +70,7 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
     let left = members.values().filter(|is_up| **is_up).count() - leaving;
     let all = members.len() + check.snapshot.hidden_pd_member_count();
     let nodes = short_list(lang, &away);
-    let keeps_majority = 2 * left > all;
-    if keeps_majority {
+    if has_pd_majority(left, all) {
         check.add_reason(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
     } else {
         check.add_reason(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use sim::disk::GIB;
 use sim::health::Facts;
-use sim::health::{LeaderState, RegionFacts, SpaceState, StoreFacts};
+use sim::health::{Code, LeaderState, RegionFacts, SpaceState, StoreFacts};
 use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreMeta, StoreStatus};
@@ -52,6 +52,7 @@ pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
 
     // These checks are about moving replicas, which empty stores do not need.
     if regions_on(&facts, stores).next().is_some() {
+        check_leaders(check, stores);
         check_target_stores(check, stores);
         check_unfinished_moves(check, stores);
         check_capacity(check, stores);
@@ -106,6 +107,20 @@ fn mention_blockers(check: &mut SafetyCheck<'_>, facts: &Facts<'_>, stores: &[St
         check.add_reason_about(Safety::Unsafe, cause, stores, NO_REGIONS);
     }
     true
+}
+
+/// Checks that PD knows a living leader of each Region on the `stores`. An election may be running.
+fn check_leaders(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
+    let SafetyCheck { facts, findings, lang, .. } = *check;
+    for finding in findings.iter().filter(|finding| finding.code == Code::NoLeader) {
+        let moved = regions_on(facts, stores).map(|region_facts| region_facts.region.id);
+        let regions: Vec<_> =
+            moved.filter(|id| finding.regions.binary_search(id).is_ok()).collect();
+        if !regions.is_empty() {
+            let text = text!(lang, "before-no-living-leader", regions = short_list(lang, &regions));
+            check.add_reason_about(Safety::Unknown, text, stores, &regions);
+        }
+    }
 }
 
 /// Checks the scale-in of stores that are Tombstone already. PD has nothing to move off them. Their

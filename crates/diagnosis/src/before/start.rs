@@ -16,7 +16,8 @@ use crate::findings::given_up::{GivenUp, UnrecordedGiveUp};
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum StartMode {
     AtOnce,
-    /// A reload or an upgrade. For a whole role, that is routine.
+    /// A reload or an upgrade. From 6.1 on, a suspected offline repair does not block that of a
+    /// whole role.
     Rolling,
 }
 

@@ -25,7 +25,7 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, action: &TiupAction)
     match &intent.effect {
         CommandEffect::RollingRestart(nodes) | CommandEffect::CopyFiles(nodes) => {
             if let TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) = action {
-                check_leader_counts(check, nodes, *rolling);
+                check_no_silent_tikv(check, nodes, *rolling);
             }
             if intent.is_patch() {
                 // A patch touches only the selected nodes. TiUP: `manager/patch.go`.
@@ -54,7 +54,7 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, action: &TiupAction)
 
 /// Checks that each TiKV node of a rolling restart can tell TiUP how many leaders it has. A silent
 /// store may run and only be cut off from PD, but then it could not start again.
-fn check_leader_counts(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, rolling: Rolling) {
+fn check_no_silent_tikv(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, rolling: Rolling) {
     let SafetyCheck { snapshot, facts, lang, .. } = *check;
     let is_tikv_node =
         |store: &&Store| store.meta.engine == Engine::TiKv && snapshot.may_have_node(store);
@@ -116,11 +116,19 @@ fn check_machines(check: &mut SafetyCheck<'_>, must_reach: impl Fn(&SilentNode<'
         return;
     }
     let running = down_by_address(snapshot, facts).into_iter().filter(|(_, is_down)| !is_down);
-    let living_hosts: BTreeSet<_> = running.map(|(address, _)| host_and_port(address).0).collect();
+    let mut living_hosts: BTreeSet<_> =
+        running.map(|(address, _)| host_and_port(address).0).collect();
+    let mut silent = silent_nodes(check);
+    // If a store may have just died, so may every other node on its machine.
+    for store in facts.possibly_dead_stores().iter().filter_map(|id| snapshot.stores.get(id)) {
+        let node = SilentNode::Store(store);
+        living_hosts.remove(node.host());
+        silent.push(node);
+    }
 
     let mut hosts = BTreeSet::new();
     let mut tombstones = Vec::new();
-    for node in silent_nodes(check) {
+    for node in silent {
         if !must_reach(&node) || living_hosts.contains(node.host()) {
             continue;
         }
@@ -147,7 +155,7 @@ fn silent_nodes<'a>(check: &SafetyCheck<'a>) -> Vec<SilentNode<'a>> {
     let mut nodes = Vec::new();
     for (id, node) in &snapshot.topology.nodes {
         // The Tombstone that ends an ordinary scale-in is no sign of a dead machine.
-        let has_retired = node.is_prunable && check.judge_node(id) == GivenUp::No;
+        let has_retired = node.is_prunable && check.was_node_given_up(id) == GivenUp::No;
         if !node.is_up() && !has_retired {
             nodes.push(SilentNode::Listed(id, node));
         }

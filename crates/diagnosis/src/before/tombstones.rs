@@ -9,17 +9,43 @@ use sim::release::NotFound;
 use sim::store::{Engine, StoreStatus};
 use text::{short_list, text};
 
-use super::{NO_STORES, Safety, SafetyCheck};
+use super::intent::CommandEffect;
+use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
+use crate::Report;
 use crate::findings::given_up::GivenUp;
+
+/// Puts the report's warning about a Tombstone with the last copy of data before the other reasons.
+/// For a command that would delete that data, it replaces them, since they advise how to go ahead.
+pub(super) fn protect_last_copies(check: &mut SafetyCheck<'_>, report: &Report<'_>) {
+    let Some(warning) = report.keep_data_warning() else { return };
+    let to_keep = Vec::from_iter(report.tombstones_to_keep());
+    let deletes_data = if let CommandEffect::ScaleIn(nodes) = &check.intent.effect {
+        to_keep.iter().any(|id| nodes.has_store(&check.snapshot.stores[id]))
+    } else {
+        matches!(check.intent.effect, CommandEffect::Prune)
+    };
+
+    let others = std::mem::take(&mut check.reasons);
+    if deletes_data {
+        return check.add_reason_about(Safety::Unsafe, warning, &to_keep, NO_REGIONS);
+    }
+    let safety = others.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
+    check.add_reason_about(safety, warning, &to_keep, NO_REGIONS);
+    check.reasons.extend(others);
+}
 
 /// Checks `store remove-tombstone`. Any deployed Tombstone may have been given up, since a new
 /// leader of PD has forgotten the recoveries before it.
-pub(super) fn check_removal(check: &mut SafetyCheck<'_>) {
+pub(super) fn check_removal(check: &mut SafetyCheck<'_>, to_keep: &BTreeSet<StoreId>) {
     let SafetyCheck { snapshot, lang, .. } = *check;
     check_peers_on_tombstones(check);
     check_unknown_deployment(check);
 
-    let nodes: Vec<_> = deployed_nodes(snapshot).into_iter().collect();
+    // Leave out the stores `to_keep`, because the text says to remove the nodes that it lists.
+    let mut nodes: Vec<_> = deployed_nodes(snapshot).into_iter().collect();
+    nodes.retain(|id| {
+        snapshot.store_of_node(id).is_none_or(|store| !to_keep.contains(&store.meta.id))
+    });
     if !nodes.is_empty() {
         let text = text!(lang, "before-tombstones-deployed", nodes = short_list(lang, &nodes));
         check.add_reason(Safety::Unsafe, text);
@@ -38,7 +64,7 @@ pub(super) fn check_prune(check: &mut SafetyCheck<'_>) {
 
     if !kept.is_empty() {
         let nodes = short_list(lang, &kept);
-        let keeps_given_up = kept.iter().any(|id| check.judge_node(id) == GivenUp::Yes);
+        let keeps_given_up = kept.iter().any(|id| check.was_node_given_up(id) == GivenUp::Yes);
         // Without any prunable node, the lines that name them may just not have been copied.
         if pruned.is_empty() && !keeps_given_up {
             check.add_reason(Safety::Unknown, text!(lang, "before-prunes-unknown", nodes));

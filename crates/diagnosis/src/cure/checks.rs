@@ -33,14 +33,19 @@ pub enum StepCheck {
     /// The PD at this URL serves no cluster. `pd-recover` overwrites any cluster ID other than the
     /// one that it is given. PD: `pd-recover/main.go:recoverFromNewPDCluster`.
     PdIsEmpty(String),
+    /// No setting keeps PD from adding and removing replicas.
+    Scheduling,
 }
 
-/// The check that stores still send no heartbeats. It takes two samples, and holds both against the
-/// time of the files, because each simpler test lets a living store pass:
+/// The check that the lost stores still send no heartbeats, and that the needed ones do. It takes
+/// two samples, and holds both against the files, because each simpler test lets a living store
+/// pass for lost:
 ///
 /// - The state of a running Offline store is never Up.
 /// - A new leader of PD shows an old heartbeat for each store that has not reported to it yet.
 /// - The heartbeat of a store that was back until the cure stopped it does not advance.
+/// - A starting store registers before it loads its Regions. Meanwhile PD shows its new start time
+///   with its old heartbeat. TiKV: `raft_server.rs:start`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SilenceCheck {
     pub stores: Vec<StoreId>,
@@ -48,6 +53,12 @@ pub struct SilenceCheck {
     pub(super) removed: Vec<StoreId>,
     /// The newest heartbeat in the files, in Unix seconds. The operator's clock plays no part.
     pub(super) files_time_s: Option<u64>,
+    /// The latest start of a lost store in the files, in Unix seconds.
+    pub(super) last_start_s: Option<u64>,
+    /// The surviving stores that have to report.
+    pub(super) needed: Vec<StoreId>,
+    /// The same for those that are being scaled in, unless they have become Tombstones by then.
+    pub(super) needed_while_leaving: Vec<StoreId>,
     /// Whether another store's heartbeat has to advance, which proves that PD hears the stores.
     pub(super) needs_live_store: bool,
     /// `None` if the files list no store that stays.
@@ -95,6 +106,11 @@ impl StepCheck {
                 format!("pd-ctl store --state Tombstone --jq='{are_gone}'")
             }
             StepCheck::PdIsEmpty(url) => format!("pd-ctl -u {url} store"),
+            StepCheck::Scheduling => concat!(
+                r#"pd-ctl config show | jq '.schedule | .["replica-schedule-limit"] > 0 "#,
+                r#"and .["halt-scheduling"] != "true"'"#
+            )
+            .to_owned(),
         }
     }
 
@@ -106,6 +122,7 @@ impl StepCheck {
             | StepCheck::MembersDown(_)
             | StepCheck::MemberUnstarted(_)
             | StepCheck::NoOtherTombstones(_)
+            | StepCheck::Scheduling
             | StepCheck::Erased(_) => ExpectedAnswer::True,
             StepCheck::PdIsEmpty(_) => ExpectedAnswer::Says("not bootstrapped"),
         }
@@ -114,6 +131,9 @@ impl StepCheck {
     /// Says what is checked, and which answer lets the cure go on.
     pub(super) fn note(&self, lang: Lang) -> String {
         match self {
+            StepCheck::Silent(silence) if silence.needs_live_store => {
+                text!(lang, "step-check-stores", seconds = SAMPLE_GAP_S)
+            }
             StepCheck::Silent(_) => text!(lang, "step-check-silent", seconds = SAMPLE_GAP_S),
             StepCheck::AddressesUnused { .. } => text!(lang, "step-check-addresses"),
             StepCheck::MembersDown(_) | StepCheck::MemberUnstarted(_) => {
@@ -122,13 +142,14 @@ impl StepCheck {
             StepCheck::NoOtherTombstones(_) => text!(lang, "step-check-tombstones"),
             StepCheck::Erased(_) => text!(lang, "step-check-erased"),
             StepCheck::PdIsEmpty(_) => text!(lang, "step-check-pd-empty"),
+            StepCheck::Scheduling => text!(lang, "step-check-scheduling"),
         }
     }
 }
 
 impl SilenceCheck {
-    /// The command that prints the stores that have returned. Without any, it prints `true`, or
-    /// `false` if the samples prove nothing.
+    /// The command that prints the stores that have returned. Without any, it prints `false` if the
+    /// samples prove nothing, or else the needed stores that are silent, or else `true`.
     fn query(&self) -> String {
         // PD omits a heartbeat of 0. jq 1.6 rounds nanoseconds, so whole seconds are compared.
         let samples = "map([.stores[].store | .beat = ((.last_heartbeat // 0) / 1e9 | floor)]) \
@@ -139,6 +160,10 @@ impl SilenceCheck {
         let mut is_back = match self.files_time_s {
             Some(second) => format!(".beat > {second}"),
             None => r#".state_name == "Up""#.to_owned(),
+        };
+        is_back += &match self.last_start_s {
+            Some(second) => format!(" or .start_timestamp > {second}"),
+            None => " or .start_timestamp > .beat".to_owned(),
         };
         if !self.removed.is_empty() {
             is_back = format!("{is_back} or {}", jq_is_any_of(".id", &self.removed));
@@ -153,11 +178,22 @@ impl SilenceCheck {
         if let Some(survivor) = &self.survivor {
             proof = format!("{proof} and any($new[]; {})", survivor.jq_condition());
         }
-        let answer = format!("unique[] // ({proof})");
+        let answer =
+            format!("unique[] // (if {proof} then {} else false end)", self.silent_survivors());
         format!(
             "{{ pd-ctl store; sleep {SAMPLE_GAP_S}; pd-ctl store; }} | \
              jq -cs '{samples} | {live} | {returned} | {answer}'"
         )
+    }
+
+    /// The jq filter that prints the needed stores whose heartbeats have not advanced, or `true`.
+    fn silent_survivors(&self) -> String {
+        let mut ids: Vec<String> = self.needed.iter().map(StoreId::to_string).collect();
+        if !self.needed_while_leaving.is_empty() {
+            let is_leaving = jq_is_any_of(".", &self.needed_while_leaving);
+            ids.push(format!("($new[].id | select({is_leaving}))"));
+        }
+        format!("([{}] - [$live[].id] | {{silent_store: .[]}}) // true", ids.join(","))
     }
 }
 

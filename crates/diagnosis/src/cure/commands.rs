@@ -14,6 +14,7 @@ use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, short_list, text};
 
 use crate::cure::checks::StepCheck;
+use crate::cure::cost::EmptiedData;
 use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
 use crate::cure::settings::SchedulingSetting;
@@ -62,9 +63,9 @@ pub enum PlannedCommand {
     /// Says how to go on after a failed recovery: with an upgrade first, if a bug was the cause.
     RecoverAgain(Option<Release>),
     /// Gives up these stores, all at once. Tombstones among them are accepted.
-    RemoveFailedStores(Vec<StoreId>, Gate),
+    RemoveFailedStores(Vec<StoreId>, Gate, EmptiedData),
     /// Gives up the stores that PD has no record of, which no command can name.
-    AutoDetect(Gate),
+    AutoDetect(Gate, EmptiedData),
     /// Waits until PD says, in these words, that the recovery has finished.
     AwaitRecovery(ShowWords),
     /// Ends a recovery, which only the present leader of PD knows of.
@@ -127,9 +128,15 @@ pub enum PlannedCommand {
         before: u64,
         /// Its `LOCATION LABELS`. A statement without them removes them.
         labels: Vec<String>,
+        /// Whether the lower count may remove a replica that works.
+        drops_working: bool,
     },
     /// Asks for none, so that PD removes each learner of the table.
-    RemoveTiflashReplicas(String),
+    RemoveTiflashReplicas {
+        table: String,
+        /// Whether one of its replicas may work.
+        drops_working: bool,
+    },
     /// Compares the table's rows with its indexes.
     CheckTable(String),
     /// Waits for a condition.
@@ -159,6 +166,15 @@ pub enum PlannedCommand {
         /// Empty if it has no command.
         command: String,
     },
+}
+
+/// Why the TiFlash replicas of a table are removed and built again.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ResetReason {
+    /// The files show that none of them works.
+    Broken,
+    /// The recovery before the reset may break them.
+    Precaution,
 }
 
 /// A store to add to the cluster.
@@ -246,6 +262,16 @@ impl PlannedCommand {
         }
     }
 
+    /// The table of which the step may remove a working TiFlash replica.
+    pub(crate) fn dropped_tiflash_table(&self) -> Option<&str> {
+        let (Self::RemoveTiflashReplicas { table, drops_working: true }
+        | Self::SetTiflashReplica { table, drops_working: true, .. }) = self
+        else {
+            return None;
+        };
+        Some(table)
+    }
+
     pub(crate) fn is_same_kind(&self, other: &PlannedCommand) -> bool {
         std::mem::discriminant(self) == std::mem::discriminant(other)
     }
@@ -299,12 +325,17 @@ impl PlannedCommand {
         snapshot: &Snapshot,
         tables: &[NamedTable],
         store_count: u64,
+        reason: ResetReason,
     ) -> Vec<PlannedCommand> {
         // Without a TiFlash store, the replicas can only be removed.
         if store_count == 0 {
             return tables.iter().map(|table| table.set_tiflash_step(snapshot, 0)).collect();
         }
-        let remove = |table: &NamedTable| PlannedCommand::RemoveTiflashReplicas(table.name.clone());
+        let remove = |table: &NamedTable| PlannedCommand::RemoveTiflashReplicas {
+            table: table.name.clone(),
+            // The statement also acts on the other partitions, whose replicas may work.
+            drops_working: reason == ResetReason::Precaution || table.ids.len() > 1,
+        };
         let mut steps: Vec<PlannedCommand> = tables.iter().map(remove).collect();
         if !tables.is_empty() {
             let ids = tables.iter().flat_map(|table| &table.ids).copied().collect();
@@ -434,10 +465,10 @@ impl PlannedCommand {
             }
             Self::RemoveTombstones(_) => "pd-ctl store remove-tombstone".to_owned(),
             Self::ShowOperators => "pd-ctl operator show".to_owned(),
-            Self::RemoveFailedStores(stores, _) => {
+            Self::RemoveFailedStores(stores, ..) => {
                 format!("pd-ctl unsafe remove-failed-stores {}", List(stores))
             }
-            Self::AutoDetect(_) => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
+            Self::AutoDetect(..) => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
             Self::AwaitRecovery(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
             Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
             Self::DescribeStores(stores) => write_topology(stores),
@@ -486,7 +517,7 @@ impl PlannedCommand {
                     location_labels_clause(labels)
                 )
             }
-            Self::RemoveTiflashReplicas(table) => {
+            Self::RemoveTiflashReplicas { table, .. } => {
                 format!("ALTER TABLE {table} SET TIFLASH REPLICA 0;")
             }
             Self::CheckTable(table) => format!("ADMIN CHECK TABLE {table};"),
@@ -531,8 +562,12 @@ impl PlannedCommand {
                 return text!(lang, "step-upgrade-and-recover", release = release.last_patch());
             }
             Self::RecoverAgain(None) => "step-recover-again",
-            Self::RemoveFailedStores(..) => "step-remove-failed-stores",
-            Self::AutoDetect(_) => "step-auto-detect",
+            Self::RemoveFailedStores(_, _, emptied) => {
+                return emptied.text_after(lang.text("step-remove-failed-stores"), lang);
+            }
+            Self::AutoDetect(_, emptied) => {
+                return emptied.text_after(lang.text("step-auto-detect"), lang);
+            }
             Self::AwaitRecovery(_) => "step-show",
             Self::ResignLeader => "step-resign",
             Self::DescribeStores(stores) if stores.iter().any(|new| !new.labels.is_empty()) => {
@@ -559,11 +594,17 @@ impl PlannedCommand {
             Self::SetConfig(_) => "step-setting",
             Self::EvictLeader(_) => "step-evict",
             Self::RemoveEvictLeader(_) => "step-remove-evict",
+            Self::SetTiflashReplica { count, before, drops_working: true, .. } => {
+                return text!(lang, "step-fewer-working-tiflash", before, count);
+            }
             Self::SetTiflashReplica { count, before, .. } if count < before => {
                 return text!(lang, "step-fewer-tiflash-replicas", before, count);
             }
             Self::SetTiflashReplica { .. } => "step-set-tiflash-replica",
-            Self::RemoveTiflashReplicas(_) => "step-remove-tiflash-replicas",
+            Self::RemoveTiflashReplicas { drops_working: true, .. } => {
+                "step-remove-working-tiflash"
+            }
+            Self::RemoveTiflashReplicas { .. } => "step-remove-tiflash-replicas",
             Self::CheckTable(_) => "step-check-table",
             Self::Await(wait) => return wait.note(lang).to_owned(),
             Self::Check(check) => return check.note(lang),
@@ -709,7 +750,10 @@ impl NamedTable {
     pub(crate) fn set_tiflash_step(&self, snapshot: &Snapshot, store_count: u64) -> PlannedCommand {
         let before = self.tiflash_replicas(snapshot).unwrap_or(0);
         let labels = self.ids.iter().find_map(|id| snapshot.tiflash_labels.get(id));
+        // A store that is being scaled in does not count for `store_count`, but still serves.
+        let serving = snapshot.reporting_stores(Engine::TiFlash).len() as u64;
         PlannedCommand::SetTiflashReplica {
+            drops_working: store_count < before.min(serving),
             table: self.name.clone(),
             count: before.min(store_count),
             before,

@@ -14,7 +14,6 @@ use super::commands::PlannedCommand;
 use super::gate::Gate;
 use super::shell;
 use super::waits::StepWait;
-use crate::RecoveryProgress;
 use crate::findings::given_up::{GivenUp, GivenUpStores, UnrecordedGiveUp};
 
 /// How long an upgrade waits for each node. TiUP's default is 120 s, but a TiFlash store with a
@@ -179,8 +178,9 @@ impl DeployTask {
     /// The text key of the warning that the task needs in this cluster.
     fn caution(&self, snapshot: &Snapshot) -> Option<&'static str> {
         if let DeployTask::Start(stores) = self {
-            let given_up = GivenUpStores::new(snapshot, RecoveryProgress::facts(snapshot).as_ref());
+            let given_up = GivenUpStores::from_snapshot(snapshot);
             return stores.iter().find_map(|store| match given_up.judge(*store) {
+                _ if given_up.seems_drained(*store) => None,
                 GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair) => Some("caution-maybe-given-up"),
                 GivenUp::Maybe(UnrecordedGiveUp::AutoDetect) => Some("caution-maybe-auto-detected"),
                 GivenUp::Yes | GivenUp::No => None,
@@ -323,10 +323,14 @@ impl<'a> Pod<'a> {
             return None;
         }
         let has_svc = parts.get(3) == Some(&"svc");
+        // From v2.1, an address can have `.svc` too. But v1 numbers its Pods, while v2 ends their
+        // names with six random characters.
+        let suffix = name.rsplit('-').next().unwrap_or_default();
+        let has_random_name = suffix.len() == 6;
         Some(Pod {
             name: shell::plain_or(name, "POD"),
             namespace: shell::plain_or(namespace, "NAMESPACE"),
-            is_operator_v2: !has_svc,
+            is_operator_v2: !has_svc || has_random_name,
         })
     }
 

@@ -9,6 +9,7 @@ use sim::store::{Engine, StoreStatus};
 use super::checks::{SilenceCheck, StepCheck, SurvivingStore};
 use super::commands::PlannedCommand;
 use super::shell;
+use crate::findings::given_up::GivenUpStores;
 
 /// The checks that run directly before an irreversible step. There is at least one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +20,8 @@ pub struct Gate {
 }
 
 impl Gate {
-    /// The gate of a step that relies on the silence of the `lost` stores.
+    /// The gate of a step that relies on the silence of the `lost` stores, and on the TiKV stores
+    /// that report in the files.
     pub fn for_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Gate {
         Gate::from_silence(snapshot, silence(snapshot, lost))
     }
@@ -28,7 +30,12 @@ impl Gate {
     pub fn for_offline_repair(snapshot: &Snapshot, lost: &[StoreId]) -> Gate {
         Gate::from_silence(
             snapshot,
-            SilenceCheck { needs_live_store: false, ..silence(snapshot, lost) },
+            SilenceCheck {
+                needs_live_store: false,
+                needed: Vec::new(),
+                needed_while_leaving: Vec::new(),
+                ..silence(snapshot, lost)
+            },
         )
     }
 
@@ -83,6 +90,16 @@ impl Gate {
         }
     }
 
+    /// The same gate for a step that also relies on these `stores`.
+    pub fn also_needing(mut self, snapshot: &Snapshot, stores: &[StoreId]) -> Gate {
+        for check in &mut self.checks {
+            if let StepCheck::Silent(silence) = check {
+                add_needed_stores(silence, snapshot, stores);
+            }
+        }
+        self
+    }
+
     fn from_silence(snapshot: &Snapshot, silence: SilenceCheck) -> Gate {
         let nodes = store_names(snapshot, &silence.stores);
         Gate { checks: vec![StepCheck::Silent(silence)], nodes }
@@ -113,12 +130,31 @@ fn silence(snapshot: &Snapshot, lost: &[StoreId]) -> SilenceCheck {
     let is_removed = |id: &StoreId| {
         snapshot.stores.get(id).is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
     };
-    SilenceCheck {
+    // Without a store's own start time, any start after the files is a new one.
+    let start_ms = |id: &StoreId| snapshot.stores.get(id)?.started_ms.or(snapshot.now_ms);
+    let mut check = SilenceCheck {
         stores: lost.to_vec(),
         removed: lost.iter().copied().filter(is_removed).collect(),
         files_time_s: snapshot.now_ms.map(|ms| ms / 1_000),
+        last_start_s: lost.iter().filter_map(start_ms).max().map(|ms| ms / 1_000),
+        needed: Vec::new(),
+        needed_while_leaving: Vec::new(),
         needs_live_store: true,
         survivor: survivor(snapshot, lost),
+    };
+    add_needed_stores(&mut check, snapshot, &snapshot.reporting_stores(Engine::TiKv));
+    check
+}
+
+/// Lets a check require the heartbeats of the `stores`, apart from those that have to stay stopped.
+fn add_needed_stores(check: &mut SilenceCheck, snapshot: &Snapshot, stores: &[StoreId]) {
+    let given_up = GivenUpStores::from_snapshot(snapshot).certain;
+    for id in stores.iter().filter(|id| !check.stores.contains(id) && !given_up.contains(id)) {
+        if snapshot.stores.get(id).and_then(|store| store.status) == Some(StoreStatus::Offline) {
+            check.needed_while_leaving.push(*id);
+        } else {
+            check.needed.push(*id);
+        }
     }
 }
 

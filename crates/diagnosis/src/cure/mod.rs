@@ -10,6 +10,7 @@
 
 pub mod checks;
 pub mod commands;
+pub mod cost;
 pub mod deploy;
 pub mod gate;
 pub mod listing;

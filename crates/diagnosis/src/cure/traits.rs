@@ -158,8 +158,9 @@ impl PlannedCommand {
             Self::ResignLeader => (PdCtl, Changes, Run(ACCEPTED), false),
             Self::ForgetRegion { .. } => (Curl, Changes, Run(Status), false),
             Self::DeleteTiflashRule { .. } => (Curl, Changes, AskAndRun(Status), false),
-            Self::SetTiflashReplica { .. } | Self::RemoveTiflashReplicas(_) => {
-                (Sql, Changes, Run(Status), true)
+            Self::SetTiflashReplica { drops_working, .. }
+            | Self::RemoveTiflashReplicas { drops_working, .. } => {
+                (Sql, Changes, if *drops_working { AskAndRun(Status) } else { Run(Status) }, true)
             }
             Self::DescribeStores(_) | Self::DescribeMember(_) => {
                 (Shell, Changes, Run(FileWritten), true)
@@ -185,7 +186,7 @@ impl PlannedCommand {
             Self::FreeAddress { gate, .. } => {
                 (Curl, Irreversible(PermanentLoss::Stores, gate), Offer, true)
             }
-            Self::RemoveFailedStores(_, gate) | Self::AutoDetect(gate) => {
+            Self::RemoveFailedStores(_, gate, _) | Self::AutoDetect(gate, _) => {
                 (PdCtl, Irreversible(PermanentLoss::Writes, gate), Run(ACCEPTED), true)
             }
             Self::RepairOffline { gate, .. } => {
@@ -228,6 +229,11 @@ impl PlannedCommand {
         self.gate().map(Gate::steps).unwrap_or_default()
     }
 
+    /// Whether the step only waits, checks or shows something.
+    pub(crate) fn only_looks(&self) -> bool {
+        self.traits().effect == StepEffect::Looks
+    }
+
     pub fn is_irreversible(&self) -> bool {
         self.loss().is_some()
     }
@@ -255,15 +261,14 @@ fn deploy_traits(step: &DeployStep) -> StepTraits<'_> {
         DeployTask::Start(_) if step.may_fail_partly => {
             (Changes, Run(StatusOrAsk("script-started-partly")), true)
         }
-        DeployTask::Start(_)
-        | DeployTask::StopTiflash(_)
-        | DeployTask::ScaleOut(..)
-        | DeployTask::ScaleOutPd => (Changes, Run(Status), true),
+        DeployTask::Start(_) | DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd => {
+            (Changes, Run(Status), true)
+        }
         DeployTask::StartPd(_)
         | DeployTask::Restart(_)
         | DeployTask::Reload(Engine::TiKv, _)
         | DeployTask::Upgrade(_) => (Changes, Run(Status), false),
-        DeployTask::Stop(_) => (Changes, AskAndRun(Status), true),
+        DeployTask::Stop(_) | DeployTask::StopTiflash(_) => (Changes, AskAndRun(Status), true),
         DeployTask::RestartAll | DeployTask::Reload(Engine::TiFlash, _) => {
             (Changes, AskAndRun(Status), false)
         }
@@ -314,6 +319,7 @@ fn check_program(check: &StepCheck) -> StepProgram {
         | StepCheck::MembersDown(_)
         | StepCheck::MemberUnstarted(_)
         | StepCheck::NoOtherTombstones(_)
+        | StepCheck::Scheduling
         | StepCheck::Erased(_) => StepProgram::PdCtlWithJq,
         StepCheck::PdIsEmpty(_) => StepProgram::PdCtl,
     }

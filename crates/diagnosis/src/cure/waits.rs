@@ -201,6 +201,26 @@ impl StepWait {
         }
     }
 
+    /// Whether the condition comes about only if PD adds or removes replicas.
+    pub(crate) fn needs_scheduling(&self) -> bool {
+        match self {
+            StepWait::Tombstone(_) | StepWait::NoLearners { .. } | StepWait::TiflashReady(_) => {
+                true
+            }
+            // After an offline repair, the store has no replica left to move.
+            StepWait::Repaired(_)
+            | StepWait::Up(_)
+            | StepWait::UpCount(_)
+            | StepWait::Restarted(..)
+            | StepWait::Upgraded(..)
+            | StepWait::Members(_)
+            | StepWait::Majority(..)
+            | StepWait::Removed(..)
+            | StepWait::AllRegions
+            | StepWait::NoRecovery => false,
+        }
+    }
+
     /// The wait's deadline. Copying data and rolling restarts can take hours, and a query of all
     /// Regions is costly for PD.
     pub(super) fn deadline(&self) -> Deadline {

@@ -12,7 +12,7 @@ use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 
-use super::{ExplainContext, down_nodes, key_gaps, pd_members, settings};
+use super::{ExplainContext, down_nodes, key_gaps, pd_members, settings, unexplained_errors};
 use crate::RecoveryProgress;
 use cluster_snapshot::errors::KnownError;
 use cluster_snapshot::{LastError, Problem, Snapshot};
@@ -46,6 +46,9 @@ pub(super) fn collect_evidence(
             let stores = first_lines(states(), MAX_EXAMPLES, lang);
             [first_lines(down_and_pending_peers(context, observation), MAX_EXAMPLES, lang), stores]
                 .concat()
+        }
+        Code::UnexplainedErrors => {
+            return unexplained_errors::evidence(snapshot, observation, lang);
         }
         Code::StoreSlow => per_store(slow_score),
         Code::FewReplicas => {
@@ -108,6 +111,7 @@ pub(super) fn collect_evidence(
         | Code::AddressUnusable
         | Code::SharedMachine
         | Code::GivenUpStoreRuns
+        | Code::RemovedStoreErrors
         | Code::AddressLookup => first_lines(states(), MAX_LISTED, lang),
         Code::RowsWithoutRegion => {
             first_lines(key_gaps::gap_lines(snapshot, lang).into_iter(), MAX_LISTED, lang)
@@ -126,6 +130,7 @@ pub(super) fn collect_evidence(
         | Code::OperatorRunning
         | Code::OperatorTimeout
         | Code::TombstoneKept
+        | Code::SurplusPeers
         | Code::PastErrors => Vec::new(),
     };
 
@@ -140,7 +145,9 @@ pub(super) fn collect_evidence(
         .log_matches
         .iter()
         .map(|index| describe_log_match(snapshot, &snapshot.log_matches[*index], lang));
-    lines.extend(first_lines(log_lines, MAX_LISTED, lang));
+    // The lines about removed stores have long quotes, which are much alike.
+    let limit = if observation.code == Code::RemovedStoreErrors { 1 } else { MAX_LISTED };
+    lines.extend(first_lines(log_lines, limit, lang));
     if observation.code == Code::StoreDown {
         let errors = last_errors_of_silent_stores(snapshot);
         let errors = errors
@@ -152,9 +159,7 @@ pub(super) fn collect_evidence(
 
 /// The last errors of the logs that a silent store may have written. A log does not name its store,
 /// but it shows the engine, and no store connects to itself.
-pub(crate) fn last_errors_of_silent_stores(
-    snapshot: &Snapshot,
-) -> impl Iterator<Item = &LastError> {
+fn last_errors_of_silent_stores(snapshot: &Snapshot) -> impl Iterator<Item = &LastError> {
     let silent = snapshot.silent_stores();
     snapshot.last_errors.iter().filter(move |error| {
         let connects_to = |id: StoreId| {
@@ -335,6 +340,11 @@ fn describe_log_match(snapshot: &Snapshot, log_match: &LogMatch, lang: Lang) -> 
                 .expect("its table has made the message");
             lang.text(known.key).to_owned()
         }
+        LogMessage::VoterDemoted(store) | LogMessage::ReachableVoterDemoted(store) => {
+            text!(lang, "log-voter-demoted", store)
+        }
+        LogMessage::ErrorNamesStore(store) => text!(lang, "log-error-names-store", store),
+        LogMessage::UnexplainedError | LogMessage::EpochBehind(_) => text!(lang, "log-unexplained"),
         LogMessage::NoSpaceLeft => text!(lang, "log-no-space"),
         LogMessage::Panic | LogMessage::Fatal => text!(lang, "log-panic"),
         LogMessage::OperatorTimeout(region) => text!(lang, "log-operator-timeout", region),

@@ -1,17 +1,19 @@
-//! The stores that the files show to be *given up* already: an unsafe recovery has named them, or
-//! they are marked as physically destroyed. With its old data, such a store can form a second
-//! majority of a Region, so it must never run again.
+//! The stores that the files show to be *given up* already: an unsafe recovery has named them, a
+//! log shows that one has demoted their voters, or they are marked as physically destroyed.
+//! With its old data, such a store can form a second majority of a Region, so it must never run
+//! again.
 
 use std::collections::BTreeSet;
 
 use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::event::RecoveryStage;
+use sim::health::log::{LogMatch, LogMessage};
 use sim::health::{HealthFinding, RecoveryFacts};
 use sim::store::{Engine, StoreStatus};
 use text::{short_list, text};
 
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{ExplainContext, Explanation, Prognosis, bugs};
 use crate::RecoveryProgress;
 use crate::before::has_healthy_majority;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
@@ -48,12 +50,25 @@ impl<'a> GivenUpStores<'a> {
     pub(crate) fn new(snapshot: &'a Snapshot, recovery: Option<&RecoveryFacts>) -> Self {
         let destroyed = snapshot.stores.values().filter(|store| store.is_destroyed);
         let named = recovery.map_or(&[][..], |recovery| &recovery.named_stores);
-        let has_recovery = recovery.is_some_and(|recovery| recovery.stage != RecoveryStage::Idle);
-        GivenUpStores {
-            snapshot,
-            certain: destroyed.map(|store| store.meta.id).chain(named.iter().copied()).collect(),
-            has_unnamed: has_recovery && named.is_empty(),
-        }
+        let is_shown = recovery.is_some_and(|recovery| recovery.stage != RecoveryStage::Idle);
+        // PD forgets a recovery when its leader changes, but the survivors' logs keep it.
+        let logged =
+            snapshot.log_matches.iter().filter(|line| !was_on_living_store(snapshot, line));
+        let mut certain: BTreeSet<StoreId> = logged.filter_map(LogMatch::demoted_store).collect();
+        certain.extend(destroyed.map(|store| store.meta.id).chain(named.iter().copied()));
+        GivenUpStores { snapshot, certain, has_unnamed: is_shown && named.is_empty() }
+    }
+
+    pub(crate) fn from_snapshot(snapshot: &'a Snapshot) -> Self {
+        GivenUpStores::new(snapshot, RecoveryProgress::facts(snapshot).as_ref())
+    }
+
+    /// Whether a silent store without peers was more likely emptied by PD than by an offline
+    /// repair. PD empties every Down store, and from 6.1 on, no recovery needs such a repair.
+    pub(crate) fn seems_drained(&self, id: StoreId) -> bool {
+        self.judge(id) == GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
+            && self.snapshot.stores[&id].status == Some(StoreStatus::Down)
+            && self.snapshot.is_older_than((6, 1)) == Some(false)
     }
 
     pub(crate) fn judge(&self, id: StoreId) -> GivenUp {
@@ -96,6 +111,33 @@ impl<'a> GivenUpStores<'a> {
     }
 }
 
+/// Whether a demoted voter was on a living store, which then was not given up. With the fix of
+/// tikv#18440, a recovery also demotes a voter on a living store that has no replica of the
+/// Region. PD: `getFailedPeers`.
+fn was_on_living_store(snapshot: &Snapshot, demotion: &LogMatch) -> bool {
+    if bugs::DEAD_LEARNERS.if_affects(snapshot).is_some() {
+        return false;
+    }
+    if matches!(demotion.message, LogMessage::ReachableVoterDemoted(_)) {
+        return true;
+    }
+
+    // A store that was given up has to start again before PD takes its heartbeats.
+    let store = demotion.demoted_store().and_then(|id| snapshot.stores.get(&id));
+    let (Some(store), Some(demoted_ms)) = (store, demotion.last_ms) else { return false };
+    store.started_ms.is_some_and(|started| started < demoted_ms)
+        && store.last_heartbeat > Some(demoted_ms)
+}
+
+/// The name of a log that shows a store as given up, if PD's own answers do not show that.
+pub(super) fn log_as_only_evidence(context: ExplainContext<'_>, id: StoreId) -> Option<&str> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let is_named = facts.recovery.iter().any(|recovery| recovery.named_stores.contains(&id));
+    let is_destroyed = snapshot.stores.get(&id).is_some_and(|store| store.is_destroyed);
+    let demotion = snapshot.log_matches.iter().find(|line| line.demoted_store() == Some(id))?;
+    (!is_named && !is_destroyed).then_some(&demotion.file)
+}
+
 /// The given-up stores that report to PD.
 pub(crate) fn running_stores(
     snapshot: &Snapshot,
@@ -111,7 +153,15 @@ pub(crate) fn running_stores(
         })
     };
     let recovery = recovery.filter(|recovery| !store_list_predates(snapshot, recovery));
-    GivenUpStores::new(snapshot, recovery).certain.into_iter().filter(reports).collect()
+    let given_up = GivenUpStores::new(snapshot, recovery).certain.into_iter();
+    given_up.filter(|id| reports(id) && !was_demoted_after_store_list(snapshot, *id)).collect()
+}
+
+/// Whether the logs show that a store was given up only after the list of stores was saved.
+fn was_demoted_after_store_list(snapshot: &Snapshot, id: StoreId) -> bool {
+    let demotions = snapshot.log_matches.iter().filter(|line| line.demoted_store() == Some(id));
+    let first_ms = demotions.map(|line| line.last_ms).min().flatten();
+    first_ms.zip(snapshot.now_ms).is_some_and(|(demoted, saved)| demoted > saved)
 }
 
 /// Whether the list of stores is known to be from before the end of the recovery.
@@ -136,6 +186,9 @@ pub(super) fn explain_running_stores(
         } else {
             text!(lang, "cause-named-by-recovery", store)
         });
+    }
+    if stores.iter().any(|id| log_as_only_evidence(context, *id).is_some()) {
+        explanation.causes.push(text!(lang, "cause-only-logged"));
     }
 
     let dependent =

@@ -22,12 +22,15 @@ pub(crate) mod outlook;
 mod tool_errors;
 pub(crate) mod placement;
 mod replicas;
+pub(crate) mod safeguards;
 pub(crate) mod settings;
 pub(crate) mod silent_stores;
 mod refused_starts;
 mod stores;
 mod traits;
+mod unexplained_errors;
 
+use sim::health::log::LogMessage;
 use sim::health::{Code, Diagnosis, Facts, HealthFinding, RegionFacts};
 use sim::sorted::StableSort;
 use sim::{RegionId, StoreId, TableId};
@@ -48,6 +51,8 @@ pub struct Finding {
     pub code: Code,
     /// The words for [`Finding::summary`], if they are more specific than the code's name.
     specific_summary: Option<String>,
+    /// Its general explanation, in a sentence or two.
+    pub meaning: &'static str,
     /// The finding that this one is a consequence of.
     pub follows_from: Option<Code>,
     /// The stores at fault, ascending.
@@ -60,7 +65,7 @@ pub struct Finding {
     pub table_ids: Vec<TableId>,
     /// The evidence from the files, in sentences.
     pub evidence: Vec<String>,
-    /// Its causes in this cluster. [`crate::words::code_meaning`] has the general explanation.
+    /// Its causes in this cluster.
     pub causes: Vec<String>,
     /// Whether it ends by itself.
     pub prognosis: Prognosis,
@@ -123,6 +128,7 @@ impl Finding {
             Prognosis::Usually => outlook::usual_course_key(self.code),
             Prognosis::Stays => "ends-not",
             Prognosis::WithOthers => "ends-with-others",
+            Prognosis::Unknown if self.code == Code::NetworkFault => "ends-unknown-if-dead",
             Prognosis::Unknown => "ends-unknown",
         })
     }
@@ -244,6 +250,11 @@ impl<'a> ExplainContext<'a> {
         let mut explanation = compute_nodes::explain(self, observation)
             .unwrap_or_else(|| self.explanation(observation));
         silent_stores::refine_start_cure(self, &mut explanation);
+        for cure in &mut explanation.cures {
+            cure.steps =
+                safeguards::apply(self.snapshot, self.facts, std::mem::take(&mut cure.steps));
+        }
+        explanation.cures.retain(|cure| !cure.steps.is_empty());
         if observation.code == Code::NoMajority
             && let Some(cure) = explanation.cures.first_mut()
             && cure.loss().is_none()
@@ -282,6 +293,7 @@ impl<'a> ExplainContext<'a> {
         Finding {
             code: observation.code,
             specific_summary: self.specific_summary(observation),
+            meaning: self.meaning(observation.code),
             // `order_by_cause` sets this once all findings are known.
             follows_from: None,
             stores: observation.stores.clone(),
@@ -309,8 +321,24 @@ impl<'a> ExplainContext<'a> {
             Some(text!(self.lang, "summary-shared-pd-address"))
         } else if *code == Code::DeadPeer && !compute_nodes::with_peers(self, stores).is_empty() {
             Some(text!(self.lang, "summary-compute-peers"))
+        } else if *code == Code::NetworkFault && !self.facts.possibly_dead_stores().is_empty() {
+            Some(text!(self.lang, "summary-maybe-dead"))
         } else {
             None
+        }
+    }
+
+    /// The meaning of a code, without a claim that stores are alive unless the files show that.
+    fn meaning(self, code: Code) -> &'static str {
+        let ExplainContext { facts, lang, .. } = self;
+        if code == Code::NetworkFault && !stores::are_unreachable_stores_alive(facts) {
+            lang.text("meaning-dead-or-cut-off")
+        } else if code == Code::NoLeader && !facts.knows_stores {
+            lang.text("meaning-no-leader-without-stores")
+        } else if code == Code::FewReplicas && !facts.knows_stores {
+            lang.text("meaning-few-replicas-without-stores")
+        } else {
+            crate::words::code_meaning(code, lang)
         }
     }
 
@@ -368,6 +396,7 @@ impl<'a> ExplainContext<'a> {
             Code::NetworkFault => stores::explain_network_fault(self, observation),
             Code::StoreBlacklisted => stores::explain_blacklisted_store(self),
             Code::AddressLookup => stores::explain_address_lookups(self, observation),
+            Code::RemovedStoreErrors => unexplained_errors::explain_removed_stores(self),
             Code::SchedulingHalted => settings::explain_halted_scheduling(),
             Code::LimitZero => settings::explain_zero_limits(self),
             Code::EvictLeader => settings::explain_evict_leader(self, observation),
@@ -380,12 +409,18 @@ impl<'a> ExplainContext<'a> {
             | Code::FatalError
             | Code::NoSpaceLeft
             | Code::OtherNodeDown
+            | Code::SurplusPeers
+            | Code::UnexplainedErrors
             | Code::OutOfScope => Explanation::new(Prognosis::Unknown),
             Code::RegionUnreported => outages::explain_unreported_regions(self, observation),
             Code::OperatorRunning | Code::PastErrors | Code::StoreRestarted => {
                 Explanation::new(Prognosis::ByItself)
             }
         }
+    }
+
+    fn has_logged(self, message: LogMessage) -> bool {
+        self.snapshot.log_matches.iter().any(|log_match| log_match.message == message)
     }
 
     fn has_finding(self, code: Code) -> bool {

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use sim::health::Code;
+use sim::health::{Code, Severity};
 use sim::sorted::StableSort;
 
 use super::{Finding, Prognosis};
@@ -35,6 +35,8 @@ fn possible_causes(code: Code) -> &'static [Code] {
         &[DeadPeer]
     } else if code == Code::AddressLookup {
         &[Code::PdNoRegions]
+    } else if code == Code::RemovedStoreErrors {
+        &[Code::AddressLookup]
     } else if code == Code::EvictLeader {
         &[StoreSlow]
     } else {
@@ -46,6 +48,13 @@ fn possible_causes(code: Code) -> &'static [Code] {
 /// as its worst consequence.
 pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
     link_to_causes(&mut findings);
+    // The only fault cannot wait for others. Its cause must be in files that were not given.
+    let mut faults = findings.iter_mut().filter(|finding| finding.code.severity() > Severity::Note);
+    if let (Some(only), None) = (faults.next(), faults.next())
+        && only.prognosis == Prognosis::WithOthers
+    {
+        only.prognosis = Prognosis::Unknown;
+    }
 
     // A family is a root cause with its consequences.
     let root = |finding: &Finding| finding.follows_from.unwrap_or(finding.code);

@@ -10,12 +10,13 @@ use text::{short_list, text};
 use crate::words::obstacle_text;
 use sim::StoreId;
 use sim::event::RecoveryStage;
+use sim::health::log::LogMessage;
 use sim::health::quorum::{self, VoterShortage};
-use sim::health::{Code, Facts, HealthFinding, PdMismatch, StoreRecordState};
+use sim::health::{Code, HealthFinding, PdMismatch, StoreRecordState};
 use sim::store::{Engine, StoreStatus};
 
 use super::given_up::GivenUpStores;
-use super::{Cure, ExplainContext, Explanation, Prognosis, bugs, give_up, settings};
+use super::{Cure, ExplainContext, Explanation, Prognosis, bugs, give_up};
 use crate::cure::checks::StepCheck;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::DeployTask;
@@ -50,7 +51,7 @@ pub(super) fn explain_no_majority(
     }
 
     // First cure: bring the stores back.
-    let mistaken = tombstones_by_mistake(context.facts, &observation.stores);
+    let mistaken = tombstones_by_mistake(context, &observation.stores);
     if !mistaken.is_empty() {
         let steps = readmit_steps(context, &mistaken);
         let cause = text!(lang, "cause-tombstone-by-mistake", stores = short_list(lang, &mistaken));
@@ -155,13 +156,15 @@ fn with_recovery_cure(context: ExplainContext<'_>, mut explanation: Explanation)
 /// Those of the `stores` that are Tombstone although the finished recovery did not name them. PD
 /// took them for empty, and they still have their data. See
 /// `docs/findings/live-store-tombstone.md`.
-fn tombstones_by_mistake(facts: &Facts<'_>, stores: &[StoreId]) -> Vec<StoreId> {
+fn tombstones_by_mistake(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<StoreId> {
+    let ExplainContext { snapshot, facts, .. } = context;
     let Some(recovery) = &facts.recovery else { return Vec::new() };
     if recovery.stage != RecoveryStage::Finished || recovery.named_stores.is_empty() {
         return Vec::new();
     }
+    let given_up = GivenUpStores::new(snapshot, Some(recovery)).certain;
     let is_mistake = |id: &StoreId| {
-        !recovery.named_stores.contains(id)
+        !given_up.contains(id)
             && facts.store_record(*id) == StoreRecordState::Status(StoreStatus::Tombstone)
     };
     stores.iter().copied().filter(is_mistake).collect()
@@ -186,8 +189,8 @@ pub(super) fn explain_recovery_damage(
     explanation
 }
 
-/// Explains Regions that have not reported to PD. Their leaders do so within a minute, unless the
-/// store with their last voters has become a Tombstone.
+/// Explains Regions that have not reported to PD. Their leaders do so within six minutes, unless
+/// the store with their last voters has become a Tombstone.
 pub(super) fn explain_unreported_regions(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
@@ -201,11 +204,14 @@ pub(super) fn explain_unreported_regions(
     let cause = text!(context.lang, "cause-maybe-tombstone-by-mistake", stores);
     // The suspicion is confirmed if PD has refused a start, and only one store is suspected.
     // Otherwise these may be the Tombstones of an earlier scale-in.
-    let is_confirmed = context.has_finding(Code::StartRefused) && observation.stores.len() == 1;
+    let is_confirmed = context.has_logged(LogMessage::RefusedAsTombstone)
+        && observation.stores.len() == 1
+        && tombstones_by_mistake(context, &observation.stores) == observation.stores;
     let explanation = if is_confirmed {
         Explanation::new(Prognosis::Stays).cured_by(readmit_steps(context, &observation.stores))
     } else {
-        Explanation::new(Prognosis::Unknown)
+        let step = PlannedCommand::by_hand(text!(context.lang, "step-find-force-leader", stores));
+        Explanation::new(Prognosis::Unknown).cured_by([step])
     };
     explanation.because([cause]).with_bug(&bugs::LIVE_TOMBSTONE)
 }
@@ -223,8 +229,7 @@ fn readmit_steps(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<Planned
     let known = [&others, stores].concat();
 
     let mut steps = vec![StepCheck::NoOtherTombstones(known.clone()).into()];
-    steps.extend(give_up::keep_stopped_steps(snapshot, &others, &[]));
-    steps.extend(settings::unblocking_steps(facts));
+    steps.extend(give_up::keep_stopped_steps(snapshot, &others, &[], &[]));
 
     // PD keeps a Tombstone on which it knows a Region. PD: `cluster.go:RemoveTombStoneRecords`.
     for region_facts in regions_on(facts, stores) {
@@ -262,9 +267,13 @@ pub(super) fn explain_no_leader(
     }
 
     let ExplainContext { snapshot, facts, lang, .. } = context;
+    // The voters' stores may all be dead.
+    if !facts.knows_stores {
+        return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
+    }
     let mut explanation =
         Explanation::new(Prognosis::Unknown).with_bug(bugs::BLACKLIST.if_affects(snapshot));
-    if facts.log_matches.is_none() {
+    if !facts.knows_logs {
         let search = "grep -E 'resolve store|connect' tikv.log > connections.log".to_owned();
         explanation = explanation.cured_by([PlannedCommand::SaveOutput(search)]);
     }
@@ -389,8 +398,13 @@ fn explain_wait_for_dead_stores(context: ExplainContext<'_>, dead: Vec<StoreId>)
 /// Explains a recovery that has failed. The steps of the next one belong to the finding of the lost
 /// majority, so this cure only points there.
 pub(super) fn explain_failed_recovery(context: ExplainContext<'_>) -> Explanation {
-    let mut explanation = Explanation::new(Prognosis::WithOthers)
-        .cured_by(retry_step(context.snapshot, context.recovery_steps));
+    let has_lists = context.facts.knows_stores && context.facts.knows_regions;
+    let prognosis = if has_lists { Prognosis::WithOthers } else { Prognosis::Stays };
+    let steps = match retry_step(context.snapshot, context.recovery_steps) {
+        Some(retry) => vec![retry],
+        None => context.save_missing_lists(),
+    };
+    let mut explanation = Explanation::new(prognosis).cured_by(steps);
     if bugs::auto_detect_fails(context.snapshot) {
         return explanation.because([text!(context.lang, "cause-auto-detect")]);
     }

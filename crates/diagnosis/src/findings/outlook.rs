@@ -60,16 +60,23 @@ pub(super) fn usual_course_key(code: Code) -> &'static str {
         "ends-usually-tiflash"
     } else if code == Code::EvictLeader {
         "ends-usually-eviction"
+    } else if code == Code::DownPeer {
+        "ends-usually-start"
     } else {
         "ends-usually-repair"
     }
 }
 
+/// Whether a cure has no steps but waits, and the checks for them.
+fn only_waits(cure: &Cure) -> bool {
+    cure.steps.iter().all(|step| step.is_wait() || matches!(step, PlannedCommand::Check(_)))
+}
+
 impl Finding {
     /// Whether the first cure is needed only if the finding outlasts its usual time.
     pub(crate) fn is_cure_premature(&self) -> bool {
-        let first_step = self.cures.first().and_then(|cure| cure.steps.first());
-        self.prognosis == Prognosis::Usually && first_step.is_some_and(|step| !step.is_wait())
+        self.prognosis == Prognosis::Usually
+            && self.cures.first().is_some_and(|cure| !only_waits(cure))
     }
 
     /// Updates the prognosis from two samples. `paces` has the progress of each part of the
@@ -92,7 +99,7 @@ impl Finding {
     fn mark_stuck(&mut self, snapshot: &Snapshot, lang: Lang) {
         self.prognosis = Prognosis::Stays;
         self.causes.insert(0, text!(lang, "cause-no-progress"));
-        self.cures.retain(|cure| !cure.steps.iter().all(PlannedCommand::is_wait));
+        self.cures.retain(|cure| !only_waits(cure));
         if !self.cures.is_empty() {
             return;
         }

@@ -24,6 +24,11 @@ pub(super) fn explain_refused_start(
     let is_address_taken = messages.any(|message| {
         matches!(message, LogMessage::DuplicateAddress | LogMessage::AddressHeld(_))
     });
+    if !is_address_taken && cannot_reach_working_pd(context) {
+        return explanation
+            .because([text!(lang, "cause-pd-works")])
+            .cured_by([PlannedCommand::by_hand(text!(lang, "step-check-path-to-pd"))]);
+    }
     if !is_address_taken {
         return explanation.cured_by([DeployTask::Display.into_step(snapshot)]);
     }
@@ -53,6 +58,11 @@ pub(super) fn explain_refused_start(
     }
     let steps = give_up::drain_steps(snapshot, facts, &silent);
     explanation.cured_if_lost(silent, steps)
+}
+
+/// Whether a starting store does not reach a PD that works.
+pub(super) fn cannot_reach_working_pd(context: ExplainContext<'_>) -> bool {
+    context.has_logged(LogMessage::PdUnreachable) && !context.has_finding(Code::PdUnavailable)
 }
 
 /// Advises restarting the running stores that PD has no record of, since a store registers when it

@@ -16,7 +16,7 @@ use text::{short_list, text};
 
 use super::placement::PlacementBlockers;
 use super::{ExplainContext, Explanation, Prognosis, bugs, settings};
-use crate::cure::commands::{NamedTable, PlannedCommand};
+use crate::cure::commands::{NamedTable, PlannedCommand, ResetReason};
 use crate::cure::waits::StepWait;
 
 /// Advises replacing dead TiFlash learners: by a reset where the table has no working replica to
@@ -62,8 +62,7 @@ pub(super) fn explain_dead_learner(
     let not_reset = context.regions_of(observation).filter(|region| !is_reset(region));
     let mut steps = network_check.clone();
     steps.extend(PlannedCommand::remove_peers(snapshot, not_reset.flat_map(dead_learners)));
-    steps.extend(PlannedCommand::reset_tiflash(snapshot, &tables, tiflash_store_count(context)));
-    steps.extend(tables.iter().filter_map(|table| wait_until_ready(context, table)));
+    steps.extend(reset_steps(context, &tables));
     explanation = explanation.cured_by(steps);
     if tables.is_empty() {
         return explanation;
@@ -75,6 +74,20 @@ pub(super) fn explain_dead_learner(
         context.regions_of(observation).flat_map(dead_learners),
     );
     explanation.cured_by(network_check.into_iter().chain(removals))
+}
+
+/// The steps that reset the broken TiFlash replicas of `tables`, and wait for the new ones.
+fn reset_steps(context: ExplainContext<'_>, tables: &[NamedTable]) -> Vec<PlannedCommand> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let mut steps = Vec::new();
+    // PD lacks hibernated Regions for minutes after a recovery, and their learners would seem gone.
+    if !tables.is_empty() && facts.has_region_gaps && !facts.has_lasting_gaps {
+        steps.push(StepWait::AllRegions.into());
+    }
+    let store_count = tiflash_store_count(context);
+    steps.extend(PlannedCommand::reset_tiflash(snapshot, tables, store_count, ResetReason::Broken));
+    steps.extend(tables.iter().filter_map(|table| wait_until_ready(context, table)));
+    steps
 }
 
 /// The tables with dead learners for which a reset costs nothing, because one of their Regions has
@@ -168,13 +181,11 @@ fn explain_missing_tiflash_rules(
     context: ExplainContext<'_>,
     tables: &[NamedTable],
 ) -> Explanation {
-    let ExplainContext { snapshot, lang, .. } = context;
+    let lang = context.lang;
     let names: Vec<&str> = tables.iter().map(|table| table.name.as_str()).collect();
-    let reset = PlannedCommand::reset_tiflash(snapshot, tables, tiflash_store_count(context));
-    let waits = tables.iter().filter_map(|table| wait_until_ready(context, table));
     Explanation::new(Prognosis::Unknown)
         .because([text!(lang, "cause-no-rule", tables = short_list(lang, &names))])
-        .cured_by(reset.into_iter().chain(waits))
+        .cured_by(reset_steps(context, tables))
 }
 
 /// Explains `tables` for whose TiFlash replicas PD finds too few stores. The cures free disk space,
@@ -400,6 +411,9 @@ pub(super) fn explain_down_peer(
         && context.has_finding(Code::StoreRestarted)
     {
         explanation.causes.push(text!(lang, "cause-just-started"));
+        if stores().all(|store| store.has_just_started(facts.now_ms)) {
+            explanation.prognosis = Prognosis::Usually;
+        }
     }
     let mut steps = vec![PlannedCommand::check_network(context.snapshot, &observation.stores)];
     if stores().any(|store| store.meta.engine == Engine::TiFlash) {

@@ -66,18 +66,6 @@ pub(super) fn zero_limits(facts: &Facts<'_>) -> impl Iterator<Item = SchedulingS
     limits.into_iter().filter(|(_, limit)| *limit == Some(0)).map(|(setting, _)| setting)
 }
 
-/// The steps that let PD add and remove replicas again, if settings keep it from that.
-pub(super) fn unblocking_steps(facts: &Facts<'_>) -> Vec<PlannedCommand> {
-    let mut steps = Vec::new();
-    if facts.scheduling.is_halted == Some(true) {
-        steps.push(PlannedCommand::SetConfig(SchedulingSetting::Halt));
-    }
-    if facts.scheduling.replica_limit == Some(0) {
-        steps.push(PlannedCommand::SetConfig(SchedulingSetting::ReplicaLimit));
-    }
-    steps
-}
-
 /// A sentence on the setting that keeps PD from adding and removing replicas, if one does.
 pub(crate) fn blocking_setting(facts: &Facts<'_>, lang: Lang) -> Option<String> {
     if facts.scheduling.is_halted == Some(true) {

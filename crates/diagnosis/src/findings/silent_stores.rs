@@ -51,7 +51,12 @@ pub(super) fn refine_start_cure(context: ExplainContext<'_>, explanation: &mut E
         match start_obstacle(snapshot, context.facts, id) {
             Some(StartObstacle::Starting) if has_failed => to_start.push(id),
             None => to_start.push(id),
-            Some(StartObstacle::GivenUp) => causes.push(text!(lang, "cause-given-up", store)),
+            Some(StartObstacle::GivenUp) => {
+                causes.push(match super::given_up::log_as_only_evidence(context, id) {
+                    Some(log) => text!(lang, "cause-given-up-in-log", store, log),
+                    None => text!(lang, "cause-given-up", store),
+                })
+            }
             Some(StartObstacle::FoundNoData(log_match)) => {
                 causes.push(text!(lang, "cause-found-no-data", store, log = log_match.file));
                 must_check_mount = true;

@@ -6,12 +6,13 @@ use std::collections::BTreeSet;
 
 use sim::health::log::LogMessage;
 use sim::health::placement::Hindrance;
-use sim::health::{Code, HealthFinding, LeaderState, RegionFacts, StoreRecordState};
+use sim::health::{Code, Facts, HealthFinding, LeaderState, RegionFacts, StoreRecordState};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 use text::{short_list, text};
 
+use super::given_up::GivenUpStores;
 use super::placement::PlacementBlockers;
 use super::{ExplainContext, Explanation, Prognosis, bugs, give_up, replicas, settings};
 use crate::before;
@@ -20,12 +21,30 @@ use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
 
+/// Whether the files show that all stores to which connections fail have been alive since.
+pub(super) fn are_unreachable_stores_alive(facts: &Facts<'_>) -> bool {
+    !facts.stores.is_empty() && facts.possibly_dead_stores().is_empty()
+}
+
+/// Explains failing connections. The network is to blame only if the stores are known to run.
+/// Otherwise newer files from PD tell whether they do.
 pub(super) fn explain_network_fault(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    Explanation::new(Prognosis::Stays)
-        .cured_by([PlannedCommand::check_network(context.snapshot, &observation.stores)])
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    if are_unreachable_stores_alive(facts) {
+        let check = PlannedCommand::check_network(snapshot, &observation.stores);
+        return Explanation::new(Prognosis::Stays).cured_by([check]);
+    }
+    let explanation = Explanation::new(Prognosis::Unknown);
+    if facts.stores.is_empty() {
+        return explanation.cured_by(context.save_missing_lists());
+    }
+    let stores = short_list(lang, &Vec::from_iter(facts.possibly_dead_stores()));
+    explanation
+        .because([text!(lang, "cause-no-heartbeat-since", stores)])
+        .cured_by([PlannedCommand::by_hand(text!(lang, "step-save-pd-again"))])
 }
 
 /// Explains stores that are down. The first cure starts them. The second, for stores that are lost
@@ -40,6 +59,12 @@ pub(super) fn explain_down_stores(
     let prognosis = if startable.is_empty() { Prognosis::WithOthers } else { Prognosis::Stays };
     let mut explanation = Explanation::new(prognosis);
     explanation.causes.extend(lost_tiflash_cause(context, observation));
+    let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref());
+    let drained: Vec<_> = startable.iter().filter(|id| given_up.seems_drained(**id)).collect();
+    if !drained.is_empty() {
+        let stores = short_list(context.lang, &drained);
+        explanation.causes.push(text!(context.lang, "cause-drained", stores));
+    }
     if !startable.is_empty() {
         explanation = explanation.cured_by(PlannedCommand::start_stores(snapshot, &startable));
     }
@@ -125,6 +150,9 @@ pub(super) fn explain_offline_stores(
     if !causes.is_empty() {
         return Explanation::new(Prognosis::WithOthers).because(causes);
     }
+    if let Some(cause) = outdated_epoch_cause(context, regions()) {
+        return Explanation::new(Prognosis::Unknown).because([cause]);
+    }
     if context.has_finding(Code::OperatorTimeout) {
         return Explanation::new(Prognosis::Unknown).because([text!(lang, "cause-moves-time-out")]);
     }
@@ -133,6 +161,21 @@ pub(super) fn explain_offline_stores(
     let waits = observation.stores.iter().map(|store| StepWait::Tombstone(*store).into());
     let pace = text!(lang, "cause-store-limit");
     Explanation::new(replicas::repair_prognosis(context)).because([pace]).cured_by(waits)
+}
+
+/// A sentence on the first of the `regions` of which a store keeps having an older epoch than its
+/// clients, who get theirs from PD.
+fn outdated_epoch_cause<'a>(
+    context: ExplainContext<'_>,
+    regions: impl Iterator<Item = &'a RegionFacts<'a>>,
+) -> Option<String> {
+    let ids: BTreeSet<RegionId> = regions.map(|region_facts| region_facts.region.id).collect();
+    context.snapshot.log_matches.iter().find_map(|log_match| {
+        let LogMessage::EpochBehind(region) = log_match.message else { return None };
+        let is_current = log_match.keeps_repeating() && log_match.is_fresh(context.facts.now_ms);
+        (is_current && ids.contains(&region))
+            .then(|| text!(context.lang, "cause-epoch-behind", region, log = log_match.file))
+    })
 }
 
 /// Explains a scale-in for whose replicas PD finds no place. The cures delete a leftover TiFlash

@@ -60,6 +60,10 @@ pub(super) fn explain_not_bootstrapped(
     observation: &HealthFinding,
 ) -> Explanation {
     let Some(id) = old_cluster_id(context) else {
+        if super::refused_starts::cannot_reach_working_pd(context) {
+            return Explanation::new(Prognosis::WithOthers)
+                .because([text!(context.lang, "cause-no-store-joined")]);
+        }
         // Without logs, ask for them.
         if context.snapshot.logs_read == 0 {
             return Explanation {

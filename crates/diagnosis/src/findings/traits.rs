@@ -52,6 +52,9 @@ impl CodeTraits {
             | Code::RecoveryDamage
             | Code::OperatorTimeout
             | Code::TombstoneKept
+            | Code::RemovedStoreErrors
+            | Code::SurplusPeers
+            | Code::UnexplainedErrors
             | Code::PastErrors
             | Code::OutOfScope => {
                 CodeTraits { voters_can_vote: true, is_reproducible: false, cure_restores: false }

@@ -13,6 +13,7 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::cure::deploy::is_kubernetes;
+use crate::findings::given_up::GivenUpStores;
 use crate::findings::silent_stores::can_come_back;
 use crate::recovery::bring_back::{BringBack, NoSetReason, ShortagePatterns};
 use crate::recovery::tables::{self, OutsideLoss, TableLoss};
@@ -229,6 +230,7 @@ impl FailurePlan {
         // Regions with a known key range come first. Only they are checked for a missing leader.
         let has_range = index < snapshot.regions_with_ranges().len();
         let lacks_only_leader = has_range
+            && !snapshot.stores.is_empty()
             && !snapshot.leaders.contains_key(&region.id)
             && quorum::has_majority(region, |peer| is_running(peer.store));
 
@@ -342,8 +344,10 @@ impl FailurePlan {
 
         // Too many voters are on stores that are gone. Try again with the stores that PD has no
         // record of: those may register again, unless a recovery has removed them.
-        let was_removed =
-            |id: &StoreId| facts.recovery.iter().any(|recovery| recovery.has_removed(*id));
+        let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain;
+        let was_removed = |id: &StoreId| {
+            given_up.contains(id) || facts.recovery.iter().any(|recovery| recovery.has_removed(*id))
+        };
         let unlisted =
             self.gone_stores.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
         self.may_return = unlisted.filter(|id| !was_removed(id)).collect();

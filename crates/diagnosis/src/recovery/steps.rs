@@ -9,11 +9,12 @@ use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
 
-use crate::cure::commands::{NamedTable, PlannedCommand};
+use crate::cure::commands::{NamedTable, PlannedCommand, ResetReason};
 use crate::cure::deploy::DeployTask;
 use crate::cure::waits::StepWait;
-use crate::findings::Cure;
 use crate::findings::give_up::{self, required_upgrade};
+use crate::findings::given_up::GivenUpStores;
+use crate::findings::{Cure, safeguards};
 use crate::recovery::simulation::Chance;
 use crate::recovery::tiflash::TiflashResets;
 use crate::{FailurePlan, Forecast, RecoveryProgress};
@@ -46,7 +47,9 @@ impl PlannedCommand {
         if !is_possible || forecast.is_some_and(|forecast| forecast.fails == Chance::Always) {
             return Vec::new();
         }
-        give_up::recovery_steps(snapshot, &crate::facts::from_snapshot(snapshot), plan, forecast)
+        let facts = crate::facts::from_snapshot(snapshot);
+        let steps = give_up::recovery_steps(snapshot, &facts, plan, forecast);
+        safeguards::apply(snapshot, &facts, steps)
     }
 }
 
@@ -138,7 +141,8 @@ fn tiflash_repair_steps(
             .into_iter()
             .partition(|table| stores_left == 0 || table.ids.iter().any(|id| resets.contains(id)));
 
-    let mut steps = PlannedCommand::reset_tiflash(snapshot, &to_reset, stores_left);
+    let mut steps =
+        PlannedCommand::reset_tiflash(snapshot, &to_reset, stores_left, ResetReason::Precaution);
     for table in &others {
         if table.tiflash_replicas(snapshot).is_some_and(|count| count > stores_left) {
             steps.push(table.set_tiflash_step(snapshot, stores_left));
@@ -174,5 +178,10 @@ pub fn bring_back_steps(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<PlannedC
     let regained =
         |set: &Vec<StoreId>| set.iter().filter_map(|store| regained_by_store.get(store)).max();
     sets.stable_sort_by_key(|set| std::cmp::Reverse(regained(set).copied()));
-    sets.into_iter().map(|set| DeployTask::Start(set).into_step(snapshot)).collect()
+    let starts = sets.into_iter().map(|set| DeployTask::Start(set).into_step(snapshot));
+    safeguards::keep_stopped(
+        snapshot,
+        &GivenUpStores::from_snapshot(snapshot).certain,
+        starts.collect(),
+    )
 }

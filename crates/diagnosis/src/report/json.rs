@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use text::Lang;
 
-use crate::words::code_meaning;
 use serde_json::{Value, json};
 use sim::{RegionId, StoreId};
 
@@ -107,7 +106,7 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
         "follows_from": finding.follows_from.map(|code| code.name()),
         "muted": report.is_muted(finding),
         "summary": finding.summary(lang),
-        "meaning": code_meaning(finding.code, lang),
+        "meaning": finding.meaning,
         "stores": store_ids(&finding.stores),
         "regions": region_ids(&finding.regions),
         "tables": finding.tables,

@@ -6,13 +6,13 @@ use std::fmt;
 
 use text::{Lang, rough_duration, short_list, text};
 
-use crate::words::code_meaning;
 use sim::health::{Code, Health, Severity};
 use unicode_width::UnicodeWidthStr;
 
 use crate::Report;
 use crate::before::SafetyVerdict;
 use crate::cure::commands::{PlannedCommand, StepTool};
+use crate::cure::cost::describe_cost;
 use crate::cure::deploy::DeployTask;
 use crate::cure::listing::{ListedCommand, general_notes};
 use crate::cure::waits::StepWait;
@@ -137,6 +137,9 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
     let mut lines = Lines::default();
     lines.add(NO_INDENT, LineStyle::Heading, report.headline());
+    if let Some(warning) = report.keep_data_warning() {
+        lines.add(NO_INDENT, LineStyle::Heading, warning);
+    }
     let sources =
         [report.origin(), plan_report::input_summary(report.snapshot, &report.plan, lang)].concat();
     lines.add(NO_INDENT, LineStyle::Prose, sources.join(" · "));
@@ -243,9 +246,7 @@ fn add_summary(lines: &mut Lines, report: &Report<'_>) {
 /// Adds the most urgent thing to do: the first step of the first cure that gives up no store.
 fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     let lang = report.lang;
-    let errors = report.findings.iter().filter(|finding| finding.code == Code::ToolError);
-    let findings = report.faults().chain(errors).filter(|finding| !report.is_muted(finding));
-    let cures = findings.filter_map(|finding| Some((finding, finding.cures.first()?)));
+    let cures = report.first_cures().into_iter();
 
     // If every cure gives up stores, print no command at the top. Only point to the first finding.
     let mut harmless = cures.clone().filter(|(_, cure)| cure.gives_up.is_empty());
@@ -265,7 +266,8 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     let step = &cure.steps[0];
     let is_premature = finding.is_cure_premature();
     // Neither an irreversible command nor its gate is printed unasked.
-    let is_folded = step.is_irreversible() || matches!(step, PlannedCommand::Check(_));
+    let is_gate = matches!(step, PlannedCommand::Check(_)) && cure.loss().is_some();
+    let is_folded = step.is_irreversible() || is_gate;
     let note = if is_premature {
         finding.outlook(lang).to_owned()
     } else if is_folded {
@@ -284,8 +286,11 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     if step.tool() != StepTool::Manual {
         lines.add(COMMAND_INDENT, LineStyle::Command, step.command());
     }
-    // The first statement of a TiFlash reset must not be run without the rest.
-    if step.tool() == StepTool::Sql && cure.steps.len() > 1 {
+    // Without the rest, a TiFlash reset does harm, a check does nothing, and a stop does not last.
+    let needs_rest = step.tool() == StepTool::Sql
+        || matches!(step, PlannedCommand::Check(_) | PlannedCommand::SetConfig(_))
+        || matches!(step.task(), Some(DeployTask::StopLost(_)));
+    if needs_rest && !cure.steps[1..].iter().all(PlannedCommand::only_looks) {
         let code = finding.code.name();
         lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "diagnosis-next-more", code));
     }
@@ -330,8 +335,8 @@ pub fn cure(finding: &Finding, index: usize, lang: Lang) -> Vec<Line> {
     let mut lines = Lines::default();
     let title = format!("[{}] {}", finding.code.name(), finding.summary(lang));
     lines.add(NO_INDENT, LineStyle::Heading, title);
-    if let Some(loss) = cure.loss() {
-        lines.add(BODY_INDENT, LineStyle::Prose, loss.text(lang));
+    if let Some(loss) = describe_cost(&cure.steps, lang) {
+        lines.add(BODY_INDENT, LineStyle::Prose, loss);
     }
     for note in general_notes(cure.steps.iter(), lang) {
         lines.add(BODY_INDENT, LineStyle::Prose, note);
@@ -348,6 +353,9 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
     let plan_report = PlanReport::from_report(report);
     let mut lines = Lines::default();
     lines.add(NO_INDENT, LineStyle::Heading, advice::answer(report));
+    if let Some(warning) = report.keep_data_warning() {
+        lines.add(NO_INDENT, LineStyle::Heading, warning);
+    }
     lines.add(NO_INDENT, LineStyle::Prose, "");
 
     // The opening facts are a table, with their headings in the left column.
@@ -438,7 +446,7 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     let is_note = code.severity() == Severity::Note;
     let note = if is_note { format!("{}: ", text!(lang, "severity-note")) } else { String::new() };
     lines.heading(format!("[{}] {note}{}", code.name(), finding.summary(lang)));
-    lines.add(BODY_INDENT, LineStyle::Prose, code_meaning(*code, lang));
+    lines.add(BODY_INDENT, LineStyle::Prose, finding.meaning);
 
     if !stores.is_empty() {
         lines.labeled(lang.text("diagnosis-stores"), &short_list(lang, stores));
@@ -480,16 +488,12 @@ fn add_cures(
     for (index, cure) in finding.cures.iter().enumerate() {
         let heading = cure.heading(index, lang);
         let has_cure = |other: &&Finding| other.cures.iter().any(|known| acts_alike(known, cure));
-        if let Some(loss) = cure.loss()
+        if let Some(loss) = describe_cost(&cure.steps, lang)
             && printed == PrintedCures::Reversible
         {
             let flag = format!("--cure {}:{}", finding.code.name(), index + 1);
             lines.add(BODY_INDENT, LineStyle::Heading, format!("{heading}:"));
-            lines.add(
-                ITEM_INDENT,
-                LineStyle::Prose,
-                text!(lang, "cure-folded", loss = loss.text(lang), flag),
-            );
+            lines.add(ITEM_INDENT, LineStyle::Prose, text!(lang, "cure-folded", loss, flag));
         } else if let Some(other) = earlier.iter().find(has_cure) {
             lines.labeled(&heading, &text!(lang, "diagnosis-same-cure", code = other.code.name()));
         } else {

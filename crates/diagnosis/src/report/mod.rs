@@ -12,16 +12,19 @@ pub mod plan_report;
 
 use std::collections::BTreeSet;
 
-use sim::health::{CheckSubject, Code, Diagnosis, Health, Severity};
+use sim::health::quorum::has_majority;
+use sim::health::{CheckSubject, Code, Diagnosis, Facts, Health, Severity};
 use sim::ids::HOUR;
 use sim::region::Peer;
+use sim::store::StoreStatus;
 use sim::{RegionId, Release, StoreId};
-use text::{Lang, text};
+use text::{Lang, short_list, text};
 
 use self::sample_diff::SampleDiff;
 use crate::cure::commands::{PlannedCommand, StepTool};
-use crate::findings::evidence::{last_errors_of_silent_stores, running_releases};
-use crate::findings::{ExplainContext, Finding, order_by_cause, outlook};
+use crate::findings::evidence::running_releases;
+use crate::findings::given_up::GivenUpStores;
+use crate::findings::{CodeTraits, Cure, ExplainContext, Finding, order_by_cause, outlook};
 use crate::{FailurePlan, Forecast, MajorityVerdict};
 use cluster_snapshot::{Problem, Snapshot};
 
@@ -52,6 +55,8 @@ pub struct Report<'a> {
     pub problems: Vec<String>,
     /// Whether every file could be read.
     pub read_all_files: bool,
+    /// Whether a Region has its majority only with stores that may have just died.
+    may_have_lost_majority: bool,
     /// Whether the files are over an hour old: see [`Report::note_age`].
     pub is_old: bool,
     /// The consequences of the failed stores.
@@ -120,6 +125,7 @@ impl<'a> Report<'a> {
             unchecked: unchecked.collect(),
             problems: describe_problems(snapshot, options, &plan, is_bootstrapped),
             read_all_files: were_all_files_read(snapshot, options),
+            may_have_lost_majority: needs_possibly_dead_stores(&facts),
             is_old: false,
             plan,
             forecasts,
@@ -217,7 +223,7 @@ impl<'a> Report<'a> {
     }
 
     /// Phrases for the time of the files and for the releases in them, as far as those are known,
-    /// and for the logs that no finding quotes.
+    /// and for the number of logs.
     pub fn origin(&self) -> Vec<String> {
         let mut parts = Vec::new();
         if let Some(time) = self.time() {
@@ -229,12 +235,13 @@ impl<'a> Report<'a> {
             });
         }
         parts.push(running_releases(self.snapshot, self.lang));
-        let is_quiet =
-            |file: &str| self.snapshot.log_matches.iter().all(|log_match| log_match.file != file);
-        let quoted =
-            last_errors_of_silent_stores(self.snapshot).filter(|error| is_quiet(&error.file));
-        if let count @ 1.. = self.snapshot.quiet_logs.saturating_sub(quoted.count()) {
-            parts.push(text!(self.lang, "diagnosis-quiet-logs", count));
+        let Snapshot { logs_read, other_logs_read, quiet_logs, .. } = *self.snapshot;
+        match logs_read + other_logs_read {
+            0 => {}
+            count if count == quiet_logs => {
+                parts.push(text!(self.lang, "diagnosis-quiet-logs", count))
+            }
+            count => parts.push(text!(self.lang, "diagnosis-logs", count)),
         }
         parts.retain(|part| !part.is_empty());
         parts
@@ -261,10 +268,55 @@ impl<'a> Report<'a> {
         }
     }
 
+    /// The Tombstones that were not given up, and may have the last replicas of missing or lost
+    /// Regions. Removing their nodes would delete those.
+    pub(crate) fn tombstones_to_keep(&self) -> BTreeSet<StoreId> {
+        let snapshot = self.snapshot;
+        let given_up = GivenUpStores::from_snapshot(snapshot).certain;
+        let is_suspect = |id: &&StoreId| {
+            let status = snapshot.stores.get(id).and_then(|store| store.status);
+            status == Some(StoreStatus::Tombstone) && !given_up.contains(id)
+        };
+        let losses = self
+            .faults()
+            .filter(|finding| matches!(finding.code, Code::RegionUnreported | Code::NoMajority));
+        losses.flat_map(|finding| &finding.stores).filter(is_suspect).copied().collect()
+    }
+
+    /// The warning for the first lines, if there are Tombstones whose data has to be kept.
+    pub fn keep_data_warning(&self) -> Option<String> {
+        let Report { snapshot, lang, .. } = *self;
+        let stores = self.tombstones_to_keep().into_iter();
+        let names: Vec<_> = stores.map(|id| snapshot.describe_store(id, lang)).collect();
+        (!names.is_empty())
+            .then(|| text!(lang, "diagnosis-keep-data", stores = short_list(lang, &names)))
+    }
+
+    /// The first cure of each finding that calls for action, the most urgent first.
+    pub(crate) fn first_cures(&self) -> Vec<(&Finding, &Cure)> {
+        let errors = self.findings.iter().filter(|finding| finding.code == Code::ToolError);
+        let findings = self.faults().chain(errors).filter(|finding| !self.is_muted(finding));
+        let mut cures: Vec<_> =
+            findings.filter_map(|finding| Some((finding, finding.cures.first()?))).collect();
+
+        // Bringing a store, a link or a disk back protects the data, so TiFlash replicas wait.
+        let position =
+            |test: fn(Code) -> bool| cures.iter().position(|(finding, _)| test(finding.code));
+        let tiflash = position(|code| matches!(code, Code::DeadLearner | Code::TiflashMissing));
+        let restoring = position(|code| CodeTraits::from_code(code).cure_restores);
+        if let (Some(tiflash), Some(restoring)) = (tiflash, restoring)
+            && tiflash < restoring
+        {
+            cures[tiflash..=restoring].rotate_right(1);
+        }
+        cures
+    }
+
     /// Whether a majority is lost. A file that could not be read may have shown that one is.
     pub fn plan_verdict(&self) -> MajorityVerdict {
         let verdict = self.plan.verdict(self.snapshot);
-        if verdict == MajorityVerdict::NoMajorityLost && !self.read_all_files {
+        let is_in_doubt = !self.read_all_files || self.may_have_lost_majority;
+        if verdict == MajorityVerdict::NoMajorityLost && is_in_doubt {
             MajorityVerdict::NotEnoughData
         } else {
             verdict
@@ -298,6 +350,12 @@ fn simulate_on_releases(
         options.releases.clone()
     };
     releases.into_iter().filter_map(|release| Forecast::simulate(snapshot, plan, release)).collect()
+}
+
+fn needs_possibly_dead_stores(facts: &Facts<'_>) -> bool {
+    let stores = facts.possibly_dead_stores();
+    let is_alive = |peer: Peer| facts.may_answer(peer) && !stores.contains(&peer.store);
+    !stores.is_empty() && facts.regions.iter().any(|region| !has_majority(region.region, is_alive))
 }
 
 /// Whether no file was unreadable, dropped, or the result of a failed export.

@@ -151,11 +151,14 @@ fn opening_sections(report: &Report<'_>) -> Vec<PlanSection> {
     sections.push(builder.input_section());
 
     let mut problems = report.problems.clone();
+    if report.may_have_lost_majority {
+        problems.push(text!(lang, "plan-stores-may-be-dead"));
+    }
     problems.extend(PlanWarning::all(snapshot, plan).iter().map(|warning| warning.text(lang)));
     if !problems.is_empty() {
         // Put the problems first if they may hide a failure: if they leave the verdict open, or the
         // report has some that the snapshot lacks, such as a file that could not be read.
-        let comes_first = plan.verdict(snapshot) == MajorityVerdict::NotEnoughData
+        let comes_first = report.plan_verdict() == MajorityVerdict::NotEnoughData
             || report.problems.len() > snapshot.problems.len();
         let index = if comes_first { 0 } else { sections.len() };
         sections.insert(index, builder.section("report-problems", problems));
@@ -511,7 +514,7 @@ impl SectionBuilder<'_> {
         // Ask for the steps without a forecast. With one, there would be no steps if the simulated
         // recovery always fails, and this section still has to name the command.
         let steps = PlannedCommand::for_recovery(self.snapshot, plan, None);
-        if steps.iter().any(|step| matches!(step, PlannedCommand::AutoDetect(_))) {
+        if steps.iter().any(|step| matches!(step, PlannedCommand::AutoDetect(..))) {
             lines.push(lang.text("report-auto-detect").to_owned());
         }
 

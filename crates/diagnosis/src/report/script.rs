@@ -8,13 +8,15 @@ use std::collections::BTreeSet;
 use text::{Lang, text};
 
 use crate::cure::commands::{PlannedCommand, StepTool};
+use crate::cure::cost::describe_cost;
 use crate::cure::gate::with_gates;
 use crate::cure::traits::{ScriptMode, StepEffect, StepProgram, SuccessSign};
 use crate::cure::waits::ExpectedAnswer;
 use crate::findings::Cure;
 
 /// The variables of `script.sh` that hold its messages, with the keys of those.
-const MESSAGES: [(&str, &str); 10] = [
+const MESSAGES: [(&str, &str); 11] = [
+    ("silent", "script-silent"),
     ("returned", "script-returned"),
     ("way_on", "script-way-on"),
     ("missing", "script-missing"),
@@ -42,10 +44,10 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
     lines.push("cure() {".to_owned());
     let condition = text!(lang, "script-condition-line", condition = cure.heading(0, lang));
     // A first step that has a gate asks by itself.
-    if let Some(loss) = cure.loss()
+    if let Some(cost) = describe_cost(&cure.steps, lang)
         && cure.steps[0].gate().is_none()
     {
-        let question = [say(&condition), say(loss.text(lang)), confirm("script-condition", lang)];
+        let question = [say(&condition), say(&cost), confirm("script-condition", lang)];
         lines.extend(question.map(|line| format!("    {line}")));
     }
     let mut follows_check = false;
@@ -131,8 +133,9 @@ fn group_lines(
     let shown: Vec<String> = commands.map(|command| say(&format!("    {command}"))).collect();
 
     let mut lines = Vec::new();
-    if let StepEffect::Irreversible(loss, gate) = traits.effect {
-        lines.extend([say(condition), say(loss.text(lang))]);
+    if let StepEffect::Irreversible(_, gate) = traits.effect {
+        lines.push(say(condition));
+        lines.extend(describe_cost(steps, lang).as_deref().map(say));
         lines.push(say(&text!(lang, "script-nodes", nodes = lang.list(gate.nodes()))));
         lines.extend(shown.clone());
         if is_optional {
@@ -146,6 +149,10 @@ fn group_lines(
             lines.extend(query_lines(&check, &check.command(), lang));
         }
     } else if let ScriptMode::AskAndRun(_) = traits.script_mode {
+        // Only the statements name their tables.
+        if traits.program == StepProgram::Sql {
+            lines.extend(shown.clone());
+        }
         lines.push(confirm("script-go-on", lang));
     }
 

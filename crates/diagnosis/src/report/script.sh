@@ -61,12 +61,13 @@ expect() {
 }
 
 # check PATTERN: stops unless `query` succeeds and its answer has PATTERN. A check of nodes prints
-# those that have returned, each as a line of JSON.
+# those that have returned or fallen silent, each as a line of JSON.
 check() {
     local answer status=0
     answer=$(query) || status=$?
     printf '%s\n' "$answer"
     if ((status == 0)) && [[ $answer =~ $1 ]]; then return; fi
+    [[ $answer != '{"silent_store"'* ]] || stop "$silent"$'\n'"$answer"$'\n'"$way_on"
     [[ $answer != '{"'* ]] || stop "$returned"$'\n'"$answer"$'\n'"$way_on"
     # jq does not repeat the error of PD that it could not parse.
     ((status == 0)) || pd-ctl health || :

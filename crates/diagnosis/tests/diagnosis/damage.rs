@@ -131,6 +131,7 @@ fn check(snapshot: &Snapshot) {
     again.last_errors = snapshot.last_errors.clone();
     for (read, original) in again.log_matches.iter_mut().zip(&snapshot.log_matches) {
         read.quote = original.quote.clone();
+        read.frequent_errors = original.frequent_errors.clone();
     }
     // A damaged name may have a dot or a blank where none can be.
     again.table_names = snapshot.table_names.clone();

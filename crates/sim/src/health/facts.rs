@@ -19,6 +19,11 @@ use crate::proto::event::{OperatorName, RecoveryStage, RoutineWork};
 use crate::proto::fault::Node;
 use crate::proto::tiup::TiupRole;
 
+/// The time within which a hibernating leader notices a change and reports it to PD. It pings its
+/// peers only every five minutes, and reports within another minute.
+/// TiKV: `fsm/peer.rs:on_check_peer_stale_state_tick`.
+pub const HIBERNATED_REPORT_MS: u64 = 6 * MINUTE;
+
 /// A cluster at one moment, as far as it is known.
 #[derive(Clone, Debug)]
 pub struct Facts<'a> {
@@ -335,11 +340,10 @@ impl StoreFacts<'_> {
     }
 
     /// Whether the store started so shortly before `now_ms` that PD may still show its peers as
-    /// down. A hibernating leader pings them only every five minutes, and reports within another
-    /// minute. TiKV: `fsm/peer.rs:on_check_peer_stale_state_tick`.
+    /// down.
     pub fn has_just_started(&self, now_ms: Option<u64>) -> bool {
         let (Some(now), Some(started)) = (now_ms, self.started_ms) else { return false };
-        now.saturating_sub(started) <= 6 * MINUTE
+        now.saturating_sub(started) <= HIBERNATED_REPORT_MS
     }
 
     /// Whether it runs, and PD shows it as Up.

@@ -110,13 +110,15 @@ codes! {
     RuleUnmet: "rule-unmet", Degraded;
     /// A store's disk answers late.
     StoreSlow: "store-slow", Degraded;
-    /// Running nodes cannot connect to each other.
+    /// Nodes that are not known to have stopped cannot connect to each other.
     NetworkFault: "network-fault", Degraded;
     /// A store mistakes a live store for a Tombstone, and no longer connects to it.
     StoreBlacklisted: "store-blacklisted", Degraded;
     /// A store keeps asking PD for an address, without success.
     AddressLookup: "address-lookup-fails", Degraded;
-    /// A store cannot start because PD refuses it.
+    /// Fresh errors keep naming a store that is a Tombstone, or that PD does not know.
+    RemovedStoreErrors: "removed-store-errors", Degraded;
+    /// A store cannot start because PD refuses it, or because it does not reach a working PD.
     StartRefused: "start-refused", Degraded;
     /// A store's process ended with a fatal error.
     StorePanic: "store-panic", Degraded;
@@ -160,6 +162,10 @@ codes! {
     OperatorTimeout: "operator-timeout", Note;
     /// PD did not remove the record of a Tombstone that still has peers.
     TombstoneKept: "tombstone-kept", Note;
+    /// A Region has more peers on TiKV than its rules ask for, and no operator.
+    SurplusPeers: "surplus-peers", Note;
+    /// A log has errors that no rule explains.
+    UnexplainedErrors: "unexplained-errors", Note;
     /// A log has errors that have ended, or that are expected.
     PastErrors: "past-errors", Note;
     /// A file is about a subject that no rule checks.

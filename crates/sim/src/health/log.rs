@@ -1,6 +1,12 @@
-//! The messages in logs, and the errors of tools, that the rules understand.
+//! The messages in logs, and the errors of tools, that the rules understand, and how recent they
+//! are.
 
-use crate::base::ids::{RegionId, StoreId, TableId};
+use super::facts::Facts;
+use crate::base::ids::{MINUTE, RegionId, StoreId, TableId};
+use crate::base::sorted::SortedSet;
+
+/// A retry is logged every 5 s, or once a minute from 8.5.8. After twice that, it has ended.
+pub const QUIET_MS: u64 = 2 * MINUTE;
 
 /// A kind of log line, with its subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,6 +73,16 @@ pub enum LogMessage {
     CommonError(&'static str),
     /// The text is about the subject of this name, which no rule checks.
     OutOfScope(&'static str),
+    /// An unsafe recovery has demoted a voter on this store, or names it as failed in PD's log.
+    VoterDemoted(StoreId),
+    /// A demotion in a store's log, which shows only the other demoted stores as unreachable.
+    ReachableVoterDemoted(StoreId),
+    /// An error that is none of the messages above.
+    UnexplainedError,
+    /// An unexplained error that names this store.
+    ErrorNamesStore(StoreId),
+    /// An unexplained error by which a store has an older epoch of this Region than a request.
+    EpochBehind(RegionId),
 }
 
 /// All lines of one file with one message. Times are milliseconds since the Unix epoch.
@@ -77,14 +93,87 @@ pub struct LogMatch {
     pub file: String,
     /// How many lines have the message.
     pub count: u64,
+    /// Since when such lines have followed each other without a pause of [`QUIET_MS`].
+    pub since_ms: Option<u64>,
     /// The time of the last such line.
     pub last_ms: Option<u64>,
     /// The time of the file's last line.
     pub log_end_ms: Option<u64>,
     /// The details of the lines, sorted. Each [`LogMessage`] says what its details are.
     pub details: Vec<String>,
-    /// The last such line, if it is about a fatal error or a full disk. Masking removes it.
+    /// The last such line, if the report quotes it. Masking removes it.
     pub quote: Option<String>,
+    /// The most frequent lines of [`LogMessage::UnexplainedError`]. Masking removes them.
+    pub frequent_errors: Vec<FrequentError>,
+}
+
+/// Errors in one log that differ only in details such as IDs.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct FrequentError {
+    /// The text that they have in common, by which they are recognised in other logs.
+    pub pattern: String,
+    pub count: u64,
+    /// The last of them.
+    pub quote: String,
+}
+
+impl LogMatch {
+    /// Whether the message continues until the end of its log. Without times, it is assumed to.
+    pub fn lasts_until_log_end(&self) -> bool {
+        self.lasts_until(self.log_end_ms)
+    }
+
+    /// Whether the message occurs more than once, and continues until the end of its log.
+    pub fn keeps_repeating(&self) -> bool {
+        self.count > 1 && self.lasts_until_log_end()
+    }
+
+    /// Whether the message continues until the end of its log, and until `now_ms`.
+    pub fn is_fresh(&self, now_ms: Option<u64>) -> bool {
+        self.lasts_until_log_end() && self.lasts_until(now_ms)
+    }
+
+    /// Whether failures began after a store's last heartbeat; `None` without times. Failures from
+    /// before the store's start were those of an earlier process, so only the last one counts then.
+    pub fn began_after(&self, heartbeat_ms: u64, started_ms: Option<u64>) -> Option<bool> {
+        let since_start = self.since_ms.filter(|since| Some(*since) >= started_ms);
+        Some(heartbeat_ms <= since_start.or(self.last_ms)?)
+    }
+
+    fn lasts_until(&self, time_ms: Option<u64>) -> bool {
+        time_ms.zip(self.last_ms).is_none_or(|(time, last)| time.saturating_sub(last) <= QUIET_MS)
+    }
+
+    /// The store whose voter a recovery has demoted, if the message says so.
+    pub fn demoted_store(&self) -> Option<StoreId> {
+        use LogMessage::{ReachableVoterDemoted, VoterDemoted};
+        self.message
+            .store()
+            .filter(|_| matches!(self.message, VoterDemoted(_) | ReachableVoterDemoted(_)))
+    }
+}
+
+impl Facts<'_> {
+    /// The stores that PD takes for running, but that may have just died: connections to them
+    /// fail, and the files show no heartbeat since that began.
+    pub fn possibly_dead_stores(&self) -> SortedSet<StoreId> {
+        let matches = self.log_matches.unwrap_or_default().iter();
+        let failures = matches.filter(|log_match| self.fails_since_last_heartbeat(log_match));
+        failures.filter_map(|log_match| log_match.message.store()).collect()
+    }
+
+    /// Whether a match makes its store one of [`Facts::possibly_dead_stores`].
+    pub(super) fn fails_since_last_heartbeat(&self, log_match: &LogMatch) -> bool {
+        let LogMessage::ConnectFailed(id) = log_match.message else { return false };
+        if self.is_running(id) != Some(true) {
+            return false;
+        }
+        let silent_ms = self.stores[&id].silent_ms.unwrap_or(0);
+        let heartbeat_ms = self.now_ms.map(|now| now.saturating_sub(silent_ms));
+        heartbeat_ms
+            .and_then(|heartbeat| log_match.began_after(heartbeat, self.stores[&id].started_ms))
+            .unwrap_or_else(|| log_match.is_fresh(self.now_ms))
+    }
 }
 
 impl LogMessage {
@@ -99,6 +188,9 @@ impl LogMessage {
             | LogMessage::AddressHeld(store)
             | LogMessage::HeartbeatRefused(store)
             | LogMessage::WriteRefused(store)
+            | LogMessage::VoterDemoted(store)
+            | LogMessage::ReachableVoterDemoted(store)
+            | LogMessage::ErrorNamesStore(store)
             | LogMessage::TombstoneKept(store) => Some(store),
             LogMessage::DestroyedPeer(_)
             | LogMessage::SnapshotCanceled(_)
@@ -120,6 +212,8 @@ impl LogMessage {
             | LogMessage::NotBootstrapped
             | LogMessage::CommonError(_)
             | LogMessage::OutOfScope(_)
+            | LogMessage::UnexplainedError
+            | LogMessage::EpochBehind(_)
             | LogMessage::OperatorTimeout(_)
             | LogMessage::TiflashNotReady(_) => None,
         }
@@ -127,8 +221,11 @@ impl LogMessage {
 
     /// The Region that the message names, if any.
     pub fn region(self) -> Option<RegionId> {
-        use LogMessage::{DestroyedPeer, OperatorTimeout, SnapshotCanceled};
-        let (DestroyedPeer(region) | SnapshotCanceled(region) | OperatorTimeout(region)) = self
+        use LogMessage::{DestroyedPeer, EpochBehind, OperatorTimeout, SnapshotCanceled};
+        let (DestroyedPeer(region)
+        | SnapshotCanceled(region)
+        | OperatorTimeout(region)
+        | EpochBehind(region)) = self
         else {
             return None;
         };

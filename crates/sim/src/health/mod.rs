@@ -22,9 +22,9 @@ mod facts;
 
 pub use crate::proto::health::{HealthIssue, HealthScope};
 pub use facts::{
-    Facts, FailedLookup, LeaderState, PdMismatch, PeerFacts, ProcessState, RecoveryFacts,
-    RegionFacts, RoutineFacts, SchedulingFacts, SpaceState, StoreFacts, StoreRecordState,
-    TableFacts,
+    Facts, FailedLookup, HIBERNATED_REPORT_MS, LeaderState, PdMismatch, PeerFacts, ProcessState,
+    RecoveryFacts, RegionFacts, RoutineFacts, SchedulingFacts, SpaceState, StoreFacts,
+    StoreRecordState, TableFacts,
 };
 pub use finding::{CheckSubject, Code, Diagnosis, Health, HealthFinding, Severity};
 pub use losses::MessageLosses;

@@ -12,6 +12,7 @@ use sim::{Release, StoreId};
 
 use super::{GiveUpMethod, GiveUpPlan, OfflineRepair, OnlineRecovery, new_stores};
 use crate::cure::commands::PlannedCommand;
+use crate::cure::cost::EmptiedData;
 use crate::cure::waits::StepWait;
 use crate::findings::bugs;
 use crate::recovery::steps::table_repair_steps;
@@ -39,7 +40,7 @@ pub(crate) fn recovery_steps(
         table_repairs,
         ..GiveUpPlan::new(snapshot, stores_to_give_up(facts, plan), method, new_stores)
     };
-    give_up.steps(facts)
+    give_up.steps()
 }
 
 /// The same steps up to the end of the recovery itself, for a caller that diagnoses again then.
@@ -56,7 +57,7 @@ pub(crate) fn steps_until_recovered(
         start_first: plan.assumed_to_return.clone(),
         ..GiveUpPlan::new(snapshot, stores_to_give_up(facts, plan), method, Vec::new())
     };
-    give_up.steps_until_majority(facts)
+    give_up.steps_until_majority()
 }
 
 /// The release to upgrade to, if a bug has made the `earlier` recovery fail.
@@ -107,6 +108,7 @@ fn choose_method(
         must_resign: facts.is_recovering() && upgrade.is_none(),
         risk: forecast.and_then(|forecast| forecast.failure_risk(snapshot)),
         commands,
+        emptied: EmptiedData::from_plan(snapshot, plan),
     }))
 }
 

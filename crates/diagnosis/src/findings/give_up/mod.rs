@@ -1,11 +1,11 @@
 //! The one procedure that *gives up* stores: takes them out of the cluster for good. Every cure for
 //! lost stores uses it, and so does the recovery plan. In order, it:
 //!
-//! 1. checks that the stores are still lost, and keeps their nodes stopped;
-//! 2. restores the settings that would keep PD from replacing replicas;
-//! 3. lets PD drain the stores ([`drain_steps`]), or recovers the Regions that have lost their
+//! 1. checks that the stores are still lost and the survivors still report, and keeps the lost
+//!    nodes stopped;
+//! 2. lets PD drain the stores ([`drain_steps`]), or recovers the Regions that have lost their
 //!    majority ([`recovery_steps`]). Either way, it adds the stores that the replicas need;
-//! 4. removes the nodes from the deployment.
+//! 3. removes the nodes from the deployment.
 //!
 //! Each irreversible step repeats the check as its gate. The stores end as Tombstones, which PD
 //! refuses and no diagnosis starts.
@@ -29,6 +29,7 @@ pub(crate) use self::majority::{recovery_steps, required_upgrade, steps_until_re
 pub(super) use self::nodes::{has_left_topology, keep_stopped_steps};
 use super::pd_members;
 use crate::cure::commands::{NewStore, PlannedCommand};
+use crate::cure::cost::EmptiedData;
 use crate::cure::deploy::Deployment;
 use crate::recovery::forecast::FailureRisk;
 
@@ -43,7 +44,7 @@ pub(super) fn drain_steps(
         return Vec::new();
     }
     let new_stores = new_stores::for_draining(snapshot, facts, lost);
-    GiveUpPlan::new(snapshot, lost.to_vec(), GiveUpMethod::Drain, new_stores).steps(facts)
+    GiveUpPlan::new(snapshot, lost.to_vec(), GiveUpMethod::Drain, new_stores).steps()
 }
 
 /// The decisions on how some stores are given up.
@@ -81,6 +82,7 @@ struct OnlineRecovery {
     must_resign: bool,
     risk: Option<FailureRisk>,
     commands: Vec<RecoveryStep>,
+    emptied: EmptiedData,
 }
 
 /// A repair with tikv-ctl on each surviving store, while that is stopped.

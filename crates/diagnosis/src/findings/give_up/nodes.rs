@@ -21,12 +21,15 @@ pub(crate) fn keep_stopped_steps(
     snapshot: &Snapshot,
     lost: &[StoreId],
     members: &[String],
+    also_needed: &[StoreId],
 ) -> Vec<PlannedCommand> {
     if lost.is_empty() {
         return Vec::new();
     }
     let deployed = deployed_stores(snapshot, lost);
-    let mut steps = Gate::for_nodes(snapshot, lost, &deployed, members).steps();
+    let mut steps = Gate::for_nodes(snapshot, lost, &deployed, members)
+        .also_needing(snapshot, also_needed)
+        .steps();
     if is_kubernetes(snapshot) {
         steps.push(DeployTask::StopLost(lost.to_vec()).into_step(snapshot));
         return steps;
@@ -54,11 +57,13 @@ pub(super) fn removal_steps(
     snapshot: &Snapshot,
     lost: &[StoreId],
     members: Vec<String>,
+    also_needed: &[StoreId],
 ) -> Vec<PlannedCommand> {
     let stores = deployed_stores(snapshot, lost);
     let mut steps = Vec::new();
     if !stores.is_empty() || !members.is_empty() {
-        let gate = Gate::for_nodes(snapshot, lost, &stores, &members);
+        let gate =
+            Gate::for_nodes(snapshot, lost, &stores, &members).also_needing(snapshot, also_needed);
         steps.push(DeployTask::Remove { stores, members, gate }.into_step(snapshot));
     }
     if !is_kubernetes(snapshot) && has_unlisted(snapshot, lost) {

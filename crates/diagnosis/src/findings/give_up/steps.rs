@@ -2,9 +2,8 @@
 
 use cluster_snapshot::Store;
 use sim::StoreId;
-use sim::health::Facts;
 use sim::health::recovery::RecoveryStep;
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
 
 use super::majority::awaits_learners;
 use super::{
@@ -15,12 +14,12 @@ use crate::cure::deploy::{DeployTask, Deployment};
 use crate::cure::gate::Gate;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
-use crate::findings::{pd_members, settings};
+use crate::findings::pd_members;
 
 impl GiveUpPlan<'_> {
     /// The whole procedure.
-    pub(super) fn steps(&self, facts: &Facts<'_>) -> Vec<PlannedCommand> {
-        let mut steps = self.steps_until_majority(facts);
+    pub(super) fn steps(&self) -> Vec<PlannedCommand> {
+        let mut steps = self.steps_until_majority();
         if self.removal == NodeRemovalTime::BeforeNewStores {
             steps.extend(self.removal_steps());
         }
@@ -36,14 +35,18 @@ impl GiveUpPlan<'_> {
         steps
     }
 
-    /// The procedure up to the point at which PD schedules, and every Region has a majority.
-    pub(super) fn steps_until_majority(&self, facts: &Facts<'_>) -> Vec<PlannedCommand> {
+    /// The procedure up to the point at which every Region has a majority.
+    pub(super) fn steps_until_majority(&self) -> Vec<PlannedCommand> {
         let mut steps = Vec::new();
         if !self.start_first.is_empty() {
             steps.extend(PlannedCommand::start_stores(self.snapshot, &self.start_first));
         }
-        steps.extend(nodes::keep_stopped_steps(self.snapshot, &self.stores, &self.members));
-        steps.extend(settings::unblocking_steps(facts));
+        steps.extend(nodes::keep_stopped_steps(
+            self.snapshot,
+            &self.stores,
+            &self.members,
+            &self.also_needed(),
+        ));
         if self.removal == NodeRemovalTime::BeforeUpgrade {
             steps.extend(self.removal_steps());
         }
@@ -58,8 +61,8 @@ impl GiveUpPlan<'_> {
     fn online_steps(&self, recovery: &OnlineRecovery) -> Vec<PlannedCommand> {
         let snapshot = self.snapshot;
         let mut steps = Vec::new();
-        // The addresses do not rule out Operator v2: from v2.1, they can have the form of v1.
-        // tidb-operator v2.1.0-beta.6: `pkg/apiutil/core/v1alpha1/cluster.go`.
+        // Both versions of TiDB Operator can delete the volumes of a Tombstone. tidb-operator
+        // v1.6.3: `common_store_failover.go`.
         if self.deployment != Deployment::Tiup {
             steps.push(PlannedCommand::RetainVolumes);
         }
@@ -75,6 +78,7 @@ impl GiveUpPlan<'_> {
             Some(release) => PlannedCommand::AwaitRecovery(release.behaviors().show_words),
             None => PlannedCommand::await_recovery(snapshot),
         };
+        let emptied = || recovery.emptied.clone();
         for step in &recovery.commands {
             let command = match step {
                 RecoveryStep::CancelDelete(store) => {
@@ -82,9 +86,9 @@ impl GiveUpPlan<'_> {
                     continue;
                 }
                 RecoveryStep::RemoveFailedStores(stores) => {
-                    PlannedCommand::RemoveFailedStores(stores.clone(), self.gate())
+                    PlannedCommand::RemoveFailedStores(stores.clone(), self.gate(), emptied())
                 }
-                RecoveryStep::AutoDetect => PlannedCommand::AutoDetect(self.gate()),
+                RecoveryStep::AutoDetect => PlannedCommand::AutoDetect(self.gate(), emptied()),
             };
             // PD does not cancel running operators, so look at them before the first recovery.
             if !steps.iter().any(PlannedCommand::is_recovery) {
@@ -178,7 +182,12 @@ impl GiveUpPlan<'_> {
 
     /// The steps that remove the nodes, and replace the members of PD among them.
     fn removal_steps(&self) -> Vec<PlannedCommand> {
-        let mut steps = nodes::removal_steps(self.snapshot, &self.stores, self.members.clone());
+        let mut steps = nodes::removal_steps(
+            self.snapshot,
+            &self.stores,
+            self.members.clone(),
+            &self.also_needed(),
+        );
         // Only now can TiUP replace other members, and the next steps may need their machines.
         if !self.other_members.is_empty() {
             steps.push(PlannedCommand::SeeMemberCures(self.other_members.clone()));
@@ -196,6 +205,25 @@ impl GiveUpPlan<'_> {
     /// The gate covers all stores, whichever a step names: any of them may restore a majority.
     fn gate(&self) -> Gate {
         Gate::for_stores(self.snapshot, &self.stores)
+            .also_needing(self.snapshot, &self.also_needed())
+    }
+
+    /// The stores that the procedure relies on, besides the TiKV stores that report in the files.
+    fn also_needed(&self) -> Vec<StoreId> {
+        let needs_tiflash = match self.method {
+            // PD waits for a report from every store.
+            GiveUpMethod::Online(_) => true,
+            GiveUpMethod::Drain => {
+                !self.store_ids(|store| store.meta.engine == Engine::TiFlash).is_empty()
+            }
+            GiveUpMethod::Offline(_) => false,
+        };
+        let mut stores = self.start_first.clone();
+        if needs_tiflash {
+            stores.extend(self.snapshot.reporting_stores(Engine::TiFlash));
+        }
+        stores.retain(|store| !self.paused_tiflash().contains(store));
+        stores
     }
 
     fn paused_tiflash(&self) -> &[StoreId] {

@@ -74,8 +74,9 @@ pub(crate) fn answer(report: &Report<'_>) -> String {
 /// the verdict still needs. The latter comes first if the health is unknown.
 pub fn next_step(report: &Report<'_>) -> Option<NextStep> {
     let lang = report.lang;
-    let cure_step = report.findings.iter().find_map(|finding| {
-        let cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty())?;
+    let mut harmless =
+        report.first_cures().into_iter().filter(|(_, cure)| cure.gives_up.is_empty());
+    let cure_step = harmless.find_map(|(finding, cure)| {
         let text = if finding.is_cure_premature() {
             finding.outlook(lang).to_owned()
         } else {

@@ -8,6 +8,7 @@ use crate::health::facts::{
     Facts, LeaderState, ProcessState, RecoveryFacts, SpaceState, StoreFacts, StoreRecordState,
 };
 use crate::health::finding::Code;
+use crate::health::quorum::has_pd_majority;
 use crate::proto::event::RecoveryStage;
 use crate::proto::fault::Node;
 use crate::proto::health::HealthIssue;
@@ -24,7 +25,7 @@ pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink
     }
     match cluster.pd_members {
         // If PD is known to have a leader, a count without a majority is mistaken.
-        Some((up, total)) if 2 * up <= total && !cluster.has_pd_leader => {
+        Some((up, total)) if !has_pd_majority(up, total) && !cluster.has_pd_leader => {
             sink(Case::new(Code::PdNoMajority))
         }
         Some((up, total)) if up < total => sink(Case::new(Code::PdMemberDown)),

@@ -4,14 +4,13 @@
 use std::collections::BTreeSet;
 
 use super::{Case, Sink};
-use crate::base::ids::{MINUTE, RegionId, StoreId};
+use crate::base::ids::{RegionId, StoreId};
 use crate::base::store::Engine;
-use crate::health::facts::{Facts, SpaceState, StoreFacts, StoreRecordState};
+use crate::health::facts::{Facts, HIBERNATED_REPORT_MS, SpaceState, StoreFacts, StoreRecordState};
 use crate::health::finding::Code;
-use crate::health::log::{LogMatch, LogMessage};
+use crate::health::log::{LogMatch, LogMessage, QUIET_MS};
+use crate::health::quorum::has_pd_majority;
 
-/// A retry is logged every 5 s, or once a minute from 8.5.8. After twice that, it has ended.
-const QUIET_MS: u64 = 2 * MINUTE;
 /// A Tombstone is logged once for each connection to it, of which there are up to four.
 const MAX_CONNECTIONS: u64 = 4;
 
@@ -36,7 +35,7 @@ impl LogEvidence {
             }
 
             // A single message about a peer or snapshot is normal; only a repeating one is a fault.
-            if !keeps_repeating(log_match) {
+            if !log_match.keeps_repeating() {
                 continue;
             }
             if let LogMessage::DestroyedPeer(region) = log_match.message {
@@ -72,15 +71,32 @@ pub(super) fn check_logs<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     }
 }
 
-/// Whether the message continues until the end of its log. Without timestamps, it is assumed to.
-fn lasts_until_log_end(log_match: &LogMatch) -> bool {
-    let (Some(last), Some(end)) = (log_match.last_ms, log_match.log_end_ms) else { return true };
-    end.saturating_sub(last) <= QUIET_MS
+/// Whether the files show that PD worked at about the time at which a store failed to reach it.
+fn has_pd_answered(cluster: &Facts<'_>, failure: &LogMatch) -> bool {
+    let mut matches = cluster.log_matches.unwrap_or_default().iter();
+    let has_answer = cluster.is_pd_serving == Some(true)
+        || cluster.pd_members.is_some_and(|(up, all)| has_pd_majority(up, all))
+        || matches.any(|log_match| log_match.message == LogMessage::NotBootstrapped);
+    let times = failure.since_ms.zip(cluster.now_ms);
+    has_answer && times.is_none_or(|(failed, answered)| failed.saturating_sub(answered) <= QUIET_MS)
 }
 
-/// Whether the message occurs more than once, and continues until the end of its log.
-fn keeps_repeating(log_match: &LogMatch) -> bool {
-    log_match.count > 1 && lasts_until_log_end(log_match)
+/// Whether errors keep naming a removed store although nothing should use it any more. Healthy
+/// stores name it while Regions have peers there, and until hibernated Regions have woken up.
+fn outlasts_removal(cluster: &Facts<'_>, errors: &LogMatch) -> bool {
+    let Some(store) = errors.message.store() else { return false };
+    let signs = [LogMessage::StoreTombstone(store), LogMessage::VoterDemoted(store)];
+    let matches = cluster.log_matches.unwrap_or_default().iter();
+    let removals = matches.filter(|log_match| signs.contains(&log_match.message));
+    let removed_ms = removals.filter_map(|log_match| log_match.since_ms).min();
+    let is_just_removed = removed_ms
+        .zip(errors.last_ms)
+        .is_some_and(|(removed, last)| last.saturating_sub(removed) <= HIBERNATED_REPORT_MS);
+    let silent_ms = cluster.stores.get(&store).and_then(|store| store.silent_ms);
+    let has_just_reported = silent_ms.is_some_and(|silent| silent <= HIBERNATED_REPORT_MS);
+
+    let has_peers = || cluster.regions.iter().any(|facts| facts.region.peer_on(store).is_some());
+    errors.keeps_repeating() && !is_just_removed && !has_just_reported && !has_peers()
 }
 
 /// The finding that a message is evidence of, or [`Code::PastErrors`] if its fault has ended.
@@ -95,9 +111,7 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
     let mut tikv = cluster.up_stores(Engine::TiKv).peekable();
     let is_restarted =
         tikv.peek().is_some() && tikv.all(|store| is_after_last_line(store.started_ms));
-    // A message is fresh if it lasts until the end of its log, and that was only a moment ago.
-    let fresh_since_ms = cluster.now_ms.map(|now| now.saturating_sub(QUIET_MS));
-    let is_fresh = lasts_until_log_end(log_match) && !is_after_last_line(fresh_since_ms);
+    let is_fresh = log_match.is_fresh(cluster.now_ms);
 
     // The store that the message names, as PD shows it now.
     let target = log_match.message.store().and_then(|store| cluster.stores.get(&store));
@@ -108,13 +122,28 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         |store: &StoreFacts<'_>| store.is_up() && store.space == Some(SpaceState::Enough);
     let may_be_silent =
         || cluster.stores.is_empty() || cluster.stores.values().any(StoreFacts::is_silent);
+    let is_removed = cluster.knows_stores && target.is_none_or(StoreFacts::is_removed);
+    let runs_given_up = |store| cluster.running_given_up_stores.contains(&store);
 
     // Each arm gives the finding, and whether its fault still exists.
     let (code, is_current) = match log_match.message {
         LogMessage::StoreNotFound(store) => {
             let has_record = matches!(cluster.store_record(store), StoreRecordState::Status(_));
-            (Code::AddressLookup, lasts_until_log_end(log_match) && !is_restarted && !has_record)
+            (Code::AddressLookup, log_match.lasts_until_log_end() && !is_restarted && !has_record)
         }
+        LogMessage::ErrorNamesStore(_) | LogMessage::TidbStoreNotFound(_)
+            if is_removed && is_fresh && outlasts_removal(cluster, log_match) =>
+        {
+            (Code::RemovedStoreErrors, true)
+        }
+        LogMessage::UnexplainedError => (Code::UnexplainedErrors, true),
+        // These lines are counted among the unexplained errors too.
+        LogMessage::ErrorNamesStore(_) | LogMessage::EpochBehind(_) => return None,
+        LogMessage::VoterDemoted(store) | LogMessage::ReachableVoterDemoted(store) => {
+            return runs_given_up(store).then_some(Code::GivenUpStoreRuns);
+        }
+        // The other stores are right to refuse a store that was given up.
+        LogMessage::StoreTombstone(store) if runs_given_up(store) => return None,
         // TiDB only fails the request, so there is no loop that a restart would have to end.
         LogMessage::TidbStoreNotFound(store) => {
             let has_record = matches!(cluster.store_record(store), StoreRecordState::Status(_));
@@ -124,7 +153,7 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::StoreTombstone(_) if is_up => (Code::StoreBlacklisted, !is_restarted),
         LogMessage::StoreTombstone(store) => {
             let is_retry_loop = log_match.count > MAX_CONNECTIONS
-                && lasts_until_log_end(log_match)
+                && log_match.lasts_until_log_end()
                 && !is_restarted;
             (Code::AddressLookup, is_retry_loop || is_unknown(store))
         }
@@ -132,17 +161,20 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::ConnectFailed(_) if target.is_some_and(StoreFacts::is_silent) => {
             (Code::StoreDown, is_fresh)
         }
+        LogMessage::ConnectFailed(_) if cluster.fails_since_last_heartbeat(log_match) => {
+            (Code::NetworkFault, true)
+        }
         LogMessage::ConnectFailed(store) => {
             let is_back = target.is_some_and(|store| is_after_last_line(store.started_ms));
             let is_alive = cluster.is_running(store) == Some(true) || is_unknown(store);
-            (Code::NetworkFault, is_fresh && keeps_repeating(log_match) && is_alive && !is_back)
+            (Code::NetworkFault, is_fresh && log_match.keeps_repeating() && is_alive && !is_back)
         }
         // With the full Region list, the rules for members use these messages instead.
         LogMessage::DestroyedPeer(_) | LogMessage::SnapshotCanceled(_) if cluster.knows_regions => {
             return None;
         }
-        LogMessage::DestroyedPeer(_) => (Code::DeadPeer, keeps_repeating(log_match)),
-        LogMessage::SnapshotCanceled(_) => (Code::SnapshotCanceled, keeps_repeating(log_match)),
+        LogMessage::DestroyedPeer(_) => (Code::DeadPeer, log_match.keeps_repeating()),
+        LogMessage::SnapshotCanceled(_) => (Code::SnapshotCanceled, log_match.keeps_repeating()),
         LogMessage::DiskFull => {
             let mut stores = cluster.stores.values().filter(|store| !store.is_removed());
             // PD's figures may be older than the line, and do not cover a separate disk for Raft.
@@ -156,9 +188,8 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::WriteRefused(_) | LogMessage::NoSpaceLeft => (Code::NoSpaceLeft, is_fresh),
         LogMessage::HeartbeatRefused(_) => (Code::StoreUnregistered, is_fresh && !is_up),
         LogMessage::AddressHeld(holder) => {
-            let is_free = cluster.knows_stores && target.is_none_or(StoreFacts::is_removed);
             // With a free address, PD would accept the store now. Still, its last start has failed.
-            let is_refused = !is_free || is_unknown(holder);
+            let is_refused = !is_removed || is_unknown(holder);
             (if is_refused { Code::StartRefused } else { Code::FatalError }, true)
         }
         LogMessage::RefusedAsTombstone
@@ -167,6 +198,9 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         | LogMessage::RefusedForRelease
         | LogMessage::RefusedWithoutRules
         | LogMessage::ClusterIdMismatch => (Code::StartRefused, true),
+        LogMessage::PdUnreachable if has_pd_answered(cluster, log_match) => {
+            (Code::StartRefused, true)
+        }
         LogMessage::PdUnreachable => (Code::PdUnavailable, true),
         LogMessage::PdConnectFailed => (Code::StoreDown, is_fresh && may_be_silent()),
         LogMessage::Starting if may_be_silent() => (Code::StoreDown, true),

@@ -70,6 +70,7 @@ pub(super) fn check_all<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
         regions::check_pd_view(cluster, region, sink);
         let dead_learners = members::check_members(cluster, &evidence, region, sink);
         replicas::check_voters(cluster, region, sink);
+        replicas::check_surplus(cluster, region, sink);
         tiflash.check_region(cluster, region, dead_learners, sink);
     }
 

@@ -9,6 +9,7 @@ use crate::health::facts::{
     Facts, LeaderState, PdMismatch, ProcessState, RegionFacts, SpaceState, StoreRecordState,
 };
 use crate::health::finding::Code;
+use crate::health::log::LogMatch;
 use crate::health::quorum::has_majority;
 use crate::proto::event::RecoveryStage;
 use crate::proto::health::HealthIssue;
@@ -234,16 +235,26 @@ pub(super) fn check_key_coverage<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>)
 /// that the recovery did not name are reported too, because they may still hold those keys.
 /// See `docs/findings/live-store-tombstone.md`.
 fn check_unreported_keys<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
-    let Some(recovery) = &cluster.recovery else { return };
-    if recovery.stage != RecoveryStage::Finished || !cluster.has_region_gaps {
+    if !cluster.has_region_gaps {
         return;
     }
-    if !cluster.has_lasting_gaps {
-        sink(Case::new(Code::RegionUnreported));
+    let logs = cluster.log_matches.unwrap_or_default().iter();
+    let mut given_up: Vec<StoreId> = logs.filter_map(LogMatch::demoted_store).collect();
+    match cluster.recovery.as_ref().filter(|recovery| recovery.stage != RecoveryStage::Idle) {
+        Some(recovery) if recovery.stage == RecoveryStage::Finished => {
+            given_up.extend(&recovery.named_stores);
+            if !cluster.has_lasting_gaps {
+                sink(Case::new(Code::RegionUnreported));
+            }
+        }
+        // Only the stores' logs show a recovery.
+        None if !given_up.is_empty() => {}
+        Some(_) | None => return,
     }
+
     for (id, store) in cluster.stores.iter().filter(|(_, store)| store.meta.engine == Engine::TiKv)
     {
-        if store.status() == Some(StoreStatus::Tombstone) && !recovery.named_stores.contains(id) {
+        if store.status() == Some(StoreStatus::Tombstone) && !given_up.contains(id) {
             sink(Case::on_store(Code::RegionUnreported, *id));
         }
     }

@@ -8,7 +8,7 @@ use super::{Case, Sink};
 use crate::base::ids::TableId;
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::store::Engine;
-use crate::health::facts::{Facts, RegionFacts, TableFacts};
+use crate::health::facts::{Facts, LeaderState, RegionFacts, TableFacts};
 use crate::health::finding::Code;
 use crate::health::quorum::has_majority;
 use crate::pd::forecast::isolated_stores;
@@ -47,6 +47,28 @@ pub(super) fn check_voters<'a>(
     // labels are known.
     if facts.has_range && cluster.knows_stores && is_any_unmet {
         sink(Case::in_region(Code::RuleUnmet, facts));
+    }
+}
+
+/// Reports a Region in a cluster's files that has more peers on TiKV than its rules ask for. Peers
+/// on stores that are not Up have findings of their own, and an operator adds a peer for a while.
+pub(super) fn check_surplus<'a>(
+    cluster: &'a Facts<'a>,
+    facts: &'a RegionFacts<'a>,
+    sink: Sink<'_, 'a>,
+) {
+    let is_reported = matches!(facts.leader, LeaderState::Reported(_));
+    if !is_reported || !cluster.knows_rules || !facts.has_range || facts.has_operator {
+        return;
+    }
+    let rules = cluster.rules.at(&facts.region.start);
+    let tikv_rules = rules.iter().filter(|rule| rule.engine() == Engine::TiKv);
+    let wanted: u64 = tikv_rules.map(|rule| rule.count).sum();
+
+    let stores = facts.region.peers.iter().filter_map(|peer| cluster.stores.get(&peer.store));
+    let count = stores.filter(|store| store.meta.engine == Engine::TiKv && store.is_up()).count();
+    if cluster.knows_stores && count as u64 > wanted {
+        sink(Case::in_region(Code::SurplusPeers, facts));
     }
 }
 

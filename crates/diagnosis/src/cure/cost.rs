@@ -1,0 +1,92 @@
+//! The cost of a cure or of one step, as the report and a script's questions state it.
+
+use cluster_snapshot::Snapshot;
+use sim::{RegionId, TableId};
+use text::{Lang, short_list, text};
+
+use super::commands::PlannedCommand;
+use crate::FailurePlan;
+
+/// The data that a recovery replaces by empty Regions, as its plan has found.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct EmptiedData {
+    regions: Vec<RegionId>,
+    tables: Vec<EmptiedTable>,
+}
+
+/// A table or a partition with an emptied Region.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct EmptiedTable {
+    id: TableId,
+    name: Option<String>,
+    loses_everything: bool,
+}
+
+impl EmptiedData {
+    pub(crate) fn from_plan(snapshot: &Snapshot, plan: &FailurePlan) -> EmptiedData {
+        let affected = plan.tables.iter().filter(|table| table.emptied > 0);
+        let tables = affected.map(|table| EmptiedTable {
+            id: table.id,
+            name: snapshot.table_names.get(&table.id).cloned(),
+            loses_everything: table.emptied == table.regions,
+        });
+        EmptiedData { regions: plan.emptied.clone(), tables: tables.collect() }
+    }
+
+    /// The `opening` sentences, followed by those that name the Regions and the tables, if any.
+    pub(super) fn text_after(&self, opening: &str, lang: Lang) -> String {
+        let mut sentences = vec![opening.to_owned()];
+        if let count @ 1.. = self.regions.len() {
+            let regions = short_list(lang, &self.regions);
+            sentences.push(text!(lang, "loses-regions", count, regions));
+        }
+
+        let (whole, partial): (Vec<_>, Vec<_>) =
+            self.tables.iter().partition(|table| table.loses_everything);
+        if !whole.is_empty() {
+            sentences.push(text!(lang, "loses-tables", tables = table_list(&whole, lang)));
+        }
+        if !partial.is_empty() {
+            sentences.push(text!(
+                lang,
+                "loses-part-of-tables",
+                tables = table_list(&partial, lang)
+            ));
+        }
+        sentences.into_iter().reduce(|first, next| join(&first, &next, lang)).unwrap_or_default()
+    }
+}
+
+/// Says what the gravest of the `steps` loses for good, and which working TiFlash replicas they
+/// remove. `None` if all steps can be undone.
+pub fn describe_cost(steps: &[PlannedCommand], lang: Lang) -> Option<String> {
+    let loss = steps.iter().filter_map(PlannedCommand::loss).min()?.text(lang);
+    let cost = match steps.iter().find_map(emptied_data) {
+        Some(emptied) => emptied.text_after(loss, lang),
+        None => loss.to_owned(),
+    };
+
+    let tables: Vec<&str> =
+        steps.iter().filter_map(PlannedCommand::dropped_tiflash_table).collect();
+    if tables.is_empty() {
+        return Some(cost);
+    }
+    Some(join(&cost, &text!(lang, "loses-tiflash", tables = short_list(lang, &tables)), lang))
+}
+
+fn emptied_data(step: &PlannedCommand) -> Option<&EmptiedData> {
+    use PlannedCommand::{AutoDetect, RemoveFailedStores};
+    let (RemoveFailedStores(_, _, emptied) | AutoDetect(_, emptied)) = step else { return None };
+    Some(emptied)
+}
+
+fn table_list(tables: &[&EmptiedTable], lang: Lang) -> String {
+    let label = |table: &&EmptiedTable| {
+        table.name.clone().unwrap_or_else(|| text!(lang, "report-table", id = table.id))
+    };
+    short_list(lang, &tables.iter().map(label).collect::<Vec<_>>())
+}
+
+fn join(first: &str, next: &str, lang: Lang) -> String {
+    text!(lang, "step-with-caution", note = first, caution = next)
+}

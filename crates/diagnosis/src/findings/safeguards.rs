@@ -1,0 +1,147 @@
+//! The rules that hold for every cure, whichever finding or plan it comes from:
+//!
+//! - Without the list of stores, no cure gives up a store or deletes a Region.
+//! - No step starts a store that was given up, since the report says that it must stay stopped.
+//! - A cure that relies on PD's scheduling first makes sure that no setting prevents it.
+
+use std::collections::BTreeSet;
+
+use cluster_snapshot::Snapshot;
+use sim::StoreId;
+use sim::health::Facts;
+use sim::store::StoreStatus;
+
+use super::given_up::GivenUpStores;
+use crate::cure::checks::StepCheck;
+use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::DeployTask;
+use crate::cure::settings::SchedulingSetting;
+use crate::cure::waits::StepWait;
+
+/// Makes a cure's steps follow the rules. Returns none if the cure cannot be offered. Applying the
+/// rules again changes nothing.
+pub(crate) fn apply(
+    snapshot: &Snapshot,
+    facts: &Facts<'_>,
+    steps: Vec<PlannedCommand>,
+) -> Vec<PlannedCommand> {
+    let deletes_region = |step: &_| matches!(step, PlannedCommand::ForgetRegion { .. });
+    if !facts.knows_stores && steps.iter().any(|step| removes_stores(step) || deletes_region(step))
+    {
+        return Vec::new();
+    }
+    let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain;
+    allow_scheduling(facts, keep_stopped(snapshot, &given_up, steps))
+}
+
+/// Takes the `given_up` stores out of each step that starts stores or waits for them. Returns no
+/// steps if the cure cannot do without starting them.
+pub(crate) fn keep_stopped(
+    snapshot: &Snapshot,
+    given_up: &BTreeSet<StoreId>,
+    steps: Vec<PlannedCommand>,
+) -> Vec<PlannedCommand> {
+    // A command for all nodes cannot leave a store out. PD refuses a Tombstone, but no other store.
+    let could_rejoin = |id: &StoreId| {
+        snapshot.stores.get(id).is_some_and(|store| {
+            store.status != Some(StoreStatus::Tombstone) && snapshot.may_have_node(store)
+        })
+    };
+    let mut deployed: Vec<StoreId> = given_up.iter().copied().filter(could_rejoin).collect();
+    for task in steps.iter().filter_map(PlannedCommand::task) {
+        if let DeployTask::Remove { stores, .. } = task {
+            deployed.retain(|id| !stores.contains(id));
+        }
+        if matches!(task, DeployTask::RestartAll | DeployTask::Upgrade(_)) && !deployed.is_empty() {
+            return Vec::new();
+        }
+    }
+
+    let count = steps.len();
+    let kept: Vec<_> =
+        steps.into_iter().filter_map(|step| without_stores(snapshot, step, given_up)).collect();
+    let has_lost_its_purpose = kept.len() < count && kept.iter().all(PlannedCommand::only_looks);
+    if has_lost_its_purpose { Vec::new() } else { kept }
+}
+
+/// A step that neither starts nor awaits the `excluded` stores; `None` if it has no others.
+fn without_stores(
+    snapshot: &Snapshot,
+    mut step: PlannedCommand,
+    excluded: &BTreeSet<StoreId>,
+) -> Option<PlannedCommand> {
+    let Some(stores) = stores_to_run(&mut step) else { return Some(step) };
+    if !stores.iter().any(|id| excluded.contains(id)) {
+        return Some(step);
+    }
+    stores.retain(|id| !excluded.contains(id));
+    if stores.is_empty() {
+        return None;
+    }
+    // A task's command line names its nodes, and has to be written again.
+    Some(match step.task() {
+        Some(task) => task.clone().into_step(snapshot),
+        None => step,
+    })
+}
+
+/// The stores that a step starts, restarts, or expects to be Up.
+fn stores_to_run(step: &mut PlannedCommand) -> Option<&mut Vec<StoreId>> {
+    use DeployTask::{Reload, Restart, Start};
+    if let PlannedCommand::Await(StepWait::Up(stores)) = step {
+        return Some(stores);
+    }
+    let PlannedCommand::Deploy(deployed) = step else { return None };
+    let (Start(stores) | Restart(stores) | Reload(_, stores)) = &mut deployed.task else {
+        return None;
+    };
+    Some(stores)
+}
+
+/// Adds the steps that restore the settings which the files show to hold PD back. If the files lack
+/// the settings, adds a check instead.
+fn allow_scheduling(facts: &Facts<'_>, mut steps: Vec<PlannedCommand>) -> Vec<PlannedCommand> {
+    let waits_for_pd = steps
+        .iter()
+        .any(|step| matches!(step, PlannedCommand::Await(wait) if wait.needs_scheduling()));
+    // PD has to replace the replicas of a removed store, even if no step waits for that.
+    if !waits_for_pd && !steps.iter().any(removes_stores) {
+        return steps;
+    }
+
+    let settings = &facts.scheduling;
+    let mut added = Vec::new();
+    if settings.is_halted == Some(true) {
+        added.push(PlannedCommand::SetConfig(SchedulingSetting::Halt));
+    }
+    if settings.replica_limit == Some(0) {
+        added.push(PlannedCommand::SetConfig(SchedulingSetting::ReplicaLimit));
+    }
+    // A running recovery halts scheduling by design, which would fail the check.
+    let are_unknown = settings.is_halted.is_none() || settings.replica_limit.is_none();
+    if waits_for_pd && are_unknown && !facts.is_recovering() {
+        added.push(StepCheck::Scheduling.into());
+    }
+    added.retain(|step| !steps.contains(step));
+
+    let position = opening_step_count(&steps);
+    steps.splice(position..position, added);
+    steps
+}
+
+/// How many steps at the beginning of a cure check its premise, and keep its lost nodes stopped.
+/// Nothing may come between those.
+fn opening_step_count(steps: &[PlannedCommand]) -> usize {
+    let is_opening = |step: &PlannedCommand| {
+        matches!(step, PlannedCommand::Check(StepCheck::Silent(_) | StepCheck::MembersDown(_)))
+            || matches!(step.task(), Some(DeployTask::StopLost(_) | DeployTask::FindLost))
+    };
+    steps.iter().rposition(is_opening).map_or(0, |last| last + 1)
+}
+
+/// Whether a step gives up stores, or removes their nodes or their records.
+fn removes_stores(step: &PlannedCommand) -> bool {
+    step.gives_up_stores()
+        || matches!(step, PlannedCommand::RemoveTombstones(_))
+        || matches!(step.task(), Some(DeployTask::Remove { stores, .. }) if !stores.is_empty())
+}
