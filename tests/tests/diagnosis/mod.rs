@@ -9,6 +9,7 @@ mod plan_scripts;
 mod all_clear;
 mod archives;
 mod before;
+mod costs;
 mod gates;
 mod give_up;
 mod given_up;
