@@ -16,6 +16,7 @@ mod given_up;
 mod in_motion;
 mod reported;
 mod incidents;
+mod log_errors;
 mod pastes;
 mod properties;
 mod one_source;
