@@ -26,4 +26,5 @@ mod random;
 mod rare;
 mod recorded;
 mod reference;
+mod safeguards;
 mod situation;
