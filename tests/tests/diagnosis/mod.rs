@@ -24,6 +24,7 @@ mod outlook;
 mod summary;
 mod random;
 mod rare;
+mod real_tikv;
 mod recorded;
 mod reference;
 mod safeguards;
