@@ -55,6 +55,7 @@ before-busy = These stores are busy, as after a start, and may not be able to ta
 before-last-compute = The command affects every TiFlash compute node. Queries on TiFlash fail while none runs
 before-last-learner = The command affects the only learners that a placement rule keeps for these Regions: { $regions }
 before-only-leader = The placement rules allow only { $stores } to lead these Regions, so their leaders cannot move before the restart: { $regions }
+before-leaders-stay = PD moves no leaders while `halt-scheduling` is on or `leader-schedule-limit` is 0. At each TiKV store, TiUP would time out, and restart the store with its leaders. Restore the setting first
 before-loses-isolation = Afterwards only { $left } values of `{ $label }` are left for { $count } voters, so the failure of a single { $label } can cost Regions their majority
 before-unfinished-moves = PD may still be moving a replica to { $stores }. The scale-in then waits until that operator times out: see `pd-ctl operator show`
 before-unplaced = The files show that { $finding }. They do not show which node is affected, so find the cause first

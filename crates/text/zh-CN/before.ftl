@@ -49,6 +49,7 @@ before-busy = 这些 store 处于 busy 状态（例如刚启动），可能还�
 before-last-compute = 该命令涉及所有 TiFlash 计算节点。没有计算节点运行时，TiFlash 查询会失败
 before-last-learner = 该命令涉及 Placement Rule 为这些 Region 保留的全部 Learner：{ $regions }
 before-only-leader = Placement Rules 只允许 { $stores } 担任这些 Region 的 Leader，因此重启前无法迁走 Leader：{ $regions }
+before-leaders-stay = `halt-scheduling` 开启或 `leader-schedule-limit` 为 0 时，PD 不会迁移 Leader。TiUP 会在每个 TiKV store 上等待至超时，然后在 Leader 未迁走的情况下重启它。请先恢复该配置
 before-loses-isolation = 之后 `{ $label }` 只剩 { $left } 个取值，却要放置 { $count } 个 Voter，其中一个故障就会让 Region 失去多数派
 before-unfinished-moves = PD 可能仍在向 { $stores } 迁移副本，缩容要等该 operator 超时后才能完成，请查看 `pd-ctl operator show`
 before-unplaced = 文件显示{ $finding }。任何节点都可能受到影响，请先找出原因

@@ -343,3 +343,12 @@ fn a_dead_store_is_not_removed_while_pd_knows_no_other_leader_of_its_regions() {
 
     stuck.answers("tiup cluster scale-in prod -N tikv-1:20160 --force", Unknown, "living leader");
 }
+
+#[test]
+fn a_rolling_restart_needs_pd_to_move_leaders() {
+    for setting in ["halt-scheduling true", "leader-schedule-limit 0"] {
+        Situation::after(FIVE, &format!("pd-ctl config set {setting}"))
+            .answers("tiup cluster reload prod -R tikv", Unsafe, "PD moves no leaders")
+            .answers("tiup cluster reload prod -R tiflash", Safe, "one at a time");
+    }
+}

@@ -25,7 +25,7 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, action: &TiupAction)
     match &intent.effect {
         CommandEffect::RollingRestart(nodes) | CommandEffect::CopyFiles(nodes) => {
             if let TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) = action {
-                check_no_silent_tikv(check, nodes, *rolling);
+                check_leader_eviction(check, nodes, *rolling);
             }
             if intent.is_patch() {
                 // A patch touches only the selected nodes. TiUP: `manager/patch.go`.
@@ -52,16 +52,26 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, action: &TiupAction)
     }
 }
 
-/// Checks that each TiKV node of a rolling restart can tell TiUP how many leaders it has. A silent
-/// store may run and only be cut off from PD, but then it could not start again.
-fn check_no_silent_tikv(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, rolling: Rolling) {
+/// Checks that TiUP can move the leaders off each TiKV node of a rolling restart.
+fn check_leader_eviction(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, rolling: Rolling) {
     let SafetyCheck { snapshot, facts, lang, .. } = *check;
     let is_tikv_node =
         |store: &&Store| store.meta.engine == Engine::TiKv && snapshot.may_have_node(store);
     let deployed = || snapshot.stores.values().filter(is_tikv_node);
     let selected = deployed().filter(|store| nodes.has_store(store)).map(|store| store.meta.id);
-    let silent: Vec<_> = selected.filter(|id| facts.stores[id].is_silent()).collect();
-    if rolling.evicts_leaders(deployed().count()) && !silent.is_empty() {
+    let selected: Vec<_> = selected.collect();
+    if selected.is_empty() || !rolling.evicts_leaders(deployed().count()) {
+        return;
+    }
+
+    if facts.scheduling.is_halted == Some(true) || facts.scheduling.leader_limit == Some(0) {
+        check.add_reason(Safety::Unsafe, text!(lang, "before-leaders-stay"));
+    }
+
+    // TiUP asks each node how many leaders it has. A silent store may run and only be cut off from
+    // PD, but then it could not start again.
+    let silent: Vec<_> = selected.into_iter().filter(|id| facts.stores[id].is_silent()).collect();
+    if !silent.is_empty() {
         let text = text!(lang, "before-ends-at-store", stores = check.describe_stores(&silent));
         check.add_reason_about(Safety::Unsafe, text, &silent, NO_REGIONS);
     }
