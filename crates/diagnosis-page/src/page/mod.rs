@@ -60,7 +60,9 @@ impl<'a> ReportPage<'a> {
         html! {
             <>
                 { self.verdict() }
-                { notices(Vec::from_iter(self.report.keep_data_warning()), self.lang) }
+                if let Some(warning) = self.report.keep_data_warning() {
+                    <p class="first-step"><b>{ sentence(&warning, self.lang) }</b></p>
+                }
                 { self.recovery_progress() }
                 { notices(advice::warnings(self.report), self.lang) }
                 if !is_complete { { notices(self.report.problems.clone(), self.lang) } }
