@@ -67,6 +67,12 @@ impl Snapshot {
         }
     }
 
+    /// A short list of stores, each as [`Snapshot::describe_store`] names it.
+    pub fn describe_stores(&self, ids: &[StoreId], lang: Lang) -> String {
+        let names: Vec<_> = ids.iter().map(|id| self.describe_store(*id, lang)).collect();
+        text::short_list(lang, &names)
+    }
+
     /// The database and the name of a table; for a partition those of its table.
     pub fn database_and_name(&self, id: TableId) -> Option<(&str, &str)> {
         let full_name = self.base_table_name(id)?;

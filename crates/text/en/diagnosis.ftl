@@ -227,7 +227,7 @@ cause-needs-given-up = By PD’s list, these Regions have no healthy majority wi
 cause-given-up = { $store } was given up. Never start it again with its old data
 cause-given-up-in-log = { $store } was given up, as { $log } shows. Never start it again with its old data
 cause-only-logged = Only the logs show this recovery, so make sure that they are from this cluster. PD’s log lists the given-up stores after `Failed stores`
-cause-no-heartbeat-since = The files show no heartbeat of these stores ({ $stores }) since the connections began to fail. PD shows a dead store as Up for 20 seconds
+cause-no-heartbeat-since = The files show no heartbeat of { $stores } since the connections began to fail. PD shows a dead store as Up for 20 seconds
 cause-drained = These stores have no replicas left, as is usual for a Down store: { $stores }. They can be started, unless somebody has removed them with `tikv-ctl unsafe-recover`
 cause-epoch-behind = In { $log }, requests for Region { $region } keep having a newer epoch than the store. If PD’s epoch is ahead of the leader’s, PD ignores that leader and cannot move the Region. Compare `pd-ctl region { $region }` with `tikv-ctl raft region -r { $region }`
 cause-pd-works = PD answers in these files, but the store does not reach it
@@ -239,7 +239,7 @@ step-read-node-logs = Check the machines of these nodes, and diagnose again with
 step-save-pd-again = Wait 30 seconds, save the output of pd-ctl again, and diagnose it with these logs, including their times. Stop no other store meanwhile
 step-check-path-to-pd = On the store’s machine or in its Pod, check the PD addresses from the store’s log: whether they are right, resolve in DNS and accept a connection, and whether the TLS settings match
 step-find-stale-process = Find the process that the error comes from: it may have kept the store in a cache. If the store was removed only minutes ago, such errors are normal and should end soon. If it is newer than PD’s files, save those again
-step-find-force-leader = Search the logs of these stores ({ $stores }) for `enter force leader state`. If one has that line, and Regions are still missing six minutes after the recovery, that store has to register again, as the related incident shows
+step-find-force-leader = Search the logs of { $stores } for `enter force leader state`. If one has that line, and Regions are still missing six minutes after the recovery, that store has to register again, as the related incident shows
 step-register-stores = Compare `pd-ctl store` with the deployment. Start or restart each store that PD lacks, so that it registers, but none that was given up. Diagnose again two minutes later
 step-reset-policy = First reset the placement policy, with `ALTER TABLE … PLACEMENT POLICY=DEFAULT` or `ALTER RANGE global PLACEMENT POLICY=DEFAULT`. Then scale the compute nodes in, wait until PD has removed their peers, and deploy them again ({ $link })
 step-check-shared-address = Compare the `peer_urls` of the members that share a client URL. If one is gone for good, delete that member by its ID. Otherwise give each its own `advertise-client-urls`

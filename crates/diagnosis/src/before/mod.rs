@@ -359,8 +359,7 @@ impl SafetyCheck<'_> {
 
     /// Stores as an operator knows them: `TiKV 1 (10.0.1.1:20160)`.
     fn describe_stores(&self, stores: &[StoreId]) -> String {
-        let stores = stores.iter().map(|store| self.snapshot.describe_store(*store, self.lang));
-        short_list(self.lang, &stores.collect::<Vec<_>>())
+        self.snapshot.describe_stores(stores, self.lang)
     }
 
     /// Checks a command that takes `nodes` away: their stores with `check_stores`, and PD's members

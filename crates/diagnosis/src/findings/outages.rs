@@ -200,7 +200,7 @@ pub(super) fn explain_unreported_regions(
         return Explanation::new(Prognosis::Unknown).cured_by([StepWait::AllRegions.into()]);
     }
 
-    let stores = short_list(context.lang, &observation.stores);
+    let stores = context.snapshot.describe_stores(&observation.stores, context.lang);
     let cause = text!(context.lang, "cause-maybe-tombstone-by-mistake", stores);
     // The suspicion is confirmed if PD has refused a start, and only one store is suspected.
     // Otherwise these may be the Tombstones of an earlier scale-in.

@@ -41,7 +41,8 @@ pub(super) fn explain_network_fault(
     if facts.stores.is_empty() {
         return explanation.cured_by(context.save_missing_lists());
     }
-    let stores = short_list(lang, &Vec::from_iter(facts.possibly_dead_stores()));
+    let stores =
+        context.snapshot.describe_stores(&Vec::from_iter(facts.possibly_dead_stores()), lang);
     explanation
         .because([text!(lang, "cause-no-heartbeat-since", stores)])
         .cured_by([PlannedCommand::by_hand(text!(lang, "step-save-pd-again"))])

@@ -18,7 +18,7 @@ use sim::ids::HOUR;
 use sim::region::Peer;
 use sim::store::StoreStatus;
 use sim::{RegionId, Release, StoreId};
-use text::{Lang, short_list, text};
+use text::{Lang, text};
 
 use self::sample_diff::SampleDiff;
 use crate::cure::commands::{PlannedCommand, StepTool};
@@ -286,10 +286,10 @@ impl<'a> Report<'a> {
     /// The warning for the first lines, if there are Tombstones whose data has to be kept.
     pub fn keep_data_warning(&self) -> Option<String> {
         let Report { snapshot, lang, .. } = *self;
-        let stores = self.tombstones_to_keep().into_iter();
-        let names: Vec<_> = stores.map(|id| snapshot.describe_store(id, lang)).collect();
-        (!names.is_empty())
-            .then(|| text!(lang, "diagnosis-keep-data", stores = short_list(lang, &names)))
+        let stores = Vec::from_iter(self.tombstones_to_keep());
+        (!stores.is_empty()).then(|| {
+            text!(lang, "diagnosis-keep-data", stores = snapshot.describe_stores(&stores, lang))
+        })
     }
 
     /// The first cure of each finding that calls for action, the most urgent first.
