@@ -106,9 +106,10 @@ impl LogScanner {
         }
         self.advance_time(line.time_ms);
         self.quote = None;
+        let is_fatal = is_fatal(&line);
         if line.level.is_some() {
-            let may_continue = is_fatal(&line) || !text.trim_end().ends_with([']', '}']);
-            self.continued_line_ms = line.time_ms.filter(|_| may_continue);
+            let may_continue = is_fatal || !text.trim_end().ends_with([']', '}']);
+            self.continued_line_ms = if may_continue { line.time_ms } else { None };
         }
         if line.message_and_fields().is_some_and(|message| message.starts_with("Welcome to ")) {
             self.started_ms = None;
@@ -118,7 +119,7 @@ impl LogScanner {
         let has_log_format = is_tikv_pd_or_tidb || kind == ContentKind::Log;
         // A program's standard error has no log format.
         let is_in_log = has_log_format || self.end_ms.is_some() || file.ends_with(".log");
-        let has_fault = is_in_log && self.handle_general_faults(kind, &line);
+        let has_fault = is_in_log && self.handle_general_faults(kind, &line, is_fatal);
         let is_trace = self.handle_crash_trace(&line);
         let is_known = self.handle_message(kind, &line).is_some() || has_fault || is_trace;
 
@@ -190,8 +191,12 @@ impl LogScanner {
 
     /// Records what counts in any log, whatever the message: a fatal error, a full disk, and a
     /// store's last error. Returns whether the line shows one of the first two.
-    fn handle_general_faults(&mut self, kind: ContentKind, line: &LogLine<'_>) -> bool {
-        let is_fatal = is_fatal(line);
+    fn handle_general_faults(
+        &mut self,
+        kind: ContentKind,
+        line: &LogLine<'_>,
+        is_fatal: bool,
+    ) -> bool {
         let has_no_space = log_errors::reports_no_space(&line.text);
         self.quote = (is_fatal || has_no_space).then(|| line.quote());
 

@@ -116,7 +116,7 @@ fn most_frequent(
     patterns: BTreeMap<String, SimilarLines>,
     limit: usize,
 ) -> impl Iterator<Item = (String, SimilarLines)> {
-    let mut patterns = Vec::from_iter(patterns);
+    let mut patterns: Vec<_> = patterns.into_iter().collect();
     patterns.sort_unstable_by_key(|(_, lines)| Reverse((lines.count, lines.last_position)));
     patterns.into_iter().take(limit)
 }

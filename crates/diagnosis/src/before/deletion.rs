@@ -3,7 +3,7 @@
 use cluster_snapshot::DEFAULT_MAX_REPLICAS;
 use sim::StoreId;
 use sim::health::{Facts, StoreFacts};
-use sim::pd::store_deletion::{Deletion, RegisteredStore, deletion_error};
+use sim::pd::store_deletion::{RegisteredStore, StoreDeletionMode, deletion_error};
 use sim::refusal::StoreStateError;
 use sim::release::StoreDeleteCheck;
 use sim::sorted::StableSort;
@@ -61,7 +61,8 @@ fn deletion_errors(check: &SafetyCheck<'_>, stores: &[StoreId]) -> Vec<(StoreId,
     let SafetyCheck { snapshot, facts, intent, .. } = *check;
     // TiUP does not pass its `--force` on to PD. TiUP: `pdapi.go:DelStore`.
     let is_forced_in_pd = intent.is_forced && intent.tiup_action.is_none();
-    let deletion = if is_forced_in_pd { Deletion::Force } else { Deletion::Drain };
+    let deletion =
+        if is_forced_in_pd { StoreDeletionMode::Force } else { StoreDeletionMode::Drain };
     let max_replicas =
         facts.max_replicas.unwrap_or_else(|| snapshot.max_replicas().max(DEFAULT_MAX_REPLICAS));
     let rule = facts

@@ -41,8 +41,8 @@ pub(super) fn explain_network_fault(
     if facts.stores.is_empty() {
         return explanation.cured_by(context.save_missing_lists());
     }
-    let stores =
-        context.snapshot.describe_stores(&Vec::from_iter(facts.possibly_dead_stores()), lang);
+    let possibly_dead: Vec<_> = facts.possibly_dead_stores().into_iter().collect();
+    let stores = snapshot.describe_stores(&possibly_dead, lang);
     explanation
         .because([text!(lang, "cause-no-heartbeat-since", stores)])
         .cured_by([PlannedCommand::by_hand(text!(lang, "step-save-pd-again"))])

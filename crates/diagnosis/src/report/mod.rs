@@ -286,7 +286,7 @@ impl<'a> Report<'a> {
     /// The warning for the first lines, if there are Tombstones whose data has to be kept.
     pub fn keep_data_warning(&self) -> Option<String> {
         let Report { snapshot, lang, .. } = *self;
-        let stores = Vec::from_iter(self.tombstones_to_keep());
+        let stores: Vec<_> = self.tombstones_to_keep().into_iter().collect();
         (!stores.is_empty()).then(|| {
             text!(lang, "diagnosis-keep-data", stores = snapshot.describe_stores(&stores, lang))
         })

@@ -147,9 +147,10 @@ impl LogMatch {
     /// The store whose voter a recovery has demoted, if the message says so.
     pub fn demoted_store(&self) -> Option<StoreId> {
         use LogMessage::{ReachableVoterDemoted, VoterDemoted};
-        self.message
-            .store()
-            .filter(|_| matches!(self.message, VoterDemoted(_) | ReachableVoterDemoted(_)))
+        let (VoterDemoted(store) | ReachableVoterDemoted(store)) = self.message else {
+            return None;
+        };
+        Some(store)
     }
 }
 

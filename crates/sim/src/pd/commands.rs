@@ -11,7 +11,7 @@ use super::leader::{LEASE_MS, PdState, RESIGN_MS};
 use super::operator::Priority;
 use super::region_tree::RegionInfo;
 use super::scheduling::OperatorPlan;
-use super::store_deletion::Deletion;
+use super::store_deletion::StoreDeletionMode;
 use super::stores::{StoreRecord, Weights};
 use super::unsafe_recovery::RecoveryRequest;
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId};
@@ -66,8 +66,8 @@ impl Pd {
             }
             PdCommand::AbortRecovery => self.recovery.check_abort(),
             PdCommand::RemoveTombstone => self.check_remove_tombstone(),
-            PdCommand::DeleteStore(store) => self.check_delete(*store, Deletion::Drain),
-            PdCommand::DestroyStore(store) => self.check_delete(*store, Deletion::Force),
+            PdCommand::DeleteStore(store) => self.check_delete(*store, StoreDeletionMode::Drain),
+            PdCommand::DestroyStore(store) => self.check_delete(*store, StoreDeletionMode::Force),
             PdCommand::CancelDeleteStore(store) => {
                 self.check_in_release(PdCommands::CancelDelete, "store cancel-delete", "6.1.0")?;
                 self.check_cancel_delete(*store)
@@ -182,10 +182,10 @@ impl Pd {
             PdCommand::AbortRecovery => self.recovery.abort(now, cause, events),
             PdCommand::RemoveTombstone => self.remove_tombstone(now, cause, events),
             PdCommand::DeleteStore(store) => {
-                self.delete_store(now, *store, Deletion::Drain, cause, events)
+                self.delete_store(now, *store, StoreDeletionMode::Drain, cause, events)
             }
             PdCommand::DestroyStore(store) => {
-                self.delete_store(now, *store, Deletion::Force, cause, events)
+                self.delete_store(now, *store, StoreDeletionMode::Force, cause, events)
             }
             PdCommand::CancelDeleteStore(store) | PdCommand::UpStore(store) => {
                 self.cancel_delete(now, *store, cause, events)

@@ -8,7 +8,7 @@ use crate::proto::refusal::StoreStateError;
 
 /// How `store delete` takes a store out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deletion {
+pub enum StoreDeletionMode {
     /// Its peers move to other stores first.
     Drain,
     /// `force`: its machine is gone for good.
@@ -43,7 +43,7 @@ impl StoreDeleteCheck {
 pub fn deletion_error(
     stores: &[RegisteredStore],
     id: StoreId,
-    deletion: Deletion,
+    deletion: StoreDeletionMode,
     max_replicas: u64,
     is_counted: impl Fn(Engine) -> bool,
 ) -> Option<StoreStateError> {
@@ -53,13 +53,15 @@ pub fn deletion_error(
     match store.state {
         StoreState::Tombstone => return Some(StoreStateError::Removed),
         // A forced deletion cannot be turned back into an ordinary one.
-        StoreState::Offline if store.physically_destroyed && deletion == Deletion::Drain => {
+        StoreState::Offline
+            if store.physically_destroyed && deletion == StoreDeletionMode::Drain =>
+        {
             return Some(StoreStateError::Destroyed);
         }
         StoreState::Offline => return None,
         StoreState::Up => {}
     }
-    if deletion == Deletion::Force || !is_counted(store.engine) {
+    if deletion == StoreDeletionMode::Force || !is_counted(store.engine) {
         return None;
     }
 

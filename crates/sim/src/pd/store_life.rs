@@ -4,7 +4,7 @@
 
 use super::Pd;
 use super::region_tree::RegionInfo;
-use super::store_deletion::{Deletion, RegisteredStore, deletion_error};
+use super::store_deletion::{RegisteredStore, StoreDeletionMode, deletion_error};
 use super::stores::StoreRecord;
 use crate::base::ids::{EventId, HOUR, Millis, StoreId};
 use crate::base::release::StoreDeleteCheck;
@@ -133,7 +133,11 @@ impl Pd {
 
     /// Whether a store may be deleted. PD drains it, so enough others have to be left for its
     /// peers; with `force` it takes the store for physically destroyed, and checks nothing.
-    pub(super) fn check_delete(&self, store: StoreId, deletion: Deletion) -> Result<(), Refusal> {
+    pub(super) fn check_delete(
+        &self,
+        store: StoreId,
+        deletion: StoreDeletionMode,
+    ) -> Result<(), Refusal> {
         let registered = |record: &StoreRecord| RegisteredStore {
             id: record.meta.id,
             engine: record.meta.engine,
@@ -179,13 +183,13 @@ impl Pd {
         &mut self,
         now: Millis,
         store: StoreId,
-        deletion: Deletion,
+        deletion: StoreDeletionMode,
         cause: EventId,
         events: &mut EventLog,
     ) {
         self.limits.lift_removal_limit(store);
         let record = self.stores.get_mut(&store).expect("checked: PD has its record");
-        record.physically_destroyed |= deletion == Deletion::Force;
+        record.physically_destroyed |= deletion == StoreDeletionMode::Force;
         record.state = StoreState::Offline;
         self.update_status(now, store, Some(cause), events);
     }
