@@ -217,6 +217,7 @@ fn a_clients_failed_connections_count_only_after_the_last_heartbeat() {
     let report = tests::exam::report(&input);
     assert_eq!(report.plan_verdict(), MajorityVerdict::NotEnoughData);
     assert!(lines::plan(&report).iter().any(|line| line.text.contains("may have just died")));
+    assert!(lines::plan(&report).iter().any(|line| line.text.starts_with("NOT ENOUGH DATA")));
 }
 
 #[test]

@@ -5,9 +5,10 @@ use std::io::BufReader;
 use std::sync::LazyLock;
 
 use cluster_files::{Reader, Snapshot};
-use diagnosis::Report;
 use diagnosis::before::Safety;
 use diagnosis::report::lines;
+use diagnosis::{FailurePlan, MajorityVerdict, Report};
+use sim::StoreId;
 use sim::health::{Code, Health};
 use tests::exam::{codes, report};
 
@@ -138,4 +139,14 @@ fn the_second_line_says_to_keep_a_tombstone_with_the_last_voters() {
             assert!(verdict.reasons[0].text.starts_with("Keep the data"));
         }
     }
+}
+
+#[test]
+fn no_further_failure_is_called_harmless_while_a_store_may_be_dead() {
+    let files = files("just-died-852", 2);
+    let with_failed = |id| FailurePlan::new(&files, Some(&[StoreId(id)].into()));
+
+    assert!(report(&files).plan.tolerance(&files).is_empty());
+    assert_eq!(with_failed(4).verdict(&files), MajorityVerdict::NotEnoughData);
+    assert!(!with_failed(1).tolerance(&files).is_empty());
 }

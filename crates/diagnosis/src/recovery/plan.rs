@@ -47,6 +47,10 @@ pub struct FailurePlan {
     pub may_return: Vec<StoreId>,
     /// The failed stores that PD would take back, but that cannot or must not be started.
     pub unstartable: Vec<StoreId>,
+    /// The stores that the plan counts as alive, although they may have just died.
+    possibly_dead: Vec<StoreId>,
+    /// Whether a Region has no majority without those.
+    pub(crate) needs_possibly_dead_stores: bool,
     /// How many Regions are in each state.
     pub regions: RegionCounts,
     /// The Regions in [`QuorumState::MajorityLost`], ascending.
@@ -166,6 +170,8 @@ impl FailurePlan {
             can_repair_offline: false,
             may_return: Vec::new(),
             unstartable: Vec::new(),
+            possibly_dead: Vec::new(),
+            needs_possibly_dead_stores: false,
             regions: RegionCounts::default(),
             majority_lost: Vec::new(),
             all_voters_lost: Vec::new(),
@@ -184,12 +190,28 @@ impl FailurePlan {
             plan.list_region(snapshot, &facts, region, index);
         }
         plan.sort_region_lists();
+        plan.find_possibly_dead_stores(&facts);
         plan.find_stores_to_bring_back(snapshot, &facts, &shortages);
         plan.can_repair_offline = plan.recovery.obstacles == [RecoveryObstacle::NoRecovery]
             && facts.knows_regions
             && plan.all_voters_lost.is_empty()
             && !is_kubernetes(snapshot);
         plan
+    }
+
+    fn find_possibly_dead_stores(&mut self, facts: &Facts<'_>) {
+        let stores = facts.possibly_dead_stores().into_iter();
+        self.possibly_dead = stores.filter(|store| self.recovery.is_alive(*store)).collect();
+        let is_surely_alive = |peer: Peer| {
+            facts.may_answer(peer)
+                && self.recovery.is_alive(peer.store)
+                && !self.possibly_dead.contains(&peer.store)
+        };
+        self.needs_possibly_dead_stores = !self.possibly_dead.is_empty()
+            && facts
+                .regions
+                .iter()
+                .any(|region| !quorum::has_majority(region.region, is_surely_alive));
     }
 
     /// Counts and lists the Regions by the state of their majority. Returns the voters that they
@@ -396,9 +418,13 @@ impl FailurePlan {
             && self.has_full_evidence(snapshot)
     }
 
-    /// The cost of further failures; empty unless every Region is known to have its majority.
+    /// The cost of further failures; empty unless every Region is known to have its majority, and
+    /// the other stores are known to be alive.
     pub fn tolerance(&self, snapshot: &Snapshot) -> Vec<FailureLevel> {
-        if self.regions.lost() > 0 || !self.has_full_evidence(snapshot) {
+        if self.regions.lost() > 0
+            || !self.possibly_dead.is_empty()
+            || !self.has_full_evidence(snapshot)
+        {
             return Vec::new();
         }
         tolerance::failure_levels(snapshot, &self.recovery)
@@ -411,9 +437,10 @@ impl FailurePlan {
         hit.filter(|id| !snapshot.table_names.contains_key(id)).collect()
     }
 
-    /// Whether the files are complete, and no warning suggests a failure that the plan overlooks.
+    /// Whether the files are complete, and nothing suggests a failure that the plan overlooks.
     fn has_full_evidence(&self, snapshot: &Snapshot) -> bool {
         snapshot.is_complete()
+            && !self.needs_possibly_dead_stores
             && !PlanWarning::all(snapshot, self).iter().any(PlanWarning::may_hide_failures)
     }
 }

@@ -12,8 +12,7 @@ pub mod plan_report;
 
 use std::collections::BTreeSet;
 
-use sim::health::quorum::has_majority;
-use sim::health::{CheckSubject, Code, Diagnosis, Facts, Health, Severity};
+use sim::health::{CheckSubject, Code, Diagnosis, Health, Severity};
 use sim::ids::HOUR;
 use sim::region::Peer;
 use sim::store::StoreStatus;
@@ -55,8 +54,6 @@ pub struct Report<'a> {
     pub problems: Vec<String>,
     /// Whether every file could be read.
     pub read_all_files: bool,
-    /// Whether a Region has its majority only with stores that may have just died.
-    may_have_lost_majority: bool,
     /// Whether the files are over an hour old: see [`Report::note_age`].
     pub is_old: bool,
     /// The consequences of the failed stores.
@@ -125,7 +122,6 @@ impl<'a> Report<'a> {
             unchecked: unchecked.collect(),
             problems: describe_problems(snapshot, options, &plan, is_bootstrapped),
             read_all_files: were_all_files_read(snapshot, options),
-            may_have_lost_majority: needs_possibly_dead_stores(&facts),
             is_old: false,
             plan,
             forecasts,
@@ -315,8 +311,7 @@ impl<'a> Report<'a> {
     /// Whether a majority is lost. A file that could not be read may have shown that one is.
     pub fn plan_verdict(&self) -> MajorityVerdict {
         let verdict = self.plan.verdict(self.snapshot);
-        let is_in_doubt = !self.read_all_files || self.may_have_lost_majority;
-        if verdict == MajorityVerdict::NoMajorityLost && is_in_doubt {
+        if verdict == MajorityVerdict::NoMajorityLost && !self.read_all_files {
             MajorityVerdict::NotEnoughData
         } else {
             verdict
@@ -350,12 +345,6 @@ fn simulate_on_releases(
         options.releases.clone()
     };
     releases.into_iter().filter_map(|release| Forecast::simulate(snapshot, plan, release)).collect()
-}
-
-fn needs_possibly_dead_stores(facts: &Facts<'_>) -> bool {
-    let stores = facts.possibly_dead_stores();
-    let is_alive = |peer: Peer| facts.may_answer(peer) && !stores.contains(&peer.store);
-    !stores.is_empty() && facts.regions.iter().any(|region| !has_majority(region.region, is_alive))
 }
 
 /// Whether no file was unreadable, dropped, or the result of a failed export.

@@ -151,7 +151,7 @@ fn opening_sections(report: &Report<'_>) -> Vec<PlanSection> {
     sections.push(builder.input_section());
 
     let mut problems = report.problems.clone();
-    if report.may_have_lost_majority {
+    if plan.needs_possibly_dead_stores {
         problems.push(text!(lang, "plan-stores-may-be-dead"));
     }
     problems.extend(PlanWarning::all(snapshot, plan).iter().map(|warning| warning.text(lang)));
