@@ -59,6 +59,28 @@ fn the_course_shows_the_stored_progress_run_and_drafts() -> Result<()> {
     browser.wait_until("the earlier draft", || Ok(source()?.starts_with("scenario earlier-draft")))
 }
 
+#[test]
+fn the_storage_of_8ea83bac_opens_in_the_course_and_the_lab() -> Result<()> {
+    let browser = Browser::blank()?;
+    fill_storage(&browser, include_str!("../../compat/8ea83bac/local-storage.json"))?;
+    let session = include_str!("../../compat/8ea83bac/session-storage.json");
+    browser.run("Object.assign(sessionStorage, JSON.parse(arguments[0]))", &[json!(session)])?;
+
+    browser.visit("../course/")?;
+    wait_for_text(&browser, ".learner", "learner-1")?;
+    wait_for_text(&browser, "[data-testid=progress]", "1 of ")?;
+    browser.visit("../course/?lesson=scale-out")?;
+    wait_for_text(&browser, "[data-testid=exercise-outcome]", "Solved with 3 commands")?;
+    browser.visit("../course/?page=trainer")?;
+    wait_for_text(&browser, "table", "learner-1")?;
+
+    let links = include_str!("../../compat/8ea83bac/links.txt");
+    let (_, link) = links.lines().nth(1).and_then(|it| it.split_once('#')).context("a link")?;
+    browser.visit(&format!("#{link}"))?;
+    wait_for_text(&browser, ".way-on", "0 of 1 goal")?;
+    ensure_no_errors(&browser)
+}
+
 /// The addresses in a code for HTML or Markdown, below the root of the site.
 fn addresses(code: &str) -> Vec<String> {
     let starts = code.split("https://example.org/").skip(1);

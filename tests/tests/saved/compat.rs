@@ -30,6 +30,8 @@ const WITH_PD_MEMBERS: &str = "079480ee";
 const V0_2_0: &str = "dac5397d";
 /// The commit of version 0.3.0.
 const V0_3_0: &str = "bf39e856";
+/// The commit of version 0.4.0.
+const V0_4_0: &str = "8ea83bac";
 
 fn fixture(commit: &str, name: &str) -> String {
     fs::read_to_string(project::root().join("tests/compat").join(commit).join(name)).expect(name)
@@ -407,6 +409,10 @@ fn files_since_89868bde_hold_the_same_runs_as_their_links() -> Result<()> {
         (V0_3_0, "talk-run.scn", "links.txt", 1),
         (V0_3_0, "hand-in-drill.scn", "hand-ins.txt", 1),
         (V0_3_0, "hand-in-own-lesson.scn", "hand-ins.txt", 2),
+        (V0_4_0, "after-last-step.scn", "links.txt", 0),
+        (V0_4_0, "exercise-begun.scn", "links.txt", 1),
+        (V0_4_0, "one-release.scn", "links.txt", 2),
+        (V0_4_0, "hand-in.scn", "hand-in.txt", 0),
     ] {
         let saved = SavedRun::from_file(file, &fixture(commit, file))?;
         let link = open_line(&fixture(commit, links), index);
@@ -664,6 +670,57 @@ fn saved_drills_open_in_their_revision() -> Result<()> {
         assert_eq!(scenario::revision::number_of(&saved.scenario), Some(revision), "{id}");
     }
     Ok(())
+}
+
+#[test]
+fn links_of_8ea83bac_keep_their_commands_in_one_release() -> Result<()> {
+    let links = fixture(V0_4_0, "links.txt");
+    for (index, id, names, seconds, store, running) in [
+        (0, "pd-9624", ["8.5.2", "8.5.5"], 1994, 4, [false, true]),
+        (2, "playground", ["8.5.2", "8.5.8"], 82, 2, [true, false]),
+    ] {
+        let run = replay_line(&links, index)?;
+        assert_eq!((run.scenario().id.as_str(), releases(&run)), (id, names.to_vec()));
+        assert_eq!(scenario::revision::number_of(run.scenario()), Some(2), "{id}");
+        assert_eq!(run.now().0 / 1000, seconds, "{id}");
+
+        let stores = run.clusters().iter().map(|side| side.cluster.store(sim::StoreId(store)));
+        let found: Vec<bool> = stores.flatten().map(|store| store.is_running()).collect();
+        assert_eq!(found, running, "{id}");
+    }
+
+    let begun = replay_line(&links, 1)?;
+    assert_eq!((releases(&begun), begun.now().0 / 1000), (vec!["8.5.8", "master"], 660));
+    assert_eq!(scenario::revision::number_of(begun.scenario()), Some(2));
+    assert_eq!(
+        [0, 1].map(|cluster| begun.attempt(cluster).map(|it| it.command_count)),
+        [Some(1), Some(0)]
+    );
+    Ok(())
+}
+
+#[test]
+fn the_story_of_8ea83bac_begins_with_a_setup_step() -> Result<()> {
+    let story = Scenario::parse("story.scn", &fixture(V0_4_0, "setup-story.scn"))?;
+
+    assert_eq!(story.title.en, "Night shift: <store 3> & \"setup\"");
+    assert_eq!((story.steps.len(), story.setup_steps().len()), (3, 1));
+    Ok(())
+}
+
+#[test]
+fn the_answer_of_8ea83bac_keeps_its_result_as_link_and_file() {
+    let mut answers = find_submissions(&fixture(V0_4_0, "hand-in.txt"));
+    answers.push(Submission::from_file("hand-in.scn", &fixture(V0_4_0, "hand-in.scn")));
+    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
+    for answer in &answers {
+        table.add(answer);
+    }
+
+    assert_eq!(results(&table), [("learner-1", "Scale out", Assessment::Solved, 3); 2]);
+    let details: Vec<_> = table.rows().iter().map(|row| (row.hints, row.duplicate_of)).collect();
+    assert_eq!(details, [(1, None), (1, Some(1))]);
+    assert_eq!(open_line(&fixture(V0_4_0, "hand-in.txt"), 0).scenario.variant, 2850);
 }
 
 mod slow {

@@ -96,7 +96,7 @@ fn check_command_table(commit: &str, count: usize) -> Result<()> {
     for row in seeds::sample(rows, 4) {
         let [command, status, file] = row[..] else { bail!("not three columns: {row:?}") };
         // `figure` needs a built site, so `site.rs` runs it.
-        if command.contains("regionscope figure talk.scn --markdown") {
+        if command.contains("regionscope figure ") {
             continue;
         }
         let mut promised = recorded_shape(&folder.join(file))?;
@@ -351,6 +351,40 @@ fn the_filtered_masked_file_of_bf39e856_has_stores_and_no_regions() -> Result<()
 }
 
 #[test]
+fn the_masked_files_of_8ea83bac_have_the_findings_of_their_originals() -> Result<()> {
+    let folder = fixtures("8ea83bac");
+    let of_cluster = [
+        "no-majority",
+        "store-down",
+        "few-replicas",
+        "removed-store-errors",
+        "node-down",
+        "unexplained-errors",
+    ];
+    let of_recovery =
+        ["no-majority", "given-up-store-runs", "store-down", "few-replicas", "past-errors"];
+    for (input, codes, has_addresses) in [
+        ("cluster", &of_cluster[..], true),
+        ("masked.txt", &of_cluster, false),
+        ("cluster/store.json cluster/region.json recovery-tikv.log", &of_recovery, true),
+        ("masked-recovery.txt", &of_recovery, false),
+    ] {
+        let report = json_of(&folder, &format!("diagnose {input} --json"))?;
+        assert_eq!(finding_codes(&report), codes, "{input}");
+        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
+    }
+
+    for input in ["cluster", "masked.txt"] {
+        let plan = json_of(&folder, &format!("plan {input} --json"))?;
+        assert_eq!(plan["read"]["stores"], 5, "{input}");
+        assert_eq!(plan["read"]["regions"], 5, "{input}");
+        assert_eq!(plan["failed"], json!([4, 5]), "{input}");
+        assert_eq!(plan["regions"]["majority_lost"], 2, "{input}");
+    }
+    Ok(())
+}
+
+#[test]
 fn verify_gives_answers_their_recorded_results() -> Result<()> {
     // The columns up to the number of commands. The later ones have text for people, and links.
     let results = |table: &str| -> Vec<String> {
@@ -369,6 +403,7 @@ fn verify_gives_answers_their_recorded_results() -> Result<()> {
         ("bf39e856", chat_with_course, "verify-own-course.csv", 3),
         ("bf39e856", all_of_learner, "verify-hand-in-all.csv", 2),
         ("bf39e856", "hand-in-drill.scn", "verify-drill.csv", 1),
+        ("8ea83bac", "hand-in.txt hand-in.scn", "verify.csv", 2),
     ] {
         let folder = fixtures(commit);
         let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
@@ -428,6 +463,11 @@ mod slow {
     #[test]
     fn command_lines_of_bf39e856_keep_their_exit_statuses_and_json_fields() -> Result<()> {
         check_command_table("bf39e856", 22)
+    }
+
+    #[test]
+    fn command_lines_of_8ea83bac_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+        check_command_table("8ea83bac", 14)
     }
 
     #[test]

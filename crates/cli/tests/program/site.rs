@@ -174,6 +174,25 @@ mod slow {
     }
 
     #[test]
+    fn the_markdown_page_of_8ea83bac_leaves_out_its_setup_step() -> Result<()> {
+        let folder = Folder::new()?;
+        let story = include_str!("../../../../tests/compat/8ea83bac/setup-story.scn");
+        folder.put("story.scn", story)?;
+
+        folder.succeeds("figure story.scn --markdown --out figure")?;
+
+        let page = fs::read_to_string(folder.path("figure/night-shift.md"))?;
+        let headings: Vec<_> = page.lines().filter(|line| line.starts_with("## ")).collect();
+        assert_eq!(headings, ["## 1. Find the store", "## 2. Start it again"]);
+        for picture in ["pictures/night-shift-2-scene.svg", "pictures/night-shift-3-scene.svg"] {
+            assert!(page.contains(picture), "{page}");
+            assert!(folder.path(&format!("figure/{picture}")).is_file(), "{picture}");
+        }
+        assert!(!page.contains("location-labels"), "{page}");
+        Ok(())
+    }
+
+    #[test]
     fn files_of_others_are_kept() -> Result<()> {
         let folder = Folder::new()?;
         folder.put("docs/worker.js", "theirs")?;

@@ -376,6 +376,10 @@ fn storage_of_bf39e856() -> MemoryArea {
     MemoryArea::from_json(fixture!("compat/bf39e856/local-storage.json"))
 }
 
+fn storage_of_8ea83bac() -> MemoryArea {
+    MemoryArea::from_json(fixture!("compat/8ea83bac/local-storage.json"))
+}
+
 #[test]
 fn stored_runs_since_89868bde_open() {
     for (storage, expected) in [
@@ -402,6 +406,7 @@ fn stored_runs_since_89868bde_open() {
                 "tour-replica",
             ],
         ),
+        (storage_of_8ea83bac(), &["pd-10350", "pd-9624", "playground", "scale-out"]),
     ] {
         let mut tab = Tab::new(&storage);
         assert_eq!(tab.model.saving.unreadable, None);
@@ -538,6 +543,50 @@ fn the_stored_attempts_of_bf39e856_are_handed_in_with_their_hints() {
 
     let saved = csv_results(fixture!("compat/bf39e856/regionscope-class.csv"));
     assert_eq!(csv_results(&trainer_csv(&trainer)), saved[3..]);
+}
+
+#[test]
+fn runs_of_8ea83bac_with_a_command_after_the_story_open_in_their_exercise() {
+    let links: Vec<_> = fixture!("compat/8ea83bac/links.txt").lines().collect();
+    let mut tab = Tab::new(&MemoryArea::default());
+
+    for run in [links[0], fixture!("compat/8ea83bac/after-last-step.scn")] {
+        tab.paste(run);
+        assert!(tab.model.has_exercise_in_panel());
+        let harms = tab.model.attempt().expect("the exercise is open").harms;
+        assert_eq!(harms, [scenario::Harm::StoppedStore(sim::StoreId(4))]);
+        assert_eq!(tab.model.share.run_notices, []);
+    }
+
+    for run in [links[1], fixture!("compat/8ea83bac/exercise-begun.scn")] {
+        tab.paste(run);
+        assert!(tab.model.has_exercise_in_panel());
+        assert_eq!(tab.model.attempt().expect("the exercise is open").goals_met, [false]);
+        assert_eq!(tab.model.target_clusters(), ClusterTarget::One(0));
+    }
+}
+
+#[test]
+fn the_stored_playground_of_8ea83bac_keeps_its_bookmark() {
+    let mut tab = Tab::new(&storage_of_8ea83bac());
+    tab.switch(3);
+
+    assert!(tab.shows("in b stop store 2"));
+    assert_eq!(Elapsed(tab.model.runs.current.bookmarks[0].at).to_string(), "00:01:22.6");
+}
+
+#[test]
+fn the_learner_and_the_trainer_of_8ea83bac_keep_their_results() {
+    let mut tab = CourseTab::new(&storage_of_8ea83bac(), "");
+    let learners = &tab.model.classroom.learners;
+    assert_eq!(learners.name(), "learner-1");
+    assert_eq!(learners.progress().lesson("scale-out").status, ProgressStatus::Solved);
+    assert_eq!(solved_lessons(&tab).into_iter().filter(|is_solved| *is_solved).count(), 1);
+
+    tab.session = MemoryArea::from_json(fixture!("compat/8ea83bac/session-storage.json"));
+    let csv = trainer_csv(&tab.at("?page=trainer"));
+    let expected = [r#""learner-1""#, r#""Scale out""#, r#""solved""#, "3", "1"];
+    assert_eq!(csv_results(&csv)[0], expected);
 }
 
 #[test]
