@@ -53,7 +53,7 @@ pub use link::{
     RecordedOutcome, SavedRun, parse_moment,
 };
 pub use release_note::{is_unknown_release, release_named, release_note};
-pub use run::record::{ClusterConfig, RecordedInput, Replay, RunInput, RunRecord};
+pub use run::record::{ClusterConfig, ExerciseStatus, RecordedInput, Replay, RunInput, RunRecord};
 pub use run::{
     ActiveWait, Attempt, ClusterTarget, ConsoleOutcome, IssuedRequest, Observer, RequestOrigin,
     Run, RunLimit, SimulatedCluster,

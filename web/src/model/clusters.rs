@@ -210,6 +210,7 @@ mod tests {
             clusters: Vec::new(),
             inputs: targets.iter().map(input).collect(),
             until: Millis(5),
+            exercise: None,
         }
     }
 

@@ -9,6 +9,7 @@
 //!     seed 7                         # only if it is not the scenario's
 //!     cluster 8.5.2
 //!     cluster like 8.5.8 not_found 3 # this release, except for these behaviors
+//!     exercise closed                # or `open`, once the user has taken it up
 //!     at 0s step 1
 //!     at 61500ms stop store 6
 //!     at 62s in b stop store 6       # in the second cluster only
@@ -30,7 +31,9 @@ use super::cluster_spec::{ClusterSpec, behavior_named, describe_cluster, resolve
 use super::{HandIn, MAX_CLUSTERS, OpenedRun, SavedRun, normalize_learner_name};
 use crate::file::{FileError, Scenario, lesson, reader, variant};
 use crate::run::ClusterTarget;
-use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord, validate_record};
+use crate::run::record::{
+    ClusterConfig, ExerciseStatus, RecordedInput, RunInput, RunRecord, validate_record,
+};
 use crate::{library, migration, revision};
 use commands::words::Span;
 use commands::words::{Word, Words};
@@ -42,6 +45,9 @@ const RUN: &str = "run";
 
 /// The keyword of the input that names a drill's cause.
 const CAUSE: &str = "cause";
+
+/// The keyword of the line that says whether the exercise is open.
+const EXERCISE: &str = "exercise";
 
 /// The names of a run's clusters: the letters on the screen, in lowercase.
 const CLUSTER_LETTERS: [&str; MAX_CLUSTERS] = ["a", "b", "c", "d"];
@@ -83,6 +89,11 @@ impl SavedRun {
         }
         for config in &record.clusters {
             out.push_str(&format!("    cluster {}\n", format_cluster(config)));
+        }
+        match record.exercise {
+            Some(ExerciseStatus::Open) => out.push_str("    exercise open\n"),
+            Some(ExerciseStatus::Closed) => out.push_str("    exercise closed\n"),
+            None => {}
         }
 
         for RecordedInput { at, action } in &record.inputs {
@@ -136,9 +147,17 @@ fn format_input(input: &RunInput) -> String {
 
 /// Whether the text of a run file has an input that names a cause.
 pub(super) fn names_cause(text: &str) -> bool {
-    let mut run_section = text.lines().skip_while(|line| line.trim_end() != RUN);
-    run_section
+    run_section_lines(text)
         .any(|line| matches!(line.split_whitespace().collect::<Vec<_>>()[..], ["at", _, CAUSE, _]))
+}
+
+/// Whether the text of a run file says whether its exercise is open.
+pub(super) fn states_exercise(text: &str) -> bool {
+    run_section_lines(text).any(|line| line.split_whitespace().next() == Some(EXERCISE))
+}
+
+fn run_section_lines(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().skip_while(|line| line.trim_end() != RUN)
 }
 
 /// Parses a run file or a scenario file of the current format.
@@ -213,6 +232,7 @@ struct RunSectionParser {
     clusters: Vec<ClusterConfig>,
     inputs: Vec<RecordedInput>,
     until: Option<Millis>,
+    exercise: Option<ExerciseStatus>,
     viewed_at: Option<Millis>,
     hand_in: HandIn,
 }
@@ -250,6 +270,7 @@ impl RunSectionParser {
             clusters: self.clusters,
             inputs: self.inputs,
             until,
+            exercise: self.exercise,
         };
         // Viewing the end of the run is the default, and is stored as `None`.
         saved.viewed_at = self.viewed_at.filter(|at| *at < until);
@@ -280,6 +301,7 @@ impl RunSectionParser {
                 self.clusters.push(parse_cluster(&mut words)?);
                 true
             }
+            EXERCISE => self.exercise.replace(parse_exercise_status(&mut words)?).is_none(),
             "at" => return self.parse_input(line_number, line, words),
             // The next three lines belong to a hand-in: a learner's answer to an exercise.
             "learner" => {
@@ -344,6 +366,16 @@ impl RunSectionParser {
         };
         self.inputs.push(RecordedInput { at, action });
         Ok(())
+    }
+}
+
+fn parse_exercise_status(words: &mut Words<'_>) -> Result<ExerciseStatus, ParseError> {
+    let expected = "expect-exercise-status";
+    let word = words.next_word(expected)?;
+    match word.text {
+        "open" => Ok(ExerciseStatus::Open),
+        "closed" => Ok(ExerciseStatus::Closed),
+        _ => Err(word.expected(expected)),
     }
 }
 

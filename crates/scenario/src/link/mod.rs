@@ -7,7 +7,8 @@
 //! text is the run file, which names a library scenario by ID and revision, followed by the run's
 //! outcome. It is parsed as strictly as a file: after an error, nothing is opened. Links of all
 //! earlier versions open too: see `docs/compatibility.md`. A `#v3.` link holds a course file
-//! instead, and a `#v4.` link a run in which the learner has named a drill's cause.
+//! instead. A `#v4.` link holds a run in which the learner has named a drill's cause, and a `#v5.`
+//! link a run that says whether its exercise is open.
 
 mod address;
 mod error;
@@ -33,13 +34,16 @@ pub use hand_in::{HandIn, normalize_learner_name};
 pub use outcome::RecordedOutcome;
 pub use query::QueryError;
 
-/// The version of new links to runs.
+/// The version of links to runs that need no later one.
 const VERSION: u64 = 2;
 /// The version of links to courses.
 const COURSE_VERSION: u64 = 3;
 /// The version of links to runs that name a cause, so that an older program, which cannot parse
-/// that input, asks for an update. The next format of any kind is 5.
+/// that input, asks for an update.
 const CAUSE_VERSION: u64 = 4;
+/// The version of links to runs that say whether their exercise is open. The next format of any
+/// kind is 6.
+const EXERCISE_VERSION: u64 = 5;
 /// The maximum length of a link. Browsers accept longer ones, but e-mail does not.
 pub const MAX_LINK_CHARS: usize = 131_072;
 /// The maximum size of a link's decompressed text. A few kilobytes could expand to gigabytes.
@@ -72,6 +76,7 @@ impl SavedRun {
             clusters: scenario.releases.into_iter().map(ClusterConfig::from_release).collect(),
             inputs,
             until: scenario.opens_at(),
+            exercise: None,
         };
         SavedRun { scenario, record, viewed_at: None }
     }
@@ -221,7 +226,14 @@ pub fn course_from_link(link: &str) -> Option<Result<String, LinkError>> {
 
 /// Encodes a run file as a link, with the oldest version that can hold it.
 fn encode_run_link(text: &str) -> String {
-    compress_to_link(if file::names_cause(text) { CAUSE_VERSION } else { VERSION }, text)
+    let version = if file::states_exercise(text) {
+        EXERCISE_VERSION
+    } else if file::names_cause(text) {
+        CAUSE_VERSION
+    } else {
+        VERSION
+    };
+    compress_to_link(version, text)
 }
 
 /// Compresses and encodes `text`, and prefixes the version.
@@ -236,7 +248,7 @@ fn decode_run_link(link: &str) -> Result<String, LinkError> {
     match version {
         // Versions start at 1.
         0 => Err(LinkError::NotALink),
-        1..=VERSION | CAUSE_VERSION => decompress_link(version, &code),
+        1..=VERSION | CAUSE_VERSION | EXERCISE_VERSION => decompress_link(version, &code),
         COURSE_VERSION => Err(LinkError::Course),
         _ => Err(LinkError::Newer(version)),
     }

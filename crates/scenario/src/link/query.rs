@@ -8,6 +8,8 @@
 //! - `cure=1` plays the first optional step (a *cure*) at the point where the exercise begins.
 //! - `seed` replaces the incident's seed.
 //!
+//! The exercise is open if the address has a single release or a cure.
+//!
 //! Other parameters are ignored, since mail and chat programs add their own. An invalid value is
 //! an error.
 
@@ -21,7 +23,7 @@ use super::error::quoted;
 use super::{MAX_CLUSTERS, OpenedRun, SavedRun, address};
 use crate::file::{Scenario, Text};
 use crate::release_note::{release_named, release_note};
-use crate::run::record::{ClusterConfig, RecordedInput, RunInput};
+use crate::run::record::{ClusterConfig, ExerciseStatus, RecordedInput, RunInput};
 use crate::{library, revision};
 
 /// The parameters that give the clusters' releases.
@@ -156,7 +158,11 @@ impl SavedRun {
         let revision = revision::number_of(scenario)?;
         // There are no parameters for a variant, for further clusters, or for other inputs.
         let has_default_variant = scenario.variant == 0;
+        let opens_exercise = record.clusters.len() == 1 || cure.is_some();
+        let has_implied_status =
+            record.exercise.is_none_or(|status| (status == ExerciseStatus::Open) == opens_exercise);
         let is_expressible = has_default_variant
+            && has_implied_status
             && record.clusters.len() <= MAX_CLUSTERS
             && (is_played || is_untouched);
         if !is_expressible {
@@ -356,6 +362,22 @@ mod tests {
             SavedRun::from_query(query).expect("it is right").expect("it says something");
         saved.record.inputs.pop();
         assert_eq!(saved.to_query(), None);
+    }
+
+    #[test]
+    fn a_run_has_an_address_only_if_that_implies_the_status_of_its_exercise() {
+        use ExerciseStatus::{Closed, Open};
+        for (query, implied, other) in [
+            ("?incident=tikv-18440&a=8.5.2&at=5000", Open, Closed),
+            ("?incident=tikv-18440&a=8.5.2&b=8.5.8&at=5000", Closed, Open),
+            ("?incident=tikv-18440&a=8.5.2&b=8.5.8&at=5000&cure=1", Open, Closed),
+        ] {
+            let mut saved = SavedRun::from_query(query).expect(query).expect(query);
+            saved.record.exercise = Some(implied);
+            assert_eq!(saved.to_query().as_deref(), Some(query));
+            saved.record.exercise = Some(other);
+            assert_eq!(saved.to_query(), None, "{query}");
+        }
     }
 
     #[test]

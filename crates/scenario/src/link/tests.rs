@@ -6,7 +6,7 @@ use sim::{Millis, Release};
 use super::*;
 use crate::file::FileError;
 use crate::library;
-use crate::run::record::{RecordedInput, RunInput};
+use crate::run::record::{ExerciseStatus, RecordedInput, RunInput};
 use crate::run::{ClusterTarget, Run};
 
 fn incident() -> SavedRun {
@@ -80,6 +80,25 @@ fn links_and_files_are_read_as_they_were_written() {
 }
 
 #[test]
+fn a_run_that_states_its_exercise_keeps_that_and_needs_version_5() {
+    for (status, mark) in
+        [(None, "v2."), (Some(ExerciseStatus::Open), "v5."), (Some(ExerciseStatus::Closed), "v5.")]
+    {
+        let mut saved = busy();
+        saved.record.exercise = status;
+
+        let link = saved.to_link();
+        assert!(link.starts_with(mark), "{link}");
+        assert_same(&SavedRun::from_link(&link).expect("it was just written"), &saved);
+        assert_same(&SavedRun::from_file("run", &saved.to_file()).expect("it is right"), &saved);
+    }
+
+    // A scenario's own `exercise` line says nothing about the run.
+    let link = file_to_link(&incident().to_file()).expect("it is short enough");
+    assert!(link.starts_with("v2."), "{link}");
+}
+
+#[test]
 fn a_link_brings_back_the_very_state() {
     let saved = busy();
     let read = SavedRun::from_link(&saved.to_link()).expect("it was just written");
@@ -101,7 +120,7 @@ fn damaged_links_are_refused() {
         assert_eq!(SavedRun::from_link(&changed), Err(LinkError::Damaged), "changed at {at}");
     }
     assert_eq!(SavedRun::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Course));
-    assert_eq!(SavedRun::from_link(&link.replacen("v2", "v5", 1)), Err(LinkError::Newer(5)));
+    assert_eq!(SavedRun::from_link(&link.replacen("v2", "v6", 1)), Err(LinkError::Newer(6)));
     for other in ["", "#", "v.", "vx.AAAA", "top", "v1", "-v1.AAA"] {
         assert_eq!(SavedRun::from_link(other), Err(LinkError::NotALink), "{other}");
     }
@@ -153,7 +172,9 @@ fn mistakes_in_the_run_of_a_file_are_reported_with_their_place() {
         ("until 32h 5", 11, "expected the end of the line, but found `5`"),
         ("until 745h", 7, "expected at most 31 days, but found `745h`"),
         ("seed 1\nseed 2", 1, "`seed` is specified twice"),
-        ("<script>", 1, "expected `seed`, `cluster`, `at`, `until` or `look at`"),
+        ("exercise begun", 10, "expected `open` or `closed`, but found `begun`"),
+        ("exercise open\nexercise closed", 1, "`exercise` is specified twice"),
+        ("<script>", 1, "expected `seed`, `cluster`, `exercise`, `at`, `until` or `look at`"),
     ];
     for (section, column, message) in wrong {
         let file = format!("{head}\nrun\n# A comment.\n{section}\n");

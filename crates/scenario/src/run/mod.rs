@@ -201,6 +201,7 @@ impl Run {
             clusters: clusters.to_vec(),
             inputs: Vec::new(),
             until: Millis::ZERO,
+            exercise: None,
         };
 
         let build = |&ClusterConfig { release, behaviors }: &ClusterConfig| {

@@ -7,6 +7,7 @@ use sim::{Millis, Release, ReleaseBehaviors};
 
 use super::{ClusterTarget, Run};
 use crate::file::Scenario;
+use crate::migration;
 use commands::{Problem, Request};
 
 /// Everything that is needed to replay a run of a scenario.
@@ -20,6 +21,17 @@ pub struct RunRecord {
     pub inputs: Vec<RecordedInput>,
     /// How far the run went.
     pub until: Millis,
+    /// Whether the user has taken up the scenario's exercise. The course, the command line and
+    /// versions before 0.5.0 do not say: see [`Run::exercise_status`].
+    pub exercise: Option<ExerciseStatus>,
+}
+
+/// Whether a run goes on as the scenario's exercise or as free play. It decides what the page
+/// shows, and where it sends commands. Neither the simulation nor the judge reads it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ExerciseStatus {
+    Open,
+    Closed,
 }
 
 /// The release and the behaviors that a simulated cluster runs.
@@ -146,7 +158,8 @@ impl Replay {
     /// If the record does not fit the scenario, or its cluster cannot be built.
     pub fn begin(scenario: Scenario, record: RunRecord) -> Result<(Run, Replay), Problem> {
         validate_record(&scenario, &record)?;
-        let run = Run::new(scenario, &record.clusters, Some(record.seed))?;
+        let mut run = Run::new(scenario, &record.clusters, Some(record.seed))?;
+        run.record.exercise = record.exercise;
         let replay = Replay { inputs: record.inputs.into(), until: record.until };
         Ok((run, replay))
     }
@@ -183,6 +196,16 @@ impl Run {
             run.advance(until);
         }
         Ok(run)
+    }
+
+    /// The status that the record states, or else the one that its inputs so far imply.
+    pub fn exercise_status(&self) -> ExerciseStatus {
+        self.record.exercise.unwrap_or_else(|| migration::implied_exercise_status(self))
+    }
+
+    /// States in the record whether the exercise is open. `None` leaves that unsaid.
+    pub fn set_exercise_status(&mut self, status: Option<ExerciseStatus>) {
+        self.record.exercise = status;
     }
 }
 
@@ -236,6 +259,7 @@ mod tests {
             clusters: Vec::new(),
             inputs: steps.iter().map(input).collect(),
             until: Millis(until),
+            exercise: None,
         }
     }
 
