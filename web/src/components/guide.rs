@@ -11,10 +11,11 @@ use view::words::clock::format_minutes;
 use yew::{Callback, Html, html};
 
 use super::send_on_event;
+use super::steps::has_next_step_button;
 use crate::model::focus::Landmark;
 use crate::model::guide::GuideMsg;
 use crate::model::side_panel::{NARRATOR_WHY_ID, SidePanelMsg};
-use crate::model::{LayoutMode, Model, Msg};
+use crate::model::{BranchMsg, LayoutMode, Model, Msg};
 
 pub(crate) fn headline(model: &Model) -> Html {
     // The divergence is a named place of the run, and nobody takes it for the present.
@@ -30,13 +31,21 @@ pub(crate) fn headline(model: &Model) -> Html {
     }
 }
 
-/// The narrator's sentence, between the note on an undone action and the line on trouble in
-/// another Region.
+/// The narrator's sentence, between the notes on an undone action or an earlier run, and the line
+/// on trouble in another Region.
 pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <p>
             if let Some(note) = &model.guide.undo_note {
                 <b data-testid="undone">{ terms::with_code(note) }</b>{ " " }
+            }
+            if let Some(number) = model.guide.earlier_run {
+                <b>{ model.lang.text("branch-earlier-kept") }</b>{ " " }
+                <button type="button" class="screen-link" data-testid="earlier-run"
+                    onclick={send_on_event(send, Msg::Branch(BranchMsg::Switch(number)))}>
+                    { model.lang.text("branch-earlier-return") }
+                </button>
+                { " " }
             }
             <span data-testid="sentence">
                 if model.is_on_tour() {
@@ -88,7 +97,10 @@ pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
     let press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
     let buttons =
         if model.has_folded_actions() { None } else { Some(&model.guide.bar.buttons[..]) };
-    action_bar(model.filled_button().as_ref(), buttons, model.lang, Some(&press))
+    // A scenario with steps has a filled button of its own, except on the tour.
+    let is_replaced = has_next_step_button(model) && !model.is_tour_scenario();
+    let filled = if is_replaced { None } else { model.filled_button() };
+    action_bar(filled.as_ref(), buttons, model.lang, Some(&press))
 }
 
 /// The main command of the last action. It expands to all commands of the action.

@@ -20,7 +20,7 @@ use super::overlays::overlays;
 use super::release_comparison::release_comparison;
 use super::settings::SettingsSheet;
 use super::share::{share_button, share_dialog};
-use super::steps::next_step_button;
+use super::steps::{has_next_step_button, next_step_button};
 use super::time_bar::time_bar;
 use super::{classroom, ending, guide, send_from_dropdown, send_if_some, send_on_event, tour};
 use crate::effects;
@@ -99,16 +99,9 @@ fn fingerprints(model: &Model) -> Html {
 
 /// The offered actions. In an incident, a button for its next step replaces the suggested action.
 fn action_row(model: &Model, send: &Callback<Msg>) -> Html {
-    let is_playground_or_lab = matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab);
-    // An exercise on a single cluster needs no such button: it is the learner's turn.
-    let is_exercise = model.frame.clusters.len() == 1 && model.shows_exercise();
     html! {
         <>
-            if model.has_steps() && is_playground_or_lab && !is_exercise
-                && !model.is_looking_back()
-            {
-                { next_step_button(model, send) }
-            }
+            if has_next_step_button(model) { { next_step_button(model, send) } }
             { guide::quick_actions(model, send) }
         </>
     }

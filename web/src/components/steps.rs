@@ -1,6 +1,7 @@
 //! The lab's Steps tab, and the button that plays the next step. Numbered steps are played in
 //! order. Optional steps, such as cures, and the exercise are offered afterwards.
 
+use figure::action_bar::SUGGESTION_BUTTON;
 use scenario::Step;
 use yew::{Callback, Html, classes, html};
 
@@ -8,8 +9,9 @@ use super::exercise::{exercise_task, exercise_title, solutions};
 use super::just_happened::divergence_row;
 use super::{send_on_event, with_inline_code};
 use crate::model::exercise::{ExerciseMsg, turn_start};
+use crate::model::guide::GuideMsg;
 use crate::model::tour::TourMsg;
-use crate::model::{Model, Msg};
+use crate::model::{LayoutMode, Model, Msg};
 
 /// A step's text is folded after the sentence that reaches this length. It is in bytes, because a
 /// Chinese character (three bytes) says about as much as three letters.
@@ -72,17 +74,28 @@ fn play_all_button(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The button that plays the next step. Its label also says when the steps begin or are done.
-/// If the visitor has come from the tour, it then leads back there.
+/// Whether [`next_step_button`] is the filled button, in place of the action bar's own.
+pub(super) fn has_next_step_button(model: &Model) -> bool {
+    let is_playground_or_lab = matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab);
+    // An exercise on a single cluster needs no such button: it is the learner's turn.
+    let is_exercise = model.frame.clusters.len() == 1 && model.shows_exercise();
+    model.has_steps() && is_playground_or_lab && !is_exercise && !model.is_looking_back()
+}
+
+/// The button that plays the next step. Its label also says when the steps begin or are done. After
+/// them it leads on, as the same element, so that it keeps the keyboard's focus.
 pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
     // The steps are over when there is neither one to play again nor one that has not started.
     let is_over = model.next_played_step().is_none() && run.next_step().is_none();
-    if is_over && run.is_idle() && model.saved_tour_run().is_some() {
+    if is_over
+        && run.is_idle()
+        && let Some((label, msg)) = way_on_after_steps(model)
+    {
         return html! {
             <button type="button" class="primary next-step" data-testid="next-step"
-                onclick={send_on_event(send, TourMsg::Return.into())}>
-                { model.lang.text("tour-return") }
+                onclick={send_on_event(send, msg)}>
+                { label }
             </button>
         };
     }
@@ -103,6 +116,23 @@ pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
             { label }
         </button>
     }
+}
+
+/// The label and the message of the filled button after the last step. It leads back to the tour,
+/// continues the visitor's own action, or opens the exercise.
+fn way_on_after_steps(model: &Model) -> Option<(String, Msg)> {
+    let lang = model.lang;
+    if model.saved_tour_run().is_some() {
+        return Some((lang.text("tour-return").to_owned(), TourMsg::Return.into()));
+    }
+    if let Some(suggested) = model.filled_button() {
+        let click = GuideMsg::ClickButton(SUGGESTION_BUTTON.to_owned(), None);
+        return Some((suggested.label, Msg::Guide(click)));
+    }
+    if model.can_open_exercise() {
+        return Some((lang.text("exercise-open").to_owned(), Msg::Exercise(ExerciseMsg::Open)));
+    }
+    None
 }
 
 /// The numbered steps, with the current one's text, and the place where the releases diverge.

@@ -1,8 +1,11 @@
 //! The exercise: after a scenario's story has broken the cluster, the visitor repairs it. The
 //! visitor's *turn* begins at the moment from which repairs and optional steps start.
+//!
+//! The end of a story is free play. The exercise opens only when the visitor asks for it, or plays
+//! a cure. The run's record says whether it is open, so branches, links and reloads keep that.
 
 use course::ProgressStatus;
-use scenario::{Attempt, Condition, RecordedInput, Run, RunInput, Text};
+use scenario::{Attempt, Condition, ExerciseStatus, RecordedInput, Run, RunInput, Text};
 use sim::{Millis, RegionId, StoreId};
 use view::state::replicas::ReplicasByTable;
 
@@ -27,8 +30,6 @@ pub(crate) enum ExerciseMsg {
 /// The state of the exercise, apart from the run.
 #[derive(Debug, Default)]
 pub(crate) struct ExerciseState {
-    /// Whether the visitor has asked for the exercise of an incident.
-    pub(super) is_opened: bool,
     /// The number of hints that were shown.
     pub(crate) hints_shown: usize,
     pub(crate) saw_solution: bool,
@@ -49,18 +50,7 @@ impl Model {
     /// Handles the exercise's buttons. Hints and the solution are recorded as help that was taken.
     pub(super) fn handle_exercise(&mut self, msg: ExerciseMsg) -> Update {
         let effects = match msg {
-            ExerciseMsg::Open => {
-                self.exercise.is_opened = true;
-                // An exercise in prevention begins before the story's failure.
-                let is_start_passed = turn_start(self.run()) < self.run().story_end();
-                let mut effects = if is_start_passed {
-                    self.handle_exercise(ExerciseMsg::BackToStart).effects
-                } else {
-                    self.seek(SeekTarget::Newest).effects
-                };
-                effects.push(Effect::Focus("turn".into()));
-                effects
-            }
+            ExerciseMsg::Open => self.open_exercise(),
             ExerciseMsg::Hint => {
                 self.exercise.hints_shown += 1;
                 let mut effects = self.classroom.record_hints(self.exercise.hints_shown);
@@ -78,7 +68,6 @@ impl Model {
             ExerciseMsg::CopyAnswer => self.copy_answer(),
             ExerciseMsg::SaveAnswer => vec![self.download_answer()],
             ExerciseMsg::BackToStart => {
-                self.exercise.is_opened = true;
                 if let Some(lesson) = self.classroom.lesson_mut() {
                     lesson.reset_checklist();
                 }
@@ -91,12 +80,61 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Whether the exercise has begun at the shown moment.
-    pub(crate) fn is_in_exercise(&self) -> bool {
-        self.exercise_start().is_some_and(|start| start <= self.shown_at())
+    /// Opens the exercise of an incident, in the state that its author has prepared.
+    fn open_exercise(&mut self) -> Vec<Effect> {
+        let run = self.run();
+        // An exercise in prevention begins before the story's failure.
+        let is_start_passed = turn_start(run) < run.story_end();
+        // A store that was stopped in free play must not count as the learner's harm.
+        let has_played_freely = run.attempt(0).is_some_and(|attempt| attempt.command_count > 0);
+
+        let mut effects;
+        if is_start_passed || has_played_freely {
+            let earlier = self.runs.current.record().into_owned();
+            effects = self.handle_exercise(ExerciseMsg::BackToStart).effects;
+            self.offer_earlier_run(&earlier);
+        } else {
+            self.runs.current.set_exercise_status(self.status_to_record(ExerciseStatus::Open));
+            self.console.target = None;
+            effects = self.seek(SeekTarget::Newest).effects;
+            effects.push(self.persist_runs());
+        }
+        effects.push(Effect::Focus("turn".into()));
+        effects
     }
 
-    /// The moment at which the exercise begins, if the run has reached it, and the first cluster
+    /// What a record of the current scenario says for this `status`. In the course it says nothing,
+    /// because the lesson's stage decides there.
+    pub(super) fn status_to_record(&self, status: ExerciseStatus) -> Option<ExerciseStatus> {
+        if self.runs.current.scenario.exercise.is_none() || self.activity().is_course() {
+            return None;
+        }
+        Some(status)
+    }
+
+    /// Writes the status of the exercise into a record that only implies it, such as that of a short
+    /// address or of an earlier version. Otherwise the visitor's next command would change it.
+    pub(super) fn record_exercise_status(&mut self) {
+        // The implied status depends on all inputs, so it is known only after the replay.
+        if self.runs.current.is_replaying() && !self.activity().is_course() {
+            return;
+        }
+        let status = self.status_to_record(self.run().exercise_status());
+        self.runs.current.set_exercise_status(status);
+    }
+
+    /// Whether the exercise is open, and has begun at the shown moment.
+    pub(crate) fn is_in_exercise(&self) -> bool {
+        let is_open = self.runs.on_screen().run().exercise_status() == ExerciseStatus::Open;
+        is_open && self.exercise_start().is_some_and(|start| start <= self.shown_at())
+    }
+
+    /// Whether the visitor could open the exercise now, and has not.
+    pub(crate) fn can_open_exercise(&self) -> bool {
+        self.exercise_start().is_some() && !self.shows_exercise()
+    }
+
+    /// The moment at which the exercise would begin, if the run has reached it, and the first cluster
     /// has the release that needs a repair.
     pub(crate) fn exercise_start(&self) -> Option<Millis> {
         let run = self.runs.on_screen().run();
@@ -108,18 +146,9 @@ impl Model {
         turn_start(run)
     }
 
-    /// Whether the side panel shows the exercise. After a comparison of releases, it waits until
-    /// the visitor asks for it, begins a repair or plays a cure.
+    /// Whether the side panel shows the exercise. The course has a panel of its own.
     pub(crate) fn has_exercise_in_panel(&self) -> bool {
-        if !self.shows_exercise() || self.activity().is_course() {
-            return false;
-        }
-        let run = self.runs.on_screen().run();
-        let mut steps = run.scenario().steps.iter().enumerate();
-        self.exercise.is_opened
-            || self.frame.clusters.len() == 1
-            || steps.any(|(index, step)| step.optional && run.is_step_started(index))
-            || self.attempt().is_some_and(|attempt| attempt.command_count > 0)
+        self.shows_exercise() && !self.activity().is_course()
     }
 
     /// An embedded cluster has no exercise, and a lesson has its own only after its steps.
@@ -151,8 +180,10 @@ impl Model {
     fn is_replaying_to_exercise(&self) -> bool {
         let session = &self.runs.current;
         let scenario = &session.scenario;
-        let has_one_cluster = self.frame.clusters.len() == 1;
-        if !session.is_replaying() || scenario.exercise.is_none() || !has_one_cluster {
+        if !session.is_replaying() || scenario.exercise.is_none() {
+            return false;
+        }
+        if session.run().exercise_status() == ExerciseStatus::Closed {
             return false;
         }
 
@@ -212,11 +243,12 @@ impl Model {
         self.runs.on_screen().run().step_at(self.shown_at())
     }
 
-    /// Goes back to the start of the visitor's turn, and performs `inputs` there. Whatever was done
-    /// since is kept as a branch.
+    /// Goes back to the start of the visitor's turn, and performs `inputs` there. That opens the
+    /// exercise. Whatever was done since is kept as a branch.
     pub(super) fn branch_from_turn_start(&mut self, inputs: Vec<RunInput>) -> Update {
         let Some(start) = turn_start(self.run()) else { return Update::nothing() };
         let mut record = self.runs.current.record().into_owned();
+        record.exercise = self.status_to_record(ExerciseStatus::Open);
         let scenario = self.run().scenario();
         // Steps after the exercise's start continue the story's comparison of releases. The visitor
         // leaves that story here, and goes on with the first cluster alone.
@@ -229,6 +261,7 @@ impl Model {
         let is_at_start = record.inputs.len() == story_inputs && record.until == start;
         // If nothing has happened since the start, no branch is needed.
         if is_at_start {
+            self.runs.current.set_exercise_status(record.exercise);
             let update = self.seek(SeekTarget::Newest);
             return if inputs.is_empty() {
                 update

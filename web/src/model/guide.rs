@@ -22,6 +22,7 @@ use view::guide::{
     ActionBar, Awaited, CureCache, Experiment, ExperimentKind, Mechanism, Suggestion,
     TroubleElsewhere, Verdict,
 };
+use view::state::timeline::Frame;
 
 use super::side_panel::WhyQuestion;
 use super::tour::TourNext;
@@ -56,6 +57,8 @@ pub(crate) struct Guide {
     pub(super) why_heading: String,
     /// Says what Undo has taken back, until the next action.
     pub(crate) undo_note: Option<String>,
+    /// The number of the run that the last action has left by starting a branch.
+    pub(crate) earlier_run: Option<u32>,
     pub(crate) why: Option<NarratorWhy>,
     /// Whether the headline tells a stage that passes by itself.
     is_episode_under_way: bool,
@@ -87,6 +90,7 @@ impl Guide {
     pub(super) fn forget_run(&mut self) {
         (self.history, self.pace, self.current_action, self.cures) = Default::default();
         self.undo_note = None;
+        self.earlier_run = None;
     }
 }
 
@@ -245,6 +249,7 @@ impl Model {
         let views: Vec<_> = self.frame.clusters.iter().collect();
         let mut bar = ActionBar::new(&views, self.allowed_actions);
         if !self.has_suggestions() {
+            bar.suggestion = self.suggestion_after_story();
             return bar;
         }
 
@@ -275,6 +280,31 @@ impl Model {
         let is_pointless = suggestion == Suggestion::StartOver && self.guide.last_action.is_none();
         bar.suggestion = (!is_pointless).then_some(suggestion);
         bar
+    }
+
+    /// After a story, suggests to start the stores that the visitor has stopped since. A repair of
+    /// the story's own fault is left to the exercise.
+    fn suggestion_after_story(&self) -> Option<Suggestion> {
+        let is_free_play = self.activity().allows_suggestions() && !self.shows_exercise();
+        if !is_free_play || !self.has_steps() || self.run().story_end().is_none() {
+            return None;
+        }
+        let (_, before) = self.step_before_actions()?;
+        Suggestion::to_start_stores_again(
+            &before.clusters,
+            &self.frame.clusters,
+            self.allowed_actions,
+            self.lang,
+        )
+    }
+
+    /// If the visitor has acted since the last step: that step's index, and the clusters just before
+    /// the first of those actions.
+    pub(super) fn step_before_actions(&self) -> Option<(usize, &Frame)> {
+        let (step, first_action) = self.guide.history.first_action_after_step(self.shown_at())?;
+        let just_before = Millis(first_action.at.0.saturating_sub(1));
+        let frame = self.runs.on_screen().timeline().frame_at(just_before)?;
+        Some((step, frame))
     }
 
     /// The experiments for a cluster. Which of them are tried is read from the run's inputs up to

@@ -326,8 +326,6 @@ impl Model {
                 && !old.options.focus.replicas_to_fix.is_empty()
         };
         let replicas_to_fix = match self.pictures.source.as_ref().filter(is_reusable) {
-            // Until the visitor takes up the exercise, its marks would have no explanation.
-            _ if self.mode == LayoutMode::Lab && !self.has_exercise_in_panel() => Vec::new(),
             Some(old) => old.options.focus.replicas_to_fix.clone(),
             None => self.replicas_to_fix(0),
         };

@@ -132,8 +132,8 @@ impl Playback {
             }
         }
 
-        // The exercise begins when the scenario's story ends, and the next command then goes to the
-        // first cluster only. That is decided by the shown moment, which must not lag behind.
+        // An open exercise begins when the story ends, and the next command then goes to the first
+        // cluster only. That is decided by the shown moment, which must not lag behind.
         let has_story_ended = run.story_end().is_some_and(|end| frame.at < end);
         if is_urgent || has_story_ended {
             return true;

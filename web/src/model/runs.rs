@@ -7,8 +7,8 @@
 use std::rc::Rc;
 
 use scenario::{
-    ClusterConfig, RecordedInput, Run, RunInput, RunRecord, SavedRun, Scenario, Text, library,
-    revision,
+    ClusterConfig, ExerciseStatus, RecordedInput, Run, RunInput, RunRecord, SavedRun, Scenario,
+    Text, library, revision,
 };
 use view::Lang;
 use view::state::timeline::Frame;
@@ -451,7 +451,11 @@ impl Model {
 
     /// Opens a scenario at its beginning, in these clusters.
     fn start_scenario(&mut self, scenario: Rc<Scenario>, clusters: Vec<ClusterConfig>) -> Update {
-        let record = RunRecord { clusters, ..SavedRun::at_start((*scenario).clone()).record };
+        let mut record = RunRecord { clusters, ..SavedRun::at_start((*scenario).clone()).record };
+        // Without this, a single cluster would imply that the exercise is open.
+        if scenario.exercise.is_some() {
+            record.exercise = Some(ExerciseStatus::Closed);
+        }
         self.open_run(Session::open(scenario, record, AfterReplay::default()))
     }
 

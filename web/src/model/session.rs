@@ -8,8 +8,8 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use scenario::{
-    ClusterConfig, ConsoleOutcome, IssuedRequest, RecordedInput, RecordedOutcome, Replay, Request,
-    Run, RunInput, RunRecord, SavedRun, Scenario, Text,
+    ClusterConfig, ConsoleOutcome, ExerciseStatus, IssuedRequest, RecordedInput, RecordedOutcome,
+    Replay, Request, Run, RunInput, RunRecord, SavedRun, Scenario, Text,
 };
 use sim::event::OperatorName;
 use sim::ids::SECOND;
@@ -292,6 +292,10 @@ impl Session {
         let issued = self.run.perform(input);
         self.capture();
         issued
+    }
+
+    pub(super) fn set_exercise_status(&mut self, status: Option<ExerciseStatus>) {
+        self.run.set_exercise_status(status);
     }
 
     /// Simulates on from the newest moment by one unit. Failures, divergences and bookmarks can

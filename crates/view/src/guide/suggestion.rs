@@ -94,6 +94,31 @@ impl Suggestion {
         action.map_or(Suggestion::StartOver, Suggestion::Do)
     }
 
+    /// Suggests to start the stores that ran `before` the visitor's actions, and are stopped `now`.
+    /// Both lists have a view for each cluster. `None` if there is no such store.
+    pub fn to_start_stores_again(
+        before: &[ClusterView],
+        now: &[ClusterView],
+        allowed: AllowedActions,
+        lang: Lang,
+    ) -> Option<Suggestion> {
+        let mut stores_by_cluster = Vec::new();
+        for (before, now) in before.iter().zip(now) {
+            let was_running = |id| before.matrix.store(id).is_some_and(|store| !store.is_stopped());
+            stores_by_cluster.push(matching_stores(now, |store| {
+                store.can_start_with_data() && was_running(store.id)
+            }));
+        }
+
+        let cluster_index = stores_by_cluster.iter().position(Option::is_some)?;
+        let stores = &stores_by_cluster[cluster_index];
+        let mut action = quick_action::start_stores(&now[cluster_index], stores.clone()?, lang);
+        if stores_by_cluster.iter().any(|others| others != stores) {
+            action.only_cluster = Some(cluster_index);
+        }
+        if allowed.contains(action.kind) { Some(Suggestion::Do(action)) } else { None }
+    }
+
     /// Lets healthy clusters go through the `experiments` that are not tried yet, before they start
     /// over.
     pub fn or_experiment(

@@ -68,6 +68,14 @@ impl ActionHistory {
             .find_map(|action| action.step)
     }
 
+    /// The index of the last step that has begun by `moment`, and the visitor's first action after
+    /// it. `None` if the visitor has not acted by then.
+    pub(super) fn first_action_after_step(&self, moment: Millis) -> Option<(usize, &PastAction)> {
+        let begun = &self.actions[..self.actions.partition_point(|action| action.at <= moment)];
+        let position = begun.iter().rposition(|action| action.step.is_some())?;
+        Some((begun[position].step?, begun.get(position + 1)?))
+    }
+
     pub(super) fn last_action_at(&self, moment: Millis) -> Option<Rc<PastAction>> {
         self.actions.iter().rfind(|action| action.at <= moment).cloned()
     }

@@ -2,7 +2,7 @@
 //! earlier moment. That replay gives inspectors and Raft logs what the recorded views lack.
 //! A *branch* is another run of the same scenario, which shares its beginning with the current one.
 
-use scenario::RunRecord;
+use scenario::{ExerciseStatus, RunRecord};
 use sim::Millis;
 use view::scene::Layer;
 
@@ -80,6 +80,7 @@ impl Model {
             effects.push(Effect::DiscardRun(JournalSection::from_run(run)));
         }
         self.runs.delete(number);
+        self.guide.earlier_run.take_if(|earlier| *earlier == number);
         effects.push(self.persist_runs());
         Update { redraw: true, effects }
     }
@@ -92,7 +93,23 @@ impl Model {
         until: Millis,
         on_ready: AfterReplay,
     ) {
-        self.change_run(|runs| runs.show(runs.current.branch(record, inputs, until, on_ready)));
+        let mut branch = self.runs.current.branch(record, inputs, until, on_ready);
+        // A branch that goes back into the story leaves the exercise.
+        if self.run().exercise_start().is_some_and(|start| until < start) {
+            branch.set_exercise_status(self.status_to_record(ExerciseStatus::Closed));
+        }
+        self.change_run(|runs| runs.show(branch));
+    }
+
+    /// Offers the way back to the run of the `earlier` record, which a new branch has replaced. The
+    /// course has no way to switch between branches.
+    pub(crate) fn offer_earlier_run(&mut self, earlier: &RunRecord) {
+        if self.activity().is_course() {
+            return;
+        }
+        // The run may have been merged into a longer one. An untouched run is not saved at all.
+        let saved = self.runs.branches().rfind(|run| earlier.is_prefix_of(&run.record));
+        self.guide.earlier_run = saved.map(|run| run.number);
     }
 
     /// Starts a replay up to the shown moment if that is an earlier one, and an inspector or the

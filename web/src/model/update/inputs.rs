@@ -57,7 +57,7 @@ impl Model {
     pub(crate) fn target_clusters(&self) -> ClusterTarget {
         match self.console.target {
             Some(chosen) => chosen,
-            None if self.frame.clusters.len() > 1 && self.is_in_exercise() => ClusterTarget::One(0),
+            None if self.frame.clusters.len() > 1 && self.shows_exercise() => ClusterTarget::One(0),
             None => ClusterTarget::All,
         }
     }
@@ -67,6 +67,7 @@ impl Model {
     pub(crate) fn submit(&mut self, submission: InputSubmission) -> Update {
         let is_typed = matches!(submission, InputSubmission::Text(_) | InputSubmission::Request(_));
         let (inputs, click) = self.convert_to_inputs(submission);
+        self.guide.earlier_run = None;
 
         let mut update = match (self.activity().admit(&inputs), click) {
             // The console has already answered the lines that it could not parse.
@@ -203,12 +204,16 @@ impl Model {
             Some(moment) => {
                 let record = self.runs.current.record().into_owned();
                 let kept_inputs = record.inputs.iter().filter(|input| input.at <= moment).count();
+                let is_own_action = inputs.iter().any(|input| request_of(input).is_some());
                 self.show_branch(
                     &record,
                     kept_inputs,
                     moment,
                     AfterReplay { inputs, show_at: None },
                 );
+                if is_own_action {
+                    self.offer_earlier_run(&record);
+                }
                 effects.push(self.persist_runs());
             }
         }
@@ -394,6 +399,7 @@ impl Model {
         let difference = recorded_outcome.and_then(|outcome| outcome.notice(self.run()));
         self.share.run_notices.extend(difference);
 
+        self.record_exercise_status();
         self.drop_previous_run();
         self.resume_after_replay(after_replay);
         self.invalidate(Derived::Narration);
