@@ -272,6 +272,9 @@ guide-open-region = See it from close by
 guide-slow-link = Messages to this store arrive late or not at all, so its replicas lag behind their leaders. Writes do not wait for it while the other voters are a majority.
 guide-refused = Refused
 guide-refused-in = Refused in { $release }
+click-outside = Nothing changed in { $release }
+click-outside-run-in = Commands go only to { $release }. To change that, select Tools > Run in.
+click-outside-exercise = The exercise is to repair { $release }, so commands go only there.
 guide-cached = Store { $from } keeps the address of store { $to } for 60 seconds. If it has to connect after that, it asks PD again.
 
 ## Time

@@ -214,6 +214,9 @@ guide-open-region = 近看这个 Region
 guide-slow-link = 发往这个 store 的消息会迟到或丢失，所以它的副本落后于 Leader。只要其他 Voter 构成多数派，写入就不会等它。
 guide-refused = 已拒绝
 guide-refused-in = 在 { $release } 中被拒绝
+click-outside = { $release } 中没有任何改变
+click-outside-run-in = 命令只在 { $release } 中执行。如需更改，请选择“工具” > “执行范围”。
+click-outside-exercise = 这个练习要修复的是 { $release }，因此命令只在其中执行。
 guide-cached = store { $from } 会将 store { $to } 的地址缓存 60 秒。此后如需建立连接，它会重新向 PD 解析。
 
 ## Time

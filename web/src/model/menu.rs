@@ -321,7 +321,7 @@ impl Overlays {
         if self.ask_for_zone(&MenuItem::Quick(action.clone()), &place, context) {
             return None;
         }
-        Some(InputSubmission::Click { requests: action.requests, only: None, place })
+        Some(InputSubmission::Click { requests: action.requests, only: Vec::new(), place })
     }
 
     /// Opens a menu with the item's action for each zone, if the item needs a zone. Returns whether
@@ -376,7 +376,8 @@ impl Overlays {
             | MenuItem::InZone(action)
             | MenuItem::Experiment(Experiment { action, .. }) => {
                 // An action for a single cluster goes to the one whose picture was clicked.
-                let only = action.only_cluster.is_some().then_some(place.cluster);
+                let only =
+                    if action.only_cluster.is_some() { vec![place.cluster] } else { Vec::new() };
                 MenuRequest::Submit(InputSubmission::Click {
                     requests: action.requests,
                     only,
@@ -392,7 +393,7 @@ impl Overlays {
             MenuItem::Related(other, _) => self.open_menu(other, place, context),
             MenuItem::Action(action) if runs_as_click(&action, context) => {
                 let requests = vec![action.request];
-                MenuRequest::Submit(InputSubmission::Click { requests, only: None, place })
+                MenuRequest::Submit(InputSubmission::Click { requests, only: Vec::new(), place })
             }
             // Any other action is submitted like a typed line. If it needs a value first, its form
             // opens in the palette, and the menu just closes.

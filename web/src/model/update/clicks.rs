@@ -26,22 +26,17 @@ impl Model {
         point: Option<(i32, i32)>,
     ) -> Update {
         self.note_user_activity();
-        // While commands go to one cluster only, a click must not act on the other picture.
-        if let Some(ClusterTarget::One(chosen)) = &mut self.console.target
-            && self.focus.sides != ShownPanels::Shared
-        {
-            *chosen = cluster;
-        }
+        // A shared picture also stands for the one cluster that commands go to.
+        let cluster = match self.target_clusters() {
+            ClusterTarget::One(targeted) if self.focus.sides == ShownPanels::Shared => targeted,
+            ClusterTarget::One(_) | ClusterTarget::All => cluster,
+        };
 
         let place = MenuAnchor { point, button: None, cluster };
         match target {
             // A power switch stops or starts its stores.
             ClickTarget::Switch(stores) if self.allowed_actions.contains(ActionKind::Switch) => {
-                let Some(action) = toggle_stores(self.cluster_view(cluster), &stores, self.lang)
-                else {
-                    return Update::redraw();
-                };
-                self.submit(InputSubmission::Click { requests: action.requests, only: None, place })
+                self.flip_switch(&stores, place)
             }
             // Where switching is not allowed, it opens the stores' menu instead.
             ClickTarget::Switch(stores) => match stores[..] {
@@ -58,6 +53,52 @@ impl Model {
             ClickTarget::Stores(stores) => self.open_group_menu(&stores, place),
             ClickTarget::Cache(from, to) => self.explain_cache(from, to, place),
         }
+    }
+
+    /// Stops or starts the stores of a switch in the clicked cluster. The other clusters follow if
+    /// commands go to them, and their stores are in the same state.
+    fn flip_switch(&mut self, stores: &[StoreId], place: MenuAnchor) -> Update {
+        if let Some(refusal) = self.refuse_click_outside_target(&place) {
+            return refusal;
+        }
+        let Some(action) = toggle_stores(self.cluster_view(place.cluster), stores, self.lang)
+        else {
+            return Update::redraw();
+        };
+
+        let states_in = |cluster: usize| -> Vec<_> {
+            let found = stores.iter().filter_map(|id| self.cluster_view(cluster).matrix.store(*id));
+            found.map(|it| (it.is_stopped(), it.waits_for_pd(), it.can_start_with_data())).collect()
+        };
+        let cluster_count = self.frame.clusters.len();
+        let clicked_states = states_in(place.cluster);
+        let alike: Vec<usize> =
+            (0..cluster_count).filter(|cluster| states_in(*cluster) == clicked_states).collect();
+
+        let must_narrow =
+            self.target_clusters() == ClusterTarget::All && alike.len() < cluster_count;
+        let only = if must_narrow { alike } else { Vec::new() };
+        self.submit(InputSubmission::Click { requests: action.requests, only, place })
+    }
+
+    /// If commands do not go to the cluster that was clicked, shows a note that says why. The click
+    /// must then do nothing, because it would change another picture than its own.
+    pub(super) fn refuse_click_outside_target(&mut self, place: &MenuAnchor) -> Option<Update> {
+        let ClusterTarget::One(targeted) = self.target_clusters() else { return None };
+        if targeted == place.cluster {
+            return None;
+        }
+
+        let lang = self.lang;
+        let release = self.cluster_name(targeted);
+        let reason = if self.console.target.is_some() {
+            text!(lang, "click-outside-run-in", release)
+        } else {
+            text!(lang, "click-outside-exercise", release)
+        };
+        let title = text!(lang, "click-outside", release = self.cluster_name(place.cluster));
+        self.overlays.show_note(title, MenuNote::plain(&reason), place.clone());
+        Some(Update::redraw())
     }
 
     /// Opens a menu that explains a store's slow link, and offers to restore it.
@@ -161,7 +202,7 @@ impl Model {
             Some(Suggestion::Do(action)) => {
                 let click = InputSubmission::Click {
                     requests: action.requests,
-                    only: action.only_cluster,
+                    only: action.only_cluster.into_iter().collect(),
                     place,
                 };
                 return self.submit(click);

@@ -26,8 +26,8 @@ pub(crate) enum InputSubmission {
     Click {
         /// The action's commands, with any waits between them.
         requests: Vec<Request>,
-        /// The one cluster that it is for. `None` for the clusters that the console targets.
-        only: Option<usize>,
+        /// The clusters that it is for. If empty, it is for those that the console targets.
+        only: Vec<usize>,
         /// Where a refusal appears.
         place: MenuAnchor,
     },
@@ -96,9 +96,17 @@ impl Model {
         let target = self.target_clusters();
         match submission {
             InputSubmission::Click { requests, only, place } => {
-                let target = only.map_or(target, ClusterTarget::One);
-                let issue = |request| RunInput::Issue { request, target };
-                (requests.into_iter().map(issue).collect(), Some(place))
+                let mut targets: Vec<_> = only.into_iter().map(ClusterTarget::One).collect();
+                if targets.is_empty() {
+                    targets.push(target);
+                }
+                let mut inputs = Vec::new();
+                for request in requests {
+                    for &target in &targets {
+                        inputs.push(RunInput::Issue { request: request.clone(), target });
+                    }
+                }
+                (inputs, Some(place))
             }
             InputSubmission::Text(text) => {
                 (self.console.parse_lines(&text, self.runs.current.run(), target, self.lang), None)

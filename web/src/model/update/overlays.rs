@@ -82,8 +82,10 @@ impl Model {
                 return self.restart();
             }
             MenuRequest::Submit(submission) => {
+                let place = self.overlays.menu.as_ref().map(|menu| menu.place.clone());
                 self.close_menu();
-                return self.submit(submission);
+                let refusal = place.and_then(|place| self.refuse_click_outside_target(&place));
+                return refusal.unwrap_or_else(|| self.submit(submission));
             }
         }
         Update::redraw()
