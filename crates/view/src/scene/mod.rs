@@ -5,6 +5,7 @@
 //! [`Scene::for_free_play`] derives it from the clusters. The user's [`SceneOverrides`] apply to
 //! both. `value.rs` chooses the number by which clusters are compared side by side.
 
+mod faults;
 mod value;
 mod value_subject;
 
@@ -14,9 +15,10 @@ pub use commands::look::{ContrastMeasure, Layer, Layers, SceneSubject};
 use sim::{EventKind, RegionId, StoreId};
 
 use crate::picture::{RegionHealth, region_health};
-use crate::state::cluster_view::{RegionRow, SpaceState, StoreView, differing_rows};
+use crate::state::cluster_view::{RegionRow, StoreView, differing_rows};
 use crate::why::event_subject;
 use crate::{ClusterView, EntityRef};
+pub use faults::FAULT_LAYERS;
 pub(crate) use value::panel_grade;
 pub use value::{
     Amount, Grade, Measurement, contrast_measure, dead_learner_stores, differing_measure,
@@ -89,23 +91,21 @@ impl Scene {
 
     /// The scene of free play, in which a layer appears while it explains a fault.
     pub fn for_free_play(views: &[&ClusterView], zoom: ZoomLevel) -> Scene {
-        // Turn on each layer that shows a present fault. In a large cluster a row stands for many
-        // Regions, so the stores' replica counts are shown as numbers.
-        let has_failing_lookup =
-            views.iter().any(|view| view.matrix.refused_lookups().next().is_some());
-        let mut stores = views.iter().flat_map(|view| view.matrix.stores.iter());
-        let has_full_disk =
-            stores.any(|store| store.disk_space != SpaceState::Enough && !store.is_stopped());
+        // In a large cluster a row stands for many Regions, so the stores' replica counts are shown
+        // as numbers.
         let has_groups = views.iter().any(|view| view.matrix.rows.len() > MANY_REGIONS);
-
         let mut scene = Scene::with_zoom(zoom);
-        scene.layers = scene
-            .layers
-            .with(Layer::Caches, has_failing_lookup)
-            .with(Layer::Disks, has_full_disk)
-            .with(Layer::Components, views.iter().any(|view| view.pd.is_troubled()))
-            .with(Layer::Counts, has_groups && zoom == ZoomLevel::Cluster);
+        scene.layers = scene.layers.with(Layer::Counts, has_groups && zoom == ZoomLevel::Cluster);
+        scene.open_layers_for_faults(views, &[]);
         scene
+    }
+
+    /// Turns on each layer that explains a fault in `views`, unless the clusters had that fault
+    /// `before`. The layer would then look like the effect of what was done since.
+    pub fn open_layers_for_faults(&mut self, views: &[&ClusterView], before: &[&ClusterView]) {
+        for layer in faults::layers_for_new_faults(views, before) {
+            self.layers = self.layers.with(layer, true);
+        }
     }
 
     /// The scene that shows an event: its Region from close by, the failing lookups of its store,

@@ -6,8 +6,8 @@ use scenario::Scenario;
 use sim::{Millis, RegionId};
 use view::picture::adapt_scene;
 use view::scene::{
-    ContrastMeasure, Layer, Scene, SceneSubject, ZoomLevel, contrast_measure, diverging_measure,
-    worst_region,
+    ContrastMeasure, FAULT_LAYERS, Layer, Scene, SceneSubject, ZoomLevel, contrast_measure,
+    diverging_measure, worst_region,
 };
 use view::state::timeline::Frame;
 use view::{ClusterView, EntityRef};
@@ -39,11 +39,16 @@ impl Model {
         let session = self.runs.on_screen();
         let step_with_look =
             self.focus.step.filter(|step| !step.step_in(session).scenes.is_empty());
+        let kept_look = if self.is_tour_scenario() { None } else { self.look_after_actions() };
+        let has_look = step_with_look.is_some() || kept_look.is_some();
         let is_mouse_over = self.viewing.pinned_stores.is_some();
         if let Some(event) = self.visited_event() {
             self.follow_event(event);
         } else if let Some(step) = step_with_look {
             self.follow_step(step);
+        } else if let Some(scene) = kept_look {
+            self.focus.base_scene = scene;
+            self.focus.sides = self.sides_in_free_play();
         } else if !is_mouse_over || self.focus.is_past {
             self.follow_free_play();
         } else {
@@ -57,10 +62,9 @@ impl Model {
         }
 
         let mut scene = self.focus.base_scene.clone();
-        if step_with_look.is_none() {
+        if step_with_look.is_none() && self.guide.pace.is_showing_write(self.frame.at) {
             // A single write is shown with the acknowledgements that commit it.
-            let is_writing = self.guide.pace.is_showing_write(self.frame.at);
-            scene.layers = scene.layers.with(Layer::Raft, is_writing);
+            scene.layers = scene.layers.with(Layer::Raft, true);
         }
         let mut overrides = self.viewing.overrides;
         self.focus.chosen_region = overrides.apply_to(scene.clone()).region();
@@ -72,7 +76,7 @@ impl Model {
         self.focus.sides = self.adjusted_sides();
         // The tour repairs one release as a part of its comparison.
         self.focus.scene.compares_releases = self.separated_at().is_none() || self.is_on_tour();
-        let is_value_authored = step_with_look.is_some() && self.focus.scene.measure.is_some();
+        let is_value_authored = has_look && self.focus.scene.measure.is_some();
         if self.focus.sides == ShownPanels::All && !is_value_authored {
             self.focus.scene.measure = self.choose_measure();
             self.focus.scene.has_value = self.focus.scene.measure.is_some();
@@ -158,6 +162,32 @@ impl Model {
         self.focus.sides = scene_step.sides_in(session);
     }
 
+    /// The scene of the last step, if the visitor has acted since. An action changes only the
+    /// cluster, so the picture keeps its subject, its layers and its kind of large value. Only a
+    /// fault that has begun since then opens a layer.
+    fn look_after_actions(&self) -> Option<Scene> {
+        // A step's scene would point at the answer to a lesson's task or to an exercise.
+        let is_task = self.activity().is_course()
+            || (self.shows_exercise() && self.frame.clusters.len() == 1);
+        let has_story = self.has_steps() || self.is_tour_scenario();
+        let has_own_scene = self.focus.step.is_some() || self.visited_event().is_some();
+        if is_task || !has_story || has_own_scene {
+            return None;
+        }
+        let (step, before) = self.step_before_actions()?;
+        let scenario = self.runs.on_screen().run().scenario();
+        let look = staging::scene_for_step(scenario, &scenario.steps[step])?;
+
+        // The earlier views decide which Region a `look` about routes enlarges, so that it stays.
+        let before: Vec<&ClusterView> = before.clusters.iter().collect();
+        let mut scene = match look.subject {
+            SceneSubject::Routes => adapt_scene(&look, &before),
+            SceneSubject::Tables(_) | SceneSubject::States | SceneSubject::Lookups => look,
+        };
+        scene.open_layers_for_faults(&self.frame.clusters.iter().collect::<Vec<_>>(), &before);
+        Some(scene)
+    }
+
     /// Chooses the base scene and the sides from the state of the clusters.
     fn follow_free_play(&mut self) {
         let session = self.runs.on_screen();
@@ -171,16 +201,27 @@ impl Model {
         if is_in_course && leaves_out_lookups(session.run().scenario()) {
             scene.layers = scene.layers.with(Layer::Caches, false);
         }
+        // An action ends the tour's scene, but opens no layer for a fault that the tour has caused.
+        if let Some(look) = self.look_after_actions() {
+            let shown = adapt_scene(&look, &views).layers;
+            for layer in FAULT_LAYERS {
+                scene.layers =
+                    scene.layers.with(layer, scene.layers.has(layer) && shown.has(layer));
+            }
+        }
         self.focus.base_scene = scene;
+        self.focus.sides = self.sides_in_free_play();
+    }
 
-        // Clusters that have once been shown side by side stay so.
+    /// Clusters that have once been shown side by side stay so.
+    fn sides_in_free_play(&self) -> ShownPanels {
+        let session = self.runs.on_screen();
         let moment = self.frame.at;
         let have_split = self.split.has_split_by(moment) || has_one_sided_command(session, moment);
         let last_step_showed_all = self.guide.history.last_step_at(moment).is_some_and(|step| {
             SceneStep { step, is_done: true }.sides_in(session) == ShownPanels::All
         });
-        self.focus.sides =
-            if have_split || last_step_showed_all { ShownPanels::All } else { ShownPanels::Shared };
+        if have_split || last_step_showed_all { ShownPanels::All } else { ShownPanels::Shared }
     }
 }
 

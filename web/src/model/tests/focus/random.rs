@@ -272,7 +272,12 @@ fn check_large_value(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
     let Some(value) = panels[0].measurement else { return };
     coverage.insert("value");
     assert_eq!(Some(value.measure), model.focus.scene.measure, "the focus chooses the measure");
-    assert!(value.measure != ContrastMeasure::LogLines || model.focus.step.is_some());
+    if value.measure == ContrastMeasure::LogLines {
+        let last_step = model.guide.history.last_step_at(model.focus.moment);
+        let step = model.focus.step.map(|shown| shown.step).or(last_step).expect("a step asks");
+        let looks = &model.run().scenario().steps[step].scenes;
+        assert!(looks.iter().any(|look| look.measure == Some(ContrastMeasure::LogLines)));
+    }
     if matches!(model.focus.landmark, Some(Landmark::Divergence(_))) {
         assert_ne!(panels[1].measurement, Some(value), "the releases diverge in their value");
     }
