@@ -230,6 +230,9 @@ fn open_with_storage(model: Model) -> StartedPage {
     let is_new_playground = model.mode == LayoutMode::Playground && !is_reload;
     let only_offers = previous_exit == PreviousExit::Left && (is_new_playground || is_course);
     let restore_as = if only_offers { PreviousExit::TabClosed } else { previous_exit };
+    // A continued run gets its hints back, so they are read first.
+    model.classroom.stored.help =
+        storage::load_preference(StoredValue::ExerciseHelp.name()).unwrap_or_default();
     let model = model.with_restored_runs(&runs, restore_as);
     let mut opened = StartedPage { model, effects: Vec::new(), storage: Some(storage) };
     opened.restore_preferences();
@@ -267,7 +270,7 @@ impl StartedPage {
             RegionDisplay::from_name(&stored(StoredValue::RegionDisplay));
 
         self.model.classroom.stored = StoredCourseState {
-            help: stored(StoredValue::ExerciseHelp),
+            help: std::mem::take(&mut self.model.classroom.stored.help),
             tab_learner: storage::session().get(TAB_LEARNER_KEY),
             answers: CollectedAnswers::load(&storage::session()),
             drill_seed: (storage::unix_ms() % DRILL_SEED_COUNT) as u32,

@@ -54,7 +54,7 @@ impl Model {
             ExerciseMsg::Hint => {
                 self.exercise.hints_shown += 1;
                 let mut effects = self.classroom.record_hints(self.exercise.hints_shown);
-                effects.push(self.exercise.persist_help(&self.runs.current.scenario));
+                effects.push(self.save_help());
                 effects
             }
             // After solving the exercise, a look at the author's solution does not count as help.
@@ -62,7 +62,7 @@ impl Model {
             ExerciseMsg::SawSolution => {
                 self.exercise.saw_solution = true;
                 let mut effects = self.classroom.record_status(ProgressStatus::Shown, &self.runs);
-                effects.push(self.exercise.persist_help(&self.runs.current.scenario));
+                effects.push(self.save_help());
                 effects
             }
             ExerciseMsg::CopyAnswer => self.copy_answer(),

@@ -12,16 +12,16 @@ use super::{Effect, LayoutMode, Model, StoredValue};
 impl ExerciseState {
     /// Returns the effect that stores which help was taken, so that a reload does not undo it.
     pub(super) fn persist_help(&self, scenario: &Scenario) -> Effect {
-        let (hints, saw_solution) = (self.hints_shown, self.saw_solution);
-        Effect::PersistValue(
-            StoredValue::ExerciseHelp,
-            format!("{}{hints} {saw_solution}", help_prefix(scenario)),
-        )
+        Effect::PersistValue(StoredValue::ExerciseHelp, self.stored_help(scenario))
+    }
+
+    fn stored_help(&self, scenario: &Scenario) -> String {
+        format!("{}{} {}", help_prefix(scenario), self.hints_shown, self.saw_solution)
     }
 
     /// Restores the help that was taken from its `stored` text, if that is about this scenario. The
     /// text is the scenario's prefix, the number of hints, and whether the solution was seen.
-    pub(super) fn restore_help(&mut self, stored: &str, scenario: &Scenario) {
+    fn restore_help(&mut self, stored: &str, scenario: &Scenario) {
         let help = stored.strip_prefix(&help_prefix(scenario));
         if let Some((hints, saw_solution)) = help.and_then(|help| help.split_once(' ')) {
             self.hints_shown = hints.parse().unwrap_or_default();
@@ -42,6 +42,22 @@ pub(super) fn name_for_file(learner: &str) -> String {
 }
 
 impl Model {
+    /// Returns the effect that stores the help taken in the current exercise.
+    pub(super) fn save_help(&mut self) -> Effect {
+        let scenario = &self.runs.current.scenario;
+        // The course counts hints for each learner, and the next one must not inherit them.
+        if !self.activity().is_course() {
+            self.classroom.stored.help = self.exercise.stored_help(scenario);
+        }
+        self.exercise.persist_help(scenario)
+    }
+
+    /// Shows the saved run with this number, with the help that was taken in its exercise.
+    pub(super) fn continue_saved_run(&mut self, number: u32) {
+        self.change_run(|runs| runs.switch_to(number));
+        self.exercise.restore_help(&self.classroom.stored.help, &self.runs.current.scenario);
+    }
+
     /// Records a solved exercise. A lesson saves the progress, and the lab puts the answer's link
     /// into the address bar.
     pub(super) fn record_solved(&mut self) -> Vec<Effect> {

@@ -119,12 +119,12 @@ impl Model {
                 self.notice = is_touched.then_some(Notice::OtherRunSaved(run.number));
             }
             (PreviousExit::Left, _) => {
-                self.change_run(|runs| runs.switch_to(run.number));
+                self.continue_saved_run(run.number);
                 self.notice = is_touched.then_some(Notice::Continued);
             }
             // The last input has probably caused the crash, so the run continues just before it.
             (PreviousExit::Crashed(1), Some((last, before))) => {
-                self.change_run(|runs| runs.switch_to(run.number));
+                self.continue_saved_run(run.number);
                 self.show_branch(&run.record, before.len(), last.at, AfterReplay::default());
                 self.notice = Some(Notice::RestoredAfterCrash);
             }

@@ -124,9 +124,7 @@ impl Model {
                 run.record.clusters.len() == 1 && can_continue(&run.scenario, &run.record)
             });
             if let Some(number) = last {
-                self.change_run(|runs| runs.switch_to(number));
-                self.exercise
-                    .restore_help(&self.classroom.stored.help, &self.runs.current.scenario);
+                self.continue_saved_run(number);
             } else {
                 self.classroom.earlier_version_link = self.earlier_version_link(&start.scenario);
                 self.start_run(start);

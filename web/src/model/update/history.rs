@@ -54,7 +54,11 @@ impl Model {
         };
 
         match target {
-            Some(UndoTarget::Saved(number)) => self.change_run(|runs| runs.switch_to(number)),
+            // Redo stays within a learner's attempt, whose help is up to date.
+            Some(UndoTarget::Saved(number)) if msg == BranchMsg::Redo => {
+                self.change_run(|runs| runs.switch_to(number));
+            }
+            Some(UndoTarget::Saved(number)) => self.continue_saved_run(number),
             Some(UndoTarget::Branch { record, inputs, until }) => {
                 self.show_branch(&record, inputs, until, AfterReplay::default());
             }
