@@ -166,9 +166,7 @@ fn run_buttons(number: u32, lang: Lang, send: &Callback<Msg>) -> Html {
 fn branch_item(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let number = row.number;
-    // A branch without a recorded last frame is shown as ending where it forks.
-    let end = model.runs.last_frame(number).map_or(row.forks_at, |end| end.at);
-    let span = format!("{} – {}", Elapsed(row.forks_at), Elapsed(end));
+    let span = format!("{} – {}", Elapsed(row.forks_at), Elapsed(row.ends_at));
     html! {
         <li key={number} class={classes!("branch", row.is_shown.then_some("on"))}>
             <p class="branch-head">

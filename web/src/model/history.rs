@@ -33,6 +33,7 @@ pub(crate) struct BranchRow {
     pub(crate) is_shown: bool,
     /// The moment at which it leaves the branch that it has most in common with.
     pub(crate) forks_at: Millis,
+    pub(crate) ends_at: Millis,
     /// The input that sets it apart.
     pub(crate) name: String,
 }
@@ -183,7 +184,9 @@ impl BranchHistory<'_> {
             rows.push(BranchRow {
                 number,
                 is_shown: number == self.runs.current.number,
-                forks_at,
+                // A branch that is an initial part of the other may end before that one's next input.
+                forks_at: forks_at.min(record.until),
+                ends_at: record.until,
                 name,
             });
         }
