@@ -136,6 +136,7 @@ diverge-side = In { $release }: { $event }.
 diverge-first-side = At { $time } in { $release }: { $event }.
 diverge-side-not = In { $release }, this did not happen at that time.
 diverge-details = { $event }, but with different details in each release.
+diverge-shown-later = It began at { $began }, and is shown at { $shown }.
 beliefs = Members of the Region, by source
 belief-leader = leader
 belief-pd = PD cache

@@ -124,6 +124,7 @@ diverge-side = 在 { $release } 中：{ $event }。
 diverge-first-side = { $time } 时，在 { $release } 中：{ $event }。
 diverge-side-not = 在 { $release } 中，当时没有发生这件事。
 diverge-details = { $event }，但各版本的具体内容不同。
+diverge-shown-later = 差异始于 { $began }，图中显示的是 { $shown }。
 beliefs = Region 成员（按信息来源）
 belief-leader = leader
 belief-pd = PD 缓存

@@ -116,7 +116,7 @@ pub(super) fn divergence_row(model: &Model, send: &Callback<Msg>) -> Html {
         <div class="divergence-row">
             <button type="button" data-testid="to-divergence"
                 onclick={send_on_event(send, Msg::Seek(SeekTarget::Divergence))}>
-                { format_minutes(place.at.0) }{ " · " }{ label }
+                { format_minutes(place.began_at.0) }{ " · " }{ label }
             </button>
             if place.cause != DivergenceCause::Command {
                 <button type="button" class="ask" onclick={visit_and_ask}>

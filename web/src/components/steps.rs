@@ -139,7 +139,7 @@ fn way_on_after_steps(model: &Model) -> Option<(String, Msg)> {
 fn numbered_steps(model: &Model, send: &Callback<Msg>) -> Html {
     let session = model.runs.on_screen();
     let run = session.run();
-    let diverged_at = session.diverged_at();
+    let diverged_at = session.divergence().map(|place| place.began_at);
     // A difference after the last step comes from what the visitor did.
     let in_story = diverged_at.filter(|at| run.story_end().is_none_or(|end| *at <= end));
     let diverging_step = in_story.and_then(|at| run.step_at(at));

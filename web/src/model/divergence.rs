@@ -22,6 +22,9 @@ const LONGEST_DELAY_MS: u64 = 90 * SECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct DivergencePlace {
+    /// The time of the cause. Every label of the divergence names this time.
+    pub(crate) began_at: Millis,
+    /// The moment that shows the effect best.
     pub(crate) at: Millis,
     pub(crate) cause: DivergenceCause,
 }
@@ -56,8 +59,11 @@ impl DivergenceSearch {
     pub(super) fn advance(&mut self, run: &Run, newest: &Frame) {
         // After a separate command, the frames no longer show what the releases alone have done.
         if let Some((_, command)) = first_targeted_command(run) {
-            self.place
-                .get_or_insert(DivergencePlace { at: command.at, cause: DivergenceCause::Command });
+            self.place.get_or_insert(DivergencePlace {
+                began_at: command.at,
+                at: command.at,
+                cause: DivergenceCause::Command,
+            });
             self.is_finished = true;
             return;
         }
@@ -69,7 +75,7 @@ impl DivergenceSearch {
         let event = event.in_run(run);
         let visibility = visibility(&event.kind, views);
         if Some(visibility) > self.visibility {
-            self.place = Some(DivergencePlace { at: newest.at, cause });
+            self.place = Some(DivergencePlace { began_at: event.at, at: newest.at, cause });
             self.visibility = Some(visibility);
         }
         self.is_finished =

@@ -516,11 +516,11 @@ impl Session {
         }
         self.divergence.advance(&self.run, self.timeline.newest().expect("it was just recorded"));
         if self.divergence.is_finished
-            && let Some(at) = self.diverged_at()
+            && let Some(place) = self.divergence()
         {
             let kind = MarkerKind::Divergence;
             self.timeline.add_marker(TimelineMarker {
-                at,
+                at: place.began_at,
                 kind,
                 label: String::new(),
                 event: None,

@@ -32,9 +32,24 @@ impl Model {
             Landmark::Divergence(DivergenceCause::Command) => self.separate_command_words(),
             Landmark::Divergence(DivergenceCause::Release { event, other, instead }) => {
                 let words = self.dead_learner_words(event.cluster, other);
-                Some(words.unwrap_or_else(|| self.diverging_event_words(event, other, instead)))
+                let words =
+                    words.unwrap_or_else(|| self.diverging_event_words(event, other, instead));
+                Some(self.with_both_times(words, event))
             }
         }
+    }
+
+    /// Names both times if the picture shows a later one than that of the `diverging` event.
+    fn with_both_times(&self, mut words: LandmarkWords, diverging: ClusterEvent) -> LandmarkWords {
+        let began = format_minutes(diverging.in_run(self.runs.on_screen().run()).at.0);
+        let shown = format_minutes(self.focus.moment.0);
+        if began != shown
+            && let Some(sentence) = &mut words.sentence
+        {
+            sentence.push(' ');
+            sentence.push_str(&text!(self.lang, "diverge-shown-later", began, shown));
+        }
+        words
     }
 
     /// Says what happened, in which clusters, and what began it.
