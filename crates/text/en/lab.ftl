@@ -25,6 +25,7 @@ lab-close = Close the lab
 lab-open = Open the lab
 lab-tools = Tools
 lab-compare = Compare
+lab-first-difference = Go to the first difference
 lab-tool-build = Build a cluster, find a command
 lab-tool-behaviors = Clusters and their behaviors
 lab-tool-filter = Filter, heatmap and table

@@ -29,7 +29,7 @@ found-recover-pd = Recover PD: it forgets all stores
 
 ## The page
 
-hunt-open = Find a difference
+hunt-open = Search for a bug
 hunt-trying = The simulator is looking for a bug.
 hunt-trying-how = It tries random failures on { $a } and { $b }, until the two end differently.
 hunt-shrinking = The releases end differently.

@@ -25,6 +25,7 @@ lab-close = 收起实验室
 lab-open = 打开实验室
 lab-tools = 工具
 lab-compare = 比较
+lab-first-difference = 跳到第一处差异
 lab-tool-build = 搭建集群、查找命令
 lab-tool-behaviors = 集群及其行为差异
 lab-tool-filter = 筛选、热力图和表格

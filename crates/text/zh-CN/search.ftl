@@ -26,7 +26,7 @@ found-recover-pd = 恢复 PD：删除所有 store 的记录
 
 ## 页面
 
-hunt-open = 寻找差异
+hunt-open = 搜索 bug
 hunt-trying = 模拟器正在寻找 bug
 hunt-trying-how = 它在 { $a } 和 { $b } 上随机制造故障，直到两者的结果不同。
 hunt-shrinking = 两个版本的结果不同

@@ -1,4 +1,4 @@
-//! The dialog of "Find a difference". The search tries random runs until two releases end
+//! The dialog of "Search for a bug". The search tries random runs until two releases end
 //! differently (a *hit*), and then shrinks that run to the steps that are needed.
 
 use explore::{HarmKind, step_title};

@@ -27,7 +27,7 @@ use crate::effects;
 use crate::model::difference_search::SearchMsg;
 use crate::model::menu::MenuMsg;
 use crate::model::release_comparison::ComparisonMsg;
-use crate::model::{BranchMsg, LayoutMode, Model, Msg, ScreenMsg};
+use crate::model::{BranchMsg, LayoutMode, Model, Msg, ScreenMsg, SeekTarget};
 
 /// Arranges the header, the course's panel, the clusters, the side panel and the overlays. CSS
 /// classes on the root tell the stylesheet which of them are present.
@@ -129,7 +129,8 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
     }
 }
 
-/// The menu that plays the run in all releases, or searches for a run in which two differ.
+/// The menu that goes to where this run's releases diverge, plays the run in all releases, or
+/// searches for another run in which two differ.
 fn compare_menu(model: &Model, send: &Callback<Msg>) -> Html {
     if model.is_on_tour() || !matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) {
         return Html::default();
@@ -138,6 +139,12 @@ fn compare_menu(model: &Model, send: &Callback<Msg>) -> Html {
         <details class="layers compare-menu">
             <summary data-testid="compare">{ model.lang.text("lab-compare") }</summary>
             <div>
+                if model.runs.on_screen().divergence().is_some() {
+                    <button type="button" data-testid="first-difference"
+                        onclick={send_from_dropdown(send, Msg::Seek(SeekTarget::Divergence))}>
+                        { model.lang.text("lab-first-difference") }
+                    </button>
+                }
                 <button type="button" data-testid="all-releases"
                     onclick={send_from_dropdown(send, ComparisonMsg::Open.into())}>
                     { model.lang.text("releases-open") }

@@ -1,4 +1,4 @@
-//! The dialog "Find a difference". A worker tries random command sequences on one cluster in two
+//! The dialog "Search for a bug". A worker tries random command sequences on one cluster in two
 //! releases. A *hit* is a try in which the releases end differently; the worker then *shrinks* its
 //! sequence to the commands that matter. The page shows the worker's reports at a readable pace.
 

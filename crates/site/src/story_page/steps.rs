@@ -125,7 +125,7 @@ fn frame_notes(story: &Story, place: PageContext<'_>) -> Html {
     }
 }
 
-/// The link that opens the story's cluster in the lab for "Find a difference". `None` unless the
+/// The link that opens the story's cluster in the lab for "Search for a bug". `None` unless the
 /// story compares two releases.
 fn search_link(story: &Story, place: PageContext<'_>) -> Option<String> {
     story.releases.pair()?;

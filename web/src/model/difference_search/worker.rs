@@ -1,4 +1,4 @@
-//! The worker's side of "Find a difference", and the reports that it posts to the page. A *hit* is
+//! The worker's side of "Search for a bug", and the reports that it posts to the page. A *hit* is
 //! a try in which the two releases end differently, and *shrinking* removes commands from it.
 //!
 //! A report is a keyword, a line break and the content. `explore-runner.js` ends the worker at a

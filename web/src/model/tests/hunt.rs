@@ -1,4 +1,4 @@
-//! "Find a difference", with the worker's own function in place of the worker.
+//! "Search for a bug", with the worker's own function in place of the worker.
 
 use explore::step_title;
 
