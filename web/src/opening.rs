@@ -202,7 +202,7 @@ fn open_embedded(model: Model) -> StartedPage {
 }
 
 /// Restores the stored runs and preferences, then opens the run that the page's address asks for.
-fn open_with_storage(model: Model) -> StartedPage {
+fn open_with_storage(mut model: Model) -> StartedPage {
     let mut storage = RunStorage::new(storage::local(), storage::session());
     let (runs, stored_exit) = storage.load();
     let is_stored = true;

@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
 use tests::keys::ESCAPE;
-use tests::page::{STORY_END_MS, elapsed, ensure_no_errors, open_story_end};
+use tests::page::{STORY_END_MS, elapsed, ensure_no_errors, open_story_end, wait_for_text};
 
 use crate::access::Axe;
 
@@ -82,6 +82,32 @@ fn what_does_not_help_is_explained_and_each_attempt_begins_at_the_same_moment() 
             Ok(elapsed(&browser)? == "2550100" && outcome(&browser)?.contains("address lookups"))
         })?;
     }
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn an_incident_ends_in_free_play_and_its_exercise_survives_a_reload() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("?incident=pd-10350&a=8.5.8&b=master&at=630000")?;
+    let filled = "[data-testid=next-step]";
+    wait_for_text(&browser, filled, "Repair it yourself")?;
+
+    type_line(&browser, "stop store 4")?;
+    wait_for_text(&browser, filled, "Start TiKV 4")?;
+    ensure!(browser.count("[data-testid=exercise-outcome]")? == 0, "the exercise has begun");
+    browser.click_at(filled)?;
+    wait_for_text(&browser, filled, "Repair it yourself")?;
+
+    browser.click_at(filled)?;
+    browser.test_id("earlier-run")?;
+    browser.test_id("exercise-hint")?.click()?;
+    browser.wait_until("a hint", || Ok(browser.count(".turn ol li")? == 1))?;
+    browser.reload()?;
+    browser.wait_until("the hint again", || Ok(browser.count(".turn ol li")? == 1))?;
+
+    browser.test_id("compare")?.click()?;
+    browser.test_id("first-difference")?.click()?;
+    wait_for_text(&browser, "[data-testid=headline]", "The releases diverge")?;
     ensure_no_errors(&browser)
 }
 

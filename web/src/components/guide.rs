@@ -97,9 +97,7 @@ pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
     let press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
     let buttons =
         if model.has_folded_actions() { None } else { Some(&model.guide.bar.buttons[..]) };
-    // A scenario with steps has a filled button of its own, except on the tour.
-    let is_replaced = has_next_step_button(model) && !model.is_tour_scenario();
-    let filled = if is_replaced { None } else { model.filled_button() };
+    let filled = if has_next_step_button(model) { None } else { model.filled_button() };
     action_bar(filled.as_ref(), buttons, model.lang, Some(&press))
 }
 

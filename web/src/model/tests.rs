@@ -382,6 +382,7 @@ fn an_inspector_shows_the_past_as_it_was() {
     assert_eq!(model.side_panel.content_at, model.run().now());
 }
 
+mod after_story;
 mod classroom;
 mod compat;
 mod course_tab;

@@ -671,7 +671,9 @@ mod slow {
             tab.switch(number);
             let linked =
                 scenario::SavedRun::from_link(links[number as usize - 5]).expect("it opens");
-            assert_eq!(*tab.model.run().record(), linked.record, "run {number}");
+            // The page adds whether the exercise is open, which that version did not say.
+            let record = scenario::RunRecord { exercise: None, ..tab.model.run().record().clone() };
+            assert_eq!(record, linked.record, "run {number}");
             let moments =
                 tab.model.runs.current.bookmarks.iter().map(|it| Elapsed(it.at).to_string());
             assert_eq!(moments.collect::<String>(), bookmarks);

@@ -113,6 +113,7 @@ mod slow {
         replay(&mut model);
         send(&mut model, Msg::PlayAll);
         play(&mut model);
+        send(&mut model, Msg::Exercise(ExerciseMsg::Open));
         type_line(&mut model, "restart store 1");
         assert!(model.guide.verdict(0).is_electing());
         watch(&mut model, |model| !model.wants_frames());
@@ -196,6 +197,12 @@ mod slow {
         while model.run().story_end().is_none() {
             frame(&mut model);
         }
+        assert_eq!(
+            model.target_clusters(),
+            ClusterTarget::All,
+            "the end of the story is free play"
+        );
+        send(&mut model, Msg::Exercise(ExerciseMsg::Open));
         assert_eq!(model.target_clusters(), ClusterTarget::One(0));
         let table = "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0;";
         type_line(&mut model, table);
@@ -256,7 +263,7 @@ mod slow {
         while model.run().story_end().is_none() {
             frame(&mut model);
         }
-        assert!(model.attempt().is_some(), "then one can prevent it");
+        assert!(model.can_open_exercise(), "then one can prevent it");
         send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
         replay(&mut model);
         assert_eq!((model.run().now(), model.frame.clusters.len()), (Millis(10_000), 1));

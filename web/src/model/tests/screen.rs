@@ -208,6 +208,8 @@ fn another_release_suspends_the_exercise_with_a_way_back() {
     while model.run().story_end().is_none() {
         frame(&mut model);
     }
+    assert!(!model.is_in_exercise(), "a single release does not open it either");
+    send(&mut model, Msg::Exercise(ExerciseMsg::Open));
     let [faulty, fixed] = model.run().scenario().releases.comparison_pair();
     for (release, notice) in [(fixed, Some(Notice::ExerciseNeedsRelease(faulty))), (faulty, None)] {
         send(&mut model, Msg::SetRelease(0, release));

@@ -29,6 +29,17 @@ fn numbers(model: &Model) -> Vec<(u32, bool)> {
 }
 
 #[test]
+fn a_branch_from_storage_is_listed_with_its_end_and_no_span_runs_backwards() {
+    let mut stored = with_an_action();
+    let end = stored.run().now();
+
+    let model = page().with_restored_runs(&stored.runs.journal(&[]), PreviousExit::TabClosed);
+
+    let spans: Vec<_> = model.branch_rows().iter().map(|row| (row.forks_at, row.ends_at)).collect();
+    assert_eq!(spans, [(Millis(2_000), end), (Millis::ZERO, Millis::ZERO)]);
+}
+
+#[test]
 fn a_command_in_the_past_branches_off_there_and_the_old_future_is_kept() {
     let mut model = with_an_action();
     let (old, shown) = (prints(&model), Millis(1_500));
@@ -44,6 +55,7 @@ fn a_command_in_the_past_branches_off_there_and_the_old_future_is_kept() {
     let names: Vec<&str> = rows.iter().map(|row| row.name.as_str()).collect();
     assert_eq!(names, ["stop store 6", "stop store 5"]);
     assert_eq!((rows[0].forks_at, rows[1].forks_at), (Millis(2_000), shown));
+    assert_eq!(model.guide.earlier_run, Some(1), "a link leads back");
     send(&mut model, Msg::Branch(BranchMsg::Switch(1)));
     replay(&mut model);
     assert_eq!(prints(&model), old, "the old future is as it was");

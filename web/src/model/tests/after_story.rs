@@ -1,0 +1,257 @@
+//! The end of an incident is free play in all releases, until the visitor opens the exercise.
+
+use figure::action_bar::SUGGESTION_BUTTON;
+use figure::drawing::ControlRole;
+use scenario::{ExerciseStatus, SavedRun};
+use sim::StoreId;
+use view::picture::{ClickTarget, Size};
+use view::scene::{Layer, Scene};
+
+use super::guide::watch;
+use super::tab::{MemoryArea, Tab};
+use super::time::played_through;
+use super::*;
+use crate::model::guide::GuideMsg;
+use crate::model::menu::{MenuItem, MenuMsg};
+use crate::model::story_frame::StoryFrame;
+
+/// A short incident, at whose end store 4 runs in both releases.
+const INCIDENT: &str = "pd-10350";
+
+fn click_switch(model: &mut Model, stores: &[StoreId], cluster: usize) {
+    let target = ClickTarget::Switch(stores.to_vec());
+    send(model, ScreenMsg::ClickPicture(target, cluster, None).into());
+}
+
+/// For each cluster, whether the store is stopped.
+fn stopped(model: &Model, store: u64) -> Vec<bool> {
+    let stores = model.frame.clusters.iter().filter_map(|view| view.matrix.store(StoreId(store)));
+    stores.map(|store| store.is_stopped()).collect()
+}
+
+fn note(model: &Model) -> Option<&str> {
+    Some(&model.overlays.menu.as_ref()?.note.as_ref()?.text)
+}
+
+fn open_exercise(model: &mut Model) {
+    send(model, Msg::Exercise(ExerciseMsg::Open));
+    replay(model);
+}
+
+fn let_time_pass(model: &mut Model, duration_ms: u64) {
+    let end = model.run().now().after(duration_ms);
+    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+    watch(model, |model| model.frame.at >= end);
+}
+
+#[test]
+fn the_filled_button_starts_a_stopped_store_again_and_then_gives_way_to_the_exercise() {
+    let mut model = played_through(INCIDENT);
+    assert!(model.can_open_exercise() && model.filled_button().is_none());
+
+    click_switch(&mut model, &[StoreId(4)], 1);
+    assert_eq!(stopped(&model, 4), [true, true]);
+    assert_eq!(model.filled_button().expect("it continues the action").label, "Start TiKV 4");
+
+    send(&mut model, Msg::Guide(GuideMsg::ClickButton(SUGGESTION_BUTTON.into(), None)));
+    assert_eq!(stopped(&model, 4), [false, false]);
+    assert!(model.can_open_exercise() && model.filled_button().is_none());
+}
+
+#[test]
+fn a_release_follows_a_switch_only_from_the_same_state() {
+    let mut model = page();
+    send(&mut model, Msg::Clusters(ClusterMsg::Copy(0)));
+    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
+    type_line(&mut model, "stop store 6");
+    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::All)));
+
+    click_switch(&mut model, &[StoreId(6)], 2);
+
+    assert_eq!(stopped(&model, 6), [true; 3]);
+    let outcomes = model.run().issued().iter().skip(1).map(|issued| issued.outcomes[1].is_some());
+    assert_eq!(outcomes.collect::<Vec<_>>(), [false, false], "B is not told to stop it again");
+    assert_eq!(note(&model), None);
+}
+
+#[test]
+fn a_click_on_a_release_that_gets_no_commands_does_nothing_and_says_why() {
+    let mut model = played_through(INCIDENT);
+    open_exercise(&mut model);
+    click_switch(&mut model, &[StoreId(4)], 1);
+    assert_eq!(note(&model), Some("The exercise is to repair 8.5.8, so commands go only there."));
+
+    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
+    let store = ClickTarget::Entity(EntityRef::Store(StoreId(4)));
+    send(&mut model, ScreenMsg::ClickPicture(store, 0, None).into());
+    let items = &model.overlays.menu.as_ref().expect("the store has a menu").items;
+    let action = items
+        .iter()
+        .position(|item| matches!(item, MenuItem::Quick(_)) && item.disabled_reason().is_none());
+    send(&mut model, MenuMsg::Choose(action).into());
+    assert!(note(&model).is_some_and(|note| note.starts_with("Commands go only to master.")));
+
+    assert!(model.run().issued().iter().all(|issued| issued.origin.step().is_some()));
+    assert_eq!(model.target_clusters(), ClusterTarget::One(1));
+}
+
+#[test]
+fn the_exercise_begins_without_what_was_done_in_free_play() {
+    let mut model = played_through(INCIDENT);
+    click_switch(&mut model, &[StoreId(4)], 0);
+    assert_eq!(model.attempt(), None);
+
+    open_exercise(&mut model);
+    let attempt = model.attempt().expect("the exercise is open");
+    assert_eq!((attempt.command_count, attempt.harms), (0, Vec::new()));
+
+    let earlier = model.guide.earlier_run.expect("free play is kept");
+    send(&mut model, Msg::Branch(BranchMsg::Switch(earlier)));
+    replay(&mut model);
+    assert_eq!((stopped(&model, 4), model.attempt()), (vec![true, true], None));
+}
+
+#[test]
+fn a_cure_opens_the_exercise_and_going_back_into_the_story_closes_it() {
+    let mut model = played_through(INCIDENT);
+    let cure = model.run().scenario().steps.iter().position(|step| step.optional);
+    send(&mut model, Msg::PlayStep(cure));
+    replay(&mut model);
+    assert!(model.has_exercise_in_panel());
+
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
+    type_line(&mut model, "stop store 4");
+    replay(&mut model);
+    assert_eq!(model.run().record().exercise, Some(ExerciseStatus::Closed));
+}
+
+#[test]
+fn links_and_files_say_whether_the_exercise_is_open() {
+    let mut free_play = played_through(INCIDENT);
+    type_line(&mut free_play, "stop store 4");
+    let mut untouched_exercise = played_through(INCIDENT);
+    open_exercise(&mut untouched_exercise);
+
+    for (model, is_open) in [(free_play, false), (untouched_exercise, true)] {
+        let saved = model.saved_run();
+        let link = saved.share_link(model.run()).expect("it is short");
+        assert!(link.starts_with("v5."), "{link}");
+        for text in [link, saved.to_file()] {
+            let mut tab = Tab::new(&MemoryArea::default());
+            tab.paste(&text);
+            assert_eq!(tab.model.has_exercise_in_panel(), is_open);
+            assert_eq!(tab.model.share.run_notices, []);
+        }
+    }
+}
+
+#[test]
+fn a_reload_keeps_the_exercise_open_with_its_hints() {
+    let mut tab = Tab::new(&MemoryArea::default());
+    tab.paste(&played_through(INCIDENT).saved_run().to_file());
+    tab.send(Msg::Exercise(ExerciseMsg::Open));
+    assert!(tab.reloaded().model.has_exercise_in_panel());
+
+    let effects = tab.model.update(Msg::Exercise(ExerciseMsg::Hint)).effects;
+    let Some(Effect::PersistValue(StoredValue::ExerciseHelp, help)) = effects.last() else {
+        panic!("the hint is not stored: {effects:?}");
+    };
+    let mut reloaded = page();
+    reloaded.classroom.stored.help.clone_from(help);
+    let reloaded = reloaded.with_restored_runs(&tab.download(), PreviousExit::Left);
+    assert_eq!(reloaded.exercise.hints_shown, 1);
+
+    let number = tab.model.runs.current.number;
+    tab.send(Msg::OpenScenario("pd-9624".into()));
+    assert_eq!(tab.model.exercise.hints_shown, 0);
+    tab.switch(number);
+    assert_eq!(tab.model.exercise.hints_shown, 1, "another scenario does not cost them either");
+}
+
+#[test]
+fn a_story_that_the_reader_takes_over_is_free_play_also_in_the_lab() {
+    let address = played_through(INCIDENT).saved_run().to_query().expect("it only has steps");
+    let mut model = page();
+    (model.mode, model.screen.story_frame) = (LayoutMode::Embed, Some(StoryFrame::default()));
+    for line in [format!("open {}", address.trim_start_matches('?')), "live".to_owned()] {
+        send(&mut model, ScreenMsg::FromStory(line).into());
+        replay(&mut model);
+    }
+    let scene = model.focus.scene.clone();
+
+    click_switch(&mut model, &[StoreId(4)], 1);
+
+    assert_eq!((stopped(&model, 4), &model.focus.scene), (vec![true, true], &scene));
+    let in_lab = SavedRun::from_link(&model.saved_run().to_link()).expect("it opens");
+    assert_eq!(in_lab.record.exercise, Some(ExerciseStatus::Closed));
+}
+
+mod slow {
+    use super::*;
+
+    /// The switches in the picture: the index of each one's cluster, and its stores.
+    fn switches(model: &mut Model) -> Vec<(usize, Vec<StoreId>)> {
+        send(model, ScreenMsg::Resized(Size::new(1000, 520)).into());
+        let mut switches = Vec::new();
+        for control in model.draw_scene(16.0, false).drawing.controls.iter() {
+            if let (ControlRole::Switch(_), ClickTarget::Switch(stores)) =
+                (control.role, &control.target)
+            {
+                switches.push((control.cluster, stores.clone()));
+            }
+        }
+        switches
+    }
+
+    #[test]
+    fn at_the_end_of_every_incident_each_switch_flips_its_store_and_nothing_else_changes() {
+        for id in seeds::sample(library::incident_ids().collect::<Vec<_>>(), 5) {
+            let mut model = played_through(id);
+            let scene = model.focus.scene.clone();
+            let switches = switches(&mut model);
+            for cluster in 0..2 {
+                assert!(switches.iter().any(|(own, _)| *own == cluster), "{id}: {switches:?}");
+            }
+
+            // The second click puts the store back for the next switch.
+            for (cluster, stores) in switches.iter().flat_map(|switch| [switch; 2]) {
+                let place = format!("{id}: {stores:?} in cluster {cluster}");
+                let was_stopped = stopped(&model, stores[0].0);
+                click_switch(&mut model, stores, *cluster);
+
+                let expected = vec![!was_stopped[*cluster]; was_stopped.len()];
+                let is_alike = was_stopped.iter().all(|other| *other == was_stopped[*cluster]);
+                let is_stopped = stopped(&model, stores[0].0);
+                assert_eq!(
+                    is_stopped[*cluster], expected[*cluster],
+                    "{place}: {:?}",
+                    model.overlays.menu
+                );
+                if is_alike && model.focus.scene.compares_releases {
+                    assert_eq!(is_stopped, expected, "{place}");
+                }
+
+                assert!(!model.shows_exercise(), "{place}");
+                let shown = Scene { compares_releases: true, ..model.focus.scene.clone() };
+                assert_eq!(shown, scene, "{place}");
+                assert_eq!(model.shown_clusters(), [0, 1], "{place}");
+            }
+        }
+    }
+
+    #[test]
+    fn only_a_fault_that_begins_after_the_story_opens_a_layer() {
+        let mut model = played_through("tikv-18440");
+        let scene = model.focus.scene.clone();
+        assert!(model.cluster_view(0).matrix.refused_lookups().next().is_some());
+
+        type_line(&mut model, "stop store 5");
+        let_time_pass(&mut model, 60_000);
+        assert_eq!(model.focus.scene, scene);
+
+        type_line(&mut model, "fill disk 6");
+        let_time_pass(&mut model, 30_000);
+        let layers = scene.layers.with(Layer::Disks, true);
+        assert_eq!(model.focus.scene, Scene { layers, ..scene });
+    }
+}
