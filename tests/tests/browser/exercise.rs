@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
 use tests::keys::ESCAPE;
-use tests::page::{STORY_END_MS, elapsed, ensure_no_errors, open_story_end, wait_for_text};
+use tests::page::{STORY_END_MS, elapsed, ensure_no_errors, open_story_end, reload, wait_for_text};
 
 use crate::access::Axe;
 
@@ -102,7 +102,7 @@ fn an_incident_ends_in_free_play_and_its_exercise_survives_a_reload() -> Result<
     browser.test_id("earlier-run")?;
     browser.test_id("exercise-hint")?.click()?;
     browser.wait_until("a hint", || Ok(browser.count(".turn ol li")? == 1))?;
-    browser.reload()?;
+    reload(&browser)?;
     browser.wait_until("the hint again", || Ok(browser.count(".turn ol li")? == 1))?;
 
     browser.test_id("compare")?.click()?;

@@ -1,6 +1,6 @@
 //! A link or file that a trainer has collected, before it is judged.
 
-use scenario::{HandIn, OpenedRun, SavedRun, Text};
+use scenario::{HandIn, OpenedRun, RunRecord, SavedRun, Text};
 use text::text;
 
 use super::find_links_in_file;
@@ -64,9 +64,11 @@ impl Submission {
 
 /// Whether this is an exercise as its author wrote it, with no learner's name and nothing played.
 fn is_bare_exercise(OpenedRun { saved, hand_in, .. }: &OpenedRun) -> bool {
+    // The lab also records whether the exercise is open, which is no input.
+    let played = RunRecord { exercise: None, ..saved.record.clone() };
     saved.scenario.exercise.is_some()
         && *hand_in == HandIn::default()
-        && saved.record == SavedRun::at_start(saved.scenario.clone()).record
+        && played == SavedRun::at_start(saved.scenario.clone()).record
 }
 
 pub(super) fn handout_remark() -> Text {

@@ -205,7 +205,7 @@ mod slow {
 
     #[test]
     fn at_the_end_of_every_incident_each_switch_flips_its_store_and_nothing_else_changes() {
-        for id in seeds::sample(library::incident_ids().collect::<Vec<_>>(), 5) {
+        for id in seeds::sample(library::incident_ids(), 5) {
             let mut model = played_through(id);
             let scene = model.focus.scene.clone();
             let switches = switches(&mut model);
@@ -249,7 +249,7 @@ mod slow {
         let_time_pass(&mut model, 60_000);
         assert_eq!(model.focus.scene, scene);
 
-        type_line(&mut model, "fill disk 6");
+        type_line(&mut model, "fill disk of 6");
         let_time_pass(&mut model, 30_000);
         let layers = scene.layers.with(Layer::Disks, true);
         assert_eq!(model.focus.scene, Scene { layers, ..scene });
