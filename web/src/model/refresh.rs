@@ -80,6 +80,8 @@ impl Model {
 
     /// Recomputes the stale parts of the derived state. Later parts depend on earlier ones.
     pub(crate) fn refresh(&mut self) {
+        self.record_exercise_status();
+
         let stale = std::mem::take(&mut self.stale);
         let old_inspected = (self.focus.inspected, self.focus.clusters.clone());
         if stale.rows {

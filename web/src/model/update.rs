@@ -47,8 +47,6 @@ impl Model {
             self.refresh();
         }
 
-        self.record_exercise_status();
-
         // Frames and the workers' reports arrive many times a second.
         let is_frequent = matches!(msg, Msg::Frame(_) | Msg::Comparison(_) | Msg::Search(_));
 

@@ -1,5 +1,6 @@
 //! The end of an incident is free play in all releases, until the visitor opens the exercise.
 
+use course::class::{AcceptedLessons, Assessment, ResultsTable, find_submissions};
 use figure::action_bar::SUGGESTION_BUTTON;
 use figure::drawing::ControlRole;
 use scenario::{ExerciseStatus, SavedRun};
@@ -146,6 +147,16 @@ fn links_and_files_say_whether_the_exercise_is_open() {
 }
 
 #[test]
+fn the_link_of_an_untouched_incident_counts_as_handed_out() {
+    let link = format!("https://example.org/lab/#{}", page().saved_run().to_link());
+    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
+
+    table.add(&find_submissions(&link)[0]);
+
+    assert_eq!(table.rows()[0].result, Assessment::Handout);
+}
+
+#[test]
 fn a_reload_keeps_the_exercise_open_with_its_hints() {
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(&played_through(INCIDENT).saved_run().to_file());
@@ -203,6 +214,35 @@ mod slow {
         switches
     }
 
+    /// Clicks a switch, and checks in which clusters its first store has flipped.
+    fn check_click(model: &mut Model, stores: &[StoreId], clicked: usize, place: &str) {
+        let state_in = |model: &Model, cluster: usize| {
+            let store = model.cluster_view(cluster).matrix.store(stores[0])?;
+            Some((store.is_stopped(), store.can_start_with_data()))
+        };
+        let before = [0, 1].map(|cluster| state_in(model, cluster));
+        let (was_stopped, can_start) = before[clicked].expect("the clicked store is there");
+        let request_count = model.run().issued().len();
+
+        click_switch(model, stores, clicked);
+
+        let [issued] = &model.run().issued()[request_count..] else {
+            panic!("{place}: a click is one command");
+        };
+        // A Tombstone gets the command, too, but PD does not let it register.
+        let can_flip = !was_stopped || can_start;
+        for cluster in 0..2 {
+            let follows = before[cluster] == before[clicked];
+            assert_eq!(issued.outcomes[cluster].is_some(), follows, "{place}");
+            if !follows {
+                assert_eq!(state_in(model, cluster), before[cluster], "{place}");
+            } else if can_flip {
+                let is_stopped = state_in(model, cluster).map(|(is_stopped, _)| is_stopped);
+                assert_eq!(is_stopped, Some(!was_stopped), "{place}");
+            }
+        }
+    }
+
     #[test]
     fn at_the_end_of_every_incident_each_switch_flips_its_store_and_nothing_else_changes() {
         for id in seeds::sample(library::incident_ids(), 5) {
@@ -216,20 +256,7 @@ mod slow {
             // The second click puts the store back for the next switch.
             for (cluster, stores) in switches.iter().flat_map(|switch| [switch; 2]) {
                 let place = format!("{id}: {stores:?} in cluster {cluster}");
-                let was_stopped = stopped(&model, stores[0].0);
-                click_switch(&mut model, stores, *cluster);
-
-                let expected = vec![!was_stopped[*cluster]; was_stopped.len()];
-                let is_alike = was_stopped.iter().all(|other| *other == was_stopped[*cluster]);
-                let is_stopped = stopped(&model, stores[0].0);
-                assert_eq!(
-                    is_stopped[*cluster], expected[*cluster],
-                    "{place}: {:?}",
-                    model.overlays.menu
-                );
-                if is_alike && model.focus.scene.compares_releases {
-                    assert_eq!(is_stopped, expected, "{place}");
-                }
+                check_click(&mut model, stores, *cluster, &place);
 
                 assert!(!model.shows_exercise(), "{place}");
                 let shown = Scene { compares_releases: true, ..model.focus.scene.clone() };

@@ -512,7 +512,7 @@ fn a_lack_of_tikv_stores_is_not_remarked_on_under_the_progress_of_tiflash() {
 }
 
 #[test]
-fn a_command_for_one_cluster_shows_both_and_the_next_click_acts_on_its_own_picture() {
+fn a_command_for_one_cluster_shows_both_and_a_click_on_the_other_changes_neither() {
     let mut visitor = after(&[]);
     send(&mut visitor.model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     visitor.click("switch 1");
@@ -524,5 +524,5 @@ fn a_command_for_one_cluster_shows_both_and_the_next_click_acts_on_its_own_pictu
         let stores = visitor.model.cluster_view(cluster).matrix.stores.iter();
         stores.filter(|store| store.is_stopped()).map(|store| store.id.0).collect::<Vec<_>>()
     };
-    assert_eq!([stopped(0), stopped(1)], [[2], [1]]);
+    assert_eq!([stopped(0), stopped(1)], [vec![], vec![1]]);
 }
