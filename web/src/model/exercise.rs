@@ -112,8 +112,8 @@ impl Model {
         Some(status)
     }
 
-    /// Writes the status of the exercise into a record that only implies it, such as that of a short
-    /// address or of an earlier version. Otherwise the visitor's next command would change it.
+    /// Writes the status of the exercise into a record that only implies it, such as that of a
+    /// short address or an earlier version. Otherwise the visitor's next command would change it.
     pub(super) fn record_exercise_status(&mut self) {
         // The implied status depends on all inputs, so it is known only after the replay.
         if self.runs.current.is_replaying() && !self.activity().is_course() {
@@ -134,8 +134,8 @@ impl Model {
         self.exercise_start().is_some() && !self.shows_exercise()
     }
 
-    /// The moment at which the exercise would begin, if the run has reached it, and the first cluster
-    /// has the release that needs a repair.
+    /// The moment at which the exercise would begin, if the run has reached it, and the first
+    /// cluster has the release that needs a repair.
     pub(crate) fn exercise_start(&self) -> Option<Millis> {
         let run = self.runs.on_screen().run();
         let release = run.record().clusters[0].release;

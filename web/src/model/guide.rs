@@ -298,8 +298,8 @@ impl Model {
         )
     }
 
-    /// If the visitor has acted since the last step: that step's index, and the clusters just before
-    /// the first of those actions.
+    /// If the visitor has acted since the last step: that step's index, and the clusters just
+    /// before the first of those actions.
     pub(super) fn step_before_actions(&self) -> Option<(usize, &Frame)> {
         let (step, first_action) = self.guide.history.first_action_after_step(self.shown_at())?;
         let just_before = Millis(first_action.at.0.saturating_sub(1));

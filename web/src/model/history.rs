@@ -184,7 +184,7 @@ impl BranchHistory<'_> {
             rows.push(BranchRow {
                 number,
                 is_shown: number == self.runs.current.number,
-                // A branch that is an initial part of the other may end before that one's next input.
+                // A branch may end before the input at which the other one leaves it.
                 forks_at: forks_at.min(record.until),
                 ends_at: record.until,
                 name,
