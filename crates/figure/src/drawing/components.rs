@@ -2,7 +2,6 @@
 //! Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
-use sim::sorted::StableSort;
 use text::text;
 use view::Lang;
 use view::picture::{Band, Components, Span};
@@ -14,12 +13,13 @@ use super::pen::{BOX_ROUNDING, Font, Pen};
 /// The minimum height of a box with two lines of text, in ems.
 const TWO_LINE_HEIGHT: f64 = 2.3;
 
-/// Draws TiDB on the left, and then PD's members, with the leader next to TiDB.
+/// Draws TiDB on the left, and then PD's members. They keep their order through elections.
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let Some(components) = &pen.panel.components else { return };
     let Pen { em, layout, .. } = *pen;
     let content = layout.content;
-    let band = Band { top: layout.components.top, height: layout.components.height - 0.5 * em };
+    let band =
+        Band { top: layout.components.top + 0.2 * em, height: layout.components.height - 0.7 * em };
 
     let tidb = Span { left: content.left, width: (0.33 * content.width).min(15.0 * em) };
     draw_tidb(pen, components, Area::new(tidb, band));
@@ -31,15 +31,23 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 
     // The members share the remaining width, but none gets more than a third of it.
     let slots = components.members.len().max(3) as f64;
-    let width = ((content.right() - link.right() - (slots - 1.0) * gap) / slots).min(10.0 * em);
-    let mut members: Vec<_> = components.members.iter().collect();
-    members.stable_sort_by_key(|member| member.role != MemberRole::Leader);
-    for (index, member) in members.into_iter().enumerate() {
+    let width =
+        ((content.right() - 0.2 * em - link.right() - (slots - 1.0) * gap) / slots).min(10.0 * em);
+    for (index, member) in components.members.iter().enumerate() {
         let span = Span { left: link.right() + index as f64 * (width + gap), width };
         draw_member(pen, member, Area::new(span, band));
     }
 
-    draw_timestamp_link(pen, link, band.middle());
+    // The link ends at a frame around all members, because any of them may be the leader.
+    let margin = 0.2 * em;
+    let members_width = components.members.len() as f64 * (width + gap) - gap;
+    let frame = Area::new(
+        Span { left: link.right() - margin, width: members_width + 2.0 * margin },
+        Band { top: band.top - margin, height: band.height + 2.0 * margin },
+    );
+    let paint = Paint::outline(Color::Dim, Stroke::Thin);
+    pen.draw_rect(("pd-members", 0, 0), Depth::Zone, frame, BOX_ROUNDING + 0.2, paint);
+    draw_timestamp_link(pen, Span { width: link.width - margin, ..link }, band.middle());
 }
 
 /// Draws the link over which TiDB asks PD's leader for a timestamp before each transaction.
