@@ -122,6 +122,8 @@ pub struct StoreView {
     pub address: String,
     pub process: ProcessState,
     pub has_lost_disk: bool,
+    /// Whether TiUP has pruned or destroyed its node, so that there is no process to start.
+    pub is_destroyed: bool,
     /// The room on its disk. `Low` is PD's verdict, from the store's last heartbeat.
     pub disk_space: SpaceState,
     /// Whether `disk_space` is `Low` although the disk has enough room again.

@@ -79,6 +79,11 @@ impl Tiup {
         self.latest_job().is_some_and(|job| matches!(job.result, Some(Err(_))))
     }
 
+    /// Whether a store's node has left the topology, by `prune` or `scale-in --force`.
+    pub fn has_removed(&self, store: StoreId) -> bool {
+        self.removed.contains(&store)
+    }
+
     /// Whether a node was scaled in, and waits for `prune`.
     pub fn is_scaled_in(&self, node: &StoreMeta) -> bool {
         self.scaled_in.contains(&node.address)

@@ -116,6 +116,7 @@ fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
         address: store.meta().address.clone(),
         process: if store.is_running() { ProcessState::Running } else { ProcessState::Stopped },
         has_lost_disk: store.has_lost_disk(),
+        is_destroyed: cluster.tiup().has_removed(store.id()) && !store.is_running(),
         pd_status,
         faults: store_faults.into(),
     }
