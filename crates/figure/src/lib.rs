@@ -10,6 +10,7 @@
 
 pub mod action_bar;
 pub mod drawing;
+mod earlier_step;
 mod frame_heights;
 mod goals;
 pub mod header;

@@ -113,7 +113,12 @@ pub fn moment_section(
 
 /// Draws the first panel of a moment without its heading, as small as its text allows.
 pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
-    let first = Moment { panels: moment.panels[..1].to_vec(), is_shared: true, ..moment.clone() };
+    let first = Moment {
+        panels: moment.panels[..1].to_vec(),
+        is_shared: true,
+        earlier: None,
+        ..moment.clone()
+    };
     first.drawing(Size::new(350, 240), lang)
 }
 

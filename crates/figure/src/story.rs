@@ -15,7 +15,7 @@ use scenario::{ConsoleOutcome, IssuedRequest, Run, RunRecord, SavedRun, Scenario
 use sim::{Cluster, Millis, RegionId, Release, StoreId};
 use text::Lang;
 use view::guide::{self, Verdict};
-use view::picture::{Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size, compose};
+use view::picture::{Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size, recompose};
 use view::scene::{Scene, ZoomLevel};
 use view::state::replicas::{ReplicaStatus, ReplicasByTable, StoreSummary};
 use view::why::{CausePath, Question};
@@ -23,6 +23,7 @@ use view::words::narration::TableNames;
 use view::{ClusterView, Projector};
 
 use crate::drawing::Drawing;
+use crate::earlier_step::EarlierStep;
 use crate::goals;
 use crate::procedure::{self, JqFilter, Procedure, ProcedureLine, RecordedAnswers};
 use crate::staging::{self, ShownPanels};
@@ -83,6 +84,8 @@ pub struct Moment {
     pub is_shared: bool,
     /// Whether the clusters are in the state that the step claims; `None` if it claims nothing.
     pub is_as_expected: Option<bool>,
+    /// The story's previous step, whose cards and rows keep their places in this one.
+    pub(crate) earlier: Option<Rc<EarlierStep>>,
 }
 
 /// The panel of one release, or of several that look the same.
@@ -149,6 +152,10 @@ impl Story {
             for moment in &mut moments {
                 moment.procedure.remove_answers();
             }
+        }
+
+        for index in 1..moments.len() {
+            moments[index].earlier = Some(Rc::new(EarlierStep::new(moments[index - 1].clone())));
         }
 
         // The optional steps are the cures.
@@ -312,6 +319,7 @@ impl Moment {
             panels,
             is_shared: shown_panels == ShownPanels::Shared,
             is_as_expected,
+            earlier: None,
         }
     }
 
@@ -337,9 +345,11 @@ impl Moment {
         }
         let focus = PictureFocus {
             replicas_to_fix: self.panels[0].replicas_to_fix.clone(),
+            look: self.scene.is_authored.then(|| self.scene.clone()),
             ..PictureFocus::default()
         };
-        compose(&inputs, &self.scene, &focus, size)
+        let previous = self.earlier.as_ref().and_then(|step| step.arrangement(size));
+        recompose(previous.as_deref(), &inputs, &self.scene, &focus, size)
     }
 
     /// The scene as shapes, including the messages in flight.
@@ -573,6 +583,7 @@ impl StoryTask {
             panels: vec![panel],
             is_shared: true,
             is_as_expected: None,
+            earlier: None,
         };
         StoryTask {
             is_early: exercise.before_step.is_some(),

@@ -20,7 +20,7 @@ use view::guide::{
 };
 use view::picture::{
     Column, FaultBadge, Panel, PanelInput, PdActivity, Picture, PictureFocus, RaftDetail,
-    RegionHealth, ReplicaState, Size, compose,
+    RegionHealth, ReplicaState, Size, compose, recompose,
 };
 use view::scene::{Layer, Scene, ZoomLevel, worst_region};
 use view::state::cluster_view::{SpaceState, StatusInPd};
@@ -910,6 +910,11 @@ mod random {
         let (mut marks, mut healths, mut headlines) = (Vec::new(), Vec::new(), Vec::new());
         for seed in seeds.clone() {
             let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));
+            // The first arrangement has a card for each store, so each mark can be compared.
+            let mut arrangements = [420, 1_200].map(|height| {
+                let size = Size::new(2_400, height);
+                (size, visit.picture(&[0, 1], &Scene::default(), size).arrangement)
+            });
             for _ in 0..12 {
                 let views: Vec<_> = visit.views.iter().collect();
                 let offered = match visit.suggested(false, &[]) {
@@ -925,12 +930,8 @@ mod random {
                     visit.wait(random.between(0, longest));
                     visit.wait_for_incoming_leaders();
                     let context = visit.lines();
-                    let size = Size::new(2_400, random.one_of(&[420, 1_200]));
-                    // The pointer keeps every store's own card, so each mark can be compared.
-                    let focus = PictureFocus {
-                        unmerged_stores: (0..600).map(StoreId).collect(),
-                        ..PictureFocus::default()
-                    };
+                    let (size, arrangement) = &mut arrangements[random.one_of(&[0, 1])];
+                    let focus = PictureFocus::default();
                     let detail = RaftDetail::default();
                     let sides = [0, 1].map(|at| PanelInput {
                         cluster: at,
@@ -938,9 +939,10 @@ mod random {
                         detail: &detail,
                         heading: None,
                     });
-                    for (at, panel) in
-                        compose(&sides, &Scene::default(), &focus, size).panels.iter().enumerate()
-                    {
+                    let picture =
+                        recompose(arrangement.as_deref(), &sides, &Scene::default(), &focus, *size);
+                    *arrangement = picture.arrangement;
+                    for (at, panel) in picture.panels.iter().enumerate() {
                         let verdict = Verdict::from_view(&visit.views[at]);
                         check_picture(panel, visit.cluster(at), &context);
                         check_verdict(&verdict, visit.cluster(at), &context);

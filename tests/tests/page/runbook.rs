@@ -109,13 +109,16 @@ fn slides_and_svg_files_show_the_lines_of_the_file() {
 }
 
 #[test]
-fn a_card_has_the_name_of_its_host_if_the_commands_use_it() {
+fn all_cards_have_the_names_of_their_hosts_if_the_commands_use_one() {
     let story = story();
     let drawing = story.moments[1].drawing(moment::SceneFormat::Wide.size(), Lang::En);
     let texts: Vec<&str> = drawing.texts().collect();
-    for name in ["TiFlash 4", "tiflash-5", "tiflash-6 (2001)"] {
-        assert!(texts.contains(&name), "{name} is not among {texts:?}");
+    // A narrow card has the end of its host, which is the store's ID, on a second line.
+    let names = texts.join("");
+    for name in ["tikv-1", "tiflash-4", "tiflash-5", "tiflash-6"] {
+        assert!(names.contains(name), "{name} is not among {texts:?}");
     }
+    assert!(texts.contains(&"2001") && !names.contains("TiKV"), "{texts:?}");
 }
 
 #[test]

@@ -6,8 +6,7 @@ use std::rc::Rc;
 
 use figure::drawing::SceneView;
 use yew::{
-    Callback, Component, Context, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent,
-    Properties, html,
+    Callback, Component, Context, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, html,
 };
 
 use super::messages::message_layer;
@@ -16,7 +15,6 @@ use crate::effects::animation::{self, RunningAnimation};
 use crate::effects::screen;
 use crate::model::keys::direction;
 use crate::model::pictures::SceneFrame;
-use crate::model::viewing::ViewMsg;
 use crate::model::{Msg, ScreenMsg};
 
 /// Passes each frame straight to the scene's component, so that the page need not be rendered.
@@ -89,17 +87,10 @@ impl Component for LivePicture {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let send = &ctx.props().send;
         let SceneFrame { drawing, messages, .. } = &self.shown;
-        // Only a mouse hovers. A finger enters and leaves the picture with each tap.
-        let on_hover = |is_inside| {
-            send_if_some(send, move |event: PointerEvent| {
-                (event.pointer_type() == "mouse").then(|| ViewMsg::MouseOver(is_inside).into())
-            })
-        };
         html! {
             <div class="live-picture" ref={self.root.clone()}
                 onclick={send_if_some(send, |event| handle_click(&event))}
-                onkeydown={send_if_some(send, |event| handle_key(&event))}
-                onpointerenter={on_hover(true)} onpointerleave={on_hover(false)}>
+                onkeydown={send_if_some(send, |event| handle_key(&event))}>
                 if !drawing.items.is_empty() {
                     <SceneView drawing={drawing.clone()} interactive=true />
                     { message_layer(drawing, messages) }

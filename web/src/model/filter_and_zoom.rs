@@ -55,6 +55,14 @@ pub(crate) const CHIPS: [&str; 7] =
     [filter::DIFFERS, "dead", "leaderless", "missing", "down", "pending", "learner"];
 
 impl FilterAndZoom {
+    /// A text that changes only when the visitor changes the filter or the zoom.
+    pub(super) fn query(&self) -> String {
+        match self.zoom_range {
+            Some((start, end)) => format!("{} {start}..{end}", self.text),
+            None => self.text.clone(),
+        }
+    }
+
     /// Applies the filter and the zoom to the clusters' `views`, and counts the matches of each
     /// chip. `differing` has the Regions that differ between the clusters.
     pub(super) fn update_rows(&mut self, views: &[ClusterView], differing: &SortedSet<RegionId>) {

@@ -8,8 +8,10 @@ use std::rc::Rc;
 use figure::drawing::{Drawing, DrawnMessage, MOVEMENT_MS, Movement, Track};
 use figure::staging::{self, ShownPanels};
 use scenario::Run;
-use sim::{Millis, StoreId};
-use view::picture::{Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Traffic, compose};
+use sim::{Millis, RegionId, StoreId};
+use view::picture::{
+    Arrangement, Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Traffic, recompose,
+};
 use view::scene::Scene;
 use view::state::timeline::Frame;
 use view::words::narration::{Importance, significance};
@@ -45,6 +47,10 @@ impl PartialEq for SceneFrame {
 #[derive(Default)]
 pub(crate) struct PictureAnimator {
     picture: Option<Picture>,
+    /// The places of the cards and rows, which the next picture keeps.
+    arrangement: Option<Rc<Arrangement>>,
+    /// Whether `arrangement` was made for another run of the scenario, such as the one before Undo.
+    is_arrangement_of_other_run: bool,
     /// The drawing of `picture`, at which the movement ends.
     target: Rc<Drawing>,
     movement: Option<ActiveMovement>,
@@ -104,11 +110,14 @@ impl PictureAnimator {
         self.movement.as_ref().is_some_and(|movement| movement.glide.is_none())
     }
 
-    /// The stores that have a card of their own.
-    pub(super) fn single_stores(&self) -> Vec<StoreId> {
-        let panels = self.picture.iter().flat_map(|picture| &picture.panels);
-        let columns = panels.flat_map(|panel| &panel.columns);
-        columns.filter(|column| column.stores.len() == 1).map(|column| column.stores[0]).collect()
+    /// Lets the next picture arrange its cards and rows anew, as for another scenario.
+    pub(super) fn forget_arrangement(&mut self) {
+        self.arrangement = None;
+    }
+
+    /// Notes that another run of the same scenario takes the place of the one on the screen.
+    pub(super) fn forget_run(&mut self) {
+        self.is_arrangement_of_other_run = true;
     }
 
     /// Makes `drawing` the target. With `may_move` a movement leads there, and otherwise the
@@ -242,7 +251,16 @@ impl Model {
             return;
         }
 
-        let picture = self.compose(&options.clusters, &options.focus, size, run, &in_flight);
+        let compose = |previous| {
+            self.compose(previous, &options.clusters, &options.focus, size, run, &in_flight)
+        };
+        let mut picture = compose(self.pictures.arrangement.as_deref());
+        // After Undo, a store that was added never returns, so its card must not wait for it.
+        let is_replaying = self.runs.current.is_replaying();
+        if self.pictures.is_arrangement_of_other_run && !is_replaying && picture.has_vacant_place()
+        {
+            picture = compose(None);
+        }
         let mut drawing = Drawing::from_picture(&picture, self.lang);
         if options.is_scrubbing {
             // Reuse the controls: they are half the elements, and nobody clicks them while dragging
@@ -271,6 +289,12 @@ impl Model {
             narration: [self.guide.headline.clone(), self.guide.sentence.clone()],
         };
         self.pictures.show(drawing, is_animated, has_new_events);
+        // A replay hurries through moments that depend on the machine's speed. The rows that they
+        // need must not stay.
+        if !is_replaying {
+            self.pictures.arrangement.clone_from(&picture.arrangement);
+            self.pictures.is_arrangement_of_other_run = false;
+        }
         self.pictures.picture = Some(picture);
         self.pictures.source = Some(source);
     }
@@ -342,10 +366,12 @@ impl Model {
         }
     }
 
-    /// Lays out the scene for these clusters. `run` is the simulation at the shown moment, if there
-    /// is one. The Raft entries that are `in_flight` are left out of the logs until they arrive.
+    /// Lays out the scene for these clusters, continuing the `previous` arrangement. `run` is the
+    /// simulation at the shown moment, if there is one. The Raft entries that are `in_flight` are
+    /// left out of the logs until they arrive.
     fn compose(
         &self,
+        previous: Option<&Arrangement>,
         clusters: &[usize],
         focus: &PictureFocus,
         size: Size,
@@ -375,7 +401,7 @@ impl Model {
             PanelInput { cluster, view: self.cluster_view(cluster), detail, heading }
         };
         let panels: Vec<_> = clusters.iter().zip(&details).map(panel_input).collect();
-        compose(&panels, scene, focus, size)
+        recompose(previous, &panels, scene, focus, size)
     }
 
     /// The Raft logs and messages for the panel of each of these `clusters`, without the entries
@@ -408,8 +434,14 @@ impl Model {
             if fits_all { (0..count).collect() } else { self.shown_clusters()[..1].to_vec() };
         let no_entries_in_flight = &[];
         let run = self.run_at(self.frame.at);
-        let picture =
-            self.compose(&clusters, &PictureFocus::default(), size, run, no_entries_in_flight);
+        let picture = self.compose(
+            None,
+            &clusters,
+            &PictureFocus::default(),
+            size,
+            run,
+            no_entries_in_flight,
+        );
         Drawing::with_still_messages(&picture, self.lang)
     }
 
@@ -422,16 +454,28 @@ impl Model {
             // An enlarged Region needs no outline to be recognized as the subject.
             let enlarged = self.focus.scene.region().map(EntityRef::Region);
             let subject = self.focus.subject.filter(|subject| Some(*subject) != enlarged);
-            focus.selected = self.hovered.or(self.selected).or(subject);
+            focus.selected = self.selected.or(subject);
+            focus.hovered = self.hovered;
         }
         if is_lab {
             focus.filtered_regions = self.filter.shown_regions.clone();
+            focus.filter_query = self.filter.query();
         }
-        // In free play, the stores under the mouse keep their own cards, so that nothing moves.
-        if self.focus.step.is_none() {
-            focus.unmerged_stores = self.viewing.pinned_stores.clone().unwrap_or_default();
+        if let Some(step) = self.focus.step {
+            focus.look = staging::scene_from_looks(&step.step_in(self.runs.on_screen()).scenes);
         }
+        focus.headline_region = self.headline_region();
         PictureFocus { shows_all_regions: self.viewing.shows_all_regions, ..focus }
+    }
+
+    /// The Region that the headline is about, if the headline names it. For a Region outside the
+    /// scene, the guide offers a link instead.
+    fn headline_region(&self) -> Option<RegionId> {
+        let asked = self.guide.why?.asked;
+        let region = asked.question.subject(self.events_so_far(asked.cluster))?.region()?;
+        let mut numbers = self.guide.headline.split(|c: char| !c.is_ascii_digit());
+        let is_named = numbers.any(|number| number.parse() == Ok(region.0));
+        (is_named && self.link_to_subject(asked).is_none()).then_some(region)
     }
 
     /// The simulation at the shown moment. An earlier moment has one only after a replay.

@@ -13,7 +13,6 @@ use view::state::timeline::{Frame, MarkerKind};
 use super::clock::{Clock, PlayMode};
 use super::focus::Landmark;
 use super::session::Session;
-use super::viewing::ViewMsg;
 use super::{Msg, SeekTarget, StepUnit, TimeDirection};
 
 /// A cluster with more Regions than this is large: a new view in each frame would leave no time to
@@ -63,12 +62,12 @@ impl Playback {
     }
 
     /// Starts, prolongs or ends scrubbing (dragging the timeline) according to `msg`. Any other
-    /// input but a move of the mouse ends it. Returns whether scrubbing has just ended.
+    /// input ends it. Returns whether scrubbing has just ended.
     pub(super) fn track_scrubbing(&mut self, msg: &Msg) -> bool {
         let was_scrubbing = self.is_scrubbing();
         if let Msg::Frame(elapsed_ms) = msg {
             self.scrub_rest_ms -= elapsed_ms;
-        } else if !matches!(msg, Msg::View(ViewMsg::MouseOver(_))) {
+        } else {
             self.is_scrubbed = matches!(msg, Msg::Seek(SeekTarget::SliderPosition(_)));
             self.scrub_rest_ms = if self.is_scrubbed { SCRUB_REST_MS } else { 0.0 };
         }

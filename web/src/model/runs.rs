@@ -22,6 +22,7 @@ use super::panel_tabs::PanelTabs;
 use super::refresh::Derived;
 use super::session::{AfterReplay, Session, compared_clusters, is_begun};
 use super::side_texts::SideTexts;
+use super::viewing::ViewChoices;
 use super::{Effect, FilterAndZoom, Model, Notice, Update, journal};
 
 /// How many runs that were only viewed are kept; the oldest goes first. Own runs all stay.
@@ -401,6 +402,7 @@ impl Model {
         self.tour.has_left = false;
         self.exercise.answer_link = None;
         self.playback.forget_run(self.run().now());
+        self.pictures.forget_run();
 
         // The selection, the filter and the exercise survive a change to another branch.
         if !Rc::ptr_eq(&old_scenario, &self.runs.current.scenario) {
@@ -409,7 +411,8 @@ impl Model {
             self.side_panel.pinned_region = None;
             self.console.last_answer_start = None;
             self.filter = FilterAndZoom::default();
-            self.viewing.forget_cluster();
+            self.viewing = ViewChoices::default();
+            self.pictures.forget_arrangement();
             self.focus = Focus::default();
             self.exercise = ExerciseState::default();
             self.side_panel.tabs = PanelTabs::default();

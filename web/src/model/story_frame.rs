@@ -54,6 +54,7 @@ impl Model {
                 let page = self.share.page.clone();
                 let address = Address { page, query: query.into(), fragment: fragment.into() };
                 self.viewing.overrides = Default::default();
+                self.pictures.forget_arrangement();
                 self.overlays.menu = None;
                 self.side_panel.close_why();
                 return self.handle_address(AddressMsg::Open(address));

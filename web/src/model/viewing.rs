@@ -2,12 +2,11 @@
 //! They are only recorded here. The module `focus` applies them.
 
 use scenario::Scenario;
-use sim::{RegionId, StoreId};
+use sim::RegionId;
 use view::scene::{Layer, Scene, SceneOverrides, SceneSubject, ZoomLevel};
 
 use super::classroom::lesson::{LessonStage, lesson_steps};
 use super::focus::WhyTopic;
-use super::pictures::PictureAnimator;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ViewMsg {
@@ -19,8 +18,6 @@ pub(crate) enum ViewMsg {
     ToggleBoth,
     /// Show this cluster where only one fits.
     ShowCluster(usize),
-    /// The mouse has entered the scene, or has left it.
-    MouseOver(bool),
 }
 
 #[derive(Debug, Default)]
@@ -33,9 +30,6 @@ pub(crate) struct ViewChoices {
     pub(crate) single_cluster: usize,
     pub(super) shows_all_regions: bool,
     pub(super) why_topic: WhyTopic,
-    /// While the mouse is over the scene: the stores that had cards of their own when it entered.
-    /// They keep them, so that nothing moves away under the pointer.
-    pub(super) pinned_stores: Option<Vec<StoreId>>,
 }
 
 impl ViewChoices {
@@ -46,7 +40,6 @@ impl ViewChoices {
         msg: ViewMsg,
         scene: &Scene,
         close_up: impl FnOnce() -> Option<RegionId>,
-        pictures: &PictureAnimator,
     ) {
         // A visitor who chooses a zoom level wants to see the picture, which the monitoring covers.
         let is_zoom = matches!(msg, ViewMsg::OneRegion | ViewMsg::WholeCluster);
@@ -64,17 +57,7 @@ impl ViewChoices {
             }
             ViewMsg::ToggleBoth => self.wants_both = !self.wants_both,
             ViewMsg::ShowCluster(cluster) => self.single_cluster = cluster,
-            ViewMsg::MouseOver(true) => self.pinned_stores = Some(pictures.single_stores()),
-            ViewMsg::MouseOver(false) => self.pinned_stores = None,
         }
-    }
-
-    /// Drops the choices that were made for another scenario. The mouse stays over the scene.
-    pub(super) fn forget_cluster(&mut self) {
-        *self = ViewChoices {
-            pinned_stores: self.pinned_stores.as_ref().map(|_| Vec::new()),
-            ..ViewChoices::default()
-        };
     }
 
     /// Drops the visitor's zoom level, so that the steps and the events decide again.

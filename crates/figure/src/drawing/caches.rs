@@ -42,7 +42,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         let is_left_blank = is_about_lookups && column.is_dimmed;
         if column.is_running && !is_left_blank {
             draw_cache(pen, column, card);
-        } else if is_about_lookups && !column.is_running && !column.is_lost_zone {
+        } else if is_about_lookups && column.is_dark() && !column.is_lost_zone {
             draw_stopped_label(pen, column, card);
         }
     }

@@ -13,7 +13,7 @@ use view::Lang;
 use view::guide::health_text;
 use view::picture::{
     CacheEntry, CacheState, Column, FaultBadge, HiddenRegions, Panel, PdActivity, PdBelief,
-    PdEntryStatus, Picture, ReplicaState, Row, RowMember, ShownLookup, TableBlock,
+    PdEntryStatus, Picture, Presence, ReplicaState, Row, RowMember, ShownLookup, TableBlock,
 };
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement};
 use view::state::cluster_view::StatusInPd;
@@ -47,7 +47,8 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
         parts.push(format!("{label}: {amount}"));
     }
 
-    let stores: usize = panel.columns.iter().map(|column| column.stores.len()).sum();
+    let deployed = panel.columns.iter().filter(|column| column.presence == Presence::Deployed);
+    let stores: usize = deployed.map(|column| column.stores.len()).sum();
     let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
     let regions = shown + panel.hidden_regions.map_or(0, |hidden| hidden.regions);
     parts.push(text!(lang, "picture-summary", stores, regions));

@@ -6,7 +6,7 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::store::StoreStatus;
-use view::picture::{Column, Span};
+use view::picture::{Column, Presence, Span};
 use view::scene::SceneSubject;
 use view::state::cluster_view::StatusInPd;
 
@@ -38,6 +38,9 @@ pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
     for ((_, column, _), span) in
         pen.cards().zip(place_without_overlap(&preferred, available, 0.15 * em))
     {
+        if column.presence == Presence::Absent {
+            continue;
+        }
         // PD has the address of every store that it knows and has not made a Tombstone.
         let has_address = labels::can_return(column);
         let (paint, color) = if has_address {
@@ -80,7 +83,8 @@ impl StateLabel {
 pub(super) fn draw_states(pen: &mut Pen<'_>, available: Span) {
     let labels = state_labels(pen);
     // A card without a status has stores in different states, so not all of them are Up.
-    if labels.is_empty() && pen.panel.columns.iter().all(|column| column.pd_status.is_some()) {
+    let mut present = pen.panel.columns.iter().filter(|column| column.presence != Presence::Absent);
+    if labels.is_empty() && present.all(|column| column.pd_status.is_some()) {
         let center = (available.middle(), pen.layout.pd.middle());
         let text = pen.lang.text("picture-all-up");
         pen.draw_text(("all-up", 0, 0), text, center, Font::small(Color::Soft));

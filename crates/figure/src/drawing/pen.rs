@@ -130,7 +130,7 @@ impl<'a> Pen<'a> {
 
     /// `color`, or a light color if the column's card is dark because its store is stopped.
     pub(super) fn color_on_card(&self, column: usize, color: Color) -> Color {
-        if self.panel.columns[column].is_running { color } else { Color::OnDark }
+        if self.panel.columns[column].is_dark() { Color::OnDark } else { color }
     }
 
     /// Adds an opaque item, and returns it so that the caller can adjust its opacity or exit.

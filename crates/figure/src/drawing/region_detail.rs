@@ -86,9 +86,9 @@ fn shows_logs(pen: &Pen<'_>) -> bool {
         && (!pen.is_contrast() || pen.layout.body.height > 7.0 * pen.em || has_remarks(pen))
 }
 
-/// The width of the narrowest running card that the Region uses, but at most 9 ems.
+/// The width of the narrowest card that can show a replica, but at most 9 ems.
 fn narrowest_card_width(pen: &Pen<'_>) -> f64 {
-    let used = pen.cards().filter(|(_, column, _)| column.is_running && !column.is_bystander);
+    let used = pen.cards().filter(|(_, column, _)| !column.is_lost_zone);
     used.map(|(.., card)| card.width).fold(9.0 * pen.em, f64::min)
 }
 
@@ -417,8 +417,18 @@ fn draw_lost_writes(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayou
     let Some(member) = lost_writes_member(pen, detail, body) else { return };
     let em = pen.em;
     let (_, pitch) = stack_size(pen, body);
-    // Draw as many blocks as fit below one line of text.
-    let count = detail.lost_writes.min(((body.logs.height - 1.4 * em) / pitch) as u64);
+    let card = pen.layout.cards[member.column];
+    let font = Font::small(Color::Warn).bold();
+
+    // A narrow card has the text in two lines, if that leaves room for a block.
+    let max_lines = if body.logs.height >= 2.4 * em + pitch { 2 } else { 1 };
+    let wordings = labels::lost_writes(detail.lost_writes, pen.lang);
+    let fitting = wordings.iter().find_map(|text| pen.wrapped(text, font, card.width, max_lines));
+    let lines = fitting.unwrap_or_default();
+
+    // Draw as many blocks as fit below the text.
+    let text_height = (lines.len() as f64 + 0.4) * em;
+    let count = detail.lost_writes.min(((body.logs.height - text_height) / pitch) as u64);
     let overhang = 0.3 * em;
     for level in 0..count {
         let area = block_area(pen, member, body, level, pitch);
@@ -428,11 +438,11 @@ fn draw_lost_writes(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayou
         pen.draw_line(("lost", level, 1), from, to, Paint::outline(Color::Warn, Stroke::Thick));
     }
 
-    let card = pen.layout.cards[member.column];
-    let above_stack = (card.middle(), body.logs.bottom() - count as f64 * pitch - 0.75 * em);
-    let wordings = labels::lost_writes(detail.lost_writes, pen.lang);
-    let font = Font::small(Color::Warn).bold();
-    pen.draw_first_fitting(("lost-count", 0, 0), &wordings, above_stack, font, card.width);
+    let last_y = body.logs.bottom() - count as f64 * pitch - 0.75 * em;
+    for (index, line) in lines.iter().enumerate() {
+        let y = last_y - (lines.len() - 1 - index) as f64 * em;
+        pen.draw_text(("lost-count", index as u64, 0), line, (card.middle(), y), font);
+    }
 }
 
 /// The area of the block at `level` of a member's stack, counted from the bottom.

@@ -97,8 +97,8 @@ pub(super) fn draw(
 
 /// The paint of a replica's symbol, and the factor by which its state shrinks the symbol.
 fn symbol_style(pen: &Pen<'_>, member: &RowMember, color: Color, stroke: Stroke) -> (Paint, f64) {
-    let is_running = pen.panel.columns[member.column].is_running;
-    let card_color = if is_running { Color::Card } else { Color::Dark };
+    let is_dark = pen.panel.columns[member.column].is_dark();
+    let card_color = if is_dark { Color::Dark } else { Color::Card };
     match member.state {
         ReplicaState::Leader | ReplicaState::StrandedLeader | ReplicaState::ForceLeader => {
             (Paint::fill(color), 0.95)

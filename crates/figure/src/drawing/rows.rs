@@ -16,7 +16,7 @@ use view::scene::{Layer, SceneSubject};
 use view::state::links::LinkFault;
 
 use super::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke};
-use super::pen::{Font, MIN_CONTROL_PX, Pen, straight_curve};
+use super::pen::{Font, ItemName, MIN_CONTROL_PX, Pen, straight_curve};
 use super::replica_symbols::{self, DIMMED_OPACITY};
 use super::row_labels::{RowLabels, draw_table_status};
 use super::{labels, leader_share};
@@ -94,7 +94,7 @@ fn block_height(block: &TableBlock, row_height: f64, text_lines: f64) -> f64 {
     // Regions that belong to no table has only a name.
     let needed_lines = match block.caption {
         Some(_) => f64::min(text_lines, 2.0),
-        None if block.tables.is_empty() => 1.0,
+        None if block.tables.is_empty() && !block.is_vacant => 1.0,
         None => text_lines,
     };
     (block.rows.len() as f64 * row_height).max(needed_lines * PanelLayout::LINE_HEIGHT)
@@ -113,9 +113,12 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let mut used_labels = Vec::new();
     let blocks = panel.blocks.iter().zip(bands);
     for (block_index, (block, (block_band, row_bands))) in blocks.enumerate() {
-        draw_table_status(pen, block_index, block, block_band, row_labels.width);
-        for (row, band) in block.rows.iter().zip(row_bands) {
+        if !block.is_vacant {
+            draw_table_status(pen, block_index, block, block_band, row_labels.width);
+        }
+        for (row_index, (row, band)) in block.rows.iter().zip(row_bands).enumerate() {
             if row.regions.is_empty() {
+                draw_vacant_row(pen, ("vacant-row", block_index as u64, row_index as u64), band);
                 continue;
             }
             let is_dimmed = has_notable_row && row.is_quiet;
@@ -128,12 +131,19 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
             }
         }
     }
-    draw_legend(pen, &used_labels);
+    draw_legend(pen, &mut used_labels);
     leader_share::draw_legend(pen);
     draw_role_legend(pen, &used_labels);
 }
 
-/// Explains the ordinary roles that got no label within the cards. The legend is at the right end
+/// Draws a faint line across the cards, for a row that only keeps its place.
+fn draw_vacant_row(pen: &mut Pen<'_>, name: ItemName, band: Band) {
+    let left = (pen.column_x(0), band.middle());
+    let right = (pen.column_x(pen.layout.cards.len() - 1), band.middle());
+    pen.draw_line(name, left, right, Paint::outline(Color::Dim, Stroke::Dashed)).opacity = 0.3;
+}
+
+/// Explains the symbols that got no label within the cards. The legend is at the right end
 /// of the gap below PD's bar, and gives way to any other text there.
 fn draw_role_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
     let Pen { em, layout, panel, picture, .. } = *pen;
@@ -144,7 +154,9 @@ fn draw_role_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
 
     let rows = panel.blocks.iter().flat_map(|block| &block.rows);
     let mut members: Vec<&RowMember> = rows.flat_map(|row| &row.members).collect();
-    members.retain(|member| is_ordinary(member) && !leader_share::leads_some(member));
+    members.retain(|member| {
+        panel.columns[member.column].is_running && !leader_share::leads_some(member)
+    });
     members.stable_sort_by_key(|member| member.state);
     let mut entries: Vec<(&RowMember, String)> = Vec::new();
     for member in members {
@@ -176,7 +188,7 @@ fn draw_role_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
 
 /// Explains one unusual symbol below the cards, if they were too narrow for its label. It takes the
 /// place of the number of hidden Regions: the footer's right end, or else the gutter's bottom.
-fn draw_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
+fn draw_legend(pen: &mut Pen<'_>, used_labels: &mut Vec<String>) {
     let Pen { em, layout, panel, .. } = *pen;
     let has_footer = layout.footer.height > 0.0;
     // The gutter's bottom also has the release, if the panel has a heading.
@@ -205,6 +217,7 @@ fn draw_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
     let Some(text) = pen.first_fitting(&wordings, font, max_width) else { return };
     let center = (right - pen.text_width(text, font) - 1.1 * em, y);
     pen.draw_text(("legend", 0, 0), text, (right, y), font);
+    used_labels.push(label_kind(&wordings));
     // No Region has the ID 0, so the symbol's keys are its own.
     replica_symbols::draw(pen, 0, member, center, 0.5 * em, 1.0);
 }

@@ -9,7 +9,9 @@
 use sim::store::Engine;
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Span};
+use view::picture::{
+    Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Presence, Span,
+};
 use view::scene::Layer;
 use view::state::cluster_view::SpaceState;
 use view::state::flags::StoreFault;
@@ -30,6 +32,10 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     }
 
     for (index, column, card) in pen.cards() {
+        if column.presence != Presence::Deployed {
+            draw_faint_place(pen, column, card, is_in_stopped_zone[index]);
+            continue;
+        }
         draw_card(pen, column, card, is_in_stopped_zone[index]);
         if column.is_lost_zone {
             draw_lost_zone(pen, column, card);
@@ -70,7 +76,8 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
         layout.body.top - padding.min(0.3 * em)
     };
     let area = Area::new(span, Band { top, height: layout.zones.bottom() - top });
-    let is_stopped = columns.iter().all(|column| !column.is_running);
+    let is_stopped =
+        columns.iter().any(Column::is_dark) && columns.iter().all(|column| !column.is_running);
     let (background, text_color) = if is_stopped {
         (Paint::stopped(), Color::OnDark)
     } else {
@@ -127,6 +134,32 @@ fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone:
     };
     let area = Area::new(card, pen.layout.card_band());
     pen.draw_rect(("card", card_id(column), 0), Depth::Card, area, BOX_ROUNDING, paint);
+}
+
+/// Draws the outline of a card that has no machine behind it, and so no switch. A destroyed node
+/// keeps its name, which PD's lists and the logs may still mention.
+fn draw_faint_place(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone: bool) {
+    let Pen { em, layout, lang, .. } = *pen;
+    let area = Area::new(card, layout.card_band());
+    let paint = Paint::outline(Color::Dim, Stroke::Dashed);
+    pen.draw_rect(("card", card_id(column), 0), Depth::Card, area, BOX_ROUNDING, paint).opacity =
+        0.6;
+    if column.presence == Presence::Absent {
+        return;
+    }
+
+    let font = Font::small(if is_in_stopped_zone { Color::OnDark } else { Color::Soft });
+    let name = if column.is_lost_zone { column.zone.clone() } else { column.name() };
+    let lines = [
+        (("name", card_id(column), 0), vec![name, column.id_label()]),
+        (("removed", card_id(column), 0), vec![lang.text("picture-removed").to_owned()]),
+    ];
+    let mut y = layout.names.bottom() - 1.75 * em;
+    for (item, wordings) in lines {
+        pen.draw_first_fitting(item, &wordings, (card.middle(), y), font, card.width - 0.1 * em);
+        y += 1.05 * em;
+    }
+    add_store_button(pen, column, Area::new(card, layout.names));
 }
 
 /// Draws the name of a lost zone into its card, and one switch for all its stores.
@@ -439,8 +472,9 @@ fn draw_undrawn_replicas(pen: &mut Pen<'_>, column_index: usize, card: Span) {
         && members.all(|member| member.column != column_index)
         && layout.counts.height == 0.0;
     let is_free_play = !pen.picture.scene.is_authored && !pen.picture.is_from_files;
-    if !looks_empty || !is_free_play || column.engine != Some(Engine::TiKv) || column.replicas == 0
-    {
+    // On a shared card, `replicas` counts a Region once for each of its stores.
+    let is_one_tikv = column.engine == Some(Engine::TiKv) && column.stores.len() == 1;
+    if !looks_empty || !is_free_play || !is_one_tikv || column.replicas == 0 {
         return;
     }
 
@@ -475,7 +509,9 @@ fn draw_counts(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     let font = Font::small(text_color(pen, column_index));
     let shows_units = layout.cards.iter().all(|card| card.width > 6.2 * em);
     // The headings are drawn once, with the first card that has numbers. A lost zone has none.
-    let is_first_card = pen.panel.columns[..column_index].iter().all(|column| column.is_lost_zone);
+    let is_first_card = pen.panel.columns[..column_index]
+        .iter()
+        .all(|column| column.is_lost_zone || column.presence != Presence::Deployed);
     for (line, (number, with_unit, heading_key)) in (0_u64..).zip(lines) {
         let y = layout.counts.middle() + (line as f64 - 0.5) * PanelLayout::LINE_HEIGHT * em;
         let bare = number.to_string();

@@ -13,7 +13,7 @@ use tool_output::log::{LOOKUP_ERROR, LOOKUP_WARNING, Level};
 use super::Column;
 use super::columns::running_store_column;
 use crate::ClusterView;
-use crate::scene::{Layer, Scene, SceneSubject};
+use crate::scene::{Scene, SceneSubject};
 use crate::state::cluster_view::{
     ConnectionState, FailedLookups, LookupState, ResolverTarget, StatusInPd, StoreView,
 };
@@ -183,10 +183,6 @@ impl ShownLookup {
         columns: &[Column],
         scene: &Scene,
     ) -> Option<ShownLookup> {
-        // A close-up of one Region draws no lookup.
-        if scene.region().is_some() || !scene.layers.has(Layer::Caches) {
-            return None;
-        }
         if let Some(failed) = most_relevant_failure(view, columns, scene) {
             return ShownLookup::from_failure(failed, view, columns, scene);
         }

@@ -1,37 +1,21 @@
-//! The columns of a panel. Each is drawn as a *card* for one store. If the width is short, or the
-//! stores do not matter to the scene, several stores are *merged* into one card.
+//! The columns of a panel: the state that each *card* of the arrangement shows for one cluster. A
+//! card stands for one store, or for several that share it.
 //!
-//! A *close-up* shows a single Region. A *bystander* is a store that is neither selected, nor named
-//! by the scene, nor has a replica of that Region; the other stores are *subjects*. A *lost zone*
-//! has several stores, all stopped. A card is *dimmed* if the scene names only other stores. Widths
-//! are in *ems*, multiples of the font size.
+//! A *close-up* shows a single Region. A *lost zone* has several stores, all stopped. A card is
+//! *dimmed* if the scene names only other stores. Widths are in *ems*, multiples of the font size.
 
 use commands::words::List;
 use sim::StoreId;
-use sim::sorted::StableSort;
+use sim::sorted::{SortedMap, StableSort};
 use sim::store::Engine;
 
+use super::arrangement::Card;
 use super::badges::{self, FaultBadge, StoreFaults};
 use super::beliefs::outdated_beliefs;
-use super::{CacheEntry, Grid, PdBelief, PictureFocus, ReplicaState, Size};
+use super::{CacheEntry, PdBelief, ReplicaState};
+use crate::ClusterView;
 use crate::scene::{Scene, SceneSubject};
 use crate::state::cluster_view::{PlanProgress, SpaceState, StatusInPd, StoreView};
-use crate::{ClusterView, EntityRef};
-
-/// More cards than this are hard to tell apart, however wide the picture is.
-const MAX_CARDS: usize = 16;
-
-/// The most cards for which the text shrinks, in a close-up and in a view of the whole cluster.
-const MAX_SIZED_CARDS_CLOSE_UP: usize = 8;
-const MAX_SIZED_CARDS: usize = MAX_CARDS - 4;
-
-/// The comfortable widths, in ems: of a card in a close-up, of any other card, and of the gutter.
-const CLOSE_UP_CARD_WIDTH: f64 = 5.6;
-const CARD_WIDTH: f64 = 3.9;
-const GUTTER_WIDTH: f64 = 9.0;
-
-/// The gap that is reserved beside each card, in ems.
-const CARD_GAP: f64 = 0.3;
 
 /// Unsafe recovery has waited unusually long for a report after this many milliseconds: stores
 /// report with their heartbeats, every ten seconds.
@@ -44,10 +28,11 @@ pub struct Column {
     pub stores: Vec<StoreId>,
     /// Their engine, if they have the same.
     pub engine: Option<Engine>,
-    /// The host of its only store, if the scene's commands use that name.
+    /// The host of its only store, if the picture names stores by their hosts.
     pub host: Option<String>,
     /// Their zone; empty if they have none, or several.
     pub zone: String,
+    pub presence: Presence,
     /// Whether they run. Running and stopped stores never share a card.
     pub is_running: bool,
     /// Whether the card is a whole zone of stopped stores.
@@ -71,15 +56,53 @@ pub struct Column {
     pub cache: Vec<CacheEntry>,
     /// Whether the scene is about other stores.
     pub is_dimmed: bool,
-    /// Whether this is a close-up, and all its stores are bystanders.
-    pub is_bystander: bool,
     pub replicas: usize,
     pub leaders: usize,
 }
 
+/// Whether a card has a machine behind it. Without one, it is a faint place without a switch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Presence {
+    Deployed,
+    /// TiUP has pruned or destroyed its nodes.
+    Destroyed,
+    /// Its stores exist only in another panel, or at a later moment.
+    Absent,
+}
+
 impl Column {
-    /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several. If commands name the
-    /// store by its host, this is the host: `tikv-5`. The store's ID follows unless the host ends
+    /// The column of a card whose stores are absent.
+    pub(super) fn from_card(card: &Card, scene: &Scene) -> Column {
+        let is_named = card.stores.iter().any(|id| scene.stores.contains(id));
+        Column {
+            stores: card.stores.clone(),
+            engine: card.engine,
+            host: card.host.clone(),
+            zone: card.zone.clone(),
+            presence: Presence::Absent,
+            is_running: false,
+            is_lost_zone: card.is_lost_zone,
+            pd_status: None,
+            disk_space: SpaceState::Enough,
+            disk_percent: 0,
+            badges: Vec::new(),
+            partition: 0,
+            pd_belief: None,
+            is_report_overdue: false,
+            cache: Vec::new(),
+            is_dimmed: !scene.stores.is_empty() && !is_named,
+            replicas: 0,
+            leaders: 0,
+        }
+    }
+
+    /// Whether the card is dark, because its machines exist and do not run.
+    pub fn is_dark(&self) -> bool {
+        self.presence == Presence::Deployed && !self.is_running
+    }
+
+    /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several. If the picture names
+    /// stores by their hosts, this is the host: `tikv-5`. The store's ID follows unless the host ends
     /// with it: `tikv-6 (2001)`.
     pub fn name(&self) -> String {
         if let Some(host) = &self.host {
@@ -115,7 +138,7 @@ impl Column {
         match scene.subject {
             _ if self.is_lost_zone => 2.7,
             // This card has to hold the entries of an address cache.
-            SceneSubject::Lookups if self.is_running && !self.is_dimmed => 4.2,
+            SceneSubject::Lookups if !self.is_dimmed => 4.2,
             // This card has to hold half of a host's name, such as "tiflash-".
             _ if self.host.is_some() => 3.1,
             SceneSubject::Tables(_)
@@ -125,20 +148,10 @@ impl Column {
         }
     }
 
-    /// The card's share of the spare width, once each card has its minimum. An ordinary card weighs
-    /// 1, and cards that matter less to the scene weigh less.
-    pub(super) fn weight(&self, scene: &Scene) -> f64 {
-        match scene.subject {
-            _ if self.is_lost_zone => 0.45,
-            SceneSubject::Lookups if self.is_dimmed || !self.is_running => 0.35,
-            _ if scene.is_authored && self.is_bystander => 0.25,
-            _ if scene.region().is_some() && self.is_dimmed => 0.6,
-            SceneSubject::States if self.is_dimmed => 0.6,
-            SceneSubject::Tables(_)
-            | SceneSubject::States
-            | SceneSubject::Routes
-            | SceneSubject::Lookups => 1.0,
-        }
+    /// Whether the card is narrower than the others: it is a folded zone, or has no address cache
+    /// to show in a scene about lookups.
+    pub(super) fn is_narrow(&self, scene: &Scene) -> bool {
+        self.is_lost_zone || scene.subject == SceneSubject::Lookups && self.is_dimmed
     }
 }
 
@@ -149,68 +162,14 @@ pub(super) struct PanelColumns {
     pub(super) column_of_store: Vec<usize>,
 }
 
-/// How far stores are merged into shared cards. Each level includes those before it.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum MergeLevel {
-    None,
-    /// A zone whose stores are all stopped is one card.
-    LostZones,
-    /// Bystanders of one zone share a card if they are in the same state.
-    AlikeBystanders,
-    /// Bystanders of one zone share a card if they all run, or none does.
-    BystandersByZone,
-    /// The same across zones.
-    AllBystanders,
-    /// Subjects of one zone share a card too, if they are in the same state.
-    AlikeSubjects,
-    /// One card for each engine, and one for the stopped stores.
-    Engines,
-}
-
-/// Chooses the grid, and each cluster's cards. The text first shrinks as far as `size` allows, and
-/// then stores are merged until they fit.
-pub(super) fn fit_columns(
-    views: &[&ClusterView],
-    scene: &Scene,
-    focus: &PictureFocus,
-    size: Size,
-) -> (Grid, Vec<PanelColumns>) {
-    let is_side_by_side = views.len() > 1;
-    let mergers: Vec<ColumnMerger<'_>> =
-        views.iter().map(|view| ColumnMerger::new(view, scene, focus, is_side_by_side)).collect();
-
-    // A comparison or a close-up that names its stores needs no card for each of the others.
-    let min_level = if (is_side_by_side || scene.region().is_some()) && !scene.stores.is_empty() {
-        MergeLevel::AlikeBystanders
-    } else {
-        MergeLevel::None
-    };
-
-    // Size the text for the panel with the most cards, before any are merged for lack of room.
-    let card_count =
-        mergers.iter().map(|merger| merger.group_stores(min_level).len()).max().unwrap_or(1);
-    // A close-up shows no tables' names, so it asks for no gutter (the margin left of the cards).
-    let wanted_ems = match scene.region() {
-        Some(_) => CLOSE_UP_CARD_WIDTH * card_count.min(MAX_SIZED_CARDS_CLOSE_UP) as f64,
-        None => GUTTER_WIDTH + CARD_WIDTH * card_count.min(MAX_SIZED_CARDS) as f64,
-    };
-    let grid = Grid::new(size, views.len(), wanted_ems);
-
-    let width = grid.room_for_cards(scene);
-    (grid, mergers.iter().map(|merger| merger.merge_to_fit(width, min_level)).collect())
-}
-
-/// Decides which stores of a cluster share a card. Its lists are by store index in the matrix.
-struct ColumnMerger<'a> {
-    view: &'a ClusterView,
+/// The facts about one cluster's stores. Its lists are by store index in the matrix.
+pub(super) struct PanelStores<'a> {
+    pub(super) view: &'a ClusterView,
+    pub(super) faults: Vec<StoreFaults>,
     scene: &'a Scene,
-    faults: Vec<StoreFaults>,
+    indexes: SortedMap<StoreId, usize>,
     pd_beliefs: Vec<Option<PdBelief>>,
-    /// Whether each store is a subject, and not a bystander.
-    is_subject: Vec<bool>,
     counts: Vec<PeerCounts>,
-    /// The zones whose stores are all stopped, each with the level from which it is one card.
-    lost_zones: Vec<(&'a str, MergeLevel)>,
 }
 
 /// The numbers of members and leaders on one store.
@@ -220,63 +179,9 @@ struct PeerCounts {
     leaders: usize,
 }
 
-/// Whether the user has selected a store, or points among its neighbors, so that it keeps its card.
-fn is_pinned(store: &StoreView, focus: &PictureFocus) -> bool {
-    focus.selected.and_then(EntityRef::store) == Some(store.id)
-        || focus.unmerged_stores.contains(&store.id)
-}
-
-/// The zones whose stores are all stopped, each with the merge level from which it is one card.
-fn lost_zones<'a>(
-    stores: &'a [StoreView],
-    scene: &Scene,
-    focus: &PictureFocus,
-    is_side_by_side: bool,
-) -> Vec<(&'a str, MergeLevel)> {
-    let mut lost_zones = Vec::new();
-    for zone in stores.chunk_by(|a, b| a.zone == b.zone) {
-        if zone.len() < 2 || zone[0].zone.is_empty() || !zone.iter().all(StoreView::is_stopped) {
-            continue;
-        }
-
-        let is_named = zone.iter().any(|store| scene.stores.contains(&store.id));
-        let is_removed = zone.iter().all(StoreView::is_gone) && !is_named;
-        let is_needed = zone.iter().any(|store| is_pinned(store, focus))
-            || scene.subject == SceneSubject::States && is_named;
-        let level = if is_needed {
-            // The user or the scene points at these very stores, so merge them late.
-            MergeLevel::BystandersByZone
-        } else if is_side_by_side || is_removed {
-            // A comparison needs its width for what differs, and a removed zone no longer matters.
-            MergeLevel::None
-        } else if scene.region().is_some() {
-            // A close-up shows each store going dark, as long as there is room.
-            MergeLevel::BystandersByZone
-        } else {
-            MergeLevel::LostZones
-        };
-        lost_zones.push((zone[0].zone.as_str(), level));
-    }
-    lost_zones
-}
-
-impl<'a> ColumnMerger<'a> {
-    /// Collects the facts about each store that are the same at every merge level.
-    fn new(
-        view: &'a ClusterView,
-        scene: &'a Scene,
-        focus: &PictureFocus,
-        is_side_by_side: bool,
-    ) -> Self {
+impl<'a> PanelStores<'a> {
+    pub(super) fn new(view: &'a ClusterView, scene: &'a Scene) -> Self {
         let matrix = &view.matrix;
-        let close_up_row = scene.region().and_then(|region| matrix.row(region));
-        let is_subject = |(index, store): (usize, &StoreView)| {
-            is_pinned(store, focus)
-                || scene.stores.contains(&store.id)
-                || scene.uses_host(store)
-                || close_up_row.is_some_and(|row| row.occupied_cells.contains(&index))
-        };
-
         let mut counts = vec![PeerCounts::default(); matrix.stores.len()];
         for (index, state) in
             matrix.rows.iter().flat_map(|row| ReplicaState::all_in_row(row, matrix))
@@ -286,151 +191,73 @@ impl<'a> ColumnMerger<'a> {
             counts[index].leaders += usize::from(state == ReplicaState::Leader);
         }
 
-        ColumnMerger {
+        let mut indexes = SortedMap::new();
+        indexes.extend(matrix.stores.iter().enumerate().map(|(index, store)| (store.id, index)));
+        PanelStores {
             view,
-            counts,
-            scene,
             faults: badges::store_faults(view, scene),
+            scene,
+            indexes,
             pd_beliefs: outdated_beliefs(matrix, scene),
-            is_subject: matrix.stores.iter().enumerate().map(is_subject).collect(),
-            lost_zones: lost_zones(&matrix.stores, scene, focus, is_side_by_side),
+            counts,
         }
     }
 
-    /// The cards of the lowest merge level, from `min_level` on, that fit into `max_width` ems. If
-    /// none fits, the highest level is used anyway.
-    fn merge_to_fit(&self, max_width: f64, min_level: MergeLevel) -> PanelColumns {
-        let levels = [
-            MergeLevel::None,
-            MergeLevel::LostZones,
-            MergeLevel::AlikeBystanders,
-            MergeLevel::BystandersByZone,
-            MergeLevel::AllBystanders,
-            MergeLevel::AlikeSubjects,
-        ];
-        for level in levels.into_iter().filter(|level| *level >= min_level) {
-            let cards = self.group_stores(level);
-            if cards.len() > MAX_CARDS {
-                continue;
-            }
-            let columns = self.build_columns(&cards, level);
-            let width: f64 =
-                columns.list.iter().map(|column| column.min_width(self.scene) + CARD_GAP).sum();
-            if width <= max_width {
-                return columns;
-            }
-        }
-        self.build_columns(&self.group_stores(MergeLevel::Engines), MergeLevel::Engines)
+    pub(super) fn index_of(&self, id: StoreId) -> Option<usize> {
+        self.indexes.get(&id).copied()
     }
 
-    /// Whether the store belongs to a lost zone that is drawn as one card at this level. The
-    /// highest level ignores zones, and puts all stopped stores on one card.
-    fn is_in_lost_zone(&self, store: &StoreView, level: MergeLevel) -> bool {
-        let is_merged =
-            |(zone, from_level): &(&str, MergeLevel)| *zone == store.zone && level >= *from_level;
-        level < MergeLevel::Engines && self.lost_zones.iter().any(is_merged)
+    pub(super) fn store(&self, id: StoreId) -> Option<&'a StoreView> {
+        self.index_of(id).map(|index| &self.view.matrix.stores[index])
     }
 
-    /// The store indexes of each card at a merge level.
-    fn group_stores(&self, level: MergeLevel) -> Vec<Vec<usize>> {
-        let mut cards: Vec<Vec<usize>> = Vec::new();
-        for index in 0..self.view.matrix.stores.len() {
-            // Try only the last cards, or a thousand stores would be compared with each other.
-            // A level with more cards than this is rejected anyway.
-            let first_candidate = cards.len().saturating_sub(MAX_CARDS + 1);
-            match cards[first_candidate..]
-                .iter_mut()
-                .find(|card| self.can_share_card(card[0], index, level))
-            {
-                Some(card) => card.push(index),
-                None => cards.push(vec![index]),
-            }
-        }
-        cards
-    }
-
-    /// Whether the stores with these two indexes share a card at a merge level.
-    fn can_share_card(&self, first: usize, second: usize, level: MergeLevel) -> bool {
-        let stores = &self.view.matrix.stores;
-        let (a, b) = (&stores[first], &stores[second]);
-        // The card of a lost zone has all stores of that zone, and no others.
-        if self.is_in_lost_zone(a, level) || self.is_in_lost_zone(b, level) {
-            return a.zone == b.zone;
-        }
-        // Running and stopped stores never share a card.
-        if a.process != b.process {
-            return false;
-        }
-
-        // Stores are alike if their cards would look the same, apart from the IDs.
-        let badge_kinds =
-            |index: usize| self.faults[index].badges.iter().map(std::mem::discriminant);
-        let is_alike = a.zone == b.zone
-            && (a.engine, a.pd_status) == (b.engine, b.pd_status)
-            && self.faults[first].partition == self.faults[second].partition
-            && badge_kinds(first).eq(badge_kinds(second));
-        let are_bystanders = !self.is_subject[first] && !self.is_subject[second];
-        let are_subjects = self.is_subject[first] && self.is_subject[second];
-        match level {
-            MergeLevel::None | MergeLevel::LostZones => false,
-            MergeLevel::AlikeBystanders => are_bystanders && is_alike,
-            MergeLevel::BystandersByZone => are_bystanders && a.zone == b.zone,
-            MergeLevel::AllBystanders => are_bystanders,
-            MergeLevel::AlikeSubjects => are_bystanders || are_subjects && is_alike,
-            MergeLevel::Engines => a.is_stopped() || a.engine == b.engine,
-        }
-    }
-
-    /// Builds a column for each card, which is given as a list of store indexes.
-    fn build_columns(&self, cards: &[Vec<usize>], level: MergeLevel) -> PanelColumns {
+    /// A column for each card. The cards have to include every store of this cluster.
+    pub(super) fn columns(&self, cards: &[Card]) -> PanelColumns {
+        let mut list = Vec::new();
         let mut column_of_store = vec![0; self.view.matrix.stores.len()];
         for (column, card) in cards.iter().enumerate() {
-            for store_index in card {
-                column_of_store[*store_index] = column;
+            let indexes: Vec<usize> =
+                card.stores.iter().filter_map(|id| self.index_of(*id)).collect();
+            for index in &indexes {
+                column_of_store[*index] = column;
             }
+            list.push(self.column(card, &indexes));
         }
-        PanelColumns {
-            list: cards.iter().map(|card| self.build_column(card, level)).collect(),
-            column_of_store,
-        }
+        PanelColumns { list, column_of_store }
     }
 
-    /// Summarizes the stores with the indexes in `card` as one column. Where they disagree, the
-    /// column has no engine, zone or status in PD, and counts as part of the largest partition (0).
-    fn build_column(&self, card: &[usize], level: MergeLevel) -> Column {
+    /// Summarizes a card's stores, which have these `indexes`. Where they disagree, the column has
+    /// no status in PD, and counts as part of the largest partition (0).
+    fn column(&self, card: &Card, indexes: &[usize]) -> Column {
+        let absent = Column::from_card(card, self.scene);
+        if indexes.is_empty() {
+            return absent;
+        }
+
         let view = self.view;
         let stores: Vec<&StoreView> =
-            card.iter().map(|&index| &view.matrix.stores[index]).collect();
-        let ids: Vec<StoreId> = stores.iter().map(|store| store.id).collect();
+            indexes.iter().map(|&index| &view.matrix.stores[index]).collect();
         let pd_status = common_value(stores.iter().map(|store| store.pd_status));
-
         let disk_space = stores.iter().map(|store| store.live_disk_space()).max();
-        let disk_percent = card.iter().map(|&index| view.matrix.disk_percent[index]).max();
-        let named_stores = &self.scene.stores;
-        let has_host = stores.len() == 1 && self.scene.uses_host(stores[0]);
+        let disk_percent = indexes.iter().map(|&index| view.matrix.disk_percent[index]).max();
+        let is_destroyed = stores.iter().all(|store| store.is_destroyed);
         Column {
-            host: has_host.then(|| stores[0].host().to_owned()),
-            engine: common_value(stores.iter().map(|store| store.engine)),
-            zone: common_value(stores.iter().map(|store| &store.zone)).cloned().unwrap_or_default(),
+            presence: if is_destroyed { Presence::Destroyed } else { Presence::Deployed },
             // Running and stopped stores never share a card, so the first store stands for all.
             is_running: !stores[0].is_stopped(),
-            is_lost_zone: self.is_in_lost_zone(stores[0], level),
             pd_status,
             // The card shows the fullest of its disks.
             disk_space: disk_space.unwrap_or(SpaceState::Enough),
             disk_percent: disk_percent.unwrap_or(0),
-            badges: self.card_badges(card, &stores, pd_status),
-            partition: common_value(card.iter().map(|&index| self.faults[index].partition))
+            badges: self.card_badges(indexes, &stores, pd_status),
+            partition: common_value(indexes.iter().map(|&index| self.faults[index].partition))
                 .unwrap_or(0),
-            pd_belief: card.iter().find_map(|&index| self.pd_beliefs[index]),
-            is_report_overdue: is_report_overdue(view, &ids),
-            cache: CacheEntry::for_stores(view, &ids),
-            is_dimmed: !named_stores.is_empty() && !ids.iter().any(|id| named_stores.contains(id)),
-            is_bystander: self.scene.region().is_some()
-                && !card.iter().any(|&index| self.is_subject[index]),
-            replicas: card.iter().map(|&index| self.counts[index].members).sum(),
-            leaders: card.iter().map(|&index| self.counts[index].leaders).sum(),
-            stores: ids,
+            pd_belief: indexes.iter().find_map(|&index| self.pd_beliefs[index]),
+            is_report_overdue: is_report_overdue(view, &card.stores),
+            cache: CacheEntry::for_stores(view, &card.stores),
+            replicas: indexes.iter().map(|&index| self.counts[index].members).sum(),
+            leaders: indexes.iter().map(|&index| self.counts[index].leaders).sum(),
+            ..absent
         }
     }
 
@@ -478,7 +305,7 @@ fn is_report_overdue(view: &ClusterView, stores: &[StoreId]) -> bool {
 }
 
 /// The value that all items have, if they agree.
-fn common_value<T: PartialEq>(mut items: impl Iterator<Item = T>) -> Option<T> {
+pub(super) fn common_value<T: PartialEq>(mut items: impl Iterator<Item = T>) -> Option<T> {
     let first = items.next()?;
     items.all(|item| item == first).then_some(first)
 }

@@ -5,9 +5,10 @@
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 
+use super::layout::OptionalBands;
 use super::{
-    Column, FaultBadge, Grid, Panel, PanelLayout, PdBelief, Picture, RegionHealth, ReplicaState,
-    Row, RowMember, Size, TableBlock,
+    Column, FaultBadge, Grid, Panel, PanelLayout, PdBelief, Picture, Presence, RegionHealth,
+    ReplicaState, Row, RowMember, Size, TableBlock,
 };
 use crate::scene::{Grade, Scene};
 use crate::state::cluster_view::{SpaceState, StatusInPd};
@@ -76,8 +77,9 @@ pub fn compose_from_files(
     let panel_count = 1;
     let grid = Grid::new(Size { width, height, font }, panel_count, f64::MAX);
 
-    let has_lookup = false;
     let columns: Vec<Column> = cards.iter().map(card_column).collect();
+    let has_badges = columns.iter().any(|column| !column.badges.is_empty());
+    let bands = OptionalBands { has_badges, has_lookup: false };
     let panel = Panel {
         cluster: 0,
         heading: None,
@@ -85,7 +87,7 @@ pub fn compose_from_files(
         value_subject: Default::default(),
         tint: None,
         verdict: None,
-        layout: PanelLayout::for_panels(&grid, &scene, &[&columns], has_lookup).remove(0),
+        layout: PanelLayout::new(&grid, &scene, &columns, bands),
         components: None,
         has_timestamps: true,
         pd_activity: None,
@@ -100,7 +102,14 @@ pub fn compose_from_files(
         hidden_regions: None,
         messages: Vec::new(),
     };
-    Picture { scene, grid, panels: vec![panel], selected: None, is_from_files: true }
+    Picture {
+        scene,
+        grid,
+        panels: vec![panel],
+        selected: None,
+        arrangement: None,
+        is_from_files: true,
+    }
 }
 
 /// The column of a card. Whatever the files do not contain gets a neutral value.
@@ -111,6 +120,7 @@ fn card_column(card: &FileStores) -> Column {
         stores: card.stores.clone(),
         engine: card.engine,
         zone: card.zone.clone(),
+        presence: Presence::Deployed,
         is_running: !card.is_failed,
         is_lost_zone: false,
         pd_status: card.pd_status,
@@ -122,7 +132,6 @@ fn card_column(card: &FileStores) -> Column {
         is_report_overdue: false,
         cache: Vec::new(),
         is_dimmed: false,
-        is_bystander: false,
         replicas: 0,
         leaders: 0,
     }

@@ -113,6 +113,11 @@ impl Grid {
         height
     }
 
+    /// Whether a panel has so little height that its bands are thinner.
+    pub(super) fn is_low(&self) -> bool {
+        (self.panel_height() - 2.0 * self.padding()) / self.em < LOW_PANEL_HEIGHT
+    }
+
     /// The space between a panel's edge and its content. Only panels side by side have a border.
     fn padding(&self) -> f64 {
         const NARROW_PANEL_EMS: f64 = 26.0;
@@ -124,23 +129,20 @@ impl Grid {
         padding_ems * self.em
     }
 
-    /// The width left of the stores, for the application or the names of the tables. A narrow panel
+    /// The width left of the stores, for the application or the names of the tables. A wide panel
+    /// of its own has the same gutter in every scene, so that its cards stay in place. A narrow panel
     /// has a narrower gutter, or none if it has no rows to label.
-    fn gutter_width(&self, scene: &Scene) -> f64 {
+    pub(super) fn gutter_width(&self, scene: &Scene) -> f64 {
         let panel_ems = self.panel_width() / self.em;
         let is_wide = panel_ems >= 40.0;
         let is_medium = panel_ems >= 24.0;
         let is_alone = !self.is_side_by_side();
-        let is_close_up = scene.region().is_some();
-        let has_rows = !is_close_up && scene.subject != SceneSubject::Lookups;
+        let has_rows = scene.region().is_none() && scene.subject != SceneSubject::Lookups;
 
-        let ems = if !has_rows {
-            // With no tables to name, only a wide panel of its own can spare the room.
-            match (is_wide && is_alone, is_close_up) {
-                (true, false) => 9.4,
-                (true, true) => 8.2,
-                (false, _) => 0.0,
-            }
+        let ems = if is_wide && is_alone {
+            9.4
+        } else if !has_rows {
+            0.0
         } else if is_wide {
             9.4
         } else if is_medium {
@@ -220,6 +222,15 @@ pub enum NameLayout {
     Stacked,
 }
 
+/// The bands that a panel has room for, whatever they have to show at the moment.
+#[derive(Clone, Copy)]
+pub(super) struct OptionalBands {
+    /// The badges of the stores' faults.
+    pub(super) has_badges: bool,
+    /// An address lookup below PD's bar.
+    pub(super) has_lookup: bool,
+}
+
 /// The bands of a panel from top to bottom, and its cards.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PanelLayout {
@@ -266,38 +277,37 @@ impl PanelLayout {
     /// The height of a line of text, in ems.
     pub const LINE_HEIGHT: f64 = 1.22;
 
-    /// The layout of each panel, given its columns. All panels have the same bands, so that they
-    /// line up. `has_lookup` reserves room for an address lookup below PD's bar.
-    pub fn for_panels(
+    /// The height of the band for the badges of faults, in ems.
+    pub(super) const BADGE_HEIGHT: f64 = 1.45;
+
+    /// The layout of all panels. It does not depend on the state of the `columns`' stores.
+    pub(super) fn new(
         grid: &Grid,
         scene: &Scene,
-        panels: &[&[Column]],
-        has_lookup: bool,
-    ) -> Vec<PanelLayout> {
+        columns: &[Column],
+        OptionalBands { has_badges, has_lookup }: OptionalBands,
+    ) -> PanelLayout {
         let em = grid.em;
         let padding = grid.padding();
         let height = (grid.panel_height() - 2.0 * padding) / em;
-        let is_low = height < LOW_PANEL_HEIGHT;
+        let is_low = grid.is_low();
         let by_height = |low: f64, roomy: f64| if is_low { low } else { roomy };
         let if_needed = |is_needed: bool, ems: f64| if is_needed { ems } else { 0.0 };
 
         // A low scene about lookups needs the room of zones and footer for its address caches.
         let is_about_lookups = scene.subject == SceneSubject::Lookups;
         let is_tight = is_about_lookups && is_low;
-        let has_zones = !is_tight && panels.iter().any(|columns| shows_zones(columns, grid));
+        let has_zones = !is_tight && shows_zones(columns, grid);
 
         // From left to right: the gutter and the cards, in pixels.
         let content = Span { left: padding, width: grid.panel_width() - 2.0 * padding };
         let gutter = Span { left: padding, width: grid.gutter_width(scene) };
         let stores = Span { left: gutter.right(), width: content.width - gutter.width };
-        let max_cards = panels.iter().map(|columns| columns.len()).max().unwrap_or(1) as f64;
-        let spacing = (0.07 * stores.width / max_cards).clamp(0.14 * em, 0.7 * em);
+        let spacing =
+            (0.07 * stores.width / columns.len().max(1) as f64).clamp(0.14 * em, 0.7 * em);
         let zone_padding = if_needed(has_zones, spacing);
-        let cards: Vec<Vec<Span>> = panels
-            .iter()
-            .map(|columns| card_spans(columns, scene, stores, spacing, zone_padding, em))
-            .collect();
-        let name_layout = name_layout(panels, &cards, em, is_low);
+        let cards = card_spans(columns, scene, stores, spacing, zone_padding, em);
+        let name_layout = name_layout(columns, &cards, em, is_low);
 
         // The heights of the bands above the replicas, in ems.
         let has_components = scene.layers.has(Layer::Components);
@@ -329,8 +339,7 @@ impl PanelLayout {
             NameLayout::Above => by_height(2.7, 3.1),
             NameLayout::Stacked => 4.1,
         };
-        let mut columns = panels.iter().flat_map(|columns| columns.iter());
-        let badges = if_needed(columns.any(|column| !column.badges.is_empty()), 1.45);
+        let badges = if_needed(has_badges, PanelLayout::BADGE_HEIGHT);
         let disks = if_needed(scene.layers.has(Layer::Disks), by_height(1.5, 2.0));
         let counts =
             if_needed(scene.layers.has(Layer::Counts), 2.0 * PanelLayout::LINE_HEIGHT + 0.3);
@@ -365,7 +374,7 @@ impl PanelLayout {
         let zones = names.next_below(zones * em);
         let log = zones.next_below(log * em);
         let footer = log.next_below(footer * em);
-        let layout = |cards| PanelLayout {
+        PanelLayout {
             content,
             gutter,
             cards,
@@ -384,8 +393,7 @@ impl PanelLayout {
             zones,
             log,
             footer,
-        };
-        cards.into_iter().map(layout).collect()
+        }
     }
 
     /// The full height of the stores' cards.
@@ -403,8 +411,8 @@ fn shows_zones(columns: &[Column], grid: &Grid) -> bool {
     !grid.is_side_by_side() || zones.any(|zone| zone != first)
 }
 
-/// Divides `room` among the cards. Each gets its minimum width, and a share of the spare width by
-/// its weight. The gap between two cards is wider at the border of a zone or a network partition.
+/// Divides `room` among the cards. They are equally wide, except for the narrow ones. The gap
+/// between two cards is wider at the border of a zone.
 fn card_spans(
     columns: &[Column],
     scene: &Scene,
@@ -413,32 +421,34 @@ fn card_spans(
     zone_padding: f64,
     em: f64,
 ) -> Vec<Span> {
-    const PARTITION_GAP_EMS: f64 = 0.9;
+    /// A narrow card takes between these shares of the average width. Within that range, it is just
+    /// wide enough for the word "TiFlash".
+    const NARROW_SHARES: (f64, f64) = (0.5, 0.65);
+    const ENGINE_NAME_EMS: f64 = 3.05;
+
     let gap_between = |pair: &[Column]| {
-        let mut gap = spacing;
-        if pair[0].zone != pair[1].zone {
-            gap += 2.0 * zone_padding;
-        }
-        if pair[0].is_cut_from(&pair[1]) {
-            gap += PARTITION_GAP_EMS * em;
-        }
-        gap
+        if pair[0].zone == pair[1].zone { spacing } else { spacing + 2.0 * zone_padding }
     };
     // The gap after each card; there is none after the last.
     let gaps: Vec<f64> = columns.windows(2).map(gap_between).chain([0.0]).collect();
     let free = room.width - 2.0 * zone_padding - gaps.iter().sum::<f64>();
-    let total_min_width: f64 = columns.iter().map(|column| column.min_width(scene) * em).sum();
-    let total_weight: f64 = columns.iter().map(|column| column.weight(scene)).sum();
+
+    let average = free / columns.len() as f64;
+    let (least, most) = NARROW_SHARES;
+    let wanted = (ENGINE_NAME_EMS * em).min(most * average).max(least * average);
+    let narrow_width = |column: &Column| wanted.max(column.min_width(scene) * em).min(average);
+    let narrow = || columns.iter().filter(|column| column.is_narrow(scene));
+    let wide_count = columns.len() - narrow().count();
+    let wide_width = (free - narrow().map(narrow_width).sum::<f64>()) / wide_count.max(1) as f64;
 
     let mut left = room.left + zone_padding;
     let mut cards = Vec::new();
     for (column, gap) in columns.iter().zip(gaps) {
-        let min_width = column.min_width(scene) * em;
-        let width = if free < total_min_width {
-            // Not even the minimum widths fit, so shrink all cards alike.
-            min_width * free / total_min_width
-        } else {
-            min_width + (free - total_min_width) * column.weight(scene) / total_weight
+        let width = match column.is_narrow(scene) {
+            // With no other cards to take the spare width, the narrow ones fill the room.
+            true if wide_count == 0 => average,
+            true => narrow_width(column),
+            false => wide_width,
         };
         cards.push(Span { left, width });
         left += width + gap;
@@ -446,22 +456,20 @@ fn card_spans(
     cards
 }
 
-/// Chooses how the stores' names and switches are arranged, by the tightest card of all panels.
-fn name_layout(panels: &[&[Column]], cards: &[Vec<Span>], em: f64, is_low: bool) -> NameLayout {
+/// Chooses how the stores' names and switches are arranged, by the tightest card.
+fn name_layout(columns: &[Column], cards: &[Span], em: f64, is_low: bool) -> NameLayout {
     // `spare` is the least width that any card has left beside its name, in ems. A character is
     // about half an em wide.
     let mut spare = f64::MAX;
-    for (columns, cards) in panels.iter().zip(cards) {
-        for (column, card) in columns.iter().zip(cards) {
-            if !column.is_lost_zone {
-                spare = spare.min(card.width / em - 0.5 * column.name().len() as f64);
-            }
-            // A host has no shorter form, so it gets two lines even in a low panel.
-            if let Some(host) = &column.host
-                && card.width / em < 0.45 * host.len() as f64
-            {
-                return NameLayout::Stacked;
-            }
+    for (column, card) in columns.iter().zip(cards) {
+        if !column.is_lost_zone {
+            spare = spare.min(card.width / em - 0.5 * column.name().len() as f64);
+        }
+        // A host has no shorter form, so it gets two lines even in a low panel.
+        if let Some(host) = &column.host
+            && card.width / em < 0.45 * host.len() as f64
+        {
+            return NameLayout::Stacked;
         }
     }
 

@@ -4,10 +4,13 @@
 //! has a [`Panel`] for each cluster; several panels stand *side by side*. In a panel, stores are
 //! columns, drawn as *cards*, and Regions are rows. A *close-up* shows a single Region. If space is
 //! short, several stores share a card and Regions are hidden, but their faults are still counted.
+//! The next picture of the same clusters comes from [`recompose`], which keeps the [`Arrangement`].
+//!
 //! Lengths in *ems* are multiples of the font size. A *scene* says what to show: its subject, zoom
 //! level and layers. It is *authored* if a scenario prescribes it, and not chosen in free play. A
 //! *lookup* is a store's request to PD for another store's address.
 
+mod arrangement;
 mod beliefs;
 mod caches;
 mod columns;
@@ -39,12 +42,17 @@ use crate::scene::{
     differing_measure, panel_grade,
 };
 use crate::{ClusterView, EntityRef};
+pub use arrangement::Arrangement;
+use arrangement::{CardArrangement, CardSharing, RowArrangement};
 pub use badges::FaultBadge;
 pub(crate) use badges::badges_of;
 pub use beliefs::PdBelief;
 pub use caches::{CacheEntry, CacheState, LookupLogLine, ShownLookup};
-pub use columns::Column;
+pub use columns::{Column, Presence};
+use columns::{PanelColumns, PanelStores};
 pub use components::Components;
+use groups::RegionGrouper;
+use layout::OptionalBands;
 pub use layout::{Band, Grid, NameLayout, PanelLayout, Size, Span};
 pub use pd::PdActivity;
 pub use region_detail::{PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
@@ -74,6 +82,8 @@ pub struct Picture {
     /// One panel for each cluster that is shown.
     pub panels: Vec<Panel>,
     pub selected: Option<EntityRef>,
+    /// The places of its cards and rows; `None` for a real cluster, whose picture never changes.
+    pub arrangement: Option<Rc<Arrangement>>,
     /// Whether it shows the files of a real cluster. It then has no leaders or single Regions.
     pub is_from_files: bool,
 }
@@ -140,12 +150,18 @@ pub struct PanelInput<'a> {
 pub struct PictureFocus {
     /// The part that is outlined, and never hidden.
     pub selected: Option<EntityRef>,
+    /// The part that is outlined instead, while the mouse is over its name outside the picture.
+    pub hovered: Option<EntityRef>,
+    /// The Region that the headline names, which is never hidden.
+    pub headline_region: Option<RegionId>,
     /// The Regions that a filter has found.
     pub filtered_regions: Option<Rc<SortedSet<RegionId>>>,
+    /// The filter as the user has set it. Unlike its Regions, it does not change by itself.
+    pub filter_query: String,
+    /// The scene that the current step's `look` lines describe. Another one gets new rows.
+    pub look: Option<Scene>,
     /// The replicas that an exercise wants changed, in the first cluster.
     pub replicas_to_fix: Vec<(RegionId, StoreId)>,
-    /// Stores that keep their own cards, because the pointer is among them.
-    pub unmerged_stores: Vec<StoreId>,
     /// Whether quiet Regions get rows too.
     pub shows_all_regions: bool,
 }
@@ -208,6 +224,21 @@ impl RaftDetail {
     }
 }
 
+impl Picture {
+    /// Whether a card or a row only keeps the place of something that no panel has.
+    pub fn has_vacant_place(&self) -> bool {
+        let is_vacant_card = |index: usize| {
+            self.panels.iter().all(|panel| panel.columns[index].presence == Presence::Absent)
+        };
+        let is_vacant_row = |index: usize| {
+            let mut rows = self.panels.iter().filter_map(|panel| panel.rows().nth(index));
+            rows.all(|row| row.regions.is_empty())
+        };
+        let first = &self.panels[0];
+        (0..first.columns.len()).any(is_vacant_card) || (0..first.rows().count()).any(is_vacant_row)
+    }
+}
+
 impl Panel {
     /// All rows from top to bottom. A close-up has only the row of its Region.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
@@ -216,20 +247,32 @@ impl Panel {
     }
 }
 
-/// Lays out a scene with one panel for each input. A Region has the same row in every panel.
+/// Lays out a scene with one panel for each input. All panels have the same cards and rows.
 pub fn compose(
     inputs: &[PanelInput<'_>],
     scene: &Scene,
     focus: &PictureFocus,
     size: Size,
 ) -> Picture {
+    recompose(None, inputs, scene, focus, size)
+}
+
+/// Like [`compose`], but cards and rows keep the places that they had in the `previous` picture.
+pub fn recompose(
+    previous: Option<&Arrangement>,
+    inputs: &[PanelInput<'_>],
+    scene: &Scene,
+    focus: &PictureFocus,
+    size: Size,
+) -> Picture {
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
-    compose_fitting(inputs, adapt_scene(scene, &views), focus, size)
+    compose_fitting(previous, inputs, adapt_scene(scene, &views), focus, size)
 }
 
 /// Lays out a scene that `adapt_scene` has already adapted. If the replicas get too little height,
 /// it drops an optional layer and calls itself again.
 fn compose_fitting(
+    previous: Option<&Arrangement>,
     inputs: &[PanelInput<'_>],
     scene: Scene,
     focus: &PictureFocus,
@@ -237,46 +280,73 @@ fn compose_fitting(
 ) -> Picture {
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
 
-    // Choose the cards and the bands. The number of cards decides the size of the text, and that
-    // later decides how many Regions get a row.
-    let (grid, columns) = columns::fit_columns(&views, &scene, focus, size);
-    let column_lists: Vec<&[Column]> = columns.iter().map(|columns| &columns.list[..]).collect();
-    let mut lookups: Vec<Option<ShownLookup>> = views
-        .iter()
-        .zip(&column_lists)
-        .map(|(view, columns)| ShownLookup::for_scene(view, columns, &scene))
-        .collect();
-    let mut layouts =
-        PanelLayout::for_panels(&grid, &scene, &column_lists, lookups.iter().any(Option::is_some));
+    // Arrange the cards first. Their number decides the size of the text, and that later decides
+    // how many Regions get a row. With new cards, nothing else of the old arrangement is kept.
+    let stores: Vec<PanelStores> =
+        views.iter().map(|view| PanelStores::new(view, &scene)).collect();
+    let sharing = CardSharing::new(&stores, &scene, focus);
+    let (cards, kept) = match previous.and_then(|previous| previous.cards.continued(&sharing, size))
+    {
+        Some(cards) => (cards, previous),
+        None => (CardArrangement::new(&sharing, size), None),
+    };
+    let grid = cards.grid.clone();
+    let columns: Vec<PanelColumns> =
+        stores.iter().map(|stores| stores.columns(&cards.list)).collect();
+    let kept = kept.filter(|kept| kept.rows.suits(&scene, focus));
+
+    // A badge or a lookup that appears would push the rows aside. So a lookup has its room along
+    // with the caches, and badges keep theirs once they have it. Free play gives it from the start.
+    let mut all_columns = columns.iter().flat_map(|columns| &columns.list);
+    let has_badge_room = all_columns.any(|column| !column.badges.is_empty())
+        || kept.map_or(!scene.is_authored && !grid.is_low(), |kept| kept.has_badge_room);
+    let mut bands = OptionalBands {
+        has_badges: has_badge_room,
+        has_lookup: scene.layers.has(Layer::Caches) && scene.region().is_none(),
+    };
+    let mut layout = PanelLayout::new(&grid, &scene, &columns[0].list, bands);
 
     // If the replicas have too little height, drop the lookup, and then one layer at a time. The
-    // faults of a dropped layer are shown as badges instead. Checking the first panel is enough,
-    // because all have the same bands. A scene about lookups shows no replicas, so it always fits.
-    let is_too_low = |layouts: &[PanelLayout]| {
-        scene.subject != SceneSubject::Lookups && layouts[0].body.height < MIN_BODY_HEIGHT * grid.em
+    // faults of a dropped layer are shown as badges instead. A scene about lookups shows no
+    // replicas, so it always fits.
+    let is_too_low = |layout: &PanelLayout| {
+        scene.subject != SceneSubject::Lookups && layout.body.height < MIN_BODY_HEIGHT * grid.em
     };
-    if is_too_low(&layouts) {
-        lookups.fill(None);
-        let has_lookup = false;
-        layouts = PanelLayout::for_panels(&grid, &scene, &column_lists, has_lookup);
+    if is_too_low(&layout) {
+        bands.has_lookup = false;
+        layout = PanelLayout::new(&grid, &scene, &columns[0].list, bands);
     }
     let optional_layer = OPTIONAL_LAYERS.into_iter().find(|layer| scene.layers.has(*layer));
     if let Some(layer) = optional_layer
-        && is_too_low(&layouts)
+        && is_too_low(&layout)
     {
         let layers = scene.layers.with(layer, false);
-        return compose_fitting(inputs, Scene { layers, ..scene }, focus, size);
+        return compose_fitting(previous, inputs, Scene { layers, ..scene }, focus, size);
     }
 
-    // Choose the rows once for all panels, so that they line up, and then fill each panel.
-    let body_ems = layouts[0].body.height / grid.em;
-    let plan = groups::plan_rows(&views, &columns, &scene, focus, body_ems);
+    // Arrange the rows once for all panels, so that they line up.
+    let grouper = RegionGrouper::new(&views, &cards.list, &columns, &scene, focus);
+    let kept_rows = kept.map(|kept| &kept.rows);
+    let body_ems = layout.body.height / grid.em;
+    let (rows, plan) = RowArrangement::arrange(kept_rows, &grouper, &scene, focus, body_ems);
+
+    // An authored scene has room for badges from the start only if it then says no less.
+    if kept.is_none() && says_all_in(body_ems - PanelLayout::BADGE_HEIGHT, &scene, &rows) {
+        bands.has_badges = true;
+        layout = PanelLayout::new(&grid, &scene, &columns[0].list, bands);
+    }
+
     let measurements = measurements(&views, &scene);
     let value_subject =
         measurements.first().map(|value| ValueSubject::new(value.measure, &views, &scene));
     let mut panels = Vec::new();
-    for (index, ((input, layout), lookup)) in inputs.iter().zip(layouts).zip(lookups).enumerate() {
+    for (index, input) in inputs.iter().enumerate() {
         let PanelInput { cluster, view, detail, .. } = *input;
+        let lookup = if bands.has_lookup {
+            ShownLookup::for_scene(view, &columns[index].list, &scene)
+        } else {
+            None
+        };
         let source =
             rows::RowSource { view, detail, panel_index: index, columns: &columns[index], focus };
         let region_detail =
@@ -293,7 +363,7 @@ fn compose_fitting(
             value_subject: value_subject.clone().unwrap_or_default(),
             tint,
             verdict: panel_verdict(view, &scene, grid.is_side_by_side()),
-            layout,
+            layout: layout.clone(),
             components: scene.layers.has(Layer::Components).then(|| Components::from_view(view)),
             has_timestamps: view.pd.gives_timestamps,
             pd_activity: PdActivity::for_scene(
@@ -304,7 +374,7 @@ fn compose_fitting(
             ),
             columns: columns[index].list.clone(),
             lookup,
-            blocks: plan.blocks.iter().map(|groups| source.block(groups)).collect(),
+            blocks: plan.blocks.iter().map(|block| source.block(block)).collect(),
             hidden_regions: if scene.is_tour { None } else { source.count_hidden(&plan.hidden) },
             region_detail,
             messages: Vec::new(),
@@ -312,7 +382,30 @@ fn compose_fitting(
         panel.messages = traffic::still_dots(&detail.messages, detail.at, &panel, scene.layers);
         panels.push(panel);
     }
-    Picture { scene, grid, panels, selected: focus.selected, is_from_files: false }
+    Picture {
+        scene,
+        grid,
+        panels,
+        selected: focus.hovered.or(focus.selected),
+        arrangement: Some(Rc::new(Arrangement { cards, rows, has_badge_room: bands.has_badges })),
+        is_from_files: false,
+    }
+}
+
+/// Whether the band with the replicas needs no more than `height` ems to show all its details.
+fn says_all_in(height: f64, scene: &Scene, rows: &RowArrangement) -> bool {
+    /// The heights of a replica's symbol, role and note in a close-up, and of its Raft log.
+    const REPLICA_HEIGHT: f64 = 8.0;
+    const LOG_HEIGHT: f64 = 6.0;
+    match scene.zoom {
+        // Address caches use all the height that they get.
+        _ if scene.subject == SceneSubject::Lookups => false,
+        ZoomLevel::Region(_) if scene.layers.has(Layer::Logs) => {
+            height >= REPLICA_HEIGHT + LOG_HEIGHT
+        }
+        ZoomLevel::Region(_) => height >= REPLICA_HEIGHT,
+        ZoomLevel::Cluster => rows.fits_in_full(height),
+    }
 }
 
 /// The value by which each cluster is compared with the others; empty for a single cluster. It is

@@ -8,6 +8,7 @@ use sim::sorted::{SortedSet, StableSort};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
+use super::arrangement::PlannedBlock;
 use super::columns::PanelColumns;
 use super::files::Caption;
 use super::groups::RegionGroup;
@@ -24,6 +25,8 @@ use crate::{ClusterView, EntityRef};
 pub struct TableBlock {
     /// The tables, each with its `db.name`.
     pub tables: Vec<(TableId, Rc<str>)>,
+    /// Whether its tables were dropped, or do not exist yet. The block only keeps their place.
+    pub is_vacant: bool,
     /// Whether clients can write to all their Regions, including those without a row here.
     pub accepts_writes: bool,
     /// Whether they can write to at least one.
@@ -51,8 +54,8 @@ pub struct TableBlock {
 /// A Region, or several with the same members in the same state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The Regions. The first one stands for all when the row is clicked. Empty in a panel whose
-    /// cluster lacks them.
+    /// The Regions. The first one stands for all when the row is clicked. Empty if the row
+    /// only keeps their place.
     pub regions: Vec<RegionId>,
     /// The members, from left to right.
     pub members: Vec<RowMember>,
@@ -119,16 +122,15 @@ pub(super) struct RowSource<'a> {
 }
 
 impl RowSource<'_> {
-    /// A block with a row for each group, and the status of the groups' tables.
-    pub(super) fn block(&self, groups: &[RegionGroup<'_>]) -> TableBlock {
-        let regions = groups.iter().flat_map(|group| group.regions.iter().flatten());
-        let mut tables = SortedSet::new();
-        tables.extend(regions.map(|row| row.table_id));
-        let row = |group: &RegionGroup<'_>| {
+    /// A block with its rows, and the status of its tables.
+    pub(super) fn block(&self, planned: &PlannedBlock<'_>) -> TableBlock {
+        let row = |group: &Option<RegionGroup<'_>>| {
+            let Some(group) = group else { return Row { is_quiet: true, ..self.row(&[]) } };
             let is_quiet = !group.differs && group.health < RegionHealth::Broken;
             Row { is_quiet, ..self.row(&group.regions[self.panel_index]) }
         };
-        TableBlock { rows: groups.iter().map(row).collect(), ..self.table_status(&tables) }
+        let rows = planned.rows.iter().map(row).collect();
+        TableBlock { rows, ..self.table_status(&planned.tables) }
     }
 
     /// The status of some tables, as a block without rows. `None` stands for TiDB's own Regions.
@@ -148,6 +150,7 @@ impl RowSource<'_> {
 
         TableBlock {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
+            is_vacant: !ids.contains(&None) && tables().next().is_none(),
             partial_tiflash_copies: only_table.and_then(|table| self.partial_tiflash_copies(table)),
             has_all_tiflash_copies: only_table
                 .is_some_and(|table| self.has_all_tiflash_copies(table)),

@@ -41,7 +41,6 @@ impl Model {
             self.focus.step.filter(|step| !step.step_in(session).scenes.is_empty());
         let kept_look = if self.is_tour_scenario() { None } else { self.look_after_actions() };
         let has_look = step_with_look.is_some() || kept_look.is_some();
-        let is_mouse_over = self.viewing.pinned_stores.is_some();
         if let Some(event) = self.visited_event() {
             self.follow_event(event);
         } else if let Some(step) = step_with_look {
@@ -49,16 +48,8 @@ impl Model {
         } else if let Some(scene) = kept_look {
             self.focus.base_scene = scene;
             self.focus.sides = self.sides_in_free_play();
-        } else if !is_mouse_over || self.focus.is_past {
-            self.follow_free_play();
         } else {
-            // The scene stays, so that nothing moves under the pointer. But the step's text is
-            // gone, so the picture shows its own labels again.
-            self.focus.base_scene.is_authored = false;
-            self.focus.base_scene.is_tour = false;
-            if has_one_sided_command(session, self.focus.moment) {
-                self.focus.sides = ShownPanels::All;
-            }
+            self.follow_free_play();
         }
 
         let mut scene = self.focus.base_scene.clone();

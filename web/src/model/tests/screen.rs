@@ -71,12 +71,9 @@ fn the_scene_follows_the_events_until_the_visitor_chooses() {
     run_for(&mut model, "stop store 1,2,502", 25);
     run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
     assert!(!has_caches(&model));
-    send(&mut model, ViewMsg::MouseOver(true).into());
     for line in ["pd-recover --from-old-member", "stop pd", "start pd", "restart store 5,503"] {
         run_for(&mut model, line, 20);
     }
-    assert!(!has_caches(&model), "the scene does not jump under the pointer");
-    send(&mut model, ViewMsg::MouseOver(false).into());
     assert!(has_caches(&model), "a lookup fails");
     send(&mut model, ViewMsg::ToggleLayer(Layer::Caches).into());
     run_for(&mut model, "stop store 503", 5);

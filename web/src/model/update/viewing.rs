@@ -11,7 +11,7 @@ use crate::model::{Model, Update};
 impl Model {
     pub(crate) fn handle_view(&mut self, msg: ViewMsg) -> Update {
         let close_up = || self.focus.region_to_enlarge(&self.frame);
-        self.viewing.update(msg, &self.focus.scene, close_up, &self.pictures);
+        self.viewing.update(msg, &self.focus.scene, close_up);
         self.invalidate(Derived::Texts);
         self.side_panel.skip_throttle();
         Update::redraw()

@@ -8,7 +8,6 @@ use view::state::cluster_view::TiupState;
 use super::*;
 use crate::model::tests::guide::watch;
 use crate::model::tour::TourMsg;
-use crate::model::viewing::ViewMsg;
 
 fn button(visitor: &Visitor) -> String {
     visitor.model.suggested_button().expect("there is a filled button").label
@@ -289,10 +288,9 @@ fn nothing_is_told_as_progress_while_scheduling_is_halted() {
 }
 
 #[test]
-fn the_picture_leaves_the_tours_scene_while_the_mouse_stays_on_a_switch() {
+fn the_picture_leaves_the_tours_scene_after_a_click_on_a_switch() {
     let mut visitor = after(&[]);
     send(&mut visitor.model, Msg::Tour(TourMsg::Return));
-    send(&mut visitor.model, ViewMsg::MouseOver(true).into());
     visitor.model.refresh();
     assert!(visitor.model.focus.scene.is_authored);
     visitor.act("switch 2");

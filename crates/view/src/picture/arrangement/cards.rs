@@ -1,0 +1,217 @@
+//! Arranges the cards of all panels from left to right. Each store has a card of its own, wherever
+//! the cards fit at the smallest text. Widths are in *ems*, multiples of the font size.
+
+use sim::StoreId;
+use sim::sorted::SortedSet;
+use sim::store::Engine;
+
+use super::sharing::{CardSharing, SharingLevel};
+use crate::picture::columns::common_value;
+use crate::picture::{Column, Grid, Size};
+use crate::scene::{Scene, SceneSubject};
+
+/// More cards than this are hard to tell apart, however wide the picture is.
+pub(super) const MAX_CARDS: usize = 16;
+
+/// The most cards for which the text shrinks, in a close-up and in a view of the whole cluster.
+const MAX_SIZED_CARDS_CLOSE_UP: usize = 8;
+const MAX_SIZED_CARDS: usize = MAX_CARDS - 4;
+
+/// The comfortable widths of a card in a close-up, of any other card, and of the gutter.
+const CLOSE_UP_CARD_WIDTH: f64 = 5.6;
+const CARD_WIDTH: f64 = 3.9;
+const GUTTER_WIDTH: f64 = 9.0;
+
+/// The gap that is reserved beside each card.
+const CARD_GAP: f64 = 0.3;
+
+/// The facts about a card that are the same in all panels, whatever state its stores are in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::picture) struct Card {
+    pub(in crate::picture) stores: Vec<StoreId>,
+    /// Their engine, if they have the same.
+    pub(in crate::picture) engine: Option<Engine>,
+    /// Their zone; empty if they have none, or several.
+    pub(in crate::picture) zone: String,
+    /// The host of its only store, if the picture names stores by their hosts.
+    pub(in crate::picture) host: Option<String>,
+    pub(in crate::picture) is_lost_zone: bool,
+}
+
+/// The cards, and the conditions for which they were arranged.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::picture) struct CardArrangement {
+    pub(in crate::picture) list: Vec<Card>,
+    pub(in crate::picture) grid: Grid,
+    size: Size,
+    /// The width left of the cards, in pixels.
+    gutter_width: f64,
+    /// In a scene about lookups, the stores that it names. Their cards are wider.
+    cache_owners: Option<Vec<StoreId>>,
+    /// The level at which the cards fitted. A shared card stays whole while this level allows it.
+    level: SharingLevel,
+    /// Whether cards show hosts instead of IDs.
+    names_hosts: bool,
+}
+
+impl CardArrangement {
+    /// Arranges the cards anew. The text first shrinks as far as `size` allows, and then stores
+    /// share cards until they fit.
+    pub(in crate::picture) fn new(sharing: &CardSharing<'_>, size: Size) -> CardArrangement {
+        let ids: Vec<StoreId> = sharing.stores.iter().map(|store| store.id).collect();
+        let names_hosts = uses_any_host(sharing);
+        let at_level = |level| {
+            let groups = sharing.group_stores(&ids, level).into_iter();
+            let list = groups.map(|stores| Card::new(stores, sharing, level, names_hosts));
+            CardArrangement::from_list(list.collect(), sharing, size, level, names_hosts)
+        };
+        let levels = [
+            SharingLevel::None,
+            SharingLevel::LostZones,
+            SharingLevel::AlikeBystanders,
+            SharingLevel::BystandersByZone,
+            SharingLevel::AllBystanders,
+            SharingLevel::AlikeSubjects,
+        ];
+        let fitting = levels.into_iter().map(at_level).find(|cards| cards.fits(sharing.scene));
+        fitting.unwrap_or_else(|| at_level(SharingLevel::Engines))
+    }
+
+    /// These cards, with more of them if a store is new or has to leave a shared card. `None` if
+    /// the cards have to be arranged anew.
+    pub(in crate::picture) fn continued(
+        &self,
+        sharing: &CardSharing<'_>,
+        size: Size,
+    ) -> Option<CardArrangement> {
+        let scene = sharing.scene;
+        let has_same_conditions = self.size == size
+            && self.grid.corners.len() == sharing.panels.len()
+            && self.cache_owners == cache_owners(scene)
+            && self.gutter_width == self.grid.gutter_width(scene);
+        if !has_same_conditions {
+            return None;
+        }
+
+        let names_hosts = self.names_hosts || uses_any_host(sharing);
+        let mut list = Vec::new();
+        for card in &self.list {
+            list.extend(card.continued(sharing, self.level, names_hosts)?);
+        }
+        add_new_stores(&mut list, sharing, names_hosts);
+
+        let has_grown = list.len() > self.list.len() || names_hosts != self.names_hosts;
+        let cards = CardArrangement::from_list(list, sharing, size, self.level, names_hosts);
+        (!has_grown || cards.fits(scene)).then_some(cards)
+    }
+
+    fn from_list(
+        list: Vec<Card>,
+        sharing: &CardSharing<'_>,
+        size: Size,
+        level: SharingLevel,
+        names_hosts: bool,
+    ) -> CardArrangement {
+        // The text has one size at both distances, so that zooming moves no card. It is sized as
+        // if no running stores shared a card.
+        let count: usize =
+            list.iter().map(|card| if card.is_lost_zone { 1 } else { card.stores.len() }).sum();
+        let for_close_up = CLOSE_UP_CARD_WIDTH * count.min(MAX_SIZED_CARDS_CLOSE_UP) as f64;
+        let for_cluster = GUTTER_WIDTH + CARD_WIDTH * count.min(MAX_SIZED_CARDS) as f64;
+        let grid = Grid::new(size, sharing.panels.len(), for_close_up.max(for_cluster));
+        CardArrangement {
+            list,
+            gutter_width: grid.gutter_width(sharing.scene),
+            grid,
+            size,
+            cache_owners: cache_owners(sharing.scene),
+            level,
+            names_hosts,
+        }
+    }
+
+    fn fits(&self, scene: &Scene) -> bool {
+        let width = |card| Column::from_card(card, scene).min_width(scene) + CARD_GAP;
+        self.list.len() <= MAX_CARDS
+            && self.list.iter().map(width).sum::<f64>() <= self.grid.room_for_cards(scene)
+    }
+}
+
+impl Card {
+    fn new(
+        stores: Vec<StoreId>,
+        sharing: &CardSharing<'_>,
+        level: SharingLevel,
+        names_hosts: bool,
+    ) -> Card {
+        let states = || stores.iter().flat_map(|id| sharing.states_of(*id));
+        let host = match states().next() {
+            Some(store) if names_hosts && stores.len() == 1 => Some(store.host().to_owned()),
+            Some(_) | None => None,
+        };
+        Card {
+            engine: common_value(states().map(|store| store.engine)),
+            zone: common_value(states().map(|store| &store.zone)).cloned().unwrap_or_default(),
+            host,
+            is_lost_zone: stores.len() > 1 && sharing.folded_zone(stores[0], level).is_some(),
+            stores,
+        }
+    }
+
+    /// The cards that take this one's place: itself, or several if its stores have begun to differ.
+    /// `None` if all cards have to be arranged anew.
+    fn continued(
+        &self,
+        sharing: &CardSharing<'_>,
+        level: SharingLevel,
+        names_hosts: bool,
+    ) -> Option<Vec<Card>> {
+        let exists = |id: &StoreId| sharing.states_of(*id).next().is_some();
+        // At an earlier moment of the run, a store may not exist yet. Its card waits for it.
+        if !self.stores.iter().any(exists) {
+            return Some(vec![self.clone()]);
+        }
+        if self.is_lost_zone {
+            let mut stores = self.stores.iter().filter(|id| exists(id));
+            let is_still_lost = stores.all(|id| sharing.folded_zone(*id, level).is_some());
+            return is_still_lost.then(|| vec![self.clone()]);
+        }
+
+        let mut cards = Vec::new();
+        for stores in sharing.group_stores(&self.stores, level) {
+            // No zone folds by itself, so a card does not become that of a lost zone.
+            let card = Card::new(stores, sharing, level, names_hosts);
+            cards.push(Card { is_lost_zone: false, ..card });
+        }
+        // A store with a new label belongs among the cards of its new zone.
+        let is_relabeled = self.stores.len() == 1 && cards[0].zone != self.zone;
+        (!is_relabeled).then_some(cards)
+    }
+}
+
+/// Gives each store that has no card one of its own, after the card of its left neighbor.
+fn add_new_stores(list: &mut Vec<Card>, sharing: &CardSharing<'_>, names_hosts: bool) {
+    let mut placed = SortedSet::new();
+    placed.extend(list.iter().flat_map(|card| card.stores.iter().copied()));
+
+    let mut neighbor = None;
+    for store in &sharing.stores {
+        if !placed.contains(&store.id) {
+            let left =
+                neighbor.and_then(|id| list.iter().position(|card| card.stores.contains(&id)));
+            let card = Card::new(vec![store.id], sharing, SharingLevel::None, names_hosts);
+            list.insert(left.map_or(0, |left| left + 1), card);
+        }
+        neighbor = Some(store.id);
+    }
+}
+
+/// Whether the scene's commands call any store by its host. All cards then show hosts, because
+/// "TiFlash 11" beside "tiflash-12" would look like a mistake.
+fn uses_any_host(sharing: &CardSharing<'_>) -> bool {
+    sharing.stores.iter().any(|store| sharing.scene.uses_host(store))
+}
+
+fn cache_owners(scene: &Scene) -> Option<Vec<StoreId>> {
+    (scene.subject == SceneSubject::Lookups).then(|| scene.stores.clone())
+}

@@ -1,0 +1,38 @@
+//! The *arrangement* of a picture: which stores share a card, which Regions share a row, where each
+//! card and row stands, and how large the text is.
+//!
+//! A reader sees a failure by comparing the picture with the one before. So a change of state
+//! changes colors, symbols and words, and never places. All panels share one [`Arrangement`], and
+//! each picture continues that of the picture before it:
+//!
+//! | The arrangement | When |
+//! |---|---|
+//! | Is made anew | The size or the number of panels changes. A scene about lookups begins or ends. A store of a folded zone starts. The arrangement cannot grow any further |
+//! | Gets new rows | The distance, the filter or the step's `look` changes |
+//! | Grows | A store, a Region or a placement is added. The stores on a shared card begin to differ. A hidden Region is selected, or the headline names it |
+//! | Stays | Otherwise |
+//!
+//! Where room is short, saying everything matters more than these rules. A narrow panel cannot
+//! spare the gutter beside a close-up, so its cards are also arranged anew when the distance
+//! changes. And rows move closer together when a layer opens, or when a full picture gets its first
+//! badge of a fault.
+//!
+//! `cards.rs` and `rows.rs` apply these rules. `sharing.rs` says which stores may share a card.
+
+mod cards;
+mod rows;
+mod sharing;
+
+pub(super) use cards::{Card, CardArrangement};
+pub(super) use rows::{PlannedBlock, RowArrangement};
+pub(super) use sharing::CardSharing;
+
+/// The places of a picture's cards and rows. Pass it to [`recompose`](super::recompose), so that the
+/// next picture keeps them.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Arrangement {
+    pub(super) cards: CardArrangement,
+    pub(super) rows: RowArrangement,
+    /// Whether the cards have room for a fault's badge, even while they have none.
+    pub(super) has_badge_room: bool,
+}
