@@ -42,6 +42,18 @@ impl Play {
         play
     }
 
+    /// The cluster of tikv#18440 instead, with eight stores and thirty Regions.
+    pub(super) fn with_eight_stores() -> Play {
+        let scenario = library::load("tikv-18440").expect("it is in the library");
+        let run =
+            Run::from_releases(scenario, &[sim::Release::V8_5_2], None).expect("it can be run");
+        let mut projector = Projector::default();
+        let view = projector.project(&run.clusters()[0].cluster);
+        let mut play = Play { run, projector, view };
+        play.wait(SECOND);
+        play
+    }
+
     pub(super) fn cluster(&self) -> &Cluster {
         &self.run.clusters()[0].cluster
     }
@@ -572,12 +584,7 @@ fn a_replica_that_is_far_behind_has_a_lower_stack() {
 
 #[test]
 fn a_row_of_several_regions_explains_its_count_and_its_leaders() {
-    let scenario = library::load("tikv-18440").expect("it is in the library");
-    let mut play = Play::after("");
-    play.run = Run::from_releases(scenario, &[sim::Release::V8_5_2], None).expect("it can be run");
-    play.projector = Projector::default();
-    play.wait(SECOND);
-
+    let play = Play::with_eight_stores();
     let picture = play.picture(&Scene::default(), Size::new(932, 474));
     let drawing = Drawing::from_picture(&picture, Lang::En);
     let texts: Vec<_> = drawing.texts().collect();

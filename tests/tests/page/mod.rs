@@ -2,6 +2,7 @@
 
 mod actions;
 mod advice;
+mod arrangement;
 mod clients;
 mod drawings;
 mod evidence;

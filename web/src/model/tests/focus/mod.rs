@@ -1,6 +1,7 @@
 //! Each part of the screen follows the focus. These tests hold the words of single screens, and
 //! `random` holds the data of seeded plays.
 
+mod places;
 mod random;
 
 use std::fmt::Write;

@@ -1,6 +1,7 @@
 //! Seeded plays in the lab: steps of incidents, actions, selections, questions, the timeline, and
 //! commands for one release. After each move, every part of the screen has to carry the focus's
-//! subject, clusters and moment, or be a link to its own. `tests/tests/page/judgement` plays such
+//! subject, clusters and moment, or be a link to its own, and the picture has to hold still.
+//! `tests/tests/page/judgement` plays such
 //! actions without a screen, and holds the facts against trial writes.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -14,6 +15,7 @@ use view::picture::look_alike;
 use view::scene::{ContrastMeasure, Grade};
 use view::why::event_subject;
 
+use super::places::Places;
 use super::*;
 use crate::model::focus::Landmark;
 use crate::model::viewing::ViewMsg;
@@ -40,8 +42,9 @@ fn each_part_of_the_screen_follows_the_focus() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 
     if seeds::include_all(&seeds, SEEDS_IN_CI) {
-        for kind in ["step", "event", "divergence", "past", "value", "separate", "why", "inspector"]
-        {
+        let screens =
+            ["step", "event", "divergence", "past", "value", "separate", "why", "inspector"];
+        for kind in screens.into_iter().chain(["anew", "new rows", "may grow", "stays"]) {
             assert!(coverage.contains(&kind), "no play has met this: {kind}");
         }
     }
@@ -60,6 +63,7 @@ fn play(seed: u64, moves: &mut Vec<String>, coverage: &mut Coverage) {
         send(model, Msg::PlayAll);
         watch(model, 6 * LONGEST_WATCH_MS);
     }
+    let mut places = None;
     for _ in 0..MOVES {
         for msg in random_move(model, random) {
             moves.push(format!("{msg:?}"));
@@ -67,10 +71,10 @@ fn play(seed: u64, moves: &mut Vec<String>, coverage: &mut Coverage) {
             replay(model);
             check_move(model, &msg);
         }
-        check_screen(model, coverage);
+        check_screen(model, &mut places, coverage);
         if model.playback.clock.is_playing() {
             watch(model, random.between(0, LONGEST_WATCH_MS));
-            check_screen(model, coverage);
+            check_screen(model, &mut places, coverage);
         }
     }
 }
@@ -180,8 +184,13 @@ fn check_move(model: &Model, msg: &Msg) {
     }
 }
 
-fn check_screen(model: &mut Model, coverage: &mut Coverage) {
+/// Draws and checks the screen. `places` has the picture of the previous call.
+fn check_screen(model: &mut Model, places: &mut Option<Places>, coverage: &mut Coverage) {
     let panels = panels(model);
+    let next = Places::new(model, places.as_ref());
+    coverage.extend(places.as_ref().map(|places| places.check_next(&next)));
+    *places = Some(next);
+
     check_picture(model, &panels);
     check_headline(model, &panels, coverage);
     check_large_value(model, &panels, coverage);
