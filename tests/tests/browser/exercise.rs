@@ -141,6 +141,7 @@ fn after_the_story_commands_go_to_the_cluster_to_be_repaired_and_its_text_is_see
     browser.wait_until("its end", || Ok(browser.count(".to-try[open]")? == 0))?;
     browser.visit("")?;
     browser.test_id("notice")?;
-    ensure!(covers(".notice", ".caption")? == false, "the notice covers the step's text");
+    browser.find(".turn").context("the continued run is still in its exercise")?;
+    ensure!(covers(".notice", ".turn")? == false, "the notice covers the exercise's text");
     Ok(())
 }
