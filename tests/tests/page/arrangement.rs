@@ -103,6 +103,23 @@ fn a_shared_row_shows_its_worst_regions_and_counts_the_others() {
 }
 
 #[test]
+fn a_selected_region_does_not_hide_the_failed_ones_of_its_row() {
+    let (mut play, mut live) = (Play::with_eight_stores(), LivePicture::new(LAB));
+    live.panel(&play);
+    play.enter("stop store 1");
+    let failed = live.panel(&play).rows().find(|row| !row.accepts_writes).cloned();
+    let failed = failed.expect("TiKV 1 led a Region").regions[0];
+
+    let matrix = &play.view.matrix;
+    let table = matrix.row(failed).expect("it exists").table_id;
+    let mut siblings = matrix.rows.iter().filter(|row| row.table_id == table && !row.is_index);
+    let working = siblings.find(|row| matrix.accepts_writes(row)).expect("others lead too").region;
+    live.focus.selected = Some(EntityRef::Region(working));
+    let shown = rows(&live.panel(&play)).concat();
+    assert!(shown.contains(&failed) && shown.contains(&working), "{shown:?}");
+}
+
+#[test]
 fn a_hidden_region_gets_a_row_when_it_is_named_and_keeps_it() {
     let play = Play::with_eight_stores();
     let before = LivePicture::new(LAB).panel(&play);

@@ -52,9 +52,9 @@ pub(super) struct RegionGroup<'a> {
 }
 
 impl RegionGroup<'_> {
-    /// A sort key: the greater it is, the more the group deserves a row.
-    fn urgency(&self) -> (bool, bool, bool, RegionHealth) {
-        (self.is_pinned, self.health == RegionHealth::Broken, self.differs, self.health)
+    /// A sort key: the greater it is, the worse the group's state.
+    pub(super) fn severity(&self) -> (bool, bool, RegionHealth) {
+        (self.health == RegionHealth::Broken, self.differs, self.health)
     }
 }
 
@@ -207,7 +207,7 @@ impl<'a, 'b> RegionGrouper<'a, 'b> {
     }
 }
 
-/// Joins the groups that look alike. The most urgent come first, and of those the largest.
+/// Joins the groups that look alike. The pinned ones come first, then the worst, then the largest.
 pub(super) fn join_across_tables(groups: Vec<RegionGroup<'_>>) -> Vec<RegionGroup<'_>> {
     let mut joined: BTreeMap<(usize, RowKey), RegionGroup> = BTreeMap::new();
     for group in groups {
@@ -224,6 +224,8 @@ pub(super) fn join_across_tables(groups: Vec<RegionGroup<'_>>) -> Vec<RegionGrou
     }
 
     let mut joined: Vec<RegionGroup> = joined.into_values().collect();
-    joined.stable_sort_by_key(|group| Reverse((group.urgency(), group.regions[0].len())));
+    joined.stable_sort_by_key(|group| {
+        Reverse((group.is_pinned, group.severity(), group.regions[0].len()))
+    });
     joined
 }

@@ -295,8 +295,9 @@ fn compose_fitting(
         stores.iter().map(|stores| stores.columns(&cards.list)).collect();
     let kept = kept.filter(|kept| kept.rows.suits(&scene, focus));
 
-    // A badge or a lookup that appears would push the rows aside. So a lookup has its room along
-    // with the caches, and badges keep theirs once they have it. Free play gives it from the start.
+    // A band that appears would push the rows aside. So the lookup's band is reserved whenever the
+    // caches are shown. The badges' band stays after the first badge, and free play reserves it
+    // from the start.
     let mut all_columns = columns.iter().flat_map(|columns| &columns.list);
     let has_badge_room = all_columns.any(|column| !column.badges.is_empty())
         || kept.map_or(!scene.is_authored && !grid.is_low(), |kept| kept.has_badge_room);
@@ -330,8 +331,8 @@ fn compose_fitting(
     let body_ems = layout.body.height / grid.em;
     let (rows, plan) = RowArrangement::arrange(kept_rows, &grouper, &scene, focus, body_ems);
 
-    // An authored scene has room for badges from the start only if it then says no less.
-    if kept.is_none() && says_all_in(body_ems - PanelLayout::BADGE_HEIGHT, &scene, &rows) {
+    // Any other picture reserves the badges' band from the start if all its details still fit.
+    if kept.is_none() && shows_all_details_in(body_ems - PanelLayout::BADGE_HEIGHT, &scene, &rows) {
         bands.has_badges = true;
         layout = PanelLayout::new(&grid, &scene, &columns[0].list, bands);
     }
@@ -393,7 +394,7 @@ fn compose_fitting(
 }
 
 /// Whether the band with the replicas needs no more than `height` ems to show all its details.
-fn says_all_in(height: f64, scene: &Scene, rows: &RowArrangement) -> bool {
+fn shows_all_details_in(height: f64, scene: &Scene, rows: &RowArrangement) -> bool {
     /// The heights of a replica's symbol, role and note in a close-up, and of its Raft log.
     const REPLICA_HEIGHT: f64 = 8.0;
     const LOG_HEIGHT: f64 = 6.0;

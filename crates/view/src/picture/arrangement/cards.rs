@@ -66,7 +66,7 @@ impl CardArrangement {
             CardArrangement::from_list(list.collect(), sharing, size, level, names_hosts)
         };
         let levels = [
-            SharingLevel::None,
+            SharingLevel::Minimal,
             SharingLevel::LostZones,
             SharingLevel::AlikeBystanders,
             SharingLevel::BystandersByZone,
@@ -179,7 +179,12 @@ impl Card {
 
         let mut cards = Vec::new();
         for stores in sharing.group_stores(&self.stores, level) {
-            // No zone folds by itself, so a card does not become that of a lost zone.
+            if !stores.iter().any(exists) {
+                cards.push(Card { stores, ..self.clone() });
+                continue;
+            }
+            // A zone folds only when all cards are arranged anew. Here, that would change the width
+            // of this card.
             let card = Card::new(stores, sharing, level, names_hosts);
             cards.push(Card { is_lost_zone: false, ..card });
         }
@@ -199,7 +204,7 @@ fn add_new_stores(list: &mut Vec<Card>, sharing: &CardSharing<'_>, names_hosts: 
         if !placed.contains(&store.id) {
             let left =
                 neighbor.and_then(|id| list.iter().position(|card| card.stores.contains(&id)));
-            let card = Card::new(vec![store.id], sharing, SharingLevel::None, names_hosts);
+            let card = Card::new(vec![store.id], sharing, SharingLevel::Minimal, names_hosts);
             list.insert(left.map_or(0, |left| left + 1), card);
         }
         neighbor = Some(store.id);

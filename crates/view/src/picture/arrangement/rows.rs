@@ -6,6 +6,7 @@
 //! placement come to differ, as during an election, the row shows those in the worst state, and the
 //! others are counted as hidden. A row without Regions is *vacant*, and keeps its place.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use sim::TableId;
@@ -61,7 +62,8 @@ enum RowMode {
     Regions,
     /// Each placement has a row.
     Placements,
-    /// There are more placements than rows, so only the most urgent ones have a row.
+    /// There are more placements than rows, so the rows go to those that were the most urgent when
+    /// they were arranged. A hidden Region that breaks later is counted in red.
     UrgentPlacements,
 }
 
@@ -203,7 +205,8 @@ impl RowArrangement {
         plan
     }
 
-    /// Gives a table a block, unless it has one. It gets its own if all other tables have theirs.
+    /// Gives a table a block, unless it has one. If tables already share the last block, it joins
+    /// them.
     fn add_table(&mut self, table: Option<TableId>) {
         if self.blocks.iter().any(|block| block.tables.contains(&table)) {
             return;
@@ -245,15 +248,16 @@ impl RowMode {
 }
 
 impl Block {
-    /// Removes the first of `candidates` that belongs into each row, and returns them by row.
+    /// Removes the worst of `candidates` that belongs into each row, and returns them by row.
     fn take_groups<'a>(
         &self,
         candidates: &mut Vec<RegionGroup<'a>>,
     ) -> Vec<Option<RegionGroup<'a>>> {
         let mut rows = Vec::new();
         for key in &self.rows {
-            let found = candidates.iter().position(|group| group.key == *key);
-            rows.push(found.map(|index| candidates.remove(index)));
+            let matching = (0..candidates.len()).filter(|index| candidates[*index].key == *key);
+            let worst = matching.min_by_key(|index| Reverse(candidates[*index].severity()));
+            rows.push(worst.map(|index| candidates.remove(index)));
         }
         rows
     }

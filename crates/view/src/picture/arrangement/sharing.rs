@@ -17,8 +17,9 @@ use crate::state::cluster_view::StoreView;
 /// How far stores share cards. Each level includes those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum SharingLevel {
-    None,
-    /// A lost zone is folded.
+    /// Only the lost zones of a comparison are folded.
+    Minimal,
+    /// Any lost zone is folded.
     LostZones,
     /// Bystanders of one zone share a card if they are in the same state.
     AlikeBystanders,
@@ -136,7 +137,7 @@ impl<'a> CardSharing<'a> {
         let are_bystanders = is_subject == [false, false];
         let are_subjects = is_subject == [true, true];
         match level {
-            SharingLevel::None | SharingLevel::LostZones => false,
+            SharingLevel::Minimal | SharingLevel::LostZones => false,
             SharingLevel::AlikeBystanders => are_bystanders && is_alike,
             SharingLevel::BystandersByZone => are_bystanders && a.zone == b.zone,
             SharingLevel::AllBystanders => are_bystanders,
@@ -188,7 +189,7 @@ fn lost_zones<'a>(
             SharingLevel::BystandersByZone
         } else if panels.len() > 1 {
             // A comparison needs its width for what differs.
-            SharingLevel::None
+            SharingLevel::Minimal
         } else if scene.region().is_some() {
             // A close-up shows each store going dark, as long as there is room.
             SharingLevel::BystandersByZone
