@@ -86,7 +86,8 @@ impl Model {
         // An exercise in prevention begins before the story's failure.
         let is_start_passed = turn_start(run) < run.story_end();
         // A store that was stopped in free play must not count as the learner's harm.
-        let has_played_freely = run.attempt(0).is_some_and(|attempt| attempt.command_count > 0);
+        let mut attempts = (0..run.clusters().len()).filter_map(|cluster| run.attempt(cluster));
+        let has_played_freely = attempts.any(|attempt| attempt.command_count > 0);
 
         let mut effects;
         if is_start_passed || has_played_freely {

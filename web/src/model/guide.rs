@@ -16,6 +16,7 @@ mod pace;
 use std::rc::Rc;
 
 use figure::action_bar::SuggestedButton;
+use scenario::ClusterTarget;
 use scenario::{ConsoleOutcome, Request};
 use sim::{Millis, RegionId};
 use view::guide::{
@@ -290,9 +291,15 @@ impl Model {
             return None;
         }
         let (_, before) = self.step_before_actions()?;
+
+        // With "Run in", only the chosen cluster counts, and the commands go there by themselves.
+        let targeted = match self.target_clusters() {
+            ClusterTarget::All => 0..self.frame.clusters.len(),
+            ClusterTarget::One(cluster) => cluster..cluster + 1,
+        };
         Suggestion::to_start_stores_again(
-            &before.clusters,
-            &self.frame.clusters,
+            before.clusters.get(targeted.clone())?,
+            self.frame.clusters.get(targeted)?,
             self.allowed_actions,
             self.lang,
         )

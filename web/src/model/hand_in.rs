@@ -12,10 +12,10 @@ use super::{Effect, LayoutMode, Model, StoredValue};
 impl ExerciseState {
     /// Returns the effect that stores which help was taken, so that a reload does not undo it.
     pub(super) fn persist_help(&self, scenario: &Scenario) -> Effect {
-        Effect::PersistValue(StoredValue::ExerciseHelp, self.stored_help(scenario))
+        Effect::PersistValue(StoredValue::ExerciseHelp, self.serialize_help(scenario))
     }
 
-    fn stored_help(&self, scenario: &Scenario) -> String {
+    fn serialize_help(&self, scenario: &Scenario) -> String {
         format!("{}{} {}", help_prefix(scenario), self.hints_shown, self.saw_solution)
     }
 
@@ -47,7 +47,7 @@ impl Model {
         let scenario = &self.runs.current.scenario;
         // The course counts hints for each learner, and the next one must not inherit them.
         if !self.activity().is_course() {
-            self.classroom.stored.help = self.exercise.stored_help(scenario);
+            self.classroom.stored.help = self.exercise.serialize_help(scenario);
         }
         self.exercise.persist_help(scenario)
     }

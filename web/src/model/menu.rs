@@ -37,7 +37,7 @@ pub(crate) enum MenuMsg {
     Explain(WhyQuestion),
 }
 
-/// The request to the rest of the page after a menu's message. The last five close the menu.
+/// The request to the rest of the page after a menu's message. The last six close the menu.
 pub(super) enum MenuRequest {
     /// The message has changed nothing.
     Ignore,
@@ -47,6 +47,8 @@ pub(super) enum MenuRequest {
     Explain(WhyQuestion),
     OpenRegion(RegionId),
     Submit(InputSubmission),
+    /// Submit an action like a typed line. If it needs a value first, open its form in the palette.
+    Prepare(MenuAction),
     StartOver,
 }
 
@@ -395,11 +397,7 @@ impl Overlays {
                 let requests = vec![action.request];
                 MenuRequest::Submit(InputSubmission::Click { requests, only: Vec::new(), place })
             }
-            // Any other action is submitted like a typed line. If it needs a value first, its form
-            // opens in the palette, and the menu just closes.
-            MenuItem::Action(action) | MenuItem::Edit(action, _) => self
-                .prepare_request(action, context)
-                .map_or(MenuRequest::Close, MenuRequest::Submit),
+            MenuItem::Action(action) | MenuItem::Edit(action, _) => MenuRequest::Prepare(action),
         }
     }
 }

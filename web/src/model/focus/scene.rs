@@ -39,7 +39,8 @@ impl Model {
         let session = self.runs.on_screen();
         let step_with_look =
             self.focus.step.filter(|step| !step.step_in(session).scenes.is_empty());
-        let kept_look = if self.is_tour_scenario() { None } else { self.look_after_actions() };
+        // An action leaves the tour, so there the last step's scene only limits the layers.
+        let kept_look = if self.is_tour_scenario() { None } else { self.last_step_scene() };
         let has_look = step_with_look.is_some() || kept_look.is_some();
         if let Some(event) = self.visited_event() {
             self.follow_event(event);
@@ -156,7 +157,7 @@ impl Model {
     /// The scene of the last step, if the visitor has acted since. An action changes only the
     /// cluster, so the picture keeps its subject, its layers and its kind of large value. Only a
     /// fault that has begun since then opens a layer.
-    fn look_after_actions(&self) -> Option<Scene> {
+    fn last_step_scene(&self) -> Option<Scene> {
         // A step's scene would point at the answer to a lesson's task or to an exercise.
         let is_task = self.activity().is_course()
             || (self.shows_exercise() && self.frame.clusters.len() == 1);
@@ -193,7 +194,7 @@ impl Model {
             scene.layers = scene.layers.with(Layer::Caches, false);
         }
         // An action ends the tour's scene, but opens no layer for a fault that the tour has caused.
-        if let Some(look) = self.look_after_actions() {
+        if let Some(look) = self.last_step_scene() {
             let shown = adapt_scene(&look, &views).layers;
             for layer in FAULT_LAYERS {
                 scene.layers =

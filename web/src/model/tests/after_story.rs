@@ -113,6 +113,22 @@ fn the_exercise_begins_without_what_was_done_in_free_play() {
 }
 
 #[test]
+fn commands_for_one_release_stay_there_and_do_not_reach_the_exercise() {
+    let mut model = played_through(INCIDENT);
+    click_switch(&mut model, &[StoreId(4)], 0);
+    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(0))));
+    send(&mut model, Msg::Guide(GuideMsg::ClickButton(SUGGESTION_BUTTON.into(), None)));
+    assert_eq!(stopped(&model, 4), [false, true]);
+    assert!(model.filled_button().is_none(), "it offers to start the other release's store");
+
+    let mut model = played_through(INCIDENT);
+    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
+    click_switch(&mut model, &[StoreId(4)], 1);
+    open_exercise(&mut model);
+    assert_eq!(stopped(&model, 4), [false, false]);
+}
+
+#[test]
 fn a_cure_opens_the_exercise_and_going_back_into_the_story_closes_it() {
     let mut model = played_through(INCIDENT);
     let cure = model.run().scenario().steps.iter().position(|step| step.optional);

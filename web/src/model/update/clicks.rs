@@ -26,7 +26,7 @@ impl Model {
         point: Option<(i32, i32)>,
     ) -> Update {
         self.note_user_activity();
-        // A shared picture also stands for the one cluster that commands go to.
+        // If one picture stands for all clusters, the click counts for the targeted one.
         let cluster = match self.target_clusters() {
             ClusterTarget::One(targeted) if self.focus.sides == ShownPanels::Shared => targeted,
             ClusterTarget::One(_) | ClusterTarget::All => cluster,
@@ -68,7 +68,11 @@ impl Model {
 
         let states_in = |cluster: usize| -> Vec<_> {
             let found = stores.iter().filter_map(|id| self.cluster_view(cluster).matrix.store(*id));
-            found.map(|it| (it.is_stopped(), it.waits_for_pd(), it.can_start_with_data())).collect()
+            found
+                .map(|store| {
+                    (store.is_stopped(), store.waits_for_pd(), store.can_start_with_data())
+                })
+                .collect()
         };
         let cluster_count = self.frame.clusters.len();
         let clicked_states = states_in(place.cluster);

@@ -54,7 +54,7 @@ impl Model {
         };
 
         match target {
-            // Redo stays within a learner's attempt, whose help is up to date.
+            // Redo must not restore the stored number of hints, which may be out of date.
             Some(UndoTarget::Saved(number)) if msg == BranchMsg::Redo => {
                 self.change_run(|runs| runs.switch_to(number));
             }

@@ -69,6 +69,19 @@ impl Model {
             MenuRequest::Redraw => {}
             MenuRequest::Select(entity) => self.select(Some(entity)),
             MenuRequest::Close => self.close_menu(),
+            MenuRequest::Prepare(action) => {
+                let place = self.overlays.menu.as_ref().map(|menu| menu.place.clone());
+                self.close_menu();
+                if let Some(place) = place
+                    && let Some(refusal) = self.refuse_click_outside_target(&place)
+                {
+                    return refusal;
+                }
+                let context = self.overlay_context();
+                if let Some(submission) = self.overlays.prepare_request(action, &context) {
+                    return self.submit(submission);
+                }
+            }
             MenuRequest::Explain(question) => {
                 self.close_menu();
                 return self.open_why(question);
