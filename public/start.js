@@ -6,6 +6,7 @@ import { download } from "./download.js";
 import { startExploring, stopExploring } from "./explore-runner.js";
 import { filterJson } from "./jq-runner.js";
 import { keepOffline } from "./offline.js";
+import "./picture-keys.js";
 import { precompileStart } from "./precompile.js";
 
 const { dataset } = document.documentElement;

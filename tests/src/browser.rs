@@ -318,6 +318,14 @@ impl Browser {
         self.perform(&keyboard)
     }
 
+    /// Presses and releases a key while a modifier, such as Shift, is held.
+    pub fn press_with(&self, modifier: char, key: char) -> Result<()> {
+        let strokes =
+            [("keyDown", modifier), ("keyDown", key), ("keyUp", key), ("keyUp", modifier)];
+        let actions = strokes.map(|(kind, value)| json!({ "type": kind, "value": value }));
+        self.perform(&json!({ "type": "key", "id": "keyboard", "actions": actions }))
+    }
+
     /// Moves the mouse to a point, in CSS pixels of the window, and clicks if so asked.
     pub fn mouse(&self, point: (f64, f64), clicks: bool) -> Result<()> {
         let mut actions = vec![pointer_move(point)];

@@ -3,6 +3,9 @@
 /// The Tab key.
 pub const TAB: char = '\u{e004}';
 
+/// The Shift key.
+pub const SHIFT: char = '\u{e008}';
+
 /// The Enter key.
 pub const ENTER: char = '\u{e007}';
 

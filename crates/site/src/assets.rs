@@ -31,6 +31,7 @@ pub(crate) fn figure_css() -> String {
 
 pub(crate) const FIGURE_JS: &str = concat!(
     include_str!("../assets/copy.js"),
+    include_str!("../assets/picture-keys.js"),
     include_str!("../assets/story-live.js"),
     include_str!("../assets/figure.js")
 );
@@ -54,6 +55,7 @@ const STATIC_ASSETS: &[(&str, &str)] = &[
     ("offline.js", include_str!("../assets/offline.js")),
     ("offline-button.js", include_str!("../assets/offline-button.js")),
     ("packed-picture.js", include_str!("../assets/packed-picture.js")),
+    ("picture-keys.js", include_str!("../assets/picture-keys.js")),
     ("plan.css", include_str!("../assets/plan.css")),
     ("plan.js", include_str!("../assets/plan.js")),
     ("plan-worker.js", include_str!("../assets/plan-worker.js")),

@@ -13,7 +13,7 @@ paused-quiet = no change for 30 min
 
 incident = Incident
 cluster = Cluster
-skip-to-clusters = Skip to the clusters
+skip-to-action = Skip to the next action
 theme = Theme
 theme-system = System
 theme-light = Light

@@ -13,7 +13,7 @@ paused-quiet = 30 分钟无变化
 
 incident = 故障案例
 cluster = 集群
-skip-to-clusters = 跳到集群
+skip-to-action = 跳到下一个操作
 theme = 主题
 theme-system = 跟随系统
 theme-light = 浅色

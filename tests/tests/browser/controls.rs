@@ -315,7 +315,8 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
     for _ in 0..200 {
         browser.press(TAB)?;
         let here = "const it = document.activeElement;
-            return it === document.body ? '' : it.dataset.testid ?? it.dataset.target ?? (it.id
+            if (it.dataset.target) return 'picture';
+            return it === document.body ? '' : it.dataset.testid ?? (it.id
                 || it.className.baseVal || it.className || it.tagName)";
         let here = browser.execute(here, &[])?.as_str().unwrap_or_default().to_owned();
         if here.is_empty() || order.first() == Some(&here) {
@@ -331,8 +332,7 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
         "skip",
         "open-settings",
         "layers",
-        "pd",
-        "switch:1",
+        "picture",
         "drawer-log",
         "console-input",
         "next-step",

@@ -13,7 +13,6 @@ use super::messages::message_layer;
 use super::{has_browser_modifier, send_if_some};
 use crate::effects::animation::{self, RunningAnimation};
 use crate::effects::screen;
-use crate::model::keys::direction;
 use crate::model::pictures::SceneFrame;
 use crate::model::{Msg, ScreenMsg};
 
@@ -109,25 +108,18 @@ fn handle_click(event: &MouseEvent) -> Option<Msg> {
     Some(ScreenMsg::ClickPicture(target, screen::cluster_at_event(event)?, Some(position)).into())
 }
 
-/// Handles a key on the focused part of the scene: Enter and Space click it, and the arrow keys
-/// move the focus to a neighboring part.
+/// The message for Enter or Space, which click the focused part of the scene. `picture-keys.js`
+/// handles the arrow keys.
 fn handle_key(event: &KeyboardEvent) -> Option<Msg> {
-    if has_browser_modifier(event) {
+    if has_browser_modifier(event) || !matches!(event.key().as_str(), "Enter" | " ") {
         return None;
     }
     let (target, part_center) = screen::part_at_event(event)?;
-    let key = event.key();
-    if matches!(key.as_str(), "Enter" | " ") {
-        event.prevent_default();
-        // A key that is held down clicks only once.
-        if event.repeat() {
-            return None;
-        }
-        let cluster = screen::cluster_at_event(event)?;
-        return Some(ScreenMsg::ClickPicture(target, cluster, Some(part_center)).into());
-    }
-
-    screen::move_focus(part_center, direction(&key)?);
     event.prevent_default();
-    None
+    // A key that is held down clicks only once.
+    if event.repeat() {
+        return None;
+    }
+    let cluster = screen::cluster_at_event(event)?;
+    Some(ScreenMsg::ClickPicture(target, cluster, Some(part_center)).into())
 }

@@ -48,6 +48,15 @@ fn replay_progress(model: &Model) -> Html {
     }
 }
 
+/// The picture's keys. The style sheet shows them while the keyboard's focus is in the picture.
+pub(super) fn key_hint(model: &Model) -> Html {
+    html! {
+        if model.region_display() == RegionDisplay::Picture {
+            <p class="key-hint" role="note">{ model.lang.text("key-hint-picture") }</p>
+        }
+    }
+}
+
 /// All overlays that are currently open.
 pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
@@ -55,9 +64,6 @@ pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             { replay_progress(model) }
-            if model.region_display() == RegionDisplay::Picture {
-                <p class="key-hint" role="note">{ lang.text("key-hint-picture") }</p>
-            }
             if model.activity().shows_run() && model.mode != LayoutMode::Lab {
                 { why_panel(model, send) }
             }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use figure::screen::{Screen, screen};
 use figure::staging::ShownPanels;
 use view::guide::AllowedActions;
-use yew::{Callback, Html, PointerEvent, classes, html};
+use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
 use super::cluster::{cluster_display, release_pickers, view_choices};
 use super::deferred::Deferred;
@@ -16,7 +16,7 @@ use super::header::header;
 use super::instruments::{has_side_panel, instruments};
 use super::live_picture::SceneFeed;
 use super::notices::notices;
-use super::overlays::overlays;
+use super::overlays::{key_hint, overlays};
 use super::release_comparison::release_comparison;
 use super::settings::SettingsSheet;
 use super::share::{share_button, share_dialog};
@@ -55,10 +55,8 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
     html! {
         <>
         <div {class} data-testid="live" {onpointerdown}>
-            // No skip link in the course: the URL's fragment may hold a lesson, and would be lost.
-            if !is_embedded && !model.activity().is_course() {
-                <a class="skip" href="#screen">{ lang.text("skip-to-clusters") }</a>
-            }
+            // In the course, the way on is in the panel, which comes before the picture.
+            if !is_embedded && !model.activity().is_course() { { skip_link(model) } }
             if !is_embedded { { header(model, send) } }
             { classroom::current_page(model, send) }
             if model.activity().hides_cluster() { { classroom::terminal(model, send) } }
@@ -86,6 +84,15 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         if model.shows_ending() { { ending::tour_ending(model, send) } }
         </>
     }
+}
+
+/// The first stop of the Tab key, which leads past the header and the picture to the filled button.
+fn skip_link(model: &Model) -> Html {
+    let onclick = |event: MouseEvent| {
+        event.prevent_default();
+        effects::screen::focus_filled_button();
+    };
+    html! { <a class="skip" href="#screen" {onclick}>{ model.lang.text("skip-to-action") }</a> }
 }
 
 /// Each cluster's fingerprint (a hash of its run), which tests compare with the command line's.
@@ -119,7 +126,7 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
         view: view_choices(model, send),
         notices: notices(model, send),
         scene: cluster_display(model, feed, send),
-        drawer: drawer(model, send),
+        drawer: html! { <>{ drawer(model, send) }{ key_hint(model) }</> },
         tour: tour::progress(model),
         actions: action_row(model, send),
         links: link_row(model, send),

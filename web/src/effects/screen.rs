@@ -9,7 +9,9 @@ use web_sys::{Element, Event, HtmlElement, ResizeObserver};
 
 use super::scrolling::focus_element;
 use super::{document, element_by_id};
-use crate::model::keys::{Point, next_point};
+
+/// A point in the window.
+pub(crate) type Point = (i32, i32);
 
 #[wasm_bindgen]
 extern "C" {
@@ -185,26 +187,11 @@ fn center_of_part(part: &Element) -> Point {
     ((area.x() + area.width() / 2.0) as i32, (area.y() + area.height() / 2.0) as i32)
 }
 
-/// Moves the focus to the part that comes next in `direction`, seen from the point `from`.
-pub(crate) fn move_focus(from: Point, direction: Point) {
-    let mut parts = Vec::new();
-    if let Some(pictures) = element_by_id("worlds") {
-        collect_parts(&pictures, &mut parts);
-    }
-    let points: Vec<Point> = parts.iter().map(center_of_part).collect();
-    if let Some(next) = next_point(&points, from, direction) {
-        focus_element(&parts[next]);
-    }
-}
-
-/// Appends all focusable parts below `parent` to `parts`, inner ones first.
-fn collect_parts(parent: &Element, parts: &mut Vec<Element>) {
-    for child in std::iter::successors(parent.first_element_child(), Element::next_element_sibling)
-    {
-        collect_parts(&child, parts);
-        if child.has_attribute("data-target") && child.has_attribute("tabindex") {
-            parts.push(child);
-        }
+/// Moves the focus to the filled button, which is the first of the actions, or else to the screen.
+pub(crate) fn focus_filled_button() {
+    let button = query_selector(".screen-actions button");
+    if let Some(target) = button.or_else(|| element_by_id("screen")) {
+        focus_element(&target);
     }
 }
 

@@ -1,4 +1,4 @@
-//! The keyboard shortcuts, and the navigation with arrow keys within the picture.
+//! The keyboard shortcuts.
 
 use super::{
     BookmarkMsg, BranchMsg, FilterMsg, LayoutMode, Msg, ScreenMsg, SeekTarget, SheetKind, StepUnit,
@@ -77,45 +77,4 @@ fn character_msg(key: &str) -> Option<Msg> {
 
 fn step_msg(unit: StepUnit, direction: TimeDirection) -> Option<Msg> {
     Some(Msg::Seek(SeekTarget::Step(unit, direction)))
-}
-
-/// A point in the window, or a direction.
-pub(crate) type Point = (i32, i32);
-
-/// The direction of an arrow key, as a unit vector in which y grows downwards.
-pub(crate) fn direction(key: &str) -> Option<Point> {
-    match key {
-        "ArrowLeft" => Some((-1, 0)),
-        "ArrowRight" => Some((1, 0)),
-        "ArrowUp" => Some((0, -1)),
-        "ArrowDown" => Some((0, 1)),
-        _ => None,
-    }
-}
-
-/// The index of the nearest point in a direction. Points in the same row or column come first, so
-/// that an arrow key moves along a Region, past the stores that have no replica of it.
-pub(crate) fn next_point(
-    points: &[Point],
-    (from_x, from_y): Point,
-    (dx, dy): Point,
-) -> Option<usize> {
-    /// Points this many pixels apart still count as aligned.
-    const TOLERANCE: i32 = 5;
-    /// How much more a sideways distance counts than one in the direction.
-    const SIDEWAYS_WEIGHT: i32 = 3;
-
-    // `ahead` is the distance along the direction, and `sideways` the distance across it. The
-    // tuples sort aligned points first, and then by weighted distance.
-    let candidates = points.iter().enumerate().filter_map(|(index, (x, y))| {
-        let (offset_x, offset_y) = (x - from_x, y - from_y);
-        let ahead = offset_x * dx + offset_y * dy;
-        let sideways = (offset_x * dy + offset_y * dx).abs();
-        if ahead <= TOLERANCE {
-            return None;
-        }
-        let is_off_line = sideways > TOLERANCE;
-        Some((is_off_line, ahead + SIDEWAYS_WEIGHT * sideways, index))
-    });
-    candidates.min().map(|(.., index)| index)
 }

@@ -77,20 +77,21 @@ struct ControlsProps {
 }
 
 /// The controls, grouped by cluster. They lie over the shapes, and are not animated. Their keys
-/// keep the focus on a control while others come and go.
+/// keep the focus on a control while others come and go. Tab stops only at the first, and the
+/// site's `picture-keys.js` leads the arrow keys to the others.
 #[yew::component]
 fn Controls(props: &ControlsProps) -> Html {
+    let is_first = |control: &Control| std::ptr::eq(control, &props.controls[0]);
     let cluster_group = |controls: &[Control]| {
         let cluster = controls[0].cluster;
-        let controls = controls.iter().map(control_element);
+        let controls = controls.iter().map(|control| control_element(control, is_first(control)));
         html! { <g key={cluster} data-world={cluster.to_string()}>{ for controls }</g> }
     };
     props.controls.chunk_by(|a, b| a.cluster == b.cluster).map(cluster_group).collect()
 }
 
 /// A focusable rectangle with a tooltip. The page finds out what was clicked from `data-target`.
-fn control_element(control: &Control) -> Html {
-    // Replicas are too many for the Tab key, so they get `tabindex` -1. The arrow keys reach them.
+fn control_element(control: &Control, is_tab_stop: bool) -> Html {
     let (role, checked, replica_state) = match control.role {
         ControlRole::Button => ("button", None, None),
         ControlRole::Replica(replica_state) => ("button", None, Some(replica_state.name())),
@@ -100,8 +101,7 @@ fn control_element(control: &Control) -> Html {
     let Area { span, band } = control.area;
     html! {
         <g key={target.clone()} data-target={target.clone()} {role} aria-checked={checked}
-            data-mark={replica_state}
-            tabindex={if replica_state.is_some() { "-1" } else { "0" }}>
+            data-mark={replica_state} tabindex={if is_tab_stop { "0" } else { "-1" }}>
             <title>{ control.label.clone() }</title>
             <rect class={classes!("p-hit", control.is_selected.then_some("p-selected"))} rx="6"
                 x={px(span.left)} y={px(band.top)}

@@ -5,7 +5,7 @@ use view::picture::{ClickTarget as Part, Picture, Size};
 use view::scene::{Layer, ZoomLevel};
 
 use super::*;
-use crate::model::keys::{Keystroke, key_msg, next_point};
+use crate::model::keys::{Keystroke, key_msg};
 use crate::model::viewing::ViewMsg;
 
 const REGION: RegionId = RegionId(60);
@@ -233,12 +233,4 @@ fn page_down_scrolls_steps_or_leaves_by_mode() {
     let msgs = [LayoutMode::Playground, LayoutMode::Lab, LayoutMode::Embed]
         .map(|mode| key_msg(&stroke, mode, true));
     assert_eq!(msgs, [None, Some(Msg::PlayStep(None)), Some(ScreenMsg::Leave.into())]);
-}
-
-#[test]
-fn arrow_keys_keep_their_row_and_stop_at_the_edge() {
-    let points = [(0, 0), (300, 0), (100, 30)];
-    assert_eq!(next_point(&points, points[0], (1, 0)), Some(1));
-    assert_eq!(next_point(&points, points[0], (0, 1)), Some(2));
-    assert_eq!(next_point(&points, points[0], (-1, 0)), None);
 }
