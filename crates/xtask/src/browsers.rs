@@ -50,6 +50,9 @@ const MINIBROWSER: [&str; 2] = ["webkit2gtk-4.1/MiniBrowser", "webkitgtk-6.0/Min
 /// The font is for the page's Chinese: without it a screenshot shows boxes.
 const FONT: &str = "fonts-noto-cjk";
 
+/// The widest of the usual fallback fonts, in which the layout tests look at each screen again.
+const WIDE_FONT: &str = "fonts-dejavu-core";
+
 /// The version of geckodriver that is installed where none is on the PATH.
 const GECKODRIVER_VERSION: &str = "0.37.1";
 
@@ -59,10 +62,11 @@ const AXE_VERSION: &str = "4.14.1";
 /// The version of reveal.js.
 const REVEAL_VERSION: &str = "5.2.1";
 
-/// Finds or installs Chromium, chromedriver and a Chinese font. The headless shell is optional.
+/// Finds or installs Chromium, chromedriver and their fonts. The headless shell is optional.
 pub(crate) fn ensure_chromium(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &CHROMIUM)?;
     ensure_chinese_font(workspace)?;
+    ensure_font(workspace, "DejaVu Sans", WIDE_FONT)?;
     let shell = RequiredProgram {
         programs: &["chromium-headless-shell"],
         package: "chromium-headless-shell",
@@ -73,11 +77,15 @@ pub(crate) fn ensure_chromium(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Installs a Chinese font if fontconfig reports that there is none.
 pub(crate) fn ensure_chinese_font(workspace: &Workspace) -> Result<()> {
-    let fonts = workspace::stdout_of(workspace.command("fc-list").arg(":lang=zh"));
+    ensure_font(workspace, ":lang=zh", FONT)
+}
+
+/// Installs `package` if fontconfig reports that no font matches `pattern`.
+fn ensure_font(workspace: &Workspace, pattern: &str, package: &str) -> Result<()> {
+    let fonts = workspace::stdout_of(workspace.command("fc-list").arg(pattern));
     if fonts.is_some_and(|fonts| fonts.is_empty()) {
-        install(workspace, &[FONT])?;
+        install(workspace, &[package])?;
     }
     Ok(())
 }

@@ -41,7 +41,7 @@ const CHECKS: [Check; 20] = {
         check("lint", "clippy has nothing to say", Plain(lint)),
         check("lint-wasm", "nor has it in the page for wasm32", Plain(lint_wasm)),
         check("doc", "the documentation builds, and its links lead somewhere", Plain(doc)),
-        check("chromium", "Chromium, its driver and a Chinese font are there", Plain(chromium)),
+        check("chromium", "Chromium, its driver and their fonts are there", Plain(chromium)),
         check("compile", "the native tests compile", Plain(compile)),
         check("quick", "the native tests pass, without the slow ones", Tests(quick)),
         check("unit", "the native tests pass", Tests(unit)),

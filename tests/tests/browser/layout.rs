@@ -11,7 +11,7 @@ use tests::page::{enter, set_language, wait_for_text};
 use tests::playground::{self, SIZES};
 use tests::{browser::Browser, engine::Engine};
 
-use survey::{evaluate, layout_faults};
+use survey::{LAPTOP, evaluate, in_font, layout_faults};
 
 /// Left, top, right and bottom, in CSS pixels of the window.
 type Area = [f64; 4];
@@ -135,12 +135,32 @@ fn nothing_overlaps_and_the_scene_has_the_most_room() -> Result<()> {
     Ok(())
 }
 
+/// A Chinese font gives curly quotes the width of a character, unless it is told otherwise.
+#[test]
+fn quotes_stay_in_their_pill_in_a_chinese_font() -> Result<()> {
+    let browser = Browser::blank()?;
+    let (width, height) = LAPTOP;
+    browser.resize(width, height)?;
+    for folder in ["", "zh/"] {
+        for step in [7, 9] {
+            let page = format!("../{folder}incidents/tikv-18440.html?step={step}");
+            browser.visit(&page)?;
+            wait_for_text(&browser, ".now .for-wide .p-shapes", "“")?;
+            let faults = in_font(&browser, "Noto Sans CJK SC", || layout_faults(&browser, &[]))?;
+            ensure!(faults.is_empty(), "{page}: {faults:?}");
+        }
+    }
+    Ok(())
+}
+
 #[test]
 fn each_kind_of_fault_is_found() -> Result<()> {
     let page = "<p>under</p><p data-css='margin-top: -1.4em'>over</p>
         <p data-css='width: 3em'>only some words each line</p>
         <pre data-css='height: 1.4em; overflow: auto'>first\nsecond</pre>
         <p data-css='width: 2em; overflow: hidden; text-overflow: ellipsis'>TiFlash</p>
+        <svg data-css=''><g class='p-shapes'><path d='M20 0h30v30h-30z'/>
+            <text x='0' y='20'>New learner</text></g></svg>
         <p data-css='position: absolute; left: 99vw'>Outside</p>
         <button data-css='margin-top: 100vh'>Continue</button>";
     let browser = Browser::open()?;
@@ -153,6 +173,7 @@ fn each_kind_of_fault_is_found() -> Result<()> {
         "“only some words each line” is squeezed",
         "a box hides part of “first\nsecond”",
         "“TiFlash” is shortened",
+        "“New learner” leaves its box",
         "“Outside” leaves the window",
         "button is out of view",
     ];

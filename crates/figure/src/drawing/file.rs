@@ -212,7 +212,8 @@ fn svg_document(
     let [width, height] = [width, height].map(px);
     let file = html! {
         <svg xmlns="http://www.w3.org/2000/svg" class="picture" role="img" width={width.clone()}
-            height={height.clone()} viewBox={format!("0 0 {width} {height}")}>
+            height={height.clone()} viewBox={format!("0 0 {width} {height}")}
+            lang={drawing.lang.tag()}>
             <title>{ if headline.is_empty() { &drawing.summary } else { &headline } }</title>
             <desc>{ &drawing.summary }</desc>
             <style>{ style }</style>

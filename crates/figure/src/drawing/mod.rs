@@ -70,6 +70,8 @@ pub struct Drawing {
     pub em: f64,
     /// The picture in a sentence, for screen readers.
     pub summary: String,
+    /// The language of the texts.
+    lang: Lang,
     pub items: Vec<DrawingItem>,
     /// The clickable areas. The frames of a movement share them.
     pub controls: Rc<Vec<Control>>,
@@ -87,6 +89,7 @@ impl Drawing {
             height: picture.grid.height,
             em: picture.grid.em,
             summary: labels::summary(picture, lang),
+            lang,
             region: picture.scene.region(),
             ..Drawing::default()
         };

@@ -306,6 +306,12 @@ impl<'a> Pen<'a> {
         fits.then_some(lines)
     }
 
+    /// Whether this panel has a control for `target` already.
+    pub(super) fn has_control(&self, target: &ClickTarget) -> bool {
+        let mut controls = self.drawing.controls.iter();
+        controls.any(|control| control.cluster == self.panel.cluster && control.target == *target)
+    }
+
     /// Makes `area` clickable. `label` is its tooltip and its name for screen readers.
     pub(super) fn add_control(
         &mut self,
@@ -335,7 +341,8 @@ pub(super) fn width_in_ems(text: &str, is_bold: bool) -> f64 {
     let width = |c: char| match c {
         ' ' | 'i' | 'j' | 'l' | '.' | ',' | ':' | '·' | '’' => 0.26,
         'f' | 'r' | 't' | '-' | '(' | ')' | 'I' => 0.36,
-        '“' | '”' => 0.45,
+        // In Chinese, a quote may be as wide as a character.
+        '“' | '”' if !text.contains(|c| c > '\u{2fff}') => 0.45,
         'm' | 'w' | 'M' | 'W' | '%' => 0.85,
         'A'..='Z' | '×' | '−' => 0.63,
         '\0'..='\u{7f}' => 0.55,

@@ -14,6 +14,12 @@
 /** Pixels that rounding explains. */
 const TOLERANCE = 1.5;
 
+/** Pixels by which a label may exceed its box, because its width was only estimated. */
+const OVERHANG = 3;
+
+/** The path of a picture's card, pill or other box: it begins with a horizontal line. */
+const ROUNDED_BOX = /^M[^a-zA-Z]+h/;
+
 /** Texts for screen readers, and messages, which travel over the picture by design. */
 const NOT_LAID_OUT = ".unseen, .skip, .p-messages, option, title, textarea";
 
@@ -148,6 +154,37 @@ function cutOffFault(text) {
 }
 
 /**
+ * Whether a label of a picture is wider than the card or pill that it stands on.
+ * @param {PageText} text
+ */
+function leavesItsBox({ element, lines: [line] }) {
+  if (!(element instanceof SVGTextElement) || !element.closest(".p-shapes") || !line) return false;
+  const [x, y] = [(line.left + line.right) / 2, (line.top + line.bottom) / 2];
+  // Shapes are painted in order, so the last box under the label's middle is its background.
+  for (let shape = element.previousElementSibling; shape; shape = shape.previousElementSibling) {
+    if (!ROUNDED_BOX.test(shape.getAttribute("d") ?? "")) continue;
+    const { left, top, right, bottom } = shape.getBoundingClientRect();
+    if (x < left || x > right || y < top || y > bottom) continue;
+    return line.left < left - OVERHANG || line.right > right + OVERHANG;
+  }
+  return false;
+}
+
+/**
+ * Sets the page in a font, until its style's `--sans` is removed. Throws if the font is not installed.
+ * @param {string} family
+ */
+export function useFont(family) {
+  const context = new OffscreenCanvas(1, 1).getContext("2d");
+  const [inFamily, inFallback] = [`"${family}", monospace`, "monospace"].map((font) => {
+    if (context) context.font = `20px ${font}`;
+    return context?.measureText("Follower").width;
+  });
+  if (inFamily === inFallback) throw new Error(`the font ${family} is not installed`);
+  document.documentElement.style.setProperty("--sans", `"${family}"`);
+}
+
+/**
  * Whether an element is in the window and uncovered, from its upper to its lower edge.
  * @param {Element} element
  */
@@ -169,6 +206,7 @@ export function layoutFaults(waysOn) {
   const windowWidth = document.documentElement.clientWidth;
   for (const text of texts) {
     if (isSqueezed(text)) faults.push(`${quoted(text)} is squeezed`);
+    if (leavesItsBox(text)) faults.push(`${quoted(text)} leaves its box`);
     const cutOff = cutOffFault(text);
     if (cutOff) faults.push(cutOff);
     if (shownLines(text).some((line) => line.left < -TOLERANCE || line.right > windowWidth + TOLERANCE)) {

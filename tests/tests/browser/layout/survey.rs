@@ -8,8 +8,12 @@ use tests::page::set_language;
 use tests::{browser::Browser, engine::Engine};
 
 /// A laptop and a phone. `ALL_SCREENS=1` adds the other sizes, and Chinese.
-const USUAL_SIZES: [(u32, u32); 2] = [(1366, 768), (390, 844)];
+const USUAL_SIZES: [(u32, u32); 2] = [LAPTOP, (390, 844)];
+pub(super) const LAPTOP: (u32, u32) = (1366, 768);
 const OTHER_SIZES: [(u32, u32); 4] = [(1920, 1080), (1440, 900), (1280, 720), (1024, 768)];
+
+/// The widest of the usual fallback fonts. On the laptop, each screen is also looked at in it.
+const WIDE_FONT: &str = "DejaVu Sans";
 
 /// Each language's tag, and its folder of the site.
 const ENGLISH: (&str, &str) = ("en", "");
@@ -24,6 +28,18 @@ pub(super) fn evaluate(browser: &Browser, expression: &str) -> Result<Value> {
 /// The faults of the screen as it is. `ways_on` are the selectors of what has to be in view.
 pub(super) fn layout_faults(browser: &Browser, ways_on: &[&str]) -> Result<Vec<String>> {
     Ok(serde_json::from_value(evaluate(browser, &format!("layoutFaults({})", json!(ways_on)))?)?)
+}
+
+/// Does `work` while the page is set in `font`, as on a machine without the preferred fonts.
+pub(super) fn in_font<T>(
+    browser: &Browser,
+    font: &str,
+    work: impl FnOnce() -> Result<T>,
+) -> Result<T> {
+    browser.act(|| evaluate(browser, &format!("useFont({})", json!(font))).map(drop))?;
+    let result = work();
+    browser.run("document.documentElement.style.removeProperty('--sans')", &[])?;
+    result
 }
 
 pub(super) struct Survey {
@@ -79,22 +95,32 @@ impl Survey {
         Ok(())
     }
 
-    /// Looks at the screen in each size, and saves a screenshot of each faulty one.
+    /// Looks at the screen in each size.
     pub(super) fn look(&mut self, browser: &Browser, name: &str, ways_on: &[&str]) -> Result<()> {
-        for (index, &(width, height)) in self.sizes.iter().enumerate() {
+        for (index, (width, height)) in self.sizes.clone().into_iter().enumerate() {
             if index > 0 {
                 browser.resize(width, height)?;
             }
-            let faults = layout_faults(browser, ways_on)?;
-            if !faults.is_empty() {
-                let name = name.replace(|letter: char| !letter.is_alphanumeric(), "-");
-                let name = format!("layout-{name}-{width}");
-                browser.screenshot(&name)?;
-                self.faults.push(format!("{name}: {}", faults.join("; ")));
+            self.note_faults(browser, &format!("{name}-{width}"), ways_on)?;
+            if (width, height) == LAPTOP {
+                let name = format!("{name}-{width}-{WIDE_FONT}");
+                in_font(browser, WIDE_FONT, || self.note_faults(browser, &name, ways_on))?;
             }
         }
         // The next screen begins with the present size, because resizing is slow.
         self.sizes.reverse();
+        Ok(())
+    }
+
+    /// Notes the faults of the screen as it is, and saves a screenshot if it has any.
+    fn note_faults(&mut self, browser: &Browser, name: &str, ways_on: &[&str]) -> Result<()> {
+        let faults = layout_faults(browser, ways_on)?;
+        if !faults.is_empty() {
+            let name = name.replace(|letter: char| !letter.is_alphanumeric(), "-");
+            let name = format!("layout-{name}");
+            browser.screenshot(&name)?;
+            self.faults.push(format!("{name}: {}", faults.join("; ")));
+        }
         Ok(())
     }
 }
