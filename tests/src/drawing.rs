@@ -4,8 +4,8 @@ use figure::drawing::{ControlRole, Drawing, Shape, TextShape};
 use view::picture::Size;
 
 /// The ways in which a drawing for a size is hard to read: text that is too small, leaves the
-/// picture or runs into other text, a label between two replicas, a verdict without its reason, and
-/// controls that cannot be told apart.
+/// picture or runs into other text, a label between two replicas, a verdict without its reason,
+/// controls that cannot be told apart, and an application that stands inside a zone.
 pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
     let mut faults = Vec::new();
     if drawing.width > f64::from(size.width) + 1.0 || drawing.height > f64::from(size.height) + 1.0
@@ -45,6 +45,15 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
         if earlier.any(|other| (other.cluster, &other.target) == (control.cluster, &control.target))
         {
             faults.push(format!("two controls are {}", control.target));
+        }
+    }
+
+    let parts = |name| drawing.items.iter().filter(move |item| item.part() == name);
+    for (app, zone) in parts("app").flat_map(|app| parts("zone").map(move |zone| (app, zone))) {
+        if let (Shape::Box(app, _), Shape::Box(zone, _)) = (&app.shape, &zone.shape)
+            && app.overlaps(*zone)
+        {
+            faults.push("the application stands inside a zone".to_owned());
         }
     }
     faults

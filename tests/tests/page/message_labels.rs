@@ -1,8 +1,8 @@
-//! The label of a flying message covers no text, and does not contradict the picture.
+//! A flying message covers no text, and its label does not contradict the picture.
 
-use figure::drawing::{Drawing, DrawnMessage};
+use figure::drawing::{Area, Drawing, DrawnMessage, Pose, Shape};
 use view::Lang;
-use view::picture::Traffic;
+use view::picture::{Band, Size, Span, Traffic};
 use view::scene::{Scene, ZoomLevel};
 
 use super::labels::{BOTH_DISTANCES, CLOSE, DESKTOP, Play};
@@ -60,4 +60,84 @@ fn no_vote_is_refused_under_an_elected_leader() {
         }
     }
     assert!(refusals > 0);
+}
+
+const PHONE: Size = Size::new(364, 474);
+
+/// The picture of the front page's cluster after these commands, and the messages of the next five
+/// seconds.
+fn drawing_with_messages(lines: &str, zoom: ZoomLevel, size: Size) -> (Drawing, Vec<DrawnMessage>) {
+    const FRAME_MS: u32 = 100;
+    let mut play = Play::after(lines);
+    let scene = Scene::with_zoom(zoom);
+    let drawing = Drawing::from_picture(&play.picture(&scene, size), Lang::En);
+
+    let mut traffic = Traffic::default();
+    let mut messages = Vec::new();
+    for _ in 0..50 {
+        play.wait(FRAME_MS.into());
+        let panel = &play.picture(&scene, size).panels[0];
+        traffic.advance(play.cluster(), FRAME_MS.into(), panel, scene.layers);
+        messages.extend(drawing.draw_messages(&[&traffic.dots(panel, scene.layers)], Lang::En));
+    }
+    assert!(!messages.is_empty(), "no message flies at {zoom:?} in {size:?}");
+    (drawing, messages)
+}
+
+/// The text of the drawing that a message reaches into at one of its poses, if any.
+fn text_under<'a>(drawing: &'a Drawing, message: &DrawnMessage, pose: &Pose) -> Option<&'a str> {
+    let (width, height) = match message.shapes[0].shape {
+        Shape::Box(area, _) => (area.span.width, area.band.height),
+        Shape::Glyph(_, _, radius) => (2.0 * radius, 2.0 * radius),
+        Shape::Curve(_) | Shape::Tear(_) | Shape::Text(_) => panic!("a message is a box or a dot"),
+    };
+    let (x, y) = pose.offset;
+    let span = Span { left: x - width / 2.0, width };
+    let area = Area { span, band: Band { top: y - height / 2.0, height } };
+    drawing.items.iter().find_map(|item| {
+        let Shape::Text(text) = &item.shape else { return None };
+        text.area().overlaps(area).then_some(text.content.as_str())
+    })
+}
+
+#[test]
+fn no_label_lies_on_the_path_of_a_message() {
+    for (zoom, size, label) in [
+        (CLOSE, DESKTOP, "slow link"),
+        (CLOSE, PHONE, "slow link"),
+        (ZoomLevel::Cluster, DESKTOP, "index: on TiKV only"),
+        (ZoomLevel::Cluster, DESKTOP, "Learner"),
+    ] {
+        let (drawing, messages) = drawing_with_messages("", zoom, size);
+
+        assert!(shows(&drawing, label), "no “{label}” in {size:?}");
+        for message in &messages {
+            for pose in message.poses_to(1.0) {
+                assert_eq!(text_under(&drawing, message, &pose), None, "{zoom:?} in {size:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_message_passes_behind_a_label_that_has_no_other_place() {
+    // The label of an unreliable link stands among the arcs, because the card's note may warn.
+    let (drawing, messages) = drawing_with_messages("duplicate 100% 1 <-> 5", CLOSE, PHONE);
+
+    let mut crossings = 0;
+    for message in &messages {
+        for pose in message.poses_to(1.0) {
+            if let Some(text) = text_under(&drawing, message, &pose) {
+                crossings += 1;
+                assert!(pose.opacity == 0.0, "a message covers “{text}”");
+            }
+        }
+        // A message that stands still is moved beside the text.
+        for item in message.placed_shapes() {
+            let Shape::Box(area, _) = item.shape else { continue };
+            let pose = Pose { offset: (area.span.middle(), area.band.middle()), opacity: 1.0 };
+            assert_eq!(text_under(&drawing, message, &pose), None);
+        }
+    }
+    assert!(crossings > 0, "every label is off the paths, so this tests nothing");
 }

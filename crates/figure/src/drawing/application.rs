@@ -119,7 +119,8 @@ pub(super) fn box_area(pen: &Pen<'_>, body: ReplicaLayout) -> Option<Area> {
     }
     let (_, label) = one_line_label(pen, detail);
     let width = pen.text_width(&label, Font::small(Color::Ink).bold()) + 0.9 * em;
-    let band = Band { top: layout.pd_gap.top + 0.6 * em, height: 1.4 * em };
+    // The box is tall enough that a write sets out from its edge without touching the label.
+    let band = Band { top: layout.pd_gap.top + 0.3 * em, height: 1.6 * em };
     Some(Area::new(Span { left: layout.content.left + 0.3 * em, width }, band))
 }
 

@@ -288,6 +288,11 @@ impl DrawingItem {
         self.paint.fill.into_iter().chain(self.paint.stroke.map(|(color, _)| color))
     }
 
+    /// The kind of the item, such as `card` or `zone`.
+    pub fn part(&self) -> &'static str {
+        self.key.part
+    }
+
     /// The index of the item's panel in the picture.
     pub fn panel_index(&self) -> usize {
         self.key.panel_index
@@ -310,9 +315,8 @@ pub struct Control {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ControlRole {
-    /// A button in the order of the Tab key.
     Button,
-    /// A replica. Tab skips it, because there are too many; the arrow keys reach it.
+    /// The button of a replica, with its state.
     Replica(ReplicaState),
     /// A switch, and whether it is on.
     Switch(bool),

@@ -8,6 +8,7 @@ use view::Lang;
 use view::picture::{Band, Dot, DotMotion, DotRoute, Grid, PanelLayout};
 use view::scene::Layer;
 
+use super::clear_path::BlockedPieces;
 use super::item::{
     Area, Color, Depth, DrawingItem, ExitAnimation, Glyph, ItemKey, Paint, Point, Shape, Stroke,
 };
@@ -19,11 +20,17 @@ use super::{Drawing, application, caches, clear_path, labels, rows};
 /// The number of straight segments that approximate a flight's curve.
 const PATH_SEGMENTS: u32 = 12;
 
+/// A flight that passes behind a text has more, so that the message is hidden only near the text.
+const BLOCKED_PATH_SEGMENTS: u32 = 48;
+
 /// The most messages with a text label at one time. More cannot be read.
 const MAX_LABELS: u32 = 4;
 
 /// A narrow panel has fewer labels, which would pile up there: one for so many ems of its width.
 const EMS_PER_LABEL: f64 = 15.0;
+
+/// The radius of a message that is neither a block nor a label, in ems.
+const DOT_RADIUS: f64 = 0.24;
 
 /// A message's shapes, and the curve along which they fly.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,13 +46,16 @@ pub struct DrawnMessage {
     /// election, so without it a vote would seem to belong to the replica that it is passing.
     pub trail: Option<DrawingItem>,
     curve: [Point; 3],
+    /// Where on the curve the message is hidden, because it would cover a text.
+    blocked: BlockedPieces,
     progress: f64,
 }
 
 impl DrawnMessage {
-    /// The message's shapes, moved to its current position.
+    /// The message's shapes, moved to its current position, or beside the text that is there.
     pub fn placed_shapes(&self) -> Vec<DrawingItem> {
-        let position = point_on_curve(self.curve, self.progress);
+        let Some(progress) = self.blocked.nearest_clear(self.progress) else { return Vec::new() };
+        let position = point_on_curve(self.curve, progress);
         let place = |item: &DrawingItem| DrawingItem {
             shape: item.shape.clone().moved(position),
             ..item.clone()
@@ -55,9 +65,16 @@ impl DrawnMessage {
 
     /// The message's positions at equal time steps, from its current progress to `end`.
     pub fn poses_to(&self, end: f64) -> Vec<Pose> {
-        let step = (end - self.progress) / f64::from(PATH_SEGMENTS);
-        let position = |index| point_on_curve(self.curve, self.progress + step * f64::from(index));
-        (0..=PATH_SEGMENTS).map(|index| Pose { offset: position(index), opacity: 1.0 }).collect()
+        let segments = if self.blocked.is_empty() { PATH_SEGMENTS } else { BLOCKED_PATH_SEGMENTS };
+        let step = (end - self.progress) / f64::from(segments);
+        let pose = |index: u32| {
+            let progress = self.progress + step * f64::from(index);
+            // The message fades between two poses, so it is hidden one step before a text.
+            let is_clear = self.blocked.is_clear_between(progress - step, progress + step);
+            let opacity = if is_clear { 1.0 } else { 0.0 };
+            Pose { offset: point_on_curve(self.curve, progress), opacity }
+        };
+        (0..=segments).map(pose).collect()
     }
 
     /// Whether the two are the same flight at the same pace, though perhaps at different moments.
@@ -72,6 +89,7 @@ impl DrawnMessage {
         };
         self.id == other.id
             && self.curve == other.curve
+            && self.blocked == other.blocked
             && has_same_motion
             && self.shapes == other.shapes
             && self.trail == other.trail
@@ -210,6 +228,10 @@ pub(super) fn draw(
         }
 
         let has_trail = is_arc && label.is_some() && dot.content.is_vote() && !dot.is_waiting();
+        let blocked = match label {
+            Some(_) => BlockedPieces::default(),
+            None => BlockedPieces::new(drawing, curve, unlabeled_area(paths, dot, is_close_view)),
+        };
         let shapes = message_shapes(paths, dot, label, is_close_view);
         let trail = has_trail.then(|| DrawingItem {
             shape: Shape::Curve(label_path),
@@ -224,6 +246,7 @@ pub(super) fn draw(
             leg,
             trail,
             curve,
+            blocked,
             progress,
         });
     }
@@ -272,12 +295,23 @@ fn message_shapes(
         add(Shape::Box(pill_area(&label, em), 0.65 * em), background);
         add(font.text(&label, origin, em), Paint::fill(font.color));
     } else if let TrafficContent::Entries(_) = dot.content {
-        let width = if is_close_view { 1.4 * em } else { 0.75 * em };
-        add(Shape::Box(Area::centered_at(origin, width, 0.55 * width), 0.14 * width), background);
+        let area = unlabeled_area(paths, dot, is_close_view);
+        add(Shape::Box(area, 0.14 * area.span.width), background);
     } else {
-        add(Shape::Glyph(Glyph::Circle, origin, 0.24 * em), Paint::fill(color));
+        add(Shape::Glyph(Glyph::Circle, origin, DOT_RADIUS * em), Paint::fill(color));
     }
     shapes
+}
+
+/// The area of a message without a label, around the origin: a block of log entries, or a dot.
+fn unlabeled_area(paths: &MessagePaths, dot: &Dot, is_close_view: bool) -> Area {
+    let origin = (0.0, 0.0);
+    if let TrafficContent::Entries(_) = dot.content {
+        let width = if is_close_view { 1.4 * paths.em } else { 0.75 * paths.em };
+        return Area::centered_at(origin, width, 0.55 * width);
+    }
+    let diameter = 2.0 * DOT_RADIUS * paths.em;
+    Area::centered_at(origin, diameter, diameter)
 }
 
 /// The background of a message's label, around the origin.

@@ -203,7 +203,40 @@ fn draw_replica(
         Some(still_log) => still_log.offset(),
         None => logs.log_offset(member),
     };
-    draw_note(pen, detail, member, log_offset, body.notes, max_width);
+    if !draw_slow_link_note(pen, detail, member, log_offset, body.notes) {
+        draw_note(pen, detail, member, log_offset, body.notes, max_width);
+    }
+}
+
+/// Names a replica's slow link in place of the explanation of its role, because the lane above the
+/// card is full of messages. A warning or a term keeps its place. Returns whether it was drawn.
+fn draw_slow_link_note(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    member: &RowMember,
+    log_offset: Option<LogOffset>,
+    notes: Band,
+) -> bool {
+    let Some(fault @ LinkFault::Slow(_)) = member.link_fault else { return false };
+    let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
+    let note = labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang);
+    let has_warning = note.is_some_and(|(is_warning, _)| is_warning);
+    if notes.height == 0.0 || shows_terms || has_warning {
+        return false;
+    }
+
+    // The first wording has all the details, and is only the tooltip.
+    let wordings = labels::link_fault(fault, pen.lang);
+    let line = Band { top: notes.top, height: NOTE_LINE_HEIGHT * pen.em };
+    let area = Area::new(pen.layout.cards[member.column], line);
+    let name = ("link-note", member.store.0, 0);
+    let font = Font::small(Color::Warn).bold();
+    let fits = pen.draw_first_fitting(name, &wordings[1..], area.center(), font, area.span.width);
+    if fits {
+        let target = ClickTarget::Link(member.store);
+        pen.add_control(ControlRole::Button, target, wordings[0].clone(), area);
+    }
+    fits
 }
 
 /// Draws a replica's election timer as an arc around its symbol. The timer is shown only once it
@@ -522,7 +555,10 @@ fn draw_leader_link(
     };
     let curve = Shape::Curve(replica_path(pen.layout, body, pen.em, leader.column, member.column));
     pen.add_shape(("link", member.store.0, leader.store.0), Depth::Line, curve, paint);
-    if let Some(fault) = member.link_fault {
+    let is_named_in_card = pen.has_control(&ClickTarget::Link(member.store));
+    if let Some(fault) = member.link_fault
+        && !is_named_in_card
+    {
         draw_link_fault(pen, detail, member, fault, body);
     }
 }

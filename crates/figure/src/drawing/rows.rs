@@ -30,6 +30,12 @@ const COMPACT_ROW_HEIGHT: f64 = 1.3;
 /// The minimum gap between two tables, in ems.
 const MIN_TABLE_GAP: f64 = 0.25;
 
+/// How far a label stands above a row's line, in ems, so that messages pass below it.
+const LABEL_LIFT: f64 = 0.68;
+
+/// In a lower row, a lifted label would seem to belong to the row above. In ems.
+const MIN_ROW_HEIGHT_FOR_LIFT: f64 = 1.6;
+
 /// The vertical band of each block, and those of its rows.
 pub(super) fn block_bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
     let blocks = &panel.blocks;
@@ -340,12 +346,29 @@ fn draw_index_note(pen: &mut Pen<'_>, row: &Row, band: Band) {
     // There is no shorter wording: "index" or "no copy" alone would be misread.
     let wordings = [text!(pen.lang, "picture-index-not-copied")];
     let Some(text) = pen.first_fitting(&wordings, font, card.width - 0.5 * pen.em) else { return };
-    // A background hides the row's line behind the text.
     let region = row.regions[0].0;
-    let center = (card.middle(), band.middle());
-    let area = Area::centered_at(center, pen.text_width(text, font) + 0.3 * pen.em, pen.em);
-    pen.draw_rect(("index-ground", region, 0), Depth::Mark, area, 0.0, Paint::fill(Color::Card));
+    let free_y = label_y_off_the_line(pen, row, column, band);
+    let center = (card.middle(), free_y.unwrap_or(band.middle()));
+    if free_y.is_none() {
+        // A background hides the row's line behind the text.
+        let area = Area::centered_at(center, pen.text_width(text, font) + 0.3 * pen.em, pen.em);
+        let paint = Paint::fill(Color::Card);
+        pen.draw_rect(("index-ground", region, 0), Depth::Mark, area, 0.0, paint);
+    }
     pen.draw_text(("index-note", region, 0), text, center, font);
+}
+
+/// The y at which a label in the right half of a card is off the row's line, along which messages
+/// fly. `None` if the line passes there, and the row is too low for a label above it.
+fn label_y_off_the_line(pen: &Pen<'_>, row: &Row, column: usize, band: Band) -> Option<f64> {
+    let is_crossed = row.members.iter().any(|member| member.column <= column)
+        && row.members.iter().any(|member| member.column > column);
+    if !is_crossed {
+        return Some(band.middle());
+    }
+    let y = band.middle() - LABEL_LIFT * pen.em;
+    let is_in_card = y - 0.5 * pen.em >= pen.layout.body.top;
+    (band.height >= MIN_ROW_HEIGHT_FOR_LIFT * pen.em && is_in_card).then_some(y)
 }
 
 /// Makes a replica's symbol clickable. The area grows to a finger's size, as far as `slot_width`,
@@ -481,14 +504,19 @@ fn draw_symbol_label(
     let free_width = pen.layout.content.right() - card.right();
     let overhang = if is_ordinary(member) { 0.0 } else { free_width.min(0.85 * em) };
     let width_beside = card.width / 2.0 - radius - 0.45 * em + overhang;
-    if let Some(text) = pen.first_fitting(wordings, font, width_beside) {
-        // A background hides the row's line behind the text.
+    // An ordinary role can wait for another row, or for the legend. An unusual state cannot, and
+    // stands on the line if it must.
+    let free_y = label_y_off_the_line(pen, row, member.column, band);
+    if let Some(text) = pen.first_fitting(wordings, font, width_beside)
+        && (free_y.is_some() || !is_ordinary(member))
+    {
+        // A background hides the row's line and the card's edge behind the text.
         let left = card.middle() + radius + 0.3 * em;
+        let y = free_y.unwrap_or(band.middle());
         let width = pen.text_width(text, font) + 0.3 * em;
-        let background =
-            Area::centered_at((left + width / 2.0 - 0.2 * em, band.middle()), width, em);
+        let background = Area::centered_at((left + width / 2.0 - 0.2 * em, y), width, em);
         pen.draw_rect(name("label-ground"), Depth::Mark, background, 0.0, Paint::fill(Color::Card));
-        pen.draw_text(name("label"), text, (left, band.middle()), font.align_left());
+        pen.draw_text(name("label"), text, (left, y), font.align_left());
         return true;
     }
 

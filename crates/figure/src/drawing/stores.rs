@@ -70,7 +70,9 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     let padding = layout.zone_padding;
     let span = Span { left: cards.left - padding, width: cards.width + 2.0 * padding };
     // In the close view of a Region, the zone extends upwards to contain the arcs between replicas.
-    let top = if pen.panel.region_detail.is_some() && !pen.is_contrast() {
+    // Without a gutter, the application stands in that space, and it belongs to no zone.
+    let has_gutter = layout.gutter.width > 0.0;
+    let top = if pen.panel.region_detail.is_some() && !pen.is_contrast() && has_gutter {
         layout.pd_gap.top + 0.4 * em
     } else {
         layout.body.top - padding.min(0.3 * em)
