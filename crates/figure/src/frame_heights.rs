@@ -61,19 +61,32 @@ impl FrameHeights {
 
 impl RunbookLayout {
     fn story_height(&self, story: &Story) -> usize {
-        let in_each_language = |moment| Lang::ALL.map(|lang| self.step_height(moment, lang));
-        story.moments.iter().flat_map(in_each_language).max().unwrap_or(0).next_multiple_of(10)
-    }
-
-    fn step_height(&self, moment: &Moment, lang: Lang) -> usize {
         /// A short procedure still leaves room for the live cluster's bar.
         const MIN_PROCEDURE: usize = 50;
 
+        let mut highest = 0;
+        for lang in Lang::ALL {
+            // Every step keeps the room of the longest heading, so that the scene stays in place.
+            let mut heading = 0;
+            let mut procedure = MIN_PROCEDURE;
+            for moment in &story.moments {
+                heading = heading.max(self.heading_height(moment, lang));
+                procedure = procedure.max(self.procedure_height(moment, lang));
+            }
+            highest = highest.max(AROUND_STEP + self.fixed_height + heading + procedure);
+        }
+        highest.next_multiple_of(10)
+    }
+
+    fn heading_height(&self, moment: &Moment, lang: Lang) -> usize {
         let title = 25 * self.row_count(moment.title.get(lang), 21.0, 0.0);
         let sentence = 20 * self.row_count(&moment.sentence(lang), 15.0, 0.0);
+        title + sentence
+    }
+
+    fn procedure_height(&self, moment: &Moment, lang: Lang) -> usize {
         let lines = moment.procedure.lines(lang).iter();
-        let procedure: usize = lines.map(|line| self.line_height(line, lang) + LINE_GAP).sum();
-        AROUND_STEP + self.fixed_height + title + sentence + procedure.max(MIN_PROCEDURE)
+        lines.map(|line| self.line_height(line, lang) + LINE_GAP).sum()
     }
 
     fn line_height(&self, line: &ProcedureLine, lang: Lang) -> usize {

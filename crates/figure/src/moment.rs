@@ -40,8 +40,9 @@ impl SceneFormat {
         }
     }
 
-    /// The size for a step of a story, which leaves room for the lines below the scene.
-    pub fn size_in_story(self, story: &Story, moment: &Moment, lang: Lang) -> Size {
+    /// The size for all steps of a story. It leaves room for the most lines that a step has below
+    /// its scene, so that the scene does not move from step to step.
+    pub fn size_in_story(self, story: &Story, lang: Lang) -> Size {
         /// Heights in full screen: of a row, and of the space around a line.
         const ROW_HEIGHT: usize = 27;
         const LINE_SPACING: usize = 14;
@@ -61,9 +62,11 @@ impl SceneFormat {
             SceneFormat::Medium if story.is_talk() => MAX_MEDIUM_LINES_HEIGHT,
             SceneFormat::Medium | SceneFormat::Low => 0,
         };
-        let lines = rows_by_line(story, moment, lang);
-        let lines_height: usize =
-            lines.iter().map(|rows| rows.len() * ROW_HEIGHT + LINE_SPACING).sum();
+        let lines_height = |moment: &Moment| -> usize {
+            let lines = rows_by_line(story, moment, lang);
+            lines.iter().map(|rows| rows.len() * ROW_HEIGHT + LINE_SPACING).sum()
+        };
+        let lines_height = story.moments.iter().map(lines_height).max().unwrap_or(0);
         let size = self.size();
         Size { height: size.height - lines_height.min(max_lines_height) as u32, ..size }
     }

@@ -59,7 +59,7 @@ struct StepSlides<'a> {
 
 impl<'a> StepSlides<'a> {
     fn new(story: &Story, moment: &'a Moment, lang: Lang) -> StepSlides<'a> {
-        let reserved_rows = reserved_rows(story, moment, lang);
+        let reserved_rows = reserved_rows(story, lang);
         StepSlides {
             title: moment.title.get(lang),
             sentence: moment.sentence(lang),
@@ -85,12 +85,11 @@ pub(crate) fn rows_by_line(story: &Story, moment: &Moment, lang: Lang) -> Vec<Ve
     lines.iter().map(|line| line_rows(line, ROW_WIDTH, lang)).collect()
 }
 
-/// The rows to reserve below the scene of `shown`. All slides of a runbook reserve the same number,
-/// so that the scene keeps its size. In a talk, each scene is as large as its own step allows.
-fn reserved_rows(story: &Story, shown: &Moment, lang: Lang) -> usize {
-    let moments = if story.is_talk() { std::slice::from_ref(shown) } else { &story.moments };
+/// The rows to reserve below the scene. All slides of a story reserve the same number, so that the
+/// scene keeps its size.
+fn reserved_rows(story: &Story, lang: Lang) -> usize {
     let mut reserved = 0;
-    for moment in moments {
+    for moment in &story.moments {
         let lines = rows_by_line(story, moment, lang);
         reserved = reserved.max(lines.concat().len().min(MAX_ROWS));
         // A command stays on one slide, but its answer may continue on the next.

@@ -47,6 +47,8 @@ pub struct Story {
     pub moments: Vec<Moment>,
     /// For each moment, the query or fragment that opens it in the lab.
     pub addresses: Vec<String>,
+    /// The same for the state before the first moment, from which its step is played.
+    pub start_address: String,
     /// The causes of the incident, as the scenario states them.
     pub causes: Vec<IncidentCause>,
     /// The ways to repair or prevent the failure, each tried from the start of the exercise.
@@ -145,6 +147,7 @@ impl Story {
         let setup_step_count = scenario.setup_steps().len();
         moments.drain(..setup_step_count);
         addresses.drain(..setup_step_count);
+        let start_address = addresses.remove(0);
 
         clear_redundant_causes(&mut moments);
         // The answers come from the first release, so they would mislead if the releases differ.
@@ -173,6 +176,7 @@ impl Story {
                 .collect(),
             setup_step_count,
             addresses,
+            start_address,
             moments,
         }
     }
@@ -242,14 +246,14 @@ impl Story {
 }
 
 /// Plays a scenario's steps, except the optional ones, in each of its releases. Returns the moment
-/// after each step, and the address that opens each of these moments in the lab.
+/// after each step, and the addresses that open the run's start and each moment in the lab.
 fn play_steps(scenario: &Scenario, jq: Option<JqFilter>) -> (Vec<Moment>, Vec<String>) {
     let mut run = new_run(scenario, &scenario.releases);
     let answers = RecordedAnswers::attach(&mut run, jq);
     // A story has at most two releases. Each needs its own projector, which makes its views.
     let mut projectors = [Projector::default(), Projector::default()];
     let mut moments = Vec::new();
-    let mut addresses = Vec::new();
+    let mut addresses = vec![lab_address(scenario, run.record())];
     while let Some(step_index) = run.start_next_step() {
         run.finish_script();
         let clusters = run.clusters().iter().zip(&mut projectors);

@@ -13,6 +13,8 @@ if (askedStep) history.replaceState(null, "", location.pathname + location.searc
 const bringIntoView = (element, options) => isFramed || element.scrollIntoView(options);
 // The share of a stage's or a talk's height that a procedure may take.
 const PROCEDURE_SHARE = 0.28;
+// The most that all steps keep free for one very long command or answer.
+const MAX_PROCEDURE_SHARE = 0.45;
 const begin = () => {
   // A single file has no separate page for frames.
   const isSingleFile = document.getElementById("packed-lab") !== null;
@@ -108,7 +110,14 @@ const begin = () => {
     const [steps, dots, headline] = [all(".step"), all(".steps li a"), find("h1")];
     const [back, go, stage] = [".back", ".go", ".stage"].map(find);
     const causes = document.querySelector("#causes, #cures");
-    const isOnStage = () => document.fullscreenElement === story;
+    // A remote has no key for full screen, so a single file takes its window as the stage. On a
+    // phone it stays a page.
+    const stageWindow = matchMedia("(width >= 640px) and (height >= 420px)");
+    const isOnStage = () => story.matches(".on-stage");
+    const chooseLayout = () => {
+      const fillsWindow = isSingleFile && !isFramed && !isNotes && stageWindow.matches;
+      story.classList.toggle("on-stage", fillsWindow || document.fullscreenElement === story);
+    };
     const isEmbedded = document.body.matches(".embedded");
     // A talk always has a first and a last slide.
     const isPresented = () => isOnStage() || isNotes || isSingleFile;
@@ -137,6 +146,8 @@ const begin = () => {
     const stepFragment = () => `#step-${at === 0 ? 0 : at + setupSteps}`;
     // Page Down on the last slide starts the search only once, so that the talk has an end.
     let hasSearched = false;
+    // The step that the page opens on is not played: nobody has asked for the simulation yet.
+    let hasOpened = false;
 
     // reveal.js unloads a frame when it leaves the slide. The frame's name outlives that without
     // browser storage, so it holds the place at which the story reopens.
@@ -181,22 +192,44 @@ const begin = () => {
       else go.ariaDisabled = null;
       savePlace();
     };
-    const divideProcedure = () => {
-      const lines = all(".now .moment > .procedure > *");
+    /** @type {(step: Element) => HTMLElement[][]} The parts of the procedure of a step that is laid out. */
+    const partsOf = (step) => {
+      const lines = [...step.querySelectorAll(".moment > .procedure > *")];
       lines.forEach((line) => (line.hidden = false));
-      const room = hasFixedHeight() && at > 0 ? PROCEDURE_SHARE * story.clientHeight : Infinity;
-      parts = [[]];
+      const room = hasFixedHeight() ? PROCEDURE_SHARE * story.clientHeight : Infinity;
+      const found = [[]];
       for (const line of lines) {
-        const [top] = parts.at(-1);
-        if (top && line.offsetTop + line.offsetHeight - top.offsetTop > room) parts.push([]);
-        parts.at(-1).push(line);
+        const [top] = found.at(-1);
+        if (top && line.offsetTop + line.offsetHeight - top.offsetTop > room) found.push([]);
+        found.at(-1).push(line);
       }
-      // All parts take the same room, so that the scene stays in place. Only a part with one very
-      // long answer takes more.
-      const heights = parts.map((own) => own.at(-1)?.getBoundingClientRect().bottom - own[0]?.getBoundingClientRect().top);
-      const style = find(".now .moment > .procedure")?.style;
-      style?.setProperty("box-sizing", parts.length > 1 ? "content-box" : "");
-      style?.setProperty("min-height", parts.length > 1 ? `${Math.min(Math.max(...heights), room)}px` : "");
+      return found;
+    };
+    const divideProcedure = () => {
+      parts = at > 0 ? partsOf(find(".now")) : [[]];
+    };
+    // In a talk or a runbook, each step keeps the room of the longest heading and of the highest part
+    // of a procedure. So the picture has the same box in all of them.
+    const reserveRoom = () => {
+      const sentences = all(".moment > .say");
+      const procedures = all(".moment > .procedure");
+      for (const box of [...sentences, ...procedures]) box.style.minHeight = "";
+      if (!story.matches(".talk, .runbook, .on-stage")) return;
+
+      story.classList.add("measuring");
+      const heightOf = (first, last) => last.getBoundingClientRect().bottom - first.getBoundingClientRect().top;
+      const headings = sentences.map((say) => heightOf(say.parentNode.querySelector("h2"), say));
+      const sentenceRooms = sentences.map((say, index) => heightOf(say, say) + Math.max(...headings) - headings[index]);
+      const filledParts = steps.flatMap(partsOf).filter((lines) => lines.length > 0);
+      const highestPart = Math.max(0, ...filledParts.map((lines) => heightOf(lines[0], lines.at(-1))));
+      story.classList.remove("measuring");
+
+      sentences.forEach((say, index) => (say.style.minHeight = `${sentenceRooms[index]}px`));
+      if (!hasFixedHeight()) return;
+      for (const procedure of procedures) {
+        const needed = Math.ceil(highestPart + parseFloat(getComputedStyle(procedure).paddingTop));
+        procedure.style.minHeight = `${Math.min(needed, MAX_PROCEDURE_SHARE * story.clientHeight)}px`;
+      }
     };
     // Off the stage, a long procedure reaches below the window or the frame. Page Down scrolls
     // through it before the next step. Returns whether there was more to see.
@@ -210,6 +243,8 @@ const begin = () => {
       return scroller.scrollTop > before;
     };
     addEventListener("resize", () => {
+      chooseLayout();
+      reserveRoom();
       if (story.matches(".ended")) return;
       divideProcedure();
       showPart(Math.min(part, parts.length - 1));
@@ -235,7 +270,7 @@ const begin = () => {
       divideProcedure();
       showPart(0);
       find(".moments").scrollTop = 0;
-      story.dispatchEvent(new CustomEvent("step", { detail: { isNext: before > 0 && at === before + 1 } }));
+      story.dispatchEvent(new CustomEvent("step", { detail: { isNext: hasOpened && at === before + 1 } }));
       const said = [...shown.querySelectorAll("h2, .say")].map((one) => one.textContent);
       said.push(shown.querySelector(".picture").getAttribute("aria-label"));
       find(":scope > [role=status]").textContent = at === 0 ? "" : said.map((one) => one.replace(/[^.?!。？！]$/, "$&.")).join(" ");
@@ -392,15 +427,20 @@ const begin = () => {
     stage.hidden = !document.fullscreenEnabled;
     stage.onclick = () => (document.fullscreenElement ? document.exitFullscreen() : story.requestFullscreen());
     story.addEventListener("fullscreenchange", () => {
+      chooseLayout();
+      reserveRoom();
       // A talk begins with its title, unless the speaker has already gone to a step.
       const isAtStart = !isComparison && at === 1 && !location.hash && !askedStep && !asked.has("step");
       show(isAtStart ? 0 : at);
     });
     story.classList.add("live");
+    chooseLayout();
+    reserveRoom();
     show(positionOfStep(Number(choice("step", stepNumbers) ?? 0)));
     complain();
     followAddress();
     restorePlace();
+    hasOpened = true;
   }
 };
 if (document.readyState === "loading") addEventListener("DOMContentLoaded", begin);

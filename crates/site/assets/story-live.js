@@ -1,13 +1,16 @@
 // Connects a story to the simulation, which runs in a frame that lies exactly over the step's scene.
-// The frame loads at the reader's first action and stays hidden. It is shown while it plays the change
-// to the next step, and while the reader has taken over. figure.js sends the event `step` to a story
-// whenever it shows another step. web/src/model/story_frame.rs describes the messages.
+// The frame loads at the reader's first action, or at once in a single file, and stays hidden. It is
+// shown while it plays the change to the next step, and while the reader has taken over. figure.js sends
+// the event `step` to a story whenever it shows another step. web/src/model/story_frame.rs describes
+// the messages.
 "use strict";
 addEventListener("DOMContentLoaded", () => {
   /** After this time the frame is shown even if it is not ready, because it says what went wrong. */
   const PATIENCE_MS = 10_000;
   /** The height of the live cluster's bar on a phone. */
   const NARROW_BAR_PX = 92;
+  /** How long a step shows the state before it, if the reader has not just seen that state. */
+  const LEAD_IN_MS = 1_000;
   const story = document.querySelector("article.story");
   const bar = story?.querySelector(".detour");
   const controls = story?.querySelector(".steps");
@@ -16,11 +19,19 @@ addEventListener("DOMContentLoaded", () => {
   const steps = [...story.querySelectorAll(".step")];
   /** @type {{ lock(keys: string[]): Promise<void>, unlock(): void } | undefined} */
   const keyboard = Reflect.get(navigator, "keyboard");
+  // A single file has nothing to download. Its copies in frames and in the speaker's notes wait, and
+  // unpack-lab.js has hidden a copy that is about to become the lab.
+  const isSingleFile = document.getElementById("packed-lab") !== null;
+  const loadsAtOnce = isSingleFile && parent === window && !location.search.includes("notes") && !document.documentElement.hidden;
 
   /** @type {HTMLIFrameElement | null} */
   let frame = null;
-  /** The step at whose end the simulation stands or will stand; -1 once the reader has changed it. */
+  /** The number of published steps that the simulation has played or is playing; -1 once the reader has changed it. */
   let simulated = -1;
+  /** Whether the shown step is still to be played, as soon as the frame is ready for it. */
+  let isStepDue = false;
+  /** @type {number | undefined} The timer that ends a step's lead-in. */
+  let leadIn;
   /** Whether the frame has drawn what it was last asked for. */
   let isReady = false;
   /** Whether the frame could not load the simulation, and says why. */
@@ -28,7 +39,7 @@ addEventListener("DOMContentLoaded", () => {
   /**
    * The reader's takeover: the control that began it, the parts of the scene that were touched while
    * the frame was loading, and the words of the step that the narrator has replaced.
-   * @type {{ opener: HTMLElement | SVGElement, touched: Set<string>, timer: number, words: [Element, Node[]][] } | null}
+   * @type {{ opener: HTMLElement | SVGElement, isByPointer: boolean, touched: Set<string>, timer: number, words: [Element, Node[]][] } | null}
    */
   let live = null;
 
@@ -38,9 +49,13 @@ addEventListener("DOMContentLoaded", () => {
     story.toggleAttribute("data-busy", !ready && !hasFailed);
   };
 
-  const current = () => steps.findIndex((step) => step.matches(".now"));
-  /** @type {(step: number) => URL} */
-  const address = (step) => new URL(steps[step].querySelector(".to-lab")?.getAttribute("href") ?? "", location.href);
+  /** The number of the shown step, or 0 on the slide before the first. */
+  const current = () => (story.matches(".titled, .opening") ? 0 : steps.findIndex((step) => step.matches(".now")) + 1);
+  /** @type {(stepCount: number) => URL} The lab's address for the state after so many steps. */
+  const address = (stepCount) => {
+    const link = stepCount === 0 ? story.dataset.start : steps[stepCount - 1].querySelector(".to-lab")?.getAttribute("href");
+    return new URL(link ?? "", location.href);
+  };
   /** @type {(message: string | object) => void} */
   const tell = (message) => frame?.contentWindow?.postMessage(message, "*");
 
@@ -59,9 +74,39 @@ addEventListener("DOMContentLoaded", () => {
     tell(`size ${scene.dataset.size} ${below}`);
   };
 
-  /** Brings the simulation to the end of the step that is shown. */
+  const endLeadIn = () => {
+    if (leadIn === undefined) return;
+    clearTimeout(leadIn);
+    leadIn = undefined;
+    tell("play");
+  };
+
+  /** Plays the shown step. The simulation stands at its start. */
+  const play = () => {
+    isStepDue = false;
+    simulated = current();
+    setReady(false);
+    story.dataset.detour = "playing";
+    if (current() === 1 || "late" in story.dataset) leadIn = setTimeout(endLeadIn, LEAD_IN_MS);
+    else tell("play");
+  };
+
+  /** Ends the step that is playing, if any, and shows the static scene again. */
+  const skip = () => {
+    if (story.dataset.detour !== "playing") return;
+    endLeadIn();
+    tell("skip");
+    delete story.dataset.detour;
+  };
+
+  /**
+   * Brings the simulation to the end of the shown step, by playing it if that is due. A frame that is
+   * busy is left alone, and this is called again when it is ready.
+   */
   const prepare = () => {
-    const url = address(current());
+    const goal = isStepDue ? current() - 1 : current();
+    const url = address(goal);
+    align();
     if (!frame) {
       const parameters = {
         embed: "1",
@@ -78,14 +123,16 @@ addEventListener("DOMContentLoaded", () => {
       // In a frame named "stage", the keys of a presentation remote send "back".
       Object.assign(frame, { className: "detour-frame", name: "stage", title: bar.dataset.title, src: url.href, inert: true });
       bar.before(frame);
-      simulated = current();
+      simulated = goal;
       setReady(false);
-    } else if (isReady && simulated !== current()) {
-      simulated = current();
+      align();
+    } else if (isReady && simulated !== goal) {
+      simulated = goal;
       setReady(false);
       tell(`open ${url.search}${url.hash}`);
+    } else if (isReady && isStepDue) {
+      play();
     }
-    align();
   };
 
   const reveal = () => {
@@ -107,7 +154,8 @@ addEventListener("DOMContentLoaded", () => {
     const opener = event.target instanceof Element && event.target.closest(selector);
     if (!(opener instanceof HTMLElement || opener instanceof SVGElement)) return;
     event.preventDefault();
-    live ??= { opener, touched: new Set(), timer: setTimeout(reveal, PATIENCE_MS), words: [] };
+    isStepDue = false;
+    live ??= { opener, isByPointer: event instanceof MouseEvent && event.detail > 0, touched: new Set(), timer: setTimeout(reveal, PATIENCE_MS), words: [] };
     const world = opener.closest("[data-world]")?.getAttribute("data-world");
     if (opener.dataset.target) live.touched.add(`${opener.dataset.target}@${world}`);
     // Without the lock, Escape leaves full screen too. Not every browser grants it.
@@ -121,7 +169,7 @@ addEventListener("DOMContentLoaded", () => {
 
   const stop = () => {
     if (!live) return;
-    const { opener, timer, words } = live;
+    const { opener, isByPointer, timer, words } = live;
     live = null;
     clearTimeout(timer);
     for (const [element, nodes] of words) element.replaceChildren(...nodes);
@@ -130,6 +178,8 @@ addEventListener("DOMContentLoaded", () => {
     delete story.dataset.detour;
     keyboard?.unlock();
     opener.focus({ preventScroll: true });
+    // After a click in the picture, the arrow keys go on turning the pages.
+    if (isByPointer && opener instanceof SVGElement) opener.blur();
     prepare();
   };
 
@@ -144,20 +194,13 @@ addEventListener("DOMContentLoaded", () => {
   };
 
   story.addEventListener("step", (event) => {
-    const canPlay = isReady && simulated === current() - 1 && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-    if (live) return stop();
-    delete story.dataset.detour;
-    if (canPlay && event instanceof CustomEvent && event.detail.isNext) {
-      simulated = current();
-      setReady(false);
-      align();
-      tell("play");
-      story.dataset.detour = "playing";
-    } else if (frame) {
-      // A change that is still playing is no longer wanted.
-      if (!isReady) tell("skip");
-      prepare();
-    }
+    const isNext = event instanceof CustomEvent && event.detail.isNext;
+    skip();
+    isStepDue = isNext && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+    // If the step cannot begin now, the reader first sees its result.
+    story.toggleAttribute("data-late", !isReady || simulated !== current() - 1);
+    if (live) stop();
+    else if (frame || isStepDue || loadsAtOnce) prepare();
   });
   story.addEventListener("click", (event) => {
     start(event, ".now [data-target], .to-live");
@@ -178,8 +221,7 @@ addEventListener("DOMContentLoaded", () => {
   const complete = (event) => {
     event.preventDefault();
     event.stopPropagation();
-    tell("skip");
-    delete story.dataset.detour;
+    skip();
   };
 
   // The key that returns must not also turn the page, so this listener captures it.

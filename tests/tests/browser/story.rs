@@ -156,8 +156,7 @@ fn every_incident_can_be_read_on_a_stage() -> Result<()> {
         browser.visit(&format!("../{page}.html"))?;
         browser.execute(NO_SIMULATION, &[])?;
         browser.without_waiting(|| browser.find(".live .stage")?.click())?;
-        let is_full = "return document.fullscreenElement !== null";
-        browser.wait_until("full screen", || Ok(browser.execute(is_full, &[])? == true))?;
+        browser.find(".on-stage:fullscreen")?;
         let count = browser.count(".step")?;
         // Forward at one size and back at the other, because resizing is slow.
         for (width, height, key) in [(1024, 768, PAGE_DOWN), (1280, 720, PAGE_UP)] {
@@ -293,7 +292,7 @@ fn speaker_continues_live_and_returns_with_a_clickers_key() -> Result<()> {
 fn leave_and_return(browser: &Browser) -> Result<()> {
     browser.find(".live .stage")?.click()?;
     let is_full = "return document.fullscreenElement !== null";
-    browser.wait_until("full screen", || Ok(browser.execute(is_full, &[])? == true))?;
+    browser.find(".on-stage:fullscreen")?;
     let name = browser.find(".story-name")?.text()?;
     ensure!(name.starts_with("tikv#18440"), "the talk begins with {name:?}");
     for _ in 0..3 {

@@ -125,7 +125,7 @@ fn all_cards_have_the_names_of_their_hosts_if_the_commands_use_one() {
 fn a_narrow_card_keeps_its_id_below_a_host_that_ends_in_another_number() {
     let story = story();
     let moment = &story.moments[1];
-    let size = moment::SceneFormat::Narrow.size_in_story(&story, moment, Lang::En);
+    let size = moment::SceneFormat::Narrow.size_in_story(&story, Lang::En);
 
     let drawing = moment.drawing(size, Lang::En);
     let texts: Vec<&str> = drawing.texts().collect();
@@ -173,11 +173,23 @@ fn a_talk_shows_the_commands_without_the_waits() {
             }
         }
     }
+}
 
-    // The last step has no command, so its scene is as large as in a built-in story.
-    for format in moment::SceneFormat::ALL {
-        assert_eq!(format.size_in_story(&talk, &talk.moments[4], Lang::En), format.size());
+#[test]
+fn each_slide_of_a_talk_leaves_the_same_room_for_commands() {
+    let talk = Story::from_scenario(&talk());
+
+    // The steps have different numbers of rows, and the first row is where the scene ends.
+    let mut first_row_ys = Vec::new();
+    for moment in &talk.moments {
+        let slide = slides::slides(&talk, moment, Lang::En).remove(0);
+        let Some(row) = slide.lines().find(|line| line.contains("xml:space")) else { continue };
+        let (_, rest) = row.split_once(" y=\"").expect("a row has a position");
+        first_row_ys.extend(rest.split('"').next().map(str::to_owned));
     }
+
+    assert!(first_row_ys.len() > 1);
+    assert!(first_row_ys.iter().all(|y| *y == first_row_ys[0]), "{first_row_ys:?}");
 }
 
 #[test]

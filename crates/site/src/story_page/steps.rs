@@ -19,14 +19,15 @@ use crate::pages::{PageContext, render_html, story_path};
 pub(crate) fn render_moments(story: &Story, place: PageContext<'_>) -> Vec<Html> {
     let lang = place.lang;
     let glossary = place.glossary();
+    // In a runbook or a talk with commands, an empty list keeps the room that other steps need.
+    let has_list =
+        story.moments.iter().any(|moment| !story.lines_below_scene(moment, lang).is_empty());
     let render = |(moment, step): (&Moment, usize)| {
         let lines = story.lines_below_scene(moment, lang);
-        // In a runbook, even an empty list keeps room for the live cluster's bar.
-        let has_list = story.is_runbook() || !lines.is_empty();
         render_html(moment::moment_section(
             moment,
             &format!("step-{step}"),
-            |format| format.size_in_story(story, moment, lang),
+            |format| format.size_in_story(story, lang),
             has_list.then(|| procedure::list(&lines, lang)),
             true,
             &glossary,
@@ -61,6 +62,7 @@ pub(super) fn steps(
     html! {
         <article {class}
             data-story={story.id.clone()} data-first={first_step}
+            data-start={place.lab_link(&story.start_address)}
             data-setup-steps={story.setup_step_count.to_string()}
             data-search={search_link(story, place)} data-heights={format!("{wide} {narrow}")}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>

@@ -310,9 +310,10 @@ fn a_story_is_told_when_its_step_has_been_played() {
     };
     let story =
         figure::Story::from_scenario(&library::load("pd-10350").expect("it is in the library"));
-    let open = format!("open {}", story.addresses[0].trim_start_matches('?'));
+    let [open_start, open_first] = [&story.start_address, &story.addresses[0]]
+        .map(|address| format!("open {}", address.trim_start_matches('?')));
     tell(&mut model, "size 660 360 13 40");
-    for (line, steps_done) in [(open.as_str(), 1), ("play", 2)] {
+    for (line, steps_done) in [(&*open_first, 1), ("play", 2), (&open_start, 0), ("play", 1)] {
         tell(&mut model, line);
         assert_eq!(model.line_for_story(), None);
         watch(&mut model, |model| !model.wants_frames());

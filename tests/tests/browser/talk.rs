@@ -1,0 +1,169 @@
+//! A story as it is presented: each step plays, and the picture stays in its box.
+
+use std::fs;
+
+use anyhow::{Result, ensure};
+use figure::Story;
+use scenario::Scenario;
+use serde_json::json;
+use site::Bundle;
+use tests::keys::{HOME, PAGE_DOWN};
+use tests::{browser::Browser, project, site::Site};
+use view::Lang;
+
+use crate::story::NO_SIMULATION;
+
+/// Only the second step has a command, and only the third a sentence of several lines.
+const TALK: &str = "scenario copies
+title en Three copies
+layout talk
+releases 8.5.8
+store 1,2,3 tikv
+table app.users
+
+step
+    load all 1/s
+    wait 10s
+
+step
+title en One store dies
+look all on 2
+say en Writes go on.
+    stop store 2
+    wait 20s
+
+step
+title en It comes back
+look all on 2
+    tiup cluster start prod -N tikv-2:20160
+    wait 5s
+
+step
+title en Nothing is lost
+look all on 2
+say en The store has caught up from the leader's log, and so every Region has three copies \
+again, which is as many as it had before the store died, and as many as PD wants it to have.
+    wait 5s
+";
+
+/// Lists each step that begins to play in `window.played`.
+const WATCH_PLAYS: &str = "const story = document.querySelector('.story');
+    window.played = [];
+    new MutationObserver(() => {
+        if (story.dataset.detour === 'playing') played.push(story.querySelector('.now h2').id);
+    }).observe(story, { attributeFilter: ['data-detour'] });";
+
+/// Clicks Next several times, faster than the simulation can follow.
+const CLICK_NEXT: &str = "for (let click = 0; click < arguments[0]; click++)
+    document.querySelector('.steps .go').click();";
+
+fn story(file: &str) -> Result<Story> {
+    Ok(Story::from_scenario(&Scenario::parse("talk.scn", file)?))
+}
+
+fn bundle() -> Result<Bundle> {
+    Bundle::from_site(&project::root().join("dist"))
+}
+
+/// Errors unless these steps, and no others, have begun to play since the last call.
+fn ensure_played(browser: &Browser, steps: &[u32]) -> Result<()> {
+    let played = browser.execute("return played.splice(0)", &[])?;
+    let expected: Vec<String> = steps.iter().map(|step| format!("step-{step}-title")).collect();
+    ensure!(played == json!(expected), "{played} has played, and not {expected:?}");
+    Ok(())
+}
+
+#[test]
+fn a_single_file_fills_its_window_and_plays_its_first_step_by_keys_alone() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let file = folder.path().join("talk.html");
+    fs::write(&file, site::single_file(&story(TALK)?, Lang::En, &bundle()?)?)?;
+    let browser = Browser::blank()?;
+    browser.allow_motion()?;
+    browser.go(&format!("file://{}", file.display()))?;
+
+    let fills_window = "const { x, y, width, height } =
+            document.querySelector('.titled.on-stage').getBoundingClientRect();
+        return x === 0 && y === 0 && width === innerWidth && height === innerHeight;";
+    ensure!(browser.execute(fills_window, &[])? == true, "the talk does not fill its window");
+
+    // Before any key, the simulation waits after the setup step, with the store still running.
+    let is_store_running = |runs: bool| {
+        let switch = format!("[data-testid=live] [data-target='switch:2'][aria-checked={runs}]");
+        browser.within(".detour-frame", || browser.find(&switch).map(drop))
+    };
+    is_store_running(true)?;
+    browser.execute(WATCH_PLAYS, &[])?;
+    browser.press(PAGE_DOWN)?;
+    ensure_played(&browser, &[2])?;
+    is_store_running(false)?;
+
+    browser.press(HOME)?;
+    is_store_running(true)?;
+    browser.press(PAGE_DOWN)?;
+    ensure_played(&browser, &[2])
+}
+
+#[test]
+fn a_step_plays_once_the_simulation_is_ready_unless_the_reader_has_gone_on() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.allow_motion()?;
+    // The first step is one more than the comparison's opening, and still nobody has acted.
+    browser.visit("../embed/tikv-18440.html?step=1")?;
+    browser.find(".live .now #step-1")?;
+    ensure!(browser.count(".detour-frame")? == 0, "the simulation loads before the reader acts");
+    browser.execute(WATCH_PLAYS, &[])?;
+
+    browser.run(CLICK_NEXT, &[json!(2)])?;
+    ensure_played(&browser, &[3])?;
+
+    // Step 4 begins to play and is left in the same instant, so the watcher sees only step 5.
+    browser.run(CLICK_NEXT, &[json!(2)])?;
+    ensure_played(&browser, &[5])?;
+
+    browser.find(".steps .back")?.click()?;
+    ensure_played(&browser, &[])
+}
+
+#[test]
+fn the_picture_of_a_talk_or_a_runbook_has_one_box() -> Result<()> {
+    let box_of_picture = "const seen = [...document.querySelectorAll('.now .scene')]
+            .find(scene => scene.checkVisibility());
+        const { top, width, height } = seen.getBoundingClientRect();
+        return [top + scrollY, width, height].map(Math.round).join(' ') + ` ${seen.dataset.size}`;";
+    let open_step = "location.hash = document.querySelectorAll('.steps li a')[arguments[0]].hash";
+    let browser = Browser::blank()?;
+    for file in [TALK, include_str!("../../runbook.scn")] {
+        let story = story(file)?;
+        let (id, step_count) = (story.id.clone(), story.moments.len());
+        let site = Site::start(&browser)?;
+        site.publish(site::build_for_scenario(&bundle()?, story)?);
+
+        for (page, width, height, is_on_stage) in [
+            ("embed", 700, 530, false),
+            ("embed", 360, 760, false),
+            ("incidents", 1366, 768, false),
+            ("incidents", 1280, 720, true),
+        ] {
+            browser.go(&format!("{}{page}/{id}.html?step=1", site.address()))?;
+            browser.resize(width, height)?;
+            browser.execute(NO_SIMULATION, &[])?;
+            let mut boxes = Vec::new();
+            browser.without_waiting(|| {
+                if is_on_stage {
+                    browser.find(".live .stage")?.click()?;
+                    browser.find(".on-stage")?;
+                }
+                for step in 0..step_count {
+                    browser.run(open_step, &[json!(step)])?;
+                    browser.find(&format!(".step.now:nth-child({})", step + 1))?;
+                    boxes.push(browser.execute(box_of_picture, &[])?);
+                }
+                Ok(())
+            })?;
+            boxes.dedup();
+            ensure!(boxes.len() == 1, "{id} in {page} at {width} px has the boxes {boxes:?}");
+        }
+    }
+    Ok(())
+}
