@@ -13,7 +13,7 @@ if (askedStep) history.replaceState(null, "", location.pathname + location.searc
 const bringIntoView = (element, options) => isFramed || element.scrollIntoView(options);
 // The share of a stage's or a talk's height that a procedure may take.
 const PROCEDURE_SHARE = 0.28;
-// The most that all steps keep free for one very long command or answer.
+// The largest share of the story's height that is reserved for a procedure.
 const MAX_PROCEDURE_SHARE = 0.45;
 const begin = () => {
   // A single file has no separate page for frames.

@@ -16,8 +16,7 @@ mod pace;
 use std::rc::Rc;
 
 use figure::action_bar::SuggestedButton;
-use scenario::ClusterTarget;
-use scenario::{ConsoleOutcome, Request};
+use scenario::{ClusterTarget, ConsoleOutcome, Request};
 use sim::{Millis, RegionId};
 use view::guide::{
     ActionBar, Awaited, CureCache, Experiment, ExperimentKind, Mechanism, Suggestion,

@@ -341,7 +341,7 @@ pub(super) fn width_in_ems(text: &str, is_bold: bool) -> f64 {
     let width = |c: char| match c {
         ' ' | 'i' | 'j' | 'l' | '.' | ',' | ':' | '·' | '’' => 0.26,
         'f' | 'r' | 't' | '-' | '(' | ')' | 'I' => 0.36,
-        // In Chinese, a quote may be as wide as a character.
+        // Quotes are narrow, unless the text is Chinese.
         '“' | '”' if !text.contains(|c| c > '\u{2fff}') => 0.45,
         'm' | 'w' | 'M' | 'W' | '%' => 0.85,
         'A'..='Z' | '×' | '−' => 0.63,
