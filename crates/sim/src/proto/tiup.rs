@@ -119,7 +119,7 @@ impl TiupAction {
 /// The flags of a rolling restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rolling {
-    /// `--force`: evicts no leaders, and goes on after errors.
+    /// `--force`: evicts no leaders, and goes on after errors, but not past an unreachable machine.
     pub force: bool,
     /// `--transfer-timeout`: seconds after which a store is restarted even if it still has leaders.
     pub transfer_timeout_s: u64,

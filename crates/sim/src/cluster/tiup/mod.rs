@@ -16,10 +16,8 @@ use crate::base::ids::{EventId, Millis, SECOND, StoreId};
 use crate::base::sorted::{SortedSet, StableSort};
 use crate::base::store::{StoreMeta, StoreState};
 use crate::pd::stores::StoreRecord;
-use crate::proto::command::PdCommand;
 use crate::proto::event::EventKind;
 use crate::proto::refusal::Refusal;
-use crate::proto::setting::Setting;
 use crate::proto::tiup::{NodeSelector, TiupAction, TiupCommand, TiupRole, node_id};
 use crate::runtime::event_queue::Scheduled;
 use crate::tikv::raftstore::Store;
@@ -55,8 +53,6 @@ pub struct TiupJob {
     steps: VecDeque<TiupStep>,
     /// When the current step began.
     step_started: Millis,
-    /// The settings of PD that it restores when it ends, even after an error.
-    settings_to_restore: Vec<Setting>,
     /// How many leaders the current store had before their eviction.
     leaders_before_eviction: usize,
 }
@@ -149,7 +145,6 @@ impl Cluster {
             cause,
             steps: plan.steps.into(),
             step_started: self.ctx.now,
-            settings_to_restore: Vec::new(),
             leaders_before_eviction: 0,
         });
     }
@@ -168,18 +163,11 @@ impl Cluster {
     }
 
     /// Runs a job until it has to wait, and schedules its next poll. If it ends instead, stores its
-    /// result and restores PD's settings.
+    /// result.
     fn run_job(&mut self, mut job: TiupJob) {
         match self.run_steps(&mut job) {
             Ok(StepStatus::Waiting) => self.ctx.schedule(POLL_MS, Scheduled::TiupDue(job.cause)),
-            ended => {
-                job.result = Some(ended.map(drop));
-                for setting in std::mem::take(&mut job.settings_to_restore) {
-                    if let Err(error) = self.run_subcommand(PdCommand::Set(setting), job.cause) {
-                        job.output.push(format!("failed decreasing schedule limit: {error}"));
-                    }
-                }
-            }
+            ended => job.result = Some(ended.map(drop)),
         }
         self.tiup.jobs.insert(job.cause, job);
     }
@@ -194,9 +182,8 @@ impl Cluster {
                     job.steps.push_front(step);
                     return Ok(StepStatus::Waiting);
                 }
-                // With `--force`, TiUP prints an error and goes on. Only a failure to remove PD's
-                // Tombstones ends even a forced command.
-                Err(error) if job.action.is_forced() && step != TiupStep::RemoveTombstone => {
+                // With `--force`, TiUP prints most errors and goes on.
+                Err(error) if job.action.is_forced() && !step.must_succeed() => {
                     job.output.push(format!("Ignored: {error}"));
                 }
                 Err(error) => {

@@ -160,8 +160,11 @@ impl Cluster {
         {
             return Err(Refusal::Pd(error));
         }
-        let mut steps: Vec<TiupStep> =
-            store_ids(nodes, Engine::TiFlash).into_iter().flat_map(restart_steps).collect();
+        let mut steps = Vec::new();
+        for id in store_ids(nodes, Engine::TiFlash) {
+            steps.push(TiupStep::RunPreRestartScript(id));
+            steps.extend(restart_steps(id));
+        }
         steps.extend(self.plan_pd_restart(pd));
         steps.extend(self.plan_tikv_restart(store_ids(nodes, Engine::TiKv), rolling));
         Ok(steps)
@@ -169,17 +172,16 @@ impl Cluster {
 
     /// Plans the rolling restart of TiKV stores, one at a time. Each store hands over its leaders
     /// before its restart, and gets leaders back afterwards.
+    ///
+    /// PD's schedule limits stay as they are. TiUP means to raise them, but posts the new values to
+    /// `config/replication-mode`, where PD ignores them. TiUP: `pdapi.go:SetReplicationConfig`.
     fn plan_tikv_restart(&self, stores: Vec<StoreId>, rolling: Rolling) -> Vec<TiupStep> {
         let mut steps = Vec::new();
-        if !stores.is_empty() {
-            // Higher schedule limits let PD move the leaders faster.
-            steps.push(TiupStep::RaiseLimits);
-        }
-
         let all_tikv = NodeSelector::Roles(vec![TiupRole::Tikv]);
         let evicts_leaders = rolling.evicts_leaders(self.tiup_nodes(&all_tikv).len());
         let timeout_ms = rolling.transfer_timeout_s.saturating_mul(SECOND);
         for id in stores {
+            steps.push(TiupStep::RunPreRestartScript(id));
             if evicts_leaders {
                 steps.extend([
                     TiupStep::Evict { id, timeout_ms },

@@ -9,7 +9,6 @@ use crate::cluster::Cluster;
 use crate::proto::command::{Command, MemberKey, PdCommand, Scheduler};
 use crate::proto::fault::Node;
 use crate::proto::refusal::{Refusal, StartError};
-use crate::proto::setting::Setting;
 use crate::proto::tiup::{NewNode, TiupError, host_and_port, node_id};
 use crate::tikv::raftstore::Store;
 
@@ -44,8 +43,9 @@ pub(super) enum TiupStep {
     AwaitPd,
     /// Switches all processes to a release.
     Install(Release),
-    /// Raises PD's schedule limits until the job ends.
-    RaiseLimits,
+    /// Runs the operator's script on a node's machine before its restart. TiUP connects even if
+    /// there is no script. TiUP: `operation/upgrade.go:upgradeInstance`.
+    RunPreRestartScript(StoreId),
     /// Adds an evict-leader scheduler for a store.
     Evict {
         id: StoreId,
@@ -73,6 +73,13 @@ pub(super) enum TiupStep {
     Deploy(Vec<NewNode>),
     /// Rewrites the nodes' configuration, which only needs their machines to be reachable.
     RefreshConfig(Vec<StoreId>),
+}
+
+impl TiupStep {
+    /// Whether an error in this step ends even a command with `--force`.
+    pub(super) fn must_succeed(&self) -> bool {
+        matches!(self, TiupStep::RunPreRestartScript(_) | TiupStep::RemoveTombstone)
+    }
 }
 
 pub(super) enum StepStatus {
@@ -135,7 +142,7 @@ impl Cluster {
             TiupStep::Install(release) => {
                 self.run_subcommand(Command::SetBehaviors(release.behaviors()), cause)?
             }
-            TiupStep::RaiseLimits => self.raise_schedule_limits(job),
+            TiupStep::RunPreRestartScript(id) => self.check_ssh_reachable(&[*id])?,
             // Only PD's leader can add the evict-leader scheduler.
             TiupStep::Evict { timeout_ms, .. }
                 if !self.pd.has_leader() && waited_ms < *timeout_ms =>
@@ -333,27 +340,6 @@ impl Cluster {
             self.pd.stores().values().filter(|record| record.state == StoreState::Tombstone);
         let remaining: Vec<StoreId> = remaining.map(|record| record.meta.id).collect();
         if remaining.is_empty() { Ok(()) } else { Err(Refusal::TombstonesHoldRegions(remaining)) }
-    }
-
-    /// Raises PD's leader and Region schedule limits for a rolling restart, and notes the old
-    /// values for the end of the job. Even a limit that an operator has set to 0 is raised.
-    /// TiUP: `operation/upgrade.go:increaseScheduleLimit`.
-    fn raise_schedule_limits(&mut self, job: &mut TiupJob) {
-        let config = *self.pd.config();
-        // TiUP's increments for the two limits.
-        const LEADER_STEP: u64 = 32;
-        const REGION_STEP: u64 = 512;
-
-        // A limit grows by `step`, up to twice `step`, and never shrinks. With a step of 32, 4
-        // becomes 36, 40 becomes 64, and 100 stays 100.
-        let mut raise = |setting: fn(u64) -> Setting, old: u64, step: u64| {
-            let new = old.saturating_add(step).min(2 * step).max(old);
-            if self.run_subcommand(PdCommand::Set(setting(new)), job.cause).is_ok() {
-                job.settings_to_restore.push(setting(old));
-            }
-        };
-        raise(Setting::LeaderScheduleLimit, config.leader_schedule_limit, LEADER_STEP);
-        raise(Setting::RegionScheduleLimit, config.region_schedule_limit, REGION_STEP);
     }
 
     /// The number of leaders on a store; `None` if it does not answer. TiUP reads the store's own
