@@ -289,7 +289,10 @@ impl FileParser<'_> {
     fn read_store_row(&mut self, row: PrintedRow<'_>) -> Option<()> {
         let mut store = store_from_row(row)?;
         store.status = pd::parse_store_status(row.get("STORE_STATE_NAME").unwrap_or_default());
-        store.version = pd::normalize_version(&row.string("VERSION").unwrap_or_default());
+        // The simulator's console prints words in this column, and they name no release.
+        let version =
+            row.string("VERSION").filter(|text| text.contains(|c: char| c.is_ascii_digit()));
+        store.version = pd::normalize_version(&version.unwrap_or_default());
         store.region_count = row.number("REGION_COUNT");
         store.leader_count = row.number("LEADER_COUNT");
         let size = |name: &str| row.get(name).and_then(units::parse_mib);

@@ -15,7 +15,7 @@ use crate::proto::command::Command;
 use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::file::FileCommand;
 use crate::proto::health::{HealthIssue, HealthScope};
-use crate::proto::refusal::{PdError, Refusal};
+use crate::proto::refusal::{PdError, Refusal, TableError};
 use crate::proto::request::RequestKind;
 use crate::tidb::clients;
 use crate::tikv::raftstore::Store;
@@ -53,13 +53,13 @@ impl Cluster {
             // TiDB asks PD how many TiFlash stores there are, as no two replicas share one. TiDB:
             // `pkg/ddl/executor.go:checkTiFlashReplicaCount`.
             Command::SetTiflashReplica { table, count } => {
-                self.require_table(table)?;
+                let table = self.require_table(table)?;
                 self.check_pd_for_tidb()?;
                 let stores = self.tiflash_store_count();
                 if *count > stores {
                     return Err(Refusal::TooManyTiflashReplicas { wanted: *count, stores });
                 }
-                Ok(())
+                Ok(self.pd.check_tiflash_rule(table, *count).map_err(TableError::RulesRefused)?)
             }
             Command::Table(command) => self.check_table_command(command),
             Command::Pd(command) => self.pd.check(self.ctx.now, command),

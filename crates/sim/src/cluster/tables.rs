@@ -88,7 +88,35 @@ impl Cluster {
                 }
             }
         }
-        self.check_pd_for_tidb()
+        self.check_pd_for_tidb()?;
+        Ok(self.check_rules_of_statement(command)?)
+    }
+
+    /// Asks PD whether it accepts the placement rules that a valid statement writes. A policy that
+    /// no table uses has no rules, so TiDB creates and alters it whatever labels the stores have.
+    fn check_rules_of_statement(&self, command: &TableCommand) -> Result<(), TableError> {
+        let check = |table: TableId, policy: Option<&PlacementPolicy>| {
+            let rules = policy.map(|policy| policy.rules(table, None).expect("it was checked"));
+            self.pd.check_policy(table, rules.unwrap_or_default()).map_err(TableError::RulesRefused)
+        };
+        match command {
+            TableCommand::AlterPolicy { policy, .. } => {
+                let tables = self.tidb.tables();
+                let mut placed = tables.filter(|table| table.policy.as_ref() == Some(&policy.name));
+                placed.try_for_each(|table| check(table.id, Some(policy)))
+            }
+            TableCommand::Place { table, policy } => {
+                let table = self.require_table(table).expect("it was checked");
+                check(table, policy.as_deref().and_then(|name| self.tidb.policy(name)))
+            }
+            TableCommand::Use(_)
+            | TableCommand::Create { .. }
+            | TableCommand::Drop { .. }
+            | TableCommand::Split { .. }
+            | TableCommand::CreateDatabase { .. }
+            | TableCommand::CreatePolicy { .. }
+            | TableCommand::DropPolicy { .. } => Ok(()),
+        }
     }
 
     fn check_policy(&self, name: &str) -> Result<(), TableError> {

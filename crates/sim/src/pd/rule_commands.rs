@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use super::Pd;
-use crate::base::ids::{EventId, Millis};
+use crate::base::ids::{EventId, Millis, TableId};
 use crate::base::limits::Limit;
 use crate::base::sorted::StableSort;
 use crate::proto::config_error::{ConfigError, Unsupported};
@@ -29,7 +29,7 @@ impl Pd {
             RuleChange::Set(rule) => {
                 // Writing `pd/default` also sets `max-replicas`.
                 if rule.is_default() {
-                    self.check_replication_config(|config| config.count = rule.count)?;
+                    self.check_config_matches_rule(|config| config.count = rule.count)?;
                 }
                 self.check_rule(&rule.group.id, rule)?;
             }
@@ -52,9 +52,41 @@ impl Pd {
         Ok(self.rules.with_change(change, None).check()?)
     }
 
-    /// Checks one rule by itself, as a member of `group`. The error texts are PD's; two further
-    /// refusals are limits of the simulator. PD: `RuleManager.AdjustRule`.
+    /// Checks the rules that TiDB would write for a table's placement policy, as `check_rules`
+    /// checks those of an operator.
+    pub(crate) fn check_policy(&self, table: TableId, rules: Vec<Rule>) -> Result<(), ConfigError> {
+        for rule in &rules {
+            self.check_rule_content(&rule.group.id, rule).map_err(ConfigError::RuleContent)?;
+        }
+        let mut changed = self.rules.clone();
+        changed.set_policy(table, rules);
+        changed.check()
+    }
+
+    /// Checks the rule that TiDB would write for a table's TiFlash replicas. A count of 0 deletes
+    /// the rule.
+    pub(crate) fn check_tiflash_rule(&self, table: TableId, count: u64) -> Result<(), ConfigError> {
+        if count > 0 {
+            let rule = Rule::tiflash(table, count, None);
+            self.check_rule_content(&rule.group.id, &rule).map_err(ConfigError::RuleContent)?;
+        }
+        let mut changed = self.rules.clone();
+        changed.set_tiflash(table, count, None);
+        changed.check()
+    }
+
+    /// Checks an operator's rule as PD does, and then against the limits of the simulator.
     fn check_rule(&self, group: &str, rule: &Rule) -> Result<(), Refusal> {
+        self.check_rule_content(group, rule).map_err(ConfigError::RuleContent)?;
+        if rule.role != RuleRole::Learner && rule.allows_tiflash() {
+            return Err(ConfigError::NotSimulated(Unsupported::TiflashVoters).into());
+        }
+        Limit::RuleCount.check(rule.count).map_err(Refusal::Limit)
+    }
+
+    /// Checks one rule by itself, as a member of `group`. The error is PD's reason.
+    /// PD: `RuleManager.AdjustRule`.
+    fn check_rule_content(&self, group: &str, rule: &Rule) -> Result<(), String> {
         let Rule { id, start, end, count, .. } = rule;
         let has_store = self.stores.values().any(|store| rule.admits(&store.meta));
         let fault = if !end.is_empty() && end <= start {
@@ -75,12 +107,10 @@ impl Pd {
             format!("define multiple leaders by count {count}")
         } else if !has_store && !self.stores.is_empty() {
             format!("rule '{id}' from rule group '{group}' can not match any store")
-        } else if rule.role != RuleRole::Learner && rule.allows_tiflash() {
-            return Err(ConfigError::NotSimulated(Unsupported::TiflashVoters).into());
         } else {
-            return Limit::RuleCount.check(*count).map_err(Refusal::Limit);
+            return Ok(());
         };
-        Err(ConfigError::RuleContent(fault).into())
+        Err(fault)
     }
 
     pub(super) fn change_rules(&mut self, now: Millis, change: &RuleChange, cause: EventId) {
@@ -89,11 +119,25 @@ impl Pd {
     }
 
     /// Checks a change of `max-replicas`, `location-labels` or `isolation-level`. PD copies them
-    /// to the rule `pd/default`, and refuses if that would overwrite a change of the rule.
+    /// to the rule `pd/default`, which then has to pass the same check as any other rule.
     pub(super) fn check_replication_config(
         &self,
-        change: impl FnOnce(&mut Rule),
+        change: impl Fn(&mut Rule),
     ) -> Result<(), Refusal> {
+        self.check_config_matches_rule(&change)?;
+        let Some(old) = self.rules.default_rule() else { return Ok(()) };
+        let mut new = old.clone();
+        change(&mut new);
+        if matches_config(old, &self.rules.config) && new != *old {
+            self.check_rule_content(&new.group.id, &new)
+                .map_err(ConfigError::DefaultRuleContent)?;
+        }
+        Ok(())
+    }
+
+    /// Checks that a change of the replication configuration can be copied to the rule
+    /// `pd/default`. PD refuses if that would overwrite a change of the rule.
+    fn check_config_matches_rule(&self, change: impl FnOnce(&mut Rule)) -> Result<(), Refusal> {
         let old = &self.rules.config;
         let mut new = old.clone();
         change(&mut new);

@@ -34,6 +34,8 @@ pub enum ConfigError {
     EvictBatch,
     /// A single rule is invalid, for this reason.
     RuleContent(String),
+    /// The replication configuration would make the rule `pd/default` invalid, for this reason.
+    DefaultRuleContent(String),
     /// The rules together leave some keys without a possible leader, or with two.
     RuleList(String),
     /// The rule `pd/default` is gone, or does not cover all keys.
@@ -85,6 +87,7 @@ impl ConfigError {
             | Self::LabelValue(_)
             | Self::EvictBatch
             | Self::RuleContent(_)
+            | Self::DefaultRuleContent(_)
             | Self::NoDefaultRule
             | Self::DefaultRuleDiffers
             | Self::NotInRelease { .. }
@@ -142,7 +145,7 @@ impl fmt::Display for ConfigError {
                 f.write_str("[PD:scheduler:ErrSchedulerNotFound]scheduler not found")
             }
             Self::EvictBatch => f.write_str("batch is invalid, it should be in [1, 10]"),
-            Self::RuleContent(reason) => {
+            Self::RuleContent(reason) | Self::DefaultRuleContent(reason) => {
                 write!(f, "[PD:placement:ErrRuleContent]invalid rule content, {reason}")
             }
             Self::RuleList(reason) => {

@@ -702,6 +702,8 @@ pub enum TableError {
     PolicyInUse(String),
     /// The policy's options are invalid.
     Policy(PolicyError),
+    /// PD refuses the placement rules that TiDB derives from the statement.
+    RulesRefused(ConfigError),
 }
 
 impl From<TableError> for Refusal {
@@ -748,6 +750,8 @@ impl fmt::Display for TableError {
                 write!(f, "ERROR 8241 (HY000): Placement policy '{policy}' is still in use")
             }
             Self::Policy(error) => write!(f, "ERROR 1105 (HY000): {error}"),
+            // TiDB passes on the body of PD's answer. TiDB: `infosync.ErrHTTPServiceError`.
+            Self::RulesRefused(error) => write!(f, "ERROR 8243 (HY000): \"{error}\""),
         }
     }
 }

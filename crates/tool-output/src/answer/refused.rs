@@ -28,7 +28,11 @@ fn config_error_text(error: &ConfigError) -> String {
     let body = serde_json::Value::from(error.to_string());
     match error {
         F::NoRoute => error.to_string(),
-        F::RatioOutOfRange(_) | F::RatioOrder | F::NoDefaultRule | F::DefaultRuleDiffers => {
+        F::RatioOutOfRange(_)
+        | F::RatioOrder
+        | F::NoDefaultRule
+        | F::DefaultRuleDiffers
+        | F::DefaultRuleContent(_) => {
             format!("Failed to set config: [{status}] {body}")
         }
         F::RuleContent(_) | F::RuleList(_) | F::StoreRemoved(_) | F::StoreDestroyed(_) => {

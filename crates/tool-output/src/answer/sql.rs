@@ -10,6 +10,7 @@ use std::cmp::Ordering;
 use commands::{Select, SqlComparison};
 use sim::clients::ReadFrom;
 use sim::pd::region_tree::RegionInfo;
+use sim::policy::PlacementPolicy;
 use sim::region::{Key, PeerRole};
 use sim::store::StoreState;
 use sim::tidb::Table;
@@ -25,6 +26,9 @@ use crate::WallClock;
 type SqlRow = Vec<String>;
 
 const NULL: &str = "NULL";
+
+/// Stands in a cell whose value the simulation does not know. An empty cell would be an answer.
+const NOT_MODELLED: &str = "not modelled";
 
 const TABLE_REGIONS: [Column; 13] = [
     ("REGION_ID", true),
@@ -244,7 +248,9 @@ pub fn table_regions(cluster: &Cluster, name: &str, vertical: bool) -> Result<St
     require_pd(cluster)?;
     let start = Key::table_prefix(table.id);
     let end = Key::table_prefix(TableId(table.id.0 + 1));
-    let rows: Vec<SqlRow> = cluster.pd().regions_in(&start, &end).map(table_region_row).collect();
+    let policy = table.policy.as_ref().and_then(|name| cluster.tidb().policy(name));
+    let regions = cluster.pd().regions_in(&start, &end);
+    let rows: Vec<SqlRow> = regions.map(|info| table_region_row(info, policy)).collect();
     Ok(format_result_set(&TABLE_REGIONS, &rows, vertical))
 }
 
@@ -277,7 +283,7 @@ pub fn count_rows(cluster: &Cluster, name: &str, from: ReadFrom) -> Result<Strin
 }
 
 /// One row of `SHOW TABLE … REGIONS`, with the columns of [`TABLE_REGIONS`].
-fn table_region_row(info: &RegionInfo) -> SqlRow {
+fn table_region_row(info: &RegionInfo, policy: Option<&PlacementPolicy>) -> SqlRow {
     let region = &info.region;
     let peers: Vec<String> = region.peers.iter().map(|peer| peer.id.to_string()).collect();
     let leader = info.leader.map(|leader| (leader.id.to_string(), leader.store.to_string()));
@@ -295,8 +301,9 @@ fn table_region_row(info: &RegionInfo) -> SqlRow {
         "0".into(), // READ_BYTES
         info.approximate_size_mib.to_string(),
         info.approximate_keys.to_string(),
-        String::new(), // SCHEDULING_CONSTRAINTS
-        String::new(), // SCHEDULING_STATE
+        // TiDB leaves SCHEDULING_CONSTRAINTS and SCHEDULING_STATE empty without a policy.
+        policy.map(ToString::to_string).unwrap_or_default(),
+        policy.map_or("", |_| NOT_MODELLED).to_owned(),
     ]
 }
 
@@ -437,7 +444,7 @@ fn store_status(cluster: &Cluster) -> Vec<SqlRow> {
                 u64::from(record.state == StoreState::Offline).to_string(), // STORE_STATE
                 record.status(all_stores.now).name().to_owned(),
                 label_column(labels(record)),
-                String::new(), // VERSION
+                NOT_MODELLED.to_owned(), // VERSION
                 format_size(all_stores.space(record).capacity_mib),
                 format_size(all_stores.space(record).available_mib),
             ];

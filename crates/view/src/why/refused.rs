@@ -304,6 +304,7 @@ fn config_hint(fault: &ConfigError) -> RefusalHint {
         }
         F::EvictBatch => command_hint("instead-list-schedulers"),
         F::RuleContent(_)
+        | F::DefaultRuleContent(_)
         | F::RuleList(_)
         | F::NoDefaultRule
         | F::DefaultRuleDiffers
@@ -326,6 +327,7 @@ fn table_hint(fault: &TableError) -> RefusalHint {
         TableError::PolicyExists(_) | TableError::PolicyInUse(_) => {
             command_hint("instead-list-rules")
         }
+        TableError::RulesRefused(_) => fact_and_command("instead-match-labels", "instead-list-labels"),
         TableError::NoDatabase => fact_hint("instead-use"),
         TableError::Policy(_) => fact_hint("instead-policy-options"),
         TableError::NotAscending { .. }
