@@ -292,18 +292,19 @@ impl ApiCall<'_> {
     /// Translates a list of placement rules. Those for which `is_deleted` holds get the count 0,
     /// which marks a deletion in a batch.
     fn rule_batch(&self, is_deleted: fn(&Value) -> bool) -> Result<Request, ParseError> {
-        let rules = self.body.list(|field| {
-            let mut rule = parse_rule(field, "")?;
-            if is_deleted(field.value) {
+        let entries =
+            self.body.list(|field| Ok((parse_rule(field, "")?, is_deleted(field.value))))?;
+        let mut rules = Vec::new();
+        for (mut rule, is_deletion) in entries {
+            if is_deletion {
                 rule.count = 0;
             } else if rule.count == 0 {
-                // pd-ctl takes the count 0 for a deletion, but the API rejects it with this error.
-                let answer =
-                    "\"[PD:placement:ErrRuleContent]invalid rule content, invalid count 0\"";
-                return Err(field.argument.error(Problem::PdCtl(answer)));
+                // Unlike pd-ctl, the API does not take the count 0 for a deletion. It refuses the
+                // whole list, with the same error as for this rule alone.
+                return ok_command(PdCommand::Rules(RuleChange::Set(Box::new(rule))));
             }
-            Ok(rule)
-        })?;
+            rules.push(rule);
+        }
         ok_command(PdCommand::Rules(RuleChange::Batch(rules)))
     }
 

@@ -52,7 +52,14 @@ pub enum Problem {
     },
     /// A flag that pd-ctl does not have here.
     UnknownFlag(String),
-    /// TiDB's ERROR 1064.
+    /// SQL that the console cannot read, and that TiDB may well accept.
+    UnreadSql {
+        /// The word at which the console gives up.
+        word: String,
+        /// The nearest simulated statement.
+        nearest: String,
+    },
+    /// TiDB's ERROR 1064, for a statement that is certainly wrong.
     SqlSyntax {
         /// Where TiDB's scanner stood: after the offending word.
         column: usize,
@@ -61,15 +68,12 @@ pub enum Problem {
     },
     /// Malformed JSON, and what is wrong with it.
     Json(String),
-    /// TiDB's ERROR 1146: a table that cannot be read here.
-    NoSuchTable(String),
-    /// TiDB's ERROR 1105: a split point does not have exactly one value. Holds TiDB's name for that
-    /// point.
-    SplitValues(&'static str),
-    /// TiDB's ERROR 1690: a number does not fit into a BIGINT.
-    OutOfRange(String),
     /// TiDB's ERROR 1054: the table has no such column.
-    UnknownColumn(String),
+    UnknownColumn {
+        column: String,
+        /// TiDB's name for the part of the statement, such as `where clause`.
+        clause: &'static str,
+    },
     /// Something else should stand here.
     Expected {
         /// The expected input, with an example.
@@ -229,17 +233,9 @@ impl Problem {
                  {column} near \"{near}\""
             ),
             Self::Json(error) => text!(lang, "invalid-json", error),
-            Self::NoSuchTable(table) => {
-                format!("ERROR 1146 (42S02): Table '{table}' doesn't exist")
-            }
-            Self::SplitValues(which) => {
-                format!("ERROR 1105 (HY000): Split table region {which} count should be 1")
-            }
-            Self::OutOfRange(number) => {
-                format!("ERROR 1690 (22003): constant {number} overflows bigint")
-            }
-            Self::UnknownColumn(column) => {
-                format!("ERROR 1054 (42S22): Unknown column '{column}' in 'where clause'")
+            Self::UnreadSql { word, nearest } => text!(lang, "problem-unread-sql", word, nearest),
+            Self::UnknownColumn { column, clause } => {
+                format!("ERROR 1054 (42S22): Unknown column '{column}' in '{clause}'")
             }
             Self::Expected { what, found: Some(found) } => {
                 text!(lang, "problem-expected", what = what.text(lang), found)

@@ -241,11 +241,17 @@ fn parse_request(
         }
         let pipe_column = command.chars().count() + 1;
         let request = parse_line(number, command, matching)?;
+        if request.is_invalid() {
+            return Ok(request);
+        }
         return pipes::pipe_into(request, programs)
             .map_err(|problem| error_at(pipe_column, problem));
     }
     if let Some((command, filter)) = jq::split_off_filter(line) {
         let request = parse_line(number, &command, matching)?;
+        if request.is_invalid() {
+            return Ok(request);
+        }
         return jq::with_filter(request, filter).map_err(|problem| error_at(1, problem));
     }
     parse_single_command(number, line, words, matching)

@@ -3,11 +3,12 @@
 use sim::command::MemberKey;
 use sim::{PdCommand, PdMemberId};
 
-use crate::error::{ParseError, Problem};
+use crate::error::ParseError;
+use crate::flags::plain_name;
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pattern::Slot;
 use crate::pd::{expect_no_more, go_number, next_argument};
-use crate::request::{Query, Request, ok_command};
+use crate::request::{Query, Request, ok_command, refused_by_pd};
 use crate::syntax::{Syntax, other, pd_ctl};
 use crate::words::Words;
 
@@ -96,10 +97,10 @@ fn delete_by_name(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "member delete name <member_name> [flags]";
     let word = next_argument(words, usage)?;
     expect_no_more(words, usage)?;
-    let name = word.text;
+    let name = plain_name(word)?;
     let Some(member) = PdMemberId::possible().find(|member| member.name() == name) else {
         let answer = format!("Failed to delete member {name}: [404] \"not found, pd: {name}\"");
-        return Err(word.error(Problem::PdAnswer(answer)));
+        return Ok(refused_by_pd(format!("pd-ctl member delete name {name}"), answer));
     };
     ok_command(PdCommand::DeleteMember(MemberKey::Name(member)))
 }

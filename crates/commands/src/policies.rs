@@ -60,7 +60,7 @@ pub(crate) fn parse_policy(statement: &mut Statement<'_>) -> Result<PlacementPol
     }
 
     if needs_option {
-        return Err(statement.syntax_error());
+        return Err(statement.unread());
     }
     Ok(PlacementPolicy { name, options })
 }

@@ -16,7 +16,7 @@ use crate::flags::plain_name;
 use crate::menu::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show, when};
 use crate::pattern::Slot;
 use crate::pd::{expect_no_more, is_number, next_argument, number_or_message, numbers};
-use crate::request::{Request, ok_command};
+use crate::request::{Request, refused_by_tool};
 use crate::select::Select;
 use crate::syntax::{Syntax, other, pd_ctl, unknown_command};
 use crate::tikv_ctl::{self, TikvCtlTarget};
@@ -26,7 +26,7 @@ use crate::{ConfigQuery, HostQuery, LineFilter, MemberQuery, help, host, jq, tab
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("store", "[STORE] [--state=STATE,…]", "command-store",
-        |words| ok_query(parse_store_query(words)?)),
+        parse_store_query),
     pd_ctl("store limit", "[STORE|all] [KEY VALUE] [N] [add-peer|remove-peer]",
         "command-store-limit", parse_store_limit)
         .replies("Success! The store's limit is updated."),
@@ -453,7 +453,7 @@ fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
         return ok_query(Query::StoreLimits);
     };
 
-    let per_minute = parse_limit_rate(rate, is_for_all)?;
+    let per_minute = parse_limit_rate(rate)?;
     let store = match target.text {
         "all" => None,
         _ => Some(StoreId(number_or_message(target, "store_id should be a number")?)),
@@ -461,22 +461,32 @@ fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
     // Without `add-peer` or `remove-peer`, both limits are set.
     let load = words.next().map(parse_limit_type).transpose()?;
     expect_no_more(words, "store limit [all|<store_id>] <rate> [add-peer|remove-peer] [flags]")?;
-    ok_command(PdCommand::SetStoreLimit { store, labels, per_minute, load })
+
+    let request =
+        Request::Command(PdCommand::SetStoreLimit { store, labels, per_minute, load }.into());
+    if per_minute == 0 {
+        return Ok(refused_by_tool(request.to_string(), RATE_NOT_POSITIVE));
+    }
+    // pd-ctl bounds the rate only for all stores.
+    if is_for_all && per_minute > MOST_PER_MINUTE {
+        return Ok(refused_by_tool(
+            request.to_string(),
+            "rate should less than 200.000000 for all",
+        ));
+    }
+    Ok(request)
 }
 
-/// Parses the rate of `store limit`, in peers a minute. pd-ctl bounds it only for all stores.
-fn parse_limit_rate(word: Word<'_>, is_for_all: bool) -> Result<u64, ParseError> {
+/// Parses the rate of `store limit`, in peers a minute.
+fn parse_limit_rate(word: Word<'_>) -> Result<u64, ParseError> {
     // pd-ctl takes fractions too, which the simulation does not.
     let is_fraction = word.text.split_once('.').is_some_and(|(whole, fraction)| {
         (whole.is_empty() || is_number(whole)) && fraction.parse::<u64>().is_ok_and(|n| n > 0)
     });
     match word.text.parse::<u64>() {
-        Ok(rate) if is_for_all && rate > MOST_PER_MINUTE => {
-            Err(word.error(Problem::PdCtl("rate should less than 200.000000 for all")))
-        }
-        Ok(rate @ 1..) => Ok(rate),
+        Ok(rate) => Ok(rate),
         Err(_) if is_fraction => Err(word.expected("expect-whole-rate")),
-        Ok(0) | Err(_) => Err(word.error(Problem::PdCtl("rate should be a number that > 0."))),
+        Err(_) => Err(word.error(Problem::PdCtl(RATE_NOT_POSITIVE))),
     }
 }
 
@@ -489,14 +499,16 @@ fn parse_limit_type(word: Word<'_>) -> Result<StoreLimitType, ParseError> {
 /// pd-ctl: `maxStoreLimit`.
 const MOST_PER_MINUTE: u64 = 200;
 
+const RATE_NOT_POSITIVE: &str = "rate should be a number that > 0.";
+
 fn ok_query(query: Query) -> Result<Request, ParseError> {
     Ok(Request::Query(query))
 }
 
 /// Parses the arguments of `store`: nothing, `--state` or an ID.
-fn parse_store_query(words: &mut Words<'_>) -> Result<Query, ParseError> {
+fn parse_store_query(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let Some(word) = words.peek() else {
-        return Ok(Query::Stores(Vec::new()));
+        return ok_query(Query::Stores(Vec::new()));
     };
     if word.text.starts_with('-') {
         return parse_store_states(words);
@@ -505,30 +517,41 @@ fn parse_store_query(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let message = "store_id should be a number";
     if is_number(word.text) {
         expect_no_more(words, "store [command] [flags]")?;
-        return Ok(Query::Store(StoreId(number_or_message(word, message)?)));
+        return ok_query(Query::Store(StoreId(number_or_message(word, message)?)));
     }
     Err(word.error(Problem::PdCtl(message)))
 }
 
 /// Parses `--state=Up,Offline`, after `store`.
-fn parse_store_states(words: &mut Words<'_>) -> Result<Query, ParseError> {
+fn parse_store_states(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let value = flag_value(words, "--state", "expect-states")?;
+    let unknown_state = |name: &str| format!("Unknown state: {name}");
     let mut states = Vec::new();
+    let mut first_refused = None;
     let mut column = value.column;
     for part in value.text.split(',') {
-        let known = StoreState::ALL.into_iter().find(|state| state.name() == part);
-        let state = known.ok_or_else(|| {
-            let word = Word { text: part, column, ..value };
-            word.error(Problem::PdAnswer(format!("Unknown state: {part}")))
-        })?;
-        // PD returns the stores in any of the states, so a repeated state adds nothing.
-        if !states.contains(&state) {
-            states.push(state);
+        match StoreState::ALL.into_iter().find(|state| state.name() == part) {
+            // PD returns the stores in any of the states, so a repeated state adds nothing.
+            Some(state) if states.contains(&state) => {}
+            Some(state) => states.push(state),
+            // PD shows these two as `state_name`, so they are no misspelling.
+            None if ["Disconnected", "Down"].contains(&part) => {
+                first_refused = first_refused.or(Some(part));
+            }
+            None => {
+                let word = Word { text: part, column, ..value };
+                return Err(word.error(Problem::PdAnswer(unknown_state(part))));
+            }
         }
         column += part.chars().count() + 1;
     }
     expect_no_more(words, "store [command] [flags]")?;
-    Ok(Query::Stores(states))
+
+    if let Some(name) = first_refused {
+        let line = format!("pd-ctl store --state={}", value.text);
+        return Ok(refused_by_tool(line, &unknown_state(name)));
+    }
+    ok_query(Query::Stores(states))
 }
 
 /// `disconnected`, after `store check`.

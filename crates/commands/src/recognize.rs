@@ -66,6 +66,8 @@ fn command_key(command: &Command) -> Option<&'static str> {
         Command::TikvTest(action) => tikv_test_key(action),
         // Behaviors are chosen from a list, and never typed.
         Command::SetBehaviors(_) => return None,
+        // The rows describe what the tools accept.
+        Command::Invalid(_) => return None,
     })
 }
 

@@ -9,7 +9,7 @@ use sim::{PdCommand, RecoveryOptions, StoreId};
 use crate::error::{ParseError, Problem};
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pd::{expect_no_more, go_number};
-use crate::request::{Query, Request, ok_command};
+use crate::request::{Query, Request, ok_command, refused_by_tool};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{List, Word, Words, number_up_to};
 
@@ -90,8 +90,8 @@ fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseErr
                 timeout_s = (seconds != UNSENT_TIMEOUT_S).then_some(seconds);
             }
             "--plan-execution-timeout" => {
-                let error_word = value.unwrap_or(word);
-                options.plan_timeout_s = parse_plan_timeout(error_word, value, words)?;
+                let seconds = parse_seconds(value, words, "expect-plan-timeout")?;
+                options.plan_timeout_s = (seconds != DEFAULT_PLAN_TIMEOUT_S).then_some(seconds);
             }
             _ if flag.starts_with('-') => {
                 return Err(word.error(Problem::UnknownFlag(flag.to_owned())));
@@ -99,38 +99,27 @@ fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseErr
             _ if stores.is_some() => {
                 return Err(word.error(wrong_usage("More arguments than expected")));
             }
-            // Keep the word, too, for the position of the error below.
-            _ => stores = Some((word, parse_failed_stores(word)?)),
+            _ => stores = Some(parse_failed_stores(word)?),
         }
     }
-
-    match (stores, auto_detect) {
-        (Some((word, _)), true) => Err(word.error(Problem::PdCtl(
-            "The flag `auto-detect` is set, no need to specify failed store ids",
-        ))),
-        (None, false) => Err(words.error_at_end(wrong_usage("Failed store ids are not specified"))),
-        (stores, auto_detect) => {
-            let stores = stores.map(|(_, ids)| ids).unwrap_or_default();
-            ok_command(PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options })
-        }
+    if stores.is_none() && !auto_detect {
+        return Err(words.error_at_end(wrong_usage("Failed store ids are not specified")));
     }
-}
 
-/// Parses `--plan-execution-timeout` in seconds. `None` for the default. `value` is the part after
-/// `=`, if any, and an error about the value 0 points at `error_word`.
-fn parse_plan_timeout(
-    error_word: Word<'_>,
-    value: Option<Word<'_>>,
-    words: &mut Words<'_>,
-) -> Result<Option<u64>, ParseError> {
-    match parse_seconds(value, words, "expect-plan-timeout")? {
-        0 => Err(error_word.error(Problem::PdCtl(
-            "plan-execution-timeout must be a positive integer number of seconds no greater than \
-             4611686018",
-        ))),
-        DEFAULT_PLAN_TIMEOUT_S => Ok(None),
-        seconds => Ok(Some(seconds)),
+    let names_stores = stores.is_some();
+    let stores = stores.unwrap_or_default();
+    let command = PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options };
+    let request = Request::Command(command.into());
+    if options.plan_timeout_s == Some(0) {
+        let answer = "plan-execution-timeout must be a positive integer number of seconds no \
+                      greater than 4611686018";
+        return Ok(refused_by_tool(request.to_string(), answer));
     }
+    if names_stores && auto_detect {
+        let answer = "The flag `auto-detect` is set, no need to specify failed store ids";
+        return Ok(refused_by_tool(request.to_string(), answer));
+    }
+    Ok(request)
 }
 
 /// Parses a flag's seconds from `value`, the part after `=`, or else from the next word.

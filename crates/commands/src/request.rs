@@ -3,6 +3,7 @@
 
 use std::fmt;
 
+use sim::command::InvalidCommand;
 use sim::{Command, Millis, Refusal, StoreId};
 use text::{Lang, text};
 
@@ -44,11 +45,28 @@ impl Request {
     pub fn is_real(&self) -> bool {
         crate::is_real(&self.to_string())
     }
+
+    /// Whether the real tool refuses its arguments, so that it has no output to filter.
+    pub(crate) fn is_invalid(&self) -> bool {
+        matches!(self, Request::Command(Command::Invalid(_)))
+    }
 }
 
 /// Wraps a command as a parser's successful result.
 pub(crate) fn ok_command(command: impl Into<Command>) -> Result<Request, ParseError> {
     Ok(Request::Command(command.into()))
+}
+
+/// A command whose arguments the tool refuses with `answer`, before it asks PD. Saved runs hold
+/// `line`, so it must have no abbreviations.
+pub(crate) fn refused_by_tool(line: String, answer: &str) -> Request {
+    let command = InvalidCommand { line, answer: answer.to_owned(), asks_pd: false };
+    Request::Command(Command::Invalid(Box::new(command)))
+}
+
+/// Like [`refused_by_tool`], for arguments that pd-ctl passes on and PD refuses.
+pub(crate) fn refused_by_pd(line: String, answer: String) -> Request {
+    Request::Command(Command::Invalid(Box::new(InvalidCommand { line, answer, asks_pd: true })))
 }
 
 impl fmt::Display for Request {
@@ -93,6 +111,7 @@ fn command_line(command: &Command) -> String {
         // saved runs store them in a line of their own. So print only a comment.
         Command::SetBehaviors(_) => "# behavior".to_owned(),
         Command::TikvTest(action) => crate::tikv_test::line(action),
+        Command::Invalid(command) => command.line.clone(),
     }
 }
 
@@ -132,7 +151,7 @@ pub fn describe_command(command: &Command, lang: Lang) -> String {
         | Command::Table(_)
         | Command::Tiup(_)
         | Command::File(_) => quote_command(command, lang),
-        Command::TikvTest(_) => quote_command(command, lang),
+        Command::TikvTest(_) | Command::Invalid(_) => quote_command(command, lang),
     }
 }
 

@@ -5,10 +5,10 @@ use std::fmt;
 
 use sim::tidb::infoschema::InfoTable;
 
-use crate::error::{ParseError, Problem};
+use crate::error::ParseError;
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, show, when};
 use crate::request::{Query, Request};
-use crate::statement::{Statement, is_decimal, name};
+use crate::statement::{Statement, is_decimal, literal, name};
 use crate::syntax::{Syntax, sql};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
@@ -229,7 +229,7 @@ pub(crate) fn parse_select(
     }
     if statement.skip_keyword("order") {
         statement.expect_keyword("by")?;
-        let column = parse_column(statement, table)?;
+        let column = parse_column(statement, table, "order clause")?;
         let is_descending = statement.skip_keyword("desc");
         if !is_descending {
             statement.skip_keyword("asc");
@@ -247,16 +247,16 @@ pub(crate) fn parse_select(
 /// the selected columns, so there is nothing to record in `select`.
 fn check_group_by(statement: &mut Statement<'_>, select: &Select) -> Result<(), ParseError> {
     statement.expect_keyword("by")?;
-    let mut grouped = vec![parse_column(statement, select.table)?];
+    let mut grouped = vec![parse_column(statement, select.table, "group statement")?];
     while statement.skip_keyword(",") {
-        grouped.push(parse_column(statement, select.table)?);
+        grouped.push(parse_column(statement, select.table, "group statement")?);
     }
 
     let is_selected = |column: &usize| select.columns.contains(column);
     let groups_by_selection =
         select.columns.len() == grouped.len() && grouped.iter().all(is_selected);
     if !select.count || !groups_by_selection {
-        return Err(statement.last_read().expected("expect-group-columns"));
+        return Err(statement.unread_at(statement.last_read()));
     }
     Ok(())
 }
@@ -271,44 +271,63 @@ fn parse_select_list(statement: &mut Statement<'_>, select: &mut Select) -> Resu
             select.count = true;
             return Ok(());
         }
-        select.columns.push(parse_column(statement, select.table)?);
+        select.columns.push(parse_column(statement, select.table, "field list")?);
         if !statement.skip_keyword(",") {
             return Ok(());
         }
     }
 }
 
-/// Parses a column's name, and returns its index. A function call is a syntax error.
-fn parse_column(statement: &mut Statement<'_>, table: InfoTable) -> Result<usize, ParseError> {
+const WHERE_CLAUSE: &str = "where clause";
+
+/// Parses a column's name, and returns its index. `clause` names the place in TiDB's error.
+fn parse_column(
+    statement: &mut Statement<'_>,
+    table: InfoTable,
+    clause: &'static str,
+) -> Result<usize, ParseError> {
     let token = statement.token()?;
-    let column_name = name(token.text).ok_or_else(|| statement.syntax_error_at(token))?;
-    if let Some(column) = table.column(column_name) {
+    if let Some(column) = name(token.text).and_then(|name| table.column(name)) {
         return Ok(column);
     }
-
     let is_function_call = statement.skip_keyword("(");
     if is_function_call {
-        return Err(statement.syntax_error_at(token));
+        return Err(statement.unread_at(token));
     }
-    Err(token.error(Problem::UnknownColumn(column_name.to_owned())))
+    statement.note_unknown_column(token, clause)?;
+    // The statement will be discarded, so any column will do.
+    Ok(0)
+}
+
+/// Parses the value that a column is compared with. TiDB takes a bare word for another column.
+fn parse_value(statement: &mut Statement<'_>, table: InfoTable) -> Result<String, ParseError> {
+    let token = statement.token()?;
+    if let Some(value) = literal(token.text) {
+        return Ok(value.to_owned());
+    }
+    if name(token.text).is_some_and(|name| table.column(name).is_some()) {
+        return Err(statement.unread_at(token));
+    }
+    statement.note_unknown_column(token, WHERE_CLAUSE)?;
+    Ok(String::new())
 }
 
 /// Parses `column = value` or another comparison, and adds it to `select`. The values of `IN` are
 /// joined with commas.
 fn parse_condition(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), ParseError> {
-    let column = parse_column(statement, select.table)?;
+    let column = parse_column(statement, select.table, WHERE_CLAUSE)?;
     let comparison = parse_comparison(statement)?;
     let mut value = String::new();
     if comparison == SqlComparison::In {
         statement.expect_keyword("(")?;
-        value = statement.value()?;
+        value = parse_value(statement, select.table)?;
         while statement.skip_keyword(",") {
             value += ",";
-            value += &statement.value()?;
+            value += &parse_value(statement, select.table)?;
         }
         statement.expect_keyword(")")?;
     } else {
-        value += &statement.value()?;
+        value += &parse_value(statement, select.table)?;
     }
     select.conditions.push((column, comparison, value));
     Ok(())
@@ -328,6 +347,6 @@ fn parse_comparison(statement: &mut Statement<'_>) -> Result<SqlComparison, Pars
         ">" => SqlComparison::Greater,
         "like" => SqlComparison::Like,
         "in" => SqlComparison::In,
-        _ => return Err(statement.syntax_error_at(token)),
+        _ => return Err(statement.unread_at(token)),
     })
 }

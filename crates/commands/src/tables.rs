@@ -1,9 +1,10 @@
 //! Parses and prints SQL about tables, their Regions and TiFlash replicas, with TiDB's errors.
 //! Keywords are case-insensitive, the final `;` is optional, and names may be in backquotes.
 
+use std::cmp::Reverse;
+
 use sim::clients::ReadFrom;
 use sim::tidb::SYSTEM_SCHEMAS;
-use sim::tidb::infoschema::InfoTable;
 use sim::{Command, SplitPoints, TableCommand};
 
 use crate::error::{ParseError, Problem};
@@ -98,23 +99,15 @@ pub(crate) fn parse_statement(words: &mut Words<'_>) -> Result<Request, ParseErr
         let vertical = statement.skip_vertical();
         Request::Query(Query::TableRegions { table, vertical })
     } else {
-        return parse_whole_select(&mut statement).map(Request::Query);
+        Request::Query(parse_select(&mut statement)?)
     };
-    statement.expect_end()?;
-    Ok(request)
-}
-
-/// Parses a `SELECT` to its end. What looks like a syntax error may be valid SQL that is not
-/// simulated, and is reported as such.
-fn parse_whole_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
-    let query = parse_select(statement).and_then(|query| statement.expect_end().map(|()| query));
-    query.map_err(|error| syntax_error_as_not_modelled(error, statement))
+    statement.finish(request)
 }
 
 /// Parses the rest of `ALTER PLACEMENT POLICY` or `ALTER TABLE`, after `ALTER`.
 fn parse_alter(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     if statement.skip_keywords(POLICY)? {
-        let if_exists = statement.skip_keywords(IF_EXISTS)?;
+        let if_exists = skip_if(statement, EXISTS)?;
         return ok_command(TableCommand::AlterPolicy {
             policy: policies::parse_policy(statement)?,
             if_exists,
@@ -135,17 +128,28 @@ fn parse_alter(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
 }
 
 const POLICY: &[&str] = &["placement", "policy"];
-const IF_EXISTS: &[&str] = &["if", "exists"];
-const IF_NOT_EXISTS: &[&str] = &["if", "not", "exists"];
+const EXISTS: &[&str] = &["exists"];
+const NOT_EXISTS: &[&str] = &["not", "exists"];
+
+/// Consumes `IF` with its `condition`, and returns whether it was there. `IF` is a reserved word,
+/// so it cannot be the name that follows.
+fn skip_if(statement: &mut Statement<'_>, condition: &[&str]) -> Result<bool, ParseError> {
+    if !statement.skip_keyword("if") {
+        return Ok(false);
+    }
+    condition.iter().try_for_each(|keyword| statement.require_keyword(keyword))?;
+    Ok(true)
+}
 
 /// Parses a policy, database or table after `CREATE`. Column definitions are ignored.
 fn parse_create(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     let is_policy = statement.skip_keywords(POLICY)?;
-    let is_database = statement.skip_keyword("database") || statement.skip_keyword("schema");
+    let is_database =
+        !is_policy && (statement.skip_keyword("database") || statement.skip_keyword("schema"));
     if !is_policy && !is_database {
         statement.expect_keyword("table")?;
     }
-    let if_not_exists = statement.skip_keywords(IF_NOT_EXISTS)?;
+    let if_not_exists = skip_if(statement, NOT_EXISTS)?;
 
     if is_policy {
         let policy = policies::parse_policy(statement)?;
@@ -169,7 +173,7 @@ fn parse_drop(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     if !is_policy {
         statement.expect_keyword("table")?;
     }
-    let if_exists = statement.skip_keywords(IF_EXISTS)?;
+    let if_exists = skip_if(statement, EXISTS)?;
     if is_policy {
         ok_command(TableCommand::DropPolicy { name: statement.name()?, if_exists })
     } else {
@@ -179,6 +183,14 @@ fn parse_drop(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
 
 /// Parses the rest of `SPLIT TABLE t BY …` or `SPLIT TABLE t BETWEEN …`, after `SPLIT`.
 fn parse_split(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
+    // SQL cannot split a Region by its ID, but pd-ctl can.
+    if statement.skip_keyword("region") {
+        let keyword = statement.last_read();
+        let region = statement.count().map_or("REGION".to_owned(), |id| id.to_string());
+        let near = vec![format!("pd-ctl operator add split-region {region}")];
+        return Err(keyword.error(Problem::NoCommand { word: "split region".to_owned(), near }));
+    }
+
     statement.expect_keyword("table")?;
     let table = statement.table()?;
     if statement.skip_keyword("by") {
@@ -190,9 +202,9 @@ fn parse_split(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     }
     statement.expect_keyword("between")?;
     let lower = statement.row_handle("lower value")?;
-    statement.expect_keyword("and")?;
+    statement.require_keyword("and")?;
     let upper = statement.row_handle("upper value")?;
-    statement.expect_keyword("regions")?;
+    statement.require_keyword("regions")?;
     let regions = statement.count()?;
     ok_command(TableCommand::Split { table, at: SplitPoints::Between { lower, upper, regions } })
 }
@@ -274,7 +286,7 @@ fn parse_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
     if !statement.skip_keyword("count")
         && let Some((token, source)) = statement.source_table()
     {
-        return Err(token.error(not_modelled(&source, None)));
+        return Err(token.error(Problem::NotModelled(nearest_query(&source))));
     }
     let table = parse_counted_table(statement)?;
     Ok(Query::CountRows { table, from: ReadFrom::TiKv })
@@ -311,30 +323,35 @@ fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError
     Ok(Query::CountRows { table, from: ReadFrom::TiFlash })
 }
 
-/// Turns a syntax error in a `SELECT` into "not modelled", since TiDB accepts far more than this
-/// parser. An error at the very end, where it quotes no text (`near`), stays: a statement that ends
-/// too early is certainly wrong.
-fn syntax_error_as_not_modelled(mut error: ParseError, statement: &Statement<'_>) -> ParseError {
-    if let Problem::SqlSyntax { near, .. } = &error.problem
-        && !near.trim_matches(';').is_empty()
-        && let Some((_, source)) = statement.source_table()
-    {
-        error.problem = not_modelled(&source, select::table_of(statement));
+/// The simulated statement that comes nearest to one that the console cannot read.
+pub(crate) fn nearest_statement(statement: &Statement<'_>) -> String {
+    if statement.leading_words_of("select") > 0 {
+        if let Some(table) = select::table_of(statement) {
+            return Select::all(table).to_string();
+        }
+        if let Some((_, source)) = statement.source_table() {
+            return nearest_query(&source);
+        }
     }
-    error
+
+    // Take the row that begins most alike. Both rows of `ALTER TABLE` do, so other words count too.
+    let likeness = |syntax: &Syntax| {
+        let shared_words = syntax.arguments.split(' ').filter(|word| statement.contains(word));
+        (statement.leading_words_of(syntax.words), shared_words.count())
+    };
+    let rows = SYNTAX.iter().chain(policies::SYNTAX);
+    let nearest = rows.min_by_key(|syntax| Reverse(likeness(syntax)));
+    nearest.expect("the grammar has statements").usage()
 }
 
-/// The error for an unsupported query on `source`, with the nearest supported one. `table` is set
-/// if the source is a simulated table of `information_schema`.
-fn not_modelled(source: &str, table: Option<InfoTable>) -> Problem {
-    if let Some(table) = table {
-        return Problem::NotModelled(Select::all(table).to_string());
-    }
+/// The simulated query that comes nearest to one on `source`, which is none of the simulated tables
+/// of `information_schema`.
+fn nearest_query(source: &str) -> String {
     let is_user_table =
         source.split_once('.').is_none_or(|(schema, _)| !SYSTEM_SCHEMAS.contains(&schema));
-    Problem::NotModelled(if is_user_table {
+    if is_user_table {
         format!("SELECT COUNT(*) FROM {source};")
     } else {
         "SELECT * FROM information_schema.tikv_store_status;".to_owned()
-    })
+    }
 }

@@ -161,7 +161,10 @@ fn commands_of_an_incident_are_understood_as_recorded() {
                 // pd-ctl itself cannot read a list with spaces in it.
                 let is_right = matches!(
                     error.problem,
-                    Problem::NotModelled(_) | Problem::LogOnHost | Problem::GoNumber { .. }
+                    Problem::NotModelled(_)
+                        | Problem::UnreadSql { .. }
+                        | Problem::LogOnHost
+                        | Problem::GoNumber { .. }
                 );
                 assert!(is_right, "{command}: {error}");
                 error.to_string()
@@ -222,6 +225,67 @@ fn what_is_real_but_not_modelled_is_named_with_what_comes_nearest() {
         let nearest = nearest.unwrap_or_else(|| panic!("{line}: {answer}"));
         let destroys = ["lose ", "DROP", "unsafe", "remove-tombstone", "delete", "pd-recover"];
         assert!(!destroys.iter().any(|word| nearest.contains(word)), "{line}: {nearest}");
+    }
+}
+
+#[test]
+fn valid_sql_never_gets_an_error_of_tidb() {
+    let peers = "information_schema.tikv_region_peers";
+    let valid = [
+        "CREATE TABLE c (id INT) PLACEMENT POLICY=p;".to_owned(),
+        "CREATE TABLE c (id INT) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4;".to_owned(),
+        "CREATE TABLE c (id INT) PARTITION BY HASH(id) PARTITIONS 4;".to_owned(),
+        "CREATE TABLE c (id INT COMMENT 'a (b') ENGINE=InnoDB;".to_owned(),
+        "CREATE TABLE c LIKE a;".to_owned(),
+        "CREATE DATABASE d /*!40100 DEFAULT CHARACTER SET utf8mb4 */;".to_owned(),
+        "CREATE USER u;".to_owned(),
+        "CREATE PLACEMENT POLICY p VOTERS=3;".to_owned(),
+        "DROP TABLE a, b;".to_owned(),
+        "DROP TABLE IF /* it */ EXISTS a;".to_owned(),
+        "ALTER TABLE a;".to_owned(),
+        "SHOW TABLE STATUS;".to_owned(),
+        "SPLIT TABLE a BY ('7');".to_owned(),
+        "SELECT COUNT(*);".to_owned(),
+        format!("SELECT * FROM {peers} WHERE is_leader;"),
+        format!("SELECT * FROM {peers} WHERE is_leader = TRUE;"),
+        format!("SELECT * FROM {peers} WHERE NOT is_leader = 1;"),
+        format!("SELECT * FROM {peers} WHERE store_id = peer_id;"),
+        format!("SELECT * FROM {peers} ORDER BY 1;"),
+        format!("SELECT store_id FROM {peers} GROUP BY store_id;"),
+        format!("SELECT address FROM {peers} NATURAL JOIN information_schema.tikv_store_status;"),
+    ];
+    for line in valid {
+        let problem = parse(&line).expect_err(&line).problem;
+        assert!(matches!(problem, Problem::UnreadSql { .. }), "{line}: {problem}");
+    }
+}
+
+#[test]
+fn arguments_that_the_tool_refuses_make_a_command_that_can_be_saved() {
+    for (line, answer) in [
+        ("store limit all 500 add-peer", "rate should less than 200.000000 for all"),
+        ("store limit 1 0", "rate should be a number that > 0."),
+        ("store --state Up,Down | grep id", "Unknown state: Down"),
+        ("store --state=Disconnected --jq=.count", "Unknown state: Disconnected"),
+        ("unsafe remove-failed-stores 1 --auto-detect", "no need to specify failed store ids"),
+        ("unsafe remove-failed-stores 1 --plan-execution-timeout=0", "a positive integer"),
+        ("member delete name east", "not found, pd: east"),
+        ("split table a.b between () and (1) regions 4", "lower value count should be 1"),
+        ("split table a.b between (0) and (1, 2) regions 4", "upper value count should be 1"),
+        ("split table a.b by (9223372036854775808)", "overflows bigint"),
+    ] {
+        let request = parse(line).expect(line);
+        let Request::Command(sim::Command::Invalid(command)) = &request else {
+            panic!("{line} is read as {request}");
+        };
+        assert!(command.answer.contains(answer), "{line}: {}", command.answer);
+        assert!(request.is_real(), "{line}");
+        assert_eq!(parse(&request.to_string()).as_ref(), Ok(&request));
+    }
+    for misspelled in
+        ["store limit all 500 ad-peer", "store --state Down,Uq", "split table a by () x"]
+    {
+        assert!(parse(misspelled).is_err(), "{misspelled}");
     }
 }
 

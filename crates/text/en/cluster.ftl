@@ -34,6 +34,7 @@ refused-replaced = store { $store } is gone with its disk; its machine is store 
 ## What to know about what was refused: facts, and commands that show something
 
 instead-help = To list the commands, run `help`.
+instead-other-arguments = The command is spelled correctly, but the tool does not accept these arguments.
 instead-half-width = The line has a full-width character, such as a colon or comma from a Chinese input method. Commands need the ASCII one.
 fact-and-command = { $fact } { $command }
 instead-list-stores = To list the stores, run `pd-ctl store`.

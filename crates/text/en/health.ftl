@@ -65,6 +65,7 @@ problem-invisible = the invisible character { $code } is not allowed
 checked-against = Checked against PD itself: all 400 recoveries of 8.5.2 and 8.5.7 go the same way, and 451 answers of pd-ctl, 6.5.12 to 8.5.7, are the same.
 jq-missing = jq could not be loaded. Check the network, then try again.
 problem-not-modelled = Real, but not modelled here. The nearest modelled command is `{ $nearest }`
+problem-unread-sql = This SQL is not modelled here: the console stops at `{ $word }`, and cannot tell whether TiDB accepts the statement. The nearest modelled command is `{ $nearest }`
 problem-limit = more than { $most } { $what }
 problem-missing = { $what } is missing
 problem-unknown-table = no table `{ $table }` above; list a table before its Regions
@@ -112,7 +113,6 @@ expect-tikv-ctl = `raft region`, `unsafe-recover remove-fail-stores`, `recreate-
 expect-fail-stores = `-s` with the failed stores, such as `-s 1,2`
 expect-all-regions = either `--all-regions` or `-r` with Region IDs
 expect-limit-kind = `add-peer` or `remove-peer`
-expect-group-columns = the columns that are selected besides `COUNT(*)`
 expect-flag = a flag, such as `--name=pd-3`
 expect-curl = a URL of PD’s API, such as `http://pd:2379/pd/api/v1/stores`
 expect-end = the end of the line

@@ -34,6 +34,7 @@ refused-replaced = store { $store } 已随磁盘丢失；这台机器现在是 s
 ## What to know about what was refused: facts, and commands that show something
 
 instead-help = 执行 `help` 可列出所有命令。
+instead-other-arguments = 命令的拼写正确，但工具不接受这些参数。
 instead-half-width = 这一行含有全角字符，例如中文输入法的冒号“：”或逗号“，”。命令中请使用半角字符。
 fact-and-command = { $fact }{ $command }
 instead-list-stores = 执行 `pd-ctl store` 可列出所有 store。

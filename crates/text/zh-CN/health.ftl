@@ -58,6 +58,7 @@ problem-too-large = `{ $number }` 过大
 checked-against = 已与真实的 PD 对照：8.5.2 和 8.5.7 的 400 次恢复过程一致，6.5.12 至 8.5.7 中 pd-ctl 的 451 条回答一致。
 jq-missing = jq 加载失败。请检查网络后重试。
 problem-not-modelled = 真实工具有此命令，但此处未模拟。最接近的可用命令：`{ $nearest }`
+problem-unread-sql = 此处未模拟这条 SQL：控制台读到 `{ $word }` 后无法继续，也无法判断 TiDB 是否接受该语句。最接近的可用命令：`{ $nearest }`
 problem-twice = { $what } 重复出现
 problem-invisible = 不支持不可见字符 { $code }
 problem-limit = 超过 { $most } { $what }
@@ -105,7 +106,6 @@ expect-tikv-ctl = `raft region`、`unsafe-recover remove-fail-stores`、`recreat
 expect-fail-stores = `-s` 及故障 store，例如 `-s 1,2`
 expect-all-regions = `--all-regions`，或 `-r` 及 Region ID
 expect-limit-kind = `add-peer` 或 `remove-peer`
-expect-group-columns = 除 `COUNT(*)` 外所选的列
 expect-split-keys = `--keys=HEX`，即分裂的位置
 expect-pd-recover = `--from-old-member`；若所有磁盘均已丢失，则为 `--cluster-id ID --alloc-id ID`
 expect-flag = 参数，如 `--name=pd-3`

@@ -366,7 +366,6 @@ fn lines_that_cannot_be_read_never_reach_a_run() {
         "unknown command \"stroe\" for \"pd-ctl\"\n\nDid you mean this?\n\tstore"
     );
     assert_eq!(printed("store five"), "store_id should be a number");
-    assert_eq!(printed("store limit all 800 add-peer"), "rate should less than 200.000000 for all");
     assert!(printed("store limit 1 0.5").contains("a whole number"));
     assert!(commands::parse("store limit 1 800").is_ok());
     assert!(printed("ALTER TABLE tpcc.stock SET TIFLASH REPLICA -1;").starts_with(

@@ -255,10 +255,17 @@ fn parse_console_equivalent(line: &str, lang: Lang) -> Result<Command, String> {
 
     let unsupported = text!(lang, "before-unsupported");
     match ::commands::parse(&line) {
+        Ok(Request::Command(Command::Invalid(command))) => {
+            Err(format!("{unsupported}\n{}", command.answer))
+        }
         Ok(Request::Command(command)) => Ok(command),
         Ok(Request::Query(_) | Request::Wait(_)) => Err(unsupported),
         // The parser's error would suggest a console command, which cannot be checked either.
-        Err(error) if matches!(error.problem, Problem::NotModelled(_)) => Err(unsupported),
+        Err(error)
+            if matches!(error.problem, Problem::NotModelled(_) | Problem::UnreadSql { .. }) =>
+        {
+            Err(unsupported)
+        }
         Err(error) => Err(format!("{unsupported}\n{error}")),
     }
 }

@@ -66,6 +66,10 @@ impl Cluster {
             Command::Tiup(command) => self.plan_tiup(command).map(drop),
             Command::File(_) | Command::SetBehaviors(_) => Ok(()),
             Command::TikvTest(action) => self.check_tikv_test(action),
+            Command::Invalid(command) => match self.pd.unavailable_reason() {
+                Some(error) if command.asks_pd => Err(Refusal::Pd(error)),
+                Some(_) | None => Err(Refusal::InvalidArguments(command.answer.clone())),
+            },
         }
     }
 
@@ -161,6 +165,7 @@ impl Cluster {
                 self.pd.set_behaviors(self.ctx.behaviors.clone());
             }
             Command::TikvTest(action) => self.execute_tikv_test(action, cause),
+            Command::Invalid(_) => panic!("an invalid command does not pass its check"),
         }
     }
 

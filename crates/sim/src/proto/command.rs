@@ -96,6 +96,20 @@ pub enum Command {
     SetBehaviors(ReleaseBehaviors),
     /// `tikv-test …`: an action of TiKV's own tests, which is not available to operators.
     TikvTest(TikvTest),
+    /// A well-formed command whose arguments the real tool refuses. It is always refused.
+    Invalid(Box<InvalidCommand>),
+}
+
+/// A command such as `pd-ctl store limit all 500`. It is a command, and not an error of the line,
+/// so that a scenario can show the tool's answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvalidCommand {
+    /// The command as it is printed and saved.
+    pub line: String,
+    /// The real tool's error.
+    pub answer: String,
+    /// Whether the answer comes from PD, which then has to be available.
+    pub asks_pd: bool,
 }
 
 impl From<TableCommand> for Command {

@@ -138,6 +138,8 @@ pub enum Refusal {
     WrongFile(String),
     /// No node has this address.
     UnknownAddress(String),
+    /// The tool refuses the command's arguments, with this error.
+    InvalidArguments(String),
     /// The cluster would outgrow the simulation.
     Limit(Limit),
 }
@@ -323,6 +325,7 @@ impl fmt::Display for Refusal {
                 write!(f, "store {store} is running; only a stopped store can lose its disk")
             }
             Self::Limit(limit) => write!(f, "RegionScope does not simulate {limit}"),
+            Self::InvalidArguments(answer) => f.write_str(answer),
             Self::Tiup(fault) => fault.fmt(f),
             Self::Host(fault) => fault.fmt(f),
             Self::NoFile(name) => write!(f, "open {name}: no such file or directory"),

@@ -58,8 +58,8 @@ impl ActionKind {
         ActionKind::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
-    /// The kind of a command; `None` for queries and waits. Machine commands that no earlier arm
-    /// names count as failures, and the remaining configuration as PD's.
+    /// The kind of a command; `None` for requests that change nothing. Machine commands that no
+    /// earlier arm names count as failures, and the remaining configuration as PD's.
     pub fn from_request(request: &Request) -> Option<ActionKind> {
         let Request::Command(command) = request else { return None };
         Some(match command {
@@ -98,6 +98,7 @@ impl ActionKind {
                 | PdCommand::RemoveOperator(_),
             ) => ActionKind::Region,
             Command::Pd(_) | Command::File(_) | Command::SetBehaviors(_) => ActionKind::Pd,
+            Command::Invalid(_) => return None,
         })
     }
 }

@@ -176,6 +176,7 @@ pub fn refusal_hint(refusal: &Refusal) -> RefusalHint {
         R::UnknownTable(_) => command_hint("instead-list-tables"),
         R::Table(fault) => table_hint(fault),
         R::LoadTooHigh { .. } => fact_hint("instead-ask-less"),
+        R::InvalidArguments(_) => fact_hint("instead-other-arguments"),
         R::Limit(_) => fact_hint("instead-within-limits"),
         R::NoStoreSpecified => {
             fact_and_command("instead-name-stores", "instead-name-stores-command")
@@ -327,7 +328,9 @@ fn table_hint(fault: &TableError) -> RefusalHint {
         TableError::PolicyExists(_) | TableError::PolicyInUse(_) => {
             command_hint("instead-list-rules")
         }
-        TableError::RulesRefused(_) => fact_and_command("instead-match-labels", "instead-list-labels"),
+        TableError::RulesRefused(_) => {
+            fact_and_command("instead-match-labels", "instead-list-labels")
+        }
         TableError::NoDatabase => fact_hint("instead-use"),
         TableError::Policy(_) => fact_hint("instead-policy-options"),
         TableError::NotAscending { .. }
