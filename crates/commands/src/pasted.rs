@@ -69,7 +69,11 @@ fn join_continued_lines(
 
             // `cat > FILE <<EOF` takes all following lines up to its closing word.
             if let Some((file, end)) = here_document(line) {
-                let body = lines.by_ref().map(|line| line.as_ref().trim_end().to_owned());
+                // After `<<-`, the shell removes the tabs at the start of each line.
+                let indentation: &[char] = if line.contains("<<-") { &['\t'] } else { &[] };
+                let body = lines.by_ref().map(|line| {
+                    line.as_ref().trim_start_matches(indentation).trim_end().to_owned()
+                });
                 // `echo` would take the marker that begins a YAML document for a flag.
                 let body = body.skip_while(|line| line == "---");
                 let body: Vec<String> = body.take_while(|line| line.trim() != end).collect();
@@ -112,7 +116,7 @@ fn has_open_quote(command: &str) -> bool {
         && shell::ends_inside_quotes(command)
 }
 
-/// The file and the closing word of `cat > FILE <<EOF`.
+/// The file and the closing word of `cat > FILE <<EOF` or `cat > FILE <<-EOF`.
 fn here_document(line: &str) -> Option<(String, String)> {
     let arguments = line.strip_prefix("cat ")?;
     let word_after = |operator| {
@@ -120,7 +124,7 @@ fn here_document(line: &str) -> Option<(String, String)> {
         let (word, _length) = shell::first_word(rest.trim());
         Some(word)
     };
-    Some((word_after(">")?, word_after("<<")?))
+    Some((word_after(">")?, word_after("<<-").or_else(|| word_after("<<"))?))
 }
 
 /// Removes a shell's or SQL client's prompt. A lone `#` begins a comment, and is not a prompt.
@@ -222,6 +226,15 @@ mod tests {
         let text = "cat > f <<EOF\n---\npd_servers: [{host: a}]\nEOF";
         let commands: Vec<String> = split_pasted(text.lines()).collect();
         assert_eq!(commands, ["echo -e 'pd_servers: [{host: a}]' > f"]);
+    }
+
+    #[test]
+    fn a_here_document_can_be_indented_with_tabs() {
+        for start in ["cat > f <<-EOF", "cat <<- 'EOF' > f"] {
+            let text = format!("{start}\n\tpd_servers:\n\t  - host: a\n\tEOF\nstore");
+            let commands: Vec<String> = split_pasted(text.lines()).collect();
+            assert_eq!(commands, ["echo -e 'pd_servers:\\n  - host: a' > f", "store"], "{start}");
+        }
     }
 
     #[test]

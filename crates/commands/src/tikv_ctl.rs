@@ -8,7 +8,7 @@ use sim::command::{MachineCommand, RemoveFailStores};
 use sim::host::{ANY_STORE, HostAction, HostSelector, data_dir};
 use sim::{Command, RegionId, StoreId};
 
-use crate::error::{ParseError, Problem};
+use crate::error::{Expected, ParseError, Problem};
 use crate::flags::{self, Flags, plain_name};
 use crate::host;
 use crate::menu::{
@@ -70,10 +70,17 @@ pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
     }
 
     let target = target.ok_or_else(|| words.expected("expect-data-dir"))?;
-    if words.skip("raft") && words.skip("region") {
+    if words.skip("raft") {
+        expect_subcommand(words, "raft", ["region", "log"], nearest)?;
         return parse_raft_region(target, words);
     }
-    if words.skip("unsafe-recover") && words.skip("remove-fail-stores") {
+    if words.skip("unsafe-recover") {
+        expect_subcommand(
+            words,
+            "unsafe-recover",
+            ["remove-fail-stores", "drop-unapplied-raftlog"],
+            nearest,
+        )?;
         return parse_remove_fail_stores(target, words);
     }
     if words.skip("recreate-region") {
@@ -86,6 +93,23 @@ pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
         Some(word) => Err(word.error(Problem::NotModelled(nearest.to_owned()))),
         None => Err(words.expected("expect-tikv-ctl")),
     }
+}
+
+/// Consumes `simulated`, a subcommand of `parent`. `real` is the other one that tikv-ctl has there.
+fn expect_subcommand(
+    words: &mut Words<'_>,
+    parent: &str,
+    [simulated, real]: [&str; 2],
+    nearest: &str,
+) -> Result<(), ParseError> {
+    if let Some(word) = words.peek().filter(|word| word.text == real) {
+        return Err(word.error(Problem::NotModelled(nearest.to_owned())));
+    }
+    if !words.skip(simulated) {
+        let choices = vec![simulated.to_owned(), real.to_owned()];
+        return Err(words.expected(Expected::OneOf(choices, format!("{parent} {simulated}"))));
+    }
+    Ok(())
 }
 
 /// Parses the flags before the subcommand. Returns the store that they select, if any.
