@@ -108,6 +108,8 @@ pub enum Problem {
     },
     /// A scenario file lacks a part: how it is written, or the key of a text.
     Missing(&'static str),
+    /// A scenario file has only CR at the ends of its lines.
+    CrLineEnds,
     /// A scenario's region names a table that is not listed above it.
     UnknownTable(String),
     /// The cluster that a scenario file describes cannot be built.
@@ -269,6 +271,7 @@ impl Problem {
                 text!(lang, "problem-limit", most, what = lang.text(what))
             }
             Self::Missing(what) => text!(lang, "problem-missing", what = lang.text(what)),
+            Self::CrLineEnds => lang.text("problem-cr-line-ends").to_owned(),
             Self::UnknownTable(table) => text!(lang, "problem-unknown-table", table),
             Self::Setup(error) => setup_error_text(error, lang),
             Self::OtherScenario { recorded, given } => {

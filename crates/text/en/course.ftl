@@ -13,7 +13,6 @@ expect-goal = a goal before its `say`
 expect-exercise-first = `exercise` before its `solution` or `mistake`
 expect-kept = `voters at least N`, `tiflash replicas TABLE at least N` or `given-up stores stopped`
 expect-allowance = `lost writes`, `stopped STORE`, `drop TABLE` or `unwritable TABLE`
-missing-lf = the LF of each line end (the file has only CR; save it with LF or CRLF)
 missing-hint = a `hint` after `when`
 
 # Conditions

@@ -68,6 +68,7 @@ problem-not-modelled = Real, but not modelled here. The nearest modelled command
 problem-unread-sql = This SQL is not modelled here: the console stops at `{ $word }`, and cannot tell whether TiDB accepts the statement. The nearest modelled command is `{ $nearest }`
 problem-limit = more than { $most } { $what }
 problem-missing = { $what } is missing
+problem-cr-line-ends = the lines end in CR alone. Save the file with LF or CRLF
 problem-unknown-table = no table `{ $table }` above; list a table before its Regions
 setup-same-address = stores { $a } and { $b } have the same address
 setup-empty-range = the key range of Region { $region } is empty

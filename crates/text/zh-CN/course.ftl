@@ -13,7 +13,6 @@ expect-goal = 先有目标，再有其 `say`
 expect-exercise-first = 先有 `exercise`，再有其 `solution` 或 `mistake`
 expect-kept = `voters at least N`、`tiflash replicas TABLE at least N` 或 `given-up stores stopped`
 expect-allowance = `lost writes`、`stopped STORE`、`drop TABLE` 或 `unwritable TABLE`
-missing-lf = LF：各行只以 CR 结尾，请以 LF 或 CRLF 换行符重新保存文件
 missing-hint = `when` 之后的 `hint`
 
 # Conditions

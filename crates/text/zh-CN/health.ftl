@@ -63,6 +63,7 @@ problem-twice = { $what } 重复出现
 problem-invisible = 不支持不可见字符 { $code }
 problem-limit = 超过 { $most } { $what }
 problem-missing = 缺少 { $what }
+problem-cr-line-ends = 各行只以 CR 结尾。请以 LF 或 CRLF 换行符重新保存文件
 problem-unknown-table = 前文中没有表 `{ $table }`；请先列出表，再列出其 Region
 setup-same-address = store { $a } 和 { $b } 的地址相同
 setup-empty-range = Region { $region } 的 key 范围为空

@@ -24,7 +24,7 @@ const REFUSED: &[(u64, &str, &str)] = &[
     (5, "cut 1 77", "no store 77 here"),
     (5, "delay 77 1 2s", "no store 77 here"),
     (5, "delay 1 1 2s", "store 1 is on both sides; name two groups without a common store"),
-    (5, "load all 1001/s", "60060 writes a minute and region are too many; at most 60000"),
+    (5, "load all 1001/s", "60060 writes a minute per Region are too many; at most 60000"),
     (16, "stop store 1", "store 1 is stopped already"),
     (16, "stop store 5,1", "store 1 is stopped already"),
     (60, "start store 1", "store 1 cannot start: PD answers it \"store is tombstone\""),

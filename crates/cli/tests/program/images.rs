@@ -181,6 +181,9 @@ mod slow {
     #[test]
     fn a_file_with_cr_alone_is_refused_for_that_reason() {
         let output = call(folder_with(&STORY.replace('\n', "\r")).path(), "run two.scn");
-        assert!(String::from_utf8_lossy(&output.stderr).contains("only CR"), "{output:?}");
+        assert!(
+            String::from_utf8_lossy(&output.stderr).contains("the lines end in CR alone."),
+            "{output:?}"
+        );
     }
 }

@@ -29,7 +29,7 @@ pub(crate) fn check_file_text(text: &str) -> Result<(), ParseError> {
         return Err(ParseError { line: 1, column: 1, problem });
     }
     if !text.trim_end().contains('\n') && text.trim_end().contains('\r') {
-        return Err(ParseError { line: 1, column: 1, problem: Problem::Missing("missing-lf") });
+        return Err(ParseError { line: 1, column: 1, problem: Problem::CrLineEnds });
     }
     Ok(())
 }

@@ -481,7 +481,7 @@ fn write_rate_too_high(
 ) -> fmt::Result {
     write!(
         f,
-        "{per_minute} {request_kind} a minute and region are too many; at most {MAX_PER_MINUTE}"
+        "{per_minute} {request_kind} a minute per Region are too many; at most {MAX_PER_MINUTE}"
     )
 }
 
