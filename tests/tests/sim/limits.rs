@@ -2,8 +2,8 @@
 //! tests the refusals through the program.
 
 use scenario::{ClusterTarget, ConsoleOutcome, Run, RunLimit, SavedRun, Scenario, parse};
-use sim::limits::{MAX_HISTORY_BYTES, MAX_RUN_MS};
-use sim::{Millis, Release};
+use sim::limits::{Limit, MAX_HISTORY_BYTES, MAX_ID, MAX_RUN_MS};
+use sim::{Millis, Refusal, Release};
 use tests::console::type_line;
 use tests::project;
 use view::Lang;
@@ -76,6 +76,21 @@ fn value(expression: &str) -> u64 {
         number => number.replace('_', "").parse().expect(expression),
     };
     expression.split('*').map(factor).product()
+}
+
+#[test]
+fn the_largest_store_id_leads_to_no_id_that_cannot_be_read() {
+    let text = format!("scenario large\nstore 1,2,{} tikv\ntable a.b\n", MAX_ID);
+    let scenario = Scenario::parse("large.scn", &text).expect("it is within the limits");
+    let saved = Scenario::parse("saved.scn", &scenario.to_string()).expect("it opens");
+    assert_eq!(saved.setup, scenario.setup);
+    let tables = format!("scenario large\nstore 1 tikv\ntable {} a.b\ntable a.c\n", MAX_ID);
+    assert!(Scenario::parse("tables.scn", &tables).is_err());
+
+    let mut run = Run::at_exercise_start(scenario);
+    type_line(&mut run, "echo 'tikv_servers: [{host: new-1}]' > new.yml");
+    let answer = type_line(&mut run, "tiup cluster scale-out prod new.yml");
+    assert_eq!(answer, Refusal::Limit(Limit::Ids).to_string());
 }
 
 mod slow {

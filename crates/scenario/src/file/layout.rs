@@ -6,7 +6,7 @@
 
 use sim::sorted::{SortedMap, SortedSet};
 
-use sim::limits::{Limit, RegionTotals};
+use sim::limits::{Limit, MAX_ID, RegionTotals};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
@@ -77,7 +77,11 @@ pub(super) fn generate_regions(
 /// The next round thousand above all store IDs, which keeps the IDs easy to tell apart. From there,
 /// Regions and their peers are numbered consecutively, as by PD.
 fn first_region_id(setup: &Setup) -> u64 {
-    let max_store_id = setup.stores.iter().map(|store| store.meta.id.0).max().unwrap_or(0);
+    // Stores near the largest ID are left out. A saved run lists its Regions, and could not be
+    // opened if their IDs were larger still.
+    let needed_ids = 1_000 + Limit::Regions.maximum() + Limit::Peers.maximum();
+    let store_ids = setup.stores.iter().map(|store| store.meta.id.0);
+    let max_store_id = store_ids.filter(|id| *id <= MAX_ID - needed_ids).max().unwrap_or(0);
     (max_store_id / 1_000 + 1) * 1_000
 }
 

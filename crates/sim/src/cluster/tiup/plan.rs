@@ -9,6 +9,7 @@
 use super::has_node_id;
 use super::steps::TiupStep;
 use crate::base::ids::{PdMemberId, SECOND, StoreId};
+use crate::base::limits::Limit;
 use crate::base::store::{Engine, StoreMeta, StoreState};
 use crate::cluster::Cluster;
 use crate::proto::command::{Command, PdCommand};
@@ -325,6 +326,9 @@ impl Cluster {
         if let Some(error) = self.pd.unavailable_reason() {
             return Err(Refusal::Pd(error));
         }
+        // No command could name a store with a larger ID.
+        let last_id = self.pd.next_store_id().0 + new_nodes.len() as u64 - 1;
+        Limit::Ids.check(last_id).map_err(Refusal::Limit)?;
         let stores = new_nodes.iter().map(|node| self.new_store_meta(node)).collect();
         self.check_growth(&Command::AddStores(stores)).map_err(Refusal::Limit)?;
         Ok(vec![TiupStep::Deploy(new_nodes.to_vec()), TiupStep::RefreshConfig(refreshed)])
