@@ -273,10 +273,14 @@ pub fn cluster_name(line: &str) -> Option<&str> {
     (takes_name && is_plain && name != "regionscope").then_some(name)
 }
 
-/// Puts `name` as the cluster's name into all printed TiUP commands in `text`.
-pub fn with_cluster_name(text: &str, name: &str) -> String {
-    // `display` is printed without a name.
-    let mut text = text.replace("tiup cluster display", &format!("tiup cluster display {name}"));
+/// Puts `name` as the cluster's name into all printed TiUP commands in `text`. Without a name, the
+/// text stays as it is.
+pub fn with_cluster_name(text: &str, name: Option<&str>) -> String {
+    let Some(name) = name else { return text.to_owned() };
+    // `display` is printed without a name, but a sentence may quote it with one.
+    let display = "tiup cluster display";
+    let text = text.replace(&format!("{display} regionscope"), display);
+    let mut text = text.replace(display, &format!("{display} {name}"));
     for action in NAMED {
         let command = format!("tiup cluster {action}");
         text = text.replace(&format!("{command} regionscope"), &format!("{command} {name}"));

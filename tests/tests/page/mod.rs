@@ -4,6 +4,7 @@ mod actions;
 mod advice;
 mod arrangement;
 mod clients;
+mod cluster_name;
 mod drawings;
 mod evidence;
 mod exports;

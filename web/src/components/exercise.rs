@@ -177,7 +177,9 @@ pub(super) fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
 /// A solution's explanation, its commands, and a button that plays it. `index` is the solution's
 /// index among the scenario's steps.
 fn solution_item(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -> Html {
-    let lines: Vec<_> = step.lines.iter().map(|line| line.request.to_string()).collect();
+    let scenario = model.runs.on_screen().run().scenario();
+    let lines: Vec<_> =
+        step.lines.iter().map(|line| scenario.with_cluster_name(&line.request)).collect();
     html! {
         <div class="solution">
             <p>{ with_inline_code(step.text.get(model.lang)) }</p>
@@ -239,7 +241,7 @@ fn watched_commands(model: &Model) -> Html {
             { for step.lines.iter().enumerate().map(|(line, StepLine { request, .. })| html! {
                 <li>
                     <b aria-hidden="true">{ if line < done { "✓" } else { "○" } }</b>
-                    <code>{ request.to_string() }</code>
+                    <code>{ run.scenario().with_cluster_name(request) }</code>
                 </li>
             }) }
         </ul>

@@ -23,6 +23,8 @@ pub(crate) struct Props {
     pub(crate) menu: ContextMenu,
     /// The names of the clusters that the commands are sent to.
     pub(crate) target: String,
+    /// The author's name for the cluster in TiUP's commands.
+    pub(crate) tiup_name: Option<String>,
     /// Whether the page has the lab's inspectors.
     pub(crate) is_lab: bool,
     pub(crate) send: Callback<Msg>,
@@ -47,7 +49,7 @@ impl Component for MenuBox {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, menu, target, is_lab, send } = ctx.props();
+        let Props { lang, menu, target, tiup_name, is_lab, send } = ctx.props();
         let show_inspector = send.reform(|_| {
             // The closing menu first returns the focus to the picture.
             effects::defer(0, || effects::focus("side"));
@@ -89,7 +91,7 @@ impl Component for MenuBox {
                             aria-activedescendant={item_id(menu.highlighted)}
                             onkeydown={send_if_some(send, handle_key)}>
                             { for group_ranges(menu).into_iter().map(|group| {
-                                menu_group(menu, group, *lang, send)
+                                menu_group(menu, group, tiup_name.as_deref(), *lang, send)
                             }) }
                         </div>
                     }
@@ -146,6 +148,7 @@ fn group_ranges(menu: &ContextMenu) -> Vec<std::ops::Range<usize>> {
 fn menu_group(
     menu: &ContextMenu,
     group: std::ops::Range<usize>,
+    tiup_name: Option<&str>,
     lang: Lang,
     send: &Callback<Msg>,
 ) -> Html {
@@ -157,13 +160,19 @@ fn menu_group(
     html! {
         <div class="menu-group" role="group" aria-label={title} key={group.start}>
             if let Some(title) = title { <div class="menu-head" aria-hidden="true">{ title }</div> }
-            { for group.map(|index| menu_item(menu, index, lang, send)) }
+            { for group.map(|index| menu_item(menu, index, tiup_name, lang, send)) }
         </div>
     }
 }
 
 /// The menu's item at `index`. It is marked if it is highlighted, disabled, or cannot be undone.
-fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>) -> Html {
+fn menu_item(
+    menu: &ContextMenu,
+    index: usize,
+    tiup_name: Option<&str>,
+    lang: Lang,
+    send: &Callback<Msg>,
+) -> Html {
     let item = &menu.items[index];
     let is_active = menu.highlighted == index;
     let is_disabled = item.disabled_reason().is_some();
@@ -181,14 +190,14 @@ fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>)
             onmouseenter={send_on_event(send, MenuMsg::Highlight(index).into())}
             onclick={send_on_event(send, MenuMsg::Choose(Some(index)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
-            { item_detail(item, lang) }
+            { item_detail(item, tiup_name, lang) }
         </div>
     }
 }
 
 /// The text after an item's label: an arrow if it opens a submenu, the reason if it is disabled,
 /// an experiment's question, or else the commands that it runs.
-fn item_detail(item: &MenuItem, lang: Lang) -> Html {
+fn item_detail(item: &MenuItem, tiup_name: Option<&str>, lang: Lang) -> Html {
     if let Some(reason) = item.disabled_reason() {
         return html! { <em>{ reason.to_owned() }</em> };
     }
@@ -203,8 +212,10 @@ fn item_detail(item: &MenuItem, lang: Lang) -> Html {
                 <span class="menu-question">{ experiment.question }</span>
             </>
         },
-        MenuItem::Action(action) => html! { <code>{ action.request.to_string() }</code> },
-        MenuItem::Quick(action) | MenuItem::InZone(action) => command_lines(&action.requests),
+        MenuItem::Action(action) => command_lines(std::slice::from_ref(&action.request), tiup_name),
+        MenuItem::Quick(action) | MenuItem::InZone(action) => {
+            command_lines(&action.requests, tiup_name)
+        }
         MenuItem::OpenRegion(..) | MenuItem::Edit(..) | MenuItem::StartOver(_) => Html::default(),
         MenuItem::More(_) | MenuItem::OtherFailures(..) | MenuItem::Related(..) => {
             html! { <b aria-hidden="true">{ "›" }</b> }
@@ -213,8 +224,9 @@ fn item_detail(item: &MenuItem, lang: Lang) -> Html {
 }
 
 /// The first few commands of an action, followed by the number of the others.
-fn command_lines(requests: &[Request]) -> Html {
+fn command_lines(requests: &[Request], tiup_name: Option<&str>) -> Html {
     let shown = requests.iter().take(MAX_COMMANDS_SHOWN).map(Request::to_string);
+    let shown = shown.map(|line| scenario::with_cluster_name(&line, tiup_name));
     let hidden_count = requests.len().saturating_sub(MAX_COMMANDS_SHOWN);
     let rest = (hidden_count > 0).then(|| format!("+{hidden_count}"));
     shown.chain(rest).map(|line| html! { <code>{ line }</code> }).collect()

@@ -69,6 +69,7 @@ pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
             }
             if let Some(menu) = &model.overlays.menu {
                 <MenuBox {lang} menu={menu.clone()} target={target.clone()}
+                    tiup_name={model.runs.on_screen().run().scenario().cluster_name.clone()}
                     is_lab={model.mode == LayoutMode::Lab} send={send.clone()} />
             }
             if let Some(palette) = &model.overlays.palette {

@@ -62,7 +62,8 @@ impl AdviceSearch {
             let advisor = Advisor::new(cluster, scope);
             if advisor.has_more_to_try() {
                 let pending_answer = (EntryKind::Done, lang.text("advice-pending").to_owned());
-                let entry = ConsoleEntry::from_cluster(index, &request.to_string(), pending_answer);
+                let line = run.scenario().with_cluster_name(request);
+                let entry = ConsoleEntry::from_cluster(index, &line, pending_answer);
                 searches.push(AdviceSearch {
                     advisors: vec![advisor],
                     destination: AdviceDestination::Console(entry),

@@ -174,13 +174,9 @@ impl Console {
         self.last_answer_start = None;
     }
 
-    /// Answers a request that the page does not pass on.
-    pub(super) fn refuse(&mut self, request: &Request, reason: &str) {
-        self.show_answer([ConsoleEntry::from_page(
-            &request.to_string(),
-            EntryKind::Refused,
-            reason.to_owned(),
-        )]);
+    /// Answers a line that the page does not pass on.
+    pub(super) fn refuse(&mut self, line: &str, reason: &str) {
+        self.show_answer([ConsoleEntry::from_page(line, EntryKind::Refused, reason.to_owned())]);
     }
 
     /// Shows that a request was taken, although it has no answer.

@@ -159,7 +159,8 @@ impl Model {
             Some(step) if scenario.setup_steps().contains(&step) => &[],
             Some(step) if self.activity().is_course() && !step.optional => {
                 // The learner's command comes first, and is listed only if it has succeeded.
-                let learner_command = step.learner_request().map(ToString::to_string);
+                let learner_command =
+                    step.learner_request().map(|request| scenario.with_cluster_name(request));
                 let has_succeeded = learner_command.is_some()
                     && learner_command.as_ref() == last_action.lines.first();
                 if has_succeeded { &last_action.lines[..1] } else { &[] }

@@ -217,7 +217,9 @@ impl BranchHistory<'_> {
                 let title = self.runs.current.scenario.steps.get(*step).map(|step| &step.title);
                 title.map_or("", |title| title.get(lang)).to_owned()
             }
-            RunInput::Issue { request, target: _ } => request.to_string(),
+            RunInput::Issue { request, target: _ } => {
+                self.runs.current.scenario.with_cluster_name(request)
+            }
             RunInput::NameCause(_) => lang.text("oncall-cause").to_owned(),
             RunInput::SetBehaviors { .. } => lang.text("behaviors").to_owned(),
         }

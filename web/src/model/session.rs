@@ -501,7 +501,7 @@ impl Session {
                 self.timeline.add_marker(TimelineMarker {
                     at: *at,
                     kind,
-                    label: request.to_string(),
+                    label: self.run.scenario().with_cluster_name(request),
                     event: None,
                 });
             }

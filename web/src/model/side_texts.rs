@@ -148,7 +148,7 @@ fn failure_text(
     lang: Lang,
 ) -> Option<String> {
     let (cluster, index) = marker.event?;
-    let names = TableNames::from_tables(&frame.clusters[cluster].tables);
+    let names = TableNames::from_view(&frame.clusters[cluster]);
     Some(describe(session.events(cluster).get(index)?, &names, lang).text)
 }
 
@@ -171,7 +171,7 @@ impl SharedEvent<'_> {
 
     fn to_item(&self, session: &Session, frame: &Frame, lang: Lang) -> EventItem {
         let cluster = self.clusters[0];
-        let names = TableNames::from_tables(&frame.clusters[cluster].tables);
+        let names = TableNames::from_view(&frame.clusters[cluster]);
         let sentence = describe(self.event, &names, lang);
         let why = WhyQuestion { cluster, question: Question::Event(self.id) };
         EventItem {

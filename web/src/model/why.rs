@@ -88,7 +88,7 @@ impl Model {
     ) -> (CausePath, WhySummary) {
         let view = self.cluster_view(asked.cluster);
         let events = self.events_so_far(asked.cluster);
-        let names = TableNames::from_tables(&view.tables);
+        let names = TableNames::from_view(view);
         let behaviors = self.runs.on_screen().behaviors()[asked.cluster].behaviors;
         let path = CausePath::new(events, event, &behaviors, &names, self.lang);
         let summary = WhySummary::new(asked.question, &path, events, view, self.lang);

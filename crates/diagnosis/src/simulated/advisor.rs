@@ -14,6 +14,8 @@ pub struct Advice {
     /// The commands and waits; empty if time alone helps. Typing a command takes a second, which is
     /// not part of any wait.
     pub steps: Vec<Request>,
+    /// The name with which the steps' TiUP commands are displayed: see [`Cluster::name`].
+    pub cluster_name: Option<String>,
     /// The cures that the steps carry out.
     pub cures: Vec<PlayableCure>,
     /// How long it took until the scope was healthy, in simulated milliseconds.

@@ -320,6 +320,7 @@ impl CureAttempt {
 
         Advice {
             steps: self.steps.clone(),
+            cluster_name: self.cluster.name().map(str::to_owned),
             cures: self.tried_cures.clone(),
             takes_ms: self.cluster.now().since(start.at),
             gives_up: gives_up.into_iter().collect(),

@@ -204,7 +204,9 @@ impl SetupParser {
         check_limit(self.setup.tables.len() + names.len(), Limit::Tables, first_word)?;
         for (id, name) in ids().zip(names) {
             // Tables without an ID of their own count on, possibly past the largest one.
-            Limit::Ids.check(id.0).map_err(|limit| first_word.error(Problem::ClusterLimit(limit)))?;
+            Limit::Ids
+                .check(id.0)
+                .map_err(|limit| first_word.error(Problem::ClusterLimit(limit)))?;
             self.tables_at.insert(id, position_of(first_word));
             self.setup.tables.push(TableSetup { id, name, tiflash_replicas, available });
         }

@@ -206,8 +206,11 @@ impl Step {
     /// Whether the author gave the step a title. Otherwise `title` is one of its commands, which
     /// names the step in a transcript, and must not be shown as a heading.
     pub fn has_title(&self) -> bool {
+        let cluster_name = commands::cluster_name(&self.title.en);
+        let is_title =
+            |command: String| commands::with_cluster_name(&command, cluster_name) == self.title.en;
         self.title.en != super::NO_TITLE
-            && self.lines.iter().all(|line| line.request.to_string() != self.title.en)
+            && !self.lines.iter().any(|line| is_title(line.request.to_string()))
     }
 
     /// The command or query that the learner has to issue to start the step: its first line, if

@@ -171,10 +171,7 @@ impl Scenario {
 
     /// Prints `commands`, with the author's cluster name in the TiUP commands.
     pub fn with_cluster_name(&self, commands: impl ToString) -> String {
-        match &self.cluster_name {
-            Some(name) => commands::with_cluster_name(&commands.to_string(), name),
-            None => commands.to_string(),
-        }
+        commands::with_cluster_name(&commands.to_string(), self.cluster_name.as_deref())
     }
 
     /// The index of the first step that solves the exercise.

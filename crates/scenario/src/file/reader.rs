@@ -359,6 +359,9 @@ impl ScenarioParser {
         // Order the steps by role: plain steps, solutions, mistakes. Saved runs refer to steps by
         // number, so an author who adds a mistake must not shift the numbers of the others.
         self.steps.stable_sort_by_key(|(_, step)| step.role);
+        let cluster_name = self.cluster_name.as_deref();
+        let steps = self.steps.into_iter().map(|(_, step)| with_default_title(step, cluster_name));
+        let steps = steps.collect();
         Ok(Scenario {
             variant: self.variant,
             minutes: self.minutes,
@@ -372,7 +375,7 @@ impl ScenarioParser {
             seed: self.seed.unwrap_or(DEFAULT_SEED),
             end: self.end.unwrap_or(DEFAULT_END),
             setup: self.cluster.finish(end_of_file)?,
-            steps: self.steps.into_iter().map(|(_, step)| with_default_title(step)).collect(),
+            steps,
             causes: self.causes,
             exercise: self.exercise.map(exercise::ExerciseParser::finish).transpose()?,
             releases: self.releases.unwrap_or_default(),
@@ -498,9 +501,10 @@ fn needs_space_in_chinese(before: &str, after: &str) -> bool {
 }
 
 /// Gives a step without a title its first command as the title.
-fn with_default_title(step: Step) -> Step {
+fn with_default_title(step: Step, cluster_name: Option<&str>) -> Step {
+    let command = step.lines.first().map(|line| line.request.to_string());
     let default_title =
-        step.lines.first().map_or(super::NO_TITLE.to_owned(), |line| line.request.to_string());
+        commands::with_cluster_name(command.as_deref().unwrap_or(super::NO_TITLE), cluster_name);
     Step { title: step.title.or_english(|| default_title), ..step }
 }
 

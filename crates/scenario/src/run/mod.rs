@@ -206,6 +206,7 @@ impl Run {
 
         let build = |&ClusterConfig { release, behaviors }: &ClusterConfig| {
             Cluster::new(&scenario.setup, behaviors, seed)
+                .map(|cluster| cluster.with_name(scenario.cluster_name.clone()))
                 .map(|cluster| SimulatedCluster { release, cluster })
                 .map_err(Problem::Setup)
         };

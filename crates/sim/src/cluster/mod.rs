@@ -122,7 +122,7 @@ impl Cluster {
         setup.check()?;
         let reader = BehaviorReader::new(behaviors);
         let mut cluster = Cluster {
-            origin: Origin { setup: Arc::new(setup.clone()), behaviors, seed },
+            origin: Origin { setup: Arc::new(setup.clone()), behaviors, seed, name: None },
             ctx: Context::new(reader.clone(), setup, seed),
             stores: SortedMap::new(),
             pd: Pd::new(setup, reader.clone(), first_free_id(setup)),
@@ -214,6 +214,16 @@ impl Cluster {
             };
             store.with_peer(region.region.id, &mut self.ctx, PeerFsm::campaign);
         }
+    }
+
+    pub fn with_name(mut self, name: Option<String>) -> Cluster {
+        self.origin.name = name;
+        self
+    }
+
+    /// The cluster's name in TiUP, if a scenario's author has chosen one. It is only displayed.
+    pub fn name(&self) -> Option<&str> {
+        self.origin.name.as_deref()
     }
 
     pub fn setup(&self) -> &Setup {

@@ -20,6 +20,8 @@ pub(super) struct Origin {
     pub(super) setup: Arc<Setup>,
     pub(super) behaviors: ReleaseBehaviors,
     pub(super) seed: u64,
+    /// See [`Cluster::name`].
+    pub(super) name: Option<String>,
 }
 
 /// The recipe for a copy of a cluster at one moment.
@@ -55,6 +57,7 @@ impl Replay {
         let origin = &self.origin;
         Cluster::new(&origin.setup, origin.behaviors, origin.seed)
             .expect("the original began with it")
+            .with_name(origin.name.clone())
     }
 
     /// Replays more of the run on `copy`, dispatching at most `budget` items of its event queue.

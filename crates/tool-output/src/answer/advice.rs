@@ -31,8 +31,10 @@ pub struct AdviceText {
 
 impl AdviceText {
     pub fn from_advice(advice: &Advice, lang: Lang) -> AdviceText {
+        let name = advice.cluster_name.as_deref();
+        let lines = advice.steps.iter().map(ToString::to_string);
         AdviceText {
-            lines: advice.steps.iter().map(ToString::to_string).collect(),
+            lines: lines.map(|line| commands::with_cluster_name(&line, name)).collect(),
             gives_up: advice.gives_up.iter().map(|store| store.0).collect(),
             takes_ms: advice.takes_ms,
             lost_writes: advice.lost_writes,

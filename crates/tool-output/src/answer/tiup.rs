@@ -76,9 +76,10 @@ pub(super) fn display(cluster: &Cluster, selected: &NodeSelector) -> String {
     nodes.retain(|node| cluster.tiup().is_scaled_in(node) && is_tombstone(node));
     if !nodes.is_empty() {
         let nodes: Vec<&str> = nodes.iter().map(|node| node.address.as_str()).collect();
+        let prune = commands::with_cluster_name("tiup cluster prune regionscope", cluster.name());
         text += &format!(
             "\nThere are some nodes can be pruned:\n\tNodes: [{}]\n\tYou can destroy them with the \
-             command: `tiup cluster prune regionscope`",
+             command: `{prune}`",
             nodes.join(" ")
         );
     }

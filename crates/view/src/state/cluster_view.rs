@@ -57,6 +57,8 @@ pub struct ClusterView {
     /// Whether clients are writing to a Region that takes no writes.
     pub has_hanging_writes: bool,
     pub tiup: TiupState,
+    /// The cluster's name in TiUP, if a scenario's author has chosen one.
+    pub cluster_name: Option<Rc<str>>,
     /// The stores, the Regions and their peers.
     pub matrix: Rc<ReplicaMatrix>,
     /// PD's recovery, operators and unsolved repairs.

@@ -78,6 +78,7 @@ impl Projector {
             writes_by_region: writes_by_region(cluster.client_stats()),
             has_hanging_writes: has_hanging_writes(cluster, &matrix),
             tiup: tiup_state(cluster),
+            cluster_name: cluster.name().map(Rc::from),
             pd: pd::pd_view(cluster, &self.counts, previous.as_ref().map(|view| &view.pd)),
             resolvers: resolvers::resolver_views(
                 cluster,

@@ -36,7 +36,7 @@ impl WhySummary {
         view: &ClusterView,
         lang: Lang,
     ) -> WhySummary {
-        let names = &TableNames::from_tables(&view.tables);
+        let names = &TableNames::from_view(view);
         let chain: Vec<_> =
             path.causes.iter().map(|cause| &events[event_index(cause.event)]).collect();
         let answer = chain[0];
@@ -58,7 +58,11 @@ impl WhySummary {
         } else if bug.is_some() {
             text!(lang, "why-root-failed-learner")
         } else if let E::Commanded(command) = &last.kind {
-            text!(lang, "why-root-command", cause = command_clause(command, lang))
+            text!(
+                lang,
+                "why-root-command",
+                cause = names.with_cluster_name(&command_clause(command, lang))
+            )
         } else if chain.len() > 1 {
             text!(lang, "why-root-event", cause = past_event_clause(last, names, lang))
         } else {

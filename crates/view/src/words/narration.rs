@@ -15,7 +15,7 @@ use sim::{Cluster, Event, EventKind as E, ReleaseBehaviors, TableId};
 use text::text;
 
 use crate::Lang;
-use crate::state::cluster_view::TableView;
+use crate::state::cluster_view::ClusterView;
 
 pub use significance::{EventFailure, Importance, Significance, is_listed, significance};
 
@@ -26,23 +26,28 @@ pub struct EventSentence {
     pub importance: Importance,
 }
 
-/// The names of tables by their IDs, because events have only the IDs.
+/// The names that events lack: those of the tables, by their IDs, and that of the cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TableNames {
     tables: SortedMap<TableId, Rc<str>>,
+    cluster: Option<Rc<str>>,
 }
 
 impl TableNames {
-    pub fn from_tables(tables: &[TableView]) -> TableNames {
-        let mut names = TableNames::default();
-        names.tables.extend(tables.iter().map(|table| (table.id, table.name.clone())));
-        names
+    pub fn from_view(view: &ClusterView) -> TableNames {
+        let tables = view.tables.iter().map(|table| (table.id, table.name.clone()));
+        TableNames { tables: tables.collect(), cluster: view.cluster_name.clone() }
     }
 
     pub fn from_cluster(cluster: &Cluster) -> TableNames {
         let tables = cluster.tidb().tables();
         let tables = tables.map(|table| (table.id, table.name.as_str().into()));
-        TableNames { tables: tables.collect() }
+        TableNames { tables: tables.collect(), cluster: cluster.name().map(Rc::from) }
+    }
+
+    /// Puts the author's name for the cluster into the TiUP commands that a sentence quotes.
+    pub fn with_cluster_name(&self, sentence: &str) -> String {
+        commands::with_cluster_name(sentence, self.cluster.as_deref())
     }
 
     /// The name of a table, or its ID if the table was dropped.
@@ -60,7 +65,9 @@ pub fn describe(event: &Event, names: &TableNames, lang: Lang) -> EventSentence 
 /// The sentence for an event in the list of events.
 fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
     match kind {
-        E::Commanded(command) => commands::describe_command(command, lang),
+        E::Commanded(command) => {
+            names.with_cluster_name(&commands::describe_command(command, lang))
+        }
         E::StoreStarted(store) => text!(lang, "event-store-started", store),
         E::StoreStopped(store) => text!(lang, "event-store-stopped", store),
         E::StorePanicked { store, region, .. } => {

@@ -81,6 +81,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
         return html! { <p class="mute">{ lang.text("replaying") }</p> };
     };
 
+    let how_to_look = run.scenario().with_cluster_name(lang.text("oncall-how"));
     let is_solved = attempt.is_solved();
     let (class, alarm_key) = alarm_class_and_key(&attempt);
     // Once the learner has begun a repair that has not worked, say why it has not.
@@ -95,7 +96,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
             <div class="turn">
                 <details class="to-try">
                     <summary>{ lang.text("oncall-how-title") }</summary>
-                    <p>{ with_inline_code(lang.text("oncall-how")) }</p>
+                    <p>{ with_inline_code(&how_to_look) }</p>
                 </details>
             </div>
             <div class="in-sight">

@@ -90,7 +90,9 @@ fn step_action(session: &Session, step: usize, requests: &[IssuedRequest]) -> Op
     }
     Some(PastAction {
         at: requests[0].at,
-        lines: succeeded(requests).map(|issued| issued.request.to_string()).collect(),
+        lines: succeeded(requests)
+            .map(|issued| scenario.with_cluster_name(&issued.request))
+            .collect(),
         first_events: Vec::new(),
         step: Some(step),
     })
@@ -110,7 +112,9 @@ fn visitor_action(
     if first_events.iter().all(Option::is_none) {
         return None;
     }
-    let lines = succeeded(requests).map(|issued| issued.request.to_string()).collect();
+    let scenario = session.run().scenario();
+    let lines =
+        succeeded(requests).map(|issued| scenario.with_cluster_name(&issued.request)).collect();
     Some(PastAction { at, lines, first_events, step: None })
 }
 

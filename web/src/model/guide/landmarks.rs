@@ -57,7 +57,7 @@ impl Model {
         let lang = self.lang;
         let session = self.runs.on_screen();
         let event = visited.in_run(session.run());
-        let names = TableNames::from_tables(&self.cluster_view(visited.cluster).tables);
+        let names = TableNames::from_view(self.cluster_view(visited.cluster));
         let clause =
             with_refusals(past_event_clause(event, &names, lang), event, session.run(), lang);
         let headline = text!(lang, "headline", clause);
@@ -140,7 +140,7 @@ impl Model {
             text!(lang, "diverge-over", subject = entity_name(view, region.or(subject), lang))
         };
 
-        let names = TableNames::from_tables(&view.tables);
+        let names = TableNames::from_view(view);
         let clause =
             |event: ClusterEvent| past_event_clause(event.in_run(session.run()), &names, lang);
         let event = clause(diverging);

@@ -77,7 +77,7 @@ pub(super) fn export(
     // A run that is being replayed may not have all of the view's events yet.
     let events = session.events(cluster);
     let events = &events[..view.event_count.min(events.len())];
-    let names = TableNames::from_tables(&view.tables);
+    let names = TableNames::from_view(view);
 
     let (media_type, text) = match format {
         ExportFormat::Svg => ("image/svg+xml", drawing::export(view, &title, lang)),

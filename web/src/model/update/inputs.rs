@@ -132,7 +132,10 @@ impl Model {
                 let title = self.lang.text("lesson-refused").to_owned();
                 self.overlays.show_note(title, MenuNote::plain(reason), place);
             }
-            None => self.console.refuse(request, reason),
+            None => {
+                let line = self.runs.current.scenario.with_cluster_name(request);
+                self.console.refuse(&line, reason);
+            }
         }
         Update::redraw()
     }

@@ -135,7 +135,7 @@ fn describe_routine_event(
             text!(
                 lang,
                 "now-event",
-                event = describe(event, &TableNames::from_tables(&view.tables), lang).text
+                event = describe(event, &TableNames::from_view(view), lang).text
             )
         }
         _ => return None,
