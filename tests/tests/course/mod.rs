@@ -11,6 +11,7 @@ mod judge;
 mod library;
 mod own_course;
 mod progress;
+mod safety;
 
 use course::Lesson;
 use scenario::{Attempt, ClusterTarget, Run, SavedRun, Scenario};
