@@ -217,7 +217,7 @@ cause-region-skipped = A recovery skips a Region if most of its voters are on li
 cause-maybe-split = PD also shows a gap for up to two seconds after a split. Run `pd-ctl region` again to rule that out
 cause-compute-peers = These stores are TiFlash compute nodes, which cannot hold a replica, and crash when they get one (tiflash#9750): { $stores }
 cause-compute-rules = These rules do not exclude `engine=tiflash_compute`, so PD adds peers on compute nodes: { $rules }
-cause-no-tso = None of the listed `tso` nodes is Up. Only they give out timestamps, and no transaction can begin without one
+cause-no-tso = None of the listed `tso` nodes is Up. With `pd_mode: ms`, only they give out timestamps, and no transaction can begin without one
 cause-no-tidb = None of the listed TiDB servers is Up, so SQL clients may be unable to connect
 cause-node-without-store = PD has no store for these nodes: { $nodes }. Either they have never joined, or their Tombstones were erased. Never start the node of a store that was given up
 cause-tiup-release = TiUP deploys { $deployed } on new nodes, but the stores run { $running }. PD refuses a store whose release is too old for the cluster

@@ -202,7 +202,7 @@ cause-region-skipped = 如果 Region 的多数 voter 位于存活的 store 上�
 cause-maybe-split = Region 分裂后的两秒内，PD 也可能显示空缺。再执行一次 `pd-ctl region` 即可排除
 cause-compute-peers = 这些是 TiFlash 计算节点，不能存放副本，收到副本就会崩溃（tiflash#9750）：{ $stores }
 cause-compute-rules = 这些规则没有排除 `engine=tiflash_compute`，因此 PD 会向计算节点添加 peer：{ $rules }
-cause-no-tso = 列出的 `tso` 节点都不是 Up 状态。只有它们能分配时间戳，而没有时间戳就无法开始任何事务
+cause-no-tso = 列出的 `tso` 节点都不是 Up 状态。配置了 `pd_mode: ms` 时，只有它们能分配时间戳，而没有时间戳就无法开始任何事务
 cause-no-tidb = 列出的 TiDB server 都不是 Up 状态，SQL 客户端可能无法连接
 cause-node-without-store = PD 中没有这些节点对应的 store：{ $nodes }。它们要么从未加入集群，要么其 Tombstone 记录已被清除。切勿启动已被放弃的 store 的节点
 cause-tiup-release = TiUP 在新节点上部署的是 { $deployed }，而现有 store 运行的是 { $running }。PD 会拒绝版本过旧的 store
