@@ -100,7 +100,6 @@ window.regionscope = page;
 // fetch and keep everything is work; the first seconds belong to whoever opens the page.
 if (dataset.mode !== "embed") {
   const pages = ["lab", "index.html", "playground.html", location.href];
-  for (const card of document.querySelectorAll("link[rel=prefetch]")) pages.push(card.href);
   if (dataset.mode === "course") pages.push("course");
   setTimeout(() => keepOffline(pages).catch(() => {}), 2000);
 }

@@ -1,9 +1,9 @@
 // Serves kept pages when the host does not. The build puts `BUILD`, the content of build.json,
-// before this file.
+// before this file, and also `ICONS` and `NOT_KEPT`.
 //
 // Each build has a cache of its own. A page enters it only after all of its assets, and an asset only
 // if it has the hash in its name, so a kept page is complete and of one build.
-/* global BUILD */
+/* global BUILD, ICONS, NOT_KEPT */
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 const ROOT = worker.registration.scope;
@@ -57,12 +57,13 @@ const downloadAsset = async (path, cache) => {
 };
 
 /**
- * Downloads a page or a card's picture past the HTTP cache, and checks that it is complete and of this build.
+ * Downloads a page, an icon or a card's picture past the HTTP cache, and checks that it is complete and of this build.
  * @param {string} path
  * @returns {Promise<Response>}
  */
 const downloadPage = async (path) => {
   const content = await download(path, "reload");
+  if (path.endsWith(".png")) return new Response(content);
   const text = await content.text();
   if (!text.includes(path.endsWith(".svg") ? "</svg>" : "</html>")) throw new Error(`${path} is cut off`);
   for (const [, asset] of text.matchAll(/"(?:\.\.\/)*(assets\/[\w.-]+)"/g)) {
@@ -72,7 +73,19 @@ const downloadPage = async (path) => {
 };
 
 /**
- * Keeps the pages at these addresses, with their assets.
+ * Lists the addresses that a kept page prefetches, such as the pictures on the tour's last screen.
+ * @param {Cache} cache
+ * @param {string} page
+ * @returns {Promise<string[]>}
+ */
+const prefetchedBy = async (cache, page) => {
+  const text = (await (await cache.match(ROOT + page))?.text()) ?? "";
+  const links = text.matchAll(/<link rel="prefetch" href="([^"]+)"/g);
+  return Array.from(links, ([, address]) => new URL(address, ROOT + page).href);
+};
+
+/**
+ * Keeps the pages at these addresses, with their assets, their icons and what they prefetch.
  * @param {string[]} addresses
  * @returns {Promise<void>}
  */
@@ -90,6 +103,11 @@ const keep = async (addresses) => {
   // The HTTP cache saves a second download of what the page has just loaded, if its copy is intact.
   await add(assets, (path) => downloadAsset(path, "force-cache").catch(() => downloadAsset(path, "reload")));
   await add(pages, downloadPage);
+  if (pages.length === 0) return;
+
+  const prefetched = await Promise.all(pages.map((page) => prefetchedBy(cache, page)));
+  const pictures = [...ICONS, ...prefetched.flat()].flatMap((address) => pageAt(address) ?? []);
+  await add(pictures, downloadPage);
 };
 
 /**
@@ -133,17 +151,33 @@ const activate = async () => {
 };
 
 /**
+ * Asks the host, and then the HTTP cache, for a page that is not kept. If both fail, a visitor is told
+ * how to keep it.
+ * @param {Request} request
+ * @param {string} page
+ * @returns {Promise<Response>}
+ */
+const openUnkeptPage = async (request, page) => {
+  try {
+    return await fetch(request, { cache: "no-cache" }).catch(() => fetch(request));
+  } catch (error) {
+    if (request.mode !== "navigate") throw error;
+    const html = page.startsWith("zh/") ? NOT_KEPT.zh : NOT_KEPT.en;
+    return new Response(html, { status: 503, headers: { "Content-Type": "text/html; charset=utf-8" } });
+  }
+};
+
+/**
  * Answers with the host's current page, or with the kept one if the host fails or stalls.
  * @param {Request} request
  * @param {string} page
  * @returns {Promise<Response>}
  */
 const openPage = async (request, page) => {
-  // A page from the HTTP cache may name assets that an update has removed.
-  const current = () => fetch(request, { cache: "no-cache" });
   const kept = await caches.match(ROOT + page, { cacheName: CACHE }).catch(() => undefined);
-  if (!kept) return current().catch(() => fetch(request));
-  const complete = current().then(async (response) => {
+  if (!kept) return openUnkeptPage(request, page);
+  // A page from the HTTP cache may name assets that an update has removed.
+  const complete = fetch(request, { cache: "no-cache" }).then(async (response) => {
     await response.clone().arrayBuffer();
     return response.status < 500 ? response : kept;
   });

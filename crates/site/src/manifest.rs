@@ -5,9 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
+use text::Lang;
+use yew::html;
 
 use crate::assets::Assets;
-use crate::{Files, digest};
+use crate::{Files, digest, render_html};
 
 /// The name of the manifest, in the site's root.
 pub const FILE: &str = "build.json";
@@ -18,12 +20,17 @@ pub(crate) const WORKER: &str = "worker.js";
 /// The format version of `build.json`.
 const FORMAT: u32 = 1;
 
+/// The icons that a browser shows in a page's tab.
+const ICONS: [&str; 2] = ["lab/icon.svg", "lab/icon-32.png"];
+
 /// Adds `build.json` and the service worker to an otherwise complete site.
 pub(crate) fn add_to_site(files: &mut Files, assets: &Assets) {
     let mut pages = BTreeMap::new();
     let mut digests = String::new();
-    // The pictures on cards have fixed addresses, so they are cached like pages.
-    let is_page = |path: &str| path.ends_with(".html") || path.ends_with("-card.svg");
+    // The icons and the pictures on cards have fixed addresses, so they are cached like pages.
+    let is_page = |path: &str| {
+        path.ends_with(".html") || path.ends_with("-card.svg") || ICONS.contains(&path)
+    };
     for (path, content) in files.iter().filter(|(path, _)| is_page(path)) {
         pages.insert(path, assets_loaded_by(&String::from_utf8_lossy(content), assets));
         digests.push_str(&digest(content));
@@ -35,9 +42,36 @@ pub(crate) fn add_to_site(files: &mut Files, assets: &Assets) {
         assets.by_name.iter().map(|(name, asset)| (name, &asset.path)).collect();
     let build = json!({ "format": FORMAT, "id": id, "files": paths, "pages": pages });
 
-    let worker = format!("const BUILD = {build};\n{}", include_str!("../assets/service-worker.js"));
+    let not_kept = json!({ "en": not_kept_page(Lang::En), "zh": not_kept_page(Lang::Zh) });
+    let worker = format!(
+        "const BUILD = {build};\nconst ICONS = {};\nconst NOT_KEPT = {not_kept};\n{}",
+        json!(ICONS),
+        include_str!("../assets/service-worker.js")
+    );
     files.insert(WORKER.to_owned(), worker.into_bytes());
     files.insert(FILE.to_owned(), format!("{build:#}\n").into_bytes());
+}
+
+/// The page that the service worker shows without a network, in place of one that it has not kept.
+/// It loads no other file, since none may be kept.
+fn not_kept_page(lang: Lang) -> String {
+    let page = html! {
+        <html lang={lang.tag()}>
+            <head>
+                <meta charset="utf-8" />
+                <meta name="viewport" content="width=device-width, initial-scale=1" />
+                <meta name="color-scheme" content="light dark" />
+                <title>{ "RegionScope" }</title>
+            </head>
+            <body>
+                <main id="not-kept">
+                    <h1>{ lang.text("site-not-kept") }</h1>
+                    <p>{ lang.text("site-not-kept-how") }</p>
+                </main>
+            </body>
+        </html>
+    };
+    format!("<!DOCTYPE html>\n{}\n", render_html(page))
 }
 
 /// Reads `build.json`, and returns the path in the site of each asset, by its plain name. Rejects

@@ -195,6 +195,25 @@ fn tour_has_its_ending_without_a_network() -> Result<()> {
 }
 
 #[test]
+fn a_page_that_is_not_kept_says_how_to_keep_it() -> Result<()> {
+    with_host(|browser, site, root| {
+        browser.go(&format!("{root}lab/"))?;
+        // The lab keeps the front page, and with it these pictures.
+        for picture in ["lab/icon.svg", "pictures/tour-replica-card.svg"] {
+            wait_until_kept(browser, &format!("{root}{picture}"), 1)?;
+        }
+        disconnect(browser, site)?;
+        for (page, button) in
+            [("course/", "Make available offline"), ("zh/course/", "设为离线可用")]
+        {
+            browser.go(&format!("{root}{page}"))?;
+            ensure!(browser.find("#not-kept")?.text()?.contains(button), "{page} names no button");
+        }
+        Ok(())
+    })
+}
+
+#[test]
 fn the_front_page_keeps_its_icons_and_opens_offline_after_a_switch_to_chinese() -> Result<()> {
     with_host(|browser, site, root| {
         browser.go(root)?;
