@@ -1,6 +1,9 @@
 //! The rules of legibility that every drawing must follow, whatever it shows.
 
 use figure::drawing::{ControlRole, Drawing, Shape, TextShape};
+use sim::health::Code;
+use view::Lang;
+use view::guide::short_reason;
 use view::picture::Size;
 
 /// The ways in which a drawing for a size is hard to read: text that is too small, leaves the
@@ -34,11 +37,9 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
         if is_between_replicas(text, drawing) {
             faults.push(format!("“{words}” may be taken for the replica below it"));
         }
-        let is_contrast = drawing.items.iter().any(|item| item.panel_index() > 0);
-        if is_contrast && words == "△ Degraded" {
-            faults.push("a side is called degraded without a reason".to_owned());
-        }
     }
+
+    faults.extend(verdict_without_reason(drawing));
 
     for (index, control) in drawing.controls.iter().enumerate() {
         let mut earlier = drawing.controls[..index].iter();
@@ -57,6 +58,20 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
         }
     }
     faults
+}
+
+/// A fault if a drawing calls its cluster degraded or unavailable, and gives no reason.
+fn verdict_without_reason(drawing: &Drawing) -> Option<String> {
+    let verdict = drawing.texts().find(|text| ["△ Degraded", "✕ Unavailable"].contains(text))?;
+    // The summary has the full reason, and the picture either that or a short one.
+    let (_, health) = verdict.split_once(' ')?;
+    let full = drawing.summary.rsplit(&format!("{health}: ")).next()?.trim_end_matches('.');
+    let mut reasons = Code::ALL.iter().map(|code| short_reason(*code, Lang::En)).chain([full]);
+    let words = drawing.texts().collect::<Vec<_>>().join(" ");
+    if reasons.any(|reason| words.contains(reason)) {
+        return None;
+    }
+    Some(format!("“{verdict}” has no reason"))
 }
 
 /// A fault for each text that is cut short. Only the names that users choose may be too long.

@@ -499,7 +499,9 @@ impl ReleasePanel {
     /// The chain of causes that answers the "Why?" question, first cause first, in both languages.
     fn trace_causes(&self, cluster: &Cluster) -> Vec<Text> {
         let events = cluster.events();
-        let Some(event) = self.why_question().and_then(|question| question.answer(events)) else {
+        // The chain explains the picture, so a fault that is over by now has no place in it.
+        let question = self.why_question().filter(|question| !question.is_about_past(&self.view));
+        let Some(event) = question.and_then(|question| question.answer(events)) else {
             return Vec::new();
         };
 

@@ -249,7 +249,7 @@ event-demotion-proposed = { $count ->
 }
 event-learner-skipped = The demotion in Region { $region } skipped learner { $peer } on store { $store }, which remains a member (tikv#18458)
 event-learner-removed = The demotion in Region { $region } removes learner { $peer } on store { $store } (tikv#18760)
-event-orphan-ignored = PD did not include learner { $peer } of Region { $region } in the demotion list although store { $store } no longer has it (pd#9624)
+event-orphan-ignored = PD did not include the learner on store { $store } (peer { $peer }) in the demotion list of Region { $region }, although that store no longer has it (pd#9624)
 event-orphan-listed = PD includes learner { $peer } of Region { $region } in the demotion list (pd#9554)
 event-empty-region-created = Region { $region } was created empty. The data in its key range is lost
 event-replica-change-held = TiDB postponed the change of { $table } to { $count } TiFlash replicas: { $issues }

@@ -200,6 +200,10 @@ episode-some-lost-majority = { $count ->
    *[other] { $count } of them have no majority. { $sentence }
 }
 episode-no-majority-to-rebuild = PD would rebuild the lost replicas now. But a change of members needs a majority, just like a write.
+episode-new-store-needs-majority = Region { $region } can get no replica on { $stores }: a change of members needs a majority, just like a write.
+episode-new-store-uncommitted = PD wants a replica of Region { $region } on { $stores }. But that change has to commit like a write, and too few voters have room.
+episode-new-store-waits = Region { $region } has no replica on { $stores }. PD replaces the one on { $store } only when it has marked that store as Down.
+episode-new-store-unused = The room on { $stores } helps Region { $region } only once PD has put one of its replicas there, which it has not done yet.
 episode-leader-lost = { $count ->
     [one] { $done }, and Region { $region } lost its leader
    *[other] { $done }, and { $count } Regions lost their leaders
@@ -213,7 +217,7 @@ episode-election-goes-on = { $count ->
     [one] { $done }. Region { $region } is still electing a leader
    *[other] { $done }. { $count } Regions are still electing leaders
 }
-episode-election-takes-time = The failure has cost the leader its role. A voter asks for votes only when its timer runs out, after 10 to 20 seconds.
+episode-election-takes-time = Enough voters hear each other. But one asks for votes only when its timer runs out, after 10 to 20 seconds.
 episode-leader-is-not-enough = A new leader will not be enough: a write needs a majority with room, and the disk of { $store } is full.
 episode-leader-not-applying = { $store } leads, but applies nothing, so no write completes. It still sends heartbeats, so nobody replaces it.
 episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes stop
@@ -285,23 +289,34 @@ episode-restarted-and-back = { $count ->
    *[other] { $stores } restarted, and are back at work
 }
 episode-back-and-leads = { $store } is back, and leads Region { $region }
+episode-blacklist-cleared = { $count ->
+    [one] the restart cleared the blacklist of { $stores }
+   *[other] the restart cleared the blacklists of { $stores }
+}
+episode-had-blacklisted = { $store } had blacklisted { $targets }. It keeps that list only in memory, so after its restart it can connect again.
+episode-cleared-but = { $count ->
+    [one] The blacklist of { $stores } is cleared. { $sentence }
+   *[other] The blacklists of { $stores } are cleared. { $sentence }
+}
 episode-writes-discarded = { $count ->
     [one] The old leader's { $count } uncommitted write was discarded. It was never confirmed to a client.
    *[other] The old leader's { $count } uncommitted writes were discarded. None was confirmed to a client.
 }
-episode-got-missed-writes = Any missed writes have arrived, so the replicas there count towards the majority again.
+episode-got-missed-writes = The missed writes have arrived, so the replicas there count towards the majority again.
+episode-counts-again = The replicas there count towards the majority again.
+episode-rejoining = The replicas there are rejoining their Regions.
 episode-removed-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }. It adds a new one if the Region has too few.
 episode-replaced-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }, and has put a new one on { $new }.
-episode-pd-has-older-news = Any missed writes have arrived. PD does not know that yet, and will learn it from the next heartbeats.
+episode-pd-has-older-news = The replicas there work again. PD does not know that yet, and will learn it from the next heartbeats.
 episode-votes-again = { $count ->
     [one] { $stores } is back: { $working } of { $total } voters are up
    *[other] { $stores } are back: { $working } of { $total } voters are up
 }
-episode-behind-slow-link = Any missed writes have arrived. Across the slow link, new ones arrive a little late.
+episode-behind-slow-link = The replicas there work again. Across the slow link, new writes arrive a little late.
 episode-links-clear = Messages on them arrive on time, so the replicas at both ends keep up with their leaders.
 episode-serves-analytics = { $count ->
-    [one] { $stores } has caught up, and serves analytics
-   *[other] { $stores } have caught up, and serve analytics
+    [one] { $stores } is back, and serves analytics
+   *[other] { $stores } are back, and serve analytics
 }
 episode-learner-follows = A TiFlash replica is a learner: it copies each write from the leader, but has no vote.
 episode-region-not-there = Region { $region }, which the picture shows, has no replica there.
@@ -443,6 +458,8 @@ episode-tiflash-lowered = { $count ->
 episode-pd-checks-list = PD compares that with its list of each Region's members, and adds or removes learners.
 episode-tiflash-held = the change for { $tables } is held back
 episode-dead-learner-stays = a dead learner of { $tables } stays listed
+episode-dead-learner-unwanted = No TiFlash replica is wanted now, but PD has not yet removed the dead learner on { $store }.
+episode-reset-without-wait = Setting 0 and at once { $count } left PD no time to remove the dead learner on { $store }. It still counts it, and adds none.
 episode-tiflash-removing = { $count ->
     [one] PD is removing a TiFlash replica of { $tables }
    *[other] PD is removing { $count } TiFlash replicas of { $tables }
@@ -505,7 +522,9 @@ episode-small-merged = Some time after a split, PD merges small neighbors again.
 episode-merge-needs-same-stores = PD first puts the replicas of both Regions on the same stores. Then one takes over the other's rows.
 episode-merged-rows = One Region holds the rows of both now, so there is one Raft group less to run.
 episode-change-abandoned = PD has given up the change of Region { $region }
-episode-operator-ended = PD drops a change that takes too long, that no longer fits the Region, or that a more urgent one replaces.
+episode-operator-late = The change was not done in the time that PD allows for it.
+episode-operator-canceled = PD canceled the change before it was done.
+episode-operator-replaced = A more urgent change of the same Region has replaced it.
 episode-needs-whole-log = The old leader hands over as soon as { $store } has its whole log.
 episode-cannot-lead = { $store } cannot take the lead of Region { $region }
 episode-successor-out-of-reach = The leader hands over only after { $store } has answered, and cannot reach it. PD tries for a while, then gives up.
@@ -516,6 +535,7 @@ episode-handed-over = The old leader handed over directly. Writes paused only un
 episode-leads-over-slow-link = Across the slow link, the handover holds writes up for a few seconds. After that, each write still takes longer than before.
 episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
+episode-leader-not-pinned = A transfer does not pin a leader.
 episode-removing = PD is removing the replica of Region { $region } on { $store }
 episode-leader-hands-over-first = That replica was the leader, which cannot remove itself. So the lead first goes to another voter.
 episode-leader-handed-over = That replica was the leader, which cannot remove itself. So it has handed the lead to { $leader } first.
@@ -540,6 +560,7 @@ episode-wants-count = { $wanted ->
 }
 episode-removed-again = PD added a replica on { $store }, and removed it again
 episode-surplus-removed = PD keeps each Region at the wanted number of replicas, and removes any that is too many.
+episode-replica-gone = Region { $region } no longer has a replica on { $store }.
 episode-removing-dead = { $count ->
     [one] PD is removing the dead learner
    *[other] PD is removing { $count } dead learners
@@ -588,6 +609,8 @@ mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD's
 mechanism-store-records = PD keeps the list of all stores and their addresses, and a store enters it by registering when it starts. So after PD has lost that list, each store has to restart, or the others cannot find it.
 mechanism-registration = A starting store first tells PD its address, and checks that it still belongs to the cluster. It serves nothing until PD has answered, however intact its data is.
 mechanism-address-lookup = A Region lists its members by store ID, and a store asks PD for the address behind each ID. If PD has no record of that store, the lookup fails, and most releases keep repeating it.
+mechanism-blacklist = A store that takes another one for removed puts it on a blacklist, and never connects to it again, even if that store is alive. The list is kept only in memory, so a restart clears it.
+mechanism-retries = A client whose write has failed pauses before it tries again, and may first have to find the Region's leader. So writes succeed a little later than the Region is ready for them.
 mechanism-split-and-merge = A Region is a range of rows, and a split or a merge changes the borders between such ranges. A split moves no data, and before a merge PD brings both Regions onto the same stores.
 mechanism-leader-transfer = A leader can hand over to a follower that has its whole log, by telling it to start an election at once. PD uses the same means to spread the leaders over the stores.
 mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stores and the Regions' leaders send at intervals. So its view can lag behind the true state.

@@ -5,6 +5,7 @@
 verdict-healthy = Healthy
 verdict-degraded = Degraded
 verdict-unavailable = Unavailable
+verdict-with-reason = { $health }: { $reason }
 verdict-balancing = balancing
 verdict-splitting = splitting
 verdict-merging = merging
@@ -64,7 +65,43 @@ verdict-unreported = { $count ->
    *[other] PD has no report of { $count } Regions
 }
 verdict-lookups = store { $from } cannot look up store { $to }
+verdict-blacklisted = store { $from } has blacklisted store { $to }
 verdict-tables = { $count } tables
+
+## The reason for a verdict, where it has room for only 17 letters
+
+reason-pd-silent = PD is silent
+reason-pd-empty = PD has no data
+reason-pd-member = PD node down
+reason-recovering = in recovery
+reason-recovery-failed = recovery failed
+reason-no-majority = no majority
+reason-no-leader = no leader
+reason-gap = Region missing
+reason-unreported = PD lacks reports
+reason-disk-full = disk full
+reason-low-space = low disk space
+reason-given-up = old store runs
+reason-address = bad address
+reason-unregistered = store not in PD
+reason-dead-learners = dead learners
+reason-tiflash-missing = TiFlash missing
+reason-tiflash-behind = TiFlash behind
+reason-few-replicas = too few replicas
+reason-store-silent = a store is silent
+reason-dead-members = dead replicas
+reason-behind = replicas behind
+reason-offline = scaling in
+reason-rule = rule not met
+reason-slow = a store is slow
+reason-network = network fault
+reason-blacklisted = store blacklisted
+reason-lookups = lookups fail
+reason-start-refused = start refused
+reason-crashed = a store crashed
+reason-halted = PD is halted
+reason-limit-zero = a PD limit is 0
+reason-evicted = leaders evicted
 
 ## The headline
 
@@ -83,6 +120,10 @@ state-no-leader-elsewhere = { $count ->
 state-no-leader = { $count ->
     [one] Region { $region } needs a new leader
    *[other] { $count } Regions need a new leader
+}
+state-first-write = { $count ->
+    [one] Region { $region } is ready, but no write has succeeded yet
+   *[other] { $count } Regions are ready, but have had no write yet
 }
 state-recovery-failed = unsafe recovery has failed, and writes still stop
 state-pd-silent = without PD, your app can neither read nor write
@@ -161,6 +202,7 @@ now-committed = { $learners ->
    *[other] A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
 }
 now-election = No write succeeds without a leader. A follower asks for votes once it has heard from none for 10 to 20 seconds.
+now-first-write = The outage is over for your app only when one of its writes is confirmed. It keeps trying.
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
 now-pd-silent = Raft goes on without PD. But writes and most reads need a timestamp from PD, and only PD repairs Regions.
@@ -174,6 +216,7 @@ now-exit-force = The forced leaders step down, and the Regions hold regular elec
 now-learners-removed = The destroyed learners are no longer listed. But { $table } wants more TiFlash replicas than there are TiFlash stores.
 now-tiflash-back = The destroyed learners are no longer listed, so PD could add new ones. TiFlash is back.
 now-tiflash-coming = TiFlash for { $table } needs a learner in each Region. Its progress lags, because TiDB asks for it only from time to time.
+now-tiflash-lacking = Some Regions of { $table } have fewer working TiFlash replicas than it asks for.
 now-tiflash-no-store = Too few TiFlash stores are up for the replicas that { $table } asks for.
 now-tiflash-held = The change of the TiFlash replicas waits until { $table } passes its health check.
 now-store-out = { $store } is stopped. Every Region still has a majority of its voters, so writes go on.
@@ -186,6 +229,8 @@ now-cut = No message passes a cut link. Every leader still reaches a majority, s
 now-behind = Some replicas are behind their leader. They need its log or a snapshot to catch up.
 now-unreported = PD knows a Region only from its leader's reports, and has accepted none for some Regions.
 now-no-address = { $from } has no address for { $to }, so it cannot send messages there.
+now-blacklisted = { $from } has blacklisted { $to }, and sends it no messages.
+now-voter-blacklisted = Too few voters hear each other: { $from } has blacklisted { $to }, and sends it nothing.
 now-lookup-loud = { $store } has no cached address for { $target }, and PD says “not found”. It asks every 5 s, and logs an error each time.
 now-lookup-quiet = { $store } has no cached address for { $target }, and PD says “not found”. It keeps asking, but warns only once a minute.
 now-lookup-orphaned = No Region needs { $target } any more, yet { $store } keeps asking PD for its address until it is restarted.
@@ -197,6 +242,8 @@ advice-start-or-links = Start the stores, or restore the links.
 advice-start-in-time = Start it, or the recovery times out.
 advice-links = Restore the links: no data is lost.
 advice-restart = A restart registers it again.
+advice-wait-for-removal = Wait for that before you set the replicas again.
+advice-restart-store = Restart { $store }.
 advice-recover-or-backup = Only unsafe recovery or a backup is left, and both can lose writes.
 advice-recover-again = Run unsafe recovery again with every failed store, or restore a backup.
 advice-backup = Only a backup helps now; here, you can also undo or start over.
@@ -357,6 +404,7 @@ choice-free-disks-of = { $count ->
 }
 choice-reload = Restart the stores one by one
 choice-reset-tiflash = Reset the TiFlash replicas
+choice-reset-tiflash-with-wait = Set 0 TiFlash replicas, wait, set them again
 choice-resume-scheduling = Resume scheduling
 choice-give-up = Give up { $stores }
 choice-cure = Repair: { $finding }

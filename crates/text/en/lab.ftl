@@ -542,6 +542,7 @@ why-events = { $count ->
    *[other] { $count } events led to it
 }
 why-origin = root cause
+why-trigger = trigger
 why-also = also because
 why-decided-by = depends on
 why-go-there = Go to this moment

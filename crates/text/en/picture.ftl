@@ -233,10 +233,6 @@ picture-verdict-regions = { $count ->
     [one] { $count } Region
    *[other] { $count } Regions
 }
-picture-verdict-unavailable = { $count ->
-    [one] { $count } Region unavailable
-   *[other] { $count } Regions unavailable
-}
 picture-rest = { $count ->
     [one] { $count } more Region
    *[other] { $count } more Regions

@@ -172,6 +172,10 @@ episode-no-majority = { $done }，{ $count } 个 Region 失去多数派
 episode-regions-fail = { $done }，{ $count } 个 Region 无法写入
 episode-some-lost-majority = 其中 { $count } 个没有多数派。{ $sentence }
 episode-no-majority-to-rebuild = PD 此时本应重建丢失的副本。但成员变更和写入一样，也需要多数派。
+episode-new-store-needs-majority = Region { $region } 无法在 { $stores } 上添加副本：成员变更和写入一样，也需要多数派。
+episode-new-store-uncommitted = PD 想在 { $stores } 上添加 Region { $region } 的副本。但这个变更和写入一样需要提交，而有磁盘空间的 Voter 太少。
+episode-new-store-waits = Region { $region } 在 { $stores } 上没有副本。PD 要等 { $store } 被标记为 Down，才会替换它上面的副本。
+episode-new-store-unused = 只有 PD 把 Region { $region } 的副本放到 { $stores } 上，那里的空间才有用，而 PD 还没有这样做。
 episode-leader-lost = { $count ->
     [one] { $done }，Region { $region } 失去了 Leader
    *[other] { $done }，{ $count } 个 Region 失去了 Leader
@@ -185,7 +189,7 @@ episode-election-goes-on = { $count ->
     [one] { $done }。Region { $region } 仍在选举 Leader
    *[other] { $done }。{ $count } 个 Region 仍在选举 Leader
 }
-episode-election-takes-time = 故障已让原来的 Leader 退位。Voter 要等计时器到期（10 到 20 秒）才会请求投票。
+episode-election-takes-time = 能互相通信的 Voter 已经足够。但 Voter 要等计时器到期（10 到 20 秒）才会请求投票。
 episode-leader-is-not-enough = 选出新的 Leader 还不够：写入需要多数 Voter 都有空间，而 { $store } 的磁盘已满。
 episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因此写入无法完成。它仍在发送心跳，所以不会被替换。
 episode-leads-but-stalled = { $store } 成为 Leader，却不应用日志，写入中断
@@ -251,20 +255,29 @@ episode-restarted-and-back = { $count ->
    *[other] { $stores } 已重启，并恢复工作
 }
 episode-back-and-leads = { $store } 已恢复，并担任 Region { $region } 的 Leader
+episode-blacklist-cleared = { $count ->
+   *[other] 重启清空了 { $stores } 的黑名单
+}
+episode-had-blacklisted = { $store } 曾将 { $targets } 加入黑名单。黑名单只保存在内存中，所以重启后可以重新连接。
+episode-cleared-but = { $count ->
+   *[other] { $stores } 的黑名单已清空。{ $sentence }
+}
 episode-writes-discarded = { $count ->
    *[other] 旧 Leader 上 { $count } 次未提交的写入已被丢弃，它们从未向客户端确认过。
 }
 episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
+episode-counts-again = 那里的副本重新计入多数派。
+episode-rejoining = 那里的副本正在重新加入各自的 Region。
 episode-removed-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本。如果副本不够，PD 会再补一个。
 episode-replaced-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本，并在 { $new } 上放了一个新副本。
-episode-pd-has-older-news = 错过的写入已经补齐。PD 还不知道，它会从之后的心跳得知。
+episode-pd-has-older-news = 那里的副本已恢复工作。PD 还不知道，它会从之后的心跳得知。
 episode-votes-again = { $count ->
    *[other] { $stores } 已恢复：{ $total } 个 Voter 中有 { $working } 个正常
 }
-episode-behind-slow-link = 错过的写入已经补齐。经过慢速链路的新写入会稍晚到达。
+episode-behind-slow-link = 那里的副本已恢复工作。经过慢速链路的新写入会稍晚到达。
 episode-links-clear = 这些链路上的消息能按时送达，两端的副本都能跟上各自的 Leader。
 episode-serves-analytics = { $count ->
-   *[other] { $stores } 已追平日志，可以处理分析查询
+   *[other] { $stores } 已恢复，可以处理分析查询
 }
 episode-learner-follows = TiFlash 副本是 Learner：它从 Leader 复制每次写入，但不参与投票。
 episode-region-not-there = 图中的 Region { $region } 在那里没有副本。
@@ -374,6 +387,8 @@ episode-tiflash-lowered = { $count ->
 episode-pd-checks-list = PD 把这个数目与每个 Region 的成员列表相比较，再添加或移除 Learner。
 episode-tiflash-held = { $tables } 的变更被暂缓
 episode-dead-learner-stays = { $tables } 残留的 Learner 仍在列表中
+episode-dead-learner-unwanted = 现在已不需要 TiFlash 副本，但 PD 还没有移除 { $store } 上残留的 Learner。
+episode-reset-without-wait = 设为 0 之后没有等待就设为 { $count }，PD 来不及移除 { $store } 上残留的 Learner，仍把它算作副本，所以不会添加新的。
 episode-tiflash-removing = PD 正在移除 { $tables } 的 { $count } 个 TiFlash 副本
 episode-tiflash-kept = PD 暂时保留 { $tables } 的一个多余的 TiFlash 副本
 episode-kept-while-unhealthy = { $store } 上的副本没有响应。在它恢复或被替换之前，PD 会为这个 Region 保留一个多余的副本。
@@ -419,7 +434,9 @@ episode-small-merged = 分裂一段时间之后，PD 会重新合并相邻的小
 episode-merge-needs-same-stores = PD 先把两个 Region 的副本放到相同的 store 上，再由其中一个接管另一个的数据。
 episode-merged-rows = 现在一个 Region 保存着两者的数据，少了一个需要维护的 Raft 组。
 episode-change-abandoned = PD 已放弃对 Region { $region } 的变更
-episode-operator-ended = 如果变更耗时太久、不再适用于该 Region，或被更紧急的变更取代，PD 就会放弃它。
+episode-operator-late = 这次变更没有在 PD 允许的时间内完成。
+episode-operator-canceled = PD 在变更完成之前取消了它。
+episode-operator-replaced = 同一个 Region 上更紧急的变更取代了它。
 episode-needs-whole-log = { $store } 拥有完整的日志之后，原 Leader 就会交接。
 episode-cannot-lead = { $store } 无法接任 Region { $region } 的 Leader
 episode-successor-out-of-reach = Leader 要等 { $store } 应答后才会交接，但现在无法连通它。PD 会重试一段时间，然后放弃。
@@ -430,6 +447,7 @@ episode-handed-over = 原 Leader 直接交接，写入只在新 Leader 得到多
 episode-leads-over-slow-link = 交接要经过慢速链路，写入会被耽搁几秒。之后每次写入也仍然比原来慢。
 episode-lead-moved-on = { $store } 接任过 Leader，但现在是 { $leader }
 episode-pd-moves-leaders = 转移不会固定 Leader。PD 自己也会迁移 Leader，让它们均匀分布在各个 store 上。
+episode-leader-not-pinned = 转移不会固定 Leader。
 episode-removing = PD 正在移除 Region { $region } 在 { $store } 上的副本
 episode-leader-hands-over-first = 这个副本原本是 Leader，而 Leader 不能移除自己，所以先由另一个 Voter 接任。
 episode-leader-handed-over = 这个副本原本是 Leader，而 Leader 不能移除自己，所以已先由 { $leader } 接任。
@@ -445,6 +463,7 @@ episode-put-new = PD 已在 { $store } 上为 Region { $region } 放置新副本
 episode-wants-count = 你移除了 { $store } 上的副本，但 PD 要求有 { $wanted } 个这样的副本，所以又补了一个。
 episode-removed-again = PD 在 { $store } 上添加了副本，随后又移除了
 episode-surplus-removed = PD 让每个 Region 保持所要求的副本数，多出来的会被移除。
+episode-replica-gone = Region { $region } 在 { $store } 上已经没有副本。
 episode-removing-dead = PD 正在移除 { $count } 个残留的 Learner
 episode-makes-room = 残留的 Learner 移出列表后，PD 就会发现缺少副本，并补一个新的。
 
@@ -490,6 +509,8 @@ mechanism-timestamps = 每个事务都需要 PD 分配的时间戳，而只有 P
 mechanism-store-records = PD 保存着所有 store 及其地址的列表，store 在启动时通过注册加入列表。所以 PD 丢失这份列表之后，每个 store 都要重启，否则其他 store 找不到它。
 mechanism-registration = store 启动时会先向 PD 报告自己的地址，并确认自己仍属于这个集群。在 PD 答复之前，即使数据完好，它也不提供任何服务。
 mechanism-address-lookup = Region 按 store ID 记录成员，store 要向 PD 查询每个 ID 对应的地址。如果 PD 没有那个 store 的记录，查询就会失败，而多数版本会不断重试。
+mechanism-blacklist = store 如果认为另一个 store 已被移除，就会把它加入黑名单，不再连接，即使它仍在运行。黑名单只保存在内存中，重启即可清空。
+mechanism-retries = 写入失败后，客户端会先等待一会儿再重试，还可能需要重新查找 Region 的 Leader。因此写入恢复会比 Region 就绪稍晚一些。
 mechanism-split-and-merge = Region 是一段连续的数据，分裂和合并改变的是这些范围的边界。分裂不迁移数据；合并之前，PD 会先把两个 Region 放到相同的 store 上。
 mechanism-leader-transfer = Leader 可以让一个日志完整的 Follower 立即发起选举，从而把 Leader 角色交给它。PD 也用同样的办法把 Leader 分散到各个 store 上。
 mechanism-heartbeats = PD 只能通过心跳了解集群，心跳由各个 store 和 Region 的 Leader 定期发送。所以它看到的情况可能落后于实际。

@@ -5,6 +5,7 @@
 verdict-healthy = 正常
 verdict-degraded = 部分异常
 verdict-unavailable = 不可用
+verdict-with-reason = { $health }：{ $reason }
 verdict-balancing = 正在均衡
 verdict-splitting = 正在分裂
 verdict-merging = 正在合并
@@ -34,7 +35,43 @@ verdict-cut = 有网络链路中断
 verdict-behind = { $count } 个 Region 有副本落后
 verdict-unreported = PD 没有 { $count } 个 Region 的上报信息
 verdict-lookups = store { $from } 无法解析 store { $to } 的地址
+verdict-blacklisted = store { $from } 已将 store { $to } 加入黑名单
 verdict-tables = { $count } 张表
+
+## The reason for a verdict, where it has room for only 17 letters
+
+reason-pd-silent = PD 无响应
+reason-pd-empty = PD 没有数据
+reason-pd-member = PD 成员故障
+reason-recovering = 正在恢复
+reason-recovery-failed = 恢复失败
+reason-no-majority = 失去多数派
+reason-no-leader = 没有 leader
+reason-gap = 缺少 Region
+reason-unreported = 缺少上报
+reason-disk-full = 磁盘已满
+reason-low-space = 磁盘空间不足
+reason-given-up = 旧 store 在运行
+reason-address = 地址不可达
+reason-unregistered = store 未注册
+reason-dead-learners = Learner 残留
+reason-tiflash-missing = 缺少 TiFlash
+reason-tiflash-behind = TiFlash 落后
+reason-few-replicas = 副本不足
+reason-store-silent = store 无响应
+reason-dead-members = 副本残留
+reason-behind = 副本落后
+reason-offline = 正在缩容
+reason-rule = 规则未满足
+reason-slow = store 缓慢
+reason-network = 网络故障
+reason-blacklisted = store 在黑名单
+reason-lookups = 地址解析失败
+reason-start-refused = 启动被拒绝
+reason-crashed = store 崩溃
+reason-halted = 调度已暂停
+reason-limit-zero = 调度限额为 0
+reason-evicted = leader 被驱逐
 
 ## The headline
 
@@ -47,6 +84,10 @@ state-no-leader-elsewhere = 另有 { $count } 个 Region 需要新的 Leader
 state-no-leader = { $count ->
     [one] Region { $region } 需要新的 Leader
    *[other] { $count } 个 Region 需要新的 Leader
+}
+state-first-write = { $count ->
+    [one] Region { $region } 已就绪，但还没有写入成功
+   *[other] { $count } 个 Region 已就绪，但还没有写入成功
 }
 state-recovery-failed = unsafe recovery 失败，写入仍然中断
 state-pd-silent = PD 无响应，应用无法读写
@@ -109,6 +150,7 @@ now-committed = { $learners ->
    *[other] 多数 Voter 已有第 { $index } 条日志，写入已提交。Learner 不计入多数派。
 }
 now-election = 没有 Leader，写入就不会成功。Follower 连续 10 到 20 秒收不到 Leader 的消息，就会请求投票。
+now-first-write = 只有当一次写入得到确认，故障对应用来说才算结束。应用会继续尝试。
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
 now-pd-silent = 没有 PD 时 Raft 照常工作。但写入和大多数读取都需要 PD 的时间戳，修复 Region 也要靠 PD。
@@ -122,6 +164,7 @@ now-exit-force = force leader 退位，各 Region 恢复正常选举。
 now-learners-removed = 已销毁的 learner 已从副本列表中移除。但 { $table } 要求的 TiFlash 副本数多于现有的 TiFlash store。
 now-tiflash-back = 已销毁的 learner 已从副本列表中移除，PD 因此可以添加新副本。TiFlash 已恢复。
 now-tiflash-coming = { $table } 的每个数据 Region 都需要 TiFlash learner。进度会滞后，因为 TiDB 只是定期查询。
+now-tiflash-lacking = { $table } 的部分 Region 可用的 TiFlash 副本少于设定的数量。
 now-tiflash-no-store = 可用的 TiFlash store 不足以容纳 { $table } 要求的副本数。
 now-tiflash-held = TiFlash 副本的变更要等 { $table } 通过健康检查后才会执行。
 now-store-out = { $store } 已停止。每个 Region 仍有多数 Voter，写入可以继续。
@@ -134,6 +177,8 @@ now-cut = 中断的链路无法传递消息。每个 leader 仍能联系到多�
 now-behind = 一些副本落后于 leader，需要通过日志或快照追上。
 now-unreported = PD 只能通过 leader 的上报了解 Region，目前还有 Region 的上报未被接收。
 now-no-address = { $from } 没有 { $to } 的地址，无法向其发送消息。
+now-blacklisted = { $from } 已将 { $to } 加入黑名单，不再向它发送消息。
+now-voter-blacklisted = 能互相通信的 Voter 太少：{ $from } 已将 { $to } 加入黑名单，不再向它发送消息。
 now-lookup-loud = { $store } 的缓存中没有 { $target } 的地址，PD 回答“not found”。它每 5 秒重试一次，每次都记录错误。
 now-lookup-quiet = { $store } 的缓存中没有 { $target } 的地址，PD 回答“not found”。它不断重试，但每分钟只记录一条警告。
 now-lookup-orphaned = 已没有 Region 需要 { $target }，但 { $store } 仍不断向 PD 解析其地址，直到重启为止。
@@ -145,6 +190,8 @@ advice-start-or-links = 请启动这些 store，或恢复链路。
 advice-start-in-time = 请启动它，否则恢复会超时。
 advice-links = 恢复网络即可，数据不会丢失。
 advice-restart = 重启后它会重新注册。
+advice-wait-for-removal = 请等它被移除后再重新设置副本。
+advice-restart-store = 请重启 { $store }。
 advice-recover-or-backup = 只能执行 unsafe recovery 或从备份恢复，两者都可能丢失写入。
 advice-recover-again = 请指定所有故障 store，再次执行 unsafe recovery，或从备份恢复。
 advice-backup = 现在只能从备份恢复；在这里也可以撤销或重新开始。
@@ -286,6 +333,7 @@ choice-free-disks-of = { $count ->
 }
 choice-reload = 逐个重启 store
 choice-reset-tiflash = 重置 TiFlash 副本
+choice-reset-tiflash-with-wait = TiFlash 副本数设为 0，等待后再设回
 choice-resume-scheduling = 恢复调度
 choice-give-up = 放弃 { $stores }
 choice-cure = 修复：{ $finding }

@@ -515,6 +515,7 @@ why-nothing = 目前没有需要解释的内容。请制造一个故障，或选
 why-in = 在 { $clusters } 中
 why-events = 由 { $count } 个事件导致
 why-origin = 根本原因
+why-trigger = 触发操作
 why-also = 同时因为
 why-decided-by = 取决于
 why-go-there = 跳到此时刻

@@ -218,7 +218,6 @@ picture-of-table-short = { $table } 表
 picture-verdict-cluster = 集群
 picture-verdict-cluster-note = 集群{ $note }
 picture-verdict-regions = { $count } 个 Region
-picture-verdict-unavailable = { $count } 个 Region 不可用
 picture-rest = 另有 { $count } 个 Region
 picture-rest-short = 另有 { $count } 个
 picture-rest-broken = { $count } 个异常

@@ -23,7 +23,7 @@ use petgraph::graph::{DiGraph, NodeIndex};
 use sim::{Event, EventId, EventKind};
 
 pub use about::event_subject;
-pub use path::{Cause, CausePath, DecidedBy};
+pub use path::{Cause, CausePath, CauseRole, DecidedBy};
 pub use question::Question;
 pub use scope::broken_scope;
 pub use summary::{WhySummary, past_event_clause};

@@ -221,10 +221,13 @@ fn announcement(model: &Model) -> String {
     let sentence = |index: usize| {
         let lang = model.lang;
         let verdict = model.guide.verdict(index);
-        // The main finding has counts that change too often to be read out while the clock runs.
-        let is_paused = !model.playback.clock.is_playing();
-        let finding =
-            if is_paused { format!("{}. ", verdict.finding_text(lang)) } else { String::new() };
+        // The full reason has counts that change too often to be read out while the clock runs.
+        let finding = if model.playback.clock.is_playing() {
+            verdict.reasons(lang).pop()
+        } else {
+            Some(verdict.finding_text(lang))
+        };
+        let finding = finding.map(|finding| format!("{finding}. ")).unwrap_or_default();
         format!(
             "{}: {}. {finding}",
             model.cluster_name(index),

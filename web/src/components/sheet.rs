@@ -194,11 +194,7 @@ fn branch_outcome(row: &BranchRow, model: &Model) -> Html {
     let line = |(cluster, text): (usize, String)| {
         html! { <p>{ cluster_prefix(&names, &[cluster]) }{ text }</p> }
     };
-    let verdicts = end.clusters.iter().map(|view| {
-        let verdict = Verdict::from_view(view);
-        let health = view::guide::health_text(verdict.health, lang);
-        format!("{health} · {}", verdict.finding_text(lang))
-    });
+    let verdicts = end.clusters.iter().map(|view| Verdict::from_view(view).text(lang));
     html! {
         <>
             { for verdicts.enumerate().map(line) }

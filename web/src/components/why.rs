@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use text::text;
 use view::Lang;
-use view::why::{Cause, CausePath};
+use view::why::{Cause, CausePath, CauseRole};
 use view::words::clock::Elapsed;
 use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
@@ -108,7 +108,7 @@ fn short_answer(props: &Props) -> Html {
             <>
                 { heading(props, headline) }
                 <p>{ mechanism.text(props.lang) }</p>
-                // Any other root cause is the visitor's own action, which the headline has told.
+                // Without a bug there is only the trigger, which the headline has told.
                 if let Some(bug) = summary.as_ref().filter(|summary| summary.is_caused_by_bug) {
                     <p>{ &bug.root_cause }</p>
                 }
@@ -185,24 +185,26 @@ fn heading(props: &Props, statement: &str) -> Html {
 
 /// The causes from the event back to its origin, joined by "because", and the number of events.
 fn cause_chain(props: &Props, path: &CausePath) -> Html {
-    // The chain begins with the event that was asked about. That event has no connective before it,
-    // and is left out of the count of events below the chain.
-    let last = path.causes.len().saturating_sub(1);
+    // The chain begins with the event that was asked about. It follows no "because", and is left
+    // out of the count of events below the chain.
     html! {
         <>
             <ol class="chain">
                 { for path.causes.iter().enumerate().map(|(index, cause)| {
-                    let connective = match index {
-                        0 => "",
-                        _ if index == last => props.lang.text("why-origin"),
-                        _ => props.lang.text("why-because"),
+                    let connective = match cause.role {
+                        CauseRole::RootCause => props.lang.text("why-origin"),
+                        CauseRole::Trigger => props.lang.text("why-trigger"),
+                        CauseRole::Link if index == 0 => "",
+                        CauseRole::Link => props.lang.text("why-because"),
                     };
                     cause_item(props, cause, connective)
                 }) }
             </ol>
-            <p class="mute">
-                { text!(props.lang, "why-events", count = path.event_count.saturating_sub(1)) }
-            </p>
+            if path.event_count > 1 {
+                <p class="mute">
+                    { text!(props.lang, "why-events", count = path.event_count - 1) }
+                </p>
+            }
         </>
     }
 }

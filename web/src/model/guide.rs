@@ -55,6 +55,8 @@ pub(crate) struct Guide {
     pub(crate) subject_link: Option<RegionId>,
     /// The headline that `why` explains. It is the narrator's, even if a step's title is shown.
     pub(super) why_heading: String,
+    /// Whether the narrator's headline begins with the name of a release.
+    names_release: bool,
     /// Says what Undo has taken back, until the next action.
     pub(crate) undo_note: Option<String>,
     /// The number of the run that the last action has left by starting a branch.
@@ -69,6 +71,8 @@ pub(crate) struct Guide {
     pub(crate) pace: Pace,
     pub(super) current_action: ActionInProgress,
     verdicts: Vec<Verdict>,
+    /// How many Regions of all clusters wait for their first write after an outage.
+    awaited_writes: usize,
     /// The cures that the diagnosis proposes for each cluster, while a suggestion is shown.
     cures: Vec<CureCache>,
 }
@@ -143,12 +147,20 @@ impl Model {
         }
     }
 
-    /// Judges each cluster's health at the shown moment. Returns whether any of them has changed.
+    /// Judges each cluster's health at the shown moment. Returns whether any of them has changed,
+    /// or a wait for the first write after an outage has ended.
     fn update_verdicts(&mut self) -> bool {
         let verdicts: Vec<Verdict> = self.frame.clusters.iter().map(Verdict::from_view).collect();
         let old_verdicts = std::mem::replace(&mut self.guide.verdicts, verdicts);
         let health = |verdict: &Verdict| verdict.health;
-        !self.guide.verdicts.iter().map(health).eq(old_verdicts.iter().map(health))
+        let has_changed =
+            !self.guide.verdicts.iter().map(health).eq(old_verdicts.iter().map(health));
+
+        let views = self.frame.clusters.iter();
+        let awaited_writes = views.map(|view| view.awaiting_first_write.len()).sum();
+        let has_written = awaited_writes < self.guide.awaited_writes;
+        self.guide.awaited_writes = awaited_writes;
+        has_changed || has_written
     }
 
     /// The commands of the last action. Of a lesson's step, only the learner's own command counts.

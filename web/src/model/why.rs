@@ -124,8 +124,8 @@ impl Model {
             } else if let Some(other) = self.same_question_in(cluster, asked) {
                 let (_, other_summary) = self.find_causes(other).unzip();
                 // The narrator's headline can be about one cluster, although the causes are alike.
-                let is_headline_shared = mechanism.is_none()
-                    || self.guide.verdict(cluster) == self.guide.verdict(asked.cluster);
+                let is_headline_shared =
+                    mechanism.is_none() || self.is_headline_shared(asked.cluster, cluster);
                 if other_summary == summary && is_headline_shared {
                     clusters.push(cluster);
                 } else {

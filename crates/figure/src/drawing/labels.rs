@@ -4,13 +4,12 @@
 //! the first that fits. A `Column` is a store's card, which may stand for several stores.
 
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
-use sim::health::Health;
 use sim::message::GetStoreError;
 use sim::store::{Engine, StoreStatus};
 use sim::traffic::TrafficContent;
 use text::text;
 use view::Lang;
-use view::guide::health_text;
+use view::guide::{Verdict, health_text, short_reason};
 use view::picture::{
     CacheEntry, CacheState, Column, FaultBadge, HiddenRegions, Panel, PdActivity, PdBelief,
     PdEntryStatus, Picture, Presence, ReplicaState, Row, RowMember, ShownLookup, TableBlock,
@@ -60,7 +59,7 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
         parts.push(describe_row(&detail.row, lang));
     }
     if let Some(verdict) = &panel.verdict {
-        parts.push(health_text(verdict.health, lang).to_owned());
+        parts.push(verdict.text(lang));
     }
     parts
 }
@@ -101,7 +100,10 @@ pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String
         ContrastMeasure::Lookups => text!(lang, "measure-lookups", count),
         ContrastMeasure::LogLines => text!(lang, "measure-log-lines", count),
         ContrastMeasure::Voters => text!(lang, "measure-voters"),
-        ContrastMeasure::Verdict => text!(lang, "measure-verdict"),
+        ContrastMeasure::Verdict => match value.reason {
+            Some(code) => short_reason(code, lang).to_owned(),
+            None => text!(lang, "measure-verdict"),
+        },
     };
     (amount, label)
 }
@@ -116,8 +118,9 @@ pub(super) fn grade_sign(grade: Grade) -> char {
     }
 }
 
-pub(super) fn verdict(health: Health, lang: Lang) -> String {
-    format!("{} {}", grade_sign(health.into()), health_text(health, lang))
+/// One of a verdict's `words`, after the sign of its health.
+pub(super) fn signed_verdict(verdict: &Verdict, words: &str) -> String {
+    format!("{} {words}", grade_sign(verdict.health.into()))
 }
 
 /// The wordings for the number of Regions that have no row.

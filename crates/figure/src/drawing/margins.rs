@@ -1,21 +1,19 @@
-//! Draws the texts around a cluster's panel: its release, its verdict, and the number of Regions
-//! that are not shown.
+//! Draws the texts around a cluster's panel: its release, and the number of Regions that are not
+//! shown. The footer also has the verdict.
 //!
 //! In a *contrast* (clusters side by side), each panel has a header with one large *value*, the
 //! figure to compare. Other texts go into the *gutter*, the left margin, or else into a footer.
 //! Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
-use sim::health::Health;
 use text::text;
 use view::EntityRef;
-use view::guide::Verdict;
 use view::picture::{Band, ClickTarget, HiddenRegions, PanelLayout, Span};
 use view::scene::{Grade, Measurement, SubjectName};
 
 use super::item::{Area, Color, ControlRole, Depth, Paint};
 use super::pen::{Font, ItemName, Pen};
-use super::{application, labels};
+use super::{application, labels, verdict};
 
 /// A footer with less room has only the release and the verdict.
 const MIN_EMS_FOR_QUIET_NOTE: f64 = 16.0;
@@ -134,39 +132,11 @@ fn single_panel_release<'a>(pen: &Pen<'a>) -> Option<&'a str> {
     if pen.is_contrast() { None } else { Some(&pen.panel.heading.as_ref()?.release) }
 }
 
-/// The number of Regions that take no writes, if the verdict is about those. Without timestamps
-/// from PD it is about the whole cluster, whatever else is wrong.
-fn unavailable_region_count(pen: &Pen<'_>) -> Option<usize> {
-    if !pen.panel.has_timestamps {
-        return None;
-    }
-    pen.panel.verdict.as_ref()?.unavailable_region_count()
-}
-
-/// The item name of the text that counts the unavailable Regions. Each count has its own name, so
-/// that the text fades like the Regions' rows. With one name, the number would change first.
-fn counted_verdict_name(pen: &Pen<'_>) -> ItemName {
-    ("verdict", 1, unavailable_region_count(pen).unwrap_or(0) as u64)
-}
-
-/// Draws the verdict beside PD's bar, and the other notes at the bottom of the gutter.
+/// Draws the notes at the bottom of the gutter.
 fn draw_gutter(pen: &mut Pen<'_>) {
-    let Pen { em, layout, lang, .. } = *pen;
+    let Pen { em, layout, .. } = *pen;
     let left = layout.gutter.left;
     let max_width = layout.gutter.width - 0.4 * em;
-    if let Some(verdict) = &pen.panel.verdict {
-        let font = Font::small(Grade::from(verdict.health).into()).bold().align_left();
-        let text = labels::verdict(verdict.health, lang);
-        // Beside the name "PD", a verdict without its subject would seem to be about PD.
-        let subject = match unavailable_region_count(pen) {
-            Some(count) => text!(lang, "picture-verdict-regions", count),
-            None => cluster_subject(pen, verdict, max_width),
-        };
-        let y = layout.pd.middle();
-        let subject_font = Font::small(Color::Soft).align_left();
-        pen.draw_text(counted_verdict_name(pen), &subject, (left, y - 0.5 * em), subject_font);
-        pen.draw_text(("verdict", 0, 0), &text, (left, y + 0.55 * em), font);
-    }
 
     // From the bottom up: the worst problem of the hidden Regions, their number, and the release.
     let mut y = layout.names.through(layout.zones).bottom() - 0.7 * em;
@@ -182,15 +152,6 @@ fn draw_gutter(pen: &mut Pen<'_>) {
             font,
         );
     }
-}
-
-/// The word "Cluster", with the verdict's quiet note. If both do not fit, the note stands alone.
-fn cluster_subject(pen: &Pen<'_>, verdict: &Verdict, max_width: f64) -> String {
-    let Some(note) = verdict.quiet_note(pen.lang) else {
-        return text!(pen.lang, "picture-verdict-cluster");
-    };
-    let both = [text!(pen.lang, "picture-verdict-cluster-note", note)];
-    pen.first_fitting(&both, Font::small(Color::Soft), max_width).unwrap_or(note).to_owned()
 }
 
 /// Draws the worst problem of the hidden Regions at `y`, if they have one, and their number above
@@ -235,8 +196,8 @@ fn draw_footer(pen: &mut Pen<'_>) {
     let mut right = layout.content.right();
     if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
         let font = Font::small(grade.into()).align_right();
-        // In a contrast, the finding on the left may leave room only for the problem's sign.
-        let is_crowded = pen.is_contrast() && left + pen.text_width(&problem, font) > right;
+        // The verdict's reason on the left may leave room only for the problem's sign.
+        let is_crowded = left + pen.text_width(&problem, font) > right;
         let problem = if is_crowded { labels::grade_sign(grade).to_string() } else { problem };
         pen.draw_text(("rest-trouble", 0, 0), &problem, (right, y), font);
         right -= pen.text_width(&problem, font) + 0.5 * em;
@@ -263,37 +224,12 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
 
     if let Some(verdict) = &pen.panel.verdict {
         let color = Color::from(Grade::from(verdict.health));
-        let mut text = labels::verdict(verdict.health, lang);
-        // Leave room for the number of hidden Regions on the right.
-        let reserved = if pen.panel.hidden_regions.is_some() { 6.0 * em } else { 0.0 };
-        let max_width = layout.content.width - reserved;
-
-        // A bare "Unavailable" would seem to be about every Region, also those that take writes.
-        if !pen.is_contrast()
-            && let Some(count) = unavailable_region_count(pen)
-        {
-            let regions = text!(lang, "picture-verdict-unavailable", count);
-            let counted = format!("{} {regions}", labels::grade_sign(Grade::Broken));
-            let font = Font::small_label(color);
-            let release_width =
-                single_panel_release(pen).map_or(0.0, |release| pen.text_width(release, font) + em);
-            if release_width + pen.text_width(&counted, font) <= max_width {
-                text = counted;
-            }
-        }
-        // In a contrast, the large value above may look fine while the cluster is "Degraded" for
-        // another reason. That would seem a contradiction, so the finding is named instead.
-        if pen.is_contrast() && verdict.health == Health::Degraded {
-            let finding =
-                format!("{} {}", labels::grade_sign(Grade::AtRisk), verdict.finding_text(lang));
-            // The finding matters more than the hidden Regions, which keep only a sign and a
-            // number.
-            let width = max_width.max(layout.content.width - 3.5 * em);
-            if pen.text_width(&finding, Font::small(color).bold()) <= width {
-                text = finding;
-            }
-        }
-        notes.push((counted_verdict_name(pen), color, text));
+        let max_width = layout.content.width - reserved_footer_width(pen);
+        let release_width = single_panel_release(pen).map_or(0.0, |release| {
+            pen.text_width(release, Font::small_label(Color::Ink)) + 0.7 * em
+        });
+        let text = verdict::one_line(pen, verdict, max_width - release_width);
+        notes.push((verdict::counted_name(pen), color, text));
         if let Some(note) = verdict.quiet_note(lang)
             && max_width >= MIN_EMS_FOR_QUIET_NOTE * em
         {
@@ -320,6 +256,19 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
         }
     }
     notes
+}
+
+/// The width that the verdict leaves free on the right of the footer.
+fn reserved_footer_width(pen: &Pen<'_>) -> f64 {
+    let has_hidden_regions = pen.panel.hidden_regions.is_some();
+    match (has_hidden_regions, pen.is_contrast()) {
+        // The reason matters more than the hidden Regions, which keep only a sign and a number.
+        (true, true) => 3.5 * pen.em,
+        (true, false) => 6.0 * pen.em,
+        (false, true) => 0.0,
+        // A symbol may need its legend there.
+        (false, false) => 0.33 * pen.layout.content.width,
+    }
 }
 
 fn add_show_all_button(pen: &mut Pen<'_>, area: Area) {

@@ -35,6 +35,7 @@ mod rows;
 mod row_labels;
 mod stores;
 mod svg;
+mod verdict;
 mod labels;
 
 use std::rc::Rc;
@@ -103,6 +104,7 @@ impl Drawing {
             application::draw(&mut pen);
             rows::draw(&mut pen);
             caches::draw(&mut pen);
+            verdict::draw_in_gutter(&mut pen);
             let paths = messages::MessagePaths::new(&pen);
             drawing.message_paths.push(paths);
         }

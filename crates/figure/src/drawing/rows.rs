@@ -222,6 +222,10 @@ fn draw_legend(pen: &mut Pen<'_>, used_labels: &mut Vec<String>) {
     };
     let Some(text) = pen.first_fitting(&wordings, font, max_width) else { return };
     let center = (right - pen.text_width(text, font) - 1.1 * em, y);
+    // In a narrow footer, the verdict's reason may have taken the place.
+    if has_footer && pen.has_text_in(Area::centered_at(center, 1.4 * em, em)) {
+        return;
+    }
     pen.draw_text(("legend", 0, 0), text, (right, y), font);
     used_labels.push(label_kind(&wordings));
     // No Region has the ID 0, so the symbol's keys are its own.

@@ -5,7 +5,7 @@ use explore::Comparison;
 use figure::{ReleasePanel, Story};
 use scenario::story::StatedHealth;
 use text::{Lang, text};
-use view::guide::{Health, health_text};
+use view::guide::Health;
 use yew::{Html, html};
 
 /// The last slide, with the issue and the first release that has its fix. The script puts the
@@ -40,11 +40,7 @@ fn outcome(story: &Story, lang: Lang) -> Html {
         let (is_whole, mut words) = match panel.stated_outcome() {
             Some((health, text)) => (health == StatedHealth::Whole, text.get(lang).to_owned()),
             None if !story.is_comparison() => return Html::default(),
-            None => {
-                let health = health_text(verdict.health, lang);
-                let words = format!("{health} · {}", verdict.finding_text(lang));
-                (verdict.health == Health::Healthy, words)
-            }
+            None => (verdict.health == Health::Healthy, verdict.text(lang)),
         };
         let losses = verdict.losses_text(lang);
         if let Some(losses) = &losses {

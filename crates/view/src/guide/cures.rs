@@ -142,6 +142,21 @@ fn main_command(cure: &PlayableCure) -> &Command {
     main.or(commands.next()).expect("a cure has a command")
 }
 
+/// The label of a cure that sets 0 TiFlash replicas, and then sets them again. It names the wait in
+/// between, because the same two commands without that wait leave a dead learner in place.
+fn reset_label(cure: &PlayableCure, lang: Lang) -> String {
+    let is_wait = |request: &&Request| matches!(request, Request::Wait(_));
+    let mut after_wait = cure.requests.iter().skip_while(|request| !is_wait(request));
+    let sets_replicas = |request: &Request| {
+        matches!(request, Request::Command(Command::SetTiflashReplica { count: 1.., .. }))
+    };
+    if after_wait.any(sets_replicas) {
+        text!(lang, "choice-reset-tiflash-with-wait")
+    } else {
+        text!(lang, "choice-reset-tiflash")
+    }
+}
+
 /// The button label and the action kind for a cure, chosen by its main command.
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
 fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, ActionKind) {
@@ -182,7 +197,7 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         Command::Heal(_) => (text!(lang, "choice-reconnect"), ActionKind::Fail),
         // Setting 0 replicas with more to follow is a reset: the replicas are set again afterwards.
         Command::SetTiflashReplica { count: 0, .. } if cure.requests.len() > 1 => {
-            (text!(lang, "choice-reset-tiflash"), ActionKind::Tiflash)
+            (reset_label(cure, lang), ActionKind::Tiflash)
         }
         Command::SetTiflashReplica { table, count } => {
             let tables = short_table_name(table);

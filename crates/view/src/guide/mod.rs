@@ -38,5 +38,5 @@ pub use quick_action::{
 pub use repairs::Repairs;
 pub use situation::{FailingRegions, Outage, OutageCause, Situation, WaitReason};
 pub use suggestion::Suggestion;
-pub use verdict::{Health, Verdict, health_text};
+pub use verdict::{Health, Verdict, health_text, short_reason};
 pub use write::{TrackedWrite, WriteProgress};

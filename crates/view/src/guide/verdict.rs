@@ -26,10 +26,52 @@ pub fn health_text(health: Health, lang: Lang) -> &'static str {
     })
 }
 
+/// A finding in two or three words, for places where its clause does not fit.
+pub fn short_reason(code: Code, lang: Lang) -> &'static str {
+    lang.text(match code {
+        Code::PdNoMajority | Code::PdUnavailable => "reason-pd-silent",
+        Code::PdNotBootstrapped | Code::PdNoRegions => "reason-pd-empty",
+        Code::PdMemberDown => "reason-pd-member",
+        Code::RecoveryHangs | Code::RecoveryRunning => "reason-recovering",
+        Code::RecoveryFailed => "reason-recovery-failed",
+        Code::NoMajority => "reason-no-majority",
+        Code::NoLeader => "reason-no-leader",
+        Code::RowsWithoutRegion => "reason-gap",
+        Code::RegionRefused | Code::RegionUnreported => "reason-unreported",
+        Code::WritesRefused | Code::DiskFull | Code::NoSpaceLeft => "reason-disk-full",
+        Code::LowSpace => "reason-low-space",
+        Code::GivenUpStoreRuns => "reason-given-up",
+        Code::AddressUnusable => "reason-address",
+        Code::StoreUnregistered => "reason-unregistered",
+        Code::DeadLearner => "reason-dead-learners",
+        Code::TiflashMissing => "reason-tiflash-missing",
+        Code::TiflashBehind => "reason-tiflash-behind",
+        Code::FewReplicas => "reason-few-replicas",
+        Code::StoreDown | Code::NodeDown => "reason-store-silent",
+        Code::DeadPeer => "reason-dead-members",
+        Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => "reason-behind",
+        Code::OfflineAtRisk | Code::StoreOffline => "reason-offline",
+        Code::RuleUnmet => "reason-rule",
+        Code::StoreSlow => "reason-slow",
+        Code::NetworkFault => "reason-network",
+        Code::StoreBlacklisted => "reason-blacklisted",
+        Code::AddressLookup | Code::RemovedStoreErrors => "reason-lookups",
+        Code::StartRefused => "reason-start-refused",
+        Code::StorePanic | Code::FatalError => "reason-crashed",
+        Code::SchedulingHalted => "reason-halted",
+        Code::LimitZero => "reason-limit-zero",
+        Code::EvictLeader => "reason-evicted",
+        // The other codes are notes, which never decide a verdict.
+        _ => return diagnosis::words::code_name(code, lang),
+    })
+}
+
 /// A cluster's health, its data loss, and its most important finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     pub health: Health,
+    /// The code of the leading finding. `None` if there is no fault.
+    pub code: Option<Code>,
     /// Acknowledged writes that are lost. No repair restores them, so they do not affect `health`.
     pub lost_writes: u64,
     /// Regions of tables that unsafe recovery has created empty.
@@ -98,6 +140,11 @@ pub(super) enum LeadingFinding {
         from: StoreId,
         to: StoreId,
     },
+    /// A store sends nothing to a running one, because it takes that one for a Tombstone.
+    Blacklisted {
+        from: StoreId,
+        to: StoreId,
+    },
     Unreported {
         count: usize,
     },
@@ -125,21 +172,49 @@ impl Verdict {
     /// Judges a cluster. A hopeless one, whose data cannot come back, reports that before any
     /// finding.
     pub fn from_view(view: &ClusterView) -> Verdict {
+        let finding = most_important_finding(&view.findings);
         let leading = if is_hopeless(view) {
             LeadingFinding::Hopeless
-        } else if let Some(finding) = most_important_finding(&view.findings) {
+        } else if let Some(finding) = finding {
             with_details(view, finding).unwrap_or(LeadingFinding::Other(finding.code))
         } else {
             LeadingFinding::None
         };
         Verdict {
             health: view.findings.health,
+            code: finding.map(|finding| finding.code),
             lost_writes: view.totals.lost_writes,
             emptied_regions: view.affected_tables.iter().map(|table| table.empty_regions).sum(),
             unavailable_regions: view.matrix.outages.len(),
             routine_work: view.findings.routine_work,
             leading,
         }
+    }
+
+    /// The verdict with its reason, such as `Degraded: store 1 cannot look up store 4`.
+    pub fn text(&self, lang: Lang) -> String {
+        self.wordings(lang).swap_remove(0)
+    }
+
+    /// The ways to state the verdict, the most informative first. A verdict other than Healthy has
+    /// its reason in each of them, so a lack of room drops the word for the health instead.
+    pub fn wordings(&self, lang: Lang) -> Vec<String> {
+        let health = health_text(self.health, lang);
+        let mut wordings = Vec::new();
+        for reason in self.reasons(lang) {
+            wordings.push(text!(lang, "verdict-with-reason", health, reason));
+            wordings.push(reason);
+        }
+        if wordings.is_empty() {
+            wordings.push(health.to_owned());
+        }
+        wordings
+    }
+
+    /// Why the cluster is not healthy: in full, and in a few words. Empty if it has no fault.
+    pub fn reasons(&self, lang: Lang) -> Vec<String> {
+        let Some(code) = self.code else { return Vec::new() };
+        vec![self.finding_text(lang), short_reason(code, lang).to_owned()]
     }
 
     /// The leading finding, as a clause without a full stop.
@@ -185,6 +260,9 @@ impl Verdict {
             LeadingFinding::Cut => text!(lang, "verdict-cut"),
             LeadingFinding::Behind { count } => text!(lang, "verdict-behind", count),
             LeadingFinding::FailingLookups { from, to } => text!(lang, "verdict-lookups", from, to),
+            LeadingFinding::Blacklisted { from, to } => {
+                text!(lang, "verdict-blacklisted", from, to)
+            }
             LeadingFinding::Unreported { count } => text!(lang, "verdict-unreported", count),
             LeadingFinding::Other(code) => diagnosis::words::code_name(*code, lang).to_owned(),
             LeadingFinding::None => text!(lang, "verdict-no-findings"),
@@ -345,7 +423,11 @@ fn with_details(view: &ClusterView, finding: &FindingSummary) -> Option<LeadingF
         }
         Code::OfflineAtRisk | Code::StoreOffline => LeadingFinding::Offline(store?),
         Code::NetworkFault => LeadingFinding::Cut,
-        Code::StoreBlacklisted | Code::AddressLookup => {
+        Code::StoreBlacklisted => {
+            let lookup = view.matrix.harmful_blacklistings().next()?;
+            LeadingFinding::Blacklisted { from: lookup.from, to: lookup.to }
+        }
+        Code::AddressLookup => {
             let lookup = view.matrix.main_failing_lookup()?;
             LeadingFinding::FailingLookups { from: lookup.from, to: lookup.to }
         }
@@ -384,7 +466,7 @@ fn tiflash_shortage<'a>(
 
 /// Whether all of a table's missing TiFlash replicas are on their way: each Region that lacks one
 /// already has enough learners on running TiFlash stores, healthy or being set up by an operator.
-fn are_replicas_coming(view: &ClusterView, table: &TableView) -> bool {
+pub(super) fn are_replicas_coming(view: &ClusterView, table: &TableView) -> bool {
     let has_enough_learners = |row: &Rc<RegionRow>| {
         let has_operator = view.pd.operators.iter().any(|operator| operator.region == row.region);
         let learners = view.matrix.members(row).filter(|(cell, store)| {

@@ -153,7 +153,7 @@ impl RegionDetail {
             table: source.table_status(&SortedSet::from_iter([row.table_id])),
             pd_entries: entries,
             can_elect: matrix.can_elect(row),
-            can_write: source.view.can_write(row),
+            can_write: source.view.do_writes_work(row),
             commits_slowly: matrix.commits_slowly(row),
             replaced_on,
             serves_analytics: source.view.can_query(row),

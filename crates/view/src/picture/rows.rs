@@ -146,7 +146,7 @@ impl RowSource<'_> {
             [table] => Some(table),
             _ => None,
         };
-        let accepts_some_writes = regions().any(|row| view.can_write(row));
+        let accepts_some_writes = regions().any(|row| view.do_writes_work(row));
 
         TableBlock {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
@@ -159,7 +159,7 @@ impl RowSource<'_> {
                 .is_some_and(|table| self.has_leaving_tiflash_copy(table)),
             is_tiflash_unresponsive: regions().any(|row| matrix.is_tiflash_unresponsive(row)),
             accepts_some_writes,
-            accepts_writes: accepts_some_writes && regions().all(|row| view.can_write(row)),
+            accepts_writes: accepts_some_writes && regions().all(|row| view.do_writes_work(row)),
             tiflash: tiflash_tables
                 // The lowest progress, from basis points to percent.
                 .map(|table| (table.progress_bp / 100, table.is_tiflash_ready()))

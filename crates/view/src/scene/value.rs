@@ -3,12 +3,13 @@
 //! colour.
 
 use sim::event::RecoveryStage;
-use sim::health::Health;
+use sim::health::{Code, Health};
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 
 use super::{ContrastMeasure, Scene, SceneSubject};
+use crate::guide::Verdict;
 use crate::state::cluster_view::{
     FailedLookups, LookupState, RegionRow, StatusInPd, StoreView, TableView,
 };
@@ -24,6 +25,8 @@ pub struct Measurement {
     pub grade: Grade,
     /// The colour of its cluster's panel, which also depends on whether the application works.
     pub panel_grade: Grade,
+    /// The finding behind the amount, if that is a verdict other than Healthy.
+    pub reason: Option<Code>,
 }
 
 /// A measured quantity or state.
@@ -173,7 +176,11 @@ impl Measurement {
                 grade = Grade::AtRisk;
             }
             let panel_grade = panel_grade(grade, view, scene);
-            measurements.push(Measurement { measure, amount, grade, panel_grade });
+            let reason = match amount {
+                Amount::Health(_) => Verdict::from_view(view).code,
+                _ => None,
+            };
+            measurements.push(Measurement { measure, amount, grade, panel_grade, reason });
         }
         measurements
     }
@@ -231,11 +238,11 @@ pub(crate) fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Gr
     }
 
     let rows = || view.matrix.rows.iter().map(|row| &**row);
-    let can_write_everywhere = view.can_write_everywhere();
+    let can_write_everywhere = view.can_write_everywhere() && view.awaiting_first_write.is_empty();
     let can_write_in_scene = if rows().all(|row| scene.is_about(row)) {
         can_write_everywhere
     } else {
-        rows().filter(|row| scene.is_about(row)).all(|row| view.can_write(row))
+        rows().filter(|row| scene.is_about(row)).all(|row| view.do_writes_work(row))
     };
 
     if value == Grade::Broken || !can_write_in_scene {

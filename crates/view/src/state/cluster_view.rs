@@ -56,6 +56,8 @@ pub struct ClusterView {
     pub writes_by_region: Rc<[(RegionId, WriteCounts)]>,
     /// Whether clients are writing to a Region that takes no writes.
     pub has_hanging_writes: bool,
+    /// The Regions that clients write to, and that have answered no write since their outage ended.
+    pub awaiting_first_write: Rc<SortedSet<RegionId>>,
     pub tiup: TiupState,
     /// The cluster's name in TiUP, if a scenario's author has chosen one.
     pub cluster_name: Option<Rc<str>>,
@@ -650,6 +652,11 @@ impl ReplicaMatrix {
             LookupState::Blacklisted => self.store(lookup.to).is_some_and(StoreView::is_up),
             LookupState::Ended => false,
         })
+    }
+
+    /// The lookups after which a store has blacklisted another one that is Up.
+    pub fn harmful_blacklistings(&self) -> impl Iterator<Item = &FailedLookups> {
+        self.failing_lookups().filter(|lookup| lookup.state == LookupState::Blacklisted)
     }
 
     /// The lookups that fail because of what PD answers. Any other one only cannot reach PD. That

@@ -2,6 +2,7 @@
 //! each `Rc` whose content is unchanged, which saves memory and makes comparisons cheap.
 
 mod conditions;
+mod first_writes;
 mod pd;
 mod resolvers;
 mod rows;
@@ -35,6 +36,7 @@ use crate::state::write_counts::{
 pub struct Projector {
     counts: EventCounts,
     row_cache: rows::RowCache,
+    first_writes: first_writes::FirstWrites,
     previous: Option<ClusterView>,
 }
 
@@ -77,6 +79,10 @@ impl Projector {
             writes: WriteCounts::from_stats(cluster.client_stats()),
             writes_by_region: writes_by_region(cluster.client_stats()),
             has_hanging_writes: has_hanging_writes(cluster, &matrix),
+            awaiting_first_write: reuse_if_equal(
+                previous.as_ref().map(|view| &view.awaiting_first_write),
+                self.first_writes.update(cluster, &matrix),
+            ),
             tiup: tiup_state(cluster),
             cluster_name: cluster.name().map(Rc::from),
             pd: pd::pd_view(cluster, &self.counts, previous.as_ref().map(|view| &view.pd)),

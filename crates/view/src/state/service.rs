@@ -16,6 +16,12 @@ impl ClusterView {
         self.pd.gives_timestamps && self.matrix.accepts_writes(row)
     }
 
+    /// Whether the screen may show a Region's writes as working: clients can write to it, and if
+    /// they have been trying through an outage, one of their writes has succeeded since.
+    pub fn do_writes_work(&self, row: &RegionRow) -> bool {
+        self.can_write(row) && !self.awaiting_first_write.contains(&row.region)
+    }
+
     /// Whether clients can write every row. The health rules also know of rows without a Region.
     pub fn can_write_everywhere(&self) -> bool {
         self.findings.health != Health::Unavailable

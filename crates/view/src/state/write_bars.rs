@@ -124,9 +124,11 @@ impl WriteBar {
         if has_clients && !last.pd.gives_timestamps {
             return WriteBar::FAILED;
         }
-        // When an outage has just ended, clients are still retrying, and will succeed.
-        let is_available = has_clients && last.matrix.outages.is_empty();
-        if is_available && recent.any(|view| view.has_hanging_writes || !view.pd.gives_timestamps) {
+        // Refusals during an outage that has just ended say nothing about the present.
+        let is_failing =
+            |view: &ClusterView| view.has_hanging_writes || !view.awaiting_first_write.is_empty();
+        let is_available = has_clients && last.matrix.outages.is_empty() && !is_failing(last);
+        if is_available && recent.any(|view| is_failing(view) || !view.pd.gives_timestamps) {
             // In a long run, the whole outage can lie within this bar.
             let has_failed = last.at.since(first.at) > SLOW_WRITE_MS;
             return WriteBar { has_succeeded: true, has_failed };
@@ -142,7 +144,7 @@ impl WriteBar {
             let is_partial = last.matrix.rows.iter().any(|row| !is_blocked(last, row.region));
             return WriteBar { has_succeeded: is_partial, has_failed: true };
         }
-        WriteBar { has_succeeded, has_failed: has_refusal || last.has_hanging_writes || is_silent }
+        WriteBar { has_succeeded, has_failed: has_refusal || is_failing(last) || is_silent }
     }
 
     /// The bar for a Region's writes at the view `now`. `recent` are the views of the last
@@ -177,7 +179,10 @@ impl WriteBar {
     }
 }
 
-/// Whether a Region takes no writes, or clients get no timestamps for them.
+/// Whether a Region takes no writes, has answered none since an outage, or clients get no
+/// timestamps for them.
 fn is_blocked(view: &ClusterView, region: RegionId) -> bool {
-    view.matrix.outages.contains_key(&region) || !view.pd.gives_timestamps
+    view.matrix.outages.contains_key(&region)
+        || view.awaiting_first_write.contains(&region)
+        || !view.pd.gives_timestamps
 }

@@ -2,9 +2,9 @@
 //! step has its time, its text, and the release behavior that decided it, if any.
 
 use sim::event::Event;
-use sim::{EventId, Millis, ReleaseBehaviors};
+use sim::{EventId, EventKind, Millis, ReleaseBehaviors};
 
-use super::{WhyGraph, event_index};
+use super::{WhyGraph, event_index, leaves_dead_member};
 use crate::Lang;
 use crate::words::behavior::{self, BehaviorValueText};
 use crate::words::narration::{Importance, TableNames, describe, significance};
@@ -27,11 +27,23 @@ pub struct Cause {
     pub event: EventId,
     pub at: Millis,
     pub text: String,
+    pub role: CauseRole,
     pub importance: Importance,
     /// The release behavior that decided the event, with its value in this cluster.
     pub decided_by: Option<DecidedBy>,
     /// The event's causes outside the chain. Their own causes are not listed.
     pub other_causes: Vec<Cause>,
+}
+
+/// The part that an event has in a chain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CauseRole {
+    /// An event that only passes the effect on.
+    Link,
+    /// A bug of the release. A chain has at most one.
+    RootCause,
+    /// The command that set the chain off.
+    Trigger,
 }
 
 /// A behavior that differs between releases, as the page presents it.
@@ -44,7 +56,7 @@ pub struct DecidedBy {
 }
 
 impl CausePath {
-    /// Traces `event` back to its root cause, and describes each step in `lang`. `behaviors` are
+    /// Traces `event` back to its trigger, and describes each step in `lang`. `behaviors` are
     /// those of the cluster's release.
     pub fn new(
         events: &[Event],
@@ -64,6 +76,10 @@ impl CausePath {
                 event: id,
                 at: event.at,
                 text: sentence.text,
+                role: match event.kind {
+                    EventKind::Commanded(_) => CauseRole::Trigger,
+                    _ => CauseRole::Link,
+                },
                 importance: sentence.importance,
                 decided_by,
                 other_causes: others,
@@ -80,6 +96,16 @@ impl CausePath {
             let others = off_chain.take(MAX_OTHER_CAUSES).map(|id| describe_cause(*id, Vec::new()));
             causes.push(describe_cause(step, others.collect()));
         }
+        let is_bug =
+            |cause: &&mut Cause| leaves_dead_member(&events[event_index(cause.event)].kind);
+        if let Some(bug) = causes.iter_mut().find(is_bug) {
+            bug.role = CauseRole::RootCause;
+        }
         CausePath { causes, event_count: graph.len() }
+    }
+
+    /// The bug that the chain leads through, if any.
+    pub fn root_cause(&self) -> Option<&Cause> {
+        self.causes.iter().find(|cause| cause.role == CauseRole::RootCause)
     }
 }

@@ -4,6 +4,7 @@
 use sim::event::RecoveryStage;
 use sim::invariants::Invariant;
 use sim::region::{Peer, PeerRole};
+use sim::sorted::SortedSet;
 use sim::store::StoreStatus;
 use sim::{Event, EventId, EventKind as E, Millis, RegionId, StoreId, TableId};
 
@@ -64,7 +65,21 @@ impl Question {
             return (super::event_index(event) < events.len()).then_some(event);
         }
 
-        let ranked = events.iter().enumerate().map(|(index, event)| (self.rank(event), index));
+        // A blocked repair that PD has got past explains nothing but the question about itself.
+        let mut unblocked = SortedSet::new();
+        let ranked = events.iter().enumerate().rev().map(|(index, event)| {
+            let is_over = match event.kind {
+                E::RepairUnblocked(region) => {
+                    unblocked.insert(region);
+                    false
+                }
+                E::RepairBlocked { region, .. } => {
+                    unblocked.contains(&region) && self != Q::Repair(region)
+                }
+                _ => false,
+            };
+            (if is_over { 0 } else { self.rank(event) }, index)
+        });
         let (best_rank, best_index) = ranked.max()?;
         // Rank 0 is an event that does not answer the question.
         if best_rank == 0 {

@@ -8,7 +8,7 @@ use sim::message::GetStoreError;
 use sim::{Command, Event, EventKind as E, PdCommand, StoreId};
 use text::text;
 
-use super::{CausePath, Question, event_index, leaves_dead_member};
+use super::{CausePath, Question, event_index};
 use crate::state::participation::VoterCount;
 use crate::words::clock::format_minutes;
 use crate::words::narration::{TableNames, describe, describe_blocked_reason};
@@ -50,9 +50,9 @@ impl WhySummary {
 
         // If the chain leads through a bug of unsafe recovery, that bug is the root cause: the
         // recovery ignored a learner that it had destroyed, or skipped one on a failed store.
-        // Otherwise the root cause is the chain's last event, unless that is the answer itself.
+        // Otherwise only the chain's last event is named, unless that is the answer itself.
         let last = chain[chain.len() - 1];
-        let bug = chain.iter().map(|event| &event.kind).find(|kind| leaves_dead_member(kind));
+        let bug = path.root_cause().map(|cause| &events[event_index(cause.event)].kind);
         let root = if let Some(E::OrphanIgnored { .. }) = bug {
             text!(lang, "why-root-destroyed-learner")
         } else if bug.is_some() {

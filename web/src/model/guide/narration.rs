@@ -5,7 +5,9 @@ use figure::staging;
 use scenario::ConsoleOutcome;
 use sim::{Millis, RegionId};
 use text::text;
-use view::guide::{Awaited, LastAction, NarratedCluster, Narration, zone_or_store_names};
+use view::guide::{
+    Awaited, LastAction, NarratedCluster, Narration, Situation, WaitReason, zone_or_store_names,
+};
 
 use super::NarratorWhy;
 use crate::model::Model;
@@ -28,6 +30,7 @@ impl Model {
         }
 
         self.guide.why_heading.clone_from(&headline);
+        self.guide.names_release = narration.names_release;
         if self.shows_replay_progress() {
             // The picture hurries through past moments, which must not be told as the present.
             headline = text!(lang, "replaying-run");
@@ -73,7 +76,7 @@ impl Model {
         }
         self.guide.why = question.map(|question| NarratorWhy {
             asked: WhyQuestion { cluster, question },
-            mechanism: if is_course { None } else { Some(mechanism) },
+            mechanism: if is_course { None } else { mechanism },
         });
     }
 
@@ -160,10 +163,23 @@ impl Model {
             // The step is still playing, and its title would give the result away. The headline
             // repeats the label of the button that has started it instead.
             *headline = format!("{}…", button_label.get(lang));
-            *sentence = step.text.get(lang).to_owned();
+            *sentence =
+                self.route_wait_sentence().unwrap_or_else(|| step.text.get(lang).to_owned());
         } else if step.has_title() && !self.is_tour_scenario() {
             *sentence = text!(lang, "focus-step-playing");
         }
+    }
+
+    /// Explains why the enlarged Region takes no writes although a recovery has given it a leader.
+    /// That lasts for up to a minute, which no step's text covers. `None` at any other time.
+    fn route_wait_sentence(&self) -> Option<String> {
+        let region = self.focus.scene.region()?;
+        let view = self.focused_view();
+        let situation = Situation::new(view, Some(view.matrix.row(region)?));
+        if situation.waits_for != Some(WaitReason::Reports) {
+            return None;
+        }
+        Some(text!(self.lang, "episode-pd-forgot-regions", region, count = 1))
     }
 
     /// The sentence about the result of a finished step, in the releases that are shown. Empty if
@@ -196,6 +212,17 @@ impl Model {
         // The narration numbers only the shown clusters, so its index has to be mapped back.
         let narration = Narration::new(&narrated, self.lang);
         (shown_clusters[narration.cluster_index], narration)
+    }
+
+    /// Whether the headline about `cluster`, and the mechanism behind it, also hold for `other`.
+    pub(crate) fn is_headline_shared(&self, cluster: usize, other: usize) -> bool {
+        let told_alone = |cluster: usize| {
+            let narration = Narration::new(&[self.narrated_cluster(cluster, "")], self.lang);
+            (narration.headline, narration.mechanism)
+        };
+        !self.guide.names_release
+            && self.guide.verdict(cluster) == self.guide.verdict(other)
+            && told_alone(cluster) == told_alone(other)
     }
 
     /// The narrator's input for a cluster, which it calls `release`.

@@ -15,14 +15,20 @@ use crate::{ClusterView, Lang};
 /// States the most serious condition of a cluster.
 pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
     let NarratedCluster { view, verdict, events, open_region, .. } = *cluster;
-    let (urgency, clause) = serious_condition(cluster, lang)
+    let serious = serious_condition(cluster, lang);
+    if serious.is_none()
+        && let Some(statement) = first_write_pending(cluster, lang)
+    {
+        return statement;
+    }
+    let (urgency, clause) = serious
         .or_else(|| Some((Urgency::Lookups, endless_lookup_clause(view, lang)?)))
         .unwrap_or_else(|| mild_condition(cluster, lang));
     let sentence = NarratorSentence::new(view, verdict, events, open_region, lang);
     let mechanism = if urgency == Urgency::Lookups {
-        Mechanism::AddressLookup
+        Some(Mechanism::AddressLookup)
     } else {
-        Mechanism::for_finding(&verdict.leading)
+        sentence.mechanism.or(Mechanism::for_finding(&verdict.leading))
     };
     Statement {
         clause,
@@ -32,6 +38,26 @@ pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statem
         question: sentence.why,
         urgency,
     }
+}
+
+/// Says that an outage is over, but that no write has succeeded since. `None` if the enlarged
+/// Region, or else every Region, has had its write or needs none.
+pub(super) fn first_write_pending(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Statement> {
+    let NarratedCluster { view, open_region, .. } = *cluster;
+    let waiting = &view.awaiting_first_write;
+    let (region, count) = match open_region.filter(|open| view.matrix.row(*open).is_some()) {
+        Some(open) if waiting.contains(&open) => (open, 1),
+        Some(_) => return None,
+        None => (*waiting.first()?, waiting.len()),
+    };
+    Some(Statement {
+        clause: text!(lang, "state-first-write", region, count),
+        sentence: text!(lang, "now-first-write"),
+        advice: None,
+        mechanism: Some(Mechanism::Retries),
+        question: Some(Question::Leader(region)),
+        urgency: Urgency::Electing,
+    })
 }
 
 /// Says that the enlarged Region has ceased to exist, which makes the picture zoom out. `None` if
@@ -61,7 +87,11 @@ pub(super) fn vanished_region(cluster: &NarratedCluster<'_>, lang: Lang) -> Opti
         clause,
         sentence: text!(lang, "now-vanished"),
         advice: None,
-        mechanism: if is_merged { Mechanism::SplitAndMerge } else { Mechanism::UnsafeRecovery },
+        mechanism: Some(if is_merged {
+            Mechanism::SplitAndMerge
+        } else {
+            Mechanism::UnsafeRecovery
+        }),
         question: Some(Question::Event(EventId(index as u64))),
         urgency: Urgency::Degraded,
     })

@@ -4,6 +4,7 @@
 use sim::{Event, RegionId, StoreId};
 use text::text;
 
+use super::Mechanism;
 use super::sentence::NarratorSentence;
 use crate::guide::names::{listed_stores, store_name};
 use crate::guide::repairs::Repairs;
@@ -20,6 +21,9 @@ pub(super) fn explain_no_majority(
     lang: Lang,
 ) -> NarratorSentence {
     let row = view.matrix.row(region);
+    if let Some(sentence) = row.and_then(|row| explain_blacklist(view, row, lang)) {
+        return sentence;
+    }
     let explained = row.and_then(|row| text_and_advice(view, row, repairs, lang));
     let (text, advice) = explained.unwrap_or_else(|| (text!(lang, "now-voters-silent"), None));
 
@@ -29,7 +33,29 @@ pub(super) fn explain_no_majority(
     let stopped = voters.filter(|voter| !voter.participation.is_running());
     let questions = stopped.map(|voter| Question::Process(voter.store));
     let why = questions.max_by_key(|question| question.answer(events));
-    NarratorSentence { text, advice, why: why.or(Some(Question::Leader(region))) }
+    NarratorSentence { text, advice, why: why.or(Some(Question::Leader(region))), mechanism: None }
+}
+
+/// Names a voter that has blacklisted another one. `None` if none has, or if the running voters
+/// would be no majority even without that.
+fn explain_blacklist(view: &ClusterView, row: &RegionRow, lang: Lang) -> Option<NarratorSentence> {
+    if !row.has_majority(|voter| voter.participation.is_running()) {
+        return None;
+    }
+    let is_running_voter = |store: StoreId| {
+        row.voters().any(|voter| voter.store == store && voter.participation.is_running())
+    };
+    let mut lookups = view.matrix.harmful_blacklistings();
+    let lookup =
+        lookups.find(|lookup| is_running_voter(lookup.from) && is_running_voter(lookup.to))?;
+
+    let [from, to] = [lookup.from, lookup.to].map(|store| store_name(view, store, lang));
+    Some(NarratorSentence {
+        text: text!(lang, "now-voter-blacklisted", from, to),
+        advice: Some(text!(lang, "advice-restart-store", store = from)),
+        why: Some(Question::Resolve(lookup.from, lookup.to)),
+        mechanism: Some(Mechanism::Blacklist),
+    })
 }
 
 /// `None` if there is no more to say than that too few voters answer.

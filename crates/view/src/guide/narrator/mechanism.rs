@@ -1,9 +1,12 @@
 //! The mechanisms of TiKV and PD with which the answer to the narrator's *Why?* begins.
 
+use sim::health::Code;
+
 use crate::Lang;
 use crate::guide::verdict::LeadingFinding;
 
-/// A mechanism that a newcomer has to know in order to understand a headline.
+/// A mechanism that a newcomer has to know in order to understand a headline. The narrator names
+/// one only if the run shows it at work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mechanism {
     /// A write is committed by a majority of the voters.
@@ -46,6 +49,10 @@ pub enum Mechanism {
     /// A starting store registers with PD.
     Registration,
     AddressLookup,
+    /// A store connects to none that it takes for removed, until it restarts.
+    Blacklist,
+    /// Clients back off after a failed write.
+    Retries,
     SplitAndMerge,
     LeaderTransfer,
     /// PD knows the cluster only from heartbeats.
@@ -91,6 +98,8 @@ impl Mechanism {
             Mechanism::Timestamps => "mechanism-timestamps",
             Mechanism::StoreRecords => "mechanism-store-records",
             Mechanism::AddressLookup => "mechanism-address-lookup",
+            Mechanism::Blacklist => "mechanism-blacklist",
+            Mechanism::Retries => "mechanism-retries",
             Mechanism::SplitAndMerge => "mechanism-split-and-merge",
             Mechanism::LeaderTransfer => "mechanism-leader-transfer",
             Mechanism::Heartbeats => "mechanism-heartbeats",
@@ -103,11 +112,12 @@ impl Mechanism {
         })
     }
 
-    /// The mechanism behind the finding that the screen reports.
-    pub(super) fn for_finding(finding: &LeadingFinding) -> Mechanism {
+    /// The mechanism behind the finding that the screen reports. `None` if the finding alone does
+    /// not show one.
+    pub(super) fn for_finding(finding: &LeadingFinding) -> Option<Mechanism> {
         use LeadingFinding as F;
-        match finding {
-            F::Hopeless | F::Recovering | F::RowsWithoutRegion => Mechanism::UnsafeRecovery,
+        Some(match finding {
+            F::Hopeless | F::Recovering => Mechanism::UnsafeRecovery,
             F::NoMajority { .. } | F::Cut | F::None => Mechanism::Majority,
             F::NoLeader { .. } => Mechanism::Election,
             F::NoSpace { .. } | F::DiskFull(_) | F::LowSpace(_) => Mechanism::DiskSpace,
@@ -120,7 +130,14 @@ impl Mechanism {
             F::Offline(_) => Mechanism::ScaleIn,
             F::Behind { .. } => Mechanism::CatchUp,
             F::FailingLookups { .. } => Mechanism::AddressLookup,
-            F::Unheard(_) | F::Unreported { .. } | F::Other(_) => Mechanism::Heartbeats,
-        }
+            F::Blacklisted { .. } => Mechanism::Blacklist,
+            F::Unheard(_) | F::Unreported { .. } => Mechanism::Heartbeats,
+            F::Other(Code::PdNoMajority | Code::PdMemberDown) => Mechanism::Timestamps,
+            F::Other(Code::RuleUnmet) => Mechanism::Rules,
+            F::Other(Code::SchedulingHalted | Code::LimitZero | Code::EvictLeader) => {
+                Mechanism::Scheduling
+            }
+            F::RowsWithoutRegion | F::Other(_) => return None,
+        })
     }
 }

@@ -62,8 +62,10 @@ pub struct Narration {
     pub elsewhere: Option<TroubleElsewhere>,
     /// The index of the cluster that the words describe.
     pub cluster_index: usize,
-    /// The mechanism with which the answer to *Why?* begins.
-    pub mechanism: Mechanism,
+    /// The mechanism with which the answer to *Why?* begins. `None` if no cause is known.
+    pub mechanism: Option<Mechanism>,
+    /// Whether the headline names its cluster's release, because it is untrue of another cluster.
+    pub names_release: bool,
     /// The question whose chain of causes follows in that answer. Some event answers it.
     pub question: Option<Question>,
     /// Whether a cluster is still working towards the outcome of the last action.
@@ -77,7 +79,7 @@ struct Statement {
     sentence: String,
     /// The advice to the user, which follows the sentence.
     advice: Option<String>,
-    mechanism: Mechanism,
+    mechanism: Option<Mechanism>,
     question: Option<Question>,
     urgency: Urgency,
 }
@@ -127,10 +129,11 @@ impl Narration {
         let is_action_shared =
             clusters.iter().all(|other| other.action.is_some() == cluster.action.is_some());
         let is_only_timing = is_action_shared && chosen.urgency.is_transient();
-        let headline = if is_same_everywhere || is_only_timing {
-            text!(lang, "headline", clause = capitalized(&chosen.clause, cluster.view, lang))
-        } else {
+        let names_release = !is_same_everywhere && !is_only_timing;
+        let headline = if names_release {
             text!(lang, "headline-in", release = cluster.release, clause = chosen.clause)
+        } else {
+            text!(lang, "headline", clause = capitalized(&chosen.clause, cluster.view, lang))
         };
 
         // After an action, *Why?* can at least show the action's command.
@@ -152,6 +155,7 @@ impl Narration {
             elsewhere: TroubleElsewhere::find(cluster.view, cluster.open_region, lang),
             cluster_index,
             mechanism: chosen.mechanism,
+            names_release,
             question,
             is_under_way: cluster.action.is_some() && chosen.urgency.is_transient(),
         }

@@ -10,12 +10,13 @@ use sim::store::{Engine, StoreStatus};
 use sim::{Event, EventId, EventKind as E, RegionId, StoreId, TableId};
 use text::text;
 
+use super::Mechanism;
 use super::lost_majority::explain_no_majority;
 use crate::guide::names::store_name;
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::repairs::Repairs;
 use crate::guide::situation::OutageCause;
-use crate::guide::verdict::{Health, LeadingFinding, Verdict, table_names};
+use crate::guide::verdict::{Health, LeadingFinding, Verdict, are_replicas_coming, table_names};
 use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd, StoreView};
 use crate::why::Question;
 use crate::words::narration::{TableNames, describe};
@@ -33,6 +34,8 @@ pub(super) struct NarratorSentence {
     pub(super) advice: Option<String>,
     /// The question that the *Why?* button next to the sentence asks.
     pub(super) why: Option<Question>,
+    /// The mechanism that the sentence names, if it is more specific than the finding's.
+    pub(super) mechanism: Option<Mechanism>,
 }
 
 impl NarratorSentence {
@@ -89,11 +92,11 @@ fn sentence_for_recent_event(
 }
 
 fn with_question(text: String, why: Question) -> NarratorSentence {
-    NarratorSentence { text, advice: None, why: Some(why) }
+    NarratorSentence { text, advice: None, why: Some(why), mechanism: None }
 }
 
 fn without_question(text: String) -> NarratorSentence {
-    NarratorSentence { text, advice: None, why: None }
+    NarratorSentence { text, advice: None, why: None, mechanism: None }
 }
 
 /// The leaderless Region that the narrator may name. If the picture shows all Regions, that is
@@ -287,6 +290,14 @@ fn explain_finding(
             let text = text!(lang, "now-no-address", from = name(from), to = name(to));
             with_question(text, Question::Resolve(*from, *to))
         }
+        LeadingFinding::Blacklisted { from, to } => {
+            let text = text!(lang, "now-blacklisted", from = name(from), to = name(to));
+            with_question(text, Question::Resolve(*from, *to)).with_advice(Some(text!(
+                lang,
+                "advice-restart-store",
+                store = name(from)
+            )))
+        }
         LeadingFinding::Unreported { .. } => without_question(text!(lang, "now-unreported")),
         LeadingFinding::Other(code) => {
             without_question(diagnosis::words::code_meaning(*code, lang).to_owned())
@@ -359,10 +370,13 @@ fn explain_missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> Strin
     let table_view =
         view.tables.iter().find(|table| table.id == id).expect("a finding names a table");
     let table = table_view.short_name();
+    let has_stores = table_view.replica_count <= usable_store_count(view, Engine::TiFlash);
     if table_view.held_replica_count.is_some() {
         text!(lang, "now-tiflash-held", table)
-    } else if table_view.replica_count <= usable_store_count(view, Engine::TiFlash) {
+    } else if has_stores && are_replicas_coming(view, table_view) {
         text!(lang, "now-tiflash-coming", table)
+    } else if has_stores {
+        text!(lang, "now-tiflash-lacking", table)
     } else if has_destroyed_learners(view) {
         text!(lang, "now-learners-removed", table)
     } else {

@@ -140,14 +140,19 @@ fn the_timeline_is_green_as_soon_as_the_narrator_says_that_writes_go_on() {
 }
 
 #[test]
-fn the_timelines_handle_turns_green_at_the_moment_when_an_outage_ends() {
+fn the_timelines_handle_turns_green_with_the_first_write_after_an_outage() {
     let model = after(&["switch 1", "Skip"]).model;
     let timeline = model.runs.on_screen().timeline();
     let frames = timeline.frames();
     let last_failing = frames.iter().rposition(|frame| frame.clusters[0].has_hanging_writes);
     let last_failing = last_failing.expect("TiKV 1 led Region 60");
     let is_green = |frame: usize| do_writes_succeed_at(timeline, 0, None, frames[frame].at);
-    assert_eq!([last_failing, last_failing + 1].map(is_green), [false, true]);
+    let answered = |frame: usize| frames[frame].clusters[0].writes_to(RegionId(60)).answered;
+    let first_written = (last_failing..frames.len())
+        .find(|frame| answered(*frame) > answered(last_failing))
+        .expect("writes go on");
+    assert!(first_written > last_failing + 1, "the Region has a leader before a write succeeds");
+    assert_eq!((last_failing..frames.len()).find(|frame| is_green(*frame)), Some(first_written));
 }
 
 #[test]

@@ -149,7 +149,7 @@ fn undo_says_what_it_has_taken_back_until_the_next_action() {
 fn no_replica_is_awaited_once_its_rule_is_deleted() {
     let visitor = after(&["table shop.stock > More > Delete the TiFlash rule"]);
     assert_eq!(visitor.model.guide.headline, "PD's TiFlash rule for table stock is deleted.");
-    assert_eq!(button(&visitor), "Reset the TiFlash replicas");
+    assert_eq!(button(&visitor), "Set 0 TiFlash replicas, wait, set them again");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The episode of stores that were stopped, frozen, cut off or destroyed, while writes go on: new
 //! leaders take over, and much later PD replaces the replicas.
 
+use sim::event::OperatorName;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::{EventKind, RegionId, StoreId};
@@ -61,12 +62,15 @@ fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement
     };
     let rows = episode.subject_rows().iter().map(|row| &**row);
     let VoterCount { working, total } = VoterCount::lowest(rows)?;
-    let sentence = if episode.stores(stores).iter().any(|store| store.is_being_emptied()) {
-        text!(lang, "episode-rebuilt-after-down", absent, working, total)
+    let stage = if episode.stores(stores).iter().any(|store| store.is_being_emptied()) {
+        let sentence = text!(lang, "episode-rebuilt-after-down", absent, working, total);
+        Statement::outcome(clause, sentence, Mechanism::Replacement)
+    } else if episode.has_operator(region, &[OperatorName::BalanceRegion]) {
+        let sentence = text!(lang, "episode-rebuilt-by-balance", absent, working, total);
+        Statement::outcome(clause, sentence, Mechanism::Balance)
     } else {
-        text!(lang, "episode-rebuilt-by-balance", absent, working, total)
+        Statement::unexplained(clause, text!(lang, "episode-voters-are-up", working, total))
     };
-    let stage = Statement::outcome(clause, sentence, Mechanism::Replacement);
     Some(stage.with_question(Question::PeerCreated(region, new_store)))
 }
 

@@ -1,5 +1,5 @@
-//! The episode of stores that were started, restarted or reconnected: their replicas catch up with
-//! the leaders.
+//! The episode of stores that were started, restarted or reconnected: their replicas take part in
+//! their Regions again, and catch up if they have missed writes.
 
 use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId};
@@ -11,7 +11,7 @@ use super::{Episode, Mechanism, Statement, Urgency};
 use crate::ClusterView;
 use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow, TiupState};
 use crate::state::links::LinkFault;
-use crate::state::participation::VoterCount;
+use crate::state::participation::{Replica, VoterCount};
 
 /// A leader finds out with its next heartbeat, at most 2 s later, that a follower answers again.
 /// One round trip after that, the follower has the missing entries.
@@ -43,7 +43,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
             Some(row) => text!(lang, "episode-region-not-there", region = row.region),
             None => text!(lang, "episode-back-empty"),
         };
-        return Some(Statement::outcome(action_clause.clone(), sentence, Mechanism::Balance));
+        return Some(Statement::outcome(action_clause.clone(), sentence, Mechanism::Spread));
     }
 
     let members = || {
@@ -63,23 +63,41 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     if members().any(|(_, cell, _)| !cell.is_working()) {
         return None;
     }
-    if episode.has_just_begun() {
-        let sentence = explain_catching_up(episode, stores);
-        return Some(Statement::under_way(action_clause.clone(), sentence, Mechanism::CatchUp));
+    let is_lagging = members().any(|(_, cell, _)| cell.live_condition != PeerCondition::Well);
+    let is_settling = episode.elapsed_ms() < CATCH_UP_MS
+        || members().any(|(row, _, store)| !is_reached(row, store.id, view));
+    let has_missed_writes = has_missed_writes(episode, stores, &affected);
+    if !is_lagging && !is_settling {
+        return rejoined_stage(episode, stores, &affected, has_missed_writes);
     }
-    let is_behind = episode.elapsed_ms() < CATCH_UP_MS
-        || members().any(|(row, cell, store)| {
-            cell.live_condition != PeerCondition::Well || !is_reached(row, store.id, view)
-        });
-    if is_behind {
-        let clause = text!(lang, "episode-catching-up", stores = names, count);
-        return Some(Statement::under_way(
-            clause,
-            explain_catching_up(episode, stores),
-            Mechanism::CatchUp,
-        ));
+    if !is_lagging && !has_missed_writes {
+        let stage = Statement::unexplained(action_clause.clone(), text!(lang, "episode-rejoining"));
+        return Some(stage.with_urgency(Urgency::UnderWay));
     }
-    caught_up_stage(episode, stores, &affected)
+    let clause = if episode.has_just_begun() {
+        action_clause.clone()
+    } else {
+        text!(lang, "episode-catching-up", stores = names, count)
+    };
+    Some(Statement::under_way(clause, explain_catching_up(episode, stores), Mechanism::CatchUp))
+}
+
+/// Whether the run shows that a replica on one of the `stores` had something to catch up on: it has
+/// got a snapshot since the action, or was away while clients wrote to its Region.
+fn has_missed_writes(episode: &Episode<'_>, stores: &[StoreId], affected: &[&RegionRow]) -> bool {
+    let has_got_snapshot = episode.event_kinds().any(|kind| {
+        matches!(kind, EventKind::SnapshotApplied { region, store, .. }
+            if stores.contains(store) && episode.is_about(*region))
+    });
+    let Some(before) = episode.cluster.view_before_action else { return has_got_snapshot };
+    let was_away = |replica: Replica| stores.contains(&replica.store) && !replica.is_working();
+    let mut earlier_rows = affected.iter().filter_map(|row| before.matrix.row(row.region));
+    has_got_snapshot
+        || earlier_rows.any(|row| {
+            row.replicas().any(was_away)
+                && before.do_writes_work(row)
+                && before.is_written(row.region)
+        })
 }
 
 /// Says where a replica gets the writes that it has missed. The enlarged Region's leader is named,
@@ -143,7 +161,7 @@ pub(super) fn reconnected_stage(episode: &Episode<'_>, store: StoreId) -> Option
         return stage(episode, &[store]);
     }
     let clause = text!(episode.lang, "done-links-cleared", store = episode.store_name(store));
-    Some(Statement::outcome(clause, text!(episode.lang, "episode-links-clear"), Mechanism::CatchUp))
+    Some(Statement::unexplained(clause, text!(episode.lang, "episode-links-clear")))
 }
 
 /// The stage for the `stores` that TiUP restarts one at a time.
@@ -178,10 +196,11 @@ fn is_reached(row: &RegionRow, store: StoreId, view: &ClusterView) -> bool {
 }
 
 /// The outcome in which the `stores` take part in the `affected` Regions again.
-fn caught_up_stage(
+fn rejoined_stage(
     episode: &Episode<'_>,
     stores: &[StoreId],
     affected: &[&RegionRow],
+    has_missed_writes: bool,
 ) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
     let names = episode.store_names(stores);
@@ -207,18 +226,22 @@ fn caught_up_stage(
         let store = episode.store_name(leader);
         let clause = text!(lang, "episode-back-and-leads", store, region = row.region);
         let sentence = text!(lang, "episode-voters-are-up", working, total);
-        return Some(Statement::outcome(clause, sentence, Mechanism::Election));
+        let is_elected = episode.event_kinds().any(
+            |kind| matches!(kind, EventKind::BecameLeader { region, .. } if *region == row.region),
+        );
+        let mechanism = if is_elected { Mechanism::Election } else { Mechanism::Majority };
+        return Some(Statement::outcome(clause, sentence, mechanism));
     }
 
     // A restart is over within a second, so the outcome has to name it.
     if matches!(episode.action, Action::Restart(_) | Action::Reload(_)) {
         let clause = text!(lang, "episode-restarted-and-back", stores = names, count);
         let sentence = text!(lang, "episode-voters-are-up", working, total);
-        return Some(Statement::outcome(clause, sentence, Mechanism::CatchUp));
+        return Some(Statement::outcome(clause, sentence, Mechanism::Majority));
     }
 
     // Behind a slow link, a follower always lacks the newest writes.
-    let clause = if has_slow_link {
+    let clause = if has_slow_link || !has_missed_writes {
         text!(lang, "episode-votes-again", stores = names, count, working, total)
     } else {
         text!(lang, "episode-caught-up", stores = names, count, working, total)
@@ -246,8 +269,11 @@ fn caught_up_stage(
         text!(lang, "episode-pd-has-older-news")
     } else if has_slow_link {
         text!(lang, "episode-behind-slow-link")
-    } else {
+    } else if has_missed_writes {
         text!(lang, "episode-got-missed-writes")
+    } else {
+        text!(lang, "episode-counts-again")
     };
-    Some(Statement::outcome(clause, sentence, Mechanism::CatchUp))
+    let mechanism = if has_missed_writes { Mechanism::CatchUp } else { Mechanism::Majority };
+    Some(Statement::outcome(clause, sentence, mechanism))
 }

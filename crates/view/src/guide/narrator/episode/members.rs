@@ -1,7 +1,7 @@
 //! The episodes of a replica that was removed, added or moved. PD keeps each Region at its number
 //! of replicas, so it often undoes such a change.
 
-use sim::event::DestroyReason;
+use sim::event::{DestroyReason, OperatorName};
 use sim::ids::SECOND;
 use sim::{EventKind, RegionId, StoreId, TableId};
 use text::text;
@@ -17,6 +17,13 @@ use crate::why::Question;
 
 /// A voter that is still a member this long after the request is one that TiKV refuses to remove.
 const REMOVAL_REFUSED_AFTER_MS: u64 = 20 * SECOND;
+
+/// The operators with which PD removes a member that no rule asks for.
+const SURPLUS_REMOVALS: [OperatorName; 3] = [
+    OperatorName::RemoveOrphanPeer,
+    OperatorName::RemoveUnhealthyOrphanPeer,
+    OperatorName::RemoveReplacedOrphanPeer,
+];
 
 /// The stage of the removal of `replicas`. Several at once are dead learners, or else the first
 /// stands for all. `outage` tells why writes fail, if they do.
@@ -181,7 +188,12 @@ pub(super) fn change_stage(episode: &Episode<'_>, region: RegionId) -> Option<St
         )
     } else {
         let clause = text!(lang, "episode-removed-again", store);
-        Statement::outcome(clause, text!(lang, "episode-surplus-removed"), Mechanism::ReplicaCount)
+        if episode.has_operator(region, &SURPLUS_REMOVALS) {
+            let sentence = text!(lang, "episode-surplus-removed");
+            Statement::outcome(clause, sentence, Mechanism::ReplicaCount)
+        } else {
+            Statement::unexplained(clause, text!(lang, "episode-replica-gone", region, store))
+        }
     };
     Some(stage.with_question(Question::PeerCreated(region, added)))
 }

@@ -9,10 +9,12 @@
 mod absence;
 mod action;
 mod analytics;
+mod blacklist;
 mod blame;
 mod comeback;
 mod disks;
 mod members;
+mod new_store_in_outage;
 mod no_effect;
 mod other_commands;
 mod outage;
@@ -29,6 +31,7 @@ mod tiflash;
 
 use std::rc::Rc;
 
+use sim::event::OperatorName;
 use sim::health::Code;
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
@@ -198,7 +201,8 @@ impl<'a> Episode<'a> {
             | Action::Other(_) => None,
         };
         let stage = stage.unwrap_or_else(|| plain::stage(self));
-        Some(comeback::with_discarded_writes(self, stage))
+        let stage = comeback::with_discarded_writes(self, stage);
+        Some(blacklist::with_cleared_blacklist(self, stage))
     }
 
     /// A Region as it was before the action, if that is known.
@@ -246,6 +250,14 @@ impl<'a> Episode<'a> {
         self.events.iter().map(|event| &event.kind)
     }
 
+    /// Whether PD has created an operator with one of these `names` for a Region since the action.
+    fn has_operator(&self, wanted: RegionId, names: &[OperatorName]) -> bool {
+        self.event_kinds().any(|kind| {
+            matches!(kind, EventKind::OperatorCreated { region, name, .. }
+                if *region == wanted && names.contains(name))
+        })
+    }
+
     fn stores(&self, ids: &[StoreId]) -> Vec<&'a StoreView> {
         ids.iter().filter_map(|id| self.view.matrix.store(*id)).collect()
     }
@@ -266,7 +278,7 @@ impl Statement {
             clause,
             sentence,
             advice: None,
-            mechanism,
+            mechanism: Some(mechanism),
             question: None,
             urgency: Urgency::UnderWay,
         }
@@ -278,7 +290,7 @@ impl Statement {
             clause,
             sentence,
             advice: None,
-            mechanism,
+            mechanism: Some(mechanism),
             question: None,
             urgency: Urgency::Healthy,
         }
@@ -290,9 +302,21 @@ impl Statement {
             clause,
             sentence,
             advice: None,
-            mechanism,
+            mechanism: Some(mechanism),
             question: None,
             urgency: Urgency::Stuck,
+        }
+    }
+
+    /// An outcome that only says what has changed, because the run shows no cause for it.
+    fn unexplained(clause: String, sentence: String) -> Statement {
+        Statement {
+            clause,
+            sentence,
+            advice: None,
+            mechanism: None,
+            question: None,
+            urgency: Urgency::Healthy,
         }
     }
 

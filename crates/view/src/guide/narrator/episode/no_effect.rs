@@ -7,7 +7,7 @@ use sim::{Command, EventKind, StoreId};
 use text::text;
 
 use super::action::Action;
-use super::{Episode, Mechanism, Statement};
+use super::{Episode, Statement};
 use crate::state::cluster_view::SpaceState;
 use crate::state::links::LinkFault;
 
@@ -16,7 +16,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
     let lang = episode.lang;
     if let Some(clause) = needless_repair_clause(episode) {
         let sentence = text!(lang, "episode-nothing-to-repair");
-        return Some(Statement::outcome(clause, sentence, Mechanism::Majority));
+        return Some(Statement::unexplained(clause, sentence));
     }
 
     let store = episode.view.matrix.store(faulted_store(&episode.action)?)?;
@@ -24,7 +24,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
         return None;
     }
     let sentence = text!(lang, "episode-matters-after-start", store = episode.store_name(store.id));
-    Some(Statement::outcome(episode.action_clause.clone(), sentence, Mechanism::Majority))
+    Some(Statement::unexplained(episode.action_clause.clone(), sentence))
 }
 
 /// Says that the fault that the action ends was not there. `None` if it was, or may have been.

@@ -11,7 +11,8 @@ use text::text;
 use super::action::Action;
 use super::blame::OutageBlame;
 use super::replicas::has_member_on;
-use super::{Episode, Mechanism, Statement, Urgency, pd_outage, recovery};
+use super::{Episode, Mechanism, Statement, Urgency, new_store_in_outage, pd_outage, recovery};
+use crate::guide::narrator::condition::first_write_pending;
 use crate::guide::narrator::lost_majority::explain_no_majority;
 use crate::guide::situation::{FailingRegions, Outage, OutageCause, WaitReason};
 use crate::state::cluster_view::SpaceState;
@@ -31,9 +32,12 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
             ..running
         });
     }
-    Some(match situation.outage? {
+    let Some(outage) = situation.outage else { return first_write_pending(episode.cluster, lang) };
+    Some(match outage {
         Outage::NoTimestamps => pd_outage::stage(episode),
-        Outage::Regions(failing) => regions_stage(episode, failing),
+        Outage::Regions(failing) => {
+            new_store_in_outage::explain(episode, failing, regions_stage(episode, failing))
+        }
         Outage::Other(code) => plain_stage(episode, code_meaning(code, episode.lang)),
     })
 }
@@ -45,7 +49,8 @@ fn regions_stage(episode: &Episode<'_>, failing: FailingRegions) -> Statement {
         OutageCause::FullDisks => full_disks_stage(episode, failing.first, blame),
         OutageCause::StalledLeader(leader) => stalled_leader_stage(episode, leader, blame),
         OutageCause::EntriesDropped => {
-            plain_stage(episode, episode.lang.text("now-entries-dropped"))
+            let stage = plain_stage(episode, episode.lang.text("now-entries-dropped"));
+            Statement { mechanism: Some(Mechanism::Majority), ..stage }
         }
         OutageCause::Election => election_stage(episode, failing, blame),
         OutageCause::Unreported => unreported_stage(episode, failing),
@@ -55,7 +60,7 @@ fn regions_stage(episode: &Episode<'_>, failing: FailingRegions) -> Statement {
 
 /// Says only that writes fail, and the `reason`.
 fn plain_stage(episode: &Episode<'_>, reason: &str) -> Statement {
-    Statement::stuck(unexplained_clause(episode), reason.to_owned(), Mechanism::Majority)
+    Statement::unexplained(unexplained_clause(episode), reason.to_owned())
         .with_urgency(Urgency::Outage)
 }
 
@@ -170,7 +175,7 @@ fn no_majority_stage(
     let events = &episode.cluster.events[..view.event_count];
     let mut sentence =
         explain_no_majority(view, failing.first, &episode.situation.repairs, events, lang);
-    let mut mechanism = Mechanism::Majority;
+    let mut mechanism = sentence.mechanism.unwrap_or(Mechanism::Majority);
     if let Action::MarkDown(stores) = &episode.action
         && view.matrix.row(failing.first).is_some_and(|row| has_member_on(row, stores, view))
     {
@@ -185,7 +190,7 @@ fn no_majority_stage(
         clause,
         sentence: sentence.text,
         advice: sentence.advice,
-        mechanism,
+        mechanism: Some(mechanism),
         question: sentence.why,
         urgency: Urgency::NoMajority,
     }
@@ -219,7 +224,8 @@ fn election_stage(episode: &Episode<'_>, failing: FailingRegions, blame: OutageB
     let Episode { lang, ref action_clause, .. } = *episode;
     let FailingRegions { first: region, count, .. } = failing;
     let question = Question::Leader(region);
-    if matches!(episode.action, Action::LosePdRecords | Action::RebuildPd) {
+    let is_pd_rebuilt = matches!(episode.action, Action::LosePdRecords | Action::RebuildPd);
+    if is_pd_rebuilt && episode.earlier_outage(region).is_none() {
         let clause = text!(lang, "episode-restarted-to-register");
         let stage = Statement::under_way(
             clause,

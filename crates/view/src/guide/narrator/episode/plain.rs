@@ -2,6 +2,7 @@
 //! The headline says what was done, and the sentence below it says what follows from that.
 
 use sim::command::{Halt, MachineCommand, TableCommand};
+use sim::event::OperatorName;
 use sim::fault::{Links, MessageFault, Node};
 use sim::store::Engine;
 use sim::{Command, EventKind, PdCommand};
@@ -23,8 +24,10 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
         return stage;
     }
     let condition = condition::worst_finding(episode.cluster, episode.lang);
-    let (sentence, mechanism) =
-        explain_effect(episode).unwrap_or_else(|| explain_without_effect(episode, &condition));
+    let (sentence, mechanism) = match explain_effect(episode) {
+        Some((sentence, mechanism)) => (sentence, Some(mechanism)),
+        None => explain_without_effect(episode, &condition),
+    };
     let is_running = matches!(episode.action, Action::Tiup { state: TiupState::Running, .. });
     let urgency = if is_running { Urgency::UnderWay } else { Urgency::Degraded };
     let clause = finished_split_clause(episode).unwrap_or_else(|| episode.action_clause.clone());
@@ -57,18 +60,24 @@ fn may_keep_writes_from_tiflash(action: &Action) -> bool {
 /// The sentence and the mechanism for an action that has no effect of its own to tell. In a healthy
 /// cluster, the sentence says what the command is for. Otherwise it tells the trouble, and only
 /// *Why?* is about the command, as the headline is.
-fn explain_without_effect(episode: &Episode<'_>, condition: &Statement) -> (String, Mechanism) {
+fn explain_without_effect(
+    episode: &Episode<'_>,
+    condition: &Statement,
+) -> (String, Option<Mechanism>) {
     let quiet_command = match &episode.action {
         Action::Other(command) => quiet_commands::explain(command, episode.lang),
         _ => None,
     };
     let Some((sentence, mechanism)) = quiet_command else {
-        return (explain_condition(episode, condition), condition.mechanism);
+        // The mechanism behind the cluster's condition explains only a sentence that tells it.
+        let sentence = explain_condition(episode, condition);
+        let mechanism = if sentence == condition.sentence { condition.mechanism } else { None };
+        return (sentence, mechanism);
     };
     if condition.urgency == Urgency::Healthy {
-        (sentence, mechanism)
+        (sentence, Some(mechanism))
     } else {
-        (explain_condition(episode, condition), mechanism)
+        (explain_condition(episode, condition), Some(mechanism))
     }
 }
 
@@ -207,10 +216,14 @@ fn explain_changed_replicas(episode: &Episode<'_>) -> String {
         let (count, table) = (removed, table.short_name());
         return text!(lang, "episode-rules-removed-wanted", count, table);
     }
+    // Balancing also adds and removes replicas, whatever the rules say.
+    let has_balanced = episode.event_kinds().any(|kind| {
+        matches!(kind, EventKind::OperatorCreated { name: OperatorName::BalanceRegion, .. })
+    });
     match (added, removed) {
         (0, 0) => text!(lang, "episode-rules-checked"),
-        (0, count) => text!(lang, "episode-rules-removed", count),
-        (count, 0) => text!(lang, "episode-rules-added", count),
+        (0, count) if !has_balanced => text!(lang, "episode-rules-removed", count),
+        (count, 0) if !has_balanced => text!(lang, "episode-rules-added", count),
         (added, removed) => text!(lang, "episode-rules-both", added, removed),
     }
 }

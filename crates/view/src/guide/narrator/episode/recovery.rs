@@ -57,7 +57,7 @@ pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
         clause: text!(lang, "verdict-recovering"),
         sentence,
         advice: running_recovery_advice(view, lang),
-        mechanism,
+        mechanism: Some(mechanism),
         question: Some(Question::Recovery),
         urgency: Urgency::Recovering,
     }

@@ -125,14 +125,15 @@ pub(super) fn abandoned_stage(episode: &Episode<'_>, region: RegionId) -> Option
         }
         _ => None,
     })?;
-    if status == OperatorEnd::Success {
-        return None;
-    }
-    let stage = Statement::stuck(
-        text!(episode.lang, "episode-change-abandoned", region),
-        text!(episode.lang, "episode-operator-ended"),
-        Mechanism::ReplicaCount,
-    );
+    let lang = episode.lang;
+    let sentence = match status {
+        OperatorEnd::Success => return None,
+        OperatorEnd::Expired | OperatorEnd::Timeout => text!(lang, "episode-operator-late"),
+        OperatorEnd::Canceled => text!(lang, "episode-operator-canceled"),
+        OperatorEnd::Replaced => text!(lang, "episode-operator-replaced"),
+    };
+    let clause = text!(lang, "episode-change-abandoned", region);
+    let stage = Statement::stuck(clause, sentence, Mechanism::Scheduling);
     Some(stage.with_question(Question::NoOperator(region)))
 }
 
@@ -197,11 +198,12 @@ pub(super) fn transfer_stage(
     } else if has_led {
         let clause =
             text!(lang, "episode-lead-moved-on", store, leader = episode.store_name(leader));
-        Statement::outcome(
-            clause,
-            text!(lang, "episode-pd-moves-leaders"),
-            Mechanism::LeaderTransfer,
-        )
+        if episode.has_operator(region, &[OperatorName::BalanceLeader]) {
+            let sentence = text!(lang, "episode-pd-moves-leaders");
+            Statement::outcome(clause, sentence, Mechanism::LeaderTransfer)
+        } else {
+            Statement::unexplained(clause, text!(lang, "episode-leader-not-pinned"))
+        }
     } else if let Some(sentence) = explain_unfit_successor(episode, row, target) {
         let clause = text!(lang, "episode-cannot-lead", store, region);
         Statement::stuck(clause, sentence, Mechanism::LeaderTransfer)

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use sim::store::Engine;
-use sim::{RegionId, StoreId, TableId};
+use sim::{EventKind, RegionId, StoreId, TableId};
 use text::text;
 
 use super::action::Action;
@@ -90,14 +90,34 @@ fn blocked_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<S
     let blocked: Vec<Rc<str>> = blocked.map(|table| table.name.clone()).collect();
     let tables = table_names(&blocked, lang);
 
-    let clause = if changed.count == 0 {
-        text!(lang, "episode-dead-learner-stays", tables)
+    let name = episode.store_name(store);
+    let stage = if changed.count == 0 {
+        let clause = text!(lang, "episode-dead-learner-stays", tables);
+        let sentence = text!(lang, "episode-dead-learner-unwanted", store = name);
+        let advice = Some(text!(lang, "advice-wait-for-removal"));
+        Statement { advice, ..Statement::stuck(clause, sentence, Mechanism::DeadLearner) }
     } else {
-        text!(lang, "state-blocked", tables, count = blocked.len())
+        let clause = text!(lang, "state-blocked", tables, count = blocked.len());
+        let sentence = if is_reset_at_once(episode, row) {
+            text!(lang, "episode-reset-without-wait", count = changed.count, store = name)
+        } else {
+            text!(lang, "now-learners-block", tables, store = name)
+        };
+        Statement::stuck(clause, sentence, Mechanism::DeadLearner)
     };
-    let sentence = text!(lang, "now-learners-block", tables, store = episode.store_name(store));
-    let stage = Statement::stuck(clause, sentence, Mechanism::DeadLearner);
     Some(stage.with_question(Question::Member(row.region, store)))
+}
+
+/// Whether the action has set 0 TiFlash replicas for a Region's table, and more at the same moment.
+fn is_reset_at_once(episode: &Episode<'_>, row: &RegionRow) -> bool {
+    let mut newest_first = episode.events.iter().rev().filter_map(|event| match event.kind {
+        EventKind::ReplicaRuleSet { table, count } if Some(table) == row.table_id => {
+            Some((event.at, count))
+        }
+        _ => None,
+    });
+    let Some((last_set_at, _)) = newest_first.next() else { return false };
+    newest_first.next() == Some((last_set_at, 0))
 }
 
 /// The stage in which a Region has more learners on stores in service than its table asks for.

@@ -1,0 +1,50 @@
+//! Follows each Region that clients write to from an outage until a write succeeds again. The end
+//! of an outage is only good news if a write confirms it: after an unsafe recovery, a Region has a
+//! leader for a few seconds before PD forgets its route, and no client gets through in between.
+
+use sim::clients::{RequestKind, RequestOutcome};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Cluster, RegionId};
+
+use crate::state::cluster_view::ReplicaMatrix;
+use crate::state::write_counts::written_tables;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct FirstWrites {
+    /// The number of writes that each Region had answered when it was last seen in an outage.
+    answered_in_outage: SortedMap<RegionId, u64>,
+}
+
+impl FirstWrites {
+    /// Returns the Regions whose outage is over, and that have answered no write since.
+    pub(super) fn update(
+        &mut self,
+        cluster: &Cluster,
+        matrix: &ReplicaMatrix,
+    ) -> SortedSet<RegionId> {
+        let mut waiting = SortedSet::new();
+        let has_timestamps = cluster.pd().gives_timestamps();
+        if has_timestamps && matrix.outages.is_empty() && self.answered_in_outage.is_empty() {
+            return waiting;
+        }
+
+        let earlier = std::mem::take(&mut self.answered_in_outage);
+        let tables = written_tables(cluster);
+        let stats = cluster.client_stats();
+        for row in matrix.rows.iter() {
+            if !row.table_id.is_some_and(|table| tables.contains(&table)) {
+                continue;
+            }
+            let region = row.region;
+            let answered =
+                stats.total_of_region(region, RequestKind::Write, RequestOutcome::Answered);
+            if !has_timestamps || matrix.outages.contains_key(&region) {
+                self.answered_in_outage.insert(region, answered);
+            } else if earlier.get(&region) == Some(&answered) {
+                self.answered_in_outage.insert(region, answered);
+                waiting.insert(region);
+            }
+        }
+        waiting
+    }
+}
