@@ -10,14 +10,12 @@ use figure::moment::SceneFormat;
 use figure::procedure::{Procedure, ProcedureLine, answer_rows};
 use figure::{Moment, Story, drawing};
 use text::{Lang, text};
+use view::guide::Health;
 
 use crate::Files;
 use crate::pages::story_path;
 use crate::story_page::{cure_result, cures_heading};
 use escape::{code_block, inline_text};
-
-/// The characters in a row of an answer. Wider rows do not fit on paper.
-const ANSWER_WIDTH: usize = 80;
 
 /// The story's page `ID.md` and its pictures, in the folder of each language.
 pub fn markdown_files(story: &Story) -> Files {
@@ -60,7 +58,8 @@ fn opening_blocks(story: &Story, lang: Lang) -> Vec<String> {
     ]
 }
 
-/// The blocks of a step. Its texts come first, because they may warn about its commands.
+/// The blocks of a step. Its texts come first, because they may warn about its commands. The
+/// picture comes after the commands, because it shows their result.
 fn step_blocks(
     story: &Story,
     moment: &Moment,
@@ -72,11 +71,32 @@ fn step_blocks(
         format!("## {step}. {}", inline_text(moment.title.get(lang))),
         inline_text(&moment.sentence(lang)),
         inline_text(moment.explanation.get(lang)),
-        picture,
     ];
     // Readers copy commands from a page, so even a talk's commands come with their waits.
     if story.has_commands() {
         blocks.extend(procedure_blocks(&moment.procedure, lang));
+    }
+    blocks.push(picture);
+    blocks.extend(verdict_blocks(moment, lang));
+    blocks
+}
+
+/// Each verdict other than Healthy that a step's picture shows, with its full reason.
+fn verdict_blocks(moment: &Moment, lang: Lang) -> Vec<String> {
+    let mut blocks = Vec::new();
+    for panel in moment.picture(SceneFormat::Medium.size(), lang).panels {
+        let Some(verdict) = panel.verdict.filter(|verdict| verdict.health != Health::Healthy)
+        else {
+            continue;
+        };
+        let verdict = verdict.text(lang);
+        let sentence = match panel.heading {
+            Some(heading) => {
+                text!(lang, "story-page-verdict-in", release = heading.release, verdict)
+            }
+            None => text!(lang, "story-page-verdict", verdict),
+        };
+        blocks.push(inline_text(&sentence));
     }
     blocks
 }
@@ -112,7 +132,8 @@ fn procedure_blocks(procedure: &Procedure, lang: Lang) -> Vec<String> {
                 blocks.push(code_block(typed));
                 if let Some(answer) = answer {
                     blocks.push(inline_text(lang.text("story-page-answer")));
-                    blocks.push(code_block(&answer_rows(answer, ANSWER_WIDTH).join("\n")));
+                    // A code block scrolls, so its lines stay whole however long they are.
+                    blocks.push(code_block(&answer_rows(answer, usize::MAX).join("\n")));
                 }
             }
             ProcedureLine::Manual(typed) => {

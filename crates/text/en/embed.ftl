@@ -72,5 +72,7 @@ story-printed-frame = This is only a part of the story. All steps are at:
 story-page-simulated = The pictures and answers on this page come from a simulated cluster ({ $releases }).
 story-page-live = Open the interactive simulation
 story-page-picture = The simulated cluster after step { $step }: { $summary }
+story-page-verdict = After this step, the cluster is { $verdict }.
+story-page-verdict-in = After this step, the cluster with { $release } is { $verdict }.
 story-page-answer = Simulated answer:
 expect-story-layout = `talk`

@@ -140,9 +140,11 @@ fn the_markdown_page_shows_the_lines_of_the_file_below_its_texts() -> anyhow::Re
     assert_shows_the_file("Markdown", &steps);
 
     let texts = "3. Remove the dead node\n\nPD rebuilds its replicas on tiflash-6.\n\n\
-        Tell the on-call channel before you begin.\n\n![The simulated cluster after step 3: ";
+        Tell the on-call channel before you begin.\n\n";
     assert!(steps[2].starts_with(texts), "{}", steps[2]);
-    assert!(steps[2].contains("\"id\": 2001"), "the answer lacks its last store");
+    let (procedure, _) =
+        steps[2].split_once("![The simulated cluster after step 3: ").expect("a picture");
+    assert!(procedure.contains("\"id\": 2001"), "the answer lacks its last store");
 
     let picture = str::from_utf8(&files["pictures/replace-tiflash-3-scene.svg"])?;
     assert!(picture.contains("orders"));
@@ -156,7 +158,7 @@ fn the_markdown_page_of_a_talk_keeps_a_step_that_only_waits() -> anyhow::Result<
     let file = format!("layout talk\n{FILE}\nstep\n    wait 45s\n");
     let files = site::markdown_files(&Story::from_scenario(&Scenario::parse("talk.scn", &file)?));
 
-    assert!(files["replace-tiflash.md"].ends_with(b"**Wait 45 s**\n"));
+    assert!(str::from_utf8(&files["replace-tiflash.md"])?.contains("**Wait 45 s**\n\n!["));
     Ok(())
 }
 

@@ -53,7 +53,8 @@ pub(crate) fn line_rows(line: &ProcedureLine, width: usize, lang: Lang) -> Vec<T
 
 /// The rows of an answer. Of a long one, only the beginning and a note of its length.
 fn folded_answer_rows(answer: &ShownAnswer, width: usize, lang: Lang) -> Vec<TextRow> {
-    let texts = answer_rows(answer, width).into_iter();
+    let blocks = answer.blocks.iter().flat_map(|block| split_table(block, width)).collect();
+    let texts = answer_rows(&ShownAnswer { blocks }, width).into_iter();
     let mut rows: Vec<TextRow> =
         texts.map(|text| TextRow { kind: RowKind::Answer, text }).collect();
     if answer.is_folded() {
@@ -62,6 +63,28 @@ fn folded_answer_rows(answer: &ShownAnswer, width: usize, lang: Lang) -> Vec<Tex
         rows.push(TextRow { kind: RowKind::Note, text: format!("… {note}") });
     }
     rows
+}
+
+/// Splits a table that is wider than `width` into several. Each begins with the first column, which
+/// says what its rows are about.
+fn split_table(block: &AnswerBlock, width: usize) -> Vec<AnswerBlock> {
+    let Some((first, others)) = block.columns.split_first() else { return Vec::new() };
+    let mut parts = Vec::new();
+    let mut columns = vec![first.clone()];
+    for column in others {
+        let left: usize = columns.iter().map(|column| column_width(column) + COLUMN_GAP).sum();
+        if columns.len() > 1 && left + column_width(column) > width {
+            parts.push(AnswerBlock { columns });
+            columns = vec![first.clone()];
+        }
+        columns.push(column.clone());
+    }
+    parts.push(AnswerBlock { columns });
+    parts
+}
+
+fn column_width(column: &[String]) -> usize {
+    column.iter().map(|cell| text_width(cell)).max().unwrap_or(0)
 }
 
 /// All rows of an answer, each at most `width` wide.
@@ -75,7 +98,7 @@ fn table_lines(block: &AnswerBlock, width: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     let mut left = 0;
     for column in &block.columns {
-        let column_width = column.iter().map(|cell| text_width(cell)).max().unwrap_or(0);
+        let column_width = column_width(column);
         if lines.is_empty() || left + column_width > width {
             lines.resize(lines.len() + column.len(), String::new());
             left = 0;
@@ -128,6 +151,18 @@ mod tests {
     fn a_line_breaks_between_words_unless_a_word_is_too_wide() {
         assert_eq!(wrap_line("pd-ctl store delete 4", 12), ["pd-ctl store ", "    delete 4"]);
         assert_eq!(wrap_line("curl abcdefghijkl", 10), ["curl abcde", "    fghijk", "    l"]);
+    }
+
+    #[test]
+    fn on_a_slide_each_part_of_a_wide_table_has_the_first_column() {
+        let columns = [["ID", "1"], ["STATE", "Up"], ["ZONE", "z1"]];
+        let columns = columns.map(|cells| cells.map(String::from).to_vec()).to_vec();
+        let answer = ShownAnswer { blocks: vec![AnswerBlock { columns }] };
+
+        let rows = folded_answer_rows(&answer, 10, Lang::En);
+
+        let texts: Vec<&str> = rows.iter().map(|row| row.text.as_str()).collect();
+        assert_eq!(texts, ["ID  STATE", "1   Up", "ID  ZONE", "1   z1"]);
     }
 
     #[test]
