@@ -3,6 +3,7 @@
 mod actions;
 mod advice;
 mod arrangement;
+mod causes;
 mod clients;
 mod cluster_name;
 mod drawings;
@@ -20,4 +21,5 @@ mod setup_steps;
 pub(crate) mod site;
 mod still_logs;
 mod tour;
+mod verdicts;
 mod why;

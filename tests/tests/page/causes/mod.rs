@@ -1,0 +1,325 @@
+//! The narrator and *Why?* name a cause only if the run shows it. These plays begin at the ends of
+//! incidents, where an older fault is present, so the last action is seldom the whole explanation.
+
+mod oracle;
+
+use scenario::{ClusterTarget, Request, Run, library, parse};
+use sim::ids::SECOND;
+use sim::{Cluster, EventId, EventKind, RegionId};
+use view::guide::{LastAction, Mechanism, NarratedCluster, Narration, Verdict};
+use view::why::{CausePath, CauseRole, Question};
+use view::words::narration::TableNames;
+use view::{ClusterView, Lang, Projector};
+
+/// One release of a scenario, in which a visitor acts after the last step.
+struct Play {
+    run: Run,
+    projector: Projector,
+    view: ClusterView,
+    /// The cluster before the last action that it has carried out.
+    view_before_action: Option<ClusterView>,
+}
+
+impl Play {
+    /// Plays all steps of a scenario in the release with this index.
+    fn at_end_of(id: &str, release_index: usize) -> Play {
+        let scenario = library::load(id).expect("it is in the library");
+        let release = scenario.releases[release_index];
+        let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
+        while run.start_next_step().is_some() {
+            run.finish_script();
+        }
+        let mut projector = Projector::default();
+        let view = projector.project(&run.clusters()[0].cluster);
+        Play { run, projector, view, view_before_action: None }
+    }
+
+    fn cluster(&self) -> &Cluster {
+        &self.run.clusters()[0].cluster
+    }
+
+    /// Issues requests as one action.
+    fn act(&mut self, requests: Vec<Request>) {
+        let before = self.view.clone();
+        for request in requests {
+            self.run.issue(request, ClusterTarget::All);
+            self.run.finish_script();
+        }
+        if self.first_command_after(&before).is_some() {
+            self.view_before_action = Some(before);
+        }
+        self.wait(0);
+    }
+
+    /// Issues lines that are separated by semicolons as one action, and lets `seconds` pass.
+    fn enter(&mut self, lines: &str, seconds: u64) {
+        self.act(lines.split("; ").map(|line| parse(line).expect(line)).collect());
+        self.wait(seconds * SECOND);
+    }
+
+    fn wait(&mut self, ms: u64) {
+        self.run.advance(self.run.now().after(ms));
+        self.view = self.projector.project(&self.run.clusters()[0].cluster);
+    }
+
+    fn first_command_after(&self, view: &ClusterView) -> Option<usize> {
+        let events = self.cluster().events();
+        (view.event_count..events.len())
+            .find(|index| matches!(events[*index].kind, EventKind::Commanded(_)))
+    }
+
+    /// The index of the last action's first event.
+    fn action_start(&self) -> Option<usize> {
+        self.first_command_after(self.view_before_action.as_ref()?)
+    }
+
+    fn narrate(&self, open_region: Option<RegionId>) -> Narration {
+        let cluster = NarratedCluster {
+            view: &self.view,
+            verdict: &Verdict::from_view(&self.view),
+            events: self.cluster().events(),
+            release: "it",
+            open_region,
+            action: self.action_start().map(|index| LastAction::Issued(EventId(index as u64))),
+            view_before_action: self.view_before_action.as_ref(),
+            allows_advice: true,
+        };
+        Narration::new(&[cluster], Lang::En)
+    }
+
+    fn chain(&self, question: Question) -> CausePath {
+        let cluster = self.cluster();
+        let event = question.answer(cluster.events()).expect("an event answers it");
+        let names = TableNames::from_cluster(cluster);
+        CausePath::new(cluster.events(), event, &cluster.behaviors(), &names, Lang::En)
+    }
+}
+
+/// The playground after a recovery that has left a dead learner of Region 60 on TiFlash 503.
+fn after_the_bug() -> Play {
+    let mut play = Play::at_end_of(library::PLAYGROUND, 0);
+    play.enter("stop store 1,2,502", 30);
+    play.enter("pd-ctl unsafe remove-failed-stores 1,2,502", 180);
+    play
+}
+
+const STOCK: Option<RegionId> = Some(RegionId(60));
+
+#[test]
+fn a_restart_that_clears_a_blacklist_is_told_as_that() {
+    let region = Some(RegionId(130));
+    let mut play = Play::at_end_of("tikv-19980", 0);
+    assert_eq!(play.narrate(region).mechanism, Some(Mechanism::Blacklist));
+    play.enter("stop store 4", 5);
+
+    play.enter("start store 4", 0);
+
+    for _ in 0..60 {
+        play.wait(SECOND);
+        for shown in [region, None] {
+            let Narration { sentence, mechanism, .. } = play.narrate(shown);
+            assert_eq!(mechanism, Some(Mechanism::Blacklist), "{sentence}");
+            assert!(sentence.contains("blacklist"), "{sentence}");
+        }
+    }
+    let outcome = play.narrate(region);
+    assert_eq!(outcome.headline, "The restart cleared the blacklist of TiKV 4.");
+    assert!(outcome.sentence.starts_with("TiKV 4 had blacklisted TiKV 5 and 6."), "{outcome:?}");
+    let chain = play.chain(outcome.question.expect("there is a Why?"));
+    assert!(chain.causes.len() > 2, "{chain:?}");
+}
+
+#[test]
+fn a_store_catches_up_only_if_it_has_missed_writes() {
+    // No client writes in tikv-19980. In the playground, clients write to Region 60.
+    for (id, release, store, shown, headline, mechanism) in [
+        ("tikv-19980", 1, 4, None, "TiKV 4 is back: 3 of 3 voters are up.", Mechanism::Majority),
+        (
+            library::PLAYGROUND,
+            0,
+            2,
+            STOCK,
+            "TiKV 2 has caught up: 3 of 3 voters are up.",
+            Mechanism::CatchUp,
+        ),
+    ] {
+        let mut play = Play::at_end_of(id, release);
+        play.enter(&format!("stop store {store}"), 40);
+
+        play.enter(&format!("start store {store}"), 20);
+
+        let narration = play.narrate(shown);
+        assert_eq!((narration.headline.as_str(), narration.mechanism), (headline, Some(mechanism)));
+    }
+}
+
+#[test]
+fn a_new_store_that_does_not_end_an_outage_is_told_with_the_reason() {
+    for (faults, reason) in [
+        ("fill disk of 2 to 100%; stop store 5", "has to commit like a write"),
+        ("stop store 2,5", "a change of members needs a majority"),
+    ] {
+        let mut play = Play::at_end_of(library::PLAYGROUND, 0);
+        play.enter(faults, 60);
+
+        play.enter("add store 6 tikv zone dc2 address 10.0.2.6:20160", 30);
+
+        let narration = play.narrate(STOCK);
+        assert_eq!(narration.headline, "TiKV 6 joined. Writes still fail.");
+        assert!(narration.sentence.contains(reason), "{narration:?}");
+        assert_eq!(narration.mechanism, Some(Mechanism::MemberChange));
+    }
+}
+
+#[test]
+fn a_reset_of_the_tiflash_replicas_is_told_with_its_missing_wait() {
+    let set = |count: u64| format!("ALTER TABLE shop.stock SET TIFLASH REPLICA {count}");
+    for (lines, lacks_wait) in [(format!("{}; {}", set(0), set(1)), true), (set(1), false)] {
+        let mut play = after_the_bug();
+
+        play.enter(&lines, 30);
+
+        let narration = play.narrate(STOCK);
+        assert_eq!(narration.mechanism, Some(Mechanism::DeadLearner));
+        assert_eq!(
+            narration.sentence.starts_with("Setting 0 and at once 1"),
+            lacks_wait,
+            "{narration:?}"
+        );
+    }
+}
+
+#[test]
+fn a_chain_has_the_bug_as_its_one_root_cause_and_the_command_as_its_trigger() {
+    let play = after_the_bug();
+    let roles = |question| -> Vec<CauseRole> {
+        play.chain(question).causes.iter().map(|cause| cause.role).collect()
+    };
+
+    assert_eq!(
+        roles(Question::Member(RegionId(60), sim::StoreId(503))),
+        [CauseRole::RootCause, CauseRole::Link, CauseRole::Link, CauseRole::Trigger]
+    );
+    assert_eq!(roles(Question::Process(sim::StoreId(2))), [CauseRole::Link, CauseRole::Trigger]);
+}
+
+#[test]
+fn a_story_does_not_explain_a_step_with_a_block_that_has_passed() {
+    let file = "scenario fewer\nreleases 8.5.8\nstore 1,2,3 tikv\nstore 4,5 tiflash\n\
+                table shop.orders regions 12 tiflash 2\n\
+                step\nlook all on 4,5\nALTER TABLE shop.orders SET TIFLASH REPLICA 1;\n\
+                step\nlook all on 5\ntiup cluster scale-in prod -N tiflash-5:9000\nwait 5s\n";
+    let scenario = scenario::Scenario::parse("", file).expect("it is valid");
+
+    let story = figure::Story::from_scenario(&scenario);
+
+    let chain = &story.moments[1].panels[0].cause_chain;
+    assert!(chain.iter().all(|cause| !cause.en.contains("cannot repair")), "{chain:?}");
+}
+
+mod random {
+    use sim::prng::Prng;
+    use view::EntityRef;
+    use view::guide::{AllowedActions, top_actions};
+
+    use super::*;
+
+    const ACTIONS: usize = 5;
+    /// The waits between the looks at one action, which meet its first stage, an election, and its
+    /// outcome.
+    const WAITS_MS: [u64; 5] = [100, 1_500, 3 * SECOND, 15 * SECOND, 25 * SECOND];
+
+    /// The requests of an action from a random menu. Half of the time that is the menu of a stopped
+    /// store, if there is one, so that the plays also repair.
+    fn random_action(view: &ClusterView, random: &mut Prng) -> Vec<Request> {
+        let mut stores: Vec<_> = view.matrix.stores.iter().collect();
+        if random.once_in(2) && stores.iter().any(|store| store.can_start_with_data()) {
+            stores.retain(|store| store.can_start_with_data());
+        }
+        let store = EntityRef::Store(random.one_of(&stores).id);
+        let mut menus = super::super::playground::offers(view, AllowedActions::ALL);
+        if !random.once_in(3) {
+            menus = vec![top_actions(view, Some(store), AllowedActions::ALL, Lang::En)];
+        }
+        let mut actions = menus.concat();
+        actions.retain(|action| action.disabled_reason.is_none());
+        if actions.is_empty() { Vec::new() } else { random.one_of(&actions).requests }
+    }
+
+    /// Holds a narration's mechanism and its chain of causes against the events.
+    fn check(play: &Play, narration: &Narration) -> Result<(), String> {
+        let events = play.cluster().events();
+        let recent = &events[play.action_start().unwrap_or(0)..];
+        // Where no data is left, the narrator explains why unsafe recovery cannot help.
+        if let Some(mechanism) = narration.mechanism
+            && !Verdict::from_view(&play.view).is_hopeless()
+            && !oracle::shows(mechanism, play.cluster(), recent)
+        {
+            return Err(format!("no event shows {mechanism:?}"));
+        }
+
+        let Some(question) = narration.question else { return Ok(()) };
+        let causes = play.chain(question).causes;
+        if causes.iter().filter(|cause| cause.role == CauseRole::RootCause).count() > 1 {
+            return Err("there are several root causes".to_owned());
+        }
+        for cause in causes {
+            let is_command = matches!(events[cause.event.0 as usize].kind, EventKind::Commanded(_));
+            if is_command != (cause.role == CauseRole::Trigger) {
+                return Err(format!("“{}” is a {:?}", cause.text, cause.role));
+            }
+        }
+        Ok(())
+    }
+
+    /// Plays one seed, and collects the mechanisms that the narrator names.
+    fn play(seed: u64, named: &mut Vec<Mechanism>) -> Result<(), String> {
+        let random = &mut Prng::new(seed);
+        let incidents: Vec<_> = library::incident_ids().collect();
+        let id = incidents[seed as usize % incidents.len()];
+        // The first release has the bug, and so most often an older fault.
+        let release_index = usize::from(random.once_in(4));
+        let mut play = Play::at_end_of(id, release_index);
+        let mut lines = vec![format!("{id} in release {release_index}")];
+
+        for _ in 0..ACTIONS {
+            let requests = random_action(&play.view, random);
+            lines.extend(requests.iter().map(ToString::to_string));
+            play.act(requests);
+            for wait_ms in WAITS_MS {
+                play.wait(wait_ms);
+                let region = random.one_of(&play.view.matrix.rows).region;
+                for shown in [None, Some(region)] {
+                    let narration = play.narrate(shown);
+                    named.extend(narration.mechanism);
+                    check(&play, &narration).map_err(|fault| {
+                        let Narration { headline, sentence, .. } = &narration;
+                        format!("{fault} in “{headline} {sentence}” after {}", lines.join("; "))
+                    })?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn each_mechanism_that_is_named_after_an_incident_shows_in_the_events() {
+        const SEEDS: u64 = 48;
+        let seeds = seeds::range(4, SEEDS);
+        let mut named = Vec::new();
+        let mut failures = Vec::new();
+        for seed in seeds.clone() {
+            if let Err(fault) = play(seed, &mut named) {
+                failures.push(format!("seed {seed}: {fault}"));
+            }
+        }
+        assert!(failures.is_empty(), "{}", failures.join("\n"));
+
+        if seeds::include_all(&seeds, SEEDS) {
+            use Mechanism::{Blacklist, DeadLearner, DiskSpace, Election, ScaleIn};
+            for mechanism in [Blacklist, DeadLearner, DiskSpace, Election, ScaleIn] {
+                assert!(named.contains(&mechanism), "no play has met {mechanism:?}");
+            }
+        }
+    }
+}
