@@ -243,17 +243,9 @@ pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Qu
 
 /// The action that restores all cut links, or `None` if none is cut. A slow link stays slow.
 pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    // Consecutive links from the same node share one command. The links of stopped stores are
-    // restored too, or they would still be cut when those stores return.
-    let mut groups: Vec<Links> = Vec::new();
-    for link in view.matrix.faulty_links.iter().filter(|link| link.fault.is_blocking()) {
-        let (from, to) = link.ends;
-        match groups.last_mut() {
-            Some(group) if group.from == [from] && group.to.contains(&to) => {}
-            Some(group) if group.from == [from] => group.to.push(to),
-            _ => groups.push(Links { from: vec![from], to: vec![to], both_ways: true }),
-        }
-    }
+    // The links of stopped stores are restored too, or they would still be cut when those return.
+    let blocking = view.matrix.faulty_links.iter().filter(|link| link.fault.is_blocking());
+    let groups = group_links(blocking.map(|link| link.ends).collect());
     if groups.is_empty() {
         return None;
     }
@@ -270,6 +262,31 @@ pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
         }
     }
     Some(QuickAction::new(text!(lang, "choice-reconnect"), ActionKind::Fail, requests))
+}
+
+/// Covers the links between these sorted pairs of nodes with few groups, since each group takes a
+/// command. The links of an isolated store become one group, and so do those between two zones.
+fn group_links(mut pairs: Vec<(Node, Node)>) -> Vec<Links> {
+    pairs.dedup();
+    let mut groups: Vec<Links> = Vec::new();
+    while let Some(&(first, second)) = pairs.first() {
+        let other_ends = |node: Node| -> Vec<Node> {
+            let links = pairs.iter().filter(|(a, b)| *a == node || *b == node);
+            links.map(|&(a, b)| if a == node { b } else { a }).collect()
+        };
+        // Of the first link's ends, take the store with more links. PD sorts last in a pair.
+        let is_second_busier =
+            second != Node::Pd && other_ends(second).len() > other_ends(first).len();
+        let from = if is_second_busier { second } else { first };
+        let to = other_ends(from);
+
+        pairs.retain(|(a, b)| *a != from && *b != from);
+        match groups.iter_mut().find(|group| group.to == to) {
+            Some(group) => group.from.push(from),
+            None => groups.push(Links { from: vec![from], to, both_ways: true }),
+        }
+    }
+    groups
 }
 
 /// The action that stops PD if all its members are running, and starts it otherwise.
