@@ -417,14 +417,18 @@ summary-voters = { $total ->
    *[other] { $working } of { $total } voters
 }
 summary-leads = { $leader } leads, with { $voters } working.
-summary-leads-alone = Writes fail: with { $voters } working, there is no majority. { $leader } has not stepped down as the leader.
-summary-leads-cut-off = Writes fail. { $leader } has not stepped down as the leader, but cannot reach a majority. The other voters can elect a new one.
+summary-leads-alone = Writes fail: with { $voters } working, there is no majority. { $leader } still thinks it leads.
+summary-leads-cut-off = Writes fail. { $leader } still thinks it leads, but cannot reach a majority. The other voters can elect a new one.
 summary-leads-writes-fail = Writes fail. { $leader } is the leader, with { $voters } working.
 summary-no-leader-yet = No leader is elected yet, with { $voters } working.
 summary-no-majority = It has no leader. With { $voters } working, there is no majority to elect one.
 summary-store = { $count ->
     [one] { $process }, and { $record }. It is a member of { $count } Region.
    *[other] { $process }, and { $record }. It is a member of { $count } Regions, and the leader of { $leaders } of them.
+}
+summary-store-thinks-it-leads = { $count ->
+    [one] { $sentence } It still thinks it leads { $count } Region.
+   *[other] { $sentence } It still thinks it leads { $count } Regions.
 }
 summary-store-faults = It has a problem: { $faults }. { $sentence }
 summary-store-runs = It runs

@@ -8,6 +8,10 @@ picture-leader-commits-none = commits no writes
 picture-stranded = Stranded leader
 picture-stranded-short = Stranded
 picture-stranded-means = has no majority
+picture-replaced = Old leader
+picture-replaced-label = Thinks it leads
+picture-thinks-it-leads = still thinks it leads
+picture-thinks-it-leads-short = thinks it leads
 picture-stalled = Stuck leader
 picture-stalled-short = Stuck
 picture-not-applying = applies nothing
@@ -186,7 +190,10 @@ picture-no-pd = cut off from PD
 picture-no-pd-short = no PD
 picture-no-link = no link to { $store }
 picture-no-address = no address for { $store }
-picture-more-faults = { $fault } (+{ $count } more)
+picture-more-faults = { $count ->
+    [one] { $fault } (+{ $count } fault)
+   *[other] { $fault } (+{ $count } faults)
+}
 picture-link-unreliable = unreliable link
 picture-link-faulty = faulty link
 picture-link-faulty-short = faulty

@@ -202,7 +202,9 @@ pub fn inspect(
         Tab::Region => {
             focus.region.map_or_else(Vec::new, |id| region::blocks(cluster, view, id, lang))
         }
-        Tab::Store => focus.store.map_or_else(Vec::new, |id| store::blocks(cluster, id, lang)),
+        Tab::Store => {
+            focus.store.map_or_else(Vec::new, |id| store::blocks(cluster, view, id, lang))
+        }
         Tab::Pd => pd::blocks(cluster, lang),
         Tab::Recovery => recovery::blocks(cluster, lang),
         Tab::Tables => tables::blocks(cluster, focus.table, lang),

@@ -101,14 +101,14 @@ impl Play {
     }
 
     /// The states of all replicas of all Regions.
-    fn states(&self) -> Vec<ReplicaState> {
+    pub(super) fn states(&self) -> Vec<ReplicaState> {
         let picture = self.picture(&Scene::default(), Size::new(1_345, 1_200));
         assert_eq!(picture.panels[0].hidden_regions, None);
         picture.panels[0].rows().flat_map(|row| &row.members).map(|member| member.state).collect()
     }
 
     /// The number of blocks that a TiKV store's stack of Region 60 has, without the missing ones.
-    fn blocks_on(&self, store: u64) -> usize {
+    pub(super) fn blocks_on(&self, store: u64) -> usize {
         let drawing = self.drawing(CLOSE);
         let target = ClickTarget::Entity(EntityRef::Peer(STOCK, StoreId(store)));
         let replica = drawing.controls.iter().find(|control| control.target == target);
@@ -474,7 +474,10 @@ fn each_replica_of_an_isolated_store_is_cut_off_even_after_its_successor_has_fai
         let on_isolated = members.filter(|member| member.store == StoreId(2));
         let states: Vec<_> = on_isolated.map(|member| member.state).collect();
         assert!(!states.is_empty());
-        assert!(states.iter().all(|state| *state == ReplicaState::Pending), "{line}: {states:?}");
+        let is_cut_off = |state: &ReplicaState| {
+            matches!(state, ReplicaState::CutOff | ReplicaState::ReplacedLeader)
+        };
+        assert!(states.iter().all(is_cut_off), "{line}: {states:?}");
     }
 }
 

@@ -3,6 +3,7 @@
 mod actions;
 mod advice;
 mod arrangement;
+mod beliefs;
 mod causes;
 mod clients;
 mod cluster_name;

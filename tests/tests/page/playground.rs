@@ -710,7 +710,7 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
     if let Some(leader) = leader.filter(|leader| leader.store() == store) {
         return Some(match leader.force_leader() {
             Some(_) => ReplicaState::ForceLeader,
-            None if is_isolated && is_replaced => ReplicaState::Pending,
+            None if is_isolated && is_replaced => ReplicaState::ReplacedLeader,
             None if has_majority(cluster, id, |_| true) => ReplicaState::Leader,
             None => ReplicaState::StrandedLeader,
         });
@@ -747,14 +747,17 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
     }) && has_majority(cluster, id, |_| true);
     Some(match (dead_reason, member.role) {
         (Some(DeadReason::StoreStopped), _) => ReplicaState::Stopped,
-        (Some(DeadReason::NoPeerOnStore), _) if is_unsplit || is_new => ReplicaState::Pending,
+        (Some(DeadReason::NoPeerOnStore), _) if is_unsplit || is_new => {
+            if is_cut_off || is_isolated { ReplicaState::CutOff } else { ReplicaState::Pending }
+        }
         (Some(_), _) => ReplicaState::Dead,
         _ if has_data.is_none() && machine.tombstone_of(id) == Some(member.id) => {
             ReplicaState::Dead
         }
+        _ if machine.peer(id).is_some_and(|peer| peer.is_leader()) => ReplicaState::ReplacedLeader,
         _ if is_down && has_data != Some(false) => ReplicaState::Down,
+        _ if is_cut_off || is_isolated => ReplicaState::CutOff,
         _ if has_data != Some(true) || is_pending => ReplicaState::Pending,
-        _ if is_cut_off || is_isolated => ReplicaState::Pending,
         (_, PeerRole::Learner) => ReplicaState::Learner,
         _ if leader.is_none() => ReplicaState::Leaderless,
         (_, PeerRole::Voter) => ReplicaState::Follower,
@@ -777,6 +780,15 @@ fn is_catching_up(cluster: &Cluster, id: RegionId, member: Peer) -> Option<bool>
         return None;
     }
     let progress = leader.progress().into_iter().find(|progress| progress.peer == member.id)?;
+    let peer = cluster.store(member.store)?.peer(id)?;
+    let has_entry_of_leader = peer.term_at(peer.last_index()) == Some(leader.term());
+    if follows
+        && progress.state == ProgressState::Probe
+        && progress.matched == 0
+        && has_entry_of_leader
+    {
+        return Some(false);
+    }
     let has_whole_log = progress.matched == leader.last_index();
     if !follows || (progress.state == ProgressState::Probe && !has_whole_log) {
         let events = cluster.events().iter().rev();

@@ -90,3 +90,52 @@ fn the_uncommitted_writes_of_a_deposed_leader_stay_until_they_are_replaced() {
     }
     assert_ne!(last_term(&play), old_term);
 }
+
+#[test]
+fn a_leader_that_is_cut_off_has_as_many_committed_blocks_as_its_follower() {
+    let mut play = Play::after("heal; wait 5500ms; cut 1 2,5,502,503,pd");
+    for _ in 0..8 {
+        play.wait(SECOND);
+        assert!(play.blocks_on(1) > 0);
+        assert_eq!(play.blocks_on(1), play.blocks_on(2), "{:?}", play.view.at);
+    }
+    assert!(play.texts(CLOSE).contains(" uncommitted"));
+}
+
+#[test]
+fn a_full_follower_falls_further_behind_a_leader_that_cannot_commit_without_it() {
+    let mut play = Play::after("fill disk of 2 to 100%; wait 10s; stop store 5");
+    let last_index = |play: &Play, store| {
+        let peer = play.cluster().store(StoreId(store)).and_then(|store| store.peer(STOCK));
+        peer.expect("it runs").last_index()
+    };
+    let mut counts = Vec::new();
+    for _ in 0..2 {
+        play.wait(5 * SECOND);
+        let behind = last_index(&play, 1) - last_index(&play, 2);
+        let texts = play.texts(CLOSE);
+        assert!(texts.contains(&format!("| {behind} entries behind")), "{behind}: {texts}");
+        counts.push(behind);
+    }
+    assert!(counts[0] < counts[1], "{counts:?}");
+}
+
+#[test]
+fn a_survivor_lacks_the_same_writes_after_the_disks_that_had_them_are_lost() {
+    let mut play = Play::after("cut 5 1,2; wait 20s; stop store 1,2,502,503; heal; wait 30s");
+    let note = |play: &Play| {
+        let drawing = play.drawing(CLOSE);
+        drawing.texts().find(|text| text.ends_with("entries behind")).map(str::to_owned)
+    };
+    let note_before = note(&play);
+    let blocks_before = blocks(&play, 5);
+    assert!(note_before.is_some());
+
+    play.enter("lose disk of 1; lose disk of 2; lose disk of 502; lose disk of 503");
+
+    assert_eq!(note(&play), note_before);
+    let colors = |blocks: &[DrawingItem]| -> Vec<Color> {
+        blocks.iter().flat_map(DrawingItem::colors).collect()
+    };
+    assert_eq!(colors(&blocks(&play, 5)), colors(&blocks_before));
+}

@@ -391,6 +391,7 @@ pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
             &["picture-stalled", "picture-stalled-short"]
         }
         ReplicaState::StrandedLeader => &["picture-stranded", "picture-stranded-short"],
+        ReplicaState::ReplacedLeader => &["picture-replaced"],
         ReplicaState::ForceLeader => &["picture-force-leader", "picture-force-leader-short"],
         ReplicaState::Follower | ReplicaState::Leaderless if member.is_candidate => {
             &["picture-candidate"]
@@ -399,9 +400,7 @@ pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
         ReplicaState::Learner if is_renewed => &["picture-new-learner", "picture-learner"],
         ReplicaState::Learner => &["picture-learner"],
         ReplicaState::Joint => &["picture-joint"],
-        ReplicaState::Pending if member.participation == Participation::CutOff => {
-            &["picture-unreached"]
-        }
+        ReplicaState::CutOff => &["picture-unreached"],
         ReplicaState::Pending => &["picture-pending"],
         ReplicaState::Stray => &["picture-stray"],
         ReplicaState::Down => &["picture-down"],
@@ -425,6 +424,12 @@ pub(super) fn role_note(
         return Some((false, wordings));
     }
 
+    if only_thinks_it_leads(member) {
+        return Some((
+            true,
+            texts(&["picture-thinks-it-leads", "picture-thinks-it-leads-short"], lang),
+        ));
+    }
     if let Some(LogOffset::BehindBy(count)) = log_offset {
         let wordings = vec![
             text!(lang, "picture-entries-behind", count),
@@ -454,7 +459,9 @@ pub(super) fn role_note(
         (None, ReplicaState::Leader) if !row.accepts_writes => &["picture-leader-commits-none"],
         (None, ReplicaState::Leader) => &["picture-leader-means"],
         (None, ReplicaState::StrandedLeader) if member.is_stalled => &["picture-not-applying"],
-        (None, ReplicaState::StrandedLeader) => &["picture-stranded-means"],
+        (None, ReplicaState::StrandedLeader | ReplicaState::ReplacedLeader) => {
+            &["picture-stranded-means"]
+        }
         (None, ReplicaState::ForceLeader) => &["picture-force-leader-means"],
         (None, ReplicaState::Follower | ReplicaState::Leaderless) if member.is_candidate => {
             &["picture-candidate-means"]
@@ -466,10 +473,9 @@ pub(super) fn role_note(
         }
         (None, ReplicaState::Learner) => &["picture-learner-means"],
         (None, ReplicaState::Joint) => &["picture-joint-means"],
-        // A replica can catch up only from a leader that reaches it.
-        (None, ReplicaState::Pending) if member.participation.is_out_of_reach() || !has_leader => {
-            &["picture-leaderless-means"]
-        }
+        (None, ReplicaState::CutOff) => &["picture-leaderless-means"],
+        // A replica can catch up only from a leader.
+        (None, ReplicaState::Pending) if !has_leader => &["picture-leaderless-means"],
         // The state comes from the leader's last report, which may be older than the log.
         (None, ReplicaState::Pending) if has_leaders_log(row, member) => {
             &["picture-pending-done", "picture-pending-done-short"]
@@ -482,6 +488,15 @@ pub(super) fn role_note(
     };
     let is_warning = log_offset.is_some();
     Some((is_warning, texts(keys, lang)))
+}
+
+/// Whether a member's leadership is only its own belief, because it is cut off or replaced.
+fn only_thinks_it_leads(member: &RowMember) -> bool {
+    match member.state {
+        ReplicaState::ReplacedLeader => true,
+        ReplicaState::StrandedLeader => member.participation == Participation::CutOff,
+        _ => false,
+    }
 }
 
 /// Whether a member is in its leader's term, and its log is known to be as long.
@@ -657,6 +672,9 @@ fn role_on_store(member: &RowMember, lang: Lang) -> String {
 
 pub(super) fn describe_member(row: &Row, member: &RowMember, lang: Lang) -> String {
     let mut parts = vec![role_on_store(member, lang)];
+    if only_thinks_it_leads(member) {
+        parts.push(text!(lang, "picture-thinks-it-leads"));
+    }
     if super::leader_share::leads_some(member) {
         parts.push(text!(lang, "picture-leads", count = member.leader_count));
     }

@@ -27,7 +27,7 @@ pub(super) struct LogSummary {
 pub(super) enum LogOffset {
     Ahead,
     Behind,
-    /// The log stands still, and lacks this many committed entries.
+    /// The log stands still, and lacks this many entries.
     BehindBy(u64),
 }
 
@@ -42,14 +42,9 @@ impl LogSummary {
         let committed = detail.committed_index;
         let leader = members.iter().find(|member| member.state == ReplicaState::Leader);
 
-        // The stacks reach up to the leader's log, or else to the highest. Entries that a failed
-        // replica has committed count too, to show that the others lack them, unless a recovery has
-        // given them up.
-        let failed = logs().filter(|(member, _)| {
-            member.state.is_unresponsive() || member.participation.is_out_of_reach()
-        });
-        let failed_heights = failed.map(|(_, log)| log.commit_index.min(committed));
-        let heights = live().map(|(_, log)| log.drawn_index).chain(failed_heights);
+        // The stacks reach up to the leader's log, or else to the highest. They include all
+        // committed entries, to show those that only failed replicas have or had.
+        let heights = live().map(|(_, log)| log.drawn_index).chain([committed]);
         let top_index = match leader.and_then(|leader| leader.log) {
             Some(log) => log.drawn_index,
             None => heights.max().unwrap_or(0).min(committed + MAX_STRANDED_BLOCKS),

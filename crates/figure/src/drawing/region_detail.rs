@@ -128,7 +128,15 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let logs = LogSummary::new(detail, &pen.panel.columns);
     let (capacity, _) = stack_size(pen, body);
     let shows_internal = pen.picture.scene.layers.has(Layer::Raft);
-    let indexes = log_window::block_indexes(detail, logs.top_index, capacity, shows_internal);
+    let window = log_window::block_indexes(detail, logs.top_index, capacity, shows_internal);
+
+    // A leader that is cut off needs room for its uncommitted entries, so its stack begins at a
+    // later entry. The others begin there too, or they would seem to have more than it has.
+    let stacks = detail.row.members.iter().filter(|member| has_log_stack(member, body));
+    let still_logs = stacks.filter_map(|member| StillLog::new(detail, member, &logs, &window));
+    let base = still_logs.filter_map(|log| log.base_below_uncommitted(pen, body)).max();
+    let indexes: Vec<u64> =
+        window.iter().copied().filter(|index| base.is_none_or(|base| *index >= base)).collect();
 
     // A card of several stores shows its first (best) member. That of a lost zone shows none.
     for members in detail.row.members.chunk_by(|a, b| a.column == b.column) {
@@ -136,7 +144,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         if pen.panel.columns[member.column].is_lost_zone {
             continue;
         }
-        let still_log = StillLog::new(member, &logs, &indexes);
+        let still_log = StillLog::new(detail, member, &logs, &window);
         draw_replica(pen, detail, member, body, &logs, still_log);
         if has_log_stack(member, body) {
             if let Some(still_log) = still_log {

@@ -1,11 +1,12 @@
 //! Draws the symbol of a replica. A voter is a circle, a learner on TiKV a smaller circle, and one
-//! on TiFlash a diamond. A leader has a ring, and a dashed outline is a replica that is not there.
+//! on TiFlash a diamond. A leader has a ring, which is dashed if it only thinks that it leads. A
+//! dashed outline is a replica that is not there, and a zigzag marks one that is cut off.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::store::Engine;
 use view::picture::{ReplicaState, RowMember};
 
-use super::item::{Color, ExitAnimation, Glyph, Paint, Point, Stroke};
+use super::item::{Area, Color, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke};
 use super::pen::Pen;
 
 /// The opacity of replicas that the scene is not about.
@@ -26,7 +27,11 @@ pub(super) fn color(pen: &Pen<'_>, member: &RowMember) -> Color {
             pen.color_on_card(member.column, Color::Broken)
         }
         ReplicaState::StrandedLeader => Color::Broken,
-        ReplicaState::ForceLeader | ReplicaState::Pending | ReplicaState::Down => Color::Warn,
+        ReplicaState::ReplacedLeader
+        | ReplicaState::ForceLeader
+        | ReplicaState::Pending
+        | ReplicaState::CutOff
+        | ReplicaState::Down => Color::Warn,
         ReplicaState::Stopped | ReplicaState::Dead | ReplicaState::Stray => {
             pen.color_on_card(member.column, Color::Soft)
         }
@@ -70,13 +75,23 @@ pub(super) fn draw(
         body.exit = ExitAnimation::Break;
     }
 
+    // The zigzag is the one that divides the cards of a partitioned network.
+    if member.state == ReplicaState::CutOff {
+        let zigzag =
+            Shape::Tear(Area::centered_at(center, 0.36 * outer_radius, 2.0 * outer_radius));
+        let paint = Paint::outline(color, stroke);
+        pen.add_shape(("cut-off", region, store), Depth::Mark, zigzag, paint).opacity = opacity;
+    }
+
     // Some states add a second glyph over the symbol. The key of a leader's ring has no store in
     // it, so that the ring is animated from one leader to the next.
     let ring = ("ring", region, 0);
     let (name, glyph, radius, paint) = match member.state {
         ReplicaState::Leader => (ring, Glyph::Circle, outer_radius, Paint::outline(color, stroke)),
-        ReplicaState::StrandedLeader => {
-            (ring, Glyph::Circle, outer_radius, Paint::outline(color, Stroke::Dashed))
+        // This ring stays where it is while the successor gets its own.
+        ReplicaState::StrandedLeader | ReplicaState::ReplacedLeader => {
+            let paint = Paint::outline(color, Stroke::Dashed);
+            (("stranded-ring", region, store), Glyph::Circle, outer_radius, paint)
         }
         ReplicaState::ForceLeader => {
             (ring, Glyph::Square, 0.92 * outer_radius, Paint::outline(color, stroke))
@@ -100,9 +115,10 @@ fn symbol_style(pen: &Pen<'_>, member: &RowMember, color: Color, stroke: Stroke)
     let is_dark = pen.panel.columns[member.column].is_dark();
     let card_color = if is_dark { Color::Dark } else { Color::Card };
     match member.state {
-        ReplicaState::Leader | ReplicaState::StrandedLeader | ReplicaState::ForceLeader => {
-            (Paint::fill(color), 0.95)
-        }
+        ReplicaState::Leader
+        | ReplicaState::StrandedLeader
+        | ReplicaState::ReplacedLeader
+        | ReplicaState::ForceLeader => (Paint::fill(color), 0.95),
         // A filled circle would look like a leader.
         ReplicaState::Learner if member.engine == Engine::TiFlash => (Paint::fill(color), 1.0),
         ReplicaState::Learner
@@ -110,7 +126,9 @@ fn symbol_style(pen: &Pen<'_>, member: &RowMember, color: Color, stroke: Stroke)
         | ReplicaState::Leaderless
         | ReplicaState::Joint
         | ReplicaState::Down => (Paint::tinted(color, stroke), 1.0),
-        ReplicaState::Pending => (Paint::outline(color, stroke).with_fill(card_color), 1.0),
+        ReplicaState::Pending | ReplicaState::CutOff => {
+            (Paint::outline(color, stroke).with_fill(card_color), 1.0)
+        }
         ReplicaState::Stopped => (Paint::outline(color, Stroke::Thin).with_fill(card_color), 1.0),
         ReplicaState::Dead => (Paint::outline(color, Stroke::Dashed).with_fill(card_color), 1.0),
         ReplicaState::Stray => (Paint::fill(color), 0.35),

@@ -431,7 +431,8 @@ fn draw_symbol(
     if is_dimmed && pen.panel.columns[member.column].is_running {
         // Mask the row's line, which would show through the translucent symbol.
         let name = ("mask", region, member.store.0);
-        let mask_radius = if member.state.leads() { radius } else { 0.72 * radius };
+        let has_ring = member.state.leads() || member.state == ReplicaState::ReplacedLeader;
+        let mask_radius = if has_ring { radius } else { 0.72 * radius };
         pen.draw_glyph(name, Glyph::Circle, center, mask_radius, Paint::fill(Color::Card));
     }
     let opacity = if is_dimmed { DIMMED_OPACITY } else { 1.0 };
@@ -481,6 +482,9 @@ fn symbol_wordings(pen: &Pen<'_>, member: &RowMember) -> Vec<String> {
     if is_ordinary(member) && pen.picture.is_from_files && !member.is_learner {
         // A real cluster's files do not tell which voter leads now.
         vec![lang.text("picture-voter").to_owned()]
+    } else if member.state == ReplicaState::ReplacedLeader {
+        // A row has no note below its symbols, so the label itself tells the belief.
+        vec![text!(lang, "picture-replaced-label"), text!(lang, "picture-replaced")]
     } else if leader_share::leads_some(member) {
         let count = member.leader_count;
         vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
@@ -541,7 +545,14 @@ fn draw_symbol_label(
 /// Draws the Region's last four log entries beside a replica's symbol, as small blocks. Those that
 /// the replica lacks are hollow.
 fn draw_small_stack(pen: &mut Pen<'_>, row: &Row, member: &RowMember, band: Band, radius: f64) {
-    let Some(log) = member.log else { return };
+    // The uncommitted entries of a leader without a majority are not the Region's. If they counted,
+    // its followers would seem to lack writes, and it would never seem to lack any.
+    let end_of_log = |member: &RowMember| {
+        let log = member.log?;
+        let is_leader = member.state == ReplicaState::Leader;
+        Some(if is_leader { log.last_index } else { log.last_index - log.own_uncommitted })
+    };
+    let Some(last_index) = end_of_log(member) else { return };
     let card = pen.layout.cards[member.column];
     let width = (card.width / 2.0 - radius - 0.5 * pen.em).min(2.0 * pen.em);
     if width < 0.3 * pen.em || member.state == ReplicaState::Dead {
@@ -550,11 +561,11 @@ fn draw_small_stack(pen: &mut Pen<'_>, row: &Row, member: &RowMember, band: Band
 
     // The top block is the highest index of any replica that answers.
     let live = row.members.iter().filter(|other| !other.state.is_unresponsive());
-    let top_index = live.filter_map(|other| Some(other.log?.last_index)).max().unwrap_or(0);
+    let top_index = live.filter_map(end_of_log).max().unwrap_or(0);
     let x = card.middle() + radius + 0.25 * pen.em + width / 2.0;
     for below_top in 0..4 {
         let y = band.middle() + (below_top as f64 - 1.5) * 0.5 * radius;
-        let is_missing = log.last_index + below_top < top_index;
+        let is_missing = last_index + below_top < top_index;
         let paint = if is_missing {
             Paint::outline(Color::Warn, Stroke::Thin).with_fill(Color::Card)
         } else {

@@ -22,17 +22,32 @@ const MAX_MISSING_BLOCKS: u64 = 2;
 #[derive(Clone, Copy)]
 pub(super) struct StillLog {
     log: ReplicaLog,
-    /// The number of committed entries that it lacks.
+    /// See [`ReplicaLog::entries_behind`].
     behind: u64,
     /// Whether a newer leader will replace its uncommitted entries.
     is_deposed: bool,
 }
 
+/// The contents of a still log's stack.
+struct Stack {
+    /// The entries that get a block, from the top down.
+    indexes: Vec<u64>,
+    /// The number of dashed blocks above them.
+    missing: u64,
+    /// Whether the number of uncommitted entries stands above them.
+    has_label: bool,
+}
+
 impl StillLog {
     /// `None` if the member follows its leader closely enough for the stacks' common `indexes`.
-    pub(super) fn new(member: &RowMember, logs: &LogSummary, indexes: &[u64]) -> Option<StillLog> {
+    pub(super) fn new(
+        detail: &RegionDetail,
+        member: &RowMember,
+        logs: &LogSummary,
+        indexes: &[u64],
+    ) -> Option<StillLog> {
         let log = member.log?;
-        let behind = log.entries_behind(logs.committed);
+        let behind = log.entries_behind(logs.committed, detail.blocked_leader);
         let is_deposed = log.own_uncommitted > 0 && (behind > 0 || log.term < logs.highest_term);
 
         let receives_nothing = member.participation.is_out_of_reach()
@@ -50,15 +65,17 @@ impl StillLog {
         (self.behind > 0).then_some(LogOffset::BehindBy(self.behind))
     }
 
-    /// Draws the last committed entries, and above them the first uncommitted ones and their
-    /// number, or else the first missing ones.
-    pub(super) fn draw(
-        self,
-        pen: &mut Pen<'_>,
-        detail: &RegionDetail,
-        member: &RowMember,
-        body: ReplicaLayout,
-    ) {
+    /// The index of the lowest block, if the log ends in entries that it has appended as a leader
+    /// and could not commit.
+    pub(super) fn base_below_uncommitted(self, pen: &Pen<'_>, body: ReplicaLayout) -> Option<u64> {
+        if self.log.own_uncommitted == 0 {
+            return None;
+        }
+        self.stack(pen, body).indexes.last().copied()
+    }
+
+    /// Divides the stack's places among the log's entries and what stands above them.
+    fn stack(self, pen: &Pen<'_>, body: ReplicaLayout) -> Stack {
         let log = self.log;
         let (capacity, pitch) = stack_size(pen, body);
         let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
@@ -79,6 +96,23 @@ impl StillLog {
         let shown = newest_first
             .filter(|index| shows_indexes || *index > last_kept || !log.is_internal(*index));
         let indexes: Vec<u64> = shown.take(places as usize).collect();
+        Stack { indexes, missing, has_label }
+    }
+
+    /// Draws the last committed entries, and above them the first uncommitted ones and their
+    /// number, or else the first missing ones.
+    pub(super) fn draw(
+        self,
+        pen: &mut Pen<'_>,
+        detail: &RegionDetail,
+        member: &RowMember,
+        body: ReplicaLayout,
+    ) {
+        let log = self.log;
+        let Stack { indexes, missing, has_label } = self.stack(pen, body);
+        let (_, pitch) = stack_size(pen, body);
+        let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
+        let last_kept = log.last_index - log.own_uncommitted;
 
         let color = replica_symbols::engine_color(member.engine);
         for (level, &index) in (0..).zip(indexes.iter().rev()) {

@@ -111,6 +111,12 @@ impl ClientStats {
         self.lost.range(all_tables(region)).map(|(_, count)| count).sum()
     }
 
+    /// The log index of a region's last acknowledged write that is not counted as lost.
+    pub fn last_acknowledged_index(&self, region: RegionId) -> Option<u64> {
+        let by_table = self.acknowledged.range(all_tables(region));
+        by_table.filter_map(|(_, writes)| writes.runs.last()).map(|(_, last)| *last).max()
+    }
+
     /// Acknowledged writes to a table that recovery has lost.
     pub fn lost_in_table(&self, table: TableId) -> u64 {
         self.lost

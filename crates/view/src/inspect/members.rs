@@ -30,14 +30,20 @@ pub(super) fn members_block(
 
     let logs = ReplicaLog::for_region(cluster, row.region);
     let log_on = |store| logs.iter().find(|log| log.store == store);
-    let committed = ReplicaLog::committed_index(&logs, row, view);
+    let acknowledged = cluster.client_stats().last_acknowledged_index(row.region);
+    let committed = ReplicaLog::committed_index(&logs, acknowledged, row, view);
+    let blocked_leader = ReplicaLog::blocked_leader(&logs, row, view);
 
     for (store, cell) in view.matrix.stores.iter().zip(row.cells.iter()) {
         let Some(member) = cell.member else { continue };
-        let role = role_name(member.role, row.leader == Some(store.id), lang);
+        let role = if cell.only_thinks_it_leads() {
+            lang.text("picture-thinks-it-leads")
+        } else {
+            role_name(member.role, row.leader == Some(store.id), lang)
+        };
         let log = if cell.participation.is_running() { log_on(store.id) } else { None };
         let uncommitted = log.map_or(0, |log| log.own_uncommitted);
-        let log_cell = match log.map(|log| log.entries_behind(committed)) {
+        let log_cell = match log.map(|log| log.entries_behind(committed, blocked_leader)) {
             None => plain_cell("–"),
             // The log of a leader that was cut off is long, but its end is not the Region's.
             Some(_) if uncommitted > 0 && cell.participation.is_out_of_reach() => {

@@ -12,23 +12,28 @@ use super::{
     InspectorBlock, InspectorCell, Tone, cell_or_dash, comma_list, format_seconds, plain_cell,
     store_label, toned_cell,
 };
-use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::state::links::{FaultyLink, LinkFault};
 use crate::why::Question;
 use crate::words::phrases;
+use crate::{ClusterView, Lang};
 
 /// The most Region IDs that one cell lists.
 const MAX_LISTED_REGIONS: usize = 40;
 
 /// The tab's blocks for a store. For an ID that no machine has, there is only PD's record.
-pub(super) fn blocks(cluster: &Cluster, id: StoreId, lang: Lang) -> Vec<InspectorBlock> {
+pub(super) fn blocks(
+    cluster: &Cluster,
+    view: &ClusterView,
+    id: StoreId,
+    lang: Lang,
+) -> Vec<InspectorBlock> {
     let Some(store) = cluster.store(id) else { return vec![record_block(cluster, id, lang)] };
     let process = lang.text("inspect-fold-process");
     vec![
         resolver_block(cluster, store, lang),
         cache_ages_block(cluster, store, lang).folded(lang.text("inspect-age")),
-        peers_block(cluster, store, lang).folded(lang.text("inspect-fold-regions")),
+        peers_block(cluster, view, store, lang).folded(lang.text("inspect-fold-regions")),
         process_block(cluster, store, lang).folded(process),
         record_block(cluster, id, lang).folded(process),
     ]
@@ -221,12 +226,13 @@ fn phase_severity(phase: &Phase) -> u8 {
 
 /// The block that lists a store's Regions by the role of its peer. It also lists the tombstones,
 /// and the Regions whose member on this store is dead.
-fn peers_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBlock {
+fn peers_block(cluster: &Cluster, view: &ClusterView, store: &Store, lang: Lang) -> InspectorBlock {
     let id = store.id();
+    let believed = view.matrix.regions_led_only_in_belief(id);
     let mut leaders = Vec::new();
     let mut voters = Vec::new();
     let mut learners = Vec::new();
-    for peer in store.peers() {
+    for peer in store.peers().filter(|peer| !believed.contains(&peer.region_id())) {
         let role = peer.region().peer(peer.id()).map(|member| member.role);
         if peer.is_leader() {
             leaders.push(peer.region_id());
@@ -244,6 +250,9 @@ fn peers_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBlock {
         |region: &RegionId| !store.is_running() && store.region_on_disk(*region).is_some();
     if store.is_running() {
         block.add_fact(lang.text("inspect-leads"), regions_cell(&leaders));
+        if !believed.is_empty() {
+            block.add_fact(lang.text("picture-thinks-it-leads"), regions_cell(&believed));
+        }
         block.add_fact(lang.text("inspect-voters"), regions_cell(&voters));
         block.add_fact(lang.text("inspect-learners"), regions_cell(&learners));
     } else {

@@ -101,8 +101,13 @@ fn store_summary(cluster: &Cluster, view: &ClusterView, id: StoreId, lang: Lang)
     };
     let rows = || view.matrix.rows.iter();
     let count = rows().filter(|row| row.replica_on(id).is_some()).count();
-    let leaders = rows().filter(|row| row.leader == Some(id)).count();
+    let believed = view.matrix.regions_led_only_in_belief(id);
+    let leaders =
+        rows().filter(|row| row.leader == Some(id) && !believed.contains(&row.region)).count();
     let mut sentence = text!(lang, "summary-store", process, record, count, leaders);
+    if !believed.is_empty() {
+        sentence = text!(lang, "summary-store-thinks-it-leads", sentence, count = believed.len());
+    }
 
     // A fault comes first, unless that sentence has told it. A badge names only one of the missing
     // addresses, so those are left to the table.

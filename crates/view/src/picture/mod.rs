@@ -172,6 +172,8 @@ pub struct RaftDetail {
     logs: SortedMap<RegionId, Vec<ReplicaLog>>,
     /// The acknowledged writes that the Region of a close view has lost.
     lost_writes: u64,
+    /// The log index of that Region's last acknowledged write.
+    acknowledged_index: Option<u64>,
     /// In a contrast of TiFlash replicas: the store on which unsafe recovery last destroyed a
     /// replica of the close-up's Region.
     destroyed_on: Option<StoreId>,
@@ -199,6 +201,9 @@ impl RaftDetail {
             lost_writes: scene
                 .region()
                 .map_or(0, |region| cluster.client_stats().lost_in_region(region)),
+            acknowledged_index: scene
+                .region()
+                .and_then(|region| cluster.client_stats().last_acknowledged_index(region)),
             destroyed_on: match (scene.region(), scene.measure) {
                 (Some(region), Some(ContrastMeasure::Tiflash)) => {
                     region_detail::last_destroyed_on(cluster, region)

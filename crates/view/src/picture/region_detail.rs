@@ -41,6 +41,8 @@ pub struct RegionDetail {
     pub serves_analytics: Option<bool>,
     /// The index up to which its log is committed.
     pub committed_index: u64,
+    /// See [`ReplicaLog::blocked_leader`].
+    pub blocked_leader: Option<ReplicaLog>,
     /// The acknowledged writes that it has lost.
     pub lost_writes: u64,
     /// The indexes of the log entries that its latest recovery has lost.
@@ -157,7 +159,13 @@ impl RegionDetail {
             commits_slowly: matrix.commits_slowly(row),
             replaced_on,
             serves_analytics: source.view.can_query(row),
-            committed_index: ReplicaLog::committed_index(logs, row, source.view),
+            committed_index: ReplicaLog::committed_index(
+                logs,
+                source.detail.acknowledged_index,
+                row,
+                source.view,
+            ),
+            blocked_leader: ReplicaLog::blocked_leader(logs, row, source.view),
             lost_writes: source.detail.lost_writes,
             lost_entries: source.view.lost_entries.get(&region).cloned(),
         })
@@ -206,14 +214,37 @@ impl ReplicaLog {
         depth < ENTRIES_READ && self.internal_entries >> depth & 1 == 1
     }
 
-    /// How many of the entries up to the index `committed` it lacks.
-    pub fn entries_behind(&self, committed: u64) -> u64 {
-        committed.saturating_sub(self.last_index - self.own_uncommitted)
+    /// How many entries it lacks: of those up to the index `committed`, and of those that a
+    /// [`blocked_leader`](Self::blocked_leader) waits to commit.
+    pub fn entries_behind(&self, committed: u64, blocked_leader: Option<ReplicaLog>) -> u64 {
+        let last_wanted = match blocked_leader {
+            Some(leader) if leader.store != self.store => leader.last_index,
+            Some(_) | None => committed,
+        };
+        last_wanted.saturating_sub(self.last_index - self.own_uncommitted)
     }
 
-    /// The highest index that a member of the Region knows to be committed, from its `logs`.
-    /// Entries that an unsafe recovery has given up do not count.
-    pub(crate) fn committed_index(logs: &[ReplicaLog], row: &RegionRow, view: &ClusterView) -> u64 {
+    /// The log of a leader that reaches a majority but commits no writes, as when a needed follower
+    /// has a full disk. That log grows, so the follower falls behind although nothing is committed.
+    pub(crate) fn blocked_leader(
+        logs: &[ReplicaLog],
+        row: &RegionRow,
+        view: &ClusterView,
+    ) -> Option<ReplicaLog> {
+        if !view.matrix.has_working_leader(row) || view.matrix.accepts_writes(row) {
+            return None;
+        }
+        logs.iter().find(|log| Some(log.store) == row.leader).copied()
+    }
+
+    /// The highest index that is known to be committed, from the members' `logs` and from the index
+    /// of the last `acknowledged` write. Entries that an unsafe recovery has given up do not count.
+    pub(crate) fn committed_index(
+        logs: &[ReplicaLog],
+        acknowledged: Option<u64>,
+        row: &RegionRow,
+        view: &ClusterView,
+    ) -> u64 {
         let members = || logs.iter().filter_map(|log| Some((row.replica_on(log.store)?, log)));
         let running = members().filter(|(member, _)| member.participation.is_running());
         let highest_term = running.map(|(_, log)| log.term).max().unwrap_or(0);
@@ -225,7 +256,14 @@ impl ReplicaLog {
             let is_given_up = has_lost_entries && !member.is_working() && log.term < highest_term;
             !is_given_up
         });
-        valid.map(|(_, log)| log.commit_index).max().unwrap_or(0)
+        let in_logs = valid.map(|(_, log)| log.commit_index).max().unwrap_or(0);
+
+        // A working leader has all committed entries. Without one, the disks that had the last
+        // writes may be lost, and then only the clients know that the survivors lack them.
+        if view.matrix.has_working_leader(row) {
+            return in_logs;
+        }
+        in_logs.max(acknowledged.unwrap_or(0))
     }
 
     pub(crate) fn for_region(cluster: &Cluster, region: RegionId) -> Vec<ReplicaLog> {

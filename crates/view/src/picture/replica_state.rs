@@ -8,8 +8,10 @@ use crate::state::participation::Participation;
 pub enum ReplicaState {
     /// A leader that reaches a majority.
     Leader,
-    /// A peer that still considers itself the leader, but cannot commit.
+    /// A leader that cannot commit, and has no successor yet.
     StrandedLeader,
+    /// A peer that still thinks it leads, although the others have elected a successor.
+    ReplacedLeader,
     /// A leader without a majority, forced by unsafe recovery.
     ForceLeader,
     /// A voter that does not lead.
@@ -17,8 +19,10 @@ pub enum ReplicaState {
     Learner,
     /// A voter in only one half of a joint configuration.
     Joint,
-    /// A member that has no data yet, is so far behind that it needs a snapshot, or is cut off.
+    /// A member that has no data yet, or is so far behind that it needs a snapshot.
     Pending,
+    /// A member that runs, but exchanges no messages with its leader or with a majority.
+    CutOff,
     /// A voter of a Region without a leader.
     Leaderless,
     /// A peer that is no longer a member.
@@ -39,13 +43,13 @@ impl ReplicaState {
         let cell = &row.cells[index];
         let store = matrix.stores[index].id;
         let is_cut_off = cell.participation == Participation::CutOff;
-        // An isolated leader does not hear of its successor. If that one fails, it would seem to
-        // have been elected again.
+        // An isolated leader does not hear of its successor. If that one fails, only PD still knows
+        // that there was one.
         let is_replaced = || row.pd_leader.is_some_and(|leader| leader != store);
         Some(match (cell.role, cell.live_condition) {
             (CellRole::Empty | CellRole::Tombstone, _) => return None,
             (CellRole::Stray, _) => ReplicaState::Stray,
-            (CellRole::Leader, _) if is_replaced() && is_cut_off => ReplicaState::Pending,
+            (CellRole::Leader, _) if is_replaced() && is_cut_off => ReplicaState::ReplacedLeader,
             (CellRole::Leader, _) if !matrix.has_working_leader(row) => {
                 ReplicaState::StrandedLeader
             }
@@ -55,12 +59,13 @@ impl ReplicaState {
             (_, condition) if condition.is_dead() || cell.participation == Participation::Gone => {
                 ReplicaState::Dead
             }
+            _ if cell.only_thinks_it_leads() => ReplicaState::ReplacedLeader,
             (_, Down) => ReplicaState::Down,
+            _ if is_cut_off => ReplicaState::CutOff,
             // A member without a peer on the disk has yet to receive its snapshot.
             _ if cell.live_condition == Pending || !matches!(cell.disk, PeerOnDisk::Peer(_)) => {
                 ReplicaState::Pending
             }
-            _ if is_cut_off => ReplicaState::Pending,
             (CellRole::Learner, _) => ReplicaState::Learner,
             _ if row.leader.is_none() => ReplicaState::Leaderless,
             (CellRole::Incoming | CellRole::Demoting, _) => ReplicaState::Joint,
@@ -102,11 +107,13 @@ impl ReplicaState {
         match self {
             ReplicaState::Leader => "leader",
             ReplicaState::StrandedLeader => "stranded-leader",
+            ReplicaState::ReplacedLeader => "replaced-leader",
             ReplicaState::ForceLeader => "force-leader",
             ReplicaState::Follower => "follower",
             ReplicaState::Learner => "learner",
             ReplicaState::Joint => "joint",
             ReplicaState::Pending => "pending",
+            ReplicaState::CutOff => "cut-off",
             ReplicaState::Leaderless => "leaderless",
             ReplicaState::Stray => "stray",
             ReplicaState::Down => "down",

@@ -312,7 +312,7 @@ impl RowSource<'_> {
                     .is_some_and(|leader| leader.id == store.id),
                 is_disk_full,
                 // `None` sorts first, so a fault is shown only if all of the Regions have one.
-                link_fault: if state == ReplicaState::Pending
+                link_fault: if matches!(state, ReplicaState::CutOff | ReplicaState::ReplacedLeader)
                     && participation == Participation::CutOff
                 {
                     Some(LinkFault::Cut)

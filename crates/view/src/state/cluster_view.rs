@@ -290,9 +290,18 @@ pub struct Cell {
     pub participation: Participation,
     /// Whether the member hears its leader, while a fault drops all log entries between the two.
     pub are_entries_dropped: bool,
+    /// Whether the store's own peer is in Raft's leader role, whatever the other peers have done.
+    pub thinks_it_leads: bool,
 }
 
 impl Cell {
+    /// Whether the peer's leadership is only its own belief: it is cut off, or another peer leads.
+    /// A hibernated leader does not check its quorum, so it can keep that belief for a long time.
+    pub fn only_thinks_it_leads(&self) -> bool {
+        let is_regions_leader = matches!(self.role, CellRole::Leader | CellRole::ForceLeader);
+        self.thinks_it_leads && (!is_regions_leader || self.participation == Participation::CutOff)
+    }
+
     /// Whether PD's cache has another member here than the Region, or the same in another role.
     pub fn is_stale_in_pd(&self) -> bool {
         self.member.map(|peer| (peer.id, peer.role)) != self.in_pd.map(|pd| (pd.id, pd.role))

@@ -6,11 +6,13 @@
 
 use std::rc::Rc;
 
-use sim::StoreId;
 use sim::health::quorum;
 use sim::region::PeerRole;
+use sim::{RegionId, StoreId};
 
-use crate::state::cluster_view::{Cell, CellRole, PeerCondition, RegionRow, StoreView};
+use crate::state::cluster_view::{
+    Cell, CellRole, PeerCondition, RegionRow, ReplicaMatrix, StoreView,
+};
 use crate::state::obstacles::MessageObstacles;
 
 /// Whether a member of a Region takes part in it.
@@ -149,6 +151,17 @@ impl RegionRow {
         quorum::has_majority(&smaller, |peer| {
             self.replica_on(peer.store).is_some_and(Replica::is_working)
         })
+    }
+}
+
+impl ReplicaMatrix {
+    /// The Regions whose peer on this store [only thinks it leads](Cell::only_thinks_it_leads).
+    pub fn regions_led_only_in_belief(&self, store: StoreId) -> Vec<RegionId> {
+        let Some(index) = self.stores.iter().position(|view| view.id == store) else {
+            return Vec::new();
+        };
+        let believed = self.rows.iter().filter(|row| row.cells[index].only_thinks_it_leads());
+        believed.map(|row| row.region).collect()
     }
 }
 

@@ -103,7 +103,12 @@ fn condition_for_leader(
         ProgressState::Probe => {
             let is_connected = is_connected(cluster, leader.store(), peer.store())
                 && is_connected(cluster, peer.store(), leader.store());
-            (is_connected && progress.matched == leader.last_index()).then_some(PeerCondition::Well)
+            let has_whole_log = is_connected && progress.matched == leader.last_index();
+            // A new leader reports every member as pending until its first answer arrives, which
+            // takes seconds on a slow link. The member may have that leader's entries already.
+            let follows_new_leader =
+                progress.matched == 0 && peer.term_at(peer.last_index()) == Some(leader.term());
+            (has_whole_log || follows_new_leader).then_some(PeerCondition::Well)
         }
         ProgressState::Replicate if !needs_snapshot => Some(PeerCondition::Well),
         ProgressState::Replicate | ProgressState::Snapshot => Some(PeerCondition::Pending),

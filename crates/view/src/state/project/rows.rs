@@ -557,7 +557,8 @@ impl RowBuilder<'_> {
             (None, PeerOnDisk::Tombstone(_)) => CellRole::Tombstone,
             (None, PeerOnDisk::Nothing | PeerOnDisk::Unread) => CellRole::Empty,
         };
-        let mut cell = Cell { member, in_pd, disk, role, ..Cell::default() };
+        let thinks_it_leads = store.peer(newest.id).is_some_and(PeerFsm::is_leader);
+        let mut cell = Cell { member, in_pd, disk, role, thinks_it_leads, ..Cell::default() };
         if let Some(member) = member {
             cell.condition = recorded_condition(self.cluster, newest, member, in_pd);
             cell.live_condition =
