@@ -48,6 +48,7 @@ pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
             scene.layers = scene.layers.with(layer, is_on && !spec.hidden_layers.has(layer));
         }
     }
+    scene.shows_data_path = scene.layers.has(Layer::Components);
     Some(scene)
 }
 

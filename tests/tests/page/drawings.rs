@@ -1,12 +1,13 @@
 //! The drawing of every step of every story, tour and lesson can be read. With `ALL_SCREENS=1`, the
 //! live pictures are checked in more windows, and also in Chinese.
 
+use figure::drawing::{Area, ControlRole, Shape};
 use figure::moment::{SceneFormat, thumbnail};
 use figure::{Moment, Story};
 use scenario::library;
 use tests::drawing::{faults, shortened_texts};
 use view::Lang;
-use view::picture::Size;
+use view::picture::{ReplicaState, Size};
 
 /// The live picture in windows of 1366×768 and 390×844: on the front page, and beside the panel of
 /// the lab or of a lesson.
@@ -113,6 +114,43 @@ fn the_whole_cluster_names_the_roles_once() {
 
     for role in ["Leader", "Follower"] {
         assert_eq!(drawing.texts().filter(|text| *text == role).count(), 1, "{role}");
+    }
+}
+
+#[test]
+fn the_first_lesson_leads_tidb_to_each_leader_and_labels_its_line_to_pd() {
+    let story = play_story("cluster-parts");
+    let has_tidb = |moment: &&Moment| moment.title.en.starts_with("TiDB runs the SQL");
+    let moment = story.moments.iter().find(has_tidb).expect("it is the first step");
+
+    for size in USUAL_SIZES {
+        let drawing = moment.drawing(size, Lang::En);
+        let texts = drawing.texts().collect::<Vec<_>>().join(" | ");
+        for words in ["TiDB", "Your app", "rows", "timestamps"] {
+            assert!(texts.contains(words), "no “{words}” at {size:?}: {texts}");
+        }
+
+        // The curves that begin left of the cards end at the leaders, and at no other replica.
+        let replicas = || {
+            drawing
+                .controls
+                .iter()
+                .filter(|control| matches!(control.role, ControlRole::Replica(_)))
+        };
+        let first_replica =
+            replicas().map(|control| control.area.span.left).fold(f64::MAX, f64::min);
+        assert!(replicas().count() >= 9);
+        for replica in replicas() {
+            let Area { span, band } = replica.area;
+            let is_reached = drawing.items.iter().any(|item| {
+                let Shape::Curve([(start_x, _), _, (x, y)]) = item.shape else { return false };
+                start_x < first_replica
+                    && (span.left..span.right()).contains(&x)
+                    && (band.top..band.bottom()).contains(&y)
+            });
+            let is_leader = replica.role == ControlRole::Replica(ReplicaState::Leader);
+            assert_eq!(is_reached, is_leader, "{} at {size:?}", replica.label);
+        }
     }
 }
 

@@ -1,4 +1,5 @@
 //! Draws the row of boxes above PD's bar: TiDB, where applications connect, and PD's own members.
+//! If the panel shows the data path, TiDB stands beside the rows instead.
 //! Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
@@ -7,11 +8,15 @@ use view::Lang;
 use view::picture::{Band, Components, Span};
 use view::state::cluster_view::{MemberRole, PdMember};
 
+use super::data_path;
 use super::item::{Area, Color, Depth, Paint, Stroke};
 use super::pen::{BOX_ROUNDING, Font, Pen};
 
 /// The minimum height of a box with two lines of text, in ems.
 const TWO_LINE_HEIGHT: f64 = 2.3;
+
+/// The space between PD's members and the frame around them, in ems.
+const FRAME_MARGIN: f64 = 0.2;
 
 /// Draws TiDB on the left, and then PD's members. They keep their order through elections.
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -21,47 +26,62 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let band =
         Band { top: layout.components.top + 0.2 * em, height: layout.components.height - 0.7 * em };
 
-    let tidb = Span { left: content.left, width: (0.33 * content.width).min(15.0 * em) };
-    draw_tidb(pen, components, Area::new(tidb, band));
-
-    // A large panel leaves room to label the link between TiDB and PD.
     let gap = (0.03 * content.width).min(0.8 * em);
-    let is_large = content.width >= 44.0 * em && band.height >= TWO_LINE_HEIGHT * em;
-    let link = Span { left: tidb.right(), width: if is_large { 7.0 * em } else { 1.5 * gap } };
+    let left = if data_path::is_shown(pen) {
+        layout.gutter.right()
+    } else {
+        draw_tidb_and_link(pen, components, band)
+    };
 
     // The members share the remaining width, but none gets more than a third of it.
     let slots = components.members.len().max(3) as f64;
-    let width =
-        ((content.right() - 0.2 * em - link.right() - (slots - 1.0) * gap) / slots).min(10.0 * em);
+    let margin = FRAME_MARGIN * em;
+    let room = content.right() - left - 2.0 * margin;
+    let width = ((room - (slots - 1.0) * gap) / slots).min(10.0 * em);
     for (index, member) in components.members.iter().enumerate() {
-        let span = Span { left: link.right() + index as f64 * (width + gap), width };
+        let span = Span { left: left + margin + index as f64 * (width + gap), width };
         draw_member(pen, member, Area::new(span, band));
     }
 
-    // The link ends at a frame around all members, because any of them may be the leader.
-    let margin = 0.2 * em;
+    // TiDB's link ends at a frame around all members, because any of them may be the leader.
     let members_width = components.members.len() as f64 * (width + gap) - gap;
     let frame = Area::new(
-        Span { left: link.right() - margin, width: members_width + 2.0 * margin },
+        Span { left, width: members_width + 2.0 * margin },
         Band { top: band.top - margin, height: band.height + 2.0 * margin },
     );
     let paint = Paint::outline(Color::Dim, Stroke::Thin);
-    pen.draw_rect(("pd-members", 0, 0), Depth::Zone, frame, BOX_ROUNDING + 0.2, paint);
-    draw_timestamp_link(pen, Span { width: link.width - margin, ..link }, band.middle());
+    pen.draw_rect(("pd-members", 0, 0), Depth::Zone, frame, BOX_ROUNDING + FRAME_MARGIN, paint);
+}
+
+/// Draws TiDB at the left end of `band`, with its link to PD. Returns where PD's members begin.
+fn draw_tidb_and_link(pen: &mut Pen<'_>, components: &Components, band: Band) -> f64 {
+    let em = pen.em;
+    let content = pen.layout.content;
+    let tidb = Span { left: content.left, width: (0.33 * content.width).min(15.0 * em) };
+    draw_tidb(pen, components, Area::new(tidb, band));
+
+    // Without its label, the link would read as the way of the rows. A narrow panel has no room for
+    // the label, so it gets no link.
+    if content.width < 36.0 * em {
+        return tidb.right() + em;
+    }
+    let link = Span { left: tidb.right(), width: 7.0 * em };
+    draw_timestamp_link(pen, link, band.middle() + 0.3 * em);
+    link.right()
 }
 
 /// Draws the link over which TiDB asks PD's leader for a timestamp before each transaction.
 fn draw_timestamp_link(pen: &mut Pen<'_>, link: Span, y: f64) {
-    let (color, stroke, key) = if pen.panel.has_timestamps {
-        (Color::Soft, Stroke::Thin, "picture-timestamps")
+    let (color, key) = if pen.panel.has_timestamps {
+        (Color::Soft, "picture-timestamps")
     } else {
-        (Color::Broken, Stroke::Dotted, "picture-no-timestamps")
+        (Color::Broken, "picture-no-timestamps")
     };
     pen.draw_line(
         ("timestamps", 0, 0),
         (link.left, y),
         (link.right(), y),
-        Paint::outline(color, stroke),
+        Paint::outline(color, Stroke::Dotted),
     );
 
     let above = (link.left + link.width / 2.0, y - 0.6 * pen.em);
@@ -70,7 +90,7 @@ fn draw_timestamp_link(pen: &mut Pen<'_>, link: Span, y: f64) {
 }
 
 /// Draws TiDB's box. It is red and shows the error if clients get one.
-fn draw_tidb(pen: &mut Pen<'_>, components: &Components, area: Area) {
+pub(super) fn draw_tidb(pen: &mut Pen<'_>, components: &Components, area: Area) {
     // The notes are alternative texts for the line below the name, longest first.
     let (paint, notes, note_color) = match components.error {
         None => (

@@ -16,6 +16,7 @@ mod application;
 mod caches;
 mod clear_path;
 mod components;
+mod data_path;
 mod file;
 mod item;
 mod leader_share;
@@ -102,6 +103,7 @@ impl Drawing {
             stores::draw(&mut pen);
             region_detail::draw(&mut pen);
             application::draw(&mut pen);
+            data_path::draw(&mut pen);
             rows::draw(&mut pen);
             caches::draw(&mut pen);
             verdict::draw_in_gutter(&mut pen);

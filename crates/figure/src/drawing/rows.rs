@@ -19,7 +19,7 @@ use super::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, S
 use super::pen::{Font, ItemName, MIN_CONTROL_PX, Pen, straight_curve};
 use super::replica_symbols::{self, DIMMED_OPACITY};
 use super::row_labels::{RowLabels, draw_table_status};
-use super::{labels, leader_share};
+use super::{data_path, labels, leader_share};
 
 /// The maximum height of a row, in ems.
 const MAX_ROW_HEIGHT: f64 = 3.6;
@@ -116,10 +116,11 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     // Uneventful rows are only dimmed if some row in the picture is worth attention.
     let has_notable_row = pen.picture.panels.iter().flat_map(Panel::rows).any(|row| !row.is_quiet);
 
+    let is_gutter_free = !data_path::is_shown(pen);
     let mut used_labels = Vec::new();
     let blocks = panel.blocks.iter().zip(bands);
     for (block_index, (block, (block_band, row_bands))) in blocks.enumerate() {
-        if !block.is_vacant {
+        if is_gutter_free && !block.is_vacant {
             draw_table_status(pen, block_index, block, block_band, row_labels.width);
         }
         for (row_index, (row, band)) in block.rows.iter().zip(row_bands).enumerate() {
@@ -128,7 +129,9 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
                 continue;
             }
             let is_dimmed = has_notable_row && row.is_quiet;
-            row_labels.draw(pen, row, band);
+            if is_gutter_free {
+                row_labels.draw(pen, row, band);
+            }
             draw_row_line(pen, row, band, is_dimmed);
             draw_replicas(pen, row, band, is_dimmed, &mut used_labels);
             // On a broken row, the note would read as the reason.
@@ -288,6 +291,12 @@ pub(super) fn row_path(
     curve
 }
 
+/// The radius of a leader's ring in a row: as large as the row and the narrowest card allow.
+pub(super) fn symbol_radius(pen: &Pen<'_>, band: Band) -> f64 {
+    let narrowest_card = pen.layout.cards.iter().map(|card| card.width).fold(f64::MAX, f64::min);
+    (0.4 * band.height).min(0.36 * narrowest_card).min(1.2 * pen.em)
+}
+
 /// Draws the symbols of a row's replicas. `used_labels` collects the kinds of symbol that have been
 /// labeled, so that each is explained only once.
 fn draw_replicas(
@@ -298,9 +307,7 @@ fn draw_replicas(
     used_labels: &mut Vec<String>,
 ) {
     let em = pen.em;
-    let narrowest_card = pen.layout.cards.iter().map(|card| card.width).fold(f64::MAX, f64::min);
-    // The symbols are as large as the row's height and the narrowest card allow.
-    let row_radius = (0.4 * band.height).min(0.36 * narrowest_card).min(1.2 * em);
+    let row_radius = symbol_radius(pen, band);
     for members in row.members.chunk_by(|a, b| a.column == b.column) {
         let column = &pen.panel.columns[members[0].column];
         let card = pen.layout.cards[members[0].column];

@@ -50,6 +50,12 @@ pub struct Scene {
     /// Whether it is a step of the tour. That is about one Region alone, so it neither counts the
     /// hidden Regions nor names the subject of its large value.
     pub is_tour: bool,
+    /// Whether an author has asked for TiDB. It then stands beside the rows with its way to their
+    /// leaders, in place of the tables' names. Trouble with PD adds TiDB above PD's bar instead.
+    pub shows_data_path: bool,
+    /// Whether the stores' names are marked as menus although the scene is authored, because a
+    /// lesson has the learner use them.
+    pub marks_menus: bool,
     /// The words of a runbook's commands. A card shows its store's host if that is among them.
     pub command_words: Vec<String>,
 }
@@ -85,6 +91,8 @@ impl Scene {
             compares_releases: true,
             is_authored: false,
             is_tour: false,
+            shows_data_path: false,
+            marks_menus: false,
             command_words: Vec::new(),
         }
     }
