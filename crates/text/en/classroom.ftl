@@ -74,6 +74,7 @@ lesson-changed = This exercise has changed since you last worked on it, so it be
 lesson-earlier-run = Open your earlier run in the lab, which shows the answer
 lesson-next = Next lesson
 lesson-clock-stands = The clock waits for you
+lesson-clock-paused = The clock is paused
 lesson-refused = Not yet
 lesson-predict-first = First choose your prediction.
 lesson-other-action = This step needs the action under “Try it”. In the task at the end, you can try anything.
@@ -82,6 +83,8 @@ lesson-how-clicks = Use the switches and buttons, or select a store or a replica
 lesson-how-commands = Enter commands in the console. Time passes at real speed; to wait, select Skip.
 lesson-holding = The goals are met. Checking that they keep holding…
 lesson-lost = This attempt can no longer succeed. Undo it, or go back to the start.
+lesson-solution-kept = You have solved this task, and that result is kept.
+lesson-experiment-failed = To try something else, undo this experiment or go back to the start.
 lesson-played = The solution was played for you. Go back to the start to solve it yourself.
 lesson-reveal = Show the picture
 lesson-how-blind = A real cluster has no picture. Use the console, the logs and the monitoring. The picture returns when you are done.
@@ -176,6 +179,7 @@ handin-all-not-stored = You solved these exercises, but this browser has no solu
 handin-all-too-large = These runs are too large for a link. Open each exercise, and save its answer as a file:
 handin-copied = Copied.
 handin-unsolved = Hand in without solving it
+handin-attempt = Hand in this attempt as it is
 trainer-title = Teach a class
 trainer-no-exam = This page checks work. It is not a proctored exam: learners can read the solution, help each other, or edit an answer before they hand it in.
 trainer-hand-out = 1. Hand out one link
@@ -259,6 +263,11 @@ editor-hand-out = Hand out to a class
 editor-link = Link to the lesson
 lesson-cause = The cause was:
 console-not-reached = The wait gave up at { $time }. Its condition does not hold.
+console-wait-ended = The wait ended at { $time }.
+console-new-stores = { $count ->
+    [one] The cluster has a new store: { $stores }.
+   *[other] The cluster has { $count } new stores: { $stores }.
+}
 console-wait-unfinished = Not over yet. The next command ran at { $time }, during this wait.
 oncall-needless-why = It did not help the repair.
 oncall-caused-warning = It caused the warning above.

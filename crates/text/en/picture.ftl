@@ -161,6 +161,8 @@ picture-owes-report-short = No report
 ## Stores, zones and links
 
 picture-running = running
+picture-select-this = Select this
+picture-use-switch = Flip the switch
 picture-removed = removed
 picture-in-pd = { $state } in PD
 picture-silent = silent

@@ -158,6 +158,8 @@ picture-owes-report-short = 未报告
 ## Stores, zones and links
 
 picture-running = 运行中
+picture-select-this = 选择这里
+picture-use-switch = 拨动开关
 picture-removed = 已移除
 picture-in-pd = PD 中为 { $state }
 picture-silent = 失联

@@ -16,8 +16,8 @@ use super::{send_on_event, with_inline_code};
 use crate::model::exercise::ExerciseMsg;
 use crate::model::{Model, Msg};
 
-/// The verdict, the goals, and the buttons that lead on. Harm comes first, so that no tick is seen
-/// without it. `cause` is a lesson's question about the cause.
+/// The verdict, the goals, and the buttons that lead on. Harm precedes the goals, so that no tick
+/// is seen without it. `cause` is a lesson's question about the cause.
 pub(super) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let scenario = model.runs.on_screen().run().scenario();
@@ -28,6 +28,7 @@ pub(super) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) 
     };
 
     let is_solved = is_solved_and_settled(model, &attempt);
+    let is_solution_kept = !is_solved && model.was_task_solved();
     // In a drill, the goals would give the cause away.
     let shows_goals = !model.activity().is_drill_like_task();
     let has_verdict = is_solved || attempt.is_lost() || !attempt.harms.is_empty();
@@ -36,6 +37,11 @@ pub(super) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) 
         <>
             <section class="turn goals" data-testid="exercise" tabindex="0"
                 aria-label={lang.text("site-exercise")}>
+                if is_solution_kept {
+                    <strong data-testid="solution-kept">
+                        { lang.text("lesson-solution-kept") }
+                    </strong>
+                }
                 <ul class="verdicts">
                     { harm_items(model, &attempt) }
                     { named_cause_item(model, exercise) }
@@ -50,7 +56,7 @@ pub(super) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) 
                 if shows_goals { <ul>{ goal_items(model, exercise, &attempt) }</ul> }
             </section>
             <div class="act">
-                if is_solved { { next_lesson_link(model) } }
+                if is_solved || is_solution_kept { { next_lesson_link(model) } }
                 <button type="button" class="screen-link" data-testid="exercise-back"
                     onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
                     { lang.text("exercise-back") }
@@ -233,6 +239,7 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
         (is_solved_and_settled(model, attempt), "lesson-played"),
         (attempt.is_met(), "lesson-holding"),
         (attempt.is_lost() && model.activity().hides_cluster(), "lesson-lost-for-good"),
+        (attempt.is_lost() && model.was_task_solved(), "lesson-experiment-failed"),
         (attempt.is_lost(), "lesson-lost"),
         (is_stuck, "exercise-idle"),
     ];

@@ -83,6 +83,7 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     // Each case gives a text, and perhaps a button: its text key, its test ID and its message.
     let skip_button = |key| Some((key, "skip", Msg::Guide(GuideMsg::Skip)));
     let is_in_past = model.playback.cursor.is_some();
+    let is_task_paused = model.is_in_task() && !model.playback.clock.is_playing();
     let (text, button) = if is_in_past {
         let to_newest_button = ("to-newest", "to-now", Msg::Seek(SeekTarget::Newest));
         let key = if model.playback.clock.is_playing() { "looking-back" } else { "paused-in-past" };
@@ -93,6 +94,10 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
         return html! { <span role="status">{ lang.text("paused-quiet") }</span> };
     } else if model.is_shared_run_paused() {
         (lang.text("share-paused").into(), None)
+    } else if is_task_paused {
+        // A learner who overlooks the pause waits in vain, and takes a right repair for a failure.
+        let key = if pace.awaited.is_some() { "pace-skip" } else { "pace-skip-minute" };
+        (lang.text("lesson-clock-paused").into(), skip_button(key))
     } else if pace.is_in_slow_motion(now) && model.follows_events() {
         (lang.text("pace-slowed").into(), None)
     } else if model.is_between_lesson_steps() {
@@ -117,7 +122,7 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     let long_wait = pace.awaited.filter(|awaited| awaited.is_long() && !is_in_past);
     let minutes_until = |due: Millis| due.0.saturating_sub(now.0).div_ceil(MINUTE);
     let wait_minutes = long_wait.and_then(Awaited::due).map(minutes_until);
-    let is_time_held = is_in_past || model.is_between_lesson_steps();
+    let is_time_held = is_in_past || is_task_paused || model.is_between_lesson_steps();
     html! {
         <>
             <span class={classes!(is_time_held.then_some("time-held"))}>{ text }</span>

@@ -34,7 +34,7 @@ struct AdviceSearch {
 /// Where a search's result is shown.
 enum AdviceDestination {
     /// In this entry of the console.
-    Console(ConsoleEntry),
+    Console(Box<ConsoleEntry>),
     /// Below the causes that answer this question.
     WhyPanel(WhyQuestion),
 }
@@ -66,7 +66,7 @@ impl AdviceSearch {
                 let entry = ConsoleEntry::from_cluster(index, &line, pending_answer);
                 searches.push(AdviceSearch {
                     advisors: vec![advisor],
-                    destination: AdviceDestination::Console(entry),
+                    destination: AdviceDestination::Console(Box::new(entry)),
                 });
             }
         }
@@ -103,7 +103,7 @@ impl AdviceQueue {
     ) {
         for search in AdviceSearch::for_request(run, issued, lang) {
             if let AdviceDestination::Console(entry) = &search.destination {
-                console.push_entry(entry.clone());
+                console.push_entry(ConsoleEntry::clone(entry));
             }
             self.searches.push_back(search);
         }
@@ -162,7 +162,7 @@ impl AdviceQueue {
         match destination {
             AdviceDestination::Console(entry) => {
                 let entries = Rc::make_mut(&mut console.entries);
-                if let Some(pending) = entries.iter_mut().rfind(|other| *other == entry) {
+                if let Some(pending) = entries.iter_mut().rfind(|other| **other == **entry) {
                     let to_text = |advice| AdviceText::from_advice(advice, lang);
                     let texts: Vec<_> = advice.iter().flatten().map(to_text).collect();
                     pending.text = advice_text(&texts, lang);

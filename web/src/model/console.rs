@@ -8,14 +8,17 @@ mod completions;
 use std::rc::Rc;
 
 use scenario::{ClusterTarget, ConsoleOutcome, LineFilter, Request, Run, RunInput};
+use sim::StoreId;
+use sim::raftstore::Store;
 use text::text;
 use view::why::refused::{command_hint, full_width_hint};
-use view::words::clock::Elapsed;
+use view::words::clock::format_minutes;
 use view::{ClusterView, Lang};
 
 use super::overlays::HighlightMove;
 use super::{Effect, StoredValue};
 pub(crate) use completions::{CompletionList, completion_names};
+use entry::merge_and_name;
 pub(crate) use entry::{ConsoleEntry, EntryKind, answer_entries};
 
 /// The number of typed lines that are remembered from visit to visit.
@@ -179,7 +182,7 @@ impl Console {
         self.show_answer([ConsoleEntry::from_page(line, EntryKind::Refused, reason.to_owned())]);
     }
 
-    /// Shows that a request was taken, although it has no answer.
+    /// Shows that a request was taken, although it has no answer yet.
     pub(super) fn echo(&mut self, request: &Request) {
         self.push_entry(ConsoleEntry::from_page(
             &request.to_string(),
@@ -207,6 +210,13 @@ impl Console {
         }
         if let Some(last) = Rc::make_mut(&mut self.entries).last_mut() {
             last.is_last_of_run = true;
+        }
+    }
+
+    /// Takes back the divider that [`Console::forget_run`] has put after the last entry.
+    pub(super) fn remove_last_divider(&mut self) {
+        if let Some(last) = Rc::make_mut(&mut self.entries).last_mut() {
+            last.is_last_of_run = false;
         }
     }
 
@@ -293,9 +303,8 @@ impl Console {
         }
     }
 
-    /// Once a typed `wait` has ended, reports each cluster in which its condition was not reached.
-    /// A wait that succeeds prints nothing.
-    pub(super) fn report_wait_timeout(&mut self, run: &Run, lang: Lang) {
+    /// Once a typed `wait` has ended, reports when it did, or that it has given up.
+    pub(super) fn report_end_of_wait(&mut self, run: &Run, lang: Lang) {
         if !run.is_idle() {
             return;
         }
@@ -304,15 +313,49 @@ impl Console {
             return;
         };
 
+        let line = wait.to_string();
+        let mut entries = Vec::new();
         for (cluster, outcome) in issued.outcomes.iter().enumerate() {
-            if let Some(ConsoleOutcome::NotReached(at)) = outcome {
-                let text = text!(lang, "console-not-reached", time = Elapsed(*at));
-                self.show_answer([ConsoleEntry::from_cluster(
-                    cluster,
-                    &wait.to_string(),
-                    (EntryKind::Refused, text),
-                )]);
+            let answer = match outcome {
+                Some(ConsoleOutcome::Reached(at)) => (
+                    EntryKind::Done,
+                    text!(lang, "console-wait-ended", time = format_minutes(at.0)),
+                ),
+                Some(ConsoleOutcome::NotReached(at)) => (
+                    EntryKind::Refused,
+                    text!(lang, "console-not-reached", time = format_minutes(at.0)),
+                ),
+                Some(ConsoleOutcome::Done | ConsoleOutcome::Refused(_) | ConsoleOutcome::Asked)
+                | None => continue,
+            };
+            entries.push(ConsoleEntry::from_cluster(cluster, &line, answer));
+        }
+
+        // The report takes the place of the wait's echo, unless something was printed after that.
+        if self.entries.last().is_some_and(|last| last.line == line && last.text.is_empty()) {
+            Rc::make_mut(&mut self.entries).pop();
+        }
+        self.show_answer(merge_and_name(entries, run, lang));
+    }
+
+    /// Adds a note to the last answer if the run has stores that are not among `old_stores`. TiUP
+    /// does not tell that a node with an empty disk has registered as a new store.
+    pub(super) fn note_new_stores(&mut self, old_stores: &[StoreId], run: &Run, lang: Lang) {
+        let mut names: Vec<String> = Vec::new();
+        for store in run.clusters().iter().flat_map(|simulated| simulated.cluster.stores()) {
+            if old_stores.contains(&store.id()) {
+                continue;
             }
+            let name = format!("{} ({})", store.id(), store.meta().address);
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        if !names.is_empty()
+            && let Some(last) = Rc::make_mut(&mut self.entries).last_mut()
+        {
+            let stores = lang.list(&names);
+            last.note = Some(text!(lang, "console-new-stores", count = names.len(), stores));
         }
     }
 
@@ -323,9 +366,15 @@ impl Console {
             return;
         }
         let Some(wait) = self.pending_wait.as_ref().map(ToString::to_string) else { return };
-        let text = text!(lang, "console-wait-unfinished", time = Elapsed(run.now()));
+        let text = text!(lang, "console-wait-unfinished", time = format_minutes(run.now().0));
         self.push_entry(ConsoleEntry::from_page(&wait, EntryKind::Done, text));
     }
+}
+
+/// The stores of all clusters of a run.
+pub(super) fn store_ids(run: &Run) -> Vec<StoreId> {
+    let stores = run.clusters().iter().flat_map(|simulated| simulated.cluster.stores());
+    stores.map(Store::id).collect()
 }
 
 /// Cuts jq's output to the limits, and adds a note if it was longer. An error of jq is the last

@@ -62,7 +62,8 @@ impl Model {
     /// into the address bar.
     pub(super) fn record_solved(&mut self) -> Vec<Effect> {
         let Some(attempt) = self.attempt() else { return Vec::new() };
-        if self.classroom.lesson().is_some() {
+        if let Some(lesson) = self.classroom.lesson_mut() {
+            lesson.was_solved |= !attempt.is_solution_played;
             // Move the focus to the lesson's panel, which now offers the next lesson.
             let mut effects = vec![Effect::Focus(STAGE_ID.into())];
             let status = if attempt.is_solution_played {

@@ -10,7 +10,7 @@ use figure::staging::{self, ShownPanels};
 use scenario::Run;
 use sim::{Millis, RegionId, StoreId};
 use view::picture::{
-    Arrangement, Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Traffic, recompose,
+    Arrangement, ClickTarget, Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Traffic, recompose,
 };
 use view::scene::Scene;
 use view::state::timeline::Frame;
@@ -93,6 +93,8 @@ struct PictureOptions {
     lang: Lang,
     request_count: usize,
     is_scrubbing: bool,
+    /// The control that a lesson's step asks the learner to use.
+    pointed: Option<ClickTarget>,
 }
 
 impl PictureAnimator {
@@ -262,6 +264,9 @@ impl Model {
             picture = compose(None);
         }
         let mut drawing = Drawing::from_picture(&picture, self.lang);
+        if let Some(target) = &options.pointed {
+            drawing.point_at(target, self.lang);
+        }
         if options.is_scrubbing {
             // Reuse the controls: they are half the elements, and nobody clicks them while dragging
             // the timeline.
@@ -363,6 +368,7 @@ impl Model {
             lang: self.lang,
             request_count: self.runs.on_screen().run().issued().len(),
             is_scrubbing: self.playback.is_scrubbing(),
+            pointed: self.lesson_click_target(),
         }
     }
 

@@ -397,6 +397,7 @@ mod gone;
 mod guide;
 mod hunt;
 mod lightness;
+mod lesson_guidance;
 mod limits;
 mod overlays;
 mod panels;

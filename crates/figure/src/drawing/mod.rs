@@ -31,6 +31,7 @@ mod movement;
 mod region_detail;
 mod pd;
 mod pen;
+mod pointer;
 mod pd_records;
 mod rows;
 mod row_labels;

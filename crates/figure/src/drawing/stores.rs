@@ -319,7 +319,8 @@ const MENU_ARROW_WIDTH: f64 = 0.65;
 
 /// Whether the stores' names are marked as menus. An authored scene keeps the eye on its subject.
 fn shows_menu_arrows(pen: &Pen<'_>) -> bool {
-    !pen.picture.scene.is_authored && !pen.picture.is_from_files
+    let scene = &pen.picture.scene;
+    (!scene.is_authored || scene.marks_menus) && !pen.picture.is_from_files
 }
 
 /// Draws a small downward arrow after a name that ends at this point.

@@ -98,6 +98,7 @@ fn stage_parts(
 fn task_parts(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> StageParts {
     let shown_checklist = lesson.checklist.filter(|checklist| checklist.has_held_back);
     let is_solved = model.attempt().is_some_and(|attempt| is_solved_and_settled(model, &attempt));
+    let hand_in_key = if model.was_task_solved() { "handin-attempt" } else { "handin-unsolved" };
     let text = html! {
         <>
             if !is_solved { { for shown_checklist.map(|state| checklist(model, state, send)) } }
@@ -106,7 +107,7 @@ fn task_parts(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> Stag
             if model.is_in_exercise() { { solutions(model, send) } }
             if model.is_in_exercise() && !is_solved && model.can_hand_in() {
                 <details class="to-try">
-                    <summary>{ model.lang.text("handin-unsolved") }</summary>
+                    <summary>{ model.lang.text(hand_in_key) }</summary>
                     { hand_in_controls(model, send) }
                 </details>
             }

@@ -140,6 +140,8 @@ pub(crate) struct LessonState {
     pub(crate) causes: Vec<(&'static str, Text)>,
     /// Whether a task that hides the picture shows it now.
     pub(crate) is_revealed: bool,
+    /// Whether the learner has solved the task since the lesson was opened.
+    pub(crate) was_solved: bool,
     read_steps: ReadSteps,
     is_at_task: bool,
     /// Whether the learner has used the lesson. Until then it leaves the focus alone.

@@ -207,7 +207,7 @@ impl Classroom {
     }
 
     /// The learner's best result so far in the open lesson or drill.
-    fn recorded_status(&self) -> ProgressStatus {
+    pub(crate) fn recorded_status(&self) -> ProgressStatus {
         let progress = self.learners.progress();
         match (self.drill(), self.lesson_key()) {
             (Some(state), _) => progress.drill(state.drill.key),

@@ -32,6 +32,8 @@ pub(crate) struct ConsoleEntry {
     pub(crate) why: Option<WhyQuestion>,
     /// The hint below a refusal.
     pub(crate) hint: Option<RefusalHint>,
+    /// The page's own remark below the tool's output.
+    pub(crate) note: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,6 +62,7 @@ impl ConsoleEntry {
             error_column: None,
             why: None,
             hint: None,
+            note: None,
         }
     }
 
@@ -97,7 +100,15 @@ pub(crate) fn answer_entries(run: &Run, issued: usize, lang: Lang) -> Vec<Consol
             ));
         }
     }
+    merge_and_name(entries, run, lang)
+}
 
+/// Keeps one of the clusters' answers if all are the same, and otherwise names each one's cluster.
+pub(super) fn merge_and_name(
+    mut entries: Vec<ConsoleEntry>,
+    run: &Run,
+    lang: Lang,
+) -> Vec<ConsoleEntry> {
     let are_all_same = entries.windows(2).all(|pair| pair[0].text == pair[1].text);
     if are_all_same && entries.len() > 1 {
         entries.truncate(1);

@@ -3,6 +3,7 @@
 
 use figure::staging::{self, ShownPanels};
 use scenario::Scenario;
+use scenario::story::InputMode;
 use sim::{Millis, RegionId};
 use view::picture::adapt_scene;
 use view::scene::{
@@ -146,6 +147,7 @@ impl Model {
             // ended, that would give away the answer to the lesson's question.
             scene.stores.clear();
         }
+        scene.marks_menus = is_in_course && session.scenario.input_mode == InputMode::Clicks;
         if scene.subject == SceneSubject::Routes {
             // Such a `look` names no Region, but enlarges one that PD has wrong.
             scene = adapt_scene(&scene, &self.frame.clusters.iter().collect::<Vec<_>>());

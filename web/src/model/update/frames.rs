@@ -114,6 +114,8 @@ impl Model {
             PlayMode::Paused => {}
             // Play on after the step if an exercise only needs more time to count as solved.
             PlayMode::UntilStepEnd if is_idle && self.is_settling() => self.play_freely(),
+            // A task's clock runs on after the learner's wait, since a goal may be met just later.
+            PlayMode::UntilStepEnd if is_idle && self.is_working_on_task() => self.play_freely(),
             PlayMode::UntilStepEnd if is_idle => return self.pause(),
             PlayMode::UntilStepEnd => {}
             PlayMode::UntilScenarioEnd if now < scenario_end => {
@@ -142,6 +144,13 @@ impl Model {
         Update::nothing()
     }
 
+    /// Whether a task is still unsolved, and its last request is the learner's own.
+    fn is_working_on_task(&self) -> bool {
+        let last_request = self.run().issued().last();
+        let is_own = last_request.is_some_and(|issued| issued.origin.step().is_none());
+        is_own && self.is_in_task() && !self.is_solved()
+    }
+
     /// Does a slice of the frame's work: a replay if one is under way, or else the simulation and
     /// then the search for advice. Returns whether there is more to do.
     pub(crate) fn work_slice(&mut self) -> bool {
@@ -161,7 +170,7 @@ impl Model {
         let old_event_count = self.runs.current.notable_count();
         let was_presenting = self.is_presenting_step();
         let has_more = self.advance_simulation(was_presenting);
-        self.console.report_wait_timeout(self.runs.current.run(), self.lang);
+        self.console.report_end_of_wait(self.runs.current.run(), self.lang);
 
         let has_step_ended = was_presenting && self.run().is_idle();
         if has_step_ended {

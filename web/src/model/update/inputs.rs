@@ -5,6 +5,7 @@
 //! one click, and the *cursor* is the shown moment if that is not the newest.
 
 use scenario::{ClusterTarget, ConsoleOutcome, Request, RunInput, Wait};
+use sim::Command;
 use text::text;
 use view::guide::{Highlight, TrackedWrite, written_region};
 
@@ -12,7 +13,7 @@ use crate::model::activity::Admission;
 use crate::model::classroom::checklist::CHECKLIST_ID;
 use crate::model::classroom::lesson::LessonMsg;
 use crate::model::clock::PlayMode;
-use crate::model::console::{ConsoleEntry, ConsoleRequest, EntryKind, answer_entries};
+use crate::model::console::{ConsoleEntry, ConsoleRequest, EntryKind, answer_entries, store_ids};
 use crate::model::guide::acting::ActionInProgress;
 use crate::model::history::is_query;
 use crate::model::menu::{MenuAnchor, MenuNote};
@@ -262,10 +263,12 @@ impl Model {
 
         let request = request_of(&input);
         let is_command = matches!(request, Some(Request::Command(_)));
+        // `add store` names the new store itself. After any other command, PD assigns its ID.
+        let names_new_stores = matches!(request, Some(Request::Command(Command::AddStores(_))));
         let is_wait = matches!(request, Some(Request::Wait(_)));
         if is_wait && let Some(wait) = request {
             self.console.pending_wait = Some(wait.clone());
-            // A wait has no answer, so its echo is the only sign that it was taken.
+            // A wait is answered only at its end, so its echo is the sign that it was taken.
             self.console.echo(wait);
         }
 
@@ -273,8 +276,12 @@ impl Model {
             self.console.report_unfinished_wait(self.runs.current.run(), self.lang);
         }
 
+        let old_stores = store_ids(self.run());
         let issued = self.runs.current.perform(input);
         self.show_answers(issued);
+        if is_command && !names_new_stores {
+            self.console.note_new_stores(&old_stores, self.runs.current.run(), self.lang);
+        }
         self.select_frame();
         self.invalidate(Derived::Guide);
 
@@ -295,7 +302,7 @@ impl Model {
             PlayMode::Paused | PlayMode::Freely if self.guide.current_action.is_pending() => {
                 self.play_freely();
             }
-            // The clock runs until the wait is over, and then stops.
+            // The clock runs until the wait is over. Outside a task, it then stops.
             PlayMode::Paused | PlayMode::Freely if is_wait => {
                 self.playback.clock.mode = PlayMode::UntilStepEnd;
             }

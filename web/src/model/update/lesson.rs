@@ -1,8 +1,11 @@
 //! Drives the run of a lesson: plays its steps, shows their answers, and begins the task. A *stage*
 //! is the learner's place in the lesson, such as before a step or in the task.
 
+use scenario::story::InputMode;
 use scenario::{Request, RunInput, SavedRun};
-use view::guide::{AllowedActions, written_region};
+use view::guide::{AllowedActions, click_target_for, written_region};
+use view::picture::ClickTarget;
+use view::scene::Layer;
 
 use crate::model::classroom::CoursePage;
 use crate::model::classroom::checklist::is_unsafe_recovery;
@@ -62,6 +65,32 @@ impl Model {
     /// Whether a step of a lesson is playing.
     pub(crate) fn is_lesson_step_playing(&self) -> bool {
         matches!(self.lesson_stage(), Some(LessonStage::Playing(_)))
+    }
+
+    /// The part of the picture that plays the current step, while the step waits for that click.
+    pub(crate) fn lesson_click_target(&self) -> Option<ClickTarget> {
+        let Some(LessonStage::Before(index)) = self.lesson_stage() else { return None };
+        let lesson = self.classroom.lesson()?;
+        let scenario = self.run().scenario();
+        let request = scenario.steps[index].learner_request()?;
+        let is_due =
+            lesson.is_predicted(&scenario.steps, index) && !lesson.holds_back(Some(request));
+        if !is_due || scenario.input_mode != InputMode::Clicks {
+            return None;
+        }
+        click_target_for(request, self.cluster_view(0))
+    }
+
+    /// Whether the learner is working on a lesson's task or on a drill.
+    pub(crate) fn is_in_task(&self) -> bool {
+        self.activity().is_course() && self.is_in_exercise()
+    }
+
+    /// Whether the learner has solved the open lesson's task, in this attempt or an earlier one.
+    pub(crate) fn was_task_solved(&self) -> bool {
+        let Some(lesson) = self.classroom.lesson() else { return false };
+        // A lesson outside a course has no progress.
+        lesson.was_solved || self.classroom.recorded_status().is_solved()
     }
 
     /// Passes a message to the open lesson, and carries out its request.
@@ -152,6 +181,15 @@ impl Model {
             effects.push(Effect::SyncProgress);
         }
 
+        // The charts do not all fit above the console, which is folded unless the step needs it.
+        if let LessonStage::Before(index) = stage
+            && let step = &scenario.steps[index]
+            && step.learner_request().is_none()
+            && step.scenes.iter().any(|scene| scene.added_layers.has(Layer::Monitoring))
+        {
+            self.drawer = Drawer::default();
+        }
+
         // The new stage may show the monitoring in place of the picture, and changes the texts.
         self.viewing.follow_monitoring(stage, &scenario);
         self.invalidate(Derived::Guide);
@@ -171,6 +209,8 @@ impl Model {
         let record = SavedRun::at_exercise_start((*scenario).clone()).record;
         let session = Session::open(scenario, record, AfterReplay::default());
         self.change_run(|runs| runs.replace(session));
+        // For the learner, the task continues the steps.
+        self.console.remove_last_divider();
         self.classroom.lesson_mut().expect("a lesson is open").begin_task();
         self.play_freely();
     }

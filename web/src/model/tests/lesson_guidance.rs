@@ -1,0 +1,168 @@
+//! What a lesson tells its learner: where to click, that a wait is over, and that a result is kept.
+
+use figure::drawing::Shape;
+use scenario::story::InputMode;
+use view::guide::{toggle_stores, top_actions};
+use view::picture::{ClickTarget, Size};
+
+use super::classroom::{last_answer, lesson, opened, solve, tick_all, until};
+use super::*;
+use crate::model::classroom::lesson::{LessonMsg, LessonStage};
+
+fn at_task(id: &str) -> Model {
+    let mut model = opened(&format!("?lesson={id}"), "");
+    lesson(&mut model, LessonMsg::ToTask);
+    until(&mut model, |model| model.is_in_task() && model.run().is_idle());
+    model
+}
+
+/// The requests of the switch or of the menu that a click on `target` leads to.
+fn requests_behind(model: &Model, target: &ClickTarget) -> Vec<Request> {
+    let view = model.cluster_view(0);
+    let mut actions = Vec::new();
+    if let ClickTarget::Switch(stores) = target {
+        actions.extend(toggle_stores(view, stores, model.lang));
+    } else if let ClickTarget::Entity(entity) = target {
+        actions = top_actions(view, Some(*entity), model.allowed_actions, model.lang);
+    }
+    actions.into_iter().flat_map(|action| action.requests).collect()
+}
+
+/// Whether the picture has a pointer. If so, its label must cover no other text.
+fn has_pointer(model: &mut Model, size: Size) -> bool {
+    send(model, ScreenMsg::Resized(size).into());
+    let drawing = model.draw_scene(0.0, false).drawing;
+    let mut texts = Vec::new();
+    for item in &drawing.items {
+        if let Shape::Text(text) = &item.shape {
+            texts.push(text);
+        }
+    }
+    let is_label = |content: &str| ["Select this", "Flip the switch"].contains(&content);
+    let Some(label) = texts.iter().find(|text| is_label(&text.content)) else { return false };
+    for other in texts.iter().filter(|text| !is_label(&text.content)) {
+        assert!(!other.area().overlaps(label.area()), "it covers “{}”", other.content);
+    }
+    true
+}
+
+#[test]
+fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_learner_has_predicted() {
+    let sizes = [Size::new(911, 564), Size::new(364, 338)];
+    let mut click_count = 0;
+    for id in library::LESSONS {
+        if library::load(id).expect("it is listed").input_mode != InputMode::Clicks {
+            continue;
+        }
+        let mut model = opened(&format!("?lesson={id}"), "");
+        while let Some(stage @ (LessonStage::Before(index) | LessonStage::After(index))) =
+            model.lesson_stage()
+        {
+            let step = model.run().scenario().steps[index].clone();
+            if step.prediction.is_some() || stage == LessonStage::After(index) {
+                assert!(!has_pointer(&mut model, sizes[0]), "{id}: {stage:?}");
+            }
+            send(&mut model, LessonMsg::Predict(0).into());
+            if let (LessonStage::Before(_), Some(request)) = (stage, step.learner_request()) {
+                let target = model.lesson_click_target().expect("the step asks for a click");
+                assert!(requests_behind(&model, &target).contains(request), "{id}: {target}");
+                for size in sizes {
+                    assert!(has_pointer(&mut model, size), "{id}: {target} at {size:?}");
+                }
+                click_count += 1;
+            }
+            send(&mut model, LessonMsg::Continue.into());
+            if model.is_lesson_step_playing() {
+                send(&mut model, LessonMsg::Continue.into());
+            }
+            until(&mut model, |model| model.is_between_lesson_steps() || model.is_in_task());
+        }
+    }
+    assert_eq!(click_count, 10);
+}
+
+#[test]
+fn a_wait_reports_its_end_and_the_tasks_clock_runs_on() {
+    let mut model = at_task("unsafe-recovery");
+    let scenario = model.run().scenario().clone();
+    let solution = &scenario.steps[scenario.solution_step().expect("it has one")].lines;
+    // The last line waits until the table is writable, which a learner need not know to do.
+    for line in &solution[..solution.len() - 1] {
+        tick_all(&mut model);
+        type_line(&mut model, &line.request.to_string());
+        until(&mut model, |model| model.run().is_idle() && model.console.pending_wait.is_none());
+    }
+
+    assert!(last_answer(&model).starts_with("The wait ended at "), "{}", last_answer(&model));
+    let entries = model.console.entries.iter();
+    assert_eq!(entries.filter(|entry| entry.line == "wait until recovery finished").count(), 1);
+    assert!(!model.attempt().expect("the task has begun").is_met());
+    until(&mut model, Model::is_solved);
+}
+
+#[test]
+fn a_solved_task_stays_solved_after_an_experiment() {
+    let mut model = at_task("cluster-parts");
+    assert!(!model.was_task_solved());
+    solve(&mut model);
+
+    type_line(&mut model, "tiup cluster stop regionscope -N pd-1:2379");
+    until(&mut model, |model| model.attempt().is_some_and(|attempt| attempt.is_lost()));
+
+    assert!(model.was_task_solved());
+}
+
+#[test]
+fn the_console_goes_on_from_the_steps_into_the_task_without_a_divider() {
+    let mut model = opened("?lesson=scale-in", "");
+    type_line(&mut model, "pd-ctl store");
+    lesson(&mut model, LessonMsg::ToTask);
+    assert!(model.console.entries.first().is_some_and(|entry| !entry.is_last_of_run));
+}
+
+#[test]
+fn one_click_restores_the_links_of_an_isolated_store_with_one_command() {
+    let model = at_task("elections");
+    let scenario = model.run().scenario();
+    let solution = &scenario.steps[scenario.solution_step().expect("it has one")];
+
+    let actions = top_actions(model.cluster_view(0), None, model.allowed_actions, model.lang);
+
+    let restore = actions.iter().find(|action| action.label == "Restore the cut links");
+    assert_eq!(restore.expect("a store is cut off").requests, [solution.lines[0].request.clone()]);
+}
+
+#[test]
+fn the_console_names_the_stores_that_a_start_on_empty_disks_has_registered() {
+    let mut model = at_task("unsafe-recovery");
+    let old_count = model.run().clusters()[0].cluster.stores().count();
+
+    type_line(&mut model, "tiup cluster start regionscope -R tikv");
+
+    let note = model.console.entries.last().and_then(|entry| entry.note.clone());
+    assert_eq!(model.run().clusters()[0].cluster.stores().count(), old_count + 2);
+    assert!(note.as_ref().is_some_and(|note| note.contains("2 new stores")), "{note:?}");
+}
+
+#[test]
+fn a_step_about_the_charts_folds_the_console_unless_it_asks_for_a_command() {
+    let mut model = opened("?lesson=first-five-minutes", "");
+    let mut fold_count = 0;
+    while let Some(stage @ (LessonStage::Before(_) | LessonStage::After(_))) = model.lesson_stage()
+    {
+        let was_open = model.drawer.tab.is_some();
+        send(&mut model, LessonMsg::Predict(0).into());
+        send(&mut model, LessonMsg::Continue.into());
+        if model.is_lesson_step_playing() {
+            send(&mut model, LessonMsg::Continue.into());
+        }
+        until(&mut model, |model| model.is_between_lesson_steps() || model.is_in_task());
+
+        if let Some(LessonStage::Before(index)) = model.lesson_stage() {
+            let has_command = model.run().scenario().steps[index].learner_request().is_some();
+            assert_eq!(model.drawer.tab.is_some(), was_open && has_command, "after {stage:?}");
+            fold_count += usize::from(was_open && !has_command);
+        }
+    }
+    assert!(fold_count > 0);
+}
