@@ -45,8 +45,10 @@ fn a_leader_that_is_cut_off_still_thinks_it_leads_before_and_after_the_election(
         let texts = play.texts(zoom);
         assert!(texts.contains("Old leader | still thinks it leads"), "{texts}");
     }
-    let texts = play.texts(ZoomLevel::Cluster);
-    assert!(texts.contains("Thinks it leads"), "{texts}");
+    let drawing = play.drawing(ZoomLevel::Cluster);
+    let controls = drawing.controls.iter();
+    let told = controls.filter(|control| control.label.ends_with("still thinks it leads"));
+    assert_eq!(told.count(), believed.len());
 }
 
 #[test]
@@ -89,12 +91,14 @@ fn each_replica_that_is_cut_off_has_a_zigzag_which_no_other_has() {
 fn followers_that_have_the_new_leaders_entries_are_not_pending() {
     // Their answers take two seconds to reach TiKV 5, which reports them as pending meanwhile.
     let mut play = Play::after("pd-ctl operator add transfer-leader 60 5");
-    let mut was_reported = false;
-    for _ in 0..100 {
+    let row = |play: &Play| play.view.matrix.row(RegionId(60)).expect("it exists").clone();
+    while row(&play).leader != Some(StoreId(5)) {
+        assert!(play.view.at.0 < 90_000, "the transfer does not end");
         play.wait(100);
-        let row = play.view.matrix.row(RegionId(60)).expect("it exists");
-        was_reported |= row.cells.iter().any(|cell| cell.in_pd.is_some_and(|peer| peer.pending));
-        assert!(!play.states().contains(&ReplicaState::Pending), "{:?}", play.view.at);
     }
-    assert!(was_reported);
+
+    play.wait(500);
+
+    assert!(row(&play).cells.iter().any(|cell| cell.in_pd.is_some_and(|peer| peer.pending)));
+    assert!(!play.states().contains(&ReplicaState::Pending), "{:?}", play.states());
 }

@@ -488,7 +488,10 @@ fn a_phone_explains_an_unusual_symbol_in_its_footer() {
     let phone = Size::new(366, 500);
     let drawing = Drawing::from_picture(&play.picture(&Scene::default(), phone), Lang::En);
     assert_eq!(tests::drawing::faults(&drawing, phone), [""; 0]);
-    assert!(drawing.texts().any(|text| text == "Cut off"));
+    // The footer has room for one symbol, and a leader's comes first.
+    let has_old_leader = play.states().contains(&ReplicaState::ReplacedLeader);
+    let label = if has_old_leader { "Thinks it leads" } else { "Cut off" };
+    assert!(drawing.texts().any(|text| text == label), "no “{label}”");
 }
 
 #[test]

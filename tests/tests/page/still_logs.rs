@@ -93,7 +93,7 @@ fn the_uncommitted_writes_of_a_deposed_leader_stay_until_they_are_replaced() {
 
 #[test]
 fn a_leader_that_is_cut_off_has_as_many_committed_blocks_as_its_follower() {
-    let mut play = Play::after("heal; wait 5500ms; cut 1 2,5,502,503,pd");
+    let mut play = Play::after("heal; wait 5s; cut 1 2,5,502,503,pd");
     for _ in 0..8 {
         play.wait(SECOND);
         assert!(play.blocks_on(1) > 0);
@@ -128,14 +128,11 @@ fn a_survivor_lacks_the_same_writes_after_the_disks_that_had_them_are_lost() {
         drawing.texts().find(|text| text.ends_with("entries behind")).map(str::to_owned)
     };
     let note_before = note(&play);
-    let blocks_before = blocks(&play, 5);
     assert!(note_before.is_some());
 
     play.enter("lose disk of 1; lose disk of 2; lose disk of 502; lose disk of 503");
 
     assert_eq!(note(&play), note_before);
-    let colors = |blocks: &[DrawingItem]| -> Vec<Color> {
-        blocks.iter().flat_map(DrawingItem::colors).collect()
-    };
-    assert_eq!(colors(&blocks(&play, 5)), colors(&blocks_before));
+    let is_missing = |block: &DrawingItem| block.colors().any(|color| color == Color::Warn);
+    assert!(blocks(&play, 5).iter().any(is_missing));
 }

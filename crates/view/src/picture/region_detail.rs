@@ -41,7 +41,7 @@ pub struct RegionDetail {
     pub serves_analytics: Option<bool>,
     /// The index up to which its log is committed.
     pub committed_index: u64,
-    /// See [`ReplicaLog::blocked_leader`].
+    /// The log of a leader that reaches a majority, but commits no writes.
     pub blocked_leader: Option<ReplicaLog>,
     /// The acknowledged writes that it has lost.
     pub lost_writes: u64,
@@ -214,14 +214,15 @@ impl ReplicaLog {
         depth < ENTRIES_READ && self.internal_entries >> depth & 1 == 1
     }
 
-    /// How many entries it lacks: of those up to the index `committed`, and of those that a
-    /// [`blocked_leader`](Self::blocked_leader) waits to commit.
+    /// How far it is behind, if it lacks entries up to the index `committed`. The entries that a
+    /// `blocked_leader` waits to commit then count too, so that the number grows with that log.
     pub fn entries_behind(&self, committed: u64, blocked_leader: Option<ReplicaLog>) -> u64 {
-        let last_wanted = match blocked_leader {
-            Some(leader) if leader.store != self.store => leader.last_index,
-            Some(_) | None => committed,
-        };
-        last_wanted.saturating_sub(self.last_index - self.own_uncommitted)
+        let last_kept = self.last_index - self.own_uncommitted;
+        if last_kept >= committed {
+            return 0;
+        }
+        let leaders_end = blocked_leader.map_or(0, |leader| leader.last_index);
+        committed.max(leaders_end) - last_kept
     }
 
     /// The log of a leader that reaches a majority but commits no writes, as when a needed follower
