@@ -94,7 +94,10 @@ impl Drawing {
         let is_free = |label: &Area| {
             let height = label.band.height + TIP_LENGTH * em;
             let with_tip = Area::new(label.span, Band { height, ..label.band });
-            let is_covered = |item: &DrawingItem| matches!(&item.shape, Shape::Text(text) if text.area().overlaps(with_tip));
+            let is_covered = |item: &DrawingItem| {
+                let Shape::Text(text) = &item.shape else { return false };
+                text.area().overlaps(with_tip)
+            };
             label.band.top >= 0.0 && !self.items.iter().any(is_covered)
         };
         let above = LIFTS.map(|lift| label_at(outline.band.top - distance - lift * em));
