@@ -122,8 +122,8 @@ state-no-leader = { $count ->
    *[other] { $count } Regions need a new leader
 }
 state-first-write = { $count ->
-    [one] Region { $region } is ready, but no write has succeeded yet
-   *[other] { $count } Regions are ready, but have had no write yet
+    [one] writes to Region { $region } can resume, but none has succeeded yet
+   *[other] writes to { $count } Regions can resume, but none has succeeded yet
 }
 state-recovery-failed = unsafe recovery has failed, and writes still stop
 state-pd-silent = without PD, your app can neither read nor write

@@ -86,8 +86,8 @@ state-no-leader = { $count ->
    *[other] { $count } 个 Region 需要新的 Leader
 }
 state-first-write = { $count ->
-    [one] Region { $region } 已就绪，但还没有写入成功
-   *[other] { $count } 个 Region 已就绪，但还没有写入成功
+    [one] Region { $region } 可以恢复写入，但还没有写入成功
+   *[other] { $count } 个 Region 可以恢复写入，但还没有写入成功
 }
 state-recovery-failed = unsafe recovery 失败，写入仍然中断
 state-pd-silent = PD 无响应，应用无法读写

@@ -10,7 +10,8 @@ use figure::staging::{self, ShownPanels};
 use scenario::Run;
 use sim::{Millis, RegionId, StoreId};
 use view::picture::{
-    Arrangement, ClickTarget, Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Traffic, recompose,
+    Arrangement, ClickTarget, Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Traffic,
+    recompose,
 };
 use view::scene::Scene;
 use view::state::timeline::Frame;

@@ -123,7 +123,7 @@ fn draw_links_to_leaders(pen: &mut Pen<'_>, tidb: Area) {
 
     let paint = Paint::outline(Color::Kv, Stroke::Thick);
     let mut first_link: Option<[Point; 2]> = None;
-    for (row, band) in table_rows.filter(|(row, _)| row.accepts_writes) {
+    for (row, band) in table_rows.filter(|(row, _)| row.accepts_writes && !row.awaits_first_write) {
         let region = row.regions[0].0;
         let start_y =
             band.middle().min(tidb.band.bottom() - 0.6 * em).max(tidb.band.top + 0.6 * em);

@@ -262,7 +262,8 @@ fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
         // The other partitions are already set apart by a zigzag.
         let is_cut =
             right.link_fault == Some(LinkFault::Cut) && columns[right.column].partition == 0;
-        let paint = if !row.accepts_writes || is_dead(left) || is_dead(right) || is_cut {
+        let do_writes_fail = !row.accepts_writes || row.awaits_first_write;
+        let paint = if do_writes_fail || is_dead(left) || is_dead(right) || is_cut {
             Paint::outline(Color::Broken, Stroke::Dotted)
         } else {
             Paint::outline(Color::Dim, Stroke::Thin)

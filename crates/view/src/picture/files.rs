@@ -183,6 +183,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
             Some(Grade::Good | Grade::Neutral) | None => RegionHealth::Healthy,
         },
         accepts_writes: !tables.is_unavailable,
+        awaits_first_write: false,
         is_quiet: grade.is_none(),
         columns_to_fix: Vec::new(),
     };

@@ -64,6 +64,8 @@ pub struct Row {
     /// Their health in this panel.
     pub health: RegionHealth,
     pub accepts_writes: bool,
+    /// Whether the outage of one of them is over, and no write to it has succeeded since.
+    pub awaits_first_write: bool,
     /// Whether they are neither broken in any panel nor differ between the panels.
     pub is_quiet: bool,
     /// The columns in which an exercise wants a change.
@@ -235,6 +237,7 @@ impl RowSource<'_> {
             is_index: regions.iter().all(|row| row.is_index),
             health: first.map(|row| region_health(row, matrix)).unwrap_or_default(),
             accepts_writes: first.is_some_and(|row| matrix.accepts_writes(row)),
+            awaits_first_write: ids.iter().any(|id| self.view.awaiting_first_write.contains(id)),
             // `block` decides this, because it depends on all panels.
             is_quiet: false,
             columns_to_fix,

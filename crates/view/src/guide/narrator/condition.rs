@@ -55,7 +55,8 @@ pub(super) fn first_write_pending(cluster: &NarratedCluster<'_>, lang: Lang) -> 
         sentence: text!(lang, "now-first-write"),
         advice: None,
         mechanism: Some(Mechanism::Retries),
-        question: Some(Question::Leader(region)),
+        // The outage may have been PD's or a disk's, so no election is known to explain the wait.
+        question: None,
         urgency: Urgency::Electing,
     })
 }
