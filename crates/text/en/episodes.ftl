@@ -217,7 +217,7 @@ episode-election-goes-on = { $count ->
     [one] { $done }. Region { $region } is still electing a leader
    *[other] { $done }. { $count } Regions are still electing leaders
 }
-episode-election-takes-time = Enough voters hear each other. But one asks for votes only when its timer runs out, after 10 to 20 seconds.
+episode-election-takes-time = A majority is connected. An election starts when a voter's timer runs out, after 10 to 20 seconds.
 episode-leader-is-not-enough = A new leader will not be enough: a write needs a majority with room, and the disk of { $store } is full.
 episode-leader-not-applying = { $store } leads, but applies nothing, so no write completes. It still sends heartbeats, so nobody replaces it.
 episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes stop
@@ -459,7 +459,7 @@ episode-pd-checks-list = PD compares that with its list of each Region's members
 episode-tiflash-held = the change for { $tables } is held back
 episode-dead-learner-stays = a dead learner of { $tables } stays listed
 episode-dead-learner-unwanted = No TiFlash replica is wanted now, but PD has not yet removed the dead learner on { $store }.
-episode-reset-without-wait = Setting 0 and at once { $count } left PD no time to remove the dead learner on { $store }. It still counts it, and adds none.
+episode-reset-without-wait = The count went to 0 and straight back to { $count }, before PD could remove the dead learner on { $store }. So PD adds none.
 episode-tiflash-removing = { $count ->
     [one] PD is removing a TiFlash replica of { $tables }
    *[other] PD is removing { $count } TiFlash replicas of { $tables }
