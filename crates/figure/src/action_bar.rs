@@ -92,3 +92,8 @@ pub fn tour_progress(current: usize, count: usize, lang: Lang) -> Html {
         </div>
     }
 }
+
+/// The word before the numbers of `count` releases, which alone could be anything.
+pub fn release_caption(count: usize, lang: Lang) -> Html {
+    html! { <span class="release-caption">{ text!(lang, "release-pickers", count) }</span> }
+}

@@ -47,12 +47,14 @@ pub(crate) fn scene_for_goals(exercise: &Exercise, replicas: &ReplicasByTable) -
     SceneSpec { subject, stores, sentence, ..SceneSpec::default() }
 }
 
-/// The sentence that lists an exercise's goals.
+/// The text that lists an exercise's goals, each as a sentence.
 fn goals_sentence(exercise: &Exercise, lang: Lang) -> String {
     let describe =
         |goal: &ConditionCheck| phrases::describe_goal(&goal.condition, goal.holds, lang);
     let goals: Vec<_> = exercise.goals.iter().map(describe).collect();
-    text!(lang, "exercise-goal", goals = goals.join(" · "))
+    let sentences: Vec<_> =
+        goals.iter().map(|goal| text!(lang, "exercise-goal-sentence", goal)).collect();
+    text!(lang, "exercise-goal", goals = sentences.join(" "))
 }
 
 /// The stores to show when the goals name none: those with replicas that have to change, or else

@@ -3,7 +3,9 @@
 
 use std::rc::Rc;
 
-use figure::action_bar::{SuggestedButton, action_bar, tour_progress, zoom_switch};
+use figure::action_bar::{
+    SuggestedButton, action_bar, release_caption, tour_progress, zoom_switch,
+};
 use figure::drawing::{self, Drawing, SceneView};
 use figure::header::{SiteHeader, SiteSection, other_language};
 use figure::screen::{self, Screen};
@@ -164,7 +166,8 @@ impl Poster {
         let release_chip = |release: sim::Release| {
             html! { <span class="release-choice"><span>{ release.name() }</span></span> }
         };
-        let releases = scenario.releases.into_iter().map(release_chip);
+        let caption = release_caption(scenario.releases.len(), lang);
+        let releases = [caption].into_iter().chain(scenario.releases.into_iter().map(release_chip));
         let buttons = ActionBar::new(&[view], AllowedActions::ALL).buttons;
         // The tour begins with only its suggested action: no other buttons, and no releases.
         let is_folded = scenario.is_tour() && mode == AppMode::Playground;

@@ -40,6 +40,10 @@ glossary = Glossary
 cluster-with-bug = with the bug
 cluster-fixed = with the fix
 release = Release
+release-pickers = { $count ->
+    [one] Release:
+   *[other] Releases:
+}
 release-custom = Custom
 release-others = Previews and branches
 release-same = { $given } behaves like { $known }.
@@ -70,6 +74,7 @@ goal-harm = Harmed:
 exercise-needs-release = The exercise is paused: it needs TiKV { $release }. Your commands are kept.
 exercise-resume = Switch back
 exercise-goal = Goal: { $goals }
+exercise-goal-sentence = { $goal }.
 goal-no-replica = no replica is set
 goal-progress = done in { $done } of { $all } Regions
 site-exercise = Your turn

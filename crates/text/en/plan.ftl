@@ -365,6 +365,7 @@ plan-page-writes-may-be-lost = last writes may be lost
 plan-page-rows-are-lost = all data lost in { $emptied } of { $all } Regions
 plan-page-has-finding = △ See below
 plan-page-tick = Switch a store off or on to see what its failure or return would change.
+plan-page-more-tables = { $table } and { $count } more
 plan-page-each = { $number } each
 plan-page-in-total = { $number } in total
 plan-page-live = Open in the lab

@@ -40,6 +40,10 @@ glossary = 术语表
 cluster-with-bug = 存在缺陷
 cluster-fixed = 已修复
 release = 版本
+release-pickers = { $count ->
+    [one] 版本：
+   *[other] 版本：
+}
 release-custom = 自定义
 release-others = 预览版和分支
 release-same = { $given } 的行为与 { $known } 相同。
@@ -70,6 +74,7 @@ goal-harm = 造成的损害：
 exercise-needs-release = 练习已暂停：它需要 TiKV { $release }。你的命令已保留。
 exercise-resume = 切换回去
 exercise-goal = 目标：{ $goals }
+exercise-goal-sentence = { $goal }。
 goal-no-replica = 未设置副本
 goal-progress = 已完成 { $done }/{ $all } 个 Region
 site-exercise = 动手练习

@@ -261,6 +261,7 @@ plan-page-writes-may-be-lost = 最后的写入可能丢失
 plan-page-rows-are-lost = { $all } 个 Region 中有 { $emptied } 个丢失全部数据
 plan-page-has-finding = △ 见下文
 plan-page-tick = 拨动 store 的开关，可以查看它故障或恢复后的变化。
+plan-page-more-tables = { $table } 及另 { $count } 张表
 plan-page-each = 每张表：{ $number }
 plan-page-in-total = 共 { $number }
 plan-page-live = 在实验室中打开

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 use text::text;
 
-use figure::action_bar::zoom_switch;
+use figure::action_bar::{release_caption, zoom_switch};
 use scenario::ClusterTarget;
 use sim::Release;
 use view::scene::Layer;
@@ -156,7 +156,13 @@ pub(crate) fn release_pickers(model: &Model, send: &Callback<Msg>) -> Html {
     let picker = |(index, chosen): (usize, Option<Release>)| {
         html! { <ReleasePicker lang={model.lang} {index} {chosen} send={send.clone()} /> }
     };
-    model.runs.on_screen().releases().into_iter().enumerate().map(picker).collect()
+    let releases = model.runs.on_screen().releases();
+    html! {
+        <>
+            { release_caption(releases.len(), model.lang) }
+            { for releases.into_iter().enumerate().map(picker) }
+        </>
+    }
 }
 
 #[derive(PartialEq, Properties)]

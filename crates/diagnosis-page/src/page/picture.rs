@@ -10,6 +10,7 @@ use diagnosis::words as findings;
 use figure::drawing::{ControlRole, Drawing, SceneView};
 use sim::StoreId;
 use sim::health::Severity;
+use sim::region::PeerRole;
 use text::text;
 use view::picture::files::{Caption, FileStores, FileTables, compose_from_files};
 use view::picture::{ClickTarget, Picture};
@@ -123,7 +124,13 @@ impl ReportPage<'_> {
         let first = column.stores[0];
         let first_status = status_in_pd(&first);
         let is_status_shared = column.stores.iter().all(|id| status_in_pd(id) == first_status);
+        let peers = self.snapshot.regions.iter().flat_map(|region| &region.peers);
+        let mut own_peers = peers.filter(|peer| column.stores.contains(&peer.store));
+        // Only a store without a record needs this, so the others do not read all Regions.
+        let has_only_learners = !self.snapshot.stores.contains_key(&first)
+            && own_peers.all(|peer| peer.role == PeerRole::Learner);
         FileStores {
+            has_only_learners,
             stores: column.stores.clone(),
             engine: self.snapshot.stores.get(&first).map(|store| store.meta.engine),
             zone: column.zone.clone(),
@@ -141,7 +148,14 @@ impl ReportPage<'_> {
         let name = match &row.tables[..] {
             [] => text!(lang, "picture-no-table"),
             [table] => self.table_name(*table),
-            [table, others @ ..] => format!("{} +{}", self.table_name(*table), others.len()),
+            [table, others @ ..] => {
+                text!(
+                    lang,
+                    "plan-page-more-tables",
+                    table = self.table_name(*table),
+                    count = others.len()
+                )
+            }
         };
 
         let fault = if *hit > 0 {

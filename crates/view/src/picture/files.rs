@@ -32,6 +32,8 @@ pub struct FileStores {
     /// Their zone; may be empty.
     pub zone: String,
     pub is_failed: bool,
+    /// Whether the files lack their records, and so their engine, but show only learners on them.
+    pub has_only_learners: bool,
     /// Their state in PD, if the files tell it and they agree.
     pub pd_status: Option<StatusInPd>,
     /// Whether their return would give Regions their majority back.
@@ -153,7 +155,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
             store: card.stores[0],
             engine,
             state,
-            is_learner: engine == Engine::TiFlash,
+            is_learner: engine == Engine::TiFlash || card.has_only_learners,
             is_destroyed: false,
             leader_count: 0,
             is_candidate: false,
