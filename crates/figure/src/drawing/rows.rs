@@ -67,8 +67,10 @@ pub(super) fn block_bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
 /// the blocks fit into `available` ems. The texts get their room first, and the rows the rest.
 fn row_height_and_text_lines(blocks: &[TableBlock], available: f64) -> (f64, f64) {
     // A table gets up to three lines of text, as far as they fit with compact rows.
-    let fits =
-        |text_lines: &f64| total_height(blocks, COMPACT_ROW_HEIGHT, *text_lines) <= available;
+    // The last table needs no gap below it.
+    let fits = |text_lines: &f64| {
+        total_height(blocks, COMPACT_ROW_HEIGHT, *text_lines) - MIN_TABLE_GAP <= available
+    };
     let text_lines = [3.0, 2.0].into_iter().find(fits).unwrap_or(1.0);
 
     // Shrink the rows in small steps until all fit. Taller rows need wider gaps, too.

@@ -304,7 +304,7 @@ impl PanelLayout {
         let gutter = Span { left: padding, width: grid.gutter_width(scene) };
         let stores = Span { left: gutter.right(), width: content.width - gutter.width };
         let spacing =
-            (0.07 * stores.width / columns.len().max(1) as f64).clamp(0.14 * em, 0.7 * em);
+            (0.07 * stores.width / columns.len().max(1) as f64).clamp(0.14 * em, 0.5 * em);
         let zone_padding = if_needed(has_zones, spacing);
         let cards = card_spans(columns, scene, stores, spacing, zone_padding, em);
         let name_layout = name_layout(columns, &cards, em, is_low);
@@ -421,10 +421,10 @@ fn card_spans(
     zone_padding: f64,
     em: f64,
 ) -> Vec<Span> {
-    /// A narrow card takes between these shares of the average width. Within that range, it is just
-    /// wide enough for the word "TiFlash".
-    const NARROW_SHARES: (f64, f64) = (0.5, 0.65);
-    const ENGINE_NAME_EMS: f64 = 3.05;
+    /// The widths, in ems, at which a narrow card says all that it has to say, and so does a wide
+    /// one with an address cache.
+    const ROOMY_NARROW_CARD: f64 = 3.8;
+    const ROOMY_WIDE_CARD: f64 = 7.2;
 
     let gap_between = |pair: &[Column]| {
         if pair[0].zone == pair[1].zone { spacing } else { spacing + 2.0 * zone_padding }
@@ -434,11 +434,14 @@ fn card_spans(
     let free = room.width - 2.0 * zone_padding - gaps.iter().sum::<f64>();
 
     let average = free / columns.len() as f64;
-    let (least, most) = NARROW_SHARES;
-    let wanted = (ENGINE_NAME_EMS * em).min(most * average).max(least * average);
-    let narrow_width = |column: &Column| wanted.max(column.min_width(scene) * em).min(average);
     let narrow = || columns.iter().filter(|column| column.is_narrow(scene));
     let wide_count = columns.len() - narrow().count();
+
+    // The wide cards are served first. A narrow one never has less than half the average.
+    let left_over = free - wide_count as f64 * ROOMY_WIDE_CARD * em;
+    let share = (left_over / narrow().count().max(1) as f64).min(ROOMY_NARROW_CARD * em);
+    let narrow_width =
+        |column: &Column| share.max(average / 2.0).max(column.min_width(scene) * em).min(average);
     let wide_width = (free - narrow().map(narrow_width).sum::<f64>()) / wide_count.max(1) as f64;
 
     let mut left = room.left + zone_padding;

@@ -173,7 +173,7 @@ impl Card {
         }
         if self.is_lost_zone {
             let mut stores = self.stores.iter().filter(|id| exists(id));
-            let is_still_lost = stores.all(|id| sharing.folded_zone(*id, level).is_some());
+            let is_still_lost = stores.all(|id| sharing.may_stay_folded(*id, level));
             return is_still_lost.then(|| vec![self.clone()]);
         }
 

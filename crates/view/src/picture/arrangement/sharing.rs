@@ -17,7 +17,7 @@ use crate::state::cluster_view::StoreView;
 /// How far stores share cards. Each level includes those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum SharingLevel {
-    /// Only the lost zones of a comparison are folded.
+    /// Lost zones are folded only in a comparison, and in the tour once PD has removed them.
     Minimal,
     /// Any lost zone is folded.
     LostZones,
@@ -40,8 +40,15 @@ pub(in crate::picture) struct CardSharing<'a> {
     /// The stores of all panels, from left to right.
     pub(super) stores: Vec<&'a StoreView>,
     subjects: SortedSet<StoreId>,
-    /// The lost zones, each with the level from which it is folded.
-    lost_zones: Vec<(&'a str, SharingLevel)>,
+    lost_zones: Vec<LostZone<'a>>,
+}
+
+struct LostZone<'a> {
+    name: &'a str,
+    /// The level from which a new arrangement folds it.
+    folded_from: SharingLevel,
+    /// Whether the user or the scene is looking at its very stores.
+    is_pointed_at: bool,
 }
 
 impl<'a> CardSharing<'a> {
@@ -78,9 +85,19 @@ impl<'a> CardSharing<'a> {
         if level == SharingLevel::Engines {
             return None;
         }
-        let zone = self.states_of(id).next()?.zone.as_str();
-        let is_folded = self.lost_zones.iter().any(|&(lost, from)| lost == zone && level >= from);
-        is_folded.then_some(zone)
+        let zone = self.lost_zone_of(id)?;
+        (level >= zone.folded_from).then_some(zone.name)
+    }
+
+    /// Whether the store's zone, which is folded, may stay so: its stores are still stopped, and
+    /// nobody needs to see them one by one.
+    pub(super) fn may_stay_folded(&self, id: StoreId, level: SharingLevel) -> bool {
+        self.lost_zone_of(id).is_some_and(|zone| !zone.is_pointed_at || level >= zone.folded_from)
+    }
+
+    fn lost_zone_of(&self, id: StoreId) -> Option<&LostZone<'a>> {
+        let name = &self.states_of(id).next()?.zone;
+        self.lost_zones.iter().find(|zone| zone.name == name)
     }
 
     /// Divides stores among as few cards as `level` allows, in their order.
@@ -164,13 +181,12 @@ fn stores_of_all_panels<'a>(panels: &'a [PanelStores<'a>]) -> Vec<&'a StoreView>
     stores
 }
 
-/// The lost zones, each with the level from which it is folded.
 fn lost_zones<'a>(
     stores: &[&'a StoreView],
     panels: &[PanelStores<'_>],
     scene: &Scene,
     selected: Option<StoreId>,
-) -> Vec<(&'a str, SharingLevel)> {
+) -> Vec<LostZone<'a>> {
     let is_stopped = |store: &&StoreView| {
         panels.iter().filter_map(|panel| panel.store(store.id)).all(StoreView::is_stopped)
     };
@@ -184,11 +200,12 @@ fn lost_zones<'a>(
         if zone.len() < 2 || zone[0].zone.is_empty() || !zone.iter().all(is_stopped) {
             continue;
         }
-        let level = if zone.iter().any(is_pointed_at) {
-            // The user or the scene is looking at these very stores, so fold them late.
+        let is_pointed_at = zone.iter().any(is_pointed_at);
+        let folded_from = if is_pointed_at {
             SharingLevel::BystandersByZone
-        } else if panels.len() > 1 {
-            // A comparison needs its width for what differs.
+        } else if panels.len() > 1 || scene.is_tour && zone.iter().all(|store| store.is_gone()) {
+            // A comparison needs its width for what differs, and an act of the tour that begins
+            // after the zone's removal is about the other stores.
             SharingLevel::Minimal
         } else if scene.region().is_some() {
             // A close-up shows each store going dark, as long as there is room.
@@ -196,7 +213,7 @@ fn lost_zones<'a>(
         } else {
             SharingLevel::LostZones
         };
-        lost_zones.push((zone[0].zone.as_str(), level));
+        lost_zones.push(LostZone { name: &zone[0].zone, folded_from, is_pointed_at });
     }
     lost_zones
 }
