@@ -256,7 +256,8 @@ fn tables_of_a_large_cluster_are_folded() {
     // Each table of a row has lost so many Regions; those of the last row have together.
     let rows = blocks.iter().filter_map(|block| {
         let Caption { name, fault } = block.caption.as_ref()?;
-        let others = name.split_once(" +").map_or(Some(0), |(_, count)| count.parse().ok())?;
+        let count = name.split_once(" and ").and_then(|(_, rest)| rest.strip_suffix(" more"));
+        let others = count.map_or(Some(0), |count| count.parse().ok())?;
         Some((1 + others, fault.as_ref()?.1[0].split_once(" of ")?.0.parse().ok()?))
     });
     let mut rows: Vec<(usize, usize)> = rows.collect();

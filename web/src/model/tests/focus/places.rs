@@ -9,7 +9,7 @@ use super::*;
 /// One frame's picture, and the facts that may rearrange it.
 pub(super) struct Places {
     picture: Picture,
-    /// The `look` of the last step that had one.
+    /// The `look` of the step, if one is shown.
     look: Option<Scene>,
     /// For each Region in each panel, the stores that have a peer of it.
     placements: SortedSet<(usize, RegionId, Vec<StoreId>)>,
@@ -21,7 +21,7 @@ pub(super) struct Places {
 
 impl Places {
     /// Reads the picture that was drawn last.
-    pub(super) fn new(model: &Model, earlier: Option<&Places>) -> Places {
+    pub(super) fn new(model: &Model) -> Places {
         let picture = model.pictures.picture().expect("it was drawn").clone();
         let mut placements = SortedSet::new();
         for (index, panel) in picture.panels.iter().enumerate() {
@@ -39,7 +39,7 @@ impl Places {
         let naming = if headline.contains("Region ") { headline.clone() } else { String::new() };
         Places {
             picture,
-            look: look.or_else(|| earlier?.look.clone()),
+            look,
             placements,
             pointers: (model.selected, model.focus.subject, naming),
             is_past: model.focus.is_past,
@@ -64,7 +64,7 @@ impl Places {
 
         let has_other_view = before.scene.zoom != after.scene.zoom
             || before.scene.tables() != after.scene.tables()
-            || self.look != next.look;
+            || next.look.is_some() && self.look != next.look;
         if has_other_view {
             return "new rows";
         }
@@ -105,24 +105,35 @@ impl Places {
 
     fn check_rows(&self, next: &Places) -> &'static str {
         let (before, after) = (&self.picture.panels[0], &next.picture.panels[0]);
-        let has_same_layers = self.picture.scene.layers == next.picture.scene.layers;
-        if has_same_layers {
+        // A step's picture that needs all its height has no room for badges before the first one.
+        let has_first_badge = self.picture.scene.is_authored
+            && before.layout.badges.height == 0.0
+            && next.has_badge();
+        let has_same_bands =
+            self.picture.scene.layers == next.picture.scene.layers && !has_first_badge;
+        if has_same_bands {
             assert_eq!(before.layout, after.layout, "a band has moved");
         }
 
         let moved = next.placements.difference(&self.placements).count();
-        if moved == 0 && has_same_layers && self.pointers == next.pointers {
+        if moved == 0 && has_same_bands && self.pointers == next.pointers {
             assert_eq!(self.row_counts(), next.row_counts());
             return "stays";
         }
 
         // Rows may only become fewer if the old ones and the new ones do not fit together. These
         // heights, in ems, are the most that a row and a block's label ask for.
-        let old_rows = before.rows().count();
+        let old_rows: usize = self.row_counts().iter().sum();
+        let new_rows: usize = next.row_counts().iter().sum();
         let needed = 1.45 * (old_rows + moved + 1) as f64 + 1.1 * (before.blocks.len() + 1) as f64;
         let is_full = needed > after.layout.body.height / next.picture.grid.em;
-        assert!(is_full || after.rows().count() >= old_rows, "rows have merged or vanished");
+        assert!(is_full || new_rows >= old_rows, "rows have merged or vanished");
         "may grow"
+    }
+
+    fn has_badge(&self) -> bool {
+        let mut columns = self.picture.panels.iter().flat_map(|panel| &panel.columns);
+        columns.any(|column| !column.badges.is_empty())
     }
 
     fn cards(&self) -> Vec<&[StoreId]> {
