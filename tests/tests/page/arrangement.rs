@@ -98,6 +98,8 @@ fn a_shared_row_shows_its_worst_regions_and_counts_the_others() {
     let broken = after.rows().filter(|row| !row.accepts_writes);
     let shown_broken: usize = broken.map(|row| row.regions.len()).sum();
     assert!(shown_broken > 0);
+    let totals = after.rows().map(|row| row.regions.len() + row.hidden_in_row);
+    assert!(totals.eq(before.rows().map(|row| row.regions.len())));
     assert_eq!(shown_broken + hidden.broken, play.view.matrix.outages.len());
     assert_eq!(rows(&after).concat().len() + hidden.regions, 30);
 }

@@ -652,9 +652,12 @@ pub(super) fn lost_writes(count: u64, lang: Lang) -> Vec<String> {
 
 /// The ID of a row's Region, or the number of its Regions if it stands for several.
 pub(super) fn row_number(row: &Row) -> String {
+    let shown = row.regions.len();
     match row.regions[..] {
+        // Without the total, it would seem that the row had lost Regions.
+        _ if row.hidden_in_row > 0 => format!("{shown}/{}", shown + row.hidden_in_row),
         [region] => region.to_string(),
-        _ => format!("×{}", row.regions.len()),
+        _ => format!("×{shown}"),
     }
 }
 

@@ -196,8 +196,11 @@ fn draw_footer(pen: &mut Pen<'_>) {
     let mut right = layout.content.right();
     if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
         let font = Font::small(grade.into()).align_right();
-        // The verdict's reason on the left may leave room only for the problem's sign.
-        let is_crowded = left + pen.text_width(&problem, font) > right;
+        // The verdict's reason on the left may leave room only for the problem's sign. Without the
+        // number of hidden Regions, "7 broken" would seem to be about the whole cluster.
+        let [.., shortest_count] = labels::hidden_regions(hidden, lang);
+        let count_width = pen.text_width(&shortest_count, font) + 0.5 * em;
+        let is_crowded = left + count_width + pen.text_width(&problem, font) > right;
         let problem = if is_crowded { labels::grade_sign(grade).to_string() } else { problem };
         pen.draw_text(("rest-trouble", 0, 0), &problem, (right, y), font);
         right -= pen.text_width(&problem, font) + 0.5 * em;

@@ -51,7 +51,7 @@ impl RowLabels {
             |block| text_width(&labels::table_name(block, lang)) < table_width - 0.25 * em;
         let has_units = row_height >= 2.0 * WRAPPED_LINE_HEIGHT * em
             && table_width >= ROOMY_TABLE_WIDTH * em
-            && panel.rows().any(|row| row.regions.len() > 1)
+            && panel.rows().any(|row| row.regions.len() + row.hidden_in_row > 1)
             && panel.blocks.iter().all(keeps_name);
         RowLabels { width: if has_units { width_with_units } else { width }, has_units }
     }
@@ -68,9 +68,13 @@ impl RowLabels {
         let font = Font::small(color).align_right();
         let x = right - 0.4 * pen.em;
         let y = band.middle();
-        if has_units && row.regions.len() > 1 {
+        if has_units && row.regions.len() + row.hidden_in_row > 1 {
             let offset = WRAPPED_LINE_HEIGHT * pen.em / 2.0;
-            let count = text!(pen.lang, "picture-regions-number", count = row.regions.len());
+            let count = if row.hidden_in_row > 0 {
+                labels::row_number(row)
+            } else {
+                text!(pen.lang, "picture-regions-number", count = row.regions.len())
+            };
             let unit = pen.lang.text("picture-regions-unit");
             pen.draw_text(("row", region.0, 0), &count, (x, y - offset), font.bold());
             pen.draw_text(("row", region.0, 1), unit, (x, y + offset), font);

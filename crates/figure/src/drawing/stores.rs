@@ -295,6 +295,10 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
         // The name is too wide at normal size: set it small, or show only the host or the number.
         let mut wordings = vec![column.name()];
         wordings.extend(column.host.clone());
+        // "×4" alone names nothing, so the engine is the better half of such a name.
+        if number.starts_with('×') {
+            wordings.extend(column.engine.map(|engine| engine.name().to_owned()));
+        }
         wordings.push(number);
         match pen.first_fitting(&wordings, small, max_width.max(1.5 * em)) {
             Some(name) => {

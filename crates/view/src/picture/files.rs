@@ -177,6 +177,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
     let row = Row {
         // The row stands for many Regions, so its index serves as the key of its shapes.
         regions: vec![RegionId(index as u64)],
+        hidden_in_row: 0,
         members,
         is_index: false,
         health: match grade {

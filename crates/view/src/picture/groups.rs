@@ -39,6 +39,8 @@ pub(super) struct RegionGroup<'a> {
     pub(super) position: usize,
     /// The worst health in any panel.
     pub(super) health: RegionHealth,
+    /// Whether they take no writes in some panel.
+    has_outage: bool,
     /// Whether their replicas differ between the panels.
     pub(super) differs: bool,
     /// Equal for groups that look alike.
@@ -49,12 +51,22 @@ pub(super) struct RegionGroup<'a> {
     pub(super) is_pinned: bool,
     /// Whether the scene names their table.
     pub(super) is_named: bool,
+    /// By panel, the number of hidden Regions that belong into the same row and look different.
+    pub(super) hidden_in_row: Vec<usize>,
 }
 
 impl RegionGroup<'_> {
+    /// Notes that `other` belongs into this group's row, and is hidden.
+    pub(super) fn count_hidden_in_row(&mut self, other: &RegionGroup<'_>) {
+        self.hidden_in_row.resize(other.regions.len(), 0);
+        for (count, regions) in self.hidden_in_row.iter_mut().zip(&other.regions) {
+            *count += regions.len();
+        }
+    }
+
     /// A sort key: the greater it is, the worse the group's state.
-    pub(super) fn severity(&self) -> (bool, bool, RegionHealth) {
-        (self.health == RegionHealth::Broken, self.differs, self.health)
+    pub(super) fn severity(&self) -> (bool, bool, bool, RegionHealth) {
+        (self.has_outage, self.health == RegionHealth::Broken, self.differs, self.health)
     }
 }
 
@@ -64,6 +76,7 @@ struct Appearance {
     /// The column and state of each replica.
     replicas: Vec<(usize, ReplicaState)>,
     health: RegionHealth,
+    has_outage: bool,
 }
 
 /// The Regions of all panels, and all else that is needed to group them.
@@ -135,6 +148,7 @@ impl<'a, 'b> RegionGrouper<'a, 'b> {
             let differs = appearances.iter().any(|other| other.replicas != appearances[0].replicas);
             let health =
                 appearances.iter().map(|appearance| appearance.health).max().unwrap_or_default();
+            let has_outage = appearances.iter().any(|appearance| appearance.has_outage);
 
             // Number the distinct appearances, so that groups can be joined across tables later.
             let next_id = known_appearances.len();
@@ -157,12 +171,14 @@ impl<'a, 'b> RegionGrouper<'a, 'b> {
                     },
                     position,
                     health,
+                    has_outage,
                     differs,
                     appearance_id: *appearance_id,
                     table,
                     has_table_data,
                     is_pinned: false,
                     is_named: self.scene.names_table(first.table.as_deref()),
+                    hidden_in_row: Vec::new(),
                 });
             }
 
@@ -190,7 +206,11 @@ impl<'a, 'b> RegionGrouper<'a, 'b> {
             .map(|(store_index, state)| (column_of_store[store_index], state.without_leader()))
             .collect();
         replicas.stable_sort();
-        Appearance { replicas, health: region_health(row, matrix) }
+        Appearance {
+            replicas,
+            health: region_health(row, matrix),
+            has_outage: !matrix.accepts_writes(row),
+        }
     }
 
     /// The members of a [`RowKey::Placement`], from a Region's appearance in each panel.

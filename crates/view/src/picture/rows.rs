@@ -57,6 +57,9 @@ pub struct Row {
     /// The Regions. The first one stands for all when the row is clicked. Empty if the row
     /// only keeps their place.
     pub regions: Vec<RegionId>,
+    /// The number of further Regions with the same members, which are hidden because their state
+    /// differs.
+    pub hidden_in_row: usize,
     /// The members, from left to right.
     pub members: Vec<RowMember>,
     /// Whether the Regions hold only indexes, which have no TiFlash replica.
@@ -129,7 +132,8 @@ impl RowSource<'_> {
         let row = |group: &Option<RegionGroup<'_>>| {
             let Some(group) = group else { return Row { is_quiet: true, ..self.row(&[]) } };
             let is_quiet = !group.differs && group.health < RegionHealth::Broken;
-            Row { is_quiet, ..self.row(&group.regions[self.panel_index]) }
+            let hidden_in_row = group.hidden_in_row.get(self.panel_index).copied().unwrap_or(0);
+            Row { is_quiet, hidden_in_row, ..self.row(&group.regions[self.panel_index]) }
         };
         let rows = planned.rows.iter().map(row).collect();
         TableBlock { rows, ..self.table_status(&planned.tables) }
@@ -238,7 +242,8 @@ impl RowSource<'_> {
             health: first.map(|row| region_health(row, matrix)).unwrap_or_default(),
             accepts_writes: first.is_some_and(|row| matrix.accepts_writes(row)),
             awaits_first_write: ids.iter().any(|id| self.view.awaiting_first_write.contains(id)),
-            // `block` decides this, because it depends on all panels.
+            // `block` decides these two, because they depend on all panels.
+            hidden_in_row: 0,
             is_quiet: false,
             columns_to_fix,
             regions: ids,

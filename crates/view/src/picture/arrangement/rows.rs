@@ -196,9 +196,12 @@ impl RowArrangement {
                 let lacks_row = self.choices.wants_all || !block.rows.contains(&group.key);
                 if group.is_pinned || is_in_scope(&group) && lacks_row {
                     plan.hidden.extend(block.add_group(&mut rows, group, self.mode));
-                } else {
-                    plan.hidden.push(group);
+                    continue;
                 }
+                if let Some(shown) = rows.iter_mut().flatten().find(|row| row.key == group.key) {
+                    shown.count_hidden_in_row(&group);
+                }
+                plan.hidden.push(group);
             }
             plan.blocks.push(PlannedBlock { tables: block.tables.clone(), rows });
         }
