@@ -1,4 +1,4 @@
-//! The picture holds still: cards and rows keep their places through failures and from step to step.
+//! The picture holds still: cards and rows keep their places through failures and steps.
 
 use std::rc::Rc;
 
@@ -243,7 +243,7 @@ fn the_members_of_pd_keep_their_order_through_an_election() {
     assert_eq!(places(&Play::after("stop pd 1; wait 30s")), places(&Play::after("")));
 }
 
-/// Whether the table of `view::picture::arrangement` lets a step arrange its cards anew.
+/// Whether the rules of `view::picture::arrangement` let a step arrange its cards anew.
 fn may_arrange_anew(before: &Picture, after: &Picture) -> bool {
     let lookups =
         |scene: &Scene| (scene.subject == SceneSubject::Lookups).then(|| scene.stores.clone());

@@ -121,13 +121,23 @@ fn no_label_lies_on_the_path_of_a_message() {
 
 #[test]
 fn a_message_passes_behind_a_label_that_has_no_other_place() {
-    // The label of an unreliable link stands among the arcs, because the card's note may warn.
-    let (drawing, messages) = drawing_with_messages("duplicate 100% 1 <-> 5", CLOSE, PHONE);
-
+    // In small pictures, some labels have no place off the paths.
     let mut crossings = 0;
-    for message in &messages {
+    for size in [PHONE, Size::new(364, 338), Size::new(616, 262), Size::new(932, 276)] {
+        for zoom in BOTH_DISTANCES {
+            let (drawing, messages) = drawing_with_messages("duplicate 100% 1 <-> 5", zoom, size);
+            crossings += count_hidden_crossings(&drawing, &messages);
+        }
+    }
+    assert!(crossings > 0, "every label is off the paths, so this tests nothing");
+}
+
+/// Checks that no message covers a text. Returns the number of poses in which one is behind a text.
+fn count_hidden_crossings(drawing: &Drawing, messages: &[DrawnMessage]) -> usize {
+    let mut crossings = 0;
+    for message in messages {
         for pose in message.poses_to(1.0) {
-            if let Some(text) = text_under(&drawing, message, &pose) {
+            if let Some(text) = text_under(drawing, message, &pose) {
                 crossings += 1;
                 assert!(pose.opacity == 0.0, "a message covers “{text}”");
             }
@@ -136,8 +146,8 @@ fn a_message_passes_behind_a_label_that_has_no_other_place() {
         for item in message.placed_shapes() {
             let Shape::Box(area, _) = item.shape else { continue };
             let pose = Pose { offset: (area.span.middle(), area.band.middle()), opacity: 1.0 };
-            assert_eq!(text_under(&drawing, message, &pose), None);
+            assert_eq!(text_under(drawing, message, &pose), None);
         }
     }
-    assert!(crossings > 0, "every label is off the paths, so this tests nothing");
+    crossings
 }

@@ -781,7 +781,9 @@ fn is_catching_up(cluster: &Cluster, id: RegionId, member: Peer) -> Option<bool>
     }
     let progress = leader.progress().into_iter().find(|progress| progress.peer == member.id)?;
     let peer = cluster.store(member.store)?.peer(id)?;
-    let has_entry_of_leader = peer.term_at(peer.last_index()) == Some(leader.term());
+    // The store may still have the peer that this member replaces.
+    let has_entry_of_leader =
+        peer.id() == member.id && peer.term_at(peer.last_index()) == Some(leader.term());
     if follows
         && progress.state == ProgressState::Probe
         && progress.matched == 0

@@ -102,8 +102,8 @@ impl Column {
     }
 
     /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several. If the picture names
-    /// stores by their hosts, this is the host: `tikv-5`. The store's ID follows unless the host ends
-    /// with it: `tikv-6 (2001)`.
+    /// stores by their hosts, this is the host: `tikv-5`. The store's ID follows unless the host
+    /// ends with it: `tikv-6 (2001)`.
     pub fn name(&self) -> String {
         if let Some(host) = &self.host {
             let id = self.id_label();

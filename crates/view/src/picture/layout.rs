@@ -130,8 +130,8 @@ impl Grid {
     }
 
     /// The width left of the stores, for the application or the names of the tables. A wide panel
-    /// of its own has the same gutter in every scene, so that its cards stay in place. A narrow panel
-    /// has a narrower gutter, or none if it has no rows to label.
+    /// of its own has the same gutter in every scene, so that its cards stay in place. A narrow
+    /// panel has a narrower gutter, or none if it has no rows to label.
     pub(super) fn gutter_width(&self, scene: &Scene) -> f64 {
         let panel_ems = self.panel_width() / self.em;
         let is_wide = panel_ems >= 40.0;

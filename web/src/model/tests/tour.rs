@@ -306,7 +306,6 @@ fn a_story_is_told_when_its_step_has_been_played() {
     (model.mode, model.screen.story_frame) = (LayoutMode::Embed, Some(StoryFrame::default()));
     let tell = |model: &mut Model, line: &str| {
         send(model, ScreenMsg::FromStory(line.to_owned()).into());
-        assert!(model.wants_frames() || line.starts_with("size"), "{line}");
     };
     let story =
         figure::Story::from_scenario(&library::load("pd-10350").expect("it is in the library"));
@@ -315,8 +314,12 @@ fn a_story_is_told_when_its_step_has_been_played() {
     tell(&mut model, "size 660 360 13 40");
     for (line, steps_done) in [(&*open_first, 1), ("play", 2), (&open_start, 0), ("play", 1)] {
         tell(&mut model, line);
-        assert_eq!(model.line_for_story(), None);
-        watch(&mut model, |model| !model.wants_frames());
+        // The start of this story has nothing to replay, so it is ready at once.
+        if line != open_start {
+            assert!(model.wants_frames(), "{line}");
+            assert_eq!(model.line_for_story(), None);
+            watch(&mut model, |model| !model.wants_frames());
+        }
         assert_eq!(model.line_for_story().as_deref(), Some("ready"));
         assert_eq!(model.run().next_step(), Some(steps_done), "{line}");
     }

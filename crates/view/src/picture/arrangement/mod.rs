@@ -5,12 +5,12 @@
 //! changes colors, symbols and words, and never places. All panels share one [`Arrangement`], and
 //! each picture continues that of the picture before it:
 //!
-//! | The arrangement | When |
-//! |---|---|
-//! | Is made anew | The size or the number of panels changes. A scene about lookups begins or ends. A store of a folded zone starts. The arrangement cannot grow any further |
-//! | Gets new rows | The distance, the filter or the step's `look` changes |
-//! | Grows | A store, a Region or a placement is added. The stores on a shared card begin to differ. A hidden Region is selected, or the headline names it |
-//! | Stays | Otherwise |
+//! - It is **made anew** when the size or the number of panels changes, a scene about lookups
+//!   begins or ends, a store of a folded zone starts, or it cannot grow any further.
+//! - It gets **new rows** when the distance, the filter or the step's `look` changes.
+//! - It **grows** when a store, a Region or a placement is added, or the stores on a shared card
+//!   begin to differ. So it does when a hidden Region is selected, or the headline names it.
+//! - Otherwise it **stays**.
 //!
 //! Where room is short, saying everything matters more than these rules. A narrow panel cannot
 //! spare the gutter beside a close-up, so its cards are also arranged anew when the distance
@@ -27,8 +27,8 @@ pub(super) use cards::{Card, CardArrangement};
 pub(super) use rows::{PlannedBlock, RowArrangement};
 pub(super) use sharing::CardSharing;
 
-/// The places of a picture's cards and rows. Pass it to [`recompose`](super::recompose), so that the
-/// next picture keeps them.
+/// The places of a picture's cards and rows. Pass it to [`recompose`](super::recompose), so that
+/// the next picture keeps them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrangement {
     pub(super) cards: CardArrangement,

@@ -1,8 +1,8 @@
 //! Decides which stores may share a card, if there is no room for a card each.
 //!
 //! A *subject* is a store that is selected, that the scene names, or that has a replica of the
-//! close-up's Region. The other stores are *bystanders*. A *lost zone* has several stores, which are
-//! stopped in all panels. It is *folded* if it is drawn as one card.
+//! close-up's Region. The other stores are *bystanders*. A *lost zone* has several stores, which
+//! are stopped in all panels. It is *folded* if it is drawn as one card.
 
 use sim::StoreId;
 use sim::sorted::SortedSet;
@@ -79,8 +79,8 @@ impl<'a> CardSharing<'a> {
         self.panels.iter().filter_map(move |panel| panel.store(id))
     }
 
-    /// The store's zone, if that is folded at `level`. The highest level ignores zones, and puts all
-    /// stopped stores on one card.
+    /// The store's zone, if that is folded at `level`. The highest level ignores zones, and puts
+    /// all stopped stores on one card.
     pub(super) fn folded_zone(&self, id: StoreId, level: SharingLevel) -> Option<&'a str> {
         if level == SharingLevel::Engines {
             return None;

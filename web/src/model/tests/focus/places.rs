@@ -1,5 +1,5 @@
 //! Checks, for the seeded plays, that the picture holds still: between two frames, its cards and
-//! rows stay or grow, unless the table in `view::picture::arrangement` lists a reason.
+//! rows stay or grow, unless `view::picture::arrangement` lists a reason.
 
 use view::picture::{Picture, Presence};
 use view::scene::{Scene, SceneSubject};
