@@ -64,14 +64,18 @@ fn no_vote_is_refused_under_an_elected_leader() {
 
 const PHONE: Size = Size::new(364, 474);
 
-/// The picture of the front page's cluster after these commands, and the messages of the next five
-/// seconds.
-fn drawing_with_messages(lines: &str, zoom: ZoomLevel, size: Size) -> (Drawing, Vec<DrawnMessage>) {
-    const FRAME_MS: u32 = 100;
-    let mut play = Play::after(lines);
-    let scene = Scene::with_zoom(zoom);
-    let drawing = Drawing::from_picture(&play.picture(&scene, size), Lang::En);
+/// The picture of the front page's cluster, and the messages of the next five seconds.
+fn drawing_with_messages(zoom: ZoomLevel, size: Size) -> (Drawing, Vec<DrawnMessage>) {
+    let picture = Play::after("").picture(&Scene::with_zoom(zoom), size);
+    let drawing = Drawing::from_picture(&picture, Lang::En);
+    let messages = messages_over(&drawing, zoom, size);
+    (drawing, messages)
+}
 
+fn messages_over(drawing: &Drawing, zoom: ZoomLevel, size: Size) -> Vec<DrawnMessage> {
+    const FRAME_MS: u32 = 100;
+    let mut play = Play::after("");
+    let scene = Scene::with_zoom(zoom);
     let mut traffic = Traffic::default();
     let mut messages = Vec::new();
     for _ in 0..50 {
@@ -81,7 +85,7 @@ fn drawing_with_messages(lines: &str, zoom: ZoomLevel, size: Size) -> (Drawing, 
         messages.extend(drawing.draw_messages(&[&traffic.dots(panel, scene.layers)], Lang::En));
     }
     assert!(!messages.is_empty(), "no message flies at {zoom:?} in {size:?}");
-    (drawing, messages)
+    messages
 }
 
 /// The text of the drawing that a message reaches into at one of its poses, if any.
@@ -108,7 +112,7 @@ fn no_label_lies_on_the_path_of_a_message() {
         (ZoomLevel::Cluster, DESKTOP, "index: on TiKV only"),
         (ZoomLevel::Cluster, DESKTOP, "Learner"),
     ] {
-        let (drawing, messages) = drawing_with_messages("", zoom, size);
+        let (drawing, messages) = drawing_with_messages(zoom, size);
 
         assert!(shows(&drawing, label), "no “{label}” in {size:?}");
         for message in &messages {
@@ -121,15 +125,18 @@ fn no_label_lies_on_the_path_of_a_message() {
 
 #[test]
 fn a_message_passes_behind_a_label_that_has_no_other_place() {
-    // In small pictures, some labels have no place off the paths.
-    let mut crossings = 0;
-    for size in [PHONE, Size::new(364, 338), Size::new(616, 262), Size::new(932, 276)] {
-        for zoom in BOTH_DISTANCES {
-            let (drawing, messages) = drawing_with_messages("duplicate 100% 1 <-> 5", zoom, size);
-            crossings += count_hidden_crossings(&drawing, &messages);
-        }
-    }
-    assert!(crossings > 0, "every label is off the paths, so this tests nothing");
+    // Move a text into the middle of a message's path.
+    let (mut drawing, messages) = drawing_with_messages(CLOSE, DESKTOP);
+    let poses = messages[0].poses_to(1.0);
+    let text = drawing.items.iter_mut().find_map(|item| {
+        let Shape::Text(text) = &mut item.shape else { return None };
+        (text.content == "Follower").then_some(text)
+    });
+    text.expect("a replica follows").position = poses[poses.len() / 2].offset;
+
+    let messages = messages_over(&drawing, CLOSE, DESKTOP);
+
+    assert!(count_hidden_crossings(&drawing, &messages) > 0);
 }
 
 /// Checks that no message covers a text. Returns the number of poses in which one is behind a text.
