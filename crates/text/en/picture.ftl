@@ -53,6 +53,7 @@ picture-stopped = stopped
 picture-dead = Dead
 picture-dead-means = but still a member
 picture-ahead = is ahead, cannot lead
+picture-ahead-medium = ahead, cannot lead
 picture-ahead-short = is ahead
 picture-behind = a voter, but behind
 picture-behind-short = is behind

@@ -53,6 +53,7 @@ picture-stopped = 已停止
 picture-dead = 残留
 picture-dead-means = 副本已不在，仍是成员
 picture-ahead = 领先，但不能当选
+picture-ahead-medium = 领先但不能当选
 picture-ahead-short = 日志领先
 picture-behind = 是 Voter，但日志落后
 picture-behind-short = 日志落后

@@ -452,7 +452,9 @@ pub(super) fn role_note(
     // which a learner is not. The leader's says that it takes writes.
     let keys: &[&'static str] = match (log_offset, member.state) {
         (Some(LogOffset::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
-        (Some(LogOffset::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
+        (Some(LogOffset::Ahead), _) => {
+            &["picture-ahead", "picture-ahead-medium", "picture-ahead-short"]
+        }
         (Some(_), _) if member.is_learner => &["picture-behind-short"],
         (Some(_), _) => &["picture-behind", "picture-behind-short"],
         (None, _) if member.participation == Participation::Paused => &["picture-down-means"],
