@@ -129,7 +129,8 @@ impl OutageCause {
 }
 
 fn wait_reason(view: &ClusterView, outage: Option<Outage>) -> Option<WaitReason> {
-    if view.is_recovering() {
+    // PD drives a recovery, so none goes on while PD does not answer.
+    if view.is_recovering() && view.pd.is_serving {
         return Some(WaitReason::Recovery);
     }
     match outage {

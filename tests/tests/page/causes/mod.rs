@@ -190,6 +190,18 @@ fn a_reset_of_the_tiflash_replicas_is_told_with_its_missing_wait() {
 }
 
 #[test]
+fn no_recovery_is_said_to_go_on_while_pd_is_stopped() {
+    let mut play = Play::at_end_of("pd-6107", 0);
+    assert!(play.view.is_recovering());
+
+    play.enter("stop pd", 1);
+
+    let narration = play.narrate(None);
+    assert!(!narration.headline.contains("goes on"), "{narration:?}");
+    assert!(narration.headline.contains("PD stopped"), "{narration:?}");
+}
+
+#[test]
 fn a_chain_has_the_bug_as_its_one_root_cause_and_the_command_as_its_trigger() {
     let play = after_the_bug();
     let roles = |question| -> Vec<CauseRole> {
