@@ -241,7 +241,8 @@ fn each_store_has_a_switch_with_its_name() -> Result<()> {
     let found = browser.roles_and_names(STORES)?;
     let names = ["TiKV 1", "TiKV 2", "TiFlash 502", "TiKV 5", "TiFlash 503"];
     ensure!(found == names.map(|name| ["switch", name]), "{found:?}");
-    tab_to(&browser, &part(0, "switch:1"))?;
+    // The arrow keys lead there from the picture's one Tab stop, which `keyboard.rs` checks.
+    browser.focus(&part(0, "switch:1"))?;
     for (key, is_on) in [(' ', false), (ENTER, true)] {
         browser.press(key)?;
         wait_for_switch(&browser, 1, is_on)?;
