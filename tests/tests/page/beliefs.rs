@@ -1,4 +1,4 @@
-//! What a store only believes is told as its belief, in the picture and in the inspectors.
+//! The picture and the inspectors tell a store's outdated belief as a belief, and not as a fact.
 
 use figure::drawing::{ControlRole, Drawing, Shape};
 use sim::{RegionId, StoreId};

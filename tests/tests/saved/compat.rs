@@ -693,7 +693,7 @@ fn links_of_8ea83bac_keep_their_commands_in_one_release() -> Result<()> {
     assert_eq!((releases(&begun), begun.now().0 / 1000), (vec!["8.5.8", "master"], 660));
     assert_eq!(scenario::revision::number_of(begun.scenario()), Some(2));
     assert_eq!(
-        [0, 1].map(|cluster| begun.attempt(cluster).map(|it| it.command_count)),
+        [0, 1].map(|cluster| begun.attempt(cluster).map(|attempt| attempt.command_count)),
         [Some(1), Some(0)]
     );
     Ok(())

@@ -104,7 +104,7 @@ impl Model {
         effects
     }
 
-    /// What a record of the current scenario says for this `status`. In the course it says nothing,
+    /// The exercise status to write into a run's record. In the course there is none,
     /// because the lesson's stage decides there.
     pub(super) fn status_to_record(&self, status: ExerciseStatus) -> Option<ExerciseStatus> {
         if self.runs.current.scenario.exercise.is_none() || self.activity().is_course() {

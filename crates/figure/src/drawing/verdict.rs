@@ -69,7 +69,7 @@ fn max_width(pen: &Pen<'_>) -> f64 {
     pen.layout.gutter.width - 0.4 * pen.em
 }
 
-/// What the verdict is about. Beside the name "PD", it would otherwise seem to be about PD.
+/// The verdict's subject. Without it, a verdict beside the name "PD" would seem to be about PD.
 fn subject(pen: &Pen<'_>, verdict: &Verdict) -> String {
     if let Some(count) = unavailable_region_count(pen) {
         return text!(pen.lang, "picture-verdict-regions", count);

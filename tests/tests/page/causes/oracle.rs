@@ -1,4 +1,4 @@
-//! What a run has to show before the narrator may name a mechanism. This reads the events and the
+//! The evidence that the narrator needs for each mechanism. This reads the events and the
 //! simulated cluster, and shares no code with the narrator.
 
 use sim::clients::RequestKind;

@@ -1,4 +1,4 @@
-//! What a lesson tells its learner: where to click, that a wait is over, and that a result is kept.
+//! A lesson's guidance: where to click, that a wait is over, and that a result is kept.
 
 use figure::drawing::Shape;
 use scenario::story::InputMode;
