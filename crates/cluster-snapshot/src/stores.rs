@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
-use sim::{Release, StoreId};
+use sim::{Release, StoreId, Version};
 
 use crate::{Snapshot, Store};
 
@@ -42,12 +42,9 @@ impl Snapshot {
         Some(now.saturating_sub(store.last_heartbeat?) <= DISCONNECTED_AFTER)
     }
 
-    /// Whether the cluster is older than this major and minor version; `None` if unknown.
-    pub fn is_older_than(&self, version: (u32, u32)) -> Option<bool> {
-        let mut parts = self.version()?.split('.');
-        let major: u32 = parts.next()?.parse().ok()?;
-        let minor: u32 = parts.next()?.parse().ok()?;
-        Some((major, minor) < version)
+    /// Whether the cluster is older than this version; `None` if unknown.
+    pub fn is_older_than(&self, version: Version) -> Option<bool> {
+        Some(Version::parse(self.version()?)? < version)
     }
 
     /// The simulated release for the version that most TiKV stores run. `None` if that is not

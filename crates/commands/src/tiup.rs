@@ -73,7 +73,7 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Cluster], Inspect, "command-tiup-audit", when::always,
         |_| show(Query::TiupOutput)),
     offer(&[MenuKind::Cluster], Process, "command-tiup-upgrade", when::always,
-        |_| run(Command::upgrade(Release::V8_5_8))).edit(Slot::Version),
+        |_| run(Command::upgrade(Release::latest()))).edit(Slot::Version),
     offer(&[MenuKind::Cluster], Process, "command-tiup-stop", when::always,
         |_| all_tikv(TiupAction::Stop)).edit(Slot::Role),
     offer(&[MenuKind::Cluster], Process, "command-tiup-start", when::always,

@@ -5,14 +5,12 @@ use sim::Release;
 use sim::release::OnlineRecovery;
 use text::{Lang, text};
 
-/// The newest release with long-term support that can be simulated.
-pub(crate) const LATEST: Release = Release::V8_5_8;
-
 /// The releases that a plan is made for: the cluster's own, if it is known, and the latest.
 pub fn releases_to_simulate(snapshot: &Snapshot) -> Vec<Release> {
+    let latest = Release::latest();
     match snapshot.release() {
-        Some(current) if current != LATEST => vec![current, LATEST],
-        Some(_) | None => vec![LATEST],
+        Some(current) if current != latest => vec![current, latest],
+        Some(_) | None => vec![latest],
     }
 }
 

@@ -32,7 +32,7 @@ pub fn lab_run_file(report: &Report<'_>) -> Option<String> {
     let releases = match diagnosis::releases_to_simulate(input)[..] {
         [current, latest, ..] => [current, latest],
         [only] => [Release::V8_5_2, only],
-        [] => [Release::V8_5_2, Release::V8_5_8],
+        [] => [Release::V8_5_2, Release::latest()],
     };
     let mut steps = first_step(report, &plan.failed);
 

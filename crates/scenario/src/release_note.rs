@@ -1,8 +1,8 @@
 //! Handles release names that are not in the simulator's table of behaviors: which release is
 //! simulated in their place, and the notice that tells the user.
 
-use sim::Release;
 use sim::release::ReleaseMatch;
+use sim::{Release, Version};
 use text::text;
 
 use crate::file::Text;
@@ -36,7 +36,7 @@ pub fn release_note(name: &str) -> Option<Text> {
 }
 
 /// The last minor version of each major version that was released.
-const LAST_MINORS: [(&str, u32); 4] = [("5", 4), ("6", 6), ("7", 6), ("8", 5)];
+const LAST_MINORS: [(u32, u32); 4] = [(5, 4), (6, 6), (7, 6), (8, 5)];
 
 /// Whether the release that is simulated for `name` is only a guess, because the name is newer than
 /// the table, a special build, or of a series that does not exist. A release between the LTS series
@@ -46,14 +46,13 @@ pub fn is_unknown_release(name: &str) -> bool {
         None | Some((_, ReleaseMatch::Same)) => false,
         Some((_, ReleaseMatch::Newer)) => true,
         Some((_, ReleaseMatch::NotRecorded)) => {
-            let numbers: Vec<_> = name.trim_start_matches('v').split('.').collect();
             // Anything but `MAJOR.MINOR.PATCH` is a special build.
-            let [major, minor, patch] = numbers[..] else { return true };
+            let Some(version) = Version::parse_plain(name) else { return true };
             // The name is plausible if its series, such as 7.3, has been released.
-            let has_series = |(known_major, last_minor): &(&str, u32)| {
-                *known_major == major && minor.parse().is_ok_and(|minor: u32| minor <= *last_minor)
+            let has_series = |(major, last_minor): &(u32, u32)| {
+                version.major == *major && version.minor <= *last_minor
             };
-            let is_released = LAST_MINORS.iter().any(has_series) && patch.parse::<u32>().is_ok();
+            let is_released = LAST_MINORS.iter().any(has_series);
             !is_released && retired_release(name).is_none()
         }
     }

@@ -13,8 +13,8 @@ use std::thread;
 use explore::{Comparison, OneCore, ReleaseAnswer, Rerun};
 use scenario::{SavedRun, Scenario, library};
 use serde_json::json;
-use sim::Release;
 use sim::release::ReleaseMatch;
+use sim::{Release, Version};
 
 /// The comparison of each incident, after a line with its ID.
 const TABLE: &str = include_str!("../sides.txt");
@@ -108,14 +108,11 @@ pub(crate) fn sides_json(scenario: &Scenario, comparison: &Comparison) -> String
 /// same, and that of its series, such as `8.5`.
 fn release_names(release: Release) -> Vec<String> {
     let name = release.name();
-    if !name.contains('-')
-        && let Some((series, first_patch)) = name.rsplit_once('.')
-        && let Ok(first_patch) = first_patch.parse::<u32>()
-    {
+    if let Some(first) = Version::parse_plain(name) {
         let is_alike =
             |name: &String| Release::closest(name) == Some((release, ReleaseMatch::Same));
-        let patches = (first_patch..).map(|patch| format!("{series}.{patch}")).take_while(is_alike);
-        return patches.chain([series.to_owned()]).collect();
+        let patches = (first.patch..).map(|patch| Version { patch, ..first }.to_string());
+        return patches.take_while(is_alike).chain([first.line_name()]).collect();
     }
     // A name such as that of a pre-release belongs to no series.
     vec![name.to_owned()]

@@ -1,5 +1,6 @@
 //! Parses `tiup cluster display`. It has no store IDs, so it cannot replace PD's list of stores.
 
+use sim::Version;
 use sim::store::StoreStatus;
 use sim::tiup::host_and_port;
 
@@ -62,8 +63,8 @@ fn scope_of_flag(flag: &str) -> DisplayScope {
 
 /// Parses the line above the table that names the release, without a suffix such as `-hotfix`.
 pub(super) fn parse_cluster_version(line: &str) -> Option<String> {
-    let version = line.trim().strip_prefix("Cluster version:")?.trim().strip_prefix('v')?;
-    version.split(|c: char| !c.is_ascii_digit() && c != '.').next().map(str::to_owned)
+    let name = line.trim().strip_prefix("Cluster version:")?.split_whitespace().next()?;
+    Version::parse(name).map(|version| version.to_string())
 }
 
 /// Parses the line above the table that names the cluster.

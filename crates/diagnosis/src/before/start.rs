@@ -3,6 +3,7 @@
 //! the nodes that are stopped.
 
 use cluster_snapshot::{Snapshot, Store};
+use sim::Version;
 use sim::health::Code;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
@@ -103,7 +104,7 @@ fn check_store(
     let is_tombstone = store.status == Some(StoreStatus::Tombstone);
     // From 6.1 on, an offline repair is too rare to hold up a routine command.
     let is_suspect = given_up == GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
-        && (!is_routine || snapshot.is_older_than((6, 1)) != Some(false));
+        && (!is_routine || snapshot.is_older_than(Version::ONLINE_RECOVERY) != Some(false));
 
     // The record of a Tombstone usually outlasts its node.
     let is_reboot = matches!(nodes, NodeSelection::Host(_));

@@ -22,7 +22,6 @@ use crate::cure::shell;
 use crate::cure::traits::StepProgram;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
 use crate::recovery::forecast::FailureRisk;
-use crate::releases::LATEST;
 use cluster_snapshot::Snapshot;
 
 /// The placeholder for the host of a new store, which its number follows.
@@ -426,7 +425,8 @@ impl PlannedCommand {
     /// The wait for a recovery to finish. Scripts compare the answer, whose capitalization depends
     /// on the release.
     pub(crate) fn await_recovery(snapshot: &Snapshot) -> PlannedCommand {
-        PlannedCommand::AwaitRecovery(snapshot.release().unwrap_or(LATEST).behaviors().show_words)
+        let release = snapshot.release().unwrap_or_else(Release::latest);
+        PlannedCommand::AwaitRecovery(release.behaviors().show_words)
     }
 
     /// Where the step's command is typed.

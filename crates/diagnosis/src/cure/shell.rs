@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::tiup::{host_and_port, node_id};
-use sim::{RegionId, StoreId};
+use sim::{RegionId, StoreId, Version};
 
 use super::deploy::is_kubernetes;
 use cluster_snapshot::{Problem, Snapshot, Store, mask};
@@ -135,7 +135,8 @@ pub(crate) fn find_region_command(
 /// 16 Regions by default; earlier releases have no `--limit`. TiKV: `cmd.rs:RaftCmd::Region`.
 pub(crate) fn dump_logs_command(snapshot: &Snapshot, store: &StoreMeta) -> String {
     let (id, host) = (store.id, debug_address(snapshot, store));
-    let limit = if snapshot.is_older_than((6, 5)) == Some(true) { "" } else { " --limit 0" };
+    let is_old = snapshot.is_older_than(Version::TIKV_CTL_REGION_LIMIT);
+    let limit = if is_old == Some(true) { "" } else { " --limit 0" };
     format!("tikv-ctl --host {host} raft region --all-regions --skip-tombstone{limit} > {id}.json")
 }
 

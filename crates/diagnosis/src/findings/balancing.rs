@@ -1,8 +1,8 @@
 //! Why PD does not spread the replicas evenly: a scheduler is missing, or the Regions are empty.
 
 use cluster_snapshot::{Snapshot, Store};
-use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
+use sim::{StoreId, Version};
 
 use crate::facts::has_new_pd_leader;
 
@@ -41,7 +41,8 @@ pub(crate) fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
 /// From so many Regions on, PD does not balance the empty ones. PD: `isEmptyRegionAllowBalance`,
 /// `InitClusterRegionThreshold`.
 fn empty_region_threshold(snapshot: &Snapshot) -> usize {
-    if snapshot.is_older_than((6, 6)) == Some(true) { 50 } else { 100 }
+    let is_old = snapshot.is_older_than(Version::HIGHER_EMPTY_REGION_THRESHOLD);
+    if is_old == Some(true) { 50 } else { 100 }
 }
 
 /// The unfilled stores, if nine in ten Regions are so small that PD does not balance them.

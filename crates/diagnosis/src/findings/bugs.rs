@@ -10,13 +10,12 @@ use sim::release::{
     TiflashReports, TombstoneAnswer,
 };
 use sim::store::Engine;
-use sim::{Release, ReleaseBehaviors};
+use sim::{Release, ReleaseBehaviors, Version};
 use text::{Lang, text};
 
 use crate::RecoveryProgress;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
-use crate::releases::LATEST;
 use cluster_snapshot::Snapshot;
 
 /// A bug of TiKV or PD for which the library has an incident.
@@ -124,7 +123,8 @@ impl KnownBug {
         if newest_of_line.is_some() {
             return newest_of_line;
         }
-        if self.is_in_release(LATEST) { None } else { Some(LATEST) }
+        let latest = Release::latest();
+        if self.is_in_release(latest) { None } else { Some(latest) }
     }
 
     /// The step of that upgrade.
@@ -164,16 +164,14 @@ impl KnownBug {
 
     /// The releases after `current` that have long-term support and do not have the bug.
     fn fixed_releases_after(&self, current: Release) -> impl Iterator<Item = Release> {
-        let later = Release::ALL
-            .into_iter()
-            .filter(move |release| *release > current && *release <= LATEST);
+        let later = Release::ALL.into_iter().filter(move |release| *release > current);
         later.filter(|release| !release.is_interim() && !self.is_in_release(*release))
     }
 }
 
 /// The line of a version: `8.5` for `8.5.2`.
-fn release_line(version: &str) -> &str {
-    version.match_indices('.').nth(1).map_or(version, |(second_dot, _)| &version[..second_dot])
+fn release_line(name: &str) -> String {
+    Version::parse(name).map_or_else(|| name.to_owned(), Version::line_name)
 }
 
 /// The known bug that has made the `latest` recovery go wrong, and would do so again. `None` if

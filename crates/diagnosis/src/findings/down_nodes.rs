@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_snapshot::Snapshot;
-use cluster_snapshot::topology::{TSO_ROLE, TiupNode};
-use sim::StoreId;
+use cluster_snapshot::topology::TiupNode;
 use sim::health::{Code, Facts};
 use sim::store::StoreStatus;
 use sim::tiup::{TiupRole, host_and_port};
+use sim::{StoreId, Version};
 use text::{Lang, short_list, text};
 
 use super::{ExplainContext, Explanation, Prognosis};
@@ -68,25 +68,12 @@ pub(super) fn evidence(
     })
 }
 
-/// Whether TiUP lists nodes of a role, and all of them are down.
-fn is_role_down(snapshot: &Snapshot, role: &str) -> bool {
-    let nodes = || snapshot.topology.nodes.values().filter(|node| node.role_name == role);
-    nodes().next().is_some() && nodes().all(TiupNode::is_down)
-}
-
 /// Asks for the nodes' logs. No start is advised: a node that PD does not know may hold the data of
 /// a store that was given up.
 pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
     let ExplainContext { snapshot, facts, lang, .. } = context;
     let nodes = || nodes_of(snapshot, Code::NodeDown);
     let mut explanation = Explanation::new(Prognosis::Unknown);
-
-    if is_role_down(snapshot, TiupRole::Tidb.name()) {
-        explanation.causes.push(text!(lang, "cause-no-tidb"));
-    }
-    if is_role_down(snapshot, TSO_ROLE) {
-        explanation.causes.push(text!(lang, "cause-no-tso"));
-    }
 
     let without_store = nodes()
         .filter(|(id, node)| node.engine().is_some() && snapshot.store_of_node(id).is_none());
@@ -99,7 +86,7 @@ pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
         ));
         if let Some((deployed, running)) =
             snapshot.topology.version.as_deref().zip(snapshot.version())
-            && running.split('-').next() != Some(deployed)
+            && Version::parse(running) != Version::parse(deployed)
         {
             explanation.causes.push(text!(lang, "cause-tiup-release", deployed, running));
         }

@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 
 use cluster_snapshot::Snapshot;
-use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::log::{LogMatch, LogMessage};
 use sim::health::{HealthFinding, RecoveryFacts};
 use sim::store::{Engine, StoreStatus};
+use sim::{StoreId, Version};
 use text::{short_list, text};
 
 use super::{ExplainContext, Explanation, Prognosis, bugs};
@@ -68,7 +68,7 @@ impl<'a> GivenUpStores<'a> {
     pub(crate) fn seems_drained(&self, id: StoreId) -> bool {
         self.judge(id) == GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
             && self.snapshot.stores[&id].status == Some(StoreStatus::Down)
-            && self.snapshot.is_older_than((6, 1)) == Some(false)
+            && self.snapshot.is_older_than(Version::ONLINE_RECOVERY) == Some(false)
     }
 
     pub(crate) fn judge(&self, id: StoreId) -> GivenUp {

@@ -11,11 +11,10 @@ use sim::placement::{LabelConstraint, LabelOp, Rule};
 use sim::release::{RuleSwap, SingleReplica};
 use sim::sorted::StableSort;
 use sim::store::StoreStatus;
-use sim::{RegionId, StoreId};
+use sim::{RegionId, Release, StoreId};
 use text::{Lang, short_list, text};
 
 use crate::cure::commands::{NewStore, PlannedCommand};
-use crate::releases::LATEST;
 
 /// How many different causes are listed.
 const MAX_CAUSES: usize = 5;
@@ -36,7 +35,7 @@ impl PlacementBlockers {
         regions: impl Iterator<Item = &'a RegionFacts<'a>>,
     ) -> PlacementBlockers {
         let mut placement =
-            RepairForecast::new(facts, facts.behaviors.unwrap_or(LATEST.behaviors()));
+            RepairForecast::new(facts, facts.behaviors.unwrap_or(Release::latest().behaviors()));
         // The worst shortfall for each rule group, rule ID and set of leaving stores.
         let mut worst: BTreeMap<(String, String, Vec<StoreId>), Shortfall> = BTreeMap::new();
         let mut kept_peers = Vec::new();
@@ -232,7 +231,7 @@ fn describe_shortfall(shortfall: &Shortfall, facts: &Facts<'_>, lang: Lang) -> S
             text!(lang, "cause-low-space", stores = short_list(lang, stores))
         }
         Hindrance::Checker => {
-            let behaviors = facts.behaviors.unwrap_or(LATEST.behaviors());
+            let behaviors = facts.behaviors.unwrap_or(Release::latest().behaviors());
             let mut issues = Vec::new();
             if behaviors.rule_swap == RuleSwap::Stuck {
                 issues.push("pd#7185");

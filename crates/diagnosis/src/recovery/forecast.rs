@@ -17,7 +17,6 @@ use crate::recovery::simulation::{
     self, Chance, LogCondition, RecoverySimulation, RegionForecast, TiflashRepair,
 };
 use crate::recovery::tables::TableIds;
-use crate::releases::LATEST;
 use cluster_snapshot::Snapshot;
 
 /// The predicted result of a plan's recovery on one release.
@@ -186,7 +185,7 @@ impl Forecast {
         // fix is known for this one, recommend the latest.
         let fixed_in = match bugs::FORCED_COMMIT.upgrade_target(snapshot) {
             Some(fixed) if snapshot.release() == Some(self.release) => fixed,
-            Some(_) | None => LATEST,
+            Some(_) | None => Release::latest(),
         };
         let release = snapshot.release_name(self.release).to_owned();
         Some(FailureRisk { release, stores, fixed_in })

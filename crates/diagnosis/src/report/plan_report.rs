@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use sim::event::RecoveryStage;
 use sim::sorted::StableSort;
 use sim::store::Engine;
-use sim::{StoreId, TableId};
+use sim::{StoreId, TableId, Version};
 use text::{Lang, short_list, text};
 use unicode_width::UnicodeWidthStr;
 
@@ -420,7 +420,7 @@ impl SectionBuilder<'_> {
         };
 
         // Go by the version number, since the simulation treats 7.2 to 7.4 as the release 7.1.
-        let is_old = self.snapshot.is_older_than((7, 3));
+        let is_old = self.snapshot.is_older_than(Version::DELETE_STORED_REGION);
         let mut lines = Vec::new();
         if is_old != Some(true) {
             lines.push(line("report-delete-from-storage", "storage"));

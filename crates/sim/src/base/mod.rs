@@ -9,6 +9,7 @@ pub mod region;
 pub mod store;
 pub mod disk;
 pub mod release;
+pub(crate) mod version;
 pub(crate) mod behavior_reader;
 pub(crate) mod causes;
 pub mod sorted;

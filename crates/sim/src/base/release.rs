@@ -1,7 +1,7 @@
 //! The behaviors in which releases differ. Each [`Release`] maps to [`ReleaseBehaviors`], with one
 //! field for each behavior; files and flags call a behavior a *knob*.
 //!
-//! Nothing outside this file compares versions. Each behavior is read at the one place where it
+//! The simulation never compares versions. Each behavior is read at the one place where it
 //! acts, through a [`BehaviorReader`](crate::BehaviorReader). Versions and pull requests are those
 //! at which TiKV, PD or TiDB changed. A *line* is a major and minor version, such as 8.5.
 //!
@@ -9,6 +9,8 @@
 //! release of the one before.
 
 use std::fmt;
+
+use crate::base::version::Version;
 
 /// The enum of one behavior's values.
 pub trait BehaviorValue: Copy + PartialEq + 'static {
@@ -993,6 +995,13 @@ const SUBSTITUTES: [(&str, Release, ReleaseMatch); 3] = [
 ];
 
 impl Release {
+    /// The newest published release with long-term support. The table goes on after it, with
+    /// interim releases and unreleased code.
+    pub fn latest() -> Release {
+        let latest = Release::ALL.into_iter().rfind(|release| !release.is_interim());
+        latest.expect("the table has releases with long-term support")
+    }
+
     /// The release of this name, e.g. `8.5.2` or `v8.5.2`, or its closest substitute.
     pub fn from_name(name: &str) -> Option<Release> {
         Release::closest(name).map(|(release, _)| release)
@@ -1011,8 +1020,8 @@ impl Release {
 
     /// The known release that represents the one of this name, and how well it matches. `None` if
     /// the name is no version, or one that is too old to simulate.
-    pub fn closest(name: &str) -> Option<(Release, ReleaseMatch)> {
-        let name = name.strip_prefix('v').unwrap_or(name);
+    pub fn closest(given: &str) -> Option<(Release, ReleaseMatch)> {
+        let name = given.strip_prefix('v').unwrap_or(given);
         // Links saved by earlier versions of this program use this name.
         let name = if name == "6.1.0-rc" { Release::Before6_1_0.name() } else { name };
         if let Some(exact) = Release::ALL.into_iter().find(|release| release.name() == name) {
@@ -1026,12 +1035,11 @@ impl Release {
         }
 
         // Otherwise go by the version number, preferring a release of the same line.
-        let (number, suffix) = split_suffix(name)?;
-        let wanted = Version::parse(number)?;
-        if wanted < Version::OLDEST {
+        let (wanted, suffix) = Version::parse_with_suffix(given)?;
+        if wanted < Version::OLDEST_SIMULATED || !is_valid_suffix(suffix) {
             return None;
         }
-        Release::closest_in_line(wanted, suffix.is_some())
+        Release::closest_in_line(wanted, !suffix.is_empty())
             .or_else(|| Release::closest_in_other_line(wanted))
     }
 
@@ -1040,9 +1048,10 @@ impl Release {
     /// or `7.5.6-hotfix`, counts as changes that are not recorded.
     fn closest_in_line(wanted: Version, has_suffix: bool) -> Option<(Release, ReleaseMatch)> {
         let (_, release) = Release::numbered()
-            .rfind(|(version, _)| version.line == wanted.line && *version <= wanted)?;
+            .rfind(|(version, _)| version.line() == wanted.line() && *version <= wanted)?;
         // The table knows a release up to its last patch. A later patch may behave differently.
-        let is_in_table = Version::parse(release.last_patch()).is_some_and(|last| wanted <= last);
+        let is_in_table =
+            Version::parse_plain(release.last_patch()).is_some_and(|last| wanted <= last);
         let release_match = if !is_in_table {
             ReleaseMatch::Newer
         } else if has_suffix {
@@ -1075,17 +1084,14 @@ impl Release {
     fn numbered() -> impl DoubleEndedIterator<Item = (Version, Release)> {
         // 5.0.0 has a fix that its release candidate lacks (tikv#9593).
         let releases = Release::ALL.into_iter().filter(|release| *release != Release::V5_0_0Rc);
-        releases.filter_map(|release| {
-            let (number, _suffix) = split_suffix(release.name())?;
-            Some((Version::parse(number)?, release))
-        })
+        releases.filter_map(|release| Some((Version::parse(release.name())?, release)))
     }
 
     /// Whether the release lies between the lines with long-term support, which include 5.4 here.
     /// Nobody should upgrade to such a release for a fix.
     pub fn is_interim(self) -> bool {
         const LTS: [(u32, u32); 7] = [(5, 4), (6, 1), (6, 5), (7, 1), (7, 5), (8, 1), (8, 5)];
-        Version::parse(self.name()).is_none_or(|version| !LTS.contains(&version.line))
+        Version::parse_plain(self.name()).is_none_or(|version| !LTS.contains(&version.line()))
     }
 
     /// Whether its pd-ctl accepts the beginning of a subcommand, as it does before 8.3 (pd#8414).
@@ -1122,39 +1128,10 @@ impl Release {
     }
 }
 
-/// Splits a release's name into its number and its suffix, such as `beta.1`. `None` if the suffix
-/// is empty or has an invalid character.
-fn split_suffix(name: &str) -> Option<(&str, Option<&str>)> {
-    let Some((number, suffix)) = name.split_once('-') else { return Some((name, None)) };
+/// Whether a suffix, such as `-beta.1`, is empty or can be part of a release's name.
+fn is_valid_suffix(suffix: &str) -> bool {
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || ".-_".contains(c);
-    let is_valid = !suffix.is_empty() && suffix.chars().all(is_allowed);
-    is_valid.then_some((number, Some(suffix)))
-}
-
-/// A version number, such as 8.5.2.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Version {
-    /// Major and minor: patch releases of one line only get fixes.
-    line: (u32, u32),
-    patch: u32,
-}
-
-impl Version {
-    /// Nothing older can be simulated: 4.0 has no loop that reconnects.
-    const OLDEST: Version = Version { line: (5, 0), patch: 0 };
-
-    /// Parses exactly three numbers separated by dots.
-    fn parse(text: &str) -> Option<Version> {
-        let mut numbers = text.split('.').map(|part| {
-            let is_number = part.bytes().all(|byte| byte.is_ascii_digit());
-            if is_number { part.parse().ok() } else { None }
-        });
-        // The first `?` rejects a missing part, and the second a part that is no number.
-        let major = numbers.next()??;
-        let minor = numbers.next()??;
-        let patch = numbers.next()??;
-        numbers.next().is_none().then_some(Version { line: (major, minor), patch })
-    }
+    suffix != "-" && suffix.chars().all(is_allowed)
 }
 
 impl fmt::Display for Release {
@@ -1212,6 +1189,19 @@ mod tests {
     }
 
     #[test]
+    fn the_latest_release_is_the_highest_patch_with_long_term_support() {
+        let latest = Release::latest();
+        let number = |release: Release| Version::parse_plain(release.last_patch());
+        for release in Release::ALL.into_iter().filter(|release| !release.is_interim()) {
+            assert!(number(release) <= number(latest), "{release} is newer than {latest}");
+        }
+        assert_eq!(latest.newest_of_line(), Some(latest));
+        for unsupported in [Release::V9_0_0Beta1, Release::V26_3_0, Release::Master] {
+            assert_ne!(latest, unsupported);
+        }
+    }
+
+    #[test]
     fn a_line_ends_with_its_newest_patch_release() {
         let newest = |release: Release| release.newest_of_line().map(Release::last_patch);
         assert_eq!(newest(Release::V6_5_0), Some("6.5.12"));
@@ -1225,12 +1215,13 @@ mod tests {
     #[test]
     fn no_patch_release_is_left_out_or_there_twice() {
         for pair in Release::ALL.windows(2) {
-            let [Some(before), Some(next)] = [pair[0], pair[1]].map(|r| Version::parse(r.name()))
+            let [Some(before), Some(next)] =
+                [pair[0], pair[1]].map(|r| Version::parse_plain(r.name()))
             else {
                 continue;
             };
             let last = pair[0].last_equivalent_patch().and_then(Version::parse).unwrap_or(before);
-            if before.line == next.line {
+            if before.line() == next.line() {
                 assert_eq!(last.patch + 1, next.patch, "{} and {}", pair[0], pair[1]);
                 assert_ne!(pair[0].behaviors(), pair[1].behaviors(), "{} and {}", pair[0], pair[1]);
             }

@@ -1,9 +1,9 @@
 //! Lists the steps of a [`GiveUpPlan`], in the order in which they are carried out.
 
 use cluster_snapshot::Store;
-use sim::StoreId;
 use sim::health::recovery::RecoveryStep;
 use sim::store::{Engine, StoreStatus};
+use sim::{StoreId, Version};
 
 use super::majority::awaits_learners;
 use super::{
@@ -119,7 +119,7 @@ impl GiveUpPlan<'_> {
         }
 
         // tikv-ctl takes `--data-dir` since 5.1. An unknown release is assumed to be recent.
-        let has_data_dir = snapshot.is_older_than((5, 1)) != Some(true);
+        let has_data_dir = snapshot.is_older_than(Version::TIKV_CTL_DATA_DIR) != Some(true);
         for &store in &repair.survivors {
             steps.push(PlannedCommand::RepairOffline {
                 store,
