@@ -99,9 +99,16 @@ fn delete(words: &mut Words<'_>) -> Result<Request, ParseError> {
     parse_curl(Some("DELETE"), words)
 }
 
-/// Parses curl's arguments into the request that the call makes of PD. `method` is the HTTP method
-/// if `-X METHOD` has already been consumed as part of the command's name.
 fn parse_curl(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, ParseError> {
+    parse_call(method, words).map(|(_pd_url, request)| request)
+}
+
+/// Parses curl's arguments into PD's URL and the request that the call makes of it. `method` is the
+/// HTTP method if `-X METHOD` has already been consumed as part of the command's name.
+pub(crate) fn parse_call(
+    method: Option<&str>,
+    words: &mut Words<'_>,
+) -> Result<(String, Request), ParseError> {
     let flags = Flags::parse(words, FLAGS)?;
     flags.expect_at_most(1)?;
     let url = flags.positional.first().ok_or_else(|| words.expected("expect-curl"))?.word();
@@ -113,7 +120,7 @@ fn parse_curl(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, Pa
     }
 
     // The target is the rest of the URL: the API's path and its query.
-    let (_, target) =
+    let (pd_url, target) =
         url.text.split_once("/pd/api/v1/").ok_or_else(|| url.expected("expect-curl"))?;
     let data = flags.value("--data");
     // `-d @FILE` would read the body from a file.
@@ -128,7 +135,8 @@ fn parse_curl(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, Pa
     let body = DocumentField { value, argument: data.unwrap_or(url) };
     // TiDB's guides put some URLs in angle brackets.
     let target = target.trim_end_matches(['/', '>']);
-    ApiCall { method, target, url, body }.to_request()
+    let pd_url = pd_url.trim_start_matches('<').to_owned();
+    Ok((pd_url, ApiCall { method, target, url, body }.to_request()?))
 }
 
 /// An HTTP request to PD's API.

@@ -8,6 +8,8 @@
 //!
 //! Lines are typed as on a real cluster. pd-ctl's commands may have `pd-ctl` in front, or the
 //! longer `tiup ctl:v8.5.2 pd -u http://…`. SQL is case-insensitive.
+//!
+//! [`Invocation`] reads a line that is meant for a real cluster, and keeps which cluster it names.
 
 // The families.
 mod clients;
@@ -43,6 +45,7 @@ mod abbreviations;
 mod complete;
 mod error;
 mod flags;
+mod invocation;
 mod json;
 pub mod look;
 pub mod menu;
@@ -56,6 +59,7 @@ mod shell;
 mod statement;
 mod status;
 mod syntax;
+mod tiup_call;
 mod topology;
 pub mod words;
 mod yaml;
@@ -70,6 +74,7 @@ pub use error::{Expected, ParseError, Problem};
 pub use files::file_text;
 pub use help::{help, help_on, lesson_help};
 pub use host::HostQuery;
+pub use invocation::Invocation;
 pub use measure::{Bound, ClusterMeasure};
 pub use pasted::{is_commented_command, split_pasted};
 pub use pattern::Slot;
@@ -88,6 +93,7 @@ pub use status::{
 pub use syntax::{CommandTool, Syntax, is_real};
 pub use tikv_ctl::TikvCtlTarget;
 pub use tiup::{cluster_name, with_cluster_name};
+pub use tiup_call::{TiupCall, TiupVerb};
 pub use waits::parse_condition;
 
 /// How each command is typed, in the order in which `help` lists them.
@@ -226,11 +232,7 @@ fn parse_request(
         not_modelled::check(&words, matched_words)?;
         return tables::parse_statement(&mut words);
     }
-    // A flag that was copied from an article may have a dash in place of its hyphen. The two look
-    // almost the same, so this gets an error of its own.
-    if let Some(word) = words.rest().find(|word| word.text.starts_with(['–', '—'])) {
-        return Err(word.expected("expect-hyphen"));
-    }
+    check_hyphens(&words)?;
 
     // Pipes and `--jq` are split off first, and the rest is parsed as a line of its own.
     let error_at = |column, problem| ParseError { line: number, column, problem };
@@ -257,6 +259,15 @@ fn parse_request(
     parse_single_command(number, line, words, matching)
 }
 
+/// A flag that was copied from an article may have a dash in place of its hyphen. The two look
+/// almost the same, so this gets an error of its own.
+fn check_hyphens(words: &Words<'_>) -> Result<(), ParseError> {
+    match words.rest().find(|word| word.text.starts_with(['–', '—'])) {
+        Some(word) => Err(word.expected("expect-hyphen")),
+        None => Ok(()),
+    }
+}
+
 /// Parses a line without SQL, pipes or `--jq`: a request for help, a command of tikv-ctl or the
 /// shell, or another row of the grammar. `words` are those of `line`, and `number` is its number.
 fn parse_single_command(
@@ -277,11 +288,20 @@ fn parse_single_command(
 
     let is_for_pd_ctl = skip_pd_ctl(&mut words)?;
     matching.expand(&mut words, is_for_pd_ctl);
-    // Of `tiup ctl:VERSION tikv`, the call above has left `tikv`, which stands for tikv-ctl.
+    parse_by_grammar(line, &mut words, is_for_pd_ctl)
+}
+
+/// Parses the `words` of `line` that are left after pd-ctl's name and flags, if it has those.
+fn parse_by_grammar(
+    line: &str,
+    words: &mut Words<'_>,
+    is_for_pd_ctl: bool,
+) -> Result<Request, ParseError> {
+    // Of `tiup ctl:VERSION tikv`, only `tikv` is left, which stands for tikv-ctl.
     if words.skip("tikv") {
-        return tikv_ctl::parse(&mut words);
+        return tikv_ctl::parse(words);
     }
-    if !is_for_pd_ctl && let Some(request) = host::parse_local(&mut words) {
+    if !is_for_pd_ctl && let Some(request) = host::parse_local(words) {
         return request;
     }
 
@@ -291,9 +311,9 @@ fn parse_single_command(
         syntaxes_for(line).filter(|syntax| !is_for_pd_ctl || syntax.tool() == CommandTool::PdCtl);
     let candidates: Vec<&Syntax> = candidates.collect();
     let matched_words =
-        syntax::longest_match(&words, candidates.iter().copied()).map_or(0, |(length, _)| length);
-    not_modelled::check(&words, matched_words)?;
-    syntax::parse_command(&mut words, &candidates, is_for_pd_ctl)
+        syntax::longest_match(words, candidates.iter().copied()).map_or(0, |(length, _)| length);
+    not_modelled::check(words, matched_words)?;
+    syntax::parse_command(words, &candidates, is_for_pd_ctl)
 }
 
 /// If the line asks a tool for help (`--help`, `pd-ctl help`, or `pd-ctl` alone), returns the words
@@ -336,25 +356,38 @@ fn piped_into_pd_ctl(command: &str, program: &str) -> Option<String> {
     Some(format!("{pd_ctl} {} {later_pipes}", input.join(" ")))
 }
 
-/// Consumes `pd-ctl` or `tiup ctl:VERSION pd`, and the flags for connecting to PD. Returns whether
-/// the line is for pd-ctl. Of `tiup ctl:VERSION tikv`, leaves `tikv` to be read.
+/// Consumes pd-ctl's name and the flags for connecting to PD, and returns whether the line is for
+/// pd-ctl. The simulation has only one PD, so those flags are ignored.
 fn skip_pd_ctl(words: &mut Words<'_>) -> Result<bool, ParseError> {
+    let is_for_pd_ctl = skip_pd_ctl_name(words)?;
+    if is_for_pd_ctl {
+        parse_pd_ctl_flags(words)?;
+    }
+    Ok(is_for_pd_ctl)
+}
+
+/// Consumes `pd-ctl` or `tiup ctl:VERSION pd`, and returns whether it was there. Of
+/// `tiup ctl:VERSION tikv`, leaves `tikv` to be read.
+fn skip_pd_ctl_name(words: &mut Words<'_>) -> Result<bool, ParseError> {
     // Look ahead on a copy, so that another `tiup` command stays unconsumed.
     let mut ahead = words.clone();
     let is_ctl = |word: Word<'_>| word.text == "ctl" || word.text.starts_with("ctl:");
-    if ahead.skip("tiup") && ahead.next().is_some_and(is_ctl) {
-        *words = ahead;
-        if words.peek().is_some_and(|word| word.text == "tikv") {
-            return Ok(false);
-        }
-        words.expect_word("pd", "expect-tiup-pd")?;
-    } else if !words.skip("pd-ctl") {
-        return Ok(false);
+    if !(ahead.skip("tiup") && ahead.next().is_some_and(is_ctl)) {
+        return Ok(words.skip("pd-ctl"));
     }
 
-    // The simulation has only one PD, so the flags for connecting to it are ignored.
-    words.drop_flags(&["-u", "--pd"], "expect-pd-address")?;
-    words.drop_flags(&["--cacert", "--cert", "--key"], "expect-flag-value")?;
+    *words = ahead;
+    if words.peek().is_some_and(|word| word.text == "tikv") {
+        return Ok(false);
+    }
+    words.expect_word("pd", "expect-tiup-pd")?;
+    Ok(true)
+}
+
+/// Consumes pd-ctl's flags for connecting to PD, wherever they stand, and returns the URLs of `-u`.
+fn parse_pd_ctl_flags(words: &mut Words<'_>) -> Result<Vec<String>, ParseError> {
+    let url_lists = words.take_flags(&["-u", "--pd"], "expect-pd-address")?;
+    words.take_flags(&["--cacert", "--cert", "--key"], "expect-flag-value")?;
     // If only pd-ctl's own switches remain, drop them, too: the line has no command.
     let global_flags = ["-i", "--interact", "-d", "--detach", "-h", "--help"];
     if words.rest().all(|word| global_flags.contains(&word.text)) {
@@ -362,8 +395,8 @@ fn skip_pd_ctl(words: &mut Words<'_>) -> Result<bool, ParseError> {
     }
 
     // Any other flag before the command is unknown.
-    match words.peek().filter(|word| word.text.starts_with('-')) {
-        Some(flag) => Err(flag.error(Problem::UnknownFlag(flag.text.to_owned()))),
-        None => Ok(true),
+    if let Some(flag) = words.peek().filter(|word| word.text.starts_with('-')) {
+        return Err(flag.error(Problem::UnknownFlag(flag.text.to_owned())));
     }
+    Ok(url_lists.iter().flat_map(|list| list.text.split(',')).map(str::to_owned).collect())
 }

@@ -184,14 +184,16 @@ impl<'a> Statement<'a> {
         self.skip_keyword("\\G")
     }
 
-    /// Ends a statement that was read as `request`. Fails if more than a final `\G` and semicolons
-    /// is left, or if a column is unknown.
-    pub(crate) fn finish(mut self, request: Request) -> Result<Request, ParseError> {
+    /// Fails if more than a final `\G` and semicolons is left.
+    pub(crate) fn expect_end(&mut self) -> Result<(), ParseError> {
         self.skip_vertical();
         while self.skip_keyword(";") {}
-        if self.next < self.tokens.len() {
-            return Err(self.unread());
-        }
+        if self.next < self.tokens.len() { Err(self.unread()) } else { Ok(()) }
+    }
+
+    /// Ends a statement that was read as `request`. Fails if it goes on, or if a column is unknown.
+    pub(crate) fn finish(mut self, request: Request) -> Result<Request, ParseError> {
+        self.expect_end()?;
         if let Some(error) = self.unknown_column {
             return Err(error);
         }

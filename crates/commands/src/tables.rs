@@ -8,6 +8,7 @@ use sim::tidb::SYSTEM_SCHEMAS;
 use sim::{Command, SplitPoints, TableCommand};
 
 use crate::error::{ParseError, Problem};
+use crate::invocation::Invocation;
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pattern::Slot;
 use crate::policies;
@@ -120,11 +121,35 @@ fn parse_alter(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
         return policies::parse_table_policy(table, statement);
     }
 
+    let count = parse_replica_count(statement)?;
+    ok_command(Command::SetTiflashReplica { table, count })
+}
+
+/// Parses `SET TIFLASH REPLICA COUNT`.
+fn parse_replica_count(statement: &mut Statement<'_>) -> Result<u64, ParseError> {
     statement.expect_keyword("set")?;
     statement.expect_keyword("tiflash")?;
     statement.expect_keyword("replica")?;
-    let count = statement.count()?;
-    ok_command(Command::SetTiflashReplica { table, count })
+    statement.count()
+}
+
+/// Parses `ALTER TABLE … SET TIFLASH REPLICA` with its `LOCATION LABELS`, which are not simulated.
+pub(crate) fn parse_real_tiflash_replica(words: &Words<'_>) -> Result<Invocation, ParseError> {
+    let mut statement = Statement::new(words);
+    statement.expect_keyword("alter")?;
+    statement.expect_keyword("table")?;
+    let table = statement.table()?;
+    let count = parse_replica_count(&mut statement)?;
+
+    let mut location_labels = Vec::new();
+    if statement.skip_keywords(&["location", "labels"])? {
+        location_labels.push(statement.quoted_string()?);
+        while statement.skip_keyword(",") {
+            location_labels.push(statement.quoted_string()?);
+        }
+    }
+    statement.expect_end()?;
+    Ok(Invocation::SetTiflashReplica { table, count, location_labels })
 }
 
 const POLICY: &[&str] = &["placement", "policy"];

@@ -1,27 +1,25 @@
-//! `tiup cluster …`. The cluster's name is read, and makes no difference. The flags are those of
-//! TiUP's `components/cluster/command`.
+//! `tiup cluster …` in the console, where the cluster's name makes no difference. The flags are
+//! those of TiUP's `components/cluster/command`.
 
 use sim::file::{FileContent, FileReader};
-use sim::limits::MAX_COUNT;
 use sim::store::Engine;
-use sim::tiup::{
-    NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupRole, is_whole_pd, node_id,
-};
-use sim::{Command, PdCommand, Release};
+use sim::tiup::{NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupRole, node_id};
+use sim::{Command, Release};
 
 use crate::error::{ParseError, Problem};
 use crate::files;
-use crate::flags::Flags;
+use crate::flags::{Flags, split_flag};
 use crate::menu::{
     MenuContext,
     MenuGroup::{Inspect, Process},
     MenuItemSpec, MenuKind, offer, run, show, when,
 };
 use crate::pattern::Slot;
-use crate::request::{Query, Request, ok_command};
+use crate::request::{Query, Request};
 use crate::shell;
 use crate::syntax::{Syntax, other};
-use crate::words::{Word, Words, number_up_to};
+use crate::tiup_call;
+use crate::words::{Word, Words};
 
 const SELECTION: &str = "NAME [-N HOST:PORT,…] [-R ROLE,…]";
 
@@ -32,21 +30,19 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         Ok(Request::Query(Query::Nodes(selected_nodes(&flags)?)))
     }),
     other("tiup cluster stop", SELECTION, "command-tiup-stop",
-        |words| parse_process_action(TiupAction::Stop, words))
+        |words| tiup_call::parse_process_action(TiupAction::Stop, words)?.into_request())
         .replies("Stopped cluster successfully"),
     other("tiup cluster start", SELECTION, "command-tiup-start",
-        |words| parse_process_action(TiupAction::Start, words))
+        |words| tiup_call::parse_process_action(TiupAction::Start, words)?.into_request())
         .replies("Started cluster successfully"),
     other("tiup cluster restart", SELECTION, "command-tiup-restart",
-        |words| parse_process_action(TiupAction::Restart, words))
+        |words| tiup_call::parse_process_action(TiupAction::Restart, words)?.into_request())
         .replies("Restarted cluster successfully"),
     other("tiup cluster reload", "NAME [-N HOST:PORT,…] [-R ROLE,…] [--force]",
-        "command-tiup-reload", |words| {
-            let known = format!("{NODE_FLAGS} {ROLLING} --skip-restart");
-            let flags = parse_with_cluster_name(words, &known, NAME_ONLY)?;
-            ok_command(TiupAction::Reload(rolling_options(&flags)?).on(selected_nodes(&flags)?))
-        }).replies("Reloaded cluster successfully"),
-    other("tiup cluster upgrade", "NAME VERSION [--force]", "command-tiup-upgrade", upgrade)
+        "command-tiup-reload", |words| tiup_call::parse_reload(words)?.into_request())
+        .replies("Reloaded cluster successfully"),
+    other("tiup cluster upgrade", "NAME VERSION [--force]", "command-tiup-upgrade",
+        |words| tiup_call::parse_upgrade(words)?.into_request())
         .replies("Upgraded cluster successfully"),
     other("tiup cluster scale-out", "NAME FILE", "command-tiup-scale-out", |words| {
         let known = "--user|-u= --identity_file|-i= --password|-p --skip-create-user --no-labels";
@@ -55,11 +51,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         files::command_with_file(FileReader::ScaleOut, file.word())
     }).replies("Scaled cluster out successfully"),
     other("tiup cluster scale-in", "NAME -N HOST:PORT,… [--force]", "command-tiup-scale-in",
-        scale_in).replies("Scaled cluster in successfully"),
-    other("tiup cluster prune", "NAME [--force]", "command-tiup-prune", |words| {
-        let force = parse_with_cluster_name(words, "--force", NAME_ONLY)?.has("--force");
-        ok_command(TiupAction::Prune { force }.on(NodeSelector::All))
-    }).replies("Destroy success"),
+        |words| tiup_call::parse_scale_in(words)?.into_request())
+        .replies("Scaled cluster in successfully"),
+    other("tiup cluster prune", "NAME [--force]", "command-tiup-prune",
+        |words| tiup_call::parse_prune(words)?.into_request()).replies("Destroy success"),
     other("tiup cluster audit", "", "command-tiup-audit", |words| {
         words.expect_end()?;
         Ok(Request::Query(Query::TiupOutput))
@@ -109,14 +104,34 @@ fn on_store(action: TiupAction, ctx: &MenuContext<'_>) -> Option<Request> {
 /// The positional arguments of a subcommand that takes only the cluster's name.
 pub(crate) const NAME_ONLY: usize = 1;
 /// The positional arguments of a subcommand that also takes a version or a file.
-const NAME_AND_ARGUMENT: usize = 2;
+pub(crate) const NAME_AND_ARGUMENT: usize = 2;
 
 pub(crate) const NODE_FLAGS: &str = "--node|-N= --role|-R=";
-const ROLLING: &str = "--force --transfer-timeout= --ignore-config-check";
 /// Flags of every subcommand, which have no effect here.
 const GLOBAL: &str = "--yes|-y --ssh= --ssh-timeout= --wait-timeout= --concurrency|-c=";
 const NOT_MODELLED: &str = "--evict-leaders --restore-leaders --init --stage1 --stage2 --uptime \
                             --dashboard --version --versions --labels --process --format";
+
+/// Consumes the global flags that stand before the subcommand.
+pub(crate) fn skip_global_flags(words: &mut Words<'_>) -> Result<(), ParseError> {
+    while let Some(word) = words.peek()
+        && let Some((name, attached)) = split_flag(word.text)
+    {
+        let has_name = |spec: &&str| spec.split(['|', '=']).any(|alias| alias == name);
+        let spec = GLOBAL.split(' ').find(has_name);
+        words.next();
+        let takes_value = spec.map(|spec| spec.ends_with('='));
+        match (takes_value, attached) {
+            (Some(true), "") => _ = words.next_word("expect-flag-value")?,
+            (Some(true), _) | (Some(false), "") => {}
+            // After a switch, as in `-yN`, another flag would follow.
+            (Some(false) | None, _) => {
+                return Err(word.error(Problem::UnknownFlag(word.text.to_owned())));
+            }
+        }
+    }
+    Ok(())
+}
 
 /// Parses the `known` and global flags. Reports TiUP's other flags as not modelled.
 fn parse_flags(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
@@ -161,57 +176,6 @@ pub(crate) fn selected_nodes(flags: &Flags) -> Result<NodeSelector, ParseError> 
         (true, false) => NodeSelector::Roles(roles),
         (false, false) => NodeSelector::Both(ids, roles),
     })
-}
-
-/// Parses the arguments of `start`, `stop` or `restart`. Starting or stopping all of PD and nothing
-/// else becomes `start pd` or `stop pd`.
-fn parse_process_action(action: TiupAction, words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = parse_with_cluster_name(words, NODE_FLAGS, NAME_ONLY)?;
-    let nodes = selected_nodes(&flags)?;
-
-    // PD is selected by `-R pd`, or by a node ID that stands for all of its members.
-    let is_only_pd = match nodes.filters() {
-        ([], roles) => roles == [TiupRole::Pd],
-        (ids, roles) => roles.is_empty() && ids.iter().all(|id| is_whole_pd(id)),
-    };
-    match (is_only_pd, action) {
-        (true, TiupAction::Stop) => ok_command(PdCommand::StopPd),
-        (true, TiupAction::Start) => ok_command(PdCommand::StartPd),
-        (_, action) => ok_command(action.on(nodes)),
-    }
-}
-
-/// The options of a rolling `reload` or `upgrade`. `--offline` is `upgrade`'s `--skip-restart`.
-fn rolling_options(flags: &Flags) -> Result<Rolling, ParseError> {
-    let transfer_timeout_s = match flags.value("--transfer-timeout") {
-        Some(word) => number_up_to(MAX_COUNT, word, word.text, "expect-number")?,
-        None => Rolling::default().transfer_timeout_s,
-    };
-    let skip_restart = flags.has("--skip-restart") || flags.has("--offline");
-    Ok(Rolling { force: flags.has("--force"), transfer_timeout_s, skip_restart })
-}
-
-/// Parses the arguments of `upgrade`: the cluster's name, the version, and flags.
-fn upgrade(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = parse_with_cluster_name(
-        words,
-        &format!("{ROLLING} --offline --ignore-version-check"),
-        NAME_AND_ARGUMENT,
-    )?;
-    let expected_key = "expect-listed-release";
-    let version = flags.positional.get(1).ok_or_else(|| words.expected(expected_key))?.word();
-    let release = Release::from_name(version.text).ok_or_else(|| version.expected(expected_key))?;
-    ok_command(TiupAction::Upgrade(release, rolling_options(&flags)?).on(NodeSelector::All))
-}
-
-/// Parses the arguments of `scale-in`, which has to name the nodes to remove.
-fn scale_in(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags =
-        parse_with_cluster_name(words, "--node|-N= --force --transfer-timeout=", NAME_ONLY)?;
-    if flags.value("--node").is_none() {
-        return Err(words.expected("expect-node-addresses"));
-    }
-    ok_command(TiupAction::ScaleIn { force: flags.has("--force") }.on(selected_nodes(&flags)?))
 }
 
 /// The flags that select these nodes, each after a space.

@@ -117,30 +117,38 @@ impl<'a> Words<'a> {
         if self.rest().nth(1).is_some_and(|word| !word.text.starts_with('-')) {
             self.skip("sudo");
         }
+        self.strip_directory();
+    }
+
+    /// Reduces the next word, a path, to its last part.
+    pub(crate) fn strip_directory(&mut self) {
         if let Some(word) = self.words.get_mut(self.next) {
             word.text = word.text.rsplit('/').find(|name| !name.is_empty()).unwrap_or(word.text);
         }
     }
 
-    /// Removes these flags and their values, wherever they stand.
-    pub(crate) fn drop_flags(
+    /// Removes these flags wherever they stand, and returns their values.
+    pub(crate) fn take_flags(
         &mut self,
         names: &[&str],
         expected_key: &'static str,
-    ) -> Result<(), ParseError> {
+    ) -> Result<Vec<Word<'a>>, ParseError> {
+        let mut values = Vec::new();
         let mut remaining = Vec::new();
         while let Some(word) = self.next() {
             match flags::split_flag(word.text).filter(|(name, _)| names.contains(name)) {
                 // The value is the next word.
-                Some((_, "")) => _ = self.next_word(expected_key)?,
-                // The value is attached to the flag.
-                Some(_) => {}
+                Some((_, "")) => values.push(self.next_word(expected_key)?),
+                Some((_, attached)) => {
+                    let text = attached.strip_prefix('=').unwrap_or(attached);
+                    values.push(Word { text, ..word }.unquoted());
+                }
                 None => remaining.push(word),
             }
         }
         self.words = remaining;
         self.next = 0;
-        Ok(())
+        Ok(values)
     }
 
     /// Consumes all remaining words, and groups them as a shell does: by quotation marks and

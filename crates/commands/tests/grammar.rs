@@ -1,5 +1,6 @@
 //! What can be typed, what is printed, and what is answered to mistakes.
 
+mod invocations;
 mod menus;
 mod requests;
 

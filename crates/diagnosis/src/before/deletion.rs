@@ -35,7 +35,7 @@ pub(super) fn check_refusals(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
 
     if !deleted.is_empty() {
         let stores = check.describe_stores(&deleted);
-        let text = if intent.tiup_action.is_some() {
+        let text = if intent.tiup_call().is_some() {
             text!(lang, "before-removes-deleted", stores)
         } else {
             text!(lang, "before-deleted-already", stores)
@@ -60,7 +60,7 @@ pub(super) fn check_refusals(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
 fn deletion_errors(check: &SafetyCheck<'_>, stores: &[StoreId]) -> Vec<(StoreId, StoreStateError)> {
     let SafetyCheck { snapshot, facts, intent, .. } = *check;
     // TiUP does not pass its `--force` on to PD. TiUP: `pdapi.go:DelStore`.
-    let is_forced_in_pd = intent.is_forced && intent.tiup_action.is_none();
+    let is_forced_in_pd = intent.is_forced() && intent.tiup_call().is_none();
     let deletion =
         if is_forced_in_pd { StoreDeletionMode::Force } else { StoreDeletionMode::Drain };
     let max_replicas =

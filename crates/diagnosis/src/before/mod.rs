@@ -8,13 +8,16 @@
 //! A command with `--force` first gets all checks of the command without it. `check_force` can
 //! then only add reasons, so the flag never improves an answer.
 
+mod addressee;
 mod deletion;
 mod doubt;
 mod intent;
 mod pd;
 mod capacity;
 pub(crate) mod room;
+mod recovery;
 mod scale_in;
+mod selection;
 mod services;
 mod start;
 mod stop;
@@ -31,18 +34,20 @@ use sim::disk::GIB;
 use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
 use sim::sorted::StableSort;
 use sim::store::Engine;
-use sim::{RegionId, StoreId, TableId};
+use sim::tiup::TiupRole;
+use sim::{RegionId, StoreId, TableId, Version};
 
 pub(crate) use self::capacity::capacity_by_group;
+use self::intent::CommandEffect;
 pub use self::intent::ProposedCommand;
-use self::intent::{CommandEffect, NodeSelection};
+use self::selection::NodeSelection;
 use self::start::StartMode;
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
+use crate::Report;
 use crate::cure::deploy::is_kubernetes;
 use crate::findings::given_up::{GivenUp, GivenUpStores};
 use crate::findings::{Finding, down_nodes, settings};
 use crate::recovery::plan::TABLE_NAMES_QUERY;
-use crate::{MajorityVerdict, Report};
 use cluster_snapshot::Snapshot;
 
 /// How many issues of a table are spelled out.
@@ -59,7 +64,8 @@ pub enum Safety {
     Safe,
     /// The files do not tell.
     Unknown,
-    /// It would make data unavailable, let a given-up store back in, be refused, or not finish.
+    /// It would make data unavailable, let a given-up store back in, undo a cure, be refused, or
+    /// not finish.
     Unsafe,
 }
 
@@ -118,10 +124,13 @@ impl SafetyVerdict {
         check.check_preconditions(report);
         check.check_effect(report);
         check.check_completion();
-        if intent.is_forced {
+        if intent.is_forced() {
             check.check_force();
         }
         tombstones::protect_last_copies(&mut check, report);
+        if check.reasons.is_empty() {
+            check.add_reason(Safety::Unknown, text!(lang, "before-selects-nothing"));
+        }
 
         let mut reasons = check.reasons;
         let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
@@ -209,17 +218,10 @@ impl SafetyCheck<'_> {
         }
 
         // The command must be for the cluster of the files, and must not downgrade it.
-        if let Some(name) = &snapshot.cluster_name
-            && intent.is_for_other_cluster(name)
-        {
-            self.add_reason(Safety::Unknown, text!(lang, "before-other-cluster", name));
-        }
-        if let Some(namespace) = intent.other_namespace(snapshot) {
-            self.add_reason(Safety::Unknown, text!(lang, "before-other-namespace", namespace));
-        }
-        pd::check_addresses(self, &intent.pd_addresses());
+        addressee::check_addressee(self);
         if let Some(own) = snapshot.version()
-            && intent.is_downgrade_from(own)
+            && let Some(target) = intent.tiup_call().and_then(|call| call.version)
+            && Version::parse(own).is_some_and(|current| target < current)
         {
             self.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
         }
@@ -257,7 +259,7 @@ impl SafetyCheck<'_> {
                 self.mention_tidb(nodes, Safety::Unknown);
             }
             CommandEffect::UnsafeRecovery(stores) => {
-                self.check_unsafe_recovery(stores, report.plan_verdict())
+                recovery::check_recovery(self, stores, report.plan_verdict())
             }
             CommandEffect::CopyFiles(_) => {
                 self.add_reason(Safety::Safe, text!(lang, "before-no-restart"))
@@ -266,8 +268,8 @@ impl SafetyCheck<'_> {
                 tombstones::check_removal(self, &report.tombstones_to_keep())
             }
             CommandEffect::Prune => tombstones::check_prune(self),
-            CommandEffect::SetTiflashReplica { table, count } => {
-                self.check_set_tiflash_replica(table, *count)
+            CommandEffect::SetTiflashReplica { table, count, location_labels } => {
+                self.check_set_tiflash_replica(table, *count, location_labels)
             }
         }
     }
@@ -283,9 +285,9 @@ impl SafetyCheck<'_> {
             deletion::check_refusals(self, &stores);
         }
         if !self.is_unsafe()
-            && let Some(action) = &intent.tiup_action
+            && let Some(call) = intent.tiup_call()
         {
-            tiup::check_completion(self, action);
+            tiup::check_completion(self, &call.verb.clone().without_force());
         }
     }
 
@@ -370,16 +372,36 @@ impl SafetyCheck<'_> {
         check_stores: fn(&mut SafetyCheck<'_>, &[StoreId]),
         check_pd: fn(&mut SafetyCheck<'_>, &NodeSelection),
     ) {
-        let lang = self.lang;
         let (stores, unmatched) = nodes.resolve_stores(self.snapshot);
         for node in unmatched {
-            self.add_reason(Safety::Unknown, text!(lang, "before-no-such-node", node));
+            self.explain_node_without_store(nodes, &node);
         }
         if !stores.is_empty() {
             check_stores(self, &stores);
             topology::check_special_roles(self, &stores);
         }
         check_pd(self, nodes);
+    }
+
+    /// Says why a `node` that the command names has no store to check.
+    fn explain_node_without_store(&mut self, nodes: &NodeSelection, node: &str) {
+        let SafetyCheck { snapshot, lang, .. } = *self;
+        let is_tiup = self.intent.tiup_call().is_some();
+        let text = match snapshot.topology.nodes.get(node) {
+            Some(listed) if is_tiup && !nodes.has_node(node, listed) => {
+                text!(lang, "before-other-role", node, role = listed.role_name)
+            }
+            Some(listed) if is_tiup => match listed.role() {
+                // These roles have reasons of their own.
+                Some(TiupRole::Pd | TiupRole::Tidb) => return,
+                Some(TiupRole::Tikv | TiupRole::Tiflash) => {
+                    text!(lang, "before-no-such-node", node)
+                }
+                None => text!(lang, "before-unchecked-role", node, role = listed.role_name),
+            },
+            Some(_) | None => text!(lang, "before-no-such-node", node),
+        };
+        self.add_reason(Safety::Unknown, text);
     }
 
     /// Checks a command that stops all its `nodes` at the same time.
@@ -408,7 +430,7 @@ impl SafetyCheck<'_> {
     /// Says that TiDB servers are not checked, if the command names any. The files do not tell
     /// whether clients can do without them.
     fn mention_tidb(&mut self, nodes: &NodeSelection, safety: Safety) {
-        if nodes.names_tidb() {
+        if nodes.names_tidb(self.snapshot) {
             self.add_reason(safety, text!(self.lang, "before-tidb"));
         }
     }
@@ -430,29 +452,8 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Checks an unsafe recovery that gives up the `stores`. It is unsafe if one of them runs, or
-    /// no majority is lost. It is never safe: no file shows that a store's data is lost for good.
-    fn check_unsafe_recovery(&mut self, stores: &[StoreId], majorities: MajorityVerdict) {
-        let SafetyCheck { facts, lang, .. } = *self;
-        let living = stores.iter().copied().filter(|store| facts.is_running(*store) == Some(true));
-        let living: Vec<_> = living.collect();
-        if !living.is_empty() {
-            let text =
-                text!(lang, "before-gives-up-living", stores = self.describe_stores(&living));
-            self.add_reason_about(Safety::Unsafe, text, &living, NO_REGIONS);
-        }
-        match majorities {
-            MajorityVerdict::NoMajorityLost => {
-                self.add_reason(Safety::Unsafe, text!(lang, "before-needless"))
-            }
-            MajorityVerdict::MajorityLost | MajorityVerdict::NotEnoughData => {
-                self.add_reason(Safety::Unknown, text!(lang, "before-gives-up"));
-            }
-        }
-    }
-
-    /// Checks `ALTER TABLE table SET TIFLASH REPLICA count`.
-    fn check_set_tiflash_replica(&mut self, table: &str, count: u64) {
+    /// Checks `ALTER TABLE table SET TIFLASH REPLICA count LOCATION LABELS labels`.
+    fn check_set_tiflash_replica(&mut self, table: &str, count: u64, labels: &[String]) {
         let SafetyCheck { snapshot, facts, lang, .. } = *self;
         let mut ids = match table.split_once('.') {
             Some((database, name)) => snapshot.find_tables(Some(database), name),
@@ -473,12 +474,21 @@ impl SafetyCheck<'_> {
             return self.add_reason(Safety::Safe, text!(lang, "before-drops-replicas"));
         }
 
+        // The statement also sets the labels, and so removes those that it leaves out.
+        let old_labels = ids.iter().find_map(|id| snapshot.tiflash_labels.get(id));
+        let lost_labels: Vec<_> =
+            old_labels.into_iter().flatten().filter(|label| !labels.contains(label)).collect();
+        if !lost_labels.is_empty() {
+            let labels = short_list(lang, &lost_labels);
+            self.add_reason(Safety::Safe, text!(lang, "before-drops-labels", labels));
+        }
+
         // Several IDs mean a partitioned table. Keep only the partitions, since the table has no
         // rows under its own ID.
         if ids.len() > 1 {
             ids.retain(|id| snapshot.partitions.contains_key(id));
         }
-        if has_tiflash_replicas_already(facts, &ids, count) {
+        if lost_labels.is_empty() && has_tiflash_replicas_already(facts, &ids, count) {
             return self.add_reason(Safety::Safe, text!(lang, "before-no-change", count));
         }
 

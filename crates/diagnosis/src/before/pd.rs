@@ -1,13 +1,11 @@
 //! The safety checks for PD's own members: whether PD keeps its majority while a command takes some
 //! of them away.
 
-use std::collections::BTreeSet;
-
 use sim::health::has_pd_majority;
-use sim::tiup::{TiupRole, host_and_port};
+use sim::tiup::TiupRole;
 use text::{short_list, text};
 
-use super::intent::NodeSelection;
+use super::selection::NodeSelection;
 use super::{Safety, SafetyCheck};
 
 /// Checks a command that stops the selected members at the same time.
@@ -25,27 +23,9 @@ pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, nodes: &NodeSel
     check_majority(check, nodes, 1);
 }
 
-/// Checks that the `addresses` at which a command looks for PD are those of its members, if the
-/// files list any. A loopback address depends on where the command runs, as pd-ctl's default does.
-pub(super) fn check_addresses(check: &mut SafetyCheck<'_>, addresses: &[String]) {
-    let SafetyCheck { snapshot, lang, .. } = *check;
-    let members: BTreeSet<_> =
-        snapshot.pd_members.keys().chain(&snapshot.listed_pd_members).collect();
-    if members.is_empty() {
-        return;
-    }
-    for address in addresses {
-        let (host, _port) = host_and_port(address);
-        if !members.contains(address) && !matches!(host, "127.0.0.1" | "localhost" | "[::1]") {
-            let members = short_list(lang, &members.iter().collect::<Vec<_>>());
-            check.add_reason(Safety::Unknown, text!(lang, "before-other-pd", address, members));
-        }
-    }
-}
-
 /// Says that PD's members are not checked, for commands that do more than stop them for a while.
 pub(super) fn mention_unchecked(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
-    if nodes.includes_pd() {
+    if nodes.includes_pd(check.snapshot) {
         check.add_reason(Safety::Unknown, text!(check.lang, "before-pd"));
     }
 }
@@ -56,7 +36,7 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
     let members = &check.snapshot.pd_members;
     let away: Vec<_> = members.keys().filter(|id| nodes.has_pd_member(id)).collect();
     if away.is_empty() {
-        if nodes.includes_pd() && !members.is_empty() {
+        if nodes.includes_pd(check.snapshot) && !members.is_empty() {
             let members = short_list(lang, &members.keys().collect::<Vec<_>>());
             check.add_reason(Safety::Unknown, text!(lang, "before-no-such-member", members));
         } else if may_include_unknown_member(check, nodes) {
@@ -88,6 +68,6 @@ fn may_include_unknown_member(check: &SafetyCheck<'_>, nodes: &NodeSelection) ->
         // Without any list of PD's members, every host may run one.
         NodeSelection::Host(_) if knows_no_member => true,
         NodeSelection::Host(_) => listed.iter().any(|id| nodes.has_pd_member(id)),
-        NodeSelection::Stores(_) | NodeSelection::Nodes(_) => nodes.includes_pd(),
+        NodeSelection::Stores(_) | NodeSelection::Nodes(_) => nodes.includes_pd(check.snapshot),
     }
 }

@@ -7,7 +7,7 @@ use cluster_snapshot::topology::{TSO_ROLE, TiupNode};
 use sim::tiup::TiupRole;
 use text::{short_list, text};
 
-use super::intent::NodeSelection;
+use super::selection::NodeSelection;
 use super::{Safety, SafetyCheck};
 
 /// Checks a command that stops the `nodes` at the same time, and names those that are neither

@@ -9,7 +9,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
 use text::{short_list, text};
 
-use super::intent::NodeSelection;
+use super::selection::NodeSelection;
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
 use crate::findings::given_up::{GivenUp, UnrecordedGiveUp};
 
@@ -33,6 +33,14 @@ pub(super) fn check_start(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
 
     // This reason is dropped from the verdict if there is a worse one.
     check.add_reason(Safety::Safe, text!(lang, "before-starts"));
+}
+
+/// Whether nothing speaks against starting the `nodes`. The check's own reasons stay as they are.
+pub(super) fn is_start_safe(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) -> bool {
+    let own_reasons = std::mem::take(&mut check.reasons);
+    check_start(check, nodes);
+    let start_reasons = std::mem::replace(&mut check.reasons, own_reasons);
+    start_reasons.iter().all(|reason| reason.safety == Safety::Safe)
 }
 
 /// Adds a reason for each of the `nodes` that may have been given up, or cannot start.
@@ -70,7 +78,7 @@ fn check_unlisted_stores(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     if !started.is_empty() {
         // TiUP shows no store IDs, so only their number ties these nodes to the given-up stores.
         let are_given_up = without_store <= unlisted.len();
-        let is_refused = check.intent.tiup_action.is_some()
+        let is_refused = check.intent.tiup_call().is_some()
             && started.iter().any(|id| snapshot.tombstone_nodes.contains(*id));
         let safety = if are_given_up || is_refused { Safety::Unsafe } else { Safety::Unknown };
         let nodes = short_list(check.lang, &started);

@@ -1,42 +1,46 @@
-//! Checks that TiUP would carry a command through to its end. [`TiupAction`] has the rules, which
-//! the simulated TiUP follows too. This module finds their inputs in the files.
+//! Checks that TiUP would carry a command through to its end, and names what it does besides.
+//! [`TiupVerb`] has the rules, which the simulated TiUP follows too. This module finds their inputs
+//! in the files.
 
 use std::collections::BTreeSet;
 
+use ::commands::TiupVerb;
 use cluster_snapshot::Store;
 use cluster_snapshot::topology::TiupNode;
+use sim::StoreId;
+use sim::health::{Code, LeaderState};
 use sim::store::{Engine, StoreStatus};
-use sim::tiup::{Rolling, TiupAction, host_and_port};
+use sim::tiup::{NodeSelector, Rolling, TiupRole, host_and_port};
 use text::{short_list, text};
 
-use super::intent::{CommandEffect, NodeSelection, tiup_node_id};
-use super::{NO_REGIONS, Safety, SafetyCheck};
+use super::intent::CommandEffect;
+use super::selection::{NodeSelection, tiup_node_id};
+use super::{NO_REGIONS, Safety, SafetyCheck, start};
 use crate::findings::down_nodes::down_by_address;
 use crate::findings::given_up::GivenUp;
 
-pub(super) fn check_completion(check: &mut SafetyCheck<'_>, action: &TiupAction) {
+/// Checks a command of TiUP, whose `verb` is given without `--force`.
+pub(super) fn check_completion(check: &mut SafetyCheck<'_>, verb: &TiupVerb) {
     let SafetyCheck { facts, intent, lang, .. } = *check;
     let is_running =
         facts.is_pd_serving == Some(true) || facts.stores.values().any(|store| store.is_up());
-    if action.needs_stopped_cluster() && is_running {
+    if is_running && matches!(verb, TiupVerb::Action(action) if action.needs_stopped_cluster()) {
         return check.add_reason(Safety::Unsafe, text!(lang, "before-offline-upgrade"));
     }
 
     match &intent.effect {
         CommandEffect::RollingRestart(nodes) | CommandEffect::CopyFiles(nodes) => {
-            if let TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) = action {
-                check_leader_eviction(check, nodes, *rolling);
+            if let TiupVerb::Patch(_) = verb {
+                check_patched_roles(check, nodes);
             }
-            if intent.is_patch() {
-                // A patch touches only the selected nodes. TiUP: `manager/patch.go`.
-                check_machines(check, |node| node.is_in(nodes));
-            } else {
-                check_machines(check, |node| action.must_copy_files_to(node.is_in(nodes)));
+            if let Some(rolling) = verb.rolling() {
+                check_leader_eviction(check, nodes, rolling);
             }
+            check_machines(check, |node| verb.must_copy_files_to(node.is_in(nodes)));
         }
         CommandEffect::ScaleIn(nodes) => {
             check_node_ids(check, nodes);
-            check_machines(check, |node| action.must_copy_files_to(node.is_in(nodes)));
+            check_machines(check, |node| verb.must_copy_files_to(node.is_in(nodes)));
         }
         // If one stop fails, a restart leaves all the other nodes stopped.
         CommandEffect::Restart(nodes) => check_machines(check, |node| node.is_in(nodes)),
@@ -49,6 +53,28 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, action: &TiupAction)
         CommandEffect::UnsafeRecovery(_)
         | CommandEffect::RemoveTombstones
         | CommandEffect::SetTiflashReplica { .. } => {}
+    }
+}
+
+/// Checks that a patch selects nodes of only one role. TiUP: `manager/patch.go:instancesToPatch`.
+fn check_patched_roles(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
+    let SafetyCheck { snapshot, lang, .. } = *check;
+    let listed = snapshot.topology.nodes.iter().filter(|(id, node)| nodes.has_node(id, node));
+    let mut roles: BTreeSet<&str> = listed.map(|(_, node)| node.role_name.as_str()).collect();
+    let (stores, _unmatched) = nodes.resolve_stores(snapshot);
+    for store in &stores {
+        roles.insert(TiupRole::from_engine(snapshot.stores[store].meta.engine).name());
+    }
+    if nodes.includes_pd(snapshot) {
+        roles.insert(TiupRole::Pd.name());
+    }
+    if nodes.names_tidb(snapshot) {
+        roles.insert(TiupRole::Tidb.name());
+    }
+
+    if roles.len() > 1 {
+        let roles = short_list(lang, &roles.into_iter().collect::<Vec<_>>());
+        check.add_reason(Safety::Unsafe, text!(lang, "before-patches-several", roles));
     }
 }
 
@@ -68,6 +94,12 @@ fn check_leader_eviction(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, rol
         check.add_reason(Safety::Unsafe, text!(lang, "before-leaders-stay"));
     }
 
+    if !check.intent.is_forced() {
+        for store in &selected {
+            check_end_of_eviction(check, *store);
+        }
+    }
+
     // TiUP asks each node how many leaders it has. A silent store may run and only be cut off from
     // PD, but then it could not start again.
     let silent: Vec<_> = selected.into_iter().filter(|id| facts.stores[id].is_silent()).collect();
@@ -75,6 +107,34 @@ fn check_leader_eviction(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, rol
         let text = text!(lang, "before-ends-at-store", stores = check.describe_stores(&silent));
         check.add_reason_about(Safety::Unsafe, text, &silent, NO_REGIONS);
     }
+}
+
+/// After it has restarted a `store`, TiUP removes its evict-leader scheduler, whoever has added it.
+/// For a slow store, that scheduler is the cure. TiUP: `spec/tikv.go:PostRestart`.
+fn check_end_of_eviction(check: &mut SafetyCheck<'_>, store: StoreId) {
+    let SafetyCheck { snapshot, facts, findings, lang, .. } = *check;
+    let is_slow = findings
+        .iter()
+        .any(|finding| finding.code == Code::StoreSlow && finding.stores.contains(&store));
+    let is_evicted = facts.scheduling.evicted_stores.contains(&store);
+    // Without the scheduler's configuration, only a store's lack of leaders hints at an eviction.
+    let may_be_evicted = snapshot.evicted_stores.is_none()
+        && facts.scheduling.has_evict_leader != Some(false)
+        && facts.regions.iter().all(|region| region.leader != LeaderState::Reported(store));
+    let has_scheduler = facts.scheduling.has_evict_leader == Some(true);
+
+    let stores = [store];
+    let store = check.describe_stores(&stores);
+    let (safety, text) = if is_slow && is_evicted {
+        (Safety::Unsafe, text!(lang, "before-ends-needed-eviction", store))
+    } else if is_slow && may_be_evicted {
+        (Safety::Unknown, text!(lang, "before-may-end-eviction", store))
+    } else if is_evicted || (has_scheduler && may_be_evicted) {
+        (Safety::Safe, text!(lang, "before-ends-eviction", store))
+    } else {
+        return;
+    };
+    check.add_reason_about(safety, text, &stores, NO_REGIONS);
 }
 
 /// Checks that a scale-in names each store by the ID of a deployed node.
@@ -110,6 +170,14 @@ impl<'a> SilentNode<'a> {
         }
     }
 
+    /// Its ID in TiUP.
+    fn id(&self) -> String {
+        match *self {
+            Self::Listed(id, _) | Self::PdMember(id) => id.to_owned(),
+            Self::Store(store) => tiup_node_id(store),
+        }
+    }
+
     fn is_in(&self, nodes: &NodeSelection) -> bool {
         match *self {
             Self::Listed(id, node) => nodes.has_node(id, node),
@@ -137,6 +205,7 @@ fn check_machines(check: &mut SafetyCheck<'_>, must_reach: impl Fn(&SilentNode<'
     }
 
     let mut hosts = BTreeSet::new();
+    let mut ids = BTreeSet::new();
     let mut tombstones = Vec::new();
     for node in silent {
         if !must_reach(&node) || living_hosts.contains(node.host()) {
@@ -149,12 +218,21 @@ fn check_machines(check: &mut SafetyCheck<'_>, must_reach: impl Fn(&SilentNode<'
             tombstones.push(store.meta.id);
         } else {
             hosts.insert(node.host());
+            ids.insert(node.id());
         }
     }
 
     if !hosts.is_empty() {
         let hosts = short_list(lang, &hosts.into_iter().collect::<Vec<_>>());
-        check.add_reason(Safety::Unknown, text!(lang, "before-dead-machines", hosts));
+        // After a crash, a start settles the doubt. It is never advised for a given-up store.
+        let ids: Vec<String> = ids.into_iter().collect();
+        let nodes = short_list(lang, &ids);
+        let text = if start::is_start_safe(check, &NodeSelection::Nodes(NodeSelector::At(ids))) {
+            text!(lang, "before-start-first", hosts, nodes)
+        } else {
+            text!(lang, "before-dead-machines", hosts)
+        };
+        check.add_reason(Safety::Unknown, text);
     } else if !tombstones.is_empty() {
         check.ask_for_deployment(&tombstones);
     }

@@ -1,0 +1,189 @@
+//! The arguments of the subcommands of `tiup cluster` that act on deployed nodes. The console and
+//! [`Invocation`](crate::Invocation) both read them here, into a [`TiupCall`].
+
+use sim::limits::MAX_COUNT;
+use sim::tiup::{NodeSelector, Rolling, TiupAction, TiupRole, is_whole_pd};
+use sim::{PdCommand, Release, Version};
+
+use crate::error::{ParseError, Problem};
+use crate::flags::Flags;
+use crate::request::{Request, ok_command};
+use crate::tiup::{
+    NAME_AND_ARGUMENT, NAME_ONLY, NODE_FLAGS, parse_with_cluster_name, selected_nodes,
+};
+use crate::words::{Words, number_up_to};
+
+const ROLLING_FLAGS: &str = "--force --transfer-timeout= --ignore-config-check";
+
+/// `tiup cluster VERB NAME …`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TiupCall {
+    /// The cluster's name. Saved scenarios may omit it if they select nodes.
+    pub cluster: Option<String>,
+    pub verb: TiupVerb,
+    /// The roles and nodes of `-R` and `-N`.
+    pub nodes: NodeSelector,
+    /// The version of an upgrade. The verb's release stands for all patch releases that behave
+    /// alike, and so cannot tell an upgrade from a downgrade.
+    pub version: Option<Version>,
+}
+
+/// A subcommand of `tiup cluster`, with the flags that change its effect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TiupVerb {
+    /// One that the simulation can carry out, too.
+    Action(TiupAction),
+    /// Replaces the program of the selected nodes, and restarts them one after the other.
+    Patch(Rolling),
+}
+
+impl TiupVerb {
+    /// Its flags, if it goes through the nodes one after the other.
+    pub fn rolling(&self) -> Option<Rolling> {
+        match self {
+            TiupVerb::Patch(rolling)
+            | TiupVerb::Action(TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling)) => {
+                Some(*rolling)
+            }
+            TiupVerb::Action(_) => None,
+        }
+    }
+
+    pub fn is_forced(&self) -> bool {
+        match self {
+            TiupVerb::Action(action) => action.is_forced(),
+            TiupVerb::Patch(rolling) => rolling.force,
+        }
+    }
+
+    #[must_use]
+    pub fn without_force(mut self) -> TiupVerb {
+        match &mut self {
+            TiupVerb::Patch(rolling)
+            | TiupVerb::Action(TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling)) => {
+                rolling.force = false
+            }
+            TiupVerb::Action(TiupAction::ScaleIn { force } | TiupAction::Prune { force }) => {
+                *force = false
+            }
+            TiupVerb::Action(_) => {}
+        }
+        self
+    }
+
+    /// Whether TiUP has to copy files to a node's machine, and so fails unless it reaches it.
+    pub fn must_copy_files_to(&self, is_node_selected: bool) -> bool {
+        match self {
+            TiupVerb::Action(action) => action.must_copy_files_to(is_node_selected),
+            // TiUP: `manager/patch.go`.
+            TiupVerb::Patch(_) => is_node_selected,
+        }
+    }
+}
+
+impl TiupCall {
+    /// Parses the `words` after the subcommand `verb`. `None` if that is not one of this module.
+    pub(crate) fn parse(verb: &str, words: &mut Words<'_>) -> Option<Result<TiupCall, ParseError>> {
+        Some(match verb {
+            "stop" => parse_process_action(TiupAction::Stop, words),
+            "start" => parse_process_action(TiupAction::Start, words),
+            "restart" => parse_process_action(TiupAction::Restart, words),
+            "reload" => parse_reload(words),
+            "upgrade" => parse_upgrade(words),
+            "patch" => parse_patch(words),
+            "scale-in" => parse_scale_in(words),
+            "prune" => parse_prune(words),
+            _ => return None,
+        })
+    }
+
+    fn from_flags(verb: TiupVerb, flags: &Flags) -> Result<TiupCall, ParseError> {
+        let cluster = flags.positional.first().map(|name| name.text.clone());
+        Ok(TiupCall { cluster, verb, nodes: selected_nodes(flags)?, version: None })
+    }
+
+    /// The console's request, in which the cluster's name makes no difference. Starting or stopping
+    /// all of PD and nothing else becomes `start pd` or `stop pd`.
+    pub(crate) fn into_request(self) -> Result<Request, ParseError> {
+        let TiupVerb::Action(action) = self.verb else {
+            let problem = Problem::NotModelled("tiup cluster reload …".to_owned());
+            return Err(ParseError { line: 1, column: 1, problem });
+        };
+
+        // PD is selected by `-R pd`, or by a node ID that stands for all of its members.
+        let is_only_pd = match self.nodes.filters() {
+            ([], roles) => roles == [TiupRole::Pd],
+            (ids, roles) => roles.is_empty() && ids.iter().all(|id| is_whole_pd(id)),
+        };
+        match (is_only_pd, action) {
+            (true, TiupAction::Stop) => ok_command(PdCommand::StopPd),
+            (true, TiupAction::Start) => ok_command(PdCommand::StartPd),
+            (_, action) => ok_command(action.on(self.nodes)),
+        }
+    }
+}
+
+/// Parses the arguments of `start`, `stop` or `restart`.
+pub(crate) fn parse_process_action(
+    action: TiupAction,
+    words: &mut Words<'_>,
+) -> Result<TiupCall, ParseError> {
+    let flags = parse_with_cluster_name(words, NODE_FLAGS, NAME_ONLY)?;
+    TiupCall::from_flags(TiupVerb::Action(action), &flags)
+}
+
+pub(crate) fn parse_reload(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
+    let known = format!("{NODE_FLAGS} {ROLLING_FLAGS} --skip-restart");
+    let flags = parse_with_cluster_name(words, &known, NAME_ONLY)?;
+    TiupCall::from_flags(TiupVerb::Action(TiupAction::Reload(rolling_options(&flags)?)), &flags)
+}
+
+/// Parses the arguments of `upgrade`: the cluster's name, the version, and flags.
+pub(crate) fn parse_upgrade(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
+    let known = format!("{ROLLING_FLAGS} --offline --ignore-version-check");
+    let flags = parse_with_cluster_name(words, &known, NAME_AND_ARGUMENT)?;
+    let expected_key = "expect-listed-release";
+    let name = flags.positional.get(1).ok_or_else(|| words.expected(expected_key))?.word();
+    let release = Release::from_name(name.text).ok_or_else(|| name.expected(expected_key))?;
+
+    let verb = TiupVerb::Action(TiupAction::Upgrade(release, rolling_options(&flags)?));
+    Ok(TiupCall { version: Version::parse(name.text), ..TiupCall::from_flags(verb, &flags)? })
+}
+
+/// Parses the arguments of `patch`: the cluster's name, the package, and flags. Those of `reload`
+/// are accepted too, although TiUP's `patch` lacks some of them.
+fn parse_patch(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
+    let known = format!("{NODE_FLAGS} {ROLLING_FLAGS} --skip-restart --offline --overwrite");
+    let flags = parse_with_cluster_name(words, &known, NAME_AND_ARGUMENT)?;
+    if flags.positional.len() < NAME_AND_ARGUMENT {
+        return Err(words.expected("expect-patch-package"));
+    }
+    TiupCall::from_flags(TiupVerb::Patch(rolling_options(&flags)?), &flags)
+}
+
+/// Parses the arguments of `scale-in`, which has to name the nodes to remove.
+pub(crate) fn parse_scale_in(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
+    let flags =
+        parse_with_cluster_name(words, "--node|-N= --force --transfer-timeout=", NAME_ONLY)?;
+    if flags.value("--node").is_none() {
+        return Err(words.expected("expect-node-addresses"));
+    }
+    let action = TiupAction::ScaleIn { force: flags.has("--force") };
+    TiupCall::from_flags(TiupVerb::Action(action), &flags)
+}
+
+pub(crate) fn parse_prune(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
+    let flags = parse_with_cluster_name(words, "--force", NAME_ONLY)?;
+    let action = TiupAction::Prune { force: flags.has("--force") };
+    TiupCall::from_flags(TiupVerb::Action(action), &flags)
+}
+
+/// The options of a rolling restart. For `upgrade` and `patch`, `--skip-restart` is `--offline`.
+fn rolling_options(flags: &Flags) -> Result<Rolling, ParseError> {
+    let transfer_timeout_s = match flags.value("--transfer-timeout") {
+        Some(word) => number_up_to(MAX_COUNT, word, word.text, "expect-number")?,
+        None => Rolling::default().transfer_timeout_s,
+    };
+    let skip_restart = flags.has("--skip-restart") || flags.has("--offline");
+    Ok(Rolling { force: flags.has("--force"), transfer_timeout_s, skip_restart })
+}

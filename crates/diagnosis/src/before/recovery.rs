@@ -1,0 +1,65 @@
+//! The safety checks for `unsafe remove-failed-stores`. It is never safe, because no file shows
+//! that a store's data is lost for good.
+
+use sim::StoreId;
+use sim::health::StoreFacts;
+use sim::release::TiflashReports;
+use sim::store::Engine;
+use text::{short_list, text};
+
+use super::{NO_REGIONS, Safety, SafetyCheck};
+use crate::MajorityVerdict;
+
+/// Checks a recovery that gives up the `named` stores.
+pub(super) fn check_recovery(
+    check: &mut SafetyCheck<'_>,
+    named: &[StoreId],
+    majorities: MajorityVerdict,
+) {
+    check_named_stores(check, named);
+    match majorities {
+        MajorityVerdict::NoMajorityLost => {
+            check.add_reason(Safety::Unsafe, text!(check.lang, "before-needless"))
+        }
+        MajorityVerdict::MajorityLost | MajorityVerdict::NotEnoughData => {
+            check_omitted_stores(check, named);
+            check.add_reason(Safety::Unknown, text!(check.lang, "before-gives-up"));
+        }
+    }
+}
+
+/// Checks that PD has a record of each named store, and hears from none of them.
+fn check_named_stores(check: &mut SafetyCheck<'_>, named: &[StoreId]) {
+    let SafetyCheck { snapshot, facts, lang, .. } = *check;
+    let living = named.iter().copied().filter(|id| facts.is_running(*id) == Some(true));
+    let living: Vec<_> = living.collect();
+    if !living.is_empty() {
+        let text = text!(lang, "before-gives-up-living", stores = check.describe_stores(&living));
+        check.add_reason_about(Safety::Unsafe, text, &living, NO_REGIONS);
+    }
+
+    let unlisted = named.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
+    let unlisted: Vec<_> = unlisted.collect();
+    if !unlisted.is_empty() && facts.knows_stores && facts.knows_tombstones {
+        let text = text!(lang, "before-gives-up-unlisted", stores = short_list(lang, &unlisted));
+        check.add_reason_about(Safety::Unsafe, text, &unlisted, NO_REGIONS);
+    }
+}
+
+/// Checks that PD hears from every store whose report it would wait for: all that are neither
+/// named, removed nor destroyed, even with `--auto-detect`. PD: `RemoveFailedStores`.
+fn check_omitted_stores(check: &mut SafetyCheck<'_>, named: &[StoreId]) {
+    let SafetyCheck { facts, lang, .. } = *check;
+    let skips_tiflash =
+        facts.behaviors.is_some_and(|known| known.tiflash_reports == TiflashReports::Skipped);
+    let is_awaited = |store: &&StoreFacts<'_>| {
+        let is_skipped = skips_tiflash && store.meta.engine == Engine::TiFlash;
+        !named.contains(&store.meta.id) && !store.is_destroyed && !is_skipped
+    };
+    let silent = facts.stores.values().filter(is_awaited).filter(|store| store.is_silent());
+    let silent: Vec<_> = silent.map(|store| store.meta.id).collect();
+    if !silent.is_empty() {
+        let text = text!(lang, "before-omits-silent", stores = check.describe_stores(&silent));
+        check.add_reason_about(Safety::Unsafe, text, &silent, NO_REGIONS);
+    }
+}
