@@ -3,10 +3,11 @@
 use cluster_files::Reader;
 use diagnosis::before::Safety::{self, Safe, Unknown, Unsafe};
 use scenario::{Condition, holds};
-use sim::health::{Code, Health};
+use sim::TableId;
+use sim::health::Health;
 use tests::console::type_line;
 use tests::exam::{self, truth};
-use tests::operator::cluster;
+use tests::operator::{self, cluster};
 
 use super::archives;
 use super::situation::{FIVE, Situation};
@@ -329,7 +330,7 @@ fn a_role_that_the_database_needs_is_not_monitoring() {
         "one at a time",
     );
     with("tso", "Up|P", "Down").answers(reload, Unsafe, "timestamps");
-    assert!(with("tso", "Down", "Down").finding(Code::NodeDown).causes[0].contains("timestamps"));
+    assert!(with("tso", "Down", "Down").printed().contains("transaction"));
 }
 
 #[test]
@@ -350,5 +351,127 @@ fn a_rolling_restart_needs_pd_to_move_leaders() {
         Situation::after(FIVE, &format!("pd-ctl config set {setting}"))
             .answers("tiup cluster reload prod -R tikv", Unsafe, "PD moves no leaders")
             .answers("tiup cluster reload prod -R tiflash", Safe, "one at a time");
+    }
+}
+
+#[test]
+fn only_the_name_in_its_place_makes_a_command_one_for_this_cluster() {
+    let named = Situation::after(FIVE, "wait 1s").with("nodes", "Cluster name: tidb");
+    for command in [
+        "sudo tiup cluster reload NAME -R tikv",
+        "/opt/tiup/bin/tiup cluster reload -R tikv -R tidb NAME",
+        "sudo -u tidb tiup-cluster start NAME -R tidb",
+        "tiup cluster:v1.16.5 patch NAME tidb -R tikv",
+    ] {
+        named.answers(&command.replace("NAME", "staging"), Unknown, "the command names staging");
+        named.answers(&command.replace("NAME", "tidb"), Safe, "store");
+    }
+    named.answers("tiup cluster start -R tidb", Unknown, "names no cluster").answers(
+        "sudo pd-ctl -u 10.9.9.9:2379 store delete 4",
+        Unknown,
+        "the PD at 10.9.9.9:2379",
+    );
+}
+
+#[test]
+fn a_recovery_has_to_name_every_silent_store() {
+    let recover = |stores| format!("pd-ctl unsafe remove-failed-stores {stores}");
+    let mut lost = Situation::after(FIVE, "stop store 1,2,6; wait 1m")
+        .with("tombstones.json", r#"{"count": 0, "stores": []}"#);
+    lost.answers(&recover("1,6"), Unsafe, "no heartbeats: TiKV 2 (tikv-2:20160).")
+        .answers(&recover("1,2"), Unsafe, "no heartbeats: TiFlash 6")
+        .answers(&recover("--auto-detect"), Unsafe, "no heartbeats: TiKV 1")
+        .answers(&recover("1,2,6,99"), Unsafe, "no record of these stores: 99")
+        .answers(&recover("1,2,6"), Unknown, "gives up data for good");
+
+    type_line(&mut lost.run, &recover("1,6"));
+    type_line(&mut lost.run, "wait 11m");
+    let stages = type_line(&mut lost.run, &recover("show")).to_lowercase();
+    assert!(stages.contains("exceeds timeout"), "{stages}");
+    assert!(stages.contains("stores that have not dispatched plan: 2"), "{stages}");
+}
+
+#[test]
+fn a_rolling_restart_ends_the_eviction_of_the_stores_that_it_restarts() {
+    let evict = "pd-ctl scheduler add evict-leader-scheduler 2; wait 1m";
+    let reload = "tiup cluster reload prod -N tikv-2:20160";
+    let mut evicted = Situation::after(FIVE, evict);
+    let remark = "TiUP removes any `evict-leader-scheduler` of TiKV 2";
+    evicted.answers(reload, Safe, remark).answers("tiup cluster upgrade prod v8.5.8", Safe, remark);
+    assert_eq!(truth::run_to_end(&mut evicted.run, reload), None);
+    assert_eq!(cluster(&evicted.run).pd().evicted_stores().count(), 0);
+
+    let slow = Situation::after(FIVE, &format!("slow disk of 2 by 800ms; wait 10m; {evict}"));
+    let harm = "leaders would return to the slow store";
+    slow.answers(reload, Unsafe, harm)
+        .answers("tiup cluster patch prod a.tar.gz -N tikv-2:20160", Unsafe, harm)
+        .answers(&format!("{reload} --skip-restart"), Safe, "restarts nothing")
+        .answers("tiup cluster restart prod -N tikv-2:20160", Safe, "keeps a majority");
+    let unlisted = slow.without("evict-leader.json").without("scheduler.json");
+    unlisted.answers(reload, Unknown, "scheduler config evict-leader-scheduler");
+}
+
+#[test]
+fn a_start_is_advised_for_a_crashed_node_but_not_for_a_given_up_one() {
+    let crashed = Situation::after(FIVE, "stop store 2; wait 1m").with_display("");
+    let advice = "`tiup cluster start -N` is safe for these nodes: tikv-2:20160.";
+    crashed
+        .answers("tiup cluster restart prod -N tikv-2:20160", Unknown, advice)
+        .answers("tiup cluster reload prod -R tiflash", Unknown, advice)
+        .answers("tiup cluster start prod -N tikv-2:20160", Safe, "stops nothing");
+
+    let recover = "stop store 1,2; wait 1m; pd-ctl unsafe remove-failed-stores 1,2; wait 5m";
+    let given_up = Situation::after(FIVE, recover).with_display("");
+    given_up.answers("tiup cluster reload prod --skip-restart", Unknown, "Bring them back");
+}
+
+#[test]
+fn a_node_that_tiup_lists_is_answered_for_by_its_role() {
+    let rows = service_row("tidb", "a", "Up")
+        + &service_row("tidb", "b", "Up")
+        + &service_row("grafana", "c", "Up");
+    Situation::after(FIVE, "wait 1s")
+        .with("nodes", &rows)
+        .answers("tiup cluster restart prod -N a:3379", Unknown, "TiDB servers are not checked")
+        .answers("tiup cluster scale-in prod -N a:3379", Unknown, "TiDB servers are not checked")
+        .answers("tiup cluster reload prod -N a:3379,tikv-1:20160", Safe, "TiDB servers")
+        .answers("tiup cluster stop prod -N c:3379", Unknown, "`grafana`, which is not checked")
+        .answers("tiup cluster stop prod -N c:3379 -R tikv", Unknown, "`-R` leaves out c:3379")
+        .answers("tiup cluster stop prod -N d:3379", Unknown, "No store in these files");
+
+    // PD's members are known by their role, and not only by the default port.
+    let members = pd_rows(&["Up|L", "Up", "Up"]).replace("2379", "2479");
+    let moved = Situation::after(FIVE, "wait 1s").without("health.json").with("nodes", &members);
+    moved
+        .answers("tiup cluster stop prod -N tikv-1:2479", Safe, "2 of its 3")
+        .answers("tiup cluster stop prod -N tikv-1:2479,tikv-2:2479", Unsafe, "1 of its 3")
+        .answers("tiup cluster scale-in prod -N tikv-1:2479,tikv-4:20160", Unknown, "PD’s members");
+
+    let without_tiflash = Situation::after("store 1,2,3 tikv", "wait 1s");
+    without_tiflash.answers("tiup cluster stop prod -R tiflash", Unknown, "selects no node");
+}
+
+#[test]
+fn tiup_patches_one_role_at_a_time() {
+    let sound = Situation::after(FIVE, "wait 1s");
+    for selection in ["", "-R tikv,tidb", "-N tikv-1:20160,tiflash-6:9000"] {
+        let patch = format!("tiup cluster patch prod a.tar.gz {selection}");
+        sound.answers(&patch, Unsafe, "more than one role");
+    }
+}
+
+#[test]
+fn a_statement_without_the_labels_of_its_table_removes_them() {
+    let mut input = operator::read(&Situation::after(FIVE, "wait 1s").files);
+    input.tiflash_labels.insert(TableId(45), vec!["zone".to_owned(), "host".to_owned()]);
+    let report = exam::report(&input);
+    for (clause, words) in [
+        ("", "from the table: zone, host"),
+        ("LOCATION LABELS 'zone'", "from the table: host"),
+        (r#"location labels "zone", "host";"#, "changes nothing"),
+    ] {
+        let statement = format!("ALTER TABLE shop.orders SET TIFLASH REPLICA 2 {clause}");
+        let verdict = archives::gate(&report, &statement);
+        assert!(verdict.safety == Safe && verdict.reasons[0].text.contains(words), "{verdict:#?}");
     }
 }
