@@ -5,7 +5,7 @@ use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
-use cluster_files::{Reader, Snapshot};
+use cluster_files::{Reader, Snapshot, to_printable};
 use course::FileKind;
 
 use crate::pd::PdConnection;
@@ -43,7 +43,8 @@ pub(crate) fn read_cluster(
         }
     }
     errors.extend(read_files(&mut reader, files));
-    Ok((reader.finish(), errors))
+    // The messages have the names of files, which somebody else may have chosen.
+    Ok((reader.finish(), errors.iter().map(|error| to_printable(error)).collect()))
 }
 
 /// The current wall-clock time, in milliseconds since the Unix epoch.
@@ -62,7 +63,8 @@ fn read_files(reader: &mut Reader, paths: &[PathBuf]) -> Vec<String> {
         if let Some(kind) = file_kind(path)
             && !kind.may_be_cluster_data()
         {
-            terminal::print_note(&format!("{}: {}", path.display(), kind.explanation().en));
+            let name = to_printable(&path.to_string_lossy());
+            terminal::print_note(&format!("{name}: {}", kind.explanation().en));
         }
         if let Err(error) = add_files(path, &mut files) {
             errors.push(format!("{}: {error}", path.display()));

@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use clap::Args;
+use cluster_files::is_unprintable;
 use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
@@ -269,7 +270,7 @@ fn read_response(url: &str, mut response: ureq::http::Response<ureq::Body>) -> A
     let error_message = || {
         let text: String =
             String::from_utf8_lossy(&body).trim().chars().take(MAX_QUOTED_CHARS).collect();
-        format!("PD answers {status} to {url}: {}", text.replace(char::is_control, " "))
+        format!("PD answers {status} to {url}: {}", text.replace(is_unprintable, " "))
     };
     match status {
         200 => AttemptOutcome::Answered(body),

@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::Args;
+use cluster_files::is_unprintable;
 use serde::Deserialize;
 use sim::health::has_pd_majority;
 
@@ -182,7 +183,7 @@ impl Download {
             members.iter().filter(|member| !member.health).map(|member| &*member.name).collect();
         if !down.is_empty() && !has_pd_majority(members.len() - down.len(), members.len()) {
             // The names come from the network, and must not control the terminal.
-            let down = down.join(", ").replace(char::is_control, " ");
+            let down = down.join(", ").replace(is_unprintable, " ");
             bail!("PD has no majority without these members: {down}");
         }
         Ok(connection_error)

@@ -7,6 +7,7 @@ use std::path::Path;
 use anstyle::Style;
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
+use cluster_files::is_unprintable;
 use course::class::{self, AcceptedLessons, Assessment, COLUMNS, ResultsTable, Submission};
 use course::{Course, Lesson};
 use scenario::{OpenedRun, Text};
@@ -205,7 +206,7 @@ fn find_submissions(text: &str) -> Vec<Submission> {
 fn print_table(table: &ResultsTable, lang: Lang, out: &mut impl Write) -> io::Result<()> {
     // Names and titles are other people's text, and must not control the terminal.
     let sanitize =
-        |cell: String| cell.lines().next().unwrap_or_default().replace(char::is_control, " ");
+        |cell: String| cell.lines().next().unwrap_or_default().replace(is_unprintable, " ");
     let mut lines = vec![(BOLD, class::headings(lang))];
     for row in table.rows() {
         let style = match row.result {

@@ -12,5 +12,5 @@ pub use cluster_snapshot::{
     Config, LastError, LogMatch, LogMessage, LogPosition, Problem, RecoveryStage, Snapshot, Store,
     TiflashProgress, errors, problem, topology,
 };
-pub use read::{Reader, decode};
+pub use read::{Reader, decode, is_unprintable, to_printable};
 pub use write::write;

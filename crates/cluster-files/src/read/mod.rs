@@ -97,7 +97,7 @@ impl Reader {
     /// # Errors
     /// If `input` cannot be read to its end; what came before has been read.
     pub fn read(&mut self, name: &str, mut input: impl BufRead) -> io::Result<()> {
-        archive::read(self, name, &mut input)
+        archive::read(self, &to_printable(name), &mut input)
     }
 
     /// A reader for a later sample (export) of the same cluster. A new PD leader needs time to hear
@@ -301,9 +301,20 @@ fn add_regions(snapshot: &mut Snapshot, mut parsed_regions: Vec<ParsedRegion>) {
     snapshot.witnesses = witnesses.into_iter().collect();
 }
 
-/// Replaces control characters, which a terminal would interpret.
-fn to_printable(text: &str) -> String {
-    text.replace(char::is_control, "\u{FFFD}")
+/// Whether a character steers a terminal or a viewer instead of being shown: a control character,
+/// one of Unicode's `Bidi_Control`, which can reverse the rest of a line, or the separator of lines
+/// or paragraphs.
+pub fn is_unprintable(c: char) -> bool {
+    let is_direction_mark = matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}');
+    let is_embedding_or_isolate = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let is_separator = matches!(c, '\u{2028}' | '\u{2029}');
+    c.is_control() || is_direction_mark || is_embedding_or_isolate || is_separator
+}
+
+/// Makes other people's text safe to print, by replacing each [unprintable](is_unprintable)
+/// character.
+pub fn to_printable(text: &str) -> String {
+    text.replace(is_unprintable, "\u{FFFD}")
 }
 
 /// Inserts `value` unless the key has a greater one, so that the order of files does not matter.
