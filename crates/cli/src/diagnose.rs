@@ -22,6 +22,7 @@ use view::Lang;
 use crate::pd::PdConnection;
 use crate::source::Language;
 use crate::terminal::{self, BOLD, DIM};
+use crate::wrap::wrap;
 use crate::{ExitReason, input};
 
 /// The minimum width for wrapping text, however narrow the terminal is.
@@ -37,6 +38,10 @@ pub(crate) struct Options {
     files: Vec<PathBuf>,
     #[command(flatten)]
     connection: PdConnection,
+    /// Print the full report: each finding with its evidence, and the steps of its cures. By
+    /// default, the report has only what users have lost, the cause, and the next command
+    #[arg(long)]
+    full: bool,
     /// Report whether this command is safe to run now. The command is not run
     #[arg(long, value_name = "COMMAND")]
     before: Option<String>,
@@ -113,8 +118,10 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
         writeln!(out)?;
     } else if let Some(verdict) = &verdict {
         print_lines(&mut out, &diagnosis::report::lines::verdict(verdict, &report))?;
-    } else {
+    } else if options.full {
         print_lines(&mut out, &diagnosis::report::lines::diagnosis(&report))?;
+    } else {
+        print_lines(&mut out, &diagnosis::report::summary::summary(&report))?;
     }
     out.flush()?;
 
@@ -245,7 +252,7 @@ pub(crate) fn print_lines(out: &mut impl Write, lines: &[Line]) -> io::Result<()
 /// continues below, indented by two more spaces.
 fn print_wrapped(out: &mut impl Write, line: &str, column: usize) -> io::Result<()> {
     let width = terminal::width().saturating_sub(column).max(MIN_TEXT_WIDTH);
-    let lines = textwrap::wrap(line, textwrap::Options::new(width).subsequent_indent("  "));
+    let lines = wrap(line, width);
     let lines: Vec<&str> = lines.iter().map(|line| &**line).collect();
     writeln!(out, "{}", lines.join(&format!("\n{}", " ".repeat(column))))
 }

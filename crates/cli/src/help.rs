@@ -60,6 +60,7 @@ pub(crate) const PRECHECK: Examples = &[
 ];
 pub(crate) const DIAGNOSE: Examples = &[
     ("regionscope diagnose store.json region.json tikv.log", "Read pd-ctl's output and a log"),
+    ("regionscope diagnose cluster --full", "Print each finding's evidence and steps too"),
     ("regionscope diagnose --pd http://10.0.1.10:2379 --json", "Read from PD, and print JSON"),
     (
         "regionscope diagnose cluster --before 'restart host 10.0.1.4'",

@@ -40,6 +40,7 @@ mod source;
 mod terminal;
 mod transcript;
 mod verify;
+mod wrap;
 
 use std::process::ExitCode;
 

@@ -82,7 +82,8 @@ impl Planner {
         real_cluster::cure_run_file(&self.report(&self.masked()), id).unwrap_or_default()
     }
 
-    /// The output of `regionscope diagnose` and `regionscope plan`, names and addresses masked.
+    /// The output of `regionscope diagnose --full` and `regionscope plan`, with names and addresses
+    /// masked.
     pub fn ticket(&self) -> String {
         let masked = self.masked();
         let report = self.report(&masked);

@@ -16,6 +16,32 @@ pub fn code_meaning(code: Code, lang: Lang) -> &'static str {
     lang.text(code.meaning_key())
 }
 
+/// How many names [`few_names`] lists.
+const MAX_NAMES: usize = 3;
+
+/// Names as a sentence lists them: `a`, `a and b`, `a, b and c`, or `a, b, c and 2 more`.
+pub(crate) fn few_names(names: &[String], lang: Lang) -> String {
+    match names {
+        [] | [_] => lang.list(names),
+        [first @ .., last] if names.len() <= MAX_NAMES => {
+            text!(lang, "plan-page-and", first = lang.list(first), second = last)
+        }
+        _ => {
+            let first = lang.list(&names[..MAX_NAMES]);
+            text!(lang, "plan-and-more", first, more = names.len() - MAX_NAMES)
+        }
+    }
+}
+
+/// Adds the full stop that most texts lack. A text with an SQL query gets none, so that the query
+/// can be copied.
+pub fn sentence(text: &str, lang: Lang) -> String {
+    if text.ends_with(['.', '。', ':', '：', ';']) || text.contains("SELECT ") {
+        return text.to_owned();
+    }
+    text!(lang, "plan-page-sentence", text)
+}
+
 /// Why no unsafe recovery is advised.
 pub fn obstacle_text(obstacle: &RecoveryObstacle, lang: Lang) -> String {
     match obstacle {

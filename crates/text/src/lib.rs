@@ -52,6 +52,7 @@ macro_rules! files_in {
             include_str!(concat!("../", $folder, "/plan.ftl")),
             include_str!(concat!("../", $folder, "/search.ftl")),
             include_str!(concat!("../", $folder, "/site.ftl")),
+            include_str!(concat!("../", $folder, "/summary.ftl")),
         )
     };
 }

@@ -10,8 +10,8 @@ use diagnosis::cure::commands::{NewStore, PlannedCommand};
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::shell;
 use diagnosis::cure::waits::StepWait;
-use diagnosis::findings::{Cure, Finding};
-use diagnosis::report::plan_report::advice;
+use diagnosis::findings::{Cure, CureKind, Finding};
+use diagnosis::report::next_step::NextStep;
 use scenario::Run;
 use sim::health::Health;
 use sim::raftstore::Store;
@@ -214,7 +214,8 @@ impl<'a> Site<'a> {
         let input = operator::read(&files);
         let report = super::report(&input);
 
-        let next = advice::next_step(&report).and_then(|step| step.finding);
+        let next = NextStep::from_report(&report).and_then(NextStep::finding);
+        let next = next.map(|finding| finding.code);
         let mut findings: Vec<Finding> = report.faults().cloned().collect();
         findings.stable_sort_by_key(|finding| Some(finding.code) != next);
         Advice { health: report.health, findings }
@@ -227,8 +228,8 @@ impl<'a> Site<'a> {
         let has_left =
             |store: &StoreId| cluster(&self.run).given_up_stores().any(|id| id == *store);
         let mut steps = cure.steps.clone();
-        let first = steps.iter().find(|step| **step != PlannedCommand::CheckMount);
-        if let Some(DeployTask::Start(stores)) = first.and_then(PlannedCommand::task)
+        if cure.kind == CureKind::Start
+            && let Some(DeployTask::Start(stores)) = steps.iter().find_map(PlannedCommand::task)
             && stores.iter().any(is_lost)
         {
             let others: Vec<StoreId> = stores.iter().copied().filter(|id| !is_lost(id)).collect();

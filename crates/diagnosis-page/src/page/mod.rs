@@ -11,7 +11,9 @@ mod steps;
 
 use cluster_files::{Problem, Snapshot};
 use diagnosis::cure::commands::StepTool;
+use diagnosis::findings::Finding;
 use diagnosis::recovery::plan::TABLE_NAMES_QUERY;
+use diagnosis::report::next_step::NextStep;
 use diagnosis::report::plan_report::{self, PlanSection, SectionLine, advice};
 use diagnosis::{FailurePlan, RecoveryProgress, Report};
 use figure::terms;
@@ -131,15 +133,16 @@ impl<'a> ReportPage<'a> {
                 </>
             };
         }
+        let has_cure = |finding: &&Finding| !finding.cures.is_empty();
         html! {
             <>
                 <h1 class="verdict" data-verdict={health}><strong>{ verdict }</strong></h1>
-                if let Some(step) = advice::next_step(report) {
+                if let Some(step) = NextStep::from_report(report) {
                     <p class="first-step">
                         <b>{ lang.text("plan-page-next-step") }</b>{ " " }
-                        { terms::with_code(&step.text) }{ " " }
-                        if let Some(code) = step.finding {
-                            <a href={format!("#cure-{}", code.name())}>
+                        { sentence(&step.text(report), lang) }{ " " }
+                        if let Some(finding) = step.finding().filter(has_cure) {
+                            <a href={format!("#cure-{}", finding.code.name())}>
                                 { lang.text("plan-page-see-steps") }
                             </a>
                         }
@@ -150,8 +153,8 @@ impl<'a> ReportPage<'a> {
                         <p class="aside">{ line }</p>
                     }) }
                 }
-                if report.keeps_majorities() {
-                    <p class="aside">{ terms::with_code(lang.text("diagnosis-has-majority")) }</p>
+                if let Some(warning) = report.needless_recovery_warning() {
+                    <p class="aside">{ terms::with_code(warning) }</p>
                 }
             </>
         }
@@ -217,13 +220,9 @@ fn notices(lines: Vec<String>, lang: Lang) -> Html {
     }
 }
 
-/// Renders a line written for a terminal as a sentence, adding the full stop. A line with an SQL
-/// query gets none.
+/// Renders a line written for a terminal as a sentence.
 fn sentence(text: &str, lang: Lang) -> Html {
-    if text.ends_with(['.', '。', ':', '：', ';']) || text.contains("SELECT ") {
-        return terms::with_code(text);
-    }
-    terms::with_code(&text!(lang, "plan-page-sentence", text))
+    terms::with_code(&diagnosis::words::sentence(text, lang))
 }
 
 /// A section of the plan under its own heading.

@@ -1,6 +1,6 @@
-//! The diagnosis, the recovery plan and the safety verdict as lines of text, for a terminal or a
-//! ticket. A *fault* is a finding that is more than a note. A *cure* is a list of steps that ends a
-//! finding; one that *gives up* stores removes them from the cluster for good.
+//! The full diagnosis, the recovery plan and the safety verdict as lines of text, for a terminal or
+//! a ticket. A *fault* is a finding that is more than a note. A *cure* is a list of steps that ends
+//! a finding; one that *gives up* stores removes them from the cluster for good.
 
 use std::fmt;
 
@@ -17,7 +17,9 @@ use crate::cure::deploy::DeployTask;
 use crate::cure::listing::{ListedCommand, general_notes};
 use crate::cure::waits::StepWait;
 use crate::findings::{Cure, Finding};
+use crate::report::next_step::{NextStep, is_preparation};
 use crate::report::plan_report::{self, PlanReport, PlanSection, advice};
+use crate::words::sentence;
 
 /// The most steps of a cure that are printed. A longer one is left to `--script`: a part of it
 /// could remove what the rest restores.
@@ -30,9 +32,9 @@ const MAX_NAMED_STORES: usize = 3;
 const MAX_NAMED_REGIONS: usize = 5;
 
 // The indentations of lines, in columns.
-const NO_INDENT: usize = 0;
+pub(super) const NO_INDENT: usize = 0;
 /// The body of a section.
-const BODY_INDENT: usize = 2;
+pub(super) const BODY_INDENT: usize = 2;
 /// An item below a line of the body.
 const ITEM_INDENT: usize = 4;
 /// A command below a line of the body.
@@ -95,21 +97,25 @@ pub enum PrintedCures {
 }
 
 #[derive(Default)]
-struct Lines {
-    lines: Vec<Line>,
+pub(super) struct Lines {
+    pub(super) lines: Vec<Line>,
 }
 
 impl Lines {
-    fn add(&mut self, indent: usize, style: LineStyle, text: impl Into<String>) {
+    pub(super) fn add(&mut self, indent: usize, style: LineStyle, text: impl Into<String>) {
         self.lines.push(Line { indent, style, text: text.into() });
     }
 
-    fn heading(&mut self, text: impl Into<String>) {
+    pub(super) fn blank(&mut self) {
         self.add(NO_INDENT, LineStyle::Prose, "");
+    }
+
+    fn heading(&mut self, text: impl Into<String>) {
+        self.blank();
         self.add(NO_INDENT, LineStyle::Heading, text);
     }
 
-    fn bullet(&mut self, indent: usize, text: &str) {
+    pub(super) fn bullet(&mut self, indent: usize, text: &str) {
         self.add(indent, LineStyle::Prose, format!("- {text}"));
     }
 
@@ -132,59 +138,57 @@ impl Lines {
     }
 }
 
-/// The whole diagnosis: the verdict, the findings, and what the files lack.
+/// The full diagnosis: the verdict, the findings with their evidence, and what the files lack.
 pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
-    let lang = report.lang;
     let mut lines = Lines::default();
+    let counts = plan_report::input_summary(report.snapshot, &report.plan, report.lang);
+    add_opening(&mut lines, report, counts);
+    add_contents(&mut lines, report);
+    if let Some(next) = NextStep::from_report(report) {
+        let lang = report.lang;
+        let label = match next.finding() {
+            Some(finding) => text!(lang, "next-because", finding = finding.summary(lang)),
+            None => text!(lang, "next"),
+        };
+        add_next_step(&mut lines, report, next, &label, BODY_INDENT);
+    }
+    add_sample_diff(&mut lines, report);
+    lines.lines.extend(findings(report, PrintedCures::Reversible));
+    add_missing_input(&mut lines, report);
+    lines.lines
+}
+
+/// Adds the first lines of a diagnosis: the verdict, the files' origin with these `counts` of their
+/// content, and the warnings that hold for the whole cluster.
+pub(super) fn add_opening(lines: &mut Lines, report: &Report<'_>, counts: Vec<String>) {
     lines.add(NO_INDENT, LineStyle::Heading, report.headline());
     if let Some(warning) = report.keep_data_warning() {
         lines.add(NO_INDENT, LineStyle::Heading, warning);
     }
-    let sources =
-        [report.origin(), plan_report::input_summary(report.snapshot, &report.plan, lang)].concat();
-    lines.add(NO_INDENT, LineStyle::Prose, sources.join(" · "));
-    if report.keeps_majorities() {
-        lines.add(NO_INDENT, LineStyle::Prose, text!(lang, "diagnosis-has-majority"));
+    let sources = [report.origin(), counts].concat();
+    if !sources.is_empty() {
+        lines.add(NO_INDENT, LineStyle::Prose, sources.join(" · "));
     }
-    if let Some(advice) = start_advice(report) {
-        lines.add(NO_INDENT, LineStyle::Prose, advice);
+    if let Some(warning) = report.needless_recovery_warning() {
+        lines.add(NO_INDENT, LineStyle::Prose, warning);
     }
     if report.health == Health::Healthy {
         for line in plan_report::tolerance_summary(report) {
             lines.add(NO_INDENT, LineStyle::Prose, line);
         }
     }
-    add_summary(&mut lines, report);
-    add_next_step(&mut lines, report);
-
-    if let Some(diff) = &report.sample_diff {
-        lines.heading(text!(lang, "motion-heading", time = rough_duration(diff.elapsed_ms)));
-        for change in &diff.changes {
-            lines.bullet(BODY_INDENT, &change.text);
-        }
-        if diff.changes.is_empty() {
-            lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "motion-nothing"));
-        }
-    }
-
-    lines.lines.extend(findings(report, PrintedCures::Reversible));
-    add_missing_input(&mut lines, report);
-    lines.lines
 }
 
-/// The sentence that says which stores to start so that nothing is lost, if the cure for a lost
-/// majority starts all of the failed stores.
-fn start_advice(report: &Report<'_>) -> Option<String> {
-    let outage = report.findings.iter().find(|finding| finding.code == Code::NoMajority)?;
-    let Some(DeployTask::Start(stores)) = outage.cures.first()?.steps[0].task() else {
-        return None;
-    };
-    let sets = &report.plan.bring_back.sets;
-    let can_all_start = sets.iter().flatten().all(|store| stores.contains(store));
-    if sets.is_empty() || !can_all_start {
-        return None;
+/// Adds the progress since an earlier sample, if there is one.
+pub(super) fn add_sample_diff(lines: &mut Lines, report: &Report<'_>) {
+    let Some(diff) = &report.sample_diff else { return };
+    lines.heading(text!(report.lang, "motion-heading", time = rough_duration(diff.elapsed_ms)));
+    for change in &diff.changes {
+        lines.bullet(BODY_INDENT, &change.text);
     }
-    advice::headline(report)
+    if diff.changes.is_empty() {
+        lines.add(BODY_INDENT, LineStyle::Prose, report.lang.text("motion-nothing"));
+    }
 }
 
 /// Lists the problems with the files, and the subjects that they do not cover, each with the
@@ -211,12 +215,12 @@ fn add_missing_input(lines: &mut Lines, report: &Report<'_>) {
     }
 }
 
-/// Adds the overview at the top: a line for each fault, with consequences indented below their
-/// cause.
-fn add_summary(lines: &mut Lines, report: &Report<'_>) {
+/// Adds the full report's table of contents: a line for each fault, with consequences indented
+/// below their cause.
+fn add_contents(lines: &mut Lines, report: &Report<'_>) {
     let lang = report.lang;
     if report.faults().next().is_some() {
-        lines.add(NO_INDENT, LineStyle::Prose, "");
+        lines.blank();
     }
     for finding in report.faults() {
         let indent = if finding.follows_from.is_some() { ITEM_INDENT } else { BODY_INDENT };
@@ -243,69 +247,92 @@ fn add_summary(lines: &mut Lines, report: &Report<'_>) {
     }
 }
 
-/// Adds the most urgent thing to do: the first step of the first cure that gives up no store.
-fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
+/// Adds the most urgent thing to do after a `label`, with its command unless that cannot be undone.
+pub(super) fn add_next_step(
+    lines: &mut Lines,
+    report: &Report<'_>,
+    next: NextStep<'_>,
+    label: &str,
+    indent: usize,
+) {
     let lang = report.lang;
-    let cures = report.first_cures().into_iter();
-
-    // If every cure gives up stores, print no command at the top. Only point to the first finding.
-    let mut harmless = cures.clone().filter(|(_, cure)| cure.gives_up.is_empty());
-    let Some((finding, cure)) = harmless.next() else {
-        if let Some((finding, cure)) = cures.clone().next() {
-            let stores = short_list(lang, &cure.gives_up);
-            let code = finding.code.name();
-            lines.add(
-                BODY_INDENT,
-                LineStyle::Prose,
-                text!(lang, "diagnosis-next-if-lost", stores, code),
-            );
+    let command_indent = indent + ITEM_INDENT;
+    let Some(finding) = next.finding() else {
+        let missing = report.unchecked.iter().filter(|unchecked| unchecked.is_essential);
+        let note = text!(lang, "next-add-output", count = missing.clone().count());
+        lines.add(indent, LineStyle::Prose, text!(lang, "next-labeled", label, note));
+        for unchecked in missing {
+            lines.add(command_indent, LineStyle::Command, unchecked.command());
         }
         return;
     };
 
-    let step = &cure.steps[0];
-    let is_premature = finding.is_cure_premature();
-    // Neither an irreversible command nor its gate is printed unasked.
-    let is_gate = matches!(step, PlannedCommand::Check(_)) && cure.loss().is_some();
-    let is_folded = step.is_irreversible() || is_gate;
-    let note = if is_premature {
-        finding.outlook(lang).to_owned()
-    } else if is_folded {
-        text!(lang, "cure-read-first", code = finding.code.name())
-    } else {
-        step.instruction(lang)
+    let note = sentence(&next.text(report), lang);
+    lines.add(indent, LineStyle::Prose, text!(lang, "next-labeled", label, note));
+    match next {
+        NextStep::AddOutput(_) | NextStep::Wait(_) => {}
+        NextStep::Run(_) => add_first_commands(lines, report, finding, command_indent),
+        NextStep::Decide(_) => {
+            let pointer = text!(lang, "next-gated-steps", flag = cure_flag(finding, 0));
+            lines.add(BODY_INDENT, LineStyle::Prose, pointer);
+        }
+    }
+}
+
+/// Adds the command that begins a finding's first cure, and says where the other steps are.
+fn add_first_commands(lines: &mut Lines, report: &Report<'_>, finding: &Finding, indent: usize) {
+    let lang = report.lang;
+    let steps = &finding.cures[0].steps;
+    let add_command = |lines: &mut Lines, step: &PlannedCommand| {
+        if step.tool() != StepTool::Manual {
+            lines.add(indent, LineStyle::Command, step.command());
+        }
     };
-    lines.add(
-        BODY_INDENT,
-        LineStyle::Prose,
-        text!(lang, "diagnosis-next", finding = finding.summary(lang), note),
-    );
-    if is_premature || is_folded {
-        return;
-    }
-    if step.tool() != StepTool::Manual {
-        lines.add(COMMAND_INDENT, LineStyle::Command, step.command());
-    }
-    // Without the rest, a TiFlash reset does harm, a check does nothing, and a stop does not last.
-    let needs_rest = step.tool() == StepTool::Sql
-        || matches!(step, PlannedCommand::Check(_) | PlannedCommand::SetConfig(_))
-        || matches!(step.task(), Some(DeployTask::StopLost(_)));
-    if needs_rest && !cure.steps[1..].iter().all(PlannedCommand::only_looks) {
-        let code = finding.code.name();
-        lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "diagnosis-next-more", code));
+    let is_complete = |shown: usize| steps[shown..].iter().all(PlannedCommand::only_looks);
+    // Several files are saved in one go.
+    let saves = steps.iter().take_while(|step| matches!(step, PlannedCommand::SaveOutput(_)));
+    let mut shown = saves.count().max(1);
+    for step in &steps[..shown] {
+        add_command(lines, step);
     }
 
     // If both stores and members of PD are down, show the commands that start both.
     let completes_start = |other: &&PlannedCommand| {
         matches!(
-            (step.task(), other.task()),
+            (steps[0].task(), other.task()),
             (Some(DeployTask::Start(_)), Some(DeployTask::StartPd(_)))
                 | (Some(DeployTask::StartPd(_)), Some(DeployTask::Start(_)))
         )
     };
-    if let Some(other) = harmless.map(|(_, cure)| &cure.steps[0]).find(completes_start) {
-        lines.add(COMMAND_INDENT, LineStyle::Command, other.command());
+    let first_cures = report.first_cures();
+    if let Some(other) = first_cures.iter().map(|(_, cure)| &cure.steps[0]).find(completes_start) {
+        add_command(lines, other);
     }
+
+    // A check or a topology file does not tell what the cure is about, so name the step after it.
+    // That step gets its command only if it is the last change: half a TiFlash reset does harm.
+    if is_preparation(&steps[0])
+        && let Some(index) = steps.iter().position(|step| !is_preparation(step))
+    {
+        let note = sentence(&steps[index].instruction(lang), lang);
+        lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "next-then", note));
+        if index == 1 && is_complete(2) {
+            add_command(lines, &steps[1]);
+            shown = 2;
+        }
+    }
+
+    let flag = cure_flag(finding, 0);
+    if !is_complete(shown) {
+        lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "next-more-steps", flag));
+    } else if steps.len() > shown {
+        lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "next-all-steps", flag));
+    }
+}
+
+/// The flag that prints the cure with this `index` among those of a finding.
+pub(super) fn cure_flag(finding: &Finding, index: usize) -> String {
+    format!("--cure {}:{}", finding.code.name(), index + 1)
 }
 
 /// The findings, each after an empty line.
@@ -323,7 +350,7 @@ pub fn findings(report: &Report<'_>, printed: PrintedCures) -> Vec<Line> {
     let cures = report.findings.iter().flat_map(|finding| &finding.cures);
     let cures = cures.filter(|cure| printed == PrintedCures::All || cure.loss().is_none());
     for note in general_notes(cures.flat_map(|cure| &cure.steps), report.lang) {
-        lines.add(NO_INDENT, LineStyle::Prose, "");
+        lines.blank();
         lines.add(NO_INDENT, LineStyle::Prose, note);
     }
     lines.lines
@@ -356,7 +383,7 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
     if let Some(warning) = report.keep_data_warning() {
         lines.add(NO_INDENT, LineStyle::Heading, warning);
     }
-    lines.add(NO_INDENT, LineStyle::Prose, "");
+    lines.blank();
 
     // The opening facts are a table, with their headings in the left column.
     let widest_heading = plan_report.facts.iter().map(|fact| fact.heading.width()).max();
@@ -402,7 +429,7 @@ fn add_plan_commands(
     }
 
     for group in commands.chunk_by(|first, next| first.note == next.note) {
-        lines.add(NO_INDENT, LineStyle::Prose, "");
+        lines.blank();
         lines.add(BODY_INDENT, LineStyle::Comment, &group[0].note);
         for listed in group.iter().filter(|listed| !listed.command.is_empty()) {
             let mark = if listed.is_commented_out { "#     " } else { "" };
@@ -431,7 +458,7 @@ pub fn verdict(verdict: &SafetyVerdict, report: &Report<'_>) -> Vec<Line> {
         lines.bullet(BODY_INDENT, problem);
     }
 
-    lines.add(NO_INDENT, LineStyle::Prose, "");
+    lines.blank();
     lines.add(NO_INDENT, LineStyle::Prose, report.headline());
     let origin = report.origin();
     if !origin.is_empty() {
@@ -491,7 +518,7 @@ fn add_cures(
         if let Some(loss) = describe_cost(&cure.steps, lang)
             && printed == PrintedCures::Reversible
         {
-            let flag = format!("--cure {}:{}", finding.code.name(), index + 1);
+            let flag = cure_flag(finding, index);
             lines.add(BODY_INDENT, LineStyle::Heading, format!("{heading}:"));
             lines.add(ITEM_INDENT, LineStyle::Prose, text!(lang, "cure-folded", loss, flag));
         } else if let Some(other) = earlier.iter().find(has_cure) {
@@ -506,7 +533,7 @@ fn add_cures(
 }
 
 /// Whether two cures are equal, apart from how many of the stores that they start have to return.
-fn acts_alike(first: &Cure, second: &Cure) -> bool {
+pub(super) fn acts_alike(first: &Cure, second: &Cure) -> bool {
     let awaits_stores = |step: &PlannedCommand| {
         matches!(step, PlannedCommand::Await(StepWait::Up(_) | StepWait::Majority(..)))
     };

@@ -1,12 +1,12 @@
 //! The parts of a report that an operator reads first: the advice on a recovery in one sentence,
-//! the next step, and the warnings. A *what-if* is a plan for stores that the operator named as
-//! failed although they are alive. A *cure* is a list of steps that ends a finding.
+//! and the warnings. A *what-if* is a plan for stores that the operator named as failed although
+//! they are alive. A *cure* is a list of steps that ends a finding.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use sim::StoreId;
-use sim::health::{Code, Health};
+use sim::health::Code;
 use sim::store::StoreStatus;
 use text::{Lang, text};
 
@@ -14,20 +14,12 @@ use crate::cure::commands::PlannedCommand;
 use crate::findings::Cure;
 use crate::recovery::bring_back::BringBack;
 use crate::recovery::simulation::Chance;
-use crate::recovery::steps::{is_retry, recovery_as_cure, retry_step};
+use crate::recovery::steps::{is_retry, retry_step, start_cures};
 use crate::recovery::warning::PlanWarning;
 use crate::{MajorityVerdict, RecoveryProgress, Report};
 
 /// How many sets of stores the advice names.
 const MAX_NAMED_SETS: usize = 3;
-
-/// The one thing that the operator should do next.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NextStep {
-    pub text: String,
-    /// The finding whose cure begins with it.
-    pub finding: Option<Code>,
-}
 
 /// The advice on a recovery in one sentence. `None` unless a majority is lost, a recovery has
 /// begun, or the operator has named other stores than those that are dead.
@@ -70,32 +62,6 @@ pub(crate) fn answer(report: &Report<'_>) -> String {
     headline(report).unwrap_or_else(|| report.lang.text(key).to_owned())
 }
 
-/// The first step of the most important cure that gives up no store, or the command whose output
-/// the verdict still needs. The latter comes first if the health is unknown.
-pub fn next_step(report: &Report<'_>) -> Option<NextStep> {
-    let lang = report.lang;
-    let mut harmless =
-        report.first_cures().into_iter().filter(|(_, cure)| cure.gives_up.is_empty());
-    let cure_step = harmless.find_map(|(finding, cure)| {
-        let text = if finding.is_cure_premature() {
-            finding.outlook(lang).to_owned()
-        } else {
-            cure.steps.first()?.note(lang)
-        };
-        Some(NextStep { text, finding: Some(finding.code) })
-    });
-    let missing_output = report.unchecked.iter().find(|unchecked| unchecked.is_essential);
-    let missing_output = missing_output.map(|unchecked| NextStep {
-        text: text!(lang, "plan-page-add-output", command = unchecked.command()),
-        finding: None,
-    });
-    match report.health {
-        Health::Healthy => None,
-        Health::Unknown => missing_output.or(cure_step),
-        Health::Degraded | Health::Unavailable => cure_step.or(missing_output),
-    }
-}
-
 /// The warnings about a recovery. Without a lost majority, only those that may hide one.
 pub fn warnings(report: &Report<'_>) -> Vec<String> {
     let has_lost_majority = report.plan.regions.lost() > 0 && !is_only_what_if(report);
@@ -131,14 +97,12 @@ pub fn bring_back_cures(report: &Report<'_>) -> Vec<Cure> {
     if is_only_what_if(report) {
         return Vec::new();
     }
-    let starts = crate::bring_back_steps(report.snapshot, &report.plan).into_iter();
-    starts.map(|start| Cure { gives_up: Vec::new(), is_retry: false, steps: vec![start] }).collect()
+    start_cures(report.snapshot, &report.plan)
 }
 
 /// The recovery as a cure, or the checks that remain after it.
 pub fn recovery_cure(report: &Report<'_>) -> Option<Cure> {
-    let Report { snapshot, plan, recovery_steps: steps, .. } = report;
-    (!steps.is_empty()).then(|| recovery_as_cure(snapshot, plan, steps))
+    report.recovery_cure.clone()
 }
 
 /// The stores that were named as failed although PD shows them as Up.
@@ -158,8 +122,8 @@ pub fn is_only_what_if(report: &Report<'_>) -> bool {
 /// Whether the advice is to start stores, one of which has found its data directory empty.
 fn counts_on_missing_data(report: &Report<'_>) -> bool {
     let outage = report.findings.iter().find(|finding| finding.code == Code::NoMajority);
-    let first_step = outage.and_then(|finding| finding.cures.first()?.steps.first());
-    first_step == Some(&PlannedCommand::CheckMount) && !report.plan.bring_back.sets.is_empty()
+    let mut steps = outage.iter().flat_map(|finding| &finding.cures).flat_map(|cure| &cure.steps);
+    steps.any(|step| *step == PlannedCommand::CheckMount) && !report.plan.bring_back.sets.is_empty()
 }
 
 /// `store 1`, or `stores 1, 2`.

@@ -1,0 +1,92 @@
+### The short report on a real cluster, and the parts that it shares with the full one
+
+## The first line: what users have lost
+
+loss-all-data = no data can be read or written
+loss-transactions = no transaction can begin
+loss-connections = SQL clients cannot connect to any listed { $role } server
+loss-reads-and-writes = { $regions } can be neither read nor written
+loss-maybe-reads-and-writes = reads and writes may fail in { $regions }
+loss-writes = { $regions } cannot be written
+loss-rows = some rows can be neither read nor written
+loss-tiflash = queries on TiFlash fail for { $tables }
+loss-maybe-tiflash = queries on TiFlash may fail for { $tables }
+loss-all-tiflash = all queries on TiFlash fail
+loss-slow-tiflash = queries on TiFlash wait, and may time out
+loss-some-regions = some Regions
+loss-share = { $total ->
+    [one] the only Region
+   *[other] { $count } of { $total } Regions
+}
+loss-at-least = { $count ->
+    [one] at least one Region
+   *[other] at least { $count } Regions
+}
+summary-no-recovery = Do not run `unsafe remove-failed-stores`: it does not repair this fault
+
+## A finding’s paragraph
+
+summary-join = { $first } { $next }
+summary-note = Note: { $name }
+summary-muted = [{ $code }] (muted)
+summary-silent = { $count ->
+    [one] { $stores } has sent no heartbeat for { $time }
+   *[other] { $stores } have sent no heartbeat for { $time }
+}
+summary-at-least = at least { $time }
+summary-lost-majority = { $count ->
+    [one] { $silence }, so this Region has no majority
+   *[other] { $silence }, so these Regions have no majority
+}
+summary-more-evidence = There is more such evidence
+summary-concerns = This concerns { $subjects }
+summary-regions-of = { $regions } of { $tables }
+summary-with = { $data }, on { $stores }
+summary-consequences = Because of that: { $findings }
+summary-alike = It is much the same for { $stores }
+summary-also-down = { $count ->
+    [one] { $stores } does not report to PD either
+   *[other] { $stores } do not report to PD either
+}
+summary-unnamed-tables = Before a recovery, add the names of the tables, as `--full` describes
+summary-save-more = Save more output, and diagnose again
+summary-cure = { $purpose } (`{ $flag }`)
+summary-cure-if = { $condition }: `{ $flag }`
+summary-cure-for = For [{ $code }]: { $purpose } (`{ $flag }`)
+summary-later-cure = If it lasts: { $purpose } (`{ $flag }`)
+summary-other-cure = Or instead: { $purpose } (`{ $flag }`)
+summary-plan = `regionscope plan` shows the loss, table by table
+
+## The next step
+
+next = Next
+next-for = Next, for [{ $code }]
+next-because = Next, because { $finding }
+next-labeled = { $label }: { $note }
+next-wait = Wait. This ends by itself
+next-add-output = { $count ->
+    [one] Add the output of this command, and diagnose again.
+   *[other] Add the output of these commands, and diagnose again.
+}
+next-only-if = { $condition }, { $advice }
+next-gated-steps = `{ $flag }` prints its steps and their checks.
+next-then = Then: { $note }
+next-all-steps = All steps: `{ $flag }`
+next-more-steps = That alone is not enough. Follow all steps: `{ $flag }`
+
+## The last lines
+
+summary-problems = Problems with the files:
+summary-minor = Also found: { $findings }
+summary-unchecked = Not checked: { $subjects }
+summary-needed = { $subject } (needed for a verdict)
+summary-full = `--full` prints the evidence.
+summary-full-and-missing = `--full` prints the evidence, and the commands that save what is missing.
+short-subject-stores = stores
+short-subject-regions = Regions
+short-subject-tiflash = TiFlash replicas
+short-subject-placement = placement rules
+short-subject-limits = schedule limits
+short-subject-schedulers = schedulers
+short-subject-pd-members = PD’s members
+short-subject-logs = logs

@@ -1,0 +1,86 @@
+### 真实集群的简短报告，以及它与完整报告共用的部分
+
+## 第一行：用户受到了什么影响
+
+loss-all-data = 所有数据都无法读写
+loss-transactions = 无法开始任何事务
+loss-connections = SQL 客户端无法连接任何已列出的 { $role } server
+loss-reads-and-writes = { $regions } 无法读写
+loss-maybe-reads-and-writes = { $regions } 的读写可能失败
+loss-writes = { $regions } 无法写入
+loss-rows = 部分行无法读写
+loss-tiflash = { $tables } 的 TiFlash 查询会失败
+loss-maybe-tiflash = { $tables } 的 TiFlash 查询可能失败
+loss-all-tiflash = 所有 TiFlash 查询都会失败
+loss-slow-tiflash = TiFlash 查询需要等待，可能超时
+loss-some-regions = 部分 Region
+loss-share = { $count }/{ $total } 个 Region
+loss-at-least = 至少 { $count } 个 Region
+summary-no-recovery = 不要运行 `unsafe remove-failed-stores`：它无法修复这个故障
+
+## 每个诊断项的段落
+
+summary-join = { $first }{ $next }
+summary-note = 提示：{ $name }
+summary-muted = [{ $code }]（已静音）
+summary-silent = { $count ->
+    [one] { $stores } 已有 { $time } 没有心跳
+   *[other] { $stores } 都已有 { $time } 没有心跳
+}
+summary-at-least = 至少 { $time }
+summary-lost-majority = { $count ->
+    [one] { $silence }，因此该 Region 失去了多数派
+   *[other] { $silence }，因此这些 Region 失去了多数派
+}
+summary-more-evidence = 还有更多类似的依据
+summary-concerns = 涉及范围：{ $subjects }
+summary-regions-of = { $tables } 的 { $regions }
+summary-with = { $data }，位于 { $stores }
+summary-consequences = 由此引起：{ $findings }
+summary-alike = { $stores } 的情况与此类似
+summary-also-down = { $count ->
+    [one] { $stores } 也没有向 PD 上报心跳
+   *[other] { $stores } 也都没有向 PD 上报心跳
+}
+summary-unnamed-tables = 执行恢复之前，请按 `--full` 中的说明补充表名
+summary-save-more = 保存更多输出，再次诊断
+summary-cure = { $purpose }（`{ $flag }`）
+summary-cure-if = { $condition }：`{ $flag }`
+summary-cure-for = 针对 [{ $code }]：{ $purpose }（`{ $flag }`）
+summary-later-cure = 如果问题持续：{ $purpose }（`{ $flag }`）
+summary-other-cure = 或者：{ $purpose }（`{ $flag }`）
+summary-plan = `regionscope plan` 会按表列出损失
+
+## 下一步
+
+next = 下一步
+next-for = 下一步（针对 [{ $code }]）
+next-because = 下一步（针对“{ $finding }”）
+next-labeled = { $label }：{ $note }
+next-wait = 等待即可，它会自行结束
+next-add-output = { $count ->
+    [one] 添加这条命令的输出，再次诊断。
+   *[other] 添加这些命令的输出，再次诊断。
+}
+next-only-if = { $condition }：{ $advice }
+next-gated-steps = `{ $flag }` 会输出处理步骤及其前置检查。
+next-then = 然后：{ $note }
+next-all-steps = 全部步骤：`{ $flag }`
+next-more-steps = 只做这些还不够，请完成全部步骤：`{ $flag }`
+
+## 结尾
+
+summary-problems = 文件的问题：
+summary-minor = 其他诊断项：{ $findings }
+summary-unchecked = 未检查：{ $subjects }
+summary-needed = { $subject }（判断状态所必需）
+summary-full = `--full` 会输出全部依据。
+summary-full-and-missing = `--full` 会输出全部依据，以及用于补齐缺少内容的命令。
+short-subject-stores = store
+short-subject-regions = Region
+short-subject-tiflash = TiFlash 副本
+short-subject-placement = 放置规则
+short-subject-limits = 调度限制
+short-subject-schedulers = 调度器
+short-subject-pd-members = PD 成员
+short-subject-logs = 日志
