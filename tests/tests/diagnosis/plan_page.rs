@@ -181,6 +181,13 @@ fn living_stores_get_a_what_if_and_machines_are_told_apart() {
 }
 
 #[test]
+fn the_page_begins_with_what_users_have_lost() {
+    let page = html(&case("policy-leaves-one-replica", &[]), None);
+    let first_line = "<strong>Unavailable: 7 of 13 Regions can be neither read nor written";
+    assert!(page.contains(first_line), "{page}");
+}
+
+#[test]
 fn log_alone_gets_an_explanation_and_the_next_command() {
     let mut reader = Reader::default();
     let log = fs::read(project::root().join("tests/plans/inside-18440/tikv.log"));

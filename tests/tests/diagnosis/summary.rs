@@ -1,8 +1,254 @@
-//! The first screen of a diagnosis names the next step, and the rest repeats nothing.
+//! The short report says what users have lost, the cause and the next step, and leaves out nothing
+//! that prevents harm. The full report begins with the same lines, and repeats nothing.
 
+use cluster_files::{Reader, Snapshot};
+use diagnosis::report::summary::summary;
+use diagnosis::{Report, ReportOptions};
+use sim::health::Code;
+use tests::{exam, operator};
+use view::Lang;
+
+use super::archives;
 use super::situation::{FIVE, Situation};
 
-/// The lines before the first finding.
+const THREE: &str = "store 1,2,3 tikv\ntable shop.orders regions 4";
+const FOUR: &str = "store 1,2,3,4 tikv\ntable shop.orders regions 4";
+
+fn print(report: &Report<'_>) -> String {
+    summary(report).iter().map(|line| format!("{line}\n")).collect()
+}
+
+fn short(situation: &Situation) -> String {
+    print(&exam::report(&operator::read(&situation.files)))
+}
+
+fn reported(name: &str) -> Snapshot {
+    archives::read(Reader::default(), &format!("reported/{name}"))
+}
+
+fn first_line(report: &str) -> &str {
+    report.lines().next().expect("a report has lines")
+}
+
+/// The paragraph of a short report that begins with "Next".
+#[track_caller]
+fn next(report: &str) -> &str {
+    report.split("\n\n").find(|part| part.starts_with("Next")).expect(report)
+}
+
+#[test]
+fn the_first_line_counts_the_regions_that_are_lost() {
+    let lost = Situation::after(THREE, "stop store 1,2; wait 1m");
+    let count = lost.finding(Code::NoMajority).regions.len();
+    let expected =
+        format!("Unavailable: {count} of {count} Regions can be neither read nor written");
+    assert_eq!(first_line(&short(&lost)), expected);
+    assert_eq!(first_line(&lost.printed()), expected);
+
+    let full =
+        short(&Situation::after(THREE, "fill disk of 1 to 100%; fill disk of 2 to 100%; wait 1m"));
+    assert!(first_line(&full).ends_with("Regions cannot be written"), "{full}");
+    assert!(!full.contains("has its majority"), "{full}");
+
+    let pd = short(&Situation::after(THREE, "stop pd 1,2; wait 1m"));
+    assert_eq!(first_line(&pd), "Unavailable: no transaction can begin");
+}
+
+#[test]
+fn the_first_line_says_that_queries_on_tiflash_fail_and_has_no_good_news_beside_it() {
+    let both = Situation::after(FIVE, "stop store 6,7; wait 15m");
+    for report in [short(&both), both.printed()] {
+        assert_eq!(first_line(&report), "Degraded: queries on TiFlash fail for shop.orders");
+        assert!(!report.contains("has its majority"), "{report}");
+        assert!(report.contains("Do not run `unsafe remove-failed-stores`"), "{report}");
+    }
+
+    let one = short(&Situation::after(FIVE, "stop store 6; wait 40s"));
+    assert_eq!(first_line(&one), "Degraded: a store does not report to PD");
+}
+
+#[test]
+fn the_first_line_says_when_no_node_of_a_needed_role_is_left() {
+    let with_nodes = |role: &str, states: &[&str]| {
+        let row = |(state, host)| {
+            format!("{host}:4000  {role}  {host}  4000  linux/x86_64  {state}  -  /d\n")
+        };
+        let rows: String = states.iter().zip(["a", "b"]).map(row).collect();
+        short(&Situation::after(THREE, "wait 1s").with("nodes", &rows))
+    };
+    for (role, states, expected) in [
+        (
+            "tidb",
+            ["Down", "Down"],
+            "Degraded: SQL clients cannot connect to any listed TiDB server",
+        ),
+        ("tidb", ["Down", "Up"], "Degraded: TiUP lists a node that is not Up"),
+        ("tso", ["Down", "Down"], "Degraded: no transaction can begin"),
+    ] {
+        assert_eq!(first_line(&with_nodes(role, &states)), expected);
+    }
+}
+
+#[test]
+fn a_lost_majority_is_one_paragraph_with_one_command() {
+    let report = short(&Situation::after(FIVE, "stop store 1,2; wait 1m"));
+    assert_eq!(report.lines().filter(|line| line.starts_with('[')).count(), 1, "{report}");
+    assert_eq!(report.matches("tiup cluster").count(), 1, "{report}");
+    assert!(next(&report).starts_with("Next: Start store 1 or store 2, and nothing is lost"));
+    assert!(next(&report).contains("`--cure no-majority:2`. This cannot be undone"), "{report}");
+}
+
+#[test]
+fn a_second_fault_gets_its_own_paragraph_and_cure() {
+    let commands = "pd-ctl scheduler add evict-leader-scheduler 2; stop store 1; wait 1m";
+    let report = short(&Situation::after(FIVE, commands));
+    assert!(report.contains("\n[store-down] ") && report.contains("\n[evict-leader] "), "{report}");
+    assert!(report.contains("`--cure evict-leader:1`"), "{report}");
+    assert!(next(&report).starts_with("Next, for [store-down]: Start"), "{report}");
+}
+
+#[test]
+fn a_consequence_keeps_its_remaining_work_and_a_lost_majority_the_other_dead_stores() {
+    let commands =
+        "slow disk of 2 by 800ms; wait 10m; pd-ctl scheduler add evict-leader-scheduler 2; wait 1m";
+    let slow = short(&Situation::after(FOUR, commands).without_logs());
+    assert!(slow.contains("Remove the scheduler once that store’s disk is repaired"), "{slow}");
+
+    let three = short(&Situation::after(FIVE, "stop store 1,2,6; wait 1m"));
+    assert!(three.contains("(tiflash-6:3930) does not report to PD either"), "{three}");
+    assert!(next(&three).contains("For [store-down]: Start the stores"), "{three}");
+}
+
+#[test]
+fn the_next_step_for_a_cut_link_tests_that_link() {
+    let report = short(&Situation::after(FOUR, "load all 2/min; wait 1m; cut 1 2; wait 15m"));
+    let next = next(&report);
+    assert!(next.contains("tikv-1") && next.contains("tikv-2") && next.contains("nc "), "{report}");
+    assert!(!next.contains("tikv-3") && !next.contains("tikv-4"), "{report}");
+}
+
+#[test]
+fn the_next_step_for_disks_that_the_data_fills_adds_stores() {
+    let setup = "store 1,2,3 tikv capacity 100GiB\ntable shop.orders regions 9 size 10000";
+    let report = short(&Situation::after(setup, "wait 1m"));
+    assert!(next(&report).contains("tiup cluster scale-out"), "{report}");
+    assert!(!report.contains("log files"), "{report}");
+}
+
+#[test]
+fn the_next_step_for_a_store_that_died_on_a_full_disk_frees_space() {
+    let commands = "fill disk of 2 to 100%; wait 1m; stop store 2; wait 1m";
+    let report = short(&Situation::after(THREE, commands).without_logs());
+    assert!(report.contains("reported a full disk"), "{report}");
+    assert!(first_line(next(&report)).contains("Free space"), "{report}");
+}
+
+#[test]
+fn the_next_step_for_a_dead_store_that_is_scaled_in_is_to_wait() {
+    let commands = "stop store 4; wait 3m; tiup cluster scale-in prod -N tikv-4:20160; wait 1s";
+    let situation = Situation::after("store 1,2,3,4 tikv\ntable db.t regions 24", commands);
+    let report = short(&situation.without_logs());
+    assert!(first_line(next(&report)).contains("Wait"), "{report}");
+    assert!(!report.contains("cluster start") && !report.contains("does not end"), "{report}");
+}
+
+#[test]
+fn the_next_step_for_harmless_lookups_is_a_reload() {
+    let commands = "load all 2/min; wait 1m; tiup cluster scale-in prod -N tikv-4:20160; \
+        wait until store 4 is Tombstone; wait 1m; tiup cluster prune prod; wait 12m";
+    let report = short(&Situation::after(FOUR, commands).with_display(""));
+    assert!(next(&report).contains("tiup cluster reload"), "{report}");
+    assert!(report.contains("harm") && !report.contains("--force"), "{report}");
+}
+
+#[test]
+fn given_up_nodes_that_are_still_deployed_are_the_next_step() {
+    let commands = "stop store 1,2; wait 1m; pd-ctl unsafe remove-failed-stores 1,2; \
+        wait until recovery finished; wait 10m";
+    let report = short(&Situation::after(FIVE, commands).with_display(""));
+    assert!(report.contains("tikv-1:20160") && report.contains("tikv-2:20160"), "{report}");
+    assert!(next(&report).contains("remove the lost nodes"), "{report}");
+    assert!(!report.contains("cluster scale-in"), "{report}");
+}
+
+#[test]
+fn no_cost_warning_or_problem_is_left_out_and_nothing_irreversible_is_printed() {
+    let names = [
+        "damaged-sst",
+        "duplicated-address",
+        "failed-recovery",
+        "forced-scale-in",
+        "leader-changed",
+        "lost-zone",
+        "region-lost",
+        "scale-in-ends-between-files",
+        "tidb-17186",
+        "tidb-operator-3349",
+    ];
+    let mut cost_count = 0;
+    for (name, lang) in names.into_iter().flat_map(|name| Lang::ALL.map(|lang| (name, lang))) {
+        let input = reported(name);
+        let unread = vec!["gone.json: no such file".to_owned()];
+        let report = Report::new(&input, &ReportOptions { unread, lang, ..Default::default() });
+        let text = print(&report);
+
+        // The first line says that PD has a new leader, in its own words.
+        let mut required = report.problems.clone();
+        required.retain(|problem| problem != lang.text("plan-new-leader"));
+        required.extend(report.keep_data_warning());
+        required.extend(report.findings.iter().map(|found| format!("[{}]", found.code.name())));
+        for cure in report.findings.iter().flat_map(|finding| &finding.cures) {
+            let cost = diagnosis::cure::cost::describe_cost(&cure.steps, lang);
+            cost_count += usize::from(cost.is_some());
+            required.extend(cost);
+            for step in cure.steps.iter().filter(|step| step.is_irreversible()) {
+                let command = step.command();
+                assert!(command.is_empty() || !text.contains(&command), "{name}:\n{text}");
+            }
+        }
+        for words in required {
+            assert!(text.contains(&words), "{name} lacks {words}:\n{text}");
+        }
+    }
+    assert!(cost_count >= names.len(), "only {cost_count} cures have a cost");
+}
+
+#[test]
+fn a_reason_not_to_do_the_obvious_is_in_the_short_report() {
+    for (name, warning) in [
+        ("damaged-sst", "cannot start with its data"),
+        ("duplicated-address", "found no data"),
+        ("forced-scale-in", "TiUP cannot start"),
+        ("leader-changed", "Give up no store now"),
+        ("recovery-emptied", "ADMIN CHECK TABLE"),
+        ("tidb-operator-3349", "Do not delete the stores’ data"),
+        ("pd-5417", "[uneven-stores]"),
+    ] {
+        let report = print(&exam::report(&reported(name)));
+        assert!(report.contains(warning), "{name}:\n{report}");
+    }
+}
+
+#[test]
+fn text_from_the_files_cannot_change_the_direction_of_a_report() {
+    let controls = "\u{61c}\u{200e}\u{200f}\u{202a}\u{202b}\u{202c}\u{202d}\u{202e}\u{2066}\
+        \u{2067}\u{2068}\u{2069}\u{2028}\u{2029}";
+    let log =
+        format!("[2025/05/06 10:00:01.000 +08:00] [FATAL] [lib.rs:1] [\"in{controls}log\"]\n");
+    let situation = Situation::after(THREE, "stop store 1; wait 1m")
+        .with(&format!("in{controls}name.log"), &log)
+        .edit("tikv-1:20160", &format!("in{controls}address:20160"));
+
+    let replaced = "\u{fffd}".repeat(controls.chars().count());
+    for report in [short(&situation), situation.printed()] {
+        assert!(!report.contains(|c| controls.contains(c)), "{report}");
+        for place in ["log", "name", "address"] {
+            assert!(report.contains(&format!("in{replaced}{place}")), "{place}: {report}");
+        }
+    }
+}
+
+/// The lines of the full report before its first finding.
 fn first_screen(situation: &Situation) -> String {
     let text = situation.printed();
     text.split("\n[").next().expect("a split has a first part").to_owned()
@@ -41,7 +287,7 @@ fn routine_operators_are_left_out_during_an_outage() {
     let moving = "pd-ctl store delete 5; wait 1s";
     assert!(Situation::after(FIVE, moving).printed().contains("[operator-running]"));
     let outage = Situation::after(FIVE, &format!("stop store 1,2; wait 1m; {moving}"));
-    outage.finding(sim::health::Code::OperatorRunning);
+    outage.finding(Code::OperatorRunning);
     assert!(!outage.printed().contains("[operator-running]"));
 }
 
@@ -50,7 +296,7 @@ fn voters_that_fall_behind_on_a_running_store_get_a_next_step() {
     let commands = "wait 6m; load all 10/s; cut 1 2,3,4,5; wait 4m";
     let screen = first_screen(&Situation::after(FIVE, commands).without_logs());
     assert!(screen.contains("in both directions: 1"), "{screen}");
-    assert!(screen.contains("tikv-2 20160`\n      nc -zv -w 5 tikv-1 20160"), "{screen}");
+    assert!(screen.contains("tikv-2 20160`.\n      nc -zv -w 5 tikv-1 20160"), "{screen}");
 }
 
 #[test]

@@ -210,12 +210,12 @@ fn a_snapshot_and_its_masked_file_hold_the_same_cluster() -> Result<()> {
             let regained = |store| json!({ "store": store, "regions_regained": 4 });
             assert_eq!(plan["alone"], json!([regained(4), regained(5)]), "{place}");
 
-            let output = call(&folder, &format!("diagnose {input}"));
+            let output = call(&folder, &format!("diagnose {input} --full"));
             assert_eq!(output.status.code(), Some(1), "{place}");
             let text = String::from_utf8(output.stdout)?;
-            for part in
-                ["3 tables", "1 placement rule", "Unavailable: Regions have lost their majority"]
-            {
+            let verdict = "Unavailable: 4 of 12 Regions can be neither read nor written";
+            let finding = "Regions have lost their majority";
+            for part in ["3 tables", "1 placement rule", verdict, finding] {
                 assert!(text.contains(part), "{place}: no `{part}` in {text}");
             }
         }

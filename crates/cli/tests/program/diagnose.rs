@@ -1,9 +1,11 @@
 //! `regionscope diagnose` on the files in `tests/plans`: its text, its JSON and its exit status.
 
+use expect_test::expect_file;
 use serde_json::{Value, json};
+use textwrap::core::display_width;
 
-use crate::outcome;
 use crate::shell::regionscope;
+use crate::{TESTS, outcome};
 
 const BOTH: &str = "store.json region.json";
 
@@ -12,11 +14,12 @@ struct Answer {
     json: Value,
 }
 
-/// Diagnoses in the folder of a case. The text and the JSON must end with the same status.
+/// Diagnoses in the folder of a case, and returns the full report. The short report, the full one
+/// and the JSON must end with the same status.
 #[track_caller]
 fn diagnose(case: &str, arguments: &str, status: i32) -> Answer {
-    let [text, json] =
-        ["", "--json"].map(|flag| output(case, &format!("{arguments} {flag}"), status));
+    let [_, text, json] =
+        ["", "--full", "--json"].map(|flag| output(case, &format!("{arguments} {flag}"), status));
     Answer { text, json: serde_json::from_str(&json).unwrap_or_default() }
 }
 
@@ -28,10 +31,20 @@ fn cure(case: &str, files: &str, cure: &str) -> Answer {
 
 #[track_caller]
 fn output(case: &str, arguments: &str, status: i32) -> String {
-    let setup = format!("cd ../../../tests/plans/{case}; export COLUMNS=1000");
-    let (code, text) = outcome(&mut regionscope(&setup, &format!("diagnose {arguments}"), ""));
+    let (code, text) = on_screen(case, arguments, 1000);
     assert_eq!(code, Some(status), "{arguments}\n{text}");
     text
+}
+
+/// The exit status, and the text on a terminal with so many columns.
+fn on_screen(case: &str, arguments: &str, columns: usize) -> (Option<i32>, String) {
+    let setup = format!("cd ../../../tests/plans/{case}; export COLUMNS={columns}");
+    outcome(&mut regionscope(&setup, &format!("diagnose {arguments}"), ""))
+}
+
+/// The short report on a terminal of 80 columns.
+fn short_report(case: &str, arguments: &str) -> String {
+    on_screen(case, arguments, 80).1
 }
 
 impl Answer {
@@ -155,12 +168,60 @@ fn a_script_can_ask_before_a_command() {
 }
 
 #[test]
-fn the_example_in_the_manual_is_what_the_program_prints() {
-    let manual = include_str!("../../../../docs/diagnose.md");
-    let example = manual.split("```").find_map(|it| it.strip_prefix("text\n")).expect("it has one");
-    let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let answer = diagnose("inside-18440", &format!("{BOTH} tiflash_replica.txt tikv.log"), 1);
-    for part in example.split('…').map(words) {
-        assert!(words(&answer.text).contains(&part), "{part}\nis not in\n{}", answer.text);
+fn the_examples_in_the_manual_are_what_the_program_prints() {
+    let recording = "../recorded/in-motion/two-dead-700s.tar.gz";
+    for (manual, lang) in [
+        (include_str!("../../../../docs/diagnose.md"), "en"),
+        (include_str!("../../../../docs/zh/diagnose.md"), "zh"),
+    ] {
+        let mut examples = manual.split("```").filter_map(|block| block.strip_prefix("text\n"));
+        let short = short_report("", &format!("{recording} --lang {lang}"));
+        let full = output("inside-18440", &format!(". --full --lang {lang}"), 1);
+
+        let without_spaces = |text: &str| text.split_whitespace().collect::<String>();
+        for printed in [short, full] {
+            let example = examples.next().expect("the page has two examples");
+            for part in example.split('…').map(without_spaces) {
+                assert!(without_spaces(&printed).contains(&part), "{part}\nis not in\n{printed}");
+            }
+        }
+    }
+}
+
+#[test]
+fn short_reports_are_as_recorded() {
+    let mut recorded = String::new();
+    for (case, arguments) in [
+        ("restart-or-scale-in", BOTH),
+        ("restart-or-scale-in", "store.json"),
+        ("last-replica-on-tiflash", BOTH),
+        ("last-replica-on-tiflash", "store.json region.json --lang zh"),
+        ("inside-18440", "."),
+        ("stuck-offline", "store.json region.json rules.json"),
+        ("repeat-failed-recovery", "."),
+    ] {
+        let report = short_report(case, arguments);
+        recorded += &format!("{case}$ regionscope diagnose {arguments}\n{report}\n");
+    }
+    expect_file![format!("{TESTS}/plans/short-reports.golden")].assert_eq(&recorded);
+}
+
+#[test]
+fn one_fault_with_its_consequences_fits_one_screen() {
+    for file in [
+        "recorded/in-motion/two-dead-700s",
+        "recorded/in-motion/stuck-scale-in-720s",
+        "reported/store-down",
+        "reported/pd-member-down",
+        "reported/slow-store",
+        "reported/drained-disk",
+    ] {
+        for lang in ["en", "zh"] {
+            let report = short_report("", &format!("../{file}.tar.gz --lang {lang}"));
+            assert!(report.contains("\n["), "{file} has no finding:\n{report}");
+            // The terminal breaks a command that is too long for one row.
+            let rows = report.lines().map(|line| display_width(line).div_ceil(80).max(1));
+            assert!(rows.sum::<usize>() <= 24, "{file}:\n{report}");
+        }
     }
 }
