@@ -96,8 +96,8 @@ impl<'a> RepairForecast<'a> {
 }
 
 /// Finds a location label that forces some stores to hold far more replicas than others, and
-/// returns it with those stores. For example, with three replicas and three zones, each zone holds
-/// a replica of every Region. A zone with one store then loads it twice as much as a zone with two.
+/// returns it with those stores. For example, with five replicas on six racks, no rack holds more
+/// than a fifth of all replicas. A rack with four of ten stores then leaves more to the others.
 pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreId>)> {
     let rule = cluster.rules.all().iter().find(|rule| rule.is_default())?;
     for (depth, label) in rule.location_labels.iter().enumerate() {
@@ -110,9 +110,15 @@ pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreI
                 .or_default()
                 .push((store.meta.id, store.region_count?));
         }
-        // Only with exactly one group per replica does every group get a replica of each Region.
-        if groups.len() as u64 != rule.count {
+        // With fewer groups than replicas, PD keeps the replicas apart by the next label.
+        if (groups.len() as u64) < rule.count {
             continue;
+        }
+        // A group gets at most one replica of each Region. That limits it only if it has more than
+        // this share of the stores.
+        let sizes = groups.values().map(|group| group.len() as u64);
+        if sizes.clone().max()? * rule.count <= sizes.sum() {
+            return None;
         }
 
         return Some((label, overloaded_in_smaller_groups(&groups)?));
