@@ -149,6 +149,11 @@ pub(crate) fn follow_without_gates(
             (PlannedCommand::FreeDisk(stores), _) => {
                 stores.iter().try_for_each(|id| enter(run, &format!("fill disk of {id} to 0%")))?;
             }
+            (PlannedCommand::EnlargeDisk(stores), _) => {
+                stores
+                    .iter()
+                    .try_for_each(|id| enter(run, &format!("resize disk of {id} to 4TiB")))?;
+            }
             (PlannedCommand::CheckNetwork { .. }, _) => enter(run, "heal")?,
             (PlannedCommand::PauseWrites, _) => {
                 ["load off", "wait 1m"].into_iter().try_for_each(|line| enter(run, line))?;

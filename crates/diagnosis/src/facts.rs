@@ -21,7 +21,7 @@ use sim::tidb::PROGRESS_FULL;
 use sim::{PeerId, Release, ScheduleConfig, StoreId, TableId};
 
 use crate::RecoveryProgress;
-use crate::findings::{balancing, down_nodes, given_up};
+use crate::findings::{balancing, down_nodes, given_up, key_gaps};
 use crate::recovery::tables::TableIds;
 use cluster_snapshot::{Problem, Snapshot, Store};
 
@@ -44,7 +44,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
     let has_log_input = snapshot.logs_read > 0 || !snapshot.log_matches.is_empty();
     let recovery = RecoveryProgress::facts(snapshot);
 
-    Facts {
+    let mut facts = Facts {
         // A release too old to be known is treated like the oldest known one.
         behaviors: snapshot
             .version()
@@ -67,6 +67,10 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
             .map(|(_, node)| node.component())
             .collect(),
         running_given_up_stores: given_up::running_stores(snapshot, recovery.as_ref()),
+        deployed_given_up_nodes: given_up::deployed_nodes(snapshot, recovery.as_ref())
+            .into_iter()
+            .map(|(_, store)| store)
+            .collect(),
         stores_left_empty: balancing::stores_left_empty(snapshot),
         has_no_regions: has_no_regions(snapshot),
         regions: region_facts(snapshot),
@@ -84,14 +88,16 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         is_isolation_ignored: is_isolation_ignored(snapshot),
         scheduling: scheduling_facts(snapshot),
         recovery,
-        // Only a simulation knows these four. A real cluster's network faults show in its logs.
+        // Only a simulation knows these three. A real cluster's network faults show in its logs.
         cut_links: SortedSet::new(),
         message_losses: Default::default(),
-        routine: Default::default(),
         failed_lookups: Vec::new(),
+        routine: Default::default(),
         log_matches: has_log_input.then_some(&snapshot.log_matches),
         knows_logs: snapshot.logs_read > snapshot.pd_or_tidb_logs,
-    }
+    };
+    facts.routine.lagging_peers = balancing::moving_learners(&facts);
+    facts
 }
 
 /// The Regions that have a peer on any of the `stores`.
@@ -211,7 +217,6 @@ fn store_facts<'a>(
         Some(StoreStatus::Tombstone) | None => None,
     };
 
-    let is_past_ratio = |disk| is_low_space(disk, low_space_ratio(snapshot), || MANY_REGIONS);
     // A time of 0 means that the store has no heartbeat on record.
     let heartbeat = store.last_heartbeat.filter(|ms| *ms > 0);
     StoreFacts {
@@ -228,14 +233,19 @@ fn store_facts<'a>(
         is_destroyed: store.is_destroyed,
         process: None,
         space: store.space.map(|disk| space_state(snapshot, store, disk)),
-        is_past_space_ratio: store.space.is_some_and(is_past_ratio),
+        is_past_space_ratio: store.space.is_some_and(|disk| is_past_space_ratio(snapshot, disk)),
         region_count: store.region_count,
         slow_score: store.slow_score,
     }
 }
 
+/// Whether a disk is past `low-space-ratio`, even if PD exempts its store for having few Regions.
+pub(crate) fn is_past_space_ratio(snapshot: &Snapshot, disk: DiskSpace) -> bool {
+    is_low_space(disk, low_space_ratio(snapshot), || MANY_REGIONS)
+}
+
 /// Whether the store's `disk` has enough space, is low on space, or is full.
-fn space_state(snapshot: &Snapshot, store: &Store, disk: DiskSpace) -> SpaceState {
+pub(crate) fn space_state(snapshot: &Snapshot, store: &Store, disk: DiskSpace) -> SpaceState {
     // PD exempts a store with few Regions from `low-space-ratio`. If the count is unknown, assume
     // that the store is not exempt.
     let regions = || store.region_count.unwrap_or(MANY_REGIONS);
@@ -415,6 +425,12 @@ fn has_only_gaps(snapshot: &Snapshot) -> bool {
 pub(crate) fn has_lasting_gaps(snapshot: &Snapshot) -> bool {
     let is_overdue = RecoveryProgress::finished_ms_ago(snapshot) >= Some(REPORTS_DUE_MS);
     is_overdue && has_only_gaps(snapshot) && lists_all_counted_peers(snapshot)
+}
+
+/// Whether two samples each have PD's whole list of Regions, and the same keys are missing in both.
+pub(crate) fn have_same_gaps(earlier: &Snapshot, later: &Snapshot) -> bool {
+    let is_whole = |snapshot| has_only_gaps(snapshot) && lists_all_counted_peers(snapshot);
+    is_whole(earlier) && is_whole(later) && key_gaps::gaps(earlier) == key_gaps::gaps(later)
 }
 
 /// Whether the Regions have as many peers as PD counts on its Up stores. That tells a gap in PD

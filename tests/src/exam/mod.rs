@@ -21,7 +21,7 @@ use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::traits::StepEffect;
-use diagnosis::findings::{Cure, Finding, Prognosis};
+use diagnosis::findings::{Cure, CureKind, Finding, Prognosis};
 use diagnosis::{Report, ReportOptions};
 use scenario::Run;
 use sim::health::{Code, Health, Severity};
@@ -195,8 +195,8 @@ fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(
             let verdict = SafetyVerdict::new(&report(&input), &intent);
             // A recovery that has failed is repeated even if every Region has its majority. That
             // gives up no further store, but `--before` calls it needless, so it has its own rate.
-            let is_repetition =
-                cure.is_retry && matches!(step, PlannedCommand::RemoveFailedStores(..));
+            let is_repetition = cure.kind == CureKind::Resume
+                && matches!(step, PlannedCommand::RemoveFailedStores(..));
             let promise = if is_repetition { NEEDED_REPETITION } else { SAFE_STEP };
             score.count(promise, verdict.safety != Safety::Unsafe, || {
                 format!("{name}: {}: {}", verdict.command, verdict.reasons[0].text)

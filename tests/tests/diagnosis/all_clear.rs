@@ -258,7 +258,8 @@ fn an_empty_list_of_regions_is_an_outage_only_if_the_stores_have_none() {
     let store = r#"{"count":1,"stores":[{"store":{"id":1,"address":"a:1","state_name":"Up"},
         "status":{"region_count":0}}]}"#;
     let rebuilt = filtered.without("store.json").with("store.json", store).masked();
-    assert_says(&rebuilt, "Unavailable: PD knows no Region");
+    assert_says(&rebuilt, "Unavailable: no data can be read or written");
+    assert_says(&rebuilt, "[pd-no-regions] PD knows no Region");
     assert!(!rebuilt.printed().contains("pd-ctl region"));
 }
 
@@ -323,18 +324,19 @@ fn a_rule_for_labels_that_no_store_has_is_said_to_stop_balancing() {
 fn queries_fail_only_for_a_tiflash_replica_that_is_available() {
     let fault = "stop store 6,7; wait 1m";
     let mut snapshot = operator::read(&Situation::after(FIVE, fault).files);
-    let says_so =
-        |snapshot: &_| format!("{:?}", exam::report(snapshot).findings).contains("fail meanwhile");
+    let says_so = |snapshot: &_| exam::report(snapshot).headline().contains("TiFlash fail");
     assert!(says_so(&snapshot));
 
     snapshot.tiflash_progress.values_mut().for_each(|row| row.is_available = false);
     assert!(!says_so(&snapshot));
 }
 
-/// Follows the last cure of a finding, and returns the verdict half an hour later.
-fn health_after_last_cure(mut situation: Situation, code: Code, command: &str) -> Health {
-    let cure = situation.finding(code).cures.pop().expect("it has cures");
-    assert!(cure.steps.iter().any(|step| step.command().contains(command)), "{cure:?}");
+/// Follows the cure of a finding that has this command, and returns the verdict half an hour later.
+fn health_after_cure(mut situation: Situation, code: Code, command: &str) -> Health {
+    let cures = situation.finding(code).cures;
+    let cure =
+        cures.iter().find(|cure| cure.steps.iter().any(|step| step.command().contains(command)));
+    let cure = cure.unwrap_or_else(|| panic!("{cures:?}"));
 
     operator::follow(&mut situation.run, &cure.steps).expect("the cure runs");
     type_line(&mut situation.run, "wait 30m");
@@ -345,14 +347,14 @@ fn health_after_last_cure(mut situation: Situation, code: Code, command: &str) -
 #[test]
 fn a_lower_replica_count_ends_the_scale_in_of_a_tiflash_store() {
     let stuck = Situation::after(FIVE, "pd-ctl store delete 7; wait 2m");
-    assert_eq!(health_after_last_cure(stuck, Code::StoreOffline, "REPLICA 1"), Health::Healthy);
+    assert_eq!(health_after_cure(stuck, Code::StoreOffline, "REPLICA 1"), Health::Healthy);
 }
 
 #[test]
 fn new_stores_relieve_disks_that_are_full_of_data() {
     let setup = "store 1,2,3 tikv capacity 20GiB\ntable db.t regions 40 size 400";
     let full = Situation::after(setup, "wait 1m");
-    assert_eq!(health_after_last_cure(full, Code::DiskFull, "scale-out"), Health::Healthy);
+    assert_eq!(health_after_cure(full, Code::DiskFull, "scale-out"), Health::Healthy);
 }
 
 #[test]

@@ -129,7 +129,10 @@ fn keys_without_a_region_long_after_a_recovery_are_unavailable() {
     let mut report = exam::report(&input);
     report.compare_with_earlier(&archives::read(Reader::default(), "reported/region-lost-earlier"));
     assert_eq!(report.health, Health::Unavailable);
-    assert_eq!(exam::codes(&report.findings), ["rows-without-region", "recovery-damage"]);
+    let codes = ["rows-without-region", "given-up-node-deployed", "recovery-damage"];
+    assert_eq!(exam::codes(&report.findings), codes);
+    // The given-up nodes may have the last copy of the rows, so their removal is not offered.
+    assert_eq!(report.findings[1].cures, []);
     assert!(report.sample_diff.is_some() && report.problems.is_empty(), "{:?}", report.problems);
     assert!(report.unchecked.iter().all(|subject| !subject.is_essential));
 
@@ -141,7 +144,7 @@ fn keys_without_a_region_long_after_a_recovery_are_unavailable() {
     assert!(repair.contains("given-up stores may still have the rows"), "{repair}");
 
     // Muting the outage does not make up for the Region that could not be checked.
-    report.muted = vec![Code::RowsWithoutRegion];
+    report.muted = vec![Code::RowsWithoutRegion, Code::GivenUpNodeDeployed];
     assert_eq!(report.health_unless_muted(), Health::Unknown);
 
     let mut masked = Vec::new();

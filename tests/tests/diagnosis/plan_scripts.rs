@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
+use cluster_files::Snapshot;
 use diagnosis::cure::commands::{PlannedCommand, StepTool};
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::gate::with_gates;
 use diagnosis::cure::waits::StepWait;
-use diagnosis::findings::Cure;
+use diagnosis::findings::{Cure, CureDraft, CureKind};
 use diagnosis::report::script::script;
 use scenario::{Run, library};
 use sim::tiup::NodeSelector;
@@ -40,7 +41,7 @@ const KINDS: &str = "AddLearner AddressesUnused AllRegions AutoDetect AwaitRecov
     Removed RepairOffline Repaired ResignLeader Restart RestartAll RetainVolumes SaveOutput \
     ScaleOut ScaleOutPd SetConfig SetTiflashReplica ShowOperators Start StartPd Stop StopLost \
     StopTiflash TiflashReady Tombstone Up UpCount Upgrade Majority MembersDown MemberUnstarted \
-    SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling";
+    SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling EnlargeDisk";
 
 /// A block of the file.
 struct Case(String);
@@ -208,8 +209,11 @@ fn save_for_shellcheck(all: &Cure) {
     }
 }
 
-fn cure_of(steps: Vec<PlannedCommand>) -> Cure {
-    Cure { gives_up: Vec::new(), is_retry: false, steps }
+/// A cure of these steps, for a cluster of which nothing speaks against them.
+pub(super) fn cure_of(steps: Vec<PlannedCommand>) -> Cure {
+    let snapshot = Snapshot::default();
+    let facts = diagnosis::facts::from_snapshot(&snapshot);
+    Cure::check(CureDraft::new(CureKind::Repair, steps), &snapshot, &facts).expect("it has steps")
 }
 
 #[test]
@@ -275,8 +279,8 @@ mod slow {
             }
         }
         let kinds: BTreeSet<_> = with_gates(&steps).iter().map(kind).collect();
-        save_for_shellcheck(&cure_of(steps));
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        save_for_shellcheck(&cure_of(steps));
         let untried: Vec<_> = KINDS.split(' ').filter(|it| !kinds.contains(*it)).collect();
         let unlisted: Vec<_> =
             kinds.iter().filter(|it| KINDS.split(' ').all(|k| k != *it)).collect();

@@ -33,12 +33,12 @@ fn voters_that_share_a_zone_break_the_isolation_level() {
 
 #[test]
 fn silent_tiflash_stores_name_the_tables_that_they_leave_unserved() {
-    let causes = |stores| {
+    let losses = |stores| {
         let silent = Situation::after(FIVE, &format!("stop store {stores}; wait 40s"));
-        silent.finding(Code::StoreDown).causes
+        exam::report(&operator::read(&silent.files)).losses
     };
-    assert_eq!(causes("6,7"), ["Queries on TiFlash fail meanwhile for these tables: shop.orders"]);
-    assert_eq!(causes("6"), [""; 0]);
+    assert_eq!(losses("6,7"), ["queries on TiFlash fail for shop.orders"]);
+    assert_eq!(losses("6"), [""; 0]);
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn a_slow_store_is_not_healthy() {
 #[test]
 fn the_scheduler_that_relieves_a_slow_store_is_not_removed_again() {
     let mut slow = Situation::after(FIVE, "slow disk of 1 by 2s; wait 1m");
-    let steps = slow.finding(Code::StoreSlow).cures.remove(0).steps;
+    let steps = slow.finding(Code::StoreSlow).cures[0].steps.clone();
     operator::follow(&mut slow.run, &steps).expect("the steps can be typed");
     type_line(&mut slow.run, "wait 2m");
     let cluster = operator::cluster(&slow.run);

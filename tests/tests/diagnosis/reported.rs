@@ -5,6 +5,7 @@ use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::cure::checks::StepCheck;
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::gate::with_gates;
+use diagnosis::findings::{Cure, CureDraft, CureKind};
 use diagnosis::report::{json, lines};
 use expect_test::expect;
 use sim::Release;
@@ -92,7 +93,7 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("leftover-rule", "config/rule/tiflash/table-101-r", "scale-out"),
         ("stale-region", "raft region -r", "remove-failed-stores 1"),
         ("slow-voter", "scheduler add evict-leader-scheduler 3", "Do not run `unsafe"),
-        ("store-cut-off", "the other stores can reach each other", "Save both files again"),
+        ("store-cut-off", "machines of the leaders’ stores (1, 2, 4, 5)", "Save both files again"),
         ("lost-zone", "Degraded: zone z1 is down", "Degraded: a member"),
         ("failed-recovery", "Next", "stay Offline"),
         ("forced-scale-in", "remove-failed-stores 4,5", "cluster start CLUSTER_NAME"),
@@ -243,7 +244,9 @@ fn a_cure_is_printed_whole_or_as_the_command_for_its_script() {
     let steps = report.findings[0].cures[1].steps.clone();
     let text = printed(&input);
     assert!(steps.len() > 30 && steps.iter().all(|step| text.contains(&step.command())), "{text}");
-    report.findings[0].cures[1].steps = vec![steps; 20].concat();
+    let draft = CureDraft::new(CureKind::GiveUp, vec![steps; 20].concat());
+    let long = Cure::check(draft, &input, &diagnosis::facts::from_snapshot(&input));
+    report.findings[0].cures[1] = long.expect("its steps have passed before");
     let lines = lines::findings(&report, lines::PrintedCures::All);
     assert!(lines.iter().any(|it| it.text.contains("--script no-majority:2")));
 }

@@ -148,13 +148,15 @@ pub enum PlannedCommand {
     CheckMount,
     /// Frees disk space. No command of the cluster does that.
     FreeDisk(Vec<StoreId>),
+    /// Enlarges disks that the stores' own data fills, so that no other files could be deleted.
+    EnlargeDisk(Vec<StoreId>),
     /// Repairs the network to these stores.
     CheckNetwork {
         stores: Vec<StoreId>,
         /// The command that connects to them.
         command: String,
-        /// The command that connects to another store, if the files have one that is Up.
-        command_back: Option<String>,
+        /// From which machines to connect, translated.
+        note: String,
     },
     /// Stops the application's writes for a while.
     PauseWrites,
@@ -247,18 +249,6 @@ impl PlannedCommand {
 
     pub fn delete_tiflash_rule(snapshot: &Snapshot, table: TableId) -> PlannedCommand {
         PlannedCommand::DeleteTiflashRule { table, api: shell::pd_api(snapshot) }
-    }
-
-    /// Tries the connections between these stores and the others.
-    pub(crate) fn check_network(snapshot: &Snapshot, stores: &[StoreId]) -> PlannedCommand {
-        let connect = |id: &StoreId| shell::connect_command(snapshot, *id);
-        let mut others = snapshot.stores.iter().filter(|(id, _)| !stores.contains(id));
-        let other = others.find(|(_, store)| store.status == Some(StoreStatus::Up));
-        PlannedCommand::CheckNetwork {
-            stores: stores.to_vec(),
-            command: stores.iter().map(connect).collect::<Vec<_>>().join("; "),
-            command_back: other.map(|(id, _)| connect(id)),
-        }
     }
 
     /// The table of which the step may remove a working TiFlash replica.
@@ -524,6 +514,7 @@ impl PlannedCommand {
             Self::Await(wait) => wait.query(),
             Self::Check(check) => check.query(),
             Self::FreeDisk(_)
+            | Self::EnlargeDisk(_)
             | Self::RetainVolumes
             | Self::SeeMemberCures(_)
             | Self::SeeStoreCures(_)
@@ -613,9 +604,8 @@ impl PlannedCommand {
             Self::FreeDisk(stores) => {
                 return text!(lang, "step-free-disk", stores = short_list(lang, stores));
             }
-            Self::CheckNetwork { stores, command_back, .. } => {
-                let back = command_back.as_deref().unwrap_or("nc -zv -w 5 HOST PORT");
-                return text!(lang, "step-check-network", stores = short_list(lang, stores), back);
+            Self::EnlargeDisk(stores) => {
+                return text!(lang, "step-enlarge-disk", stores = short_list(lang, stores));
             }
             Self::SeeMemberCures(members) => {
                 return text!(lang, "step-see-member-cures", members = short_list(lang, members));
@@ -624,7 +614,7 @@ impl PlannedCommand {
                 return text!(lang, "step-see-store-cures", stores = short_list(lang, stores));
             }
             Self::PauseWrites => "step-pause-writes",
-            Self::ByHand { note, .. } => return note.clone(),
+            Self::ByHand { note, .. } | Self::CheckNetwork { note, .. } => return note.clone(),
         };
         lang.text(key).to_owned()
     }

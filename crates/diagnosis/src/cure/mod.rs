@@ -17,5 +17,6 @@ pub mod listing;
 pub mod play;
 pub mod settings;
 pub mod shell;
+mod subject;
 pub mod traits;
 pub mod waits;

@@ -114,7 +114,9 @@ impl StepTranslator<'_> {
             Step::RemoveTiflashReplicas { table, .. } => self.set_replicas(table, 0)?,
             Step::DescribeStores(stores) => one(self.write_topology(stores)),
             Step::RepairOffline { store, failed, .. } => one(repair_command(*store, failed)),
-            Step::FreeDisk(stores) => stores.iter().copied().map(empty_disk).collect(),
+            Step::FreeDisk(stores) | Step::EnlargeDisk(stores) => {
+                stores.iter().copied().map(empty_disk).collect()
+            }
 
             // The simulation gives each new store a new host, so no address has to be freed.
             Step::FreeAddress { .. }

@@ -67,7 +67,7 @@ pub(crate) fn data_dir(snapshot: &Snapshot, store: StoreId) -> String {
 }
 
 /// The command that tries to connect to the port at which a store answers other stores.
-pub(super) fn connect_command(snapshot: &Snapshot, id: StoreId) -> String {
+pub(crate) fn connect_command(snapshot: &Snapshot, id: StoreId) -> String {
     let address = snapshot.stores.get(&id).map(|store| debug_address(snapshot, &store.meta));
     let (host, port) = host_and_port(address.as_deref().unwrap_or_default());
     let host = host.trim_matches(['[', ']']);

@@ -173,6 +173,7 @@ impl PlannedCommand {
             | Self::RecoverAgain(_)
             | Self::CheckPdData
             | Self::FreeDisk(_)
+            | Self::EnlargeDisk(_)
             | Self::SeeMemberCures(_)
             | Self::SeeStoreCures(_)
             | Self::PauseWrites => (Manual, Changes, Show, true),

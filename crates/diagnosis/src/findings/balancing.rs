@@ -1,9 +1,14 @@
-//! Why PD does not spread the replicas evenly: a scheduler is missing, or the Regions are empty.
+//! PD's balancing as the files show it: the moves that are under way, and why the replicas may stay
+//! uneven: a scheduler is missing, or the Regions are empty.
 
 use cluster_snapshot::{Snapshot, Store};
+use sim::health::{Facts, RegionFacts};
+use sim::region::{Peer, PeerRole};
+use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
-use sim::{StoreId, Version};
+use sim::{PeerId, StoreId, Version};
 
+use super::replicas::stores_with_working_peers;
 use crate::facts::has_new_pd_leader;
 
 const BALANCERS: [&str; 2] = ["balance-leader-scheduler", "balance-region-scheduler"];
@@ -53,4 +58,37 @@ pub(crate) fn stores_left_empty(snapshot: &Snapshot) -> Vec<StoreId> {
         return Vec::new();
     }
     unfilled_stores(snapshot)
+}
+
+/// The pending learners that look like those of a move, whose operator may have ended before the
+/// list of operators was saved. The Region has all its replicas without such a learner, and other
+/// peers on the learner's store work, so snapshots do arrive there.
+pub(crate) fn moving_learners(facts: &Facts<'_>) -> SortedSet<PeerId> {
+    if !facts.knows_stores || !facts.peers.values().any(|peer| peer.is_pending) {
+        return SortedSet::new();
+    }
+    let reachable = stores_with_working_peers(facts);
+    let is_moving = |listed: &RegionFacts<'_>, peer: &Peer| {
+        let Some(store) = facts.stores.get(&peer.store) else { return false };
+        let engine = store.meta.engine;
+        let rules = facts.rules.at(&listed.region.start).iter();
+        let wanted: u64 = rules.filter(|rule| rule.engine() == engine).map(|rule| rule.count).sum();
+        let others = listed.region.peers.iter().filter(|other| {
+            facts.engine(other.store) == Some(engine) && !facts.peer_facts(other.id).is_behind()
+        });
+        // A rule that the files lack may ask for the learner, so then only a new store counts.
+        (facts.knows_rules || store.has_just_started(facts.now_ms))
+            && (1..=others.count() as u64).contains(&wanted)
+            && reachable.contains(&peer.store)
+    };
+
+    let mut learners = Vec::new();
+    for listed in facts.regions.iter().filter(|listed| listed.has_range) {
+        for peer in listed.region.peers.iter().filter(|peer| peer.role == PeerRole::Learner) {
+            if facts.peer_facts(peer.id).is_pending && is_moving(listed, peer) {
+                learners.push(peer.id);
+            }
+        }
+    }
+    learners.into_iter().collect()
 }

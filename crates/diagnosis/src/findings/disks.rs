@@ -1,15 +1,17 @@
 //! The causes and cures for disks that are full, slow or unevenly filled.
 
+use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::placement::crowded_stores;
-use sim::health::{HealthFinding, LeaderState};
+use sim::health::{Code, HealthFinding, LeaderState, SpaceState};
 use sim::store::Engine;
-use text::text;
+use text::{short_list, text};
 
 use super::{ExplainContext, Explanation, Prognosis};
 use crate::before::has_healthy_majority;
 use crate::cure::commands::{NEW_HOST, NewStore, PlannedCommand};
+use crate::facts::{is_past_space_ratio, space_state};
 
 /// Advises freeing space, and says whether other files or the stores' own data fill the disks.
 /// Dropping tables and adding stores help only in the second case.
@@ -18,25 +20,64 @@ pub(super) fn explain_full_disk(
     observation: &HealthFinding,
 ) -> Explanation {
     let ExplainContext { snapshot, lang, .. } = context;
+    let HealthFinding { code, stores, .. } = observation;
+    let explanation = Explanation::new(Prognosis::Stays);
+    // Only logs show the full disk, and a log does not name its store.
+    if stores.is_empty() {
+        let logs = observation.log_matches.iter().map(|index| &snapshot.log_matches[*index].file);
+        let logs = short_list(lang, &logs.collect::<Vec<_>>());
+        let free = PlannedCommand::by_hand(text!(lang, "step-free-logged-disk", logs));
+        return explanation.because([text!(lang, "cause-own-data")]).cured_by([free]);
+    }
+
     // The store's data is less than a quarter of what is on the disk.
     let is_mostly_other_files =
         |disk: DiskSpace| 4 * disk.used_mib < disk.capacity_mib - disk.available_mib;
-    let mut disks =
-        observation.stores.iter().map(|id| snapshot.stores.get(id).and_then(|store| store.space));
-    let are_other_files_to_blame =
-        !observation.stores.is_empty() && disks.all(|disk| disk.is_some_and(is_mostly_other_files));
-    let cause = if are_other_files_to_blame {
-        text!(lang, "cause-other-files")
-    } else {
-        text!(lang, "cause-own-data")
-    };
-    let free = PlannedCommand::FreeDisk(observation.stores.clone());
-    let explanation = Explanation::new(Prognosis::Stays).because([cause]).cured_by([free]);
-    if are_other_files_to_blame || !context.facts.knows_stores {
-        return explanation;
+    let mut disks = stores.iter().map(|id| snapshot.stores.get(id).and_then(|store| store.space));
+    let make_room = make_room_step(snapshot, *code, stores.clone());
+    if disks.all(|disk| disk.is_some_and(is_mostly_other_files)) {
+        return explanation.because([text!(lang, "cause-other-files")]).cured_by([make_room]);
     }
-    explanation
-        .cured_by(PlannedCommand::scale_out(snapshot, stores_beside(context, &observation.stores)))
+
+    let explanation = explanation.because([text!(lang, "cause-own-data")]);
+    let new_stores =
+        if context.facts.knows_stores { stores_beside(context, stores) } else { Vec::new() };
+    if matches!(make_room, PlannedCommand::EnlargeDisk(_)) {
+        return explanation.cured_by_adding(snapshot, new_stores).cured_by([make_room]);
+    }
+    explanation.cured_by([make_room]).cured_by_adding(snapshot, new_stores)
+}
+
+/// The step that ends the finding `DiskFull` or `LowSpace` on the disks of `stores`. It deletes
+/// other files, unless every store's own data is too much by itself.
+pub(super) fn make_room_step(
+    snapshot: &Snapshot,
+    code: Code,
+    stores: Vec<StoreId>,
+) -> PlannedCommand {
+    let is_filled_by_own_data = |id: &StoreId| {
+        let Some(store) = snapshot.stores.get(id) else { return false };
+        let Some(disk) = store.space else { return false };
+        let available_mib = disk.capacity_mib.saturating_sub(disk.used_mib);
+        let cleaned = DiskSpace { available_mib, ..disk };
+        if code == Code::DiskFull {
+            space_state(snapshot, store, cleaned) == SpaceState::Full
+        } else {
+            is_past_space_ratio(snapshot, cleaned)
+        }
+    };
+    if stores.iter().all(is_filled_by_own_data) {
+        PlannedCommand::EnlargeDisk(stores)
+    } else {
+        PlannedCommand::FreeDisk(stores)
+    }
+}
+
+/// Whether a store's disk was full at its last heartbeat. PD keeps the figures of a silent store.
+pub(super) fn was_full(snapshot: &Snapshot, id: StoreId) -> bool {
+    snapshot.stores.get(&id).is_some_and(|store| {
+        store.space.is_some_and(|disk| space_state(snapshot, store, disk) == SpaceState::Full)
+    })
 }
 
 /// A new store for each of the `full` ones. It has the same labels on another host, so that the

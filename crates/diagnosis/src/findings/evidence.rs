@@ -12,7 +12,9 @@ use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 
-use super::{ExplainContext, down_nodes, key_gaps, pd_members, settings, unexplained_errors};
+use super::{
+    ExplainContext, disks, down_nodes, given_up, key_gaps, pd_members, settings, unexplained_errors,
+};
 use crate::RecoveryProgress;
 use cluster_snapshot::errors::KnownError;
 use cluster_snapshot::{LastError, Problem, Snapshot};
@@ -98,6 +100,14 @@ pub(super) fn collect_evidence(
         }
         Code::PdNoRegions => vec![text!(lang, "evidence-no-regions")],
         Code::UnevenStores | Code::EmptyRegions => per_store(replica_count),
+        Code::StoreWithoutLeaders => per_store(|snapshot, id, lang| {
+            Some(text!(lang, "evidence-no-leaders", store = snapshot.describe_store(id, lang)))
+        }),
+        Code::GivenUpNodeDeployed => {
+            let nodes = given_up::deployed_nodes(snapshot, context.facts.recovery.as_ref());
+            let nodes: Vec<_> = nodes.into_iter().map(|(node, _)| node).collect();
+            vec![text!(lang, "evidence-still-deployed", nodes = short_list(lang, &nodes))]
+        }
         Code::EvictLeader => vec![text!(lang, "evidence-scheduler")],
         Code::NoMajority
         | Code::NoLeader
@@ -191,8 +201,8 @@ fn first_lines(mut lines: impl Iterator<Item = String>, limit: usize, lang: Lang
     first
 }
 
-/// Describes a store's status in PD, and for how long it has been silent; `None` if the files do
-/// not tell.
+/// Describes a store's status in PD, and for how long it has been silent and whether its disk
+/// was full by then; `None` if the files do not tell.
 fn store_state(context: ExplainContext<'_>, id: StoreId) -> Option<String> {
     let ExplainContext { snapshot, facts, lang, .. } = context;
     let Some(store_facts) = facts.stores.get(&id) else {
@@ -207,12 +217,18 @@ fn store_state(context: ExplainContext<'_>, id: StoreId) -> Option<String> {
 
     let store = snapshot.describe_store(id, lang);
     let state = store_facts.status()?.name();
-    Some(match store_facts.silent_ms {
+    let summary = match store_facts.silent_ms {
         Some(ms) if store_facts.is_silent() => {
             text!(lang, "evidence-store-silent", store, state, time = rough_duration(ms))
         }
         Some(_) | None => text!(lang, "evidence-store", store, state),
-    })
+    };
+    if !store_facts.is_silent() || !disks::was_full(snapshot, id) {
+        return Some(summary);
+    }
+    let disk = snapshot.stores[&id].space?;
+    let available = disk.available_mib / GIB;
+    Some(text!(lang, "evidence-was-full", summary, available, capacity = disk.capacity_mib / GIB))
 }
 
 /// Names the stores and counts the Regions that have not yet reported to PD's new leader.

@@ -8,14 +8,17 @@ use std::collections::BTreeSet;
 use cluster_snapshot::Snapshot;
 use sim::event::RecoveryStage;
 use sim::health::log::{LogMatch, LogMessage};
-use sim::health::{HealthFinding, RecoveryFacts};
+use sim::health::{Code, HealthFinding, RecoveryFacts};
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, Version};
 use text::{short_list, text};
 
-use super::{ExplainContext, Explanation, Prognosis, bugs};
+use super::{
+    CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, disks, give_up, replicas,
+};
 use crate::RecoveryProgress;
 use crate::before::has_healthy_majority;
+use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::facts::regions_on;
 
@@ -64,10 +67,12 @@ impl<'a> GivenUpStores<'a> {
     }
 
     /// Whether a silent store without peers was more likely emptied by PD than by an offline
-    /// repair. PD empties every Down store, and from 6.1 on, no recovery needs such a repair.
+    /// repair. PD empties every store that is Down or full, and from 6.1 on, no recovery needs
+    /// such a repair.
     pub(crate) fn seems_drained(&self, id: StoreId) -> bool {
         self.judge(id) == GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
-            && self.snapshot.stores[&id].status == Some(StoreStatus::Down)
+            && (self.snapshot.stores[&id].status == Some(StoreStatus::Down)
+                || disks::was_full(self.snapshot, id))
             && self.snapshot.is_older_than(Version::ONLINE_RECOVERY) == Some(false)
     }
 
@@ -208,4 +213,57 @@ pub(super) fn explain_running_stores(
         tasks.push(DeployTask::Disable(stores.clone()));
     }
     explanation.cured_by(tasks.into_iter().map(|task| task.into_step(snapshot)))
+}
+
+/// TiUP's nodes of the Tombstones that were given up, each with its store if PD lists that.
+pub(crate) fn deployed_nodes<'a>(
+    snapshot: &'a Snapshot,
+    recovery: Option<&RecoveryFacts>,
+) -> Vec<(&'a String, Option<StoreId>)> {
+    let given_up = GivenUpStores::new(snapshot, recovery);
+    let mut nodes = Vec::new();
+    for store in given_up.certain.iter().filter_map(|id| snapshot.stores.get(id)) {
+        if let (Some(StoreStatus::Tombstone), Some(node)) = (store.status, &store.node) {
+            nodes.push((node, Some(store.meta.id)));
+        }
+    }
+
+    // `pd-ctl store` leaves the Tombstones out, and TiUP's rows have no store IDs. The nodes that
+    // `prune` would remove are those of an ordinary scale-in.
+    if !given_up.unlisted().is_empty() {
+        for id in snapshot.tombstone_nodes.iter().filter(|id| snapshot.store_of_node(id).is_none())
+        {
+            if snapshot.topology.nodes.get(id).is_none_or(|node| !node.is_prunable) {
+                nodes.push((id, None));
+            }
+        }
+    }
+    nodes
+}
+
+/// Advises removing the nodes of given-up stores, which is the last step of giving them up.
+pub(super) fn explain_deployed_nodes(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let danger = text!(lang, "cause-nodes-may-return");
+    // The removal deletes their data, which may be the last copy of a Region that is missing.
+    let is_recovered = facts.knows_regions
+        && !replicas::has_outage(context)
+        && !context.has_finding(Code::RecoveryFailed);
+    if !is_recovered {
+        let keep = text!(lang, "cause-keep-given-up-data");
+        return Explanation::new(Prognosis::WithOthers).because([keep, danger]);
+    }
+
+    let explanation = Explanation::new(Prognosis::Stays).because([danger]);
+    if observation.stores.is_empty() {
+        let save = "pd-ctl store --state Tombstone > tombstones.json";
+        return explanation.cured_by([PlannedCommand::SaveOutput(save.to_owned())]);
+    }
+
+    let gives_up = observation.stores.clone();
+    let steps = give_up::removal_steps(snapshot, &gives_up, Vec::new(), &[]);
+    explanation.with_draft(CureDraft { kind: CureKind::Resume, gives_up, steps })
 }

@@ -46,16 +46,19 @@ pub(super) fn explain_gaps(context: ExplainContext<'_>) -> Explanation {
 pub(super) fn gap_lines(snapshot: &Snapshot, lang: Lang) -> Vec<String> {
     let Some(ms) = RecoveryProgress::finished_ms_ago(snapshot) else { return Vec::new() };
     let mut lines = vec![text!(lang, "evidence-recovery-finished", time = rough_duration(ms))];
+    for (start, end) in gaps(snapshot) {
+        lines.push(text!(lang, "evidence-gap", start, end));
+    }
+    lines
+}
 
+/// The first key of each gap, and the first key after it.
+pub(crate) fn gaps(snapshot: &Snapshot) -> Vec<(Key, Key)> {
     // An empty key is unbounded, so a complete list begins and ends with one.
     let unbounded = Key::default();
     let regions = snapshot.regions_with_ranges();
     let ends = [&unbounded].into_iter().chain(regions.iter().map(|region| &region.end));
     let next_starts = regions.iter().map(|region| &region.start).chain([&unbounded]);
-    for (start, end) in ends.zip(next_starts) {
-        if start != end {
-            lines.push(text!(lang, "evidence-gap", start, end));
-        }
-    }
-    lines
+    let gaps = ends.zip(next_starts).filter(|(start, end)| start != end);
+    gaps.map(|(start, end)| (start.clone(), end.clone())).collect()
 }

@@ -3,18 +3,20 @@
 //! lists of steps that end it).
 //!
 //! Start at `ExplainContext::explanation`, which hands each code to a function in a submodule. That
-//! function returns an `Explanation`. A cure that *gives up* stores is only for the case that their
-//! data is lost for good.
+//! function returns an `Explanation` with *drafts* of cures, and [`Cure::check`] has the last word
+//! on each. A cure that *gives up* stores is only for the case that their data is lost for good.
 
 pub(crate) mod balancing;
 pub(crate) mod bugs;
 mod compute_nodes;
 mod disks;
 pub(crate) mod down_nodes;
+mod drafts;
 pub(crate) mod evidence;
 pub(crate) mod give_up;
 pub(crate) mod given_up;
-mod key_gaps;
+pub(crate) mod key_gaps;
+mod network;
 mod pd_members;
 mod ordering;
 mod outages;
@@ -22,7 +24,7 @@ pub(crate) mod outlook;
 mod tool_errors;
 pub(crate) mod placement;
 mod replicas;
-pub(crate) mod safeguards;
+mod safeguards;
 pub(crate) mod settings;
 pub(crate) mod silent_stores;
 mod refused_starts;
@@ -37,11 +39,15 @@ use sim::{RegionId, StoreId, TableId};
 use text::{Lang, short_list, text};
 
 use self::bugs::KnownBug;
+pub use self::drafts::{CureDraft, CureKind};
 pub(crate) use self::ordering::order_by_cause;
+use self::outlook::Course;
+pub use self::safeguards::{Cure, CureRefusal};
 pub use self::traits::CodeTraits;
-use crate::cure::commands::PlannedCommand;
+use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::deploy::{DeployTask, tombstone_warning};
 use crate::cure::traits::PermanentLoss;
+use crate::cure::waits::StepWait;
 use crate::{FailurePlan, Forecast};
 use cluster_snapshot::Snapshot;
 
@@ -95,16 +101,6 @@ pub enum Prognosis {
     Unknown,
 }
 
-/// One way to end a finding.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cure {
-    /// The stores that it gives up. It is only for the case that their data is lost for good.
-    pub gives_up: Vec<StoreId>,
-    /// Whether a recovery that failed or was interrupted has given them up already.
-    pub is_retry: bool,
-    pub steps: Vec<PlannedCommand>,
-}
-
 impl Finding {
     /// The finding as a clause without a full stop: the name of its code, or a more specific one.
     pub fn summary(&self, lang: Lang) -> &str {
@@ -149,9 +145,15 @@ impl Cure {
         self.steps.chunk_by(share_number).collect()
     }
 
-    /// The cure's heading, which says when to use it: the loss that it is meant for, or else
-    /// whether it is the first choice. `index` is its position among the finding's cures.
+    /// The cure's heading, which says when to use it: its condition, or else whether it is the
+    /// first choice. `index` is its position among the finding's cures.
     pub fn heading(&self, index: usize, lang: Lang) -> String {
+        let rank = lang.text(if index == 0 { "cure-first" } else { "cure-instead" });
+        self.condition(lang).unwrap_or_else(|| rank.to_owned())
+    }
+
+    /// The loss or the mistake that the cure is meant for; `None` if it may be used in any case.
+    pub fn condition(&self, lang: Lang) -> Option<String> {
         let replaces_pd_members = self.steps.iter().any(|step| {
             matches!(step.task(), Some(DeployTask::Remove { members, .. }) if !members.is_empty())
                 || *step == PlannedCommand::RebuildPd
@@ -159,7 +161,7 @@ impl Cure {
         let given_up_count = self.gives_up.len();
         let stores = short_list(lang, &self.gives_up);
 
-        if self.is_retry {
+        Some(if self.kind == CureKind::Resume {
             text!(lang, "cure-again", stores)
         } else if self.steps.iter().any(|step| matches!(step, PlannedCommand::RecoverPd { .. })) {
             text!(lang, "cure-if-pd-empty")
@@ -174,8 +176,8 @@ impl Cure {
         } else if self.loss() == Some(PermanentLoss::Membership) {
             text!(lang, "cure-if-not-joining")
         } else {
-            lang.text(if index == 0 { "cure-first" } else { "cure-instead" }).to_owned()
-        }
+            return None;
+        })
     }
 }
 
@@ -190,6 +192,8 @@ pub(crate) struct ExplainContext<'a> {
     pub(crate) recovery_steps: &'a [PlannedCommand],
     /// The simulation of that recovery on the cluster's release, if there is one.
     pub(crate) forecast: Option<&'a Forecast>,
+    /// How findings have gone since an earlier sample, as far as that shows.
+    pub(crate) courses: &'a [(Code, Course)],
     pub(crate) lang: Lang,
 }
 
@@ -198,7 +202,7 @@ pub(crate) struct ExplainContext<'a> {
 struct Explanation {
     causes: Vec<String>,
     prognosis: Prognosis,
-    cures: Vec<Cure>,
+    drafts: Vec<CureDraft>,
     bug: Option<&'static KnownBug>,
 }
 
@@ -212,23 +216,31 @@ impl Explanation {
         self
     }
 
-    /// Adds a cure that gives up no store, unless it has no steps.
-    fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
-        self.cured_if_lost(Vec::new(), steps)
-    }
-
-    /// Adds a cure for the case that the stores `gives_up` are lost for good, unless it has no
-    /// steps.
-    fn cured_if_lost(
-        mut self,
-        gives_up: Vec<StoreId>,
-        steps: impl IntoIterator<Item = PlannedCommand>,
-    ) -> Explanation {
-        let steps: Vec<_> = steps.into_iter().collect();
-        if !steps.is_empty() {
-            self.cures.push(Cure { gives_up, is_retry: false, steps });
+    /// Adds a draft, unless it has no steps because the cluster gives no occasion for it.
+    fn with_draft(mut self, draft: CureDraft) -> Explanation {
+        if !draft.steps.is_empty() {
+            self.drafts.push(draft);
         }
         self
+    }
+
+    fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
+        self.with_draft(CureDraft::new(CureKind::Repair, steps.into_iter().collect()))
+    }
+
+    fn cured_by_waiting(self, waits: impl IntoIterator<Item = StepWait>) -> Explanation {
+        let steps = waits.into_iter().map(PlannedCommand::Await).collect();
+        self.with_draft(CureDraft::new(CureKind::Wait, steps))
+    }
+
+    fn cured_by_adding(self, snapshot: &Snapshot, stores: Vec<NewStore>) -> Explanation {
+        let steps = PlannedCommand::scale_out(snapshot, stores);
+        self.with_draft(CureDraft::new(CureKind::AddStores, steps))
+    }
+
+    /// Adds a draft for the case that the stores `gives_up` are lost for good.
+    fn cured_if_lost(self, gives_up: Vec<StoreId>, steps: Vec<PlannedCommand>) -> Explanation {
+        self.with_draft(CureDraft { kind: CureKind::GiveUp, gives_up, steps })
     }
 
     fn with_bug(self, bug: impl Into<Option<&'static KnownBug>>) -> Explanation {
@@ -237,48 +249,43 @@ impl Explanation {
 }
 
 impl<'a> ExplainContext<'a> {
-    /// Explains an observation of the rules, with its evidence from the files.
-    pub(crate) fn explain(self, observation: &HealthFinding) -> Finding {
-        Finding {
+    /// Explains all observations, with their evidence from the files. Causes come first.
+    pub(crate) fn explain_all(self) -> Vec<Finding> {
+        let explain = |observation| Finding {
             evidence: evidence::collect_evidence(self, observation),
             ..self.explain_without_evidence(observation)
-        }
+        };
+        order_by_cause(self.diagnosis.findings.iter().map(explain).collect())
     }
 
     /// Explains an observation without evidence, as for a simulated cluster, which has no files.
     pub(crate) fn explain_without_evidence(self, observation: &HealthFinding) -> Finding {
         let mut explanation = compute_nodes::explain(self, observation)
             .unwrap_or_else(|| self.explanation(observation));
-        silent_stores::refine_start_cure(self, &mut explanation);
-        for cure in &mut explanation.cures {
-            cure.steps =
-                safeguards::apply(self.snapshot, self.facts, std::mem::take(&mut cure.steps));
-        }
-        explanation.cures.retain(|cure| !cure.steps.is_empty());
-        if observation.code == Code::NoMajority
-            && let Some(cure) = explanation.cures.first_mut()
-            && cure.loss().is_none()
-        {
-            outages::await_only_majority(self, cure);
-        }
-        let Explanation { mut causes, prognosis, mut cures, bug } = explanation;
-        let prognosis = outlook::require_evidence(self, observation, prognosis);
+        explanation.prognosis = outlook::require_evidence(self, observation, explanation.prognosis);
+        let explanation = outlook::follow_course(self, observation, explanation);
+        let Explanation { mut causes, mut prognosis, mut drafts, bug } = explanation;
 
         // While a recovery runs, give cures only for the findings about that recovery. It takes
         // minutes and can change any Region, so other cures would be out of date by its end.
         let recovery_codes = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
-        let waits_for_recovery =
-            self.facts.is_recovering() && !recovery_codes.contains(&observation.code);
-        if waits_for_recovery {
-            cures.clear();
+        if self.facts.is_recovering() && !recovery_codes.contains(&observation.code) {
+            prognosis = Prognosis::Unknown;
+            drafts.clear();
         }
 
         // A new store cannot restore a majority, and the recovery adds the stores that it needs.
         let has_recovery = self.recovery_steps.iter().any(PlannedCommand::is_recovery);
         if has_recovery && self.has_finding(Code::NoMajority) {
-            let adds_stores =
-                |step: &PlannedCommand| matches!(step.task(), Some(DeployTask::ScaleOut(..)));
-            cures.retain(|cure| !cure.gives_up.is_empty() || !cure.steps.iter().any(adds_stores));
+            drafts.retain(|draft| draft.kind != CureKind::AddStores);
+        }
+
+        let mut cures = Vec::new();
+        for draft in drafts {
+            match Cure::check(draft, self.snapshot, self.facts) {
+                Ok(cure) => cures.push(cure),
+                Err(refusal) => causes.extend(refusal.text(self.lang).map(str::to_owned)),
+            }
         }
 
         // If a cure makes TiUP reach every machine, warn of Tombstones that are still in its
@@ -302,7 +309,7 @@ impl<'a> ExplainContext<'a> {
             table_ids: observation.tables.clone(),
             evidence: Vec::new(),
             causes,
-            prognosis: if waits_for_recovery { Prognosis::Unknown } else { prognosis },
+            prognosis,
             cures,
             fix: bug.and_then(|bug| bug.fix_text(self.snapshot, self.lang)),
             fixed_in: bug
@@ -323,6 +330,8 @@ impl<'a> ExplainContext<'a> {
             Some(text!(self.lang, "summary-compute-peers"))
         } else if *code == Code::NetworkFault && !self.facts.possibly_dead_stores().is_empty() {
             Some(text!(self.lang, "summary-maybe-dead"))
+        } else if *code == Code::AddressLookup && stores::are_lookups_harmless(self, observation) {
+            Some(text!(self.lang, "summary-harmless-lookups"))
         } else {
             None
         }
@@ -331,7 +340,7 @@ impl<'a> ExplainContext<'a> {
     /// The meaning of a code, without a claim that stores are alive unless the files show that.
     fn meaning(self, code: Code) -> &'static str {
         let ExplainContext { facts, lang, .. } = self;
-        if code == Code::NetworkFault && !stores::are_unreachable_stores_alive(facts) {
+        if code == Code::NetworkFault && !network::are_unreachable_stores_alive(facts) {
             lang.text("meaning-dead-or-cut-off")
         } else if code == Code::NoLeader && !facts.knows_stores {
             lang.text("meaning-no-leader-without-stores")
@@ -346,8 +355,11 @@ impl<'a> ExplainContext<'a> {
     fn explanation(self, observation: &HealthFinding) -> Explanation {
         match observation.code {
             Code::RecoveryHangs => outages::explain_hanging_recovery(self, observation),
-            Code::RecoveryRunning => Explanation::new(Prognosis::ByItself)
-                .cured_by([PlannedCommand::await_recovery(self.snapshot)]),
+            Code::RecoveryRunning => {
+                let wait = vec![PlannedCommand::await_recovery(self.snapshot)];
+                Explanation::new(Prognosis::ByItself)
+                    .with_draft(CureDraft::new(CureKind::Wait, wait))
+            }
             Code::RecoveryFailed => outages::explain_failed_recovery(self),
             Code::NoMajority => outages::explain_no_majority(self, observation),
             Code::NoLeader => outages::explain_no_leader(self, observation),
@@ -360,6 +372,7 @@ impl<'a> ExplainContext<'a> {
             Code::PdNoRegions => Explanation::new(Prognosis::Unknown)
                 .cured_by([PlannedCommand::by_hand(text!(self.lang, "step-register-stores"))]),
             Code::GivenUpStoreRuns => given_up::explain_running_stores(self, observation),
+            Code::GivenUpNodeDeployed => given_up::explain_deployed_nodes(self, observation),
             Code::NodeDown => down_nodes::explain(self),
             Code::StorePanic => silent_stores::explain_crash(self, observation),
             Code::PdNotBootstrapped => tool_errors::explain_not_bootstrapped(self, observation),
@@ -393,13 +406,14 @@ impl<'a> ExplainContext<'a> {
             Code::StoreDown => stores::explain_down_stores(self, observation),
             Code::OfflineAtRisk => stores::explain_offline_at_risk(self, observation),
             Code::StoreOffline => stores::explain_offline_stores(self, observation),
-            Code::NetworkFault => stores::explain_network_fault(self, observation),
+            Code::NetworkFault => network::explain_network_fault(self, observation),
             Code::StoreBlacklisted => stores::explain_blacklisted_store(self),
             Code::AddressLookup => stores::explain_address_lookups(self, observation),
             Code::RemovedStoreErrors => unexplained_errors::explain_removed_stores(self),
             Code::SchedulingHalted => settings::explain_halted_scheduling(),
             Code::LimitZero => settings::explain_zero_limits(self),
             Code::EvictLeader => settings::explain_evict_leader(self, observation),
+            Code::StoreWithoutLeaders => settings::explain_store_without_leaders(self),
             Code::TombstoneKept => Explanation::new(Prognosis::WithOthers),
             Code::OperatorTimeout
             | Code::TiflashBehind
@@ -425,6 +439,10 @@ impl<'a> ExplainContext<'a> {
 
     fn has_finding(self, code: Code) -> bool {
         self.diagnosis.finding(code).is_some()
+    }
+
+    fn course(self, code: Code) -> Option<Course> {
+        self.courses.iter().find(|(other, _)| *other == code).map(|(_, course)| *course)
     }
 
     /// The facts about an observation's Regions. The observation lists its Regions in the same

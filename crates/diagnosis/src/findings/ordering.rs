@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use sim::health::{Code, Severity};
 use sim::sorted::StableSort;
 
-use super::{Finding, Prognosis};
+use super::{CureKind, Finding, Prognosis};
 
 /// The findings that can cause the one with this code, the likeliest first.
 fn possible_causes(code: Code) -> &'static [Code] {
@@ -31,14 +31,16 @@ fn possible_causes(code: Code) -> &'static [Code] {
     } else if code == DeadPeer {
         &[DeadLearner]
     } else if code == StoreDown {
-        // A compute node crashes on its peers.
-        &[DeadPeer]
+        // A compute node crashes on its peers, and a store that is scaled in is no longer needed.
+        &[DeadPeer, StoreOffline]
     } else if code == Code::AddressLookup {
         &[Code::PdNoRegions]
     } else if code == Code::RemovedStoreErrors {
         &[Code::AddressLookup]
     } else if code == Code::EvictLeader {
         &[StoreSlow]
+    } else if code == Code::StoreWithoutLeaders {
+        &[Code::EvictLeader]
     } else {
         &[]
     }
@@ -98,6 +100,10 @@ fn link_to_causes(findings: &mut [Finding]) {
             Code::DownPeer | Code::PendingPeer | Code::EvictLeader | Code::StoreDown
         );
         let explains = |cause: &Finding| {
+            // A scale-in covers a store that is down only if the advice is to wait for it.
+            if cause.code == Code::StoreOffline && finding.code == Code::StoreDown {
+                return finding.cures.first().is_some_and(|cure| cure.kind == CureKind::Wait);
+            }
             let is_pending_by_scale_in =
                 cause.code == Code::StoreOffline && finding.code == Code::PendingPeer;
             let shares_store = || cause.stores.iter().any(|store| finding.stores.contains(store));

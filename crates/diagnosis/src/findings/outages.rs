@@ -16,7 +16,8 @@ use sim::health::{Code, HealthFinding, PdMismatch, StoreRecordState};
 use sim::store::{Engine, StoreStatus};
 
 use super::given_up::GivenUpStores;
-use super::{Cure, ExplainContext, Explanation, Prognosis, bugs, give_up};
+use super::silent_stores::{AfterStart, StartPlan};
+use super::{CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, give_up};
 use crate::cure::checks::StepCheck;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::DeployTask;
@@ -25,7 +26,7 @@ use crate::cure::shell;
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
 use crate::recovery::plan::TABLE_NAMES_QUERY;
-use crate::recovery::steps::{recovery_as_cure, retry_step};
+use crate::recovery::steps::{recovery_draft, retry_step};
 use crate::recovery::warning::PlanWarning;
 
 /// Explains Regions without a majority. The first cure starts the failed stores again. The second,
@@ -46,7 +47,9 @@ pub(super) fn explain_no_majority(
         let regions = short_list(lang, &plan.majority_in_doubt);
         explanation.causes.push(text!(lang, "warn-majority-in-doubt", regions));
     }
-    if !returning.is_empty() {
+    // Unless the files show why the stores are silent, they may still run and serve.
+    let start = StartPlan::new(context, &returning);
+    if !returning.is_empty() && !start.has_obstacles() {
         explanation.causes.push(text!(lang, "cause-may-serve"));
     }
 
@@ -61,32 +64,27 @@ pub(super) fn explain_no_majority(
         // and need a restart before they connect to them again.
         let is_blacklisted =
             bugs::BLACKLIST.if_affects(snapshot).is_some() && !plan.may_return.is_empty();
-        let mut steps = PlannedCommand::start_stores(snapshot, &returning);
-        if is_blacklisted {
-            steps.extend(context.task_on_running_stores(Engine::TiKv, DeployTask::Restart));
-        }
-        explanation = explanation.cured_by(steps);
+        let after = match context.task_on_running_stores(Engine::TiKv, DeployTask::Restart) {
+            Some(restart) if is_blacklisted => AfterStart::Then(Box::new(restart)),
+            Some(_) | None => AfterStart::AwaitMajority,
+        };
+        explanation = start.add_to(context, explanation, after);
     }
     explanation.bug =
         explanation.bug.or(bugs::bug_in_recovery(snapshot, context.facts.recovery.as_ref()));
     with_recovery_cure(context, explanation)
 }
 
-/// Lets a cure that ends by starting stores wait only until the Regions have their majority, so
-/// that it does not fail at a store that no Region needs.
-pub(super) fn await_only_majority(context: ExplainContext<'_>, cure: &mut Cure) {
-    let (start, wait_count) = match &mut cure.steps[..] {
-        [.., PlannedCommand::Deploy(start), PlannedCommand::Await(StepWait::Up(_))] => (start, 1),
-        // Stores that are all Offline have no wait.
-        [.., PlannedCommand::Deploy(start)] => (start, 0),
-        _ => return,
-    };
-    let DeployTask::Start(stores) = start.task.clone() else { return };
-
-    let shortages = shortages_to_end(context, &stores);
-    start.may_fail_partly = stores.len() > 1;
-    cure.steps.truncate(cure.steps.len() - wait_count);
-    cure.steps.push(StepWait::Majority(stores, shortages).into());
+/// The steps that start `stores`, and wait until enough of them are back for every majority.
+pub(super) fn start_for_majority(
+    context: ExplainContext<'_>,
+    stores: &[StoreId],
+) -> [PlannedCommand; 2] {
+    let mut start = DeployTask::Start(stores.to_vec()).into_step(context.snapshot);
+    if let PlannedCommand::Deploy(deployed) = &mut start {
+        deployed.may_fail_partly = stores.len() > 1;
+    }
+    [start, StepWait::Majority(stores.to_vec(), shortages_to_end(context, stores)).into()]
 }
 
 /// With more distinct shortages than this, the query would be unreadable.
@@ -149,8 +147,7 @@ fn with_recovery_cure(context: ExplainContext<'_>, mut explanation: Explanation)
     if !unnamed.is_empty() {
         explanation.causes.push(PlanWarning::Unnamed(unnamed).text(lang));
     }
-    explanation.cures.push(recovery_as_cure(snapshot, plan, context.recovery_steps));
-    explanation
+    explanation.with_draft(recovery_draft(snapshot, plan, context.recovery_steps.to_vec()))
 }
 
 /// Those of the `stores` that are Tombstone although the finished recovery did not name them. PD
@@ -179,7 +176,7 @@ pub(super) fn explain_recovery_damage(
     let tables = NamedTable::from_ids(context.snapshot, observation.tables.iter().copied());
     let checks = tables.into_iter().map(|table| PlannedCommand::CheckTable(table.name));
     let mut explanation = Explanation::new(Prognosis::Stays).cured_by(checks);
-    if explanation.cures.is_empty() {
+    if explanation.drafts.is_empty() {
         explanation.causes.push(text!(
             context.lang,
             "cause-names-missing",
@@ -197,7 +194,7 @@ pub(super) fn explain_unreported_regions(
 ) -> Explanation {
     // The observation names stores only if it suspects such Tombstones.
     if observation.stores.is_empty() {
-        return Explanation::new(Prognosis::Unknown).cured_by([StepWait::AllRegions.into()]);
+        return Explanation::new(Prognosis::Unknown).cured_by_waiting([StepWait::AllRegions]);
     }
 
     let stores = context.snapshot.describe_stores(&observation.stores, context.lang);
@@ -355,17 +352,13 @@ pub(super) fn explain_hanging_recovery(
     // An upgrade fixes the bug and ends the recovery. Before it, the nodes of the stores that the
     // recovery named have to be removed, which deletes their data. So the first cure only names
     // the release, and the steps are the second.
-    let mut explanation = Explanation::new(Prognosis::Stays)
-        .because([text!(lang, "cause-tiflash-ahead")])
-        .cured_by(
-            bug.upgrade_target(snapshot).map(|release| PlannedCommand::RecoverAgain(Some(release))),
-        )
-        .with_bug(bug);
+    let upgrade = bug.upgrade_target(snapshot);
     let steps = next_recovery_steps(context);
-    if !steps.is_empty() {
-        explanation.cures.push(Cure { gives_up: plan.given_up(), is_retry: true, steps });
-    }
-    explanation
+    Explanation::new(Prognosis::Stays)
+        .because([text!(lang, "cause-tiflash-ahead")])
+        .cured_by(upgrade.map(|release| PlannedCommand::RecoverAgain(Some(release))))
+        .with_draft(CureDraft { kind: CureKind::Resume, gives_up: plan.given_up(), steps })
+        .with_bug(bug)
 }
 
 /// The steps that end the running recovery and run the next. The context of a simulated cluster has
@@ -382,16 +375,13 @@ fn next_recovery_steps(context: ExplainContext<'_>) -> Vec<PlannedCommand> {
 /// started, or the recovery is ended and run again with them.
 fn explain_wait_for_dead_stores(context: ExplainContext<'_>, dead: Vec<StoreId>) -> Explanation {
     let ExplainContext { snapshot, plan, lang, .. } = context;
-    let mut start = PlannedCommand::start_stores(snapshot, &dead);
-    start.push(PlannedCommand::await_recovery(snapshot));
-
-    let recover_again = next_recovery_steps(context);
-
-    Explanation::new(Prognosis::Stays)
+    let explanation = Explanation::new(Prognosis::Stays)
         .because([text!(lang, "cause-silent", stores = short_list(lang, &dead))])
-        .because(plan.recovery.obstacles.iter().map(|reason| obstacle_text(reason, lang)))
-        .cured_by(start)
-        .cured_if_lost(dead, recover_again)
+        .because(plan.recovery.obstacles.iter().map(|reason| obstacle_text(reason, lang)));
+    let after = AfterStart::Then(Box::new(PlannedCommand::await_recovery(snapshot)));
+    StartPlan::new(context, &dead)
+        .add_to(context, explanation, after)
+        .cured_if_lost(dead, next_recovery_steps(context))
         .with_bug(&bugs::NO_TIMEOUT)
 }
 

@@ -4,23 +4,31 @@
 
 use std::collections::BTreeSet;
 
-use cluster_snapshot::Snapshot;
 use sim::StoreId;
-use sim::health::{Code, HealthFinding, RegionFacts};
+use sim::health::{Code, Diagnosis, HealthFinding, RegionFacts, Severity};
 use sim::store::Engine;
-use text::{Lang, short_list, text};
+use text::{short_list, text};
 
-use super::{Cure, ExplainContext, Finding, Prognosis};
+use super::{CureKind, ExplainContext, Explanation, Finding, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::facts::regions_on;
-use crate::report::sample_diff::ChangePace;
+use crate::report::sample_diff::{ChangePace, SampleDiff};
+
+/// How a finding has gone since an earlier sample.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Course {
+    Advances,
+    Stuck,
+    /// It is stuck, and follows from a finding that somebody has to act on.
+    HeldUp,
+}
 
 /// The findings that PD's checkers repair with operators.
 const REPAIRED_BY_PD: [Code; 5] =
     [Code::FewReplicas, Code::RuleUnmet, Code::DeadPeer, Code::TiflashMissing, Code::StoreOffline];
 
 /// The findings whose progress two samples can show.
-pub(crate) fn can_progress(code: Code) -> bool {
+fn can_progress(code: Code) -> bool {
     REPAIRED_BY_PD.contains(&code) || matches!(code, Code::PendingPeer | Code::DownPeer)
 }
 
@@ -67,72 +75,114 @@ pub(super) fn usual_course_key(code: Code) -> &'static str {
     }
 }
 
-/// Whether a cure has no steps but waits, and the checks for them.
-fn only_waits(cure: &Cure) -> bool {
-    cure.steps.iter().all(|step| step.is_wait() || matches!(step, PlannedCommand::Check(_)))
-}
-
 impl Finding {
     /// Whether the first cure is needed only if the finding outlasts its usual time.
     pub(crate) fn is_cure_premature(&self) -> bool {
         self.prognosis == Prognosis::Usually
-            && self.cures.first().is_some_and(|cure| !only_waits(cure))
+            && self.cures.first().is_some_and(|cure| cure.kind != CureKind::Wait)
     }
 
-    /// Updates the prognosis from two samples. `paces` has the progress of each part of the
-    /// finding, such as a store or a table. If one part is stuck, somebody has to act.
-    pub(crate) fn apply_paces(&mut self, paces: &[ChangePace], snapshot: &Snapshot, lang: Lang) {
-        if paces.is_empty() || matches!(self.prognosis, Prognosis::Stays | Prognosis::WithOthers) {
-            return;
+    /// Whether the report asks for a second sample to judge the finding.
+    fn awaits_second_sample(&self) -> bool {
+        // A start and a rolling restart may take an hour. Whether an unreachable store has died is
+        // settled by the later files alone.
+        let has_own_test =
+            matches!(self.code, Code::StoreDown | Code::EvictLeader | Code::NetworkFault)
+                || self.cures.iter().any(|cure| cure.kind == CureKind::Start);
+        let is_judged = self.code.severity() > Severity::Note || self.code == Code::SurplusPeers;
+        is_judged
+            && !has_own_test
+            && matches!(self.prognosis, Prognosis::Usually | Prognosis::Unknown)
+    }
+}
+
+/// The course of each of the `findings` that two samples settle.
+pub(crate) fn courses(
+    findings: &[Finding],
+    diff: &SampleDiff,
+    earlier: &Diagnosis,
+) -> Vec<(Code, Course)> {
+    let mut courses = Vec::new();
+    for finding in findings {
+        if matches!(finding.prognosis, Prognosis::Stays | Prognosis::WithOthers) {
+            continue;
         }
-        if paces.contains(&ChangePace::Stuck) {
-            return self.mark_stuck(snapshot, lang);
-        }
-        // That some down peers have returned says nothing about the others.
-        let is_moving = paces.iter().all(|pace| matches!(pace, ChangePace::Moving(_)));
-        if is_moving && self.code != Code::DownPeer {
-            self.prognosis = Prognosis::ByItself;
+        // Each part of the finding, such as a store or a table, has its own pace.
+        let paces =
+            if can_progress(finding.code) { diff.paces_of(finding, earlier) } else { Vec::new() };
+        let is_stuck = if paces.is_empty() {
+            finding.awaits_second_sample() && diff.has_lasted(finding, earlier)
+        } else {
+            paces.contains(&ChangePace::Stuck)
+        };
+        let is_moving =
+            !paces.is_empty() && paces.iter().all(|pace| matches!(pace, ChangePace::Moving(_)));
+
+        let cause = findings.iter().find(|cause| Some(cause.code) == finding.follows_from);
+        if is_stuck && cause.is_some_and(|cause| cause.prognosis == Prognosis::Stays) {
+            courses.push((finding.code, Course::HeldUp));
+        } else if is_stuck {
+            courses.push((finding.code, Course::Stuck));
+        } else if is_moving && finding.code != Code::DownPeer {
+            // That some down peers have returned would say nothing about the others.
+            courses.push((finding.code, Course::Advances));
         }
     }
+    courses
+}
 
-    /// Says that the finding stays, and replaces a cure that only waits by a look at the logs.
-    fn mark_stuck(&mut self, snapshot: &Snapshot, lang: Lang) {
-        self.prognosis = Prognosis::Stays;
-        self.causes.insert(0, text!(lang, "cause-no-progress"));
-        self.cures.retain(|cure| !only_waits(cure));
-        if !self.cures.is_empty() {
-            return;
+/// Draws the conclusion from an observation's course. If it is stuck, waiting is no cure.
+pub(super) fn follow_course(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+    mut explanation: Explanation,
+) -> Explanation {
+    let lang = context.lang;
+    explanation.prognosis = match context.course(observation.code) {
+        None => return explanation,
+        Some(Course::Advances) => {
+            return Explanation { prognosis: Prognosis::ByItself, ..explanation };
         }
-
-        let mut steps = Vec::new();
-        let stores = self.stores_with_lagging_peers(snapshot);
-        if !stores.is_empty() {
-            let note = text!(lang, "step-read-store-logs", stores = short_list(lang, &stores));
-            steps.push(PlannedCommand::by_hand(note));
-        }
-        steps.push(PlannedCommand::ByHand {
-            note: text!(lang, "step-read-operators"),
-            command: "pd-ctl operator show".to_owned(),
-        });
-        self.cures.push(Cure { gives_up: Vec::new(), is_retry: false, steps });
+        Some(Course::Stuck) => Prognosis::Stays,
+        Some(Course::HeldUp) => Prognosis::WithOthers,
+    };
+    let is_repair = can_progress(observation.code);
+    let cause =
+        if is_repair { text!(lang, "cause-no-progress") } else { text!(lang, "cause-lasts") };
+    explanation.causes.insert(0, cause);
+    explanation.drafts.retain(|draft| draft.kind != CureKind::Wait);
+    if !is_repair || !explanation.drafts.is_empty() {
+        return explanation;
     }
 
-    /// The stores with pending or down peers of the finding's Regions. For TiFlash replicas, only
-    /// TiFlash stores count.
-    fn stores_with_lagging_peers(&self, snapshot: &Snapshot) -> Vec<StoreId> {
-        let regions = snapshot.regions.iter();
-        let regions = regions.filter(|region| self.regions.binary_search(&region.id).is_ok());
-        let mut stores = BTreeSet::new();
-        for peer in regions.flat_map(|region| &region.peers) {
-            let is_behind =
-                snapshot.pending_peers.contains(&peer.id) || snapshot.down_peers.contains(&peer.id);
-            let Some(store) = snapshot.stores.get(&peer.store) else { continue };
-            let is_concerned =
-                self.code != Code::TiflashMissing || store.meta.engine == Engine::TiFlash;
-            if is_behind && is_concerned {
-                stores.insert(peer.store);
-            }
-        }
-        stores.into_iter().collect()
+    // No cure is left, so say where the reason for the standstill is logged.
+    let mut steps = Vec::new();
+    let stores = stores_with_lagging_peers(context, observation);
+    if !stores.is_empty() {
+        let note = text!(lang, "step-read-store-logs", stores = short_list(lang, &stores));
+        steps.push(PlannedCommand::by_hand(note));
     }
+    steps.push(PlannedCommand::ByHand {
+        note: text!(lang, "step-read-operators"),
+        command: "pd-ctl operator show".to_owned(),
+    });
+    explanation.cured_by(steps)
+}
+
+/// The stores with pending or down peers of an observation's Regions. For TiFlash replicas, only
+/// TiFlash stores count.
+fn stores_with_lagging_peers(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Vec<StoreId> {
+    let facts = context.facts;
+    let mut stores = BTreeSet::new();
+    for peer in context.regions_of(observation).flat_map(|listed| &listed.region.peers) {
+        let Some(engine) = facts.engine(peer.store) else { continue };
+        let is_concerned = observation.code != Code::TiflashMissing || engine == Engine::TiFlash;
+        if is_concerned && facts.peer_facts(peer.id).is_behind() {
+            stores.insert(peer.store);
+        }
+    }
+    stores.into_iter().collect()
 }

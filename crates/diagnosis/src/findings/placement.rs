@@ -3,17 +3,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cluster_snapshot::Snapshot;
 use sim::health::placement::{Hindrance, RepairForecast, Shortfall};
 use sim::health::quorum::has_majority;
-use sim::health::{Facts, RegionFacts, StoreRecordState};
+use sim::health::{Code, Facts, RegionFacts, StoreRecordState};
 use sim::limits::MAX_REPLICAS;
 use sim::placement::{LabelConstraint, LabelOp, Rule};
+use sim::region::{Peer, PeerRole, Region};
 use sim::release::{RuleSwap, SingleReplica};
 use sim::sorted::StableSort;
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, Release, StoreId};
 use text::{Lang, short_list, text};
 
+use super::disks;
 use crate::cure::commands::{NewStore, PlannedCommand};
 
 /// How many different causes are listed.
@@ -41,13 +44,16 @@ impl PlacementBlockers {
         let mut kept_peers = Vec::new();
         for region in regions {
             let can_be_changed = has_majority(region.region, |peer| facts.may_answer(peer));
-            // The checker's repairs of a Region can end in several ways. Collect the blockers of
-            // all of them.
-            for ending in placement.outcomes(region) {
+            // PD splits a Region at the boundaries of rules, and repairs each part by itself.
+            // Several parts may keep the same peer, which can be removed only once.
+            let mut kept_stores = BTreeSet::new();
+            let before_move = without_incoming_learners(facts, region);
+            let settled =
+                RegionFacts { region: before_move.as_ref().unwrap_or(region.region), ..*region };
+            for ending in placement.outcomes(&settled) {
                 // With every rule met, a dead or leaving peer that remains is one that PD keeps.
                 if ending.shortfalls.is_empty() {
-                    let stuck_stores = ending.stuck_stores.iter();
-                    kept_peers.extend(stuck_stores.map(|store| (region.region.id, *store)));
+                    kept_stores.extend(ending.stuck_stores.iter().copied());
                 }
                 for shortfall in &ending.shortfalls {
                     // No release repairs a Region without a majority, so that is no bug.
@@ -62,8 +68,8 @@ impl PlacementBlockers {
                     }
                 }
             }
+            kept_peers.extend(kept_stores.into_iter().map(|store| (region.region.id, store)));
         }
-        kept_peers.dedup();
         PlacementBlockers { shortfalls: worst.into_values().collect(), kept_peers }
     }
 
@@ -101,13 +107,16 @@ impl PlacementBlockers {
     }
 
     /// The step that frees disk space, if low space is the only reason for all shortfalls.
-    pub(crate) fn free_disks_step(&self) -> Option<PlannedCommand> {
+    pub(crate) fn make_room_step(&self, snapshot: &Snapshot) -> Option<PlannedCommand> {
         let mut stores = BTreeSet::new();
         for shortfall in &self.shortfalls {
             let Hindrance::LowSpace(low) = &shortfall.hindrance else { return None };
             stores.extend(low.iter().copied());
         }
-        (!stores.is_empty()).then(|| PlannedCommand::FreeDisk(stores.into_iter().collect()))
+        if stores.is_empty() {
+            return None;
+        }
+        Some(disks::make_room_step(snapshot, Code::LowSpace, stores.into_iter().collect()))
     }
 
     /// The step that needs no new machine, if labels are the only reason for all shortfalls.
@@ -156,6 +165,24 @@ impl PlacementBlockers {
         }
         stores
     }
+}
+
+/// A Region without the TiKV learners that its running operator is about to promote; `None` if it
+/// has none. The rule checker of older releases would leave such a learner as it is, and then find
+/// no store for the voter.
+fn without_incoming_learners(facts: &Facts<'_>, listed: &RegionFacts<'_>) -> Option<Region> {
+    let is_incoming = |peer: &Peer| {
+        let store = facts.stores.get(&peer.store);
+        peer.role == PeerRole::Learner
+            && facts.peer_facts(peer.id).down_s.is_none()
+            && store.is_some_and(|store| store.meta.engine == Engine::TiKv && store.is_up())
+    };
+    if !listed.has_operator || !listed.region.peers.iter().any(is_incoming) {
+        return None;
+    }
+    let mut region = listed.region.clone();
+    region.peers.retain(|peer| !is_incoming(peer));
+    Some(region)
 }
 
 type Labels = BTreeMap<String, String>;

@@ -14,8 +14,9 @@ use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 use text::{short_list, text};
 
+use super::outlook::Course;
 use super::placement::PlacementBlockers;
-use super::{ExplainContext, Explanation, Prognosis, bugs, settings};
+use super::{ExplainContext, Explanation, Prognosis, bugs, network, settings};
 use crate::cure::commands::{NamedTable, PlannedCommand, ResetReason};
 use crate::cure::waits::StepWait;
 
@@ -41,7 +42,7 @@ pub(super) fn explain_dead_learner(
     let mut network_check = Vec::new();
     if !is_proven && !facts.knows_logs {
         explanation.causes.push(text!(lang, "cause-maybe-network"));
-        network_check.push(PlannedCommand::check_network(context.snapshot, &observation.stores));
+        network_check.push(network::check_step(context, observation, &observation.stores));
     }
 
     let is_dead =
@@ -86,7 +87,8 @@ fn reset_steps(context: ExplainContext<'_>, tables: &[NamedTable]) -> Vec<Planne
     }
     let store_count = tiflash_store_count(context);
     steps.extend(PlannedCommand::reset_tiflash(snapshot, tables, store_count, ResetReason::Broken));
-    steps.extend(tables.iter().filter_map(|table| wait_until_ready(context, table)));
+    let waits = tables.iter().filter_map(|table| wait_until_ready(context, table));
+    steps.extend(waits.map(PlannedCommand::Await));
     steps
 }
 
@@ -152,7 +154,7 @@ pub(super) fn explain_missing_tiflash(
         return explanation;
     }
     let waits = with_rule.iter().filter_map(|table| wait_until_ready(context, table));
-    Explanation::new(repair_prognosis(context)).cured_by(waits)
+    Explanation::new(repair_prognosis(context)).cured_by_waiting(waits)
 }
 
 /// Asks PD's rule checker which TiFlash rules of the observation's tables it cannot meet, even if
@@ -206,14 +208,15 @@ fn explain_too_few_tiflash_stores(
     }
 
     let fewer_replicas = fewer_tiflash_replicas(context, tables);
-    let more_stores = PlannedCommand::scale_out(snapshot, blockers.new_stores(facts));
-    let explanation =
-        Explanation::new(Prognosis::Stays).because(causes).cured_by(blockers.free_disks_step());
+    let new_stores = blockers.new_stores(facts);
+    let explanation = Explanation::new(Prognosis::Stays)
+        .because(causes)
+        .cured_by(blockers.make_room_step(snapshot));
     if tiflash_store_count(context) == 0 {
         // A lower count would give up TiFlash altogether, so it is the last choice.
-        return explanation.cured_by(more_stores).cured_by(fewer_replicas);
+        return explanation.cured_by_adding(snapshot, new_stores).cured_by(fewer_replicas);
     }
-    explanation.cured_by(fewer_replicas).cured_by(more_stores)
+    explanation.cured_by(fewer_replicas).cured_by_adding(snapshot, new_stores)
 }
 
 /// The steps that lower the TiFlash replica count of `tables` to the number of stores that stay.
@@ -287,8 +290,8 @@ pub(super) fn explain_missing_voters(
         }
         return Explanation::new(Prognosis::Stays)
             .because(causes)
-            .cured_by(blockers.free_disks_step())
-            .cured_by(PlannedCommand::scale_out(snapshot, blockers.new_stores(facts)))
+            .cured_by(blockers.make_room_step(snapshot))
+            .cured_by_adding(snapshot, blockers.new_stores(facts))
             .cured_by(relabel);
     }
 
@@ -314,7 +317,9 @@ pub(super) fn explain_dead_peer(
     observation: &HealthFinding,
 ) -> Explanation {
     let ExplainContext { facts, lang, .. } = context;
-    if !facts.knows_stores || !facts.knows_regions {
+    // Samples are compared only if they have all Regions that PD knows, even with gaps between.
+    let is_stuck = context.course(Code::DeadPeer) == Some(Course::Stuck);
+    if !facts.knows_stores || !(facts.knows_regions || is_stuck) {
         return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
     let no_silent_stores = [];
@@ -342,7 +347,7 @@ pub(super) fn explain_dead_peer(
     {
         return Explanation::new(Prognosis::Stays)
             .because(blockers.causes(facts, lang))
-            .cured_by(PlannedCommand::scale_out(context.snapshot, new_stores));
+            .cured_by_adding(context.snapshot, new_stores);
     }
     let PlacementBlockers { shortfalls, mut kept_peers } = blockers;
     let dead_learners = context.diagnosis.finding(Code::DeadLearner);
@@ -365,7 +370,25 @@ pub(super) fn explain_dead_peer(
             .because([text!(lang, "cause-kept")])
             .cured_by(PlannedCommand::remove_peers(context.snapshot, kept_peers));
     }
-    Explanation::new(if is_blocked { Prognosis::WithOthers } else { repair_prognosis(context) })
+    if is_blocked {
+        return Explanation::new(Prognosis::WithOthers);
+    }
+
+    // The model of PD would remove the peers, but two samples may show that the real one does not.
+    let mut left_behind = Vec::new();
+    if is_stuck {
+        // PD refuses a second operator for a Region.
+        for listed in context.regions_of(observation).filter(|listed| !listed.has_operator) {
+            for Peer { store, .. } in &listed.region.peers {
+                let is_removed = facts.stores.get(store).is_none_or(StoreFacts::is_removed);
+                if is_removed && is_surely_dead(store) {
+                    left_behind.push((listed.region.id, *store));
+                }
+            }
+        }
+    }
+    Explanation::new(repair_prognosis(context))
+        .cured_by(PlannedCommand::remove_peers(context.snapshot, left_behind))
 }
 
 /// The peers in an observation's Regions that PD never replaces: with placement rules off, it skips
@@ -415,7 +438,7 @@ pub(super) fn explain_down_peer(
             explanation.prognosis = Prognosis::Usually;
         }
     }
-    let mut steps = vec![PlannedCommand::check_network(context.snapshot, &observation.stores)];
+    let mut steps = vec![network::check_step(context, observation, &observation.stores)];
     if stores().any(|store| store.meta.engine == Engine::TiFlash) {
         explanation.causes.push(text!(lang, "cause-down-learner"));
         let search = "grep 'tombstone peer' tiflash_tikv.log > destroyed.log";
@@ -468,11 +491,8 @@ fn long_down_learners<'a>(
 }
 
 /// The stores with a peer that is neither down nor pending, and that leaders thus reach.
-fn stores_with_working_peers(facts: &Facts<'_>) -> BTreeSet<StoreId> {
-    let is_working = |peer: &&Peer| {
-        let peer_facts = facts.peer_facts(peer.id);
-        peer_facts.down_s.is_none() && !peer_facts.is_pending
-    };
+pub(super) fn stores_with_working_peers(facts: &Facts<'_>) -> BTreeSet<StoreId> {
+    let is_working = |peer: &&Peer| !facts.peer_facts(peer.id).is_behind();
     let peers = facts.regions.iter().flat_map(|region_facts| &region_facts.region.peers);
     peers.filter(is_working).map(|peer| peer.store).collect()
 }
@@ -509,7 +529,7 @@ fn explain_lagging_peers(context: ExplainContext<'_>, observation: &HealthFindin
     }
     explanation
         .because([text!(lang, "cause-voters-behind", stores = short_list(lang, &stores))])
-        .cured_by([PlannedCommand::check_network(context.snapshot, &stores)])
+        .cured_by([network::check_step(context, observation, &stores)])
 }
 
 /// Explains peers that are behind, or whose snapshots keep being canceled.
@@ -530,10 +550,18 @@ pub(super) fn explain_pending_peer(
 }
 
 /// Whether PD's rule checker can finish a repair by itself. That takes known rules and limit, and
-/// fit stores: an operator waits for a store that is silent, cut off or full. The module `outlook`
-/// then checks that the repair has begun.
+/// fit stores. The module `outlook` then checks that the repair has begun.
 pub(super) fn repair_prognosis(context: ExplainContext<'_>) -> Prognosis {
     let facts = context.facts;
+    if facts.knows_rules && facts.scheduling.replica_limit.is_some() && !has_unfit_store(context) {
+        Prognosis::ByItself
+    } else {
+        Prognosis::Unknown
+    }
+}
+
+/// Whether an operator may have to wait for a store that is silent, cut off, slow or full.
+pub(super) fn has_unfit_store(context: ExplainContext<'_>) -> bool {
     let is_awaited =
         |store: &StoreFacts<'_>| store.is_silent() && store.status() != Some(StoreStatus::Offline);
     let faults = [
@@ -543,13 +571,8 @@ pub(super) fn repair_prognosis(context: ExplainContext<'_>) -> Prognosis {
         Code::StoreBlacklisted,
         Code::StoreSlow,
     ];
-    let has_unfit_store = facts.stores.values().any(is_awaited)
-        || faults.iter().any(|code| context.has_finding(*code));
-    if facts.knows_rules && facts.scheduling.replica_limit.is_some() && !has_unfit_store {
-        Prognosis::ByItself
-    } else {
-        Prognosis::Unknown
-    }
+    context.facts.stores.values().any(is_awaited)
+        || faults.iter().any(|code| context.has_finding(*code))
 }
 
 /// The explanation for a repair that waits for a setting, for the `silent` stores, or for the end
@@ -568,7 +591,7 @@ fn waiting_for_others(context: ExplainContext<'_>, silent: &[StoreId]) -> Option
 
 /// Whether Regions lack a leader. That is cured first, and changes what else is needed. Refused
 /// writes are as severe, but their Regions still have leaders.
-fn has_outage(context: ExplainContext<'_>) -> bool {
+pub(super) fn has_outage(context: ExplainContext<'_>) -> bool {
     let mut codes = context.diagnosis.findings.iter().map(|finding| finding.code);
     codes.any(|code| code.severity() == Severity::Unavailable && code != Code::WritesRefused)
 }
@@ -604,10 +627,10 @@ fn tiflash_store_count(context: ExplainContext<'_>) -> u64 {
         .count() as u64
 }
 
-/// The step that waits until TiDB shows the table's TiFlash replicas as complete.
-fn wait_until_ready(context: ExplainContext<'_>, table: &NamedTable) -> Option<PlannedCommand> {
+/// The wait until TiDB shows the table's TiFlash replicas as complete.
+fn wait_until_ready(context: ExplainContext<'_>, table: &NamedTable) -> Option<StepWait> {
     // TiDB reports the progress under the ID of the table, not of a partition.
     let id = table.ids.iter().find(|id| !context.snapshot.partitions.contains_key(id))?;
     let (_keyspace, id_in_tidb) = context.snapshot.keyspace_of(*id);
-    Some(StepWait::TiflashReady(id_in_tidb).into())
+    Some(StepWait::TiflashReady(id_in_tidb))
 }

@@ -1,16 +1,23 @@
-//! The rules that hold for every cure, whichever finding or plan it comes from:
+//! The last check of every cure, whichever finding or plan it comes from. Its rules are:
 //!
+//! - Every step has a subject: none acts on an empty list of stores, nodes or tables.
 //! - Without the list of stores, no cure gives up a store or deletes a Region.
 //! - No step starts a store that was given up, since the report says that it must stay stopped.
+//! - No step asks for TiUP's list of nodes if the files already have its answer.
 //! - A cure that relies on PD's scheduling first makes sure that no setting prevents it.
 
 use std::collections::BTreeSet;
+use std::ops::Deref;
 
 use cluster_snapshot::Snapshot;
+use cluster_snapshot::topology::{DisplayScope, TiupNode};
 use sim::StoreId;
 use sim::health::Facts;
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
+use sim::tiup::TiupRole;
+use text::Lang;
 
+use super::CureDraft;
 use super::given_up::GivenUpStores;
 use crate::cure::checks::StepCheck;
 use crate::cure::commands::PlannedCommand;
@@ -18,29 +25,93 @@ use crate::cure::deploy::DeployTask;
 use crate::cure::settings::SchedulingSetting;
 use crate::cure::waits::StepWait;
 
-/// Makes a cure's steps follow the rules. Returns none if the cure cannot be offered. Applying the
-/// rules again changes nothing.
-pub(crate) fn apply(
-    snapshot: &Snapshot,
-    facts: &Facts<'_>,
-    steps: Vec<PlannedCommand>,
-) -> Vec<PlannedCommand> {
-    let deletes_region = |step: &_| matches!(step, PlannedCommand::ForgetRegion { .. });
-    if !facts.knows_stores && steps.iter().any(|step| removes_stores(step) || deletes_region(step))
-    {
-        return Vec::new();
-    }
-    let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain;
-    allow_scheduling(facts, keep_stopped(snapshot, &given_up, steps))
+/// One way to end a finding: a draft that has passed [`Cure::check`]. It has at least one step. Its
+/// fields can be read, but not changed, so no later code can undo the check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cure(CureDraft);
+
+/// Why a draft is not offered as a cure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CureRefusal {
+    /// It has no steps, apart from those that the files already answer.
+    NothingToDo,
+    /// One of its steps names nothing to act on.
+    NoSubject,
+    /// It removes a store or a Region, and the files do not show which stores are alive.
+    StoresUnknown,
+    /// It cannot do without starting a store that was given up.
+    StartsGivenUpStore,
 }
 
-/// Takes the `given_up` stores out of each step that starts stores or waits for them. Returns no
-/// steps if the cure cannot do without starting them.
-pub(crate) fn keep_stopped(
+impl Deref for Cure {
+    type Target = CureDraft;
+
+    fn deref(&self) -> &CureDraft {
+        &self.0
+    }
+}
+
+impl Cure {
+    /// Makes a draft follow the rules of this module. Checking the result again changes nothing.
+    ///
+    /// # Errors
+    /// The rule that the draft cannot follow.
+    pub fn check(
+        draft: CureDraft,
+        snapshot: &Snapshot,
+        facts: &Facts<'_>,
+    ) -> Result<Cure, CureRefusal> {
+        let mut steps = draft.steps;
+        if !steps.iter().all(PlannedCommand::has_subject) {
+            return Err(CureRefusal::NoSubject);
+        }
+        let deletes_region = |step: &_| matches!(step, PlannedCommand::ForgetRegion { .. });
+        let removes = steps.iter().any(|step| removes_stores(step) || deletes_region(step));
+        if removes && !facts.knows_stores {
+            return Err(CureRefusal::StoresUnknown);
+        }
+        steps.retain(|step| !is_answered(snapshot, step));
+        if steps.is_empty() {
+            return Err(CureRefusal::NothingToDo);
+        }
+
+        let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain;
+        let steps = allow_scheduling(facts, keep_stopped(snapshot, &given_up, steps)?);
+        Ok(Cure(CureDraft { steps, ..draft }))
+    }
+}
+
+impl CureRefusal {
+    /// Tells the operator why a cure is missing; `None` if nothing of use was withheld.
+    pub(super) fn text(self, lang: Lang) -> Option<&'static str> {
+        match self {
+            CureRefusal::NothingToDo | CureRefusal::NoSubject => None,
+            CureRefusal::StoresUnknown => Some(lang.text("cause-withheld-without-stores")),
+            CureRefusal::StartsGivenUpStore => Some(lang.text("cause-withheld-start")),
+        }
+    }
+}
+
+/// Whether a step only shows TiUP's nodes, and the files have that list. The look for dead machines
+/// is settled only if every node in it is Up.
+fn is_answered(snapshot: &Snapshot, step: &PlannedCommand) -> bool {
+    let Some(task @ (DeployTask::Display | DeployTask::CheckTopology)) = step.task() else {
+        return false;
+    };
+    let nodes = || snapshot.topology.nodes.values();
+    // Output that was saved without its command line does not show a filter such as `-R tikv`.
+    let lists_all = snapshot.topology.scope == Some(DisplayScope::All)
+        && snapshot.lists_all_nodes(Engine::TiKv)
+        && nodes().any(|node| node.role() == Some(TiupRole::Pd));
+    lists_all && (*task == DeployTask::Display || nodes().all(TiupNode::is_up))
+}
+
+/// Takes the `given_up` stores out of each step that starts stores or waits for them.
+fn keep_stopped(
     snapshot: &Snapshot,
     given_up: &BTreeSet<StoreId>,
     steps: Vec<PlannedCommand>,
-) -> Vec<PlannedCommand> {
+) -> Result<Vec<PlannedCommand>, CureRefusal> {
     // A command for all nodes cannot leave a store out. PD refuses a Tombstone, but no other store.
     let could_rejoin = |id: &StoreId| {
         snapshot.stores.get(id).is_some_and(|store| {
@@ -53,7 +124,7 @@ pub(crate) fn keep_stopped(
             deployed.retain(|id| !stores.contains(id));
         }
         if matches!(task, DeployTask::RestartAll | DeployTask::Upgrade(_)) && !deployed.is_empty() {
-            return Vec::new();
+            return Err(CureRefusal::StartsGivenUpStore);
         }
     }
 
@@ -61,7 +132,7 @@ pub(crate) fn keep_stopped(
     let kept: Vec<_> =
         steps.into_iter().filter_map(|step| without_stores(snapshot, step, given_up)).collect();
     let has_lost_its_purpose = kept.len() < count && kept.iter().all(PlannedCommand::only_looks);
-    if has_lost_its_purpose { Vec::new() } else { kept }
+    if has_lost_its_purpose { Err(CureRefusal::StartsGivenUpStore) } else { Ok(kept) }
 }
 
 /// A step that neither starts nor awaits the `excluded` stores; `None` if it has no others.

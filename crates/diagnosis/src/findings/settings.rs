@@ -48,6 +48,16 @@ pub(super) fn explain_evict_leader(
     explanation.cured_by(removals)
 }
 
+/// Asks for the schedulers, unless the files have them: an eviction is the likeliest cause.
+pub(super) fn explain_store_without_leaders(context: ExplainContext<'_>) -> Explanation {
+    let explanation = Explanation::new(Prognosis::Unknown);
+    if context.facts.scheduling.has_evict_leader.is_some() {
+        return explanation;
+    }
+    let save = PlannedCommand::SaveOutput("pd-ctl scheduler show > scheduler.json".to_owned());
+    explanation.because([text!(context.lang, "cause-maybe-evicted")]).cured_by([save])
+}
+
 /// Whether [`explain_evict_leader`] has put the eviction down to a rolling restart that still runs.
 pub(crate) fn suspects_rolling_restart(findings: &[Finding]) -> bool {
     findings

@@ -10,7 +10,9 @@ use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use text::{short_list, text};
 
-use super::{ExplainContext, Explanation, Prognosis, give_up, given_up};
+use super::{
+    CureDraft, CureKind, ExplainContext, Explanation, Prognosis, disks, give_up, given_up, outages,
+};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::waits::StepWait;
@@ -31,101 +33,134 @@ enum StartObstacle<'a> {
     StalePdAddresses(&'a [String]),
 }
 
-/// If the first cure begins by starting stores, rewrites it for those that a start would not help,
-/// and adds the reasons to the causes.
-pub(super) fn refine_start_cure(context: ExplainContext<'_>, explanation: &mut Explanation) {
-    let ExplainContext { snapshot, lang, .. } = context;
-    let Some(first) = explanation.cures.first() else { return };
-    let Some(DeployTask::Start(stores)) = first.steps[0].task() else { return };
-
-    // Each store is started, restarted, waited for, or left to the cure that gives it up.
-    let mut to_start = Vec::new();
-    let mut to_restart = Vec::new();
-    let mut to_await = Vec::new();
-    let mut causes = Vec::new();
-    let mut must_check_mount = false;
-    let has_failed =
-        context.has_finding(Code::StorePanic) || context.has_finding(Code::StartRefused);
-    for &id in stores {
-        let store = snapshot.describe_store(id, lang);
-        match start_obstacle(snapshot, context.facts, id) {
-            Some(StartObstacle::Starting) if has_failed => to_start.push(id),
-            None => to_start.push(id),
-            Some(StartObstacle::GivenUp) => {
-                causes.push(match super::given_up::log_as_only_evidence(context, id) {
-                    Some(log) => text!(lang, "cause-given-up-in-log", store, log),
-                    None => text!(lang, "cause-given-up", store),
-                })
-            }
-            Some(StartObstacle::FoundNoData(log_match)) => {
-                causes.push(text!(lang, "cause-found-no-data", store, log = log_match.file));
-                must_check_mount = true;
-                to_start.push(id);
-            }
-            Some(StartObstacle::NotDeployed) => {
-                causes.push(text!(lang, "cause-not-deployed", store))
-            }
-            Some(StartObstacle::Damaged(log_match)) => {
-                causes.push(text!(lang, "cause-damaged", store, log = log_match.file));
-            }
-            Some(StartObstacle::Starting) => {
-                causes.push(text!(lang, "cause-starting", store));
-                to_await.push(id);
-            }
-            Some(StartObstacle::StalePdAddresses(addresses)) => {
-                causes.push(text!(lang, "cause-old-pd", addresses = short_list(lang, addresses)));
-                to_restart.push(id);
-            }
-        }
-    }
-    if causes.is_empty() {
-        return;
-    }
-
-    // If every store is starting already, the finding may end without any action.
-    if to_await.len() == stores.len() {
-        explanation.prognosis = Prognosis::Unknown;
-    }
-    causes.dedup();
-    // A known cause replaces the guess that the stores may still run and serve.
-    explanation.causes.retain(|cause| cause != lang.text("cause-may-serve"));
-    explanation.causes.splice(0..0, causes);
-
-    let mut steps = revival_steps(context, &to_start, to_restart, to_await);
-    if must_check_mount {
-        steps.insert(0, PlannedCommand::CheckMount);
-    }
-    // The cure's later steps assumed that all stores are back, so they are dropped.
-    if steps.is_empty() {
-        explanation.cures.remove(0);
-    } else {
-        explanation.cures[0].steps = steps;
-    }
+/// How to bring silent stores back. Each is started, restarted, waited for, or left to the cure
+/// that gives it up.
+#[derive(Default)]
+pub(super) struct StartPlan {
+    to_start: Vec<StoreId>,
+    to_restart: Vec<StoreId>,
+    to_await: Vec<StoreId>,
+    /// Those of `to_start` whose disks were full at their last heartbeat.
+    full: Vec<StoreId>,
+    must_check_mount: bool,
+    /// Whether the finding may end without any action.
+    are_all_starting: bool,
+    /// Why a mere start would not bring some of the stores back.
+    obstacles: Vec<String>,
 }
 
-/// The steps that start some stores and restart others, then wait for those and for `to_await`.
-fn revival_steps(
-    context: ExplainContext<'_>,
-    to_start: &[StoreId],
-    to_restart: Vec<StoreId>,
-    mut to_await: Vec<StoreId>,
-) -> Vec<PlannedCommand> {
-    let snapshot = context.snapshot;
-    let mut steps = Vec::new();
-    if !to_start.is_empty() {
-        steps = PlannedCommand::start_stores(snapshot, to_start);
-    }
-    if !to_restart.is_empty() {
-        steps.push(DeployTask::Restart(to_restart.clone()).into_step(snapshot));
-        to_await.extend(to_restart);
+/// The end of a cure that starts stores.
+pub(super) enum AfterStart {
+    AwaitUp,
+    /// It waits only until the Regions have their majority, so that it does not fail at a store
+    /// that no Region needs.
+    AwaitMajority,
+    /// It goes on with a step that needs all of the stores, unless one of them has an obstacle.
+    Then(Box<PlannedCommand>),
+}
+
+impl StartPlan {
+    pub(super) fn new(context: ExplainContext<'_>, stores: &[StoreId]) -> StartPlan {
+        let ExplainContext { snapshot, lang, .. } = context;
+        let has_failed =
+            context.has_finding(Code::StorePanic) || context.has_finding(Code::StartRefused);
+        let mut plan = StartPlan::default();
+        for &id in stores {
+            let store = snapshot.describe_store(id, lang);
+            match start_obstacle(snapshot, context.facts, id) {
+                Some(StartObstacle::Starting) if has_failed => plan.to_start.push(id),
+                None => plan.to_start.push(id),
+                Some(StartObstacle::GivenUp) => {
+                    plan.obstacles.push(match given_up::log_as_only_evidence(context, id) {
+                        Some(log) => text!(lang, "cause-given-up-in-log", store, log),
+                        None => text!(lang, "cause-given-up", store),
+                    })
+                }
+                Some(StartObstacle::FoundNoData(LogMatch { file: log, .. })) => {
+                    plan.obstacles.push(text!(lang, "cause-found-no-data", store, log));
+                    plan.must_check_mount = true;
+                    plan.to_start.push(id);
+                }
+                Some(StartObstacle::NotDeployed) => {
+                    plan.obstacles.push(text!(lang, "cause-not-deployed", store))
+                }
+                Some(StartObstacle::Damaged(LogMatch { file: log, .. })) => {
+                    plan.obstacles.push(text!(lang, "cause-damaged", store, log));
+                }
+                Some(StartObstacle::Starting) => {
+                    plan.obstacles.push(text!(lang, "cause-starting", store));
+                    plan.to_await.push(id);
+                }
+                Some(StartObstacle::StalePdAddresses(addresses)) => {
+                    let addresses = short_list(lang, addresses);
+                    plan.obstacles.push(text!(lang, "cause-old-pd", addresses));
+                    plan.to_restart.push(id);
+                }
+            }
+        }
+        plan.obstacles.dedup();
+        plan.full.extend(plan.to_start.iter().filter(|id| disks::was_full(snapshot, **id)));
+        plan.are_all_starting = !stores.is_empty() && plan.to_await.len() == stores.len();
+        plan
     }
 
-    // PD never shows an Offline store as Up.
-    to_await.retain(|id| snapshot.stores[id].status != Some(StoreStatus::Offline));
-    if !to_await.is_empty() {
-        steps.push(StepWait::Up(to_await).into());
+    pub(super) fn has_obstacles(&self) -> bool {
+        !self.obstacles.is_empty()
     }
-    steps
+
+    /// Adds the draft of the start to an explanation. The obstacles become its first causes.
+    pub(super) fn add_to(
+        self,
+        context: ExplainContext<'_>,
+        mut explanation: Explanation,
+        after: AfterStart,
+    ) -> Explanation {
+        if self.are_all_starting && explanation.prognosis == Prognosis::Stays {
+            explanation.prognosis = Prognosis::Unknown;
+        }
+        let draft = CureDraft::new(CureKind::Start, self.steps(context, after));
+        if !self.full.is_empty() {
+            let stores = context.snapshot.describe_stores(&self.full, context.lang);
+            explanation.causes.insert(0, text!(context.lang, "cause-was-full", stores));
+        }
+        explanation.causes.splice(0..0, self.obstacles);
+        explanation.with_draft(draft)
+    }
+
+    fn steps(&self, context: ExplainContext<'_>, after: AfterStart) -> Vec<PlannedCommand> {
+        let snapshot = context.snapshot;
+        let mut steps = Vec::new();
+        if self.must_check_mount {
+            steps.push(PlannedCommand::CheckMount);
+        }
+        if !self.full.is_empty() {
+            steps.push(disks::make_room_step(snapshot, Code::DiskFull, self.full.clone()));
+        }
+
+        let mut others = [&self.to_await[..], &self.to_restart].concat();
+        if !self.to_start.is_empty() {
+            if others.is_empty() && matches!(after, AfterStart::AwaitMajority) {
+                steps.extend(outages::start_for_majority(context, &self.to_start));
+            } else {
+                steps.extend(PlannedCommand::start_stores(snapshot, &self.to_start));
+            }
+        }
+        if !self.to_restart.is_empty() {
+            steps.push(DeployTask::Restart(self.to_restart.clone()).into_step(snapshot));
+        }
+        // PD never shows an Offline store as Up.
+        others.retain(|id| snapshot.stores[id].status != Some(StoreStatus::Offline));
+        if !others.is_empty() {
+            steps.push(StepWait::Up(others).into());
+        }
+
+        if let AfterStart::Then(step) = after
+            && !self.has_obstacles()
+        {
+            steps.push(*step);
+        }
+        steps
+    }
 }
 
 /// Whether the files leave hope that a silent store comes back with its data.
@@ -149,10 +184,10 @@ fn start_obstacle<'a>(
     facts: &Facts<'_>,
     id: StoreId,
 ) -> Option<StartObstacle<'a>> {
-    let store = snapshot.stores.get(&id)?;
     if given_up::GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain.contains(&id) {
         return Some(StartObstacle::GivenUp);
     }
+    let store = snapshot.stores.get(&id)?;
     if is_removed_from_topology(snapshot, store) {
         return Some(StartObstacle::NotDeployed);
     }

@@ -1,4 +1,4 @@
-//! The causes and cures for stores that are down or leaving, and for the connections between them.
+//! The causes and cures for stores that are down or leaving, and for their address lookups.
 //! Each `explain_` function handles one kind of *observation* of the health rules. A *shortfall* is
 //! a placement rule for which PD finds too few stores.
 
@@ -6,50 +6,24 @@ use std::collections::BTreeSet;
 
 use sim::health::log::LogMessage;
 use sim::health::placement::Hindrance;
-use sim::health::{Code, Facts, HealthFinding, LeaderState, RegionFacts, StoreRecordState};
-use sim::region::Peer;
+use sim::health::{Code, HealthFinding, LeaderState, RegionFacts, StoreRecordState};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 use text::{short_list, text};
 
 use super::given_up::GivenUpStores;
+use super::outlook::Course;
 use super::placement::PlacementBlockers;
-use super::{ExplainContext, Explanation, Prognosis, bugs, give_up, replicas, settings};
+use super::silent_stores::{AfterStart, StartPlan};
+use super::{CureKind, ExplainContext, Explanation, Prognosis, bugs, give_up, replicas, settings};
 use crate::before;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
 
-/// Whether the files show that all stores to which connections fail have been alive since.
-pub(super) fn are_unreachable_stores_alive(facts: &Facts<'_>) -> bool {
-    !facts.stores.is_empty() && facts.possibly_dead_stores().is_empty()
-}
-
-/// Explains failing connections. The network is to blame only if the stores are known to run.
-/// Otherwise newer files from PD tell whether they do.
-pub(super) fn explain_network_fault(
-    context: ExplainContext<'_>,
-    observation: &HealthFinding,
-) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
-    if are_unreachable_stores_alive(facts) {
-        let check = PlannedCommand::check_network(snapshot, &observation.stores);
-        return Explanation::new(Prognosis::Stays).cured_by([check]);
-    }
-    let explanation = Explanation::new(Prognosis::Unknown);
-    if facts.stores.is_empty() {
-        return explanation.cured_by(context.save_missing_lists());
-    }
-    let possibly_dead: Vec<_> = facts.possibly_dead_stores().into_iter().collect();
-    let stores = snapshot.describe_stores(&possibly_dead, lang);
-    explanation
-        .because([text!(lang, "cause-no-heartbeat-since", stores)])
-        .cured_by([PlannedCommand::by_hand(text!(lang, "step-save-pd-again"))])
-}
-
 /// Explains stores that are down. The first cure starts them. The second, for stores that are lost
-/// for good, lets PD replace their replicas.
+/// for good, lets PD replace their replicas. During their scale-in, waiting comes before both.
 pub(super) fn explain_down_stores(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
@@ -59,7 +33,6 @@ pub(super) fn explain_down_stores(
     let startable: Vec<StoreId> = observation.stores.iter().copied().filter(can_start).collect();
     let prognosis = if startable.is_empty() { Prognosis::WithOthers } else { Prognosis::Stays };
     let mut explanation = Explanation::new(prognosis);
-    explanation.causes.extend(lost_tiflash_cause(context, observation));
     let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref());
     let drained: Vec<_> = startable.iter().filter(|id| given_up.seems_drained(**id)).collect();
     if !drained.is_empty() {
@@ -67,7 +40,14 @@ pub(super) fn explain_down_stores(
         explanation.causes.push(text!(context.lang, "cause-drained", stores));
     }
     if !startable.is_empty() {
-        explanation = explanation.cured_by(PlannedCommand::start_stores(snapshot, &startable));
+        if leave_unhindered(context, &observation.stores) {
+            let waits = observation.stores.iter().map(|store| StepWait::Tombstone(*store));
+            let cause = text!(context.lang, "cause-leaves-anyway");
+            explanation = explanation.because([cause]).cured_by_waiting(waits);
+            explanation.prognosis = Prognosis::WithOthers;
+        }
+        let start = StartPlan::new(context, &startable);
+        explanation = start.add_to(context, explanation, AfterStart::AwaitUp);
     }
 
     // The second cure removes the stores. It is not advised on incomplete files, or while a Region
@@ -82,28 +62,28 @@ pub(super) fn explain_down_stores(
     )
 }
 
-/// A sentence that names the tables whose only TiFlash replicas are on the stores that are down.
-/// TiDB still shows them as AVAILABLE.
-fn lost_tiflash_cause(context: ExplainContext<'_>, observation: &HealthFinding) -> Option<String> {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
-    let is_lost = |peer: &Peer| {
-        observation.stores.contains(&peer.store)
-            && facts.engine(peer.store) == Some(Engine::TiFlash)
+/// Whether all of the `dead` stores are being scaled in, and PD can finish that without them: it
+/// copies their replicas from the leaders.
+fn leave_unhindered(context: ExplainContext<'_>, dead: &[StoreId]) -> bool {
+    let facts = context.facts;
+    let Some(scale_in) = context.diagnosis.finding(Code::StoreOffline) else { return false };
+    if !dead.iter().all(|store| scale_in.stores.contains(store))
+        || replicas::has_unfit_store(context)
+        || replicas::has_outage(context)
+        || context.course(Code::StoreOffline) == Some(Course::Stuck)
+    {
+        return false;
+    }
+
+    // Queries fail until a Region's only TiFlash replica is rebuilt, and a start ends that sooner.
+    let lacks_tiflash = |listed: &RegionFacts<'_>| {
+        let mut peers = listed.region.peers.iter();
+        peers.clone().any(|peer| facts.engine(peer.store) == Some(Engine::TiFlash))
+            && !peers.any(|peer| facts.serves_tiflash(*peer))
     };
-    let is_unserved = |region: &&RegionFacts<'_>| {
-        let mut peers = region.region.peers.iter();
-        peers.clone().any(is_lost) && !peers.any(|peer| facts.serves_tiflash(*peer))
-    };
-    let tables =
-        facts.regions.iter().filter(is_unserved).flat_map(|region| facts.tiflash_tables_of(region));
-    // TiDB reads a table from TiKV while its replica is not AVAILABLE.
-    let tables = tables.filter(|table| {
-        snapshot.tiflash_progress.get(&table.id).is_none_or(|row| row.is_available)
-    });
-    let tables: Vec<_> =
-        tables.map(|table| table.id).collect::<BTreeSet<_>>().into_iter().collect();
-    let names = snapshot.table_labels(&tables, lang);
-    (!names.is_empty()).then(|| text!(lang, "cause-no-tiflash", tables = short_list(lang, &names)))
+    let drafts = explain_offline_stores(context, scale_in).drafts;
+    drafts.iter().any(|draft| draft.kind == CureKind::Wait)
+        && !regions_on(facts, dead).any(lacks_tiflash)
 }
 
 /// Explains Offline stores that PD may mark as Tombstone after a recovery. During the recovery, the
@@ -154,14 +134,16 @@ pub(super) fn explain_offline_stores(
     if let Some(cause) = outdated_epoch_cause(context, regions()) {
         return Explanation::new(Prognosis::Unknown).because([cause]);
     }
-    if context.has_finding(Code::OperatorTimeout) {
+    // The operators that needed a store time out when it dies. The scale-in's own do not need it.
+    let has_dead_store = observation.stores.iter().any(|id| facts.is_running(*id) == Some(false));
+    if context.has_finding(Code::OperatorTimeout) && !has_dead_store {
         return Explanation::new(Prognosis::Unknown).because([text!(lang, "cause-moves-time-out")]);
     }
 
     // Nothing is in the way, so the scale-in only takes time.
-    let waits = observation.stores.iter().map(|store| StepWait::Tombstone(*store).into());
+    let waits = observation.stores.iter().map(|store| StepWait::Tombstone(*store));
     let pace = text!(lang, "cause-store-limit");
-    Explanation::new(replicas::repair_prognosis(context)).because([pace]).cured_by(waits)
+    Explanation::new(replicas::repair_prognosis(context)).because([pace]).cured_by_waiting(waits)
 }
 
 /// A sentence on the first of the `regions` of which a store keeps having an older epoch than its
@@ -225,7 +207,7 @@ fn explain_blocked_scale_in(
         .because(blockers.causes(facts, lang))
         .because(other_causes)
         .cured_by(cancel)
-        .cured_by(PlannedCommand::scale_out(snapshot, blockers.new_stores(facts)))
+        .cured_by_adding(snapshot, blockers.new_stores(facts))
         .cured_by(fewer_replicas)
         .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_affects(snapshot) } else { None })
 }
@@ -293,12 +275,28 @@ pub(super) fn explain_address_lookups(
             return explanation;
         }
     }
+    if are_lookups_harmless(context, observation) {
+        explanation.causes.push(text!(lang, "cause-harmless-lookups"));
+    }
     if !before::is_rolling_restart_safe(facts) || context.has_finding(Code::StoreSlow) {
         return explanation.because([text!(lang, "cause-restart-unsafe")]);
     }
     // Restart both engines: a log does not name its store, and TiFlash's proxy has the same
     // resolver.
     explanation.cured_by(context.reload_steps(&[Engine::TiKv, Engine::TiFlash]))
+}
+
+/// Whether the failing lookups are only for removed stores, on which no Region has a peer.
+pub(super) fn are_lookups_harmless(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> bool {
+    let facts = context.facts;
+    let is_removed = |id: &StoreId| facts.stores.get(id).is_none_or(|store| store.is_removed());
+    facts.knows_stores
+        && facts.knows_regions
+        && observation.stores.iter().all(is_removed)
+        && regions_on(facts, &observation.stores).next().is_none()
 }
 
 /// The bug that makes stores repeat a lookup. It depends on whether PD has erased the record of the

@@ -45,6 +45,8 @@ impl CodeTraits {
             | Code::SharedMachine
             | Code::IsolationIgnored
             | Code::UnevenStores
+            | Code::StoreWithoutLeaders
+            | Code::GivenUpNodeDeployed
             | Code::NodeDown
             | Code::OtherNodeDown
             | Code::BalancerMissing

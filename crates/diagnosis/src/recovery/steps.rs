@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use sim::event::RecoveryStage;
-use sim::health::RecoveryFacts;
+use sim::health::{Facts, RecoveryFacts};
 use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
@@ -13,58 +13,65 @@ use crate::cure::commands::{NamedTable, PlannedCommand, ResetReason};
 use crate::cure::deploy::DeployTask;
 use crate::cure::waits::StepWait;
 use crate::findings::give_up::{self, required_upgrade};
-use crate::findings::given_up::GivenUpStores;
-use crate::findings::{Cure, safeguards};
+use crate::findings::{Cure, CureDraft, CureKind};
 use crate::recovery::simulation::Chance;
 use crate::recovery::tiflash::TiflashResets;
 use crate::{FailurePlan, Forecast, RecoveryProgress};
 use cluster_snapshot::Snapshot;
 
 impl PlannedCommand {
-    /// All steps of the plan's recovery on the forecast's release; if it is over, only the checks
-    /// that remain. Empty if no Region needs a recovery, or an obstacle prevents it.
+    /// The steps of the plan's recovery on the forecast's release, for a caller that only lists
+    /// them. Empty if no recovery is advised.
     pub fn for_recovery(
         snapshot: &Snapshot,
         plan: &FailurePlan,
         forecast: Option<&Forecast>,
     ) -> Vec<PlannedCommand> {
-        let progress = RecoveryProgress::from_snapshot(snapshot);
-        let is_over =
-            progress.as_ref().is_some_and(|progress| progress.stage == RecoveryStage::Finished);
-        let has_given_up = progress.as_ref().is_some_and(|progress| progress.has_given_up);
-        // Files from before a finished recovery still show the Regions as lost.
-        let is_recovered = plan.regions.lost() == 0 || (is_over && has_given_up);
-        if is_recovered {
-            return check_table_steps(
-                snapshot,
-                progress.into_iter().flat_map(|progress| progress.affected),
-            );
-        }
+        let facts = crate::facts::from_snapshot(snapshot);
+        recovery_cure(snapshot, &facts, plan, forecast)
+            .map_or(Vec::new(), |cure| cure.steps.clone())
+    }
+}
 
+/// The plan's recovery on the forecast's release; if it is over, only the checks that remain.
+/// `None` if no Region needs a recovery, or an obstacle prevents it. The plan warns of those.
+pub(crate) fn recovery_cure(
+    snapshot: &Snapshot,
+    facts: &Facts<'_>,
+    plan: &FailurePlan,
+    forecast: Option<&Forecast>,
+) -> Option<Cure> {
+    let progress = RecoveryProgress::from_snapshot(snapshot);
+    // Files from before a finished recovery still show the Regions as lost.
+    let is_over = progress
+        .as_ref()
+        .is_some_and(|progress| progress.stage == RecoveryStage::Finished && progress.has_given_up);
+    let steps = if plan.regions.lost() == 0 || is_over {
+        check_table_steps(snapshot, progress.into_iter().flat_map(|progress| progress.affected))
+    } else {
         // The forecast simulates a later release, so it does not apply to an offline repair.
         let forecast = if plan.can_repair_offline { None } else { forecast };
         let is_possible = !plan.recovery.steps.is_empty() || plan.can_repair_offline;
         if !is_possible || forecast.is_some_and(|forecast| forecast.fails == Chance::Always) {
-            return Vec::new();
+            return None;
         }
-        let facts = crate::facts::from_snapshot(snapshot);
-        let steps = give_up::recovery_steps(snapshot, &facts, plan, forecast);
-        safeguards::apply(snapshot, &facts, steps)
-    }
+        give_up::recovery_steps(snapshot, facts, plan, forecast)
+    };
+    Cure::check(recovery_draft(snapshot, plan, steps), snapshot, facts).ok()
 }
 
-/// The `steps` of [`PlannedCommand::for_recovery`] as a cure.
-pub(crate) fn recovery_as_cure(
+/// The `steps` of the plan's recovery as a draft.
+pub(crate) fn recovery_draft(
     snapshot: &Snapshot,
     plan: &FailurePlan,
-    steps: &[PlannedCommand],
-) -> Cure {
-    let recovers = steps.iter().any(PlannedCommand::gives_up_stores);
-    Cure {
-        gives_up: if recovers { plan.given_up() } else { Vec::new() },
-        is_retry: recovers && (is_retry(snapshot, plan) || is_repair_begun(snapshot, plan)),
-        steps: steps.to_vec(),
+    steps: Vec<PlannedCommand>,
+) -> CureDraft {
+    if !steps.iter().any(PlannedCommand::gives_up_stores) {
+        return CureDraft::new(CureKind::Repair, steps);
     }
+    let has_begun = is_retry(snapshot, plan) || is_repair_begun(snapshot, plan);
+    let kind = if has_begun { CureKind::Resume } else { CureKind::GiveUp };
+    CureDraft { kind, gives_up: plan.given_up(), steps }
 }
 
 /// Whether an offline repair has got as far as marking all of its stores as destroyed.
@@ -159,13 +166,21 @@ pub fn bring_back_sets<'a>(snapshot: &Snapshot, plan: &'a FailurePlan) -> &'a [V
     &plan.bring_back.sets
 }
 
-/// One alternative step for each smallest set of stores whose return saves every Region. It starts
-/// that set, together with the stores that the plan assumes to come back.
+/// The only step of each of the alternatives to a recovery.
 pub fn bring_back_steps(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<PlannedCommand> {
+    start_cures(snapshot, plan).iter().flat_map(|cure| cure.steps.clone()).collect()
+}
+
+/// One cure for each smallest set of stores whose return saves every Region. It starts that set,
+/// together with the stores that the plan assumes to come back.
+pub(crate) fn start_cures(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<Cure> {
     let mut sets = bring_back_sets(snapshot, plan).to_vec();
     // Even if no failed store has to return, the assumed ones still have to be started.
     if sets.is_empty() && !plan.assumed_to_return.is_empty() {
         sets.push(Vec::new());
+    }
+    if sets.is_empty() {
+        return Vec::new();
     }
     for set in &mut sets {
         set.extend(&plan.assumed_to_return);
@@ -178,10 +193,9 @@ pub fn bring_back_steps(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<PlannedC
     let regained =
         |set: &Vec<StoreId>| set.iter().filter_map(|store| regained_by_store.get(store)).max();
     sets.stable_sort_by_key(|set| std::cmp::Reverse(regained(set).copied()));
+
+    let facts = crate::facts::from_snapshot(snapshot);
     let starts = sets.into_iter().map(|set| DeployTask::Start(set).into_step(snapshot));
-    safeguards::keep_stopped(
-        snapshot,
-        &GivenUpStores::from_snapshot(snapshot).certain,
-        starts.collect(),
-    )
+    let drafts = starts.map(|start| CureDraft::new(CureKind::Start, vec![start]));
+    drafts.filter_map(|draft| Cure::check(draft, snapshot, &facts).ok()).collect()
 }

@@ -1,10 +1,14 @@
 //! The report on a real cluster. [`Report::new`] computes it once from a snapshot of the cluster's
-//! files, and the submodules only present it: [`lines`] as text, [`json`] and [`plan_json`] as
-//! JSON, and [`script`] a cure as a Bash script. A *finding* is one thing that the health rules
-//! found; a *fault* is a finding that is more than a note.
+//! files, and the submodules only present it: [`summary`] on one screen, [`lines`] in full,
+//! [`json`] and [`plan_json`] as JSON, and [`script`] a cure as a Bash script. A *finding* is one
+//! thing that the health rules found; a *fault* is a finding that is more than a note.
 
+mod description;
 pub mod json;
 pub mod lines;
+mod losses;
+pub mod next_step;
+pub mod summary;
 pub mod sample_diff;
 pub mod plan_json;
 pub mod script;
@@ -23,7 +27,8 @@ use self::sample_diff::SampleDiff;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::findings::evidence::running_releases;
 use crate::findings::given_up::GivenUpStores;
-use crate::findings::{CodeTraits, Cure, ExplainContext, Finding, order_by_cause, outlook};
+use crate::findings::{CodeTraits, Cure, ExplainContext, Finding, outlook};
+use crate::recovery::steps::recovery_cure;
 use crate::{FailurePlan, Forecast, MajorityVerdict};
 use cluster_snapshot::{Problem, Snapshot};
 
@@ -46,6 +51,8 @@ pub struct Report<'a> {
     pub snapshot: &'a Snapshot,
     pub lang: Lang,
     pub health: Health,
+    /// The reads, writes, queries and connections that fail, as clauses, the gravest first.
+    pub losses: Vec<String>,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
     /// The subjects that the files do not cover.
@@ -62,6 +69,8 @@ pub struct Report<'a> {
     pub forecasts: Vec<Forecast>,
     /// The steps of that recovery, or what remains of them after it.
     pub recovery_steps: Vec<PlannedCommand>,
+    /// The cure that has those steps, if there are any.
+    pub(crate) recovery_cure: Option<Cure>,
     /// The progress since an earlier sample: see [`Report::compare_with_earlier`].
     pub sample_diff: Option<SampleDiff>,
     /// The codes that do not count for [`Report::health_unless_muted`].
@@ -85,9 +94,10 @@ impl<'a> Report<'a> {
         // follow the first forecast, which by default is that of the cluster's own release.
         let plan = FailurePlan::new(snapshot, options.failed.as_ref());
         let forecasts = simulate_on_releases(snapshot, &plan, options);
-        let recovery_steps = PlannedCommand::for_recovery(snapshot, &plan, forecasts.first());
-
         let facts = crate::facts::from_snapshot(snapshot);
+        let recovery_cure = recovery_cure(snapshot, &facts, &plan, forecasts.first());
+        let recovery_steps = recovery_cure.as_ref().map_or(Vec::new(), |cure| cure.steps.clone());
+
         let diagnosis = Diagnosis::from_facts(&facts);
         let context = ExplainContext {
             snapshot,
@@ -96,11 +106,10 @@ impl<'a> Report<'a> {
             plan: &plan,
             recovery_steps: &recovery_steps,
             forecast: forecasts.first(),
+            courses: &[],
             lang,
         };
-        let findings = order_by_cause(
-            diagnosis.findings.iter().map(|observation| context.explain(observation)).collect(),
-        );
+        let findings = context.explain_all();
 
         // A PD that is not bootstrapped has no stores and no Regions to ask for.
         let is_bootstrapped = diagnosis.finding(Code::PdNotBootstrapped).is_none();
@@ -118,6 +127,7 @@ impl<'a> Report<'a> {
             snapshot,
             lang,
             health: diagnosis.health,
+            losses: losses::describe_losses(context),
             findings,
             unchecked: unchecked.collect(),
             problems: describe_problems(snapshot, options, &plan, is_bootstrapped),
@@ -126,6 +136,7 @@ impl<'a> Report<'a> {
             plan,
             forecasts,
             recovery_steps,
+            recovery_cure,
             sample_diff: None,
             muted: Vec::new(),
         };
@@ -152,20 +163,51 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// Adds the progress since an `earlier` sample, which also settles whether scale-ins and
-    /// repairs end by themselves.
+    /// Adds the progress since an `earlier` sample, and explains the findings anew in its light. It
+    /// settles whether scale-ins, repairs and other findings end by themselves.
     pub fn compare_with_earlier(&mut self, earlier: &Snapshot) {
-        self.sample_diff = SampleDiff::between(earlier, self.snapshot, self.lang);
+        let Report { snapshot, lang, .. } = *self;
+        self.sample_diff = SampleDiff::between(earlier, snapshot, lang);
         let Some(diff) = &self.sample_diff else {
-            return self.problems.push(text!(self.lang, "motion-none"));
+            return self.problems.push(text!(lang, "motion-none"));
         };
 
-        let earlier = Diagnosis::from_facts(&crate::facts::from_snapshot(earlier));
-        for finding in &mut self.findings {
-            if outlook::can_progress(finding.code) {
-                finding.apply_paces(&diff.paces_of(finding, &earlier), self.snapshot, self.lang);
-            }
+        // A learner that is pending in both samples is not just being moved.
+        let mut facts = crate::facts::from_snapshot(snapshot);
+        let mut earlier_facts = crate::facts::from_snapshot(earlier);
+        if diff.is_conclusive() {
+            facts.routine.lagging_peers.retain(|id| !earlier.pending_peers.contains(id));
+            earlier_facts.routine.lagging_peers.retain(|id| !snapshot.pending_peers.contains(id));
         }
+
+        let diagnosis = Diagnosis::from_facts(&facts);
+
+        // Stop asking for the Regions again. The verdict stays, because only a recovery shows why
+        // the keys are missing, and so that no store serves them.
+        if diff.do_gaps_last && !facts.has_lasting_gaps {
+            facts.has_lasting_gaps = true;
+            let gaps = snapshot.problems.iter().filter(|gap| matches!(gap, Problem::Gaps { .. }));
+            for outdated in gaps.map(|gap| gap.text(lang)) {
+                self.problems.retain(|problem| *problem != outdated);
+            }
+            self.problems.push(text!(lang, "motion-same-gaps"));
+            self.unchecked.retain(|unchecked| unchecked.subject != CheckSubject::Regions);
+        }
+
+        let context = ExplainContext {
+            snapshot,
+            facts: &facts,
+            diagnosis: &diagnosis,
+            plan: &self.plan,
+            recovery_steps: &self.recovery_steps,
+            forecast: self.forecasts.first(),
+            courses: &[],
+            lang,
+        };
+        let earlier = Diagnosis::from_facts(&earlier_facts);
+        let courses = outlook::courses(&context.explain_all(), diff, &earlier);
+        self.findings = ExplainContext { courses: &courses, ..context }.explain_all();
+        self.health = self.health.max(diagnosis.health);
     }
 
     /// The cluster's health if the muted findings and their consequences are ignored.
@@ -243,14 +285,17 @@ impl<'a> Report<'a> {
         parts
     }
 
-    /// The verdict in one line.
+    /// The verdict in one line, with what users have lost. Without a loss, it names a finding.
     pub fn headline(&self) -> String {
         let lang = self.lang;
         // Name an outage if there is one, even if it follows from another finding. Otherwise name
         // the first finding, which is the most important.
         let is_outage = |finding: &&Finding| finding.code.severity() == Severity::Unavailable;
         let leading = self.findings.iter().find(is_outage).or(self.findings.first());
-        let finding = leading.map_or("", |finding| finding.summary(lang));
+        let name = leading.map_or("", |finding| finding.summary(lang));
+        let losses = self.losses.iter().cloned();
+        let losses = losses.reduce(|first, next| text!(lang, "advice-and", first, next));
+        let finding = losses.as_deref().unwrap_or(name);
         match self.health {
             Health::Healthy => text!(lang, "diagnosis-healthy"),
             Health::Unknown
@@ -318,13 +363,21 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// Whether Regions are in trouble although each is known to have its majority. Unsafe recovery
-    /// is tempting then, and would only do harm.
-    pub fn keeps_majorities(&self) -> bool {
+    /// The warning against an unsafe recovery, if Regions are in trouble although each is known to
+    /// have its majority. A recovery is tempting then, and would only do harm.
+    pub fn needless_recovery_warning(&self) -> Option<&'static str> {
         // While a given-up store runs, PD's list may show only one of a Region's two majorities.
-        self.faults().any(|finding| !finding.regions.is_empty())
+        let keeps_majorities = self.faults().any(|finding| !finding.regions.is_empty())
             && self.faults().all(|finding| finding.code != Code::GivenUpStoreRuns)
-            && self.plan_verdict() == MajorityVerdict::NoMajorityLost
+            && self.plan_verdict() == MajorityVerdict::NoMajorityLost;
+        if !keeps_majorities {
+            None
+        } else if self.losses.is_empty() {
+            Some(self.lang.text("diagnosis-has-majority"))
+        } else {
+            // Beside an outage, the majorities would read as good news.
+            Some(self.lang.text("summary-no-recovery"))
+        }
     }
 
     /// The findings that are more than notes.
@@ -396,6 +449,21 @@ impl UncheckedSubject {
             CheckSubject::Schedulers => "subject-schedulers",
             CheckSubject::PdMembers => "subject-pd-members",
             CheckSubject::Logs => "subject-logs",
+        })
+    }
+
+    /// The subject in a word or two, for a list.
+    pub(crate) fn short_text(self, lang: Lang) -> &'static str {
+        lang.text(match self.subject {
+            CheckSubject::Stores => "short-subject-stores",
+            CheckSubject::Regions => "short-subject-regions",
+            CheckSubject::Tiflash => "short-subject-tiflash",
+            CheckSubject::Placement => "short-subject-placement",
+            CheckSubject::Disks => "subject-disks",
+            CheckSubject::Limits => "short-subject-limits",
+            CheckSubject::Schedulers => "short-subject-schedulers",
+            CheckSubject::PdMembers => "short-subject-pd-members",
+            CheckSubject::Logs => "short-subject-logs",
         })
     }
 

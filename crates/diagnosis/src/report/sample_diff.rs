@@ -6,14 +6,14 @@
 use std::collections::BTreeMap;
 
 use cluster_snapshot::{Snapshot, Store};
-use sim::health::{Code, Diagnosis};
+use sim::health::{Code, Diagnosis, HIBERNATED_REPORT_MS};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 use sim::{StoreId, TableId};
 use text::{Lang, rough_duration, text};
 
-use crate::facts::has_lasting_gaps;
+use crate::facts::{has_lasting_gaps, have_same_gaps};
 use crate::findings::{Finding, balancing};
 
 /// A change that is under way in the later sample.
@@ -59,6 +59,8 @@ pub struct SampleDiff {
     pub elapsed_ms: u64,
     /// Scale-ins, scale-outs, TiFlash replicas, and peers that are behind.
     pub changes: Vec<OngoingChange>,
+    /// Whether the same keys have lacked a Region for so long that no late report will fill them.
+    pub(crate) do_gaps_last: bool,
 }
 
 impl OngoingChangeKind {
@@ -110,11 +112,13 @@ impl SampleDiff {
     pub fn between(earlier: &Snapshot, later: &Snapshot, lang: Lang) -> Option<SampleDiff> {
         let elapsed_ms = later.now_ms?.checked_sub(earlier.now_ms?)?;
         let is_whole = |snapshot: &Snapshot| snapshot.is_complete() || has_lasting_gaps(snapshot);
-        if elapsed_ms == 0 || !is_whole(earlier) || !is_whole(later) {
+        let do_gaps_last = elapsed_ms >= HIBERNATED_REPORT_MS && have_same_gaps(earlier, later);
+        let are_whole = do_gaps_last || (is_whole(earlier) && is_whole(later));
+        if elapsed_ms == 0 || !are_whole {
             return None;
         }
 
-        let mut diff = SampleDiff { elapsed_ms, changes: Vec::new() };
+        let mut diff = SampleDiff { elapsed_ms, changes: Vec::new(), do_gaps_last };
         diff.add_scaling(earlier, later, lang);
         diff.add_tiflash_builds(earlier, later, lang);
         diff.add_peers_behind(earlier, later, lang);
@@ -143,6 +147,20 @@ impl SampleDiff {
         }
         let left = before.iter().filter(|id| finding.regions.binary_search(id).is_ok()).count();
         vec![ChangePace::estimate(before.len() as u64, left as u64, self.elapsed_ms)]
+    }
+
+    /// Whether even hibernating leaders have reported between the samples, so that a state in both
+    /// is more than a late report.
+    pub(crate) fn is_conclusive(&self) -> bool {
+        self.elapsed_ms >= HIBERNATED_REPORT_MS
+    }
+
+    /// Whether a finding still has all stores and Regions that it had in the `earlier` diagnosis.
+    pub(crate) fn has_lasted(&self, finding: &Finding, earlier: &Diagnosis) -> bool {
+        let Some(before) = earlier.finding(finding.code) else { return false };
+        self.is_conclusive()
+            && before.stores.iter().all(|store| finding.stores.contains(store))
+            && before.regions.iter().all(|region| finding.regions.binary_search(region).is_ok())
     }
 
     /// Adds the Offline stores that still have replicas, and the stores that are filling up to the

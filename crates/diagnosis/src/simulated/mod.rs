@@ -24,7 +24,7 @@ pub use ending::Ending;
 
 use crate::FailurePlan;
 use crate::cure::commands::PlannedCommand;
-use crate::findings::{CodeTraits, Cure, ExplainContext, Finding, give_up, order_by_cause};
+use crate::findings::{CodeTraits, CureKind, ExplainContext, Finding, give_up, order_by_cause};
 
 /// A cure that a simulated cluster can carry out now.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,14 +84,17 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
     let translator = requests::CureTranslator { cluster, snapshot: &snapshot, stopped };
     for Finding { code, stores, regions, cures, .. } in findings_with_cures(&snapshot, &facts) {
         for cure in cures {
+            // A simulated disk can be enlarged at once, which is quicker than adding stores.
+            if cure.kind == CureKind::AddStores && matches!(code, Code::DiskFull | Code::LowSpace) {
+                continue;
+            }
             if let Some(requests) = translator.requests(&cure) {
-                let Cure { gives_up, steps, .. } = cure;
                 playable_cures.push(PlayableCure {
                     code,
                     stores,
                     regions,
-                    gives_up,
-                    steps,
+                    gives_up: cure.gives_up.clone(),
+                    steps: cure.steps.clone(),
                     requests,
                 });
                 break;
@@ -118,6 +121,7 @@ fn findings_with_cures(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
         plan: &plan,
         recovery_steps: &recovery_steps,
         forecast: None,
+        courses: &[],
         lang: Lang::En,
     };
     let serious =

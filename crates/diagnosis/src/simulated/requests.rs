@@ -73,7 +73,7 @@ impl CureTranslator<'_> {
         if let PlannedCommand::CheckNetwork { stores, .. } = step {
             return Some(self.heal_requests(stores));
         }
-        if let PlannedCommand::FreeDisk(stores) = step {
+        if let PlannedCommand::FreeDisk(stores) | PlannedCommand::EnlargeDisk(stores) = step {
             return stores.iter().map(|store| self.free_disk_request(*store)).collect();
         }
         // A store that is given up keeps its node, so that its return can still be tried out.

@@ -54,6 +54,9 @@ pub struct Facts<'a> {
     pub down_node_roles: Vec<Option<TiupRole>>,
     /// The stores that were given up, and report to PD all the same.
     pub running_given_up_stores: Vec<StoreId>,
+    /// The store of each node that TiUP still has although it was given up. `None` stands for a
+    /// node whose Tombstone PD's list leaves out.
+    pub deployed_given_up_nodes: Vec<Option<StoreId>>,
     /// The stores that balancing does not fill, because nearly all Regions are empty.
     pub stores_left_empty: Vec<StoreId>,
     /// Whether PD has answered that it knows no Region.
@@ -231,8 +234,8 @@ pub struct TableFacts {
     pub is_tiflash_ready: Option<bool>,
 }
 
-/// The transient effects of routine work and of a run's first elections, which only the simulation
-/// can tell from faults. The rules report them as notes. `precheck` still counts them as issues.
+/// The transient effects of routine work and of a run's first elections. Of these, files show only
+/// lagging peers. The rules report them as notes. `precheck` still counts them as issues.
 #[derive(Clone, Debug, Default)]
 pub struct RoutineFacts {
     /// Work that is under way, or still shows in PD's records.
@@ -349,6 +352,13 @@ impl StoreFacts<'_> {
     /// Whether it runs, and PD shows it as Up.
     pub fn is_up(&self) -> bool {
         self.status() == Some(StoreStatus::Up) && self.is_running() == Some(true)
+    }
+}
+
+impl PeerFacts {
+    /// Whether its leader reports it as down or pending.
+    pub fn is_behind(self) -> bool {
+        self.down_s.is_some() || self.is_pending
     }
 }
 

@@ -128,6 +128,8 @@ codes! {
     NoSpaceLeft: "no-space-left", Degraded;
     /// TiUP shows a PD, TiKV, TiFlash or TiDB node as Down or N/A, and no other finding says why.
     NodeDown: "node-down", Degraded;
+    /// TiUP still has the node of a store that was given up.
+    GivenUpNodeDeployed: "given-up-node-deployed", Degraded;
     /// `halt-scheduling` is set.
     SchedulingHalted: "scheduling-halted", Degraded;
     /// A schedule limit is 0.
@@ -150,6 +152,8 @@ codes! {
     IsolationIgnored: "isolation-ignored", Note;
     /// The labels force far more replicas onto some stores than onto others.
     UnevenStores: "uneven-stores", Note;
+    /// A running TiKV store has many voters, and leads no Region.
+    StoreWithoutLeaders: "store-without-leaders", Note;
     /// PD lacks a scheduler that balances Regions or leaders.
     BalancerMissing: "balancer-missing", Note;
     /// Stores stay empty because nearly all Regions are, and PD does not balance those.

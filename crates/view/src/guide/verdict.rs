@@ -47,7 +47,7 @@ pub fn short_reason(code: Code, lang: Lang) -> &'static str {
         Code::TiflashMissing => "reason-tiflash-missing",
         Code::TiflashBehind => "reason-tiflash-behind",
         Code::FewReplicas => "reason-few-replicas",
-        Code::StoreDown | Code::NodeDown => "reason-store-silent",
+        Code::StoreDown | Code::NodeDown | Code::GivenUpNodeDeployed => "reason-store-silent",
         Code::DeadPeer => "reason-dead-members",
         Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => "reason-behind",
         Code::OfflineAtRisk | Code::StoreOffline => "reason-offline",

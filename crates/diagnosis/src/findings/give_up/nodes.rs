@@ -53,7 +53,7 @@ pub(crate) fn keep_stopped_steps(
 
 /// The steps that take `lost` stores and `members` of PD out of the deployment. The operator has to
 /// look for the nodes that the files do not name.
-pub(super) fn removal_steps(
+pub(crate) fn removal_steps(
     snapshot: &Snapshot,
     lost: &[StoreId],
     members: Vec<String>,

@@ -135,6 +135,7 @@ impl Cluster {
             node_states: SortedSet::new(),
             down_node_roles: Vec::new(),
             running_given_up_stores: Vec::new(),
+            deployed_given_up_nodes: Vec::new(),
             stores_left_empty: Vec::new(),
             has_no_regions: false,
             has_region_gaps: false,

@@ -160,7 +160,8 @@ pub(super) fn check_stores<'a>(
             }
         }
 
-        // The disk figures of a store that does not run may be outdated.
+        // The disk figures of a store that does not run may be outdated. They are only evidence of
+        // why it is down.
         if is_running {
             check_disk(id, store, sink);
         }
@@ -168,6 +169,12 @@ pub(super) fn check_stores<'a>(
 
     for store in &cluster.running_given_up_stores {
         sink(Case::on_store(Code::GivenUpStoreRuns, *store));
+    }
+    // Until the recovery has succeeded, the nodes have to stay: their data may still be needed.
+    if !has_lost_majority && !cluster.is_recovering() {
+        for &store in &cluster.deployed_given_up_nodes {
+            sink(Case { store, ..Case::new(Code::GivenUpNodeDeployed) });
+        }
     }
 }
 

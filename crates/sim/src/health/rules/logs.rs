@@ -177,9 +177,17 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::SnapshotCanceled(_) => (Code::SnapshotCanceled, log_match.keeps_repeating()),
         LogMessage::DiskFull => {
             let mut stores = cluster.stores.values().filter(|store| !store.is_removed());
-            // PD's figures may be older than the line, and do not cover a separate disk for Raft.
-            if cluster.knows_stores && stores.all(has_room) {
+            let has_died_full =
+                |store: &StoreFacts<'_>| store.is_silent() && store.space == Some(SpaceState::Full);
+            if cluster.knows_stores && stores.clone().all(has_room) {
+                // PD's figures may be older than the line, and do not cover a disk just for Raft.
                 (Code::NoSpaceLeft, is_fresh)
+            } else if cluster.knows_stores
+                && !is_fresh
+                && stores.all(|store| has_room(store) || has_died_full(store))
+            {
+                // Every running store has reported room since, so a silent one wrote the line.
+                (Code::StoreDown, true)
             } else {
                 (Code::DiskFull, true)
             }

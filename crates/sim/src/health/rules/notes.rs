@@ -3,13 +3,14 @@
 
 use super::{Case, Sink};
 use crate::base::ids::{MINUTE, StoreId};
-use crate::base::region::Peer;
+use crate::base::region::{Peer, PeerRole};
 use crate::base::sorted::SortedSet;
-use crate::base::store::Engine;
-use crate::health::facts::Facts;
+use crate::base::store::{Engine, SLOW_SCORE};
+use crate::health::facts::{Facts, LeaderState, RegionFacts};
 use crate::health::finding::Code;
 use crate::health::placement::crowded_stores;
 use crate::health::quorum::has_majority;
+use crate::proto::placement::RuleRole;
 use crate::proto::tiup::host_and_port;
 
 /// Runs all rules for notes.
@@ -17,6 +18,7 @@ pub(super) fn check_notes<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     check_restarts(cluster, sink);
     check_releases(cluster, sink);
     check_shared_machines(cluster, sink);
+    check_stores_without_leaders(cluster, sink);
     if cluster.is_isolation_ignored {
         sink(Case::new(Code::IsolationIgnored));
     }
@@ -42,6 +44,46 @@ fn check_restarts<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
         let started_later = store.started_ms.is_some_and(|start| start > first_start + MINUTE);
         if started_later && store.has_just_started(cluster.now_ms) {
             sink(Case::on_store(Code::StoreRestarted, *id));
+        }
+    }
+}
+
+/// Reports the stores in a cluster's files that lead none of their many Regions, unless a recent
+/// start, a slow disk, a known eviction or a placement rule explains that.
+fn check_stores_without_leaders<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    /// With three replicas, a store would lead about ten of so many Regions.
+    const MANY_VOTERS: usize = 30;
+
+    let mut rules = cluster.rules.all().iter();
+    let places_leaders =
+        rules.any(|rule| matches!(rule.role, RuleRole::Leader | RuleRole::Follower));
+    if places_leaders || !cluster.knows_regions {
+        return;
+    }
+
+    for store in cluster.up_stores(Engine::TiKv) {
+        let id = store.meta.id;
+        let is_explained = store.has_just_started(cluster.now_ms)
+            || store.slow_score.is_some_and(|score| score >= SLOW_SCORE)
+            || cluster.scheduling.evicted_stores.contains(&id);
+        // A simulated cluster shows its schedulers, so it needs no such hint.
+        let is_from_files = store.process.is_none();
+        let mut regions = cluster.regions.iter();
+        if is_explained
+            || !is_from_files
+            || regions.any(|facts| facts.leader == LeaderState::Reported(id))
+        {
+            continue;
+        }
+
+        let could_lead = |facts: &&RegionFacts<'_>| {
+            matches!(facts.leader, LeaderState::Reported(_))
+                && facts.region.peer_on(id).is_some_and(|peer| {
+                    peer.role == PeerRole::Voter && !cluster.peer_facts(peer.id).is_witness
+                })
+        };
+        if cluster.regions.iter().filter(could_lead).count() >= MANY_VOTERS {
+            sink(Case::on_store(Code::StoreWithoutLeaders, id));
         }
     }
 }

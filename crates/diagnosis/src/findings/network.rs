@@ -1,0 +1,92 @@
+//! The advice for connections that fail. A test of the network names the links that the evidence
+//! shows to be broken: any other link may work, and would clear the network wrongly.
+
+use std::collections::BTreeSet;
+
+use sim::StoreId;
+use sim::health::log::LogMessage;
+use sim::health::{Facts, HealthFinding, LeaderState};
+use text::{short_list, text};
+
+use super::{ExplainContext, Explanation, Prognosis};
+use crate::cure::commands::PlannedCommand;
+use crate::cure::shell;
+
+/// Whether the files show that all stores to which connections fail have been alive since.
+pub(super) fn are_unreachable_stores_alive(facts: &Facts<'_>) -> bool {
+    !facts.stores.is_empty() && facts.possibly_dead_stores().is_empty()
+}
+
+/// Explains failing connections. The network is to blame only if the stores are known to run.
+/// Otherwise newer files from PD tell whether they do.
+pub(super) fn explain_network_fault(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    if are_unreachable_stores_alive(facts) {
+        let check = check_step(context, observation, &observation.stores);
+        return Explanation::new(Prognosis::Stays).cured_by([check]);
+    }
+    let explanation = Explanation::new(Prognosis::Unknown);
+    if facts.stores.is_empty() {
+        return explanation.cured_by(context.save_missing_lists());
+    }
+    let possibly_dead: Vec<_> = facts.possibly_dead_stores().into_iter().collect();
+    let stores = snapshot.describe_stores(&possibly_dead, lang);
+    explanation
+        .because([text!(lang, "cause-no-heartbeat-since", stores)])
+        .cured_by([PlannedCommand::by_hand(text!(lang, "step-save-pd-again"))])
+}
+
+/// The step that tests the connections to `stores`, from where the observation shows them to fail.
+pub(super) fn check_step(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+    stores: &[StoreId],
+) -> PlannedCommand {
+    let ExplainContext { snapshot, lang, .. } = context;
+    let connect = |id: &StoreId| shell::connect_command(snapshot, *id);
+
+    // A log does not name its store, but the operator knows which machine it is from.
+    let mut logged = BTreeSet::new();
+    for log_match in observation.log_matches.iter().map(|index| &snapshot.log_matches[*index]) {
+        if let LogMessage::ConnectFailed(store) = log_match.message {
+            logged.insert((&log_match.file, store));
+        }
+    }
+    let leaders = leaders_of_lagging_peers(context, observation, stores);
+
+    let note = if !logged.is_empty() {
+        let link = |(log, store)| text!(lang, "step-link-from-log", log, store);
+        let links: Vec<_> = logged.into_iter().map(link).collect();
+        text!(lang, "step-check-logged-links", links = short_list(lang, &links))
+    } else if let Some(leader) = leaders.iter().find(|id| !stores.contains(id)).or(leaders.first())
+    {
+        let stores = short_list(lang, stores);
+        let back = connect(leader);
+        text!(lang, "step-check-leaders-links", stores, leaders = short_list(lang, &leaders), back)
+    } else {
+        text!(lang, "step-check-network", stores = short_list(lang, stores))
+    };
+    let command = stores.iter().map(connect).collect::<Vec<_>>().join("; ");
+    PlannedCommand::CheckNetwork { stores: stores.to_vec(), command, note }
+}
+
+/// The stores whose leaders report a peer on one of the `stores` as down or pending.
+fn leaders_of_lagging_peers(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+    stores: &[StoreId],
+) -> Vec<StoreId> {
+    let mut leaders = BTreeSet::new();
+    for listed in context.regions_of(observation) {
+        let mut peers = listed.region.peers.iter().filter(|peer| stores.contains(&peer.store));
+        if let LeaderState::Reported(leader) = listed.leader
+            && peers.any(|peer| context.facts.peer_facts(peer.id).is_behind())
+        {
+            leaders.insert(leader);
+        }
+    }
+    leaders.into_iter().collect()
+}
