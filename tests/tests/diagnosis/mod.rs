@@ -21,6 +21,7 @@ mod pastes;
 mod properties;
 mod one_source;
 mod outlook;
+mod own_evidence;
 mod summary;
 mod random;
 mod rare;

@@ -1,17 +1,34 @@
 //! `precheck`, *Why?* and the playground offer the cures that `diagnose` prints for the same state.
 
 use diagnosis::cure::commands::PlannedCommand;
-use diagnosis::simulated::{StoppedStores, playable_cures};
+use diagnosis::findings::Cure;
+use diagnosis::simulated::{PlayableCure, StoppedStores, playable_cures};
 use sim::health::Code;
 use tests::exam::{self, cases::Case};
 use tests::operator::cluster;
 
-/// The commands that change the cluster. Files leave doubts that take a check first.
+/// The commands that change the cluster. Files leave doubts that take a check first, and their logs
+/// may show only some of the links to test.
 fn changes(steps: &[PlannedCommand]) -> Vec<String> {
-    let changes =
-        steps.iter().filter(|step| exam::changes_cluster(step)).map(PlannedCommand::command);
+    let steps = steps.iter().filter(|step| !matches!(step, PlannedCommand::CheckNetwork { .. }));
+    let changes = steps.filter(|step| exam::changes_cluster(step)).map(PlannedCommand::command);
     changes.filter(|command| !command.is_empty()).collect()
 }
+
+/// Whether a simulated cluster's cure changes the same as a `printed` one. After a recovery the
+/// simulation diagnoses again, so its cure ends there.
+fn is_same(playable: &PlayableCure, printed: &Cure) -> bool {
+    let own = changes(&playable.steps);
+    let has_same_changes = if playable.steps.iter().any(PlannedCommand::is_recovery) {
+        changes(&printed.steps).starts_with(&own)
+    } else {
+        changes(&printed.steps) == own
+    };
+    has_same_changes && playable.gives_up == printed.gives_up
+}
+
+/// The faults that a simulation knows at once, and that files show only if logs name them.
+const ONLY_IN_LOGS: [Code; 2] = [Code::NetworkFault, Code::AddressLookup];
 
 mod random {
     use super::*;
@@ -26,16 +43,15 @@ mod random {
             let mut run = case.run();
             let (_, findings) = exam::diagnose(&mut run);
             let all = [StoppedStores::Return, StoppedStores::Lost]
-                .map(|it| playable_cures(cluster(&run), it));
+                .map(|stopped| playable_cures(cluster(&run), stopped));
             for cure in all.concat().into_iter().filter(|cure| !cure.steps.is_empty()) {
-                // Files do not show every fault, such as a cut link, nor every cause.
-                let finding = findings.iter().find(|it| it.code == cure.code);
-                let Some(finding) = finding.filter(|it| !it.cures.is_empty()) else { continue };
-                // After a recovery the simulation diagnoses again, so its cure ends there.
-                let own = changes(&cure.steps);
-                let is_printed =
-                    finding.cures.iter().any(|it| changes(&it.steps).starts_with(&own));
-                assert!(is_printed, "{}: {own:?} is not among {:#?}", case.name, finding.cures);
+                let Some(finding) = findings.iter().find(|finding| finding.code == cure.code)
+                else {
+                    assert!(ONLY_IN_LOGS.contains(&cure.code), "{}: no {:?}", case.name, cure.code);
+                    continue;
+                };
+                let is_printed = finding.cures.iter().any(|printed| is_same(&cure, printed));
+                assert!(is_printed, "{}: {cure:#?} is not among {:#?}", case.name, finding.cures);
                 compared.push(cure.code);
             }
         }

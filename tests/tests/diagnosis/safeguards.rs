@@ -1,8 +1,14 @@
 //! The rules for all cures, and the choice of the next step.
 
-use sim::Release;
+use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::waits::StepWait;
+use diagnosis::findings::{Cure, CureDraft, CureKind, CureRefusal};
+use diagnosis::words::code_meaning;
 use sim::health::{Code, Health};
+use sim::{RegionId, Release, StoreId};
 use tests::{exam, operator};
+use view::Lang;
 
 use super::give_up::{FOUR, after};
 use super::log_errors::line;
@@ -43,6 +49,8 @@ fn no_upgrade_is_advised_that_would_start_a_store_that_was_given_up() {
     let situation = situation.with("b.log", &line("INFO", "a.rs", DEMOTION));
 
     assert!(!commands(&situation, Code::SnapshotCanceled).concat().contains("upgrade"));
+    let causes = situation.finding(Code::SnapshotCanceled).causes;
+    assert_eq!(causes, [Lang::En.text("cause-withheld-start")]);
 }
 
 #[test]
@@ -90,13 +98,69 @@ fn without_the_stores_nothing_is_said_to_live_and_nothing_is_deleted() {
     situation.files.clear();
     let situation = situation.with("region.json", region);
     assert_eq!(commands(&situation, Code::NoLeader)[0], "pd-ctl store > store.json");
-    assert!(!situation.printed().contains("DELETE"));
 
     let situation = situation.with("tikv.log", &failure);
 
     assert_eq!(commands(&situation, Code::NetworkFault)[0], "pd-ctl store > store.json");
-    let printed = situation.printed();
-    assert!(!printed.contains("living") && !printed.contains("store runs"), "{printed}");
+    // The usual meanings of these codes say that the stores are alive.
+    for code in [Code::NoLeader, Code::NetworkFault] {
+        assert_ne!(situation.finding(code).meaning, code_meaning(code, Lang::En));
+    }
+    let findings = exam::report(&operator::read(&situation.files)).findings;
+    let cures = findings.iter().flat_map(|finding| &finding.cures);
+    let steps: Vec<_> = cures.flat_map(|cure| &cure.steps).collect();
+    assert!(!steps.iter().any(|step| exam::changes_cluster(step)), "{steps:?}");
+}
+
+/// The steps of a draft after the last check, or why it is refused.
+fn checked(
+    situation: &Situation,
+    steps: Vec<PlannedCommand>,
+) -> Result<Vec<PlannedCommand>, CureRefusal> {
+    let input = operator::read(&situation.files);
+    let facts = diagnosis::facts::from_snapshot(&input);
+    let cure = Cure::check(CureDraft::new(CureKind::Repair, steps), &input, &facts)?;
+    Ok(cure.steps.clone())
+}
+
+#[test]
+fn a_step_without_a_subject_is_refused() {
+    let sound = Situation::after(FIVE, "wait 1s");
+    let input = operator::read(&sound.files);
+    let steps = |stores: Vec<StoreId>| {
+        [
+            PlannedCommand::FreeDisk(stores.clone()),
+            PlannedCommand::EnlargeDisk(stores.clone()),
+            DeployTask::Restart(stores.clone()).into_step(&input),
+            StepWait::Up(stores).into(),
+        ]
+    };
+
+    for step in steps(Vec::new()) {
+        let draft = vec![PlannedCommand::ShowOperators, step];
+        assert_eq!(checked(&sound, draft), Err(CureRefusal::NoSubject));
+    }
+    let named = steps(vec![StoreId(1)]).to_vec();
+    assert_eq!(checked(&sound, named.clone()), Ok(named));
+}
+
+#[test]
+fn each_refusal_has_its_reason() {
+    let given_up = Situation::after(FIVE, "stop store 1; wait 1m")
+        .with("a.log", &line("INFO", "a.rs", DEMOTION))
+        .with_display("");
+    let input = operator::read(&given_up.files);
+    let alone = |task: DeployTask| checked(&given_up, vec![task.into_step(&input)]);
+
+    assert_eq!(checked(&given_up, Vec::new()), Err(CureRefusal::NothingToDo));
+    assert_eq!(alone(DeployTask::Display), Err(CureRefusal::NothingToDo));
+    assert_eq!(alone(DeployTask::Start(vec![StoreId(1)])), Err(CureRefusal::StartsGivenUpStore));
+    assert_eq!(alone(DeployTask::RestartAll), Err(CureRefusal::StartsGivenUpStore));
+
+    let forget = vec![PlannedCommand::forget_region(&input, RegionId(2))];
+    assert_eq!(checked(&given_up, forget.clone()), Ok(forget.clone()));
+    let without_stores = given_up.without("store.json").without("display.txt");
+    assert_eq!(checked(&without_stores, forget), Err(CureRefusal::StoresUnknown));
 }
 
 #[test]
@@ -118,7 +182,7 @@ fn a_store_that_pd_has_drained_is_simply_started() {
     let drained = Situation::after(FIVE, "stop store 5; wait 50m");
 
     assert!(drained.finding(Code::StoreDown).causes[0].contains("no replicas left"));
-    assert!(next_line(&drained).ends_with("check its network and its log"));
+    assert!(next_line(&drained).ends_with("check its network and its log."));
 }
 
 #[test]
@@ -148,7 +212,7 @@ fn a_failed_recovery_alone_asks_for_the_lists() {
 
     let finding = &exam::report(&input).findings[0];
 
-    assert_eq!(finding.outlook(view::Lang::En), "It does not end by itself");
+    assert_eq!(finding.outlook(Lang::En), "It does not end by itself");
     assert_eq!(finding.cures[0].steps[0].command(), "pd-ctl store > store.json");
 }
 
