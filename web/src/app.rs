@@ -18,21 +18,24 @@ use crate::components::page;
 use crate::effects::busy::BusyGuard;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, Gesture, GestureListeners, crash, editor, screen, share};
-use crate::model::classroom::editor::EditorMsg;
-use crate::model::classroom::hand_in_all::HandInAllMsg;
-use crate::model::clock::MAX_FRAME_MS;
-use crate::model::difference_search::SearchMsg;
-use crate::model::keys::key_msg;
-use crate::model::library::LibraryMsg;
-use crate::model::menu::MenuMsg;
-use crate::model::palette::PaletteMsg;
-use crate::model::release_comparison::ComparisonMsg;
-use crate::model::storage::RunStorage;
-use crate::model::workers::WorkerTask;
-use crate::model::{
-    AddressMsg, ClassroomMsg, ConsoleMsg, Effect, LayoutMode, Model, Msg, SavingMsg, ScreenMsg,
-    ShareMsg, Update, journal,
-};
+use crate::model::choices::classroom::ClassroomMsg;
+use crate::model::choices::classroom::editor::EditorMsg;
+use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
+use crate::model::choices::console::ConsoleMsg;
+use crate::model::choices::difference_search::SearchMsg;
+use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::palette::PaletteMsg;
+use crate::model::choices::release_comparison::ComparisonMsg;
+use crate::model::choices::screen::{LayoutMode, ScreenMsg};
+use crate::model::choices::share::{AddressMsg, ShareMsg};
+use crate::model::runs::clock::MAX_FRAME_MS;
+use crate::model::runs::journal;
+use crate::model::runs::storage::RunStorage;
+use crate::model::runs::workers::WorkerTask;
+use crate::model::update::keys::key_msg;
+use crate::model::update::library::LibraryMsg;
+use crate::model::update::saving::SavingMsg;
+use crate::model::{Effect, Model, Msg, Update};
 use crate::opening::StartedPage;
 
 /// How long one frame may simulate, in milliseconds, so that drawing keeps its share.

@@ -15,6 +15,9 @@ use web_sys::{
     Element, Event, HtmlDialogElement, HtmlElement, HtmlInputElement, HtmlSelectElement, MouseEvent,
 };
 
+use crate::model::Theme;
+use crate::model::update::keys::Keystroke;
+
 pub(crate) mod animation;
 pub(crate) mod crash;
 pub(crate) mod editor;
@@ -33,9 +36,6 @@ pub(crate) use overlays::{
     select_range,
 };
 pub(crate) use scrolling::scroll_into_view;
-
-use crate::model::Theme;
-use crate::model::keys::Keystroke;
 
 pub(crate) fn element_by_id(id: &str) -> Option<Element> {
     document()?.get_element_by_id(id)

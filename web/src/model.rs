@@ -8,97 +8,64 @@
 //! A *run* is a scenario with the visitor's inputs, simulated in one to four clusters that differ
 //! in their release. A *frame* holds the views of all these clusters at one moment.
 
-mod activity;
-pub(crate) mod advice;
-pub(crate) mod build_forms;
-pub(crate) mod classroom;
-pub(crate) mod clock;
-pub(crate) mod console;
-pub(crate) mod drawer;
-pub(crate) mod divergence;
-pub(crate) mod exercise;
-pub(crate) mod file;
-pub(crate) mod workers;
-pub(crate) mod filter_and_zoom;
-pub(crate) mod focus;
-pub(crate) mod difference_search;
-pub(crate) mod release_comparison;
-pub(crate) mod guide;
-mod hand_in;
-pub(crate) mod history;
-pub(crate) mod side_panel;
-pub(crate) mod overlays;
-pub(crate) mod journal;
-pub(crate) mod library;
-pub(crate) mod menu;
-pub(crate) mod palette;
-mod palette_match;
-pub(crate) mod panel_tabs;
-mod playback;
-pub(crate) mod keys;
-pub(crate) mod pictures;
-mod refresh;
-pub(crate) mod screen;
+pub(crate) mod choices;
 pub(crate) mod runs;
-mod saving;
-pub(crate) mod session;
-mod settings;
-pub(crate) mod share;
-pub(crate) mod sheet;
-pub(crate) mod storage;
-pub(crate) mod side_texts;
-pub(crate) mod story_frame;
-pub(crate) mod tour;
-mod update;
-pub(crate) mod viewing;
-pub(crate) mod why;
-pub(crate) mod clusters;
+pub(crate) mod shown;
+pub(crate) mod update;
 
-use sim::sorted::SortedSet;
 use std::rc::Rc;
 
 use scenario::{RunInput, RunLimit, Text};
+use sim::sorted::SortedSet;
 use sim::{Millis, RegionId, Release};
-use view::EntityRef;
-use view::Lang;
 use view::guide::AllowedActions;
 use view::state::cluster_view::ClusterView;
 use view::state::timeline::Frame;
 use view::words::behavior::ReleaseBehavior;
+use view::{EntityRef, Lang};
 
-use advice::AdviceQueue;
-use build_forms::{BuildForms, BuildMsg};
-use classroom::Classroom;
-pub(crate) use classroom::ClassroomMsg;
-pub(crate) use clusters::ClusterMsg;
-pub(crate) use console::{Console, ConsoleMsg};
-use exercise::{ExerciseMsg, ExerciseState};
-pub(crate) use filter_and_zoom::{FilterAndZoom, FilterMsg};
-use focus::{Focus, SplitSearch};
-use guide::{Guide, GuideMsg};
-use history::PastReplay;
-pub(crate) use history::{BookmarkMsg, BranchMsg};
-pub(crate) use overlays::{OverlayMsg, Overlays};
-use pictures::PictureAnimator;
-use playback::Playback;
-use refresh::StaleParts;
-pub(crate) use runs::Runs;
-pub(crate) use saving::SavingMsg;
-use saving::SavingStatus;
-use screen::Screen;
-pub(crate) use screen::{LayoutMode, ScreenMsg};
-#[cfg(test)]
-use session::AfterReplay;
-use session::Session;
-pub(crate) use settings::Settings;
-pub(crate) use settings::StoredValue;
-pub(crate) use share::{AddressMsg, ShareDialog, ShareMsg};
-pub(crate) use sheet::SheetKind;
-use side_panel::{SidePanel, SidePanelMsg};
-use side_texts::SideTexts;
-use tour::{Tour, TourMsg};
-use update::InputSubmission;
-use viewing::{ViewChoices, ViewMsg};
+use choices::build_forms::{BuildForms, BuildMsg};
+use choices::classroom::drill::DrillMsg;
+use choices::classroom::editor::EditorMsg;
+use choices::classroom::hand_in_all::HandInAllMsg;
+use choices::classroom::lesson::LessonMsg;
+use choices::classroom::progress::ProgressMsg;
+use choices::classroom::trainer::TrainerMsg;
+use choices::classroom::{Classroom, ClassroomMsg};
+use choices::console::{Console, ConsoleMsg};
+use choices::difference_search::{DifferenceSearch, SearchMsg};
+use choices::drawer::{Drawer, DrawerMsg};
+use choices::exercise::{ExerciseMsg, ExerciseState};
+use choices::filter::{FilterAndZoom, FilterMsg};
+use choices::menu::MenuMsg;
+use choices::overlays::{OverlayMsg, Overlays};
+use choices::palette::PaletteMsg;
+use choices::release_comparison::{ComparisonMsg, ReleaseComparison};
+use choices::screen::{LayoutMode, Screen, ScreenMsg};
+use choices::settings::{Settings, StoredValue};
+use choices::share::{AddressMsg, ShareDialog, ShareMsg};
+use choices::sheet::SheetKind;
+use choices::tour::{Tour, TourMsg};
+use choices::viewing::{ViewChoices, ViewMsg};
+use runs::Runs;
+use runs::advice::AdviceQueue;
+use runs::bookmarks::BookmarkMsg;
+use runs::branches::BranchMsg;
+use runs::journal::JournalSection;
+use runs::landmark::ClusterEvent;
+use runs::past::PastReplay;
+use runs::playback::Playback;
+use runs::session::Session;
+use runs::workers::WorkerTask;
+use shown::focus::{Focus, SplitSearch};
+use shown::guide::{Guide, GuideMsg};
+use shown::panel::{SidePanel, SidePanelMsg};
+use shown::picture::PictureAnimator;
+use shown::side_texts::SideTexts;
+use update::clusters::ClusterMsg;
+use update::library::LibraryMsg;
+use update::refresh::StaleParts;
+use update::saving::{SavingMsg, SavingStatus};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Msg {
@@ -130,7 +97,7 @@ pub(crate) enum Msg {
     Sheet(Option<SheetKind>),
     Build(BuildMsg),
     Console(ConsoleMsg),
-    Drawer(drawer::DrawerMsg),
+    Drawer(DrawerMsg),
     Overlays(OverlayMsg),
     /// Perform an input that has been saved in browser storage.
     PerformSaved(RunInput),
@@ -144,14 +111,14 @@ pub(crate) enum Msg {
     Screen(ScreenMsg),
     View(ViewMsg),
     Tour(TourMsg),
-    Comparison(release_comparison::ComparisonMsg),
-    Search(difference_search::SearchMsg),
+    Comparison(ComparisonMsg),
+    Search(SearchMsg),
     Address(AddressMsg),
     Share(ShareMsg),
     Saving(SavingMsg),
     Guide(GuideMsg),
     Classroom(ClassroomMsg),
-    Library(library::LibraryMsg),
+    Library(LibraryMsg),
     CloseNotice,
 }
 
@@ -167,20 +134,20 @@ macro_rules! into_msg {
 }
 
 into_msg! {
-    classroom::ClassroomMsg => Msg::Classroom,
-    difference_search::SearchMsg => Msg::Search,
-    menu::MenuMsg => OverlayMsg::Menu,
-    palette::PaletteMsg => OverlayMsg::Palette,
-    screen::ScreenMsg => Msg::Screen,
-    release_comparison::ComparisonMsg => Msg::Comparison,
-    tour::TourMsg => Msg::Tour,
-    viewing::ViewMsg => Msg::View,
-    classroom::drill::DrillMsg => ClassroomMsg::Drill,
-    classroom::editor::EditorMsg => ClassroomMsg::Editor,
-    classroom::hand_in_all::HandInAllMsg => ClassroomMsg::HandInAll,
-    classroom::lesson::LessonMsg => ClassroomMsg::Lesson,
-    classroom::progress::ProgressMsg => ClassroomMsg::Progress,
-    classroom::trainer::TrainerMsg => ClassroomMsg::Trainer,
+    ClassroomMsg => Msg::Classroom,
+    SearchMsg => Msg::Search,
+    MenuMsg => OverlayMsg::Menu,
+    PaletteMsg => OverlayMsg::Palette,
+    ScreenMsg => Msg::Screen,
+    ComparisonMsg => Msg::Comparison,
+    TourMsg => Msg::Tour,
+    ViewMsg => Msg::View,
+    DrillMsg => ClassroomMsg::Drill,
+    EditorMsg => ClassroomMsg::Editor,
+    HandInAllMsg => ClassroomMsg::HandInAll,
+    LessonMsg => ClassroomMsg::Lesson,
+    ProgressMsg => ClassroomMsg::Progress,
+    TrainerMsg => ClassroomMsg::Trainer,
     OverlayMsg => Msg::Overlays,
 }
 
@@ -196,7 +163,7 @@ pub(crate) enum SeekTarget {
     Step(StepUnit, TimeDirection),
     /// The place at which the clusters diverge.
     Divergence,
-    Event(focus::ClusterEvent),
+    Event(ClusterEvent),
 }
 
 /// The size of a step on the timeline.
@@ -281,7 +248,7 @@ pub(crate) enum Effect {
     /// Save this journal of all runs in browser storage, so that they survive a crash.
     PersistRuns(String),
     /// Remove a run from browser storage.
-    DiscardRun(journal::JournalSection),
+    DiscardRun(JournalSection),
     /// Note that a reload must not open the current address again.
     MarkAddressApplied,
     /// Send this message to the model, after the effects before it.
@@ -311,8 +278,8 @@ pub(crate) enum Effect {
         title: String,
     },
     /// Start workers for a task on this run file, in place of those that have the task now.
-    StartWorker(workers::WorkerTask, String),
-    StopWorker(workers::WorkerTask),
+    StartWorker(WorkerTask, String),
+    StopWorker(WorkerTask),
     FetchLibrary,
     FocusPicture,
     /// Scroll to the picture, which is at the top of a lesson's page.
@@ -392,7 +359,7 @@ pub(crate) struct Model {
     pub(crate) console: Console,
     advice: AdviceQueue,
     pub(crate) overlays: Overlays,
-    pub(crate) drawer: drawer::Drawer,
+    pub(crate) drawer: Drawer,
     pub(crate) lang: Lang,
     pub(crate) filter: FilterAndZoom,
     pub(crate) mode: LayoutMode,
@@ -403,9 +370,9 @@ pub(crate) struct Model {
     pub(crate) focus: Focus,
     split: SplitSearch,
     pub(crate) tour: Tour,
-    pub(crate) comparison: release_comparison::ReleaseComparison,
+    pub(crate) comparison: ReleaseComparison,
     /// The search for a difference, while its dialog is open.
-    pub(crate) search: Option<difference_search::DifferenceSearch>,
+    pub(crate) search: Option<DifferenceSearch>,
     /// The number of searches that were started.
     search_count: u32,
     pub(crate) pictures: PictureAnimator,
@@ -487,7 +454,7 @@ impl Model {
         Model::from_session(Session::open(
             Rc::new(saved.scenario),
             saved.record,
-            AfterReplay::default(),
+            runs::session::AfterReplay::default(),
         ))
     }
 
@@ -509,7 +476,7 @@ impl Model {
             console: Console::default(),
             advice: AdviceQueue::default(),
             overlays: Overlays::default(),
-            drawer: drawer::Drawer::default(),
+            drawer: Drawer::default(),
             lang: Lang::default(),
             filter: FilterAndZoom::default(),
             mode: LayoutMode::default(),
@@ -519,7 +486,7 @@ impl Model {
             focus: Focus::default(),
             split: SplitSearch::default(),
             tour: Tour::default(),
-            comparison: release_comparison::ReleaseComparison::default(),
+            comparison: ReleaseComparison::default(),
             search: None,
             search_count: 0,
             pictures: PictureAnimator::default(),

@@ -18,17 +18,17 @@ use crate::components::page::page;
 use crate::effects::screen::{self, root_attribute};
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
-use crate::model::classroom::answers::CollectedAnswers;
-use crate::model::classroom::{CoursePage, StoredCourseState, TAB_LEARNER_KEY};
-use crate::model::clock::MAX_FRAME_MS;
-use crate::model::session::{AfterReplay, Session};
-use crate::model::share::Address;
-use crate::model::storage::{RunStorage, StorageArea};
-use crate::model::story_frame::StoryFrame;
-use crate::model::{
-    AddressMsg, Effect, LayoutMode, Model, Msg, Preference, PreviousExit, RegionDisplay, ScreenMsg,
-    ShareMsg, StoredValue, Theme, journal,
-};
+use crate::model::choices::classroom::answers::CollectedAnswers;
+use crate::model::choices::classroom::{CoursePage, StoredCourseState, TAB_LEARNER_KEY};
+use crate::model::choices::screen::{LayoutMode, ScreenMsg};
+use crate::model::choices::settings::StoredValue;
+use crate::model::choices::share::{Address, AddressMsg, ShareMsg};
+use crate::model::choices::story_frame::StoryFrame;
+use crate::model::runs::clock::MAX_FRAME_MS;
+use crate::model::runs::journal;
+use crate::model::runs::session::{AfterReplay, Session};
+use crate::model::runs::storage::{RunStorage, StorageArea};
+use crate::model::{Effect, Model, Msg, Preference, PreviousExit, RegionDisplay, Theme};
 
 /// The static picture stays this long at most while the run is replayed behind it.
 const HIDDEN_REPLAY_MS: f64 = 2_000.0;

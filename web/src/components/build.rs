@@ -5,8 +5,9 @@ use yew::{Callback, Event, Html, InputEvent, SubmitEvent, html};
 
 use super::send_on_event;
 use crate::effects;
-use crate::model::build_forms::BuildMsg;
-use crate::model::{Model, Msg, SheetKind};
+use crate::model::choices::build_forms::BuildMsg;
+use crate::model::choices::sheet::SheetKind;
+use crate::model::{Model, Msg};
 
 pub(crate) fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {

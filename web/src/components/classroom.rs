@@ -25,9 +25,10 @@ use yew::{Callback, Event, Html, html};
 
 use super::glossary;
 use crate::effects::{self, share as files};
-use crate::model::classroom::CoursePage;
-use crate::model::file::FileText;
-use crate::model::{LayoutMode, Model, Msg};
+use crate::model::choices::classroom::CoursePage;
+use crate::model::choices::file::FileText;
+use crate::model::choices::screen::LayoutMode;
+use crate::model::{Model, Msg};
 pub(super) use drill::terminal;
 pub(super) use lesson::next_lesson_link;
 

@@ -2,11 +2,11 @@
 //! cluster's release.
 
 use std::rc::Rc;
-use text::text;
 
 use figure::action_bar::{release_caption, zoom_switch};
 use scenario::ClusterTarget;
 use sim::Release;
+use text::text;
 use view::scene::Layer;
 use view::{EntityRef, Lang};
 use yew::{Callback, Html, Properties, component, html};
@@ -17,9 +17,9 @@ use super::monitoring::monitoring;
 use super::region_table::RegionTable;
 use super::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::clusters::cluster_letter;
-use crate::model::guide::GuideMsg;
-use crate::model::viewing::ViewMsg;
+use crate::model::choices::viewing::ViewMsg;
+use crate::model::shown::guide::GuideMsg;
+use crate::model::update::clusters::cluster_letter;
 use crate::model::{Model, Msg, RegionDisplay};
 
 /// The height that a heatmap's heading and legend take, in pixels.

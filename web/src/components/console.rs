@@ -7,12 +7,13 @@ use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes
 
 use super::indented_json::{IndentedJson, is_worth_indenting};
 use super::inspectors::why_button;
-use super::send_on_event;
-use super::{send_if_some, with_inline_code};
+use super::{send_if_some, send_on_event, with_inline_code};
 use crate::app::console_input_msg;
 use crate::effects;
-use crate::model::console::{CompletionList, ConsoleEntry, EntryKind};
-use crate::model::{Console, ConsoleMsg, Model, Msg};
+use crate::model::choices::console::{
+    CompletionList, Console, ConsoleEntry, ConsoleMsg, EntryKind,
+};
+use crate::model::{Model, Msg};
 
 /// Longer output is rendered as one text node, because it is rendered again on each key press.
 const MAX_LINE_BLOCKS: usize = 100;

@@ -8,11 +8,11 @@ use text::{Lang, text};
 use yew::{Callback, Html, html};
 
 use super::{send_on_event, with_inline_code};
-use crate::model::difference_search::worker::FoundDifference;
-use crate::model::difference_search::{
+use crate::model::choices::difference_search::{
     DifferenceSearch, SEARCH_DIALOG_ID, SEARCH_NEXT_ID, SEARCH_TITLE_ID, SearchMsg, SearchPhase,
     TryResult,
 };
+use crate::model::runs::search_worker::FoundDifference;
 use crate::model::{Model, Msg};
 
 pub(crate) fn search_button(model: &Model, class: &'static str, send: &Callback<Msg>) -> Html {

@@ -8,7 +8,7 @@ use super::deferred::{Deferred, unless_held};
 use super::log::log_panel;
 use super::monitoring::monitoring;
 use super::send_on_event;
-use crate::model::drawer::{DRAWER_ID, Drawer, DrawerMsg, DrawerTab};
+use crate::model::choices::drawer::{DRAWER_ID, Drawer, DrawerMsg, DrawerTab};
 use crate::model::{Model, Msg};
 
 pub(super) fn drawer(model: &Model, send: &Callback<Msg>) -> Html {

@@ -9,8 +9,8 @@ use yew::{Callback, Html, classes, html};
 
 use super::difference_search::search_button;
 use super::send_on_event;
-use crate::model::release_comparison::ComparisonMsg;
-use crate::model::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
+use crate::model::choices::release_comparison::ComparisonMsg;
+use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
 use crate::model::{Model, Msg};
 
 /// A card for each act, the first act's outcome in every release, and links that lead further.

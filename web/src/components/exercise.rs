@@ -13,9 +13,9 @@ use super::exercise_status::{is_solved_and_settled, watched_step};
 use super::steps::cure_list;
 use super::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
-use crate::model::classroom::lesson::LessonMsg;
-use crate::model::classroom::progress::ProgressMsg;
-use crate::model::exercise::ExerciseMsg;
+use crate::model::choices::classroom::lesson::LessonMsg;
+use crate::model::choices::classroom::progress::ProgressMsg;
+use crate::model::choices::exercise::ExerciseMsg;
 use crate::model::{Model, Msg};
 
 pub(super) fn exercise_title(model: &Model) -> Html {

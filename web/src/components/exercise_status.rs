@@ -13,7 +13,7 @@ use yew::{Callback, Html, classes, html};
 
 use super::classroom::next_lesson_link;
 use super::{send_on_event, with_inline_code};
-use crate::model::exercise::ExerciseMsg;
+use crate::model::choices::exercise::ExerciseMsg;
 use crate::model::{Model, Msg};
 
 /// The verdict, the goals, and the buttons that lead on. Harm precedes the goals, so that no tick

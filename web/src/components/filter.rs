@@ -7,11 +7,10 @@ use view::state::flags::RegionFlag;
 use view::words::flags as words;
 use yew::{Callback, Html, classes, html};
 
-use super::send_if_some;
-use super::send_on_event;
+use super::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::filter_and_zoom::FILTER_FIELD_ID;
-use crate::model::{FilterMsg, Model, Msg};
+use crate::model::choices::filter::{FILTER_FIELD_ID, FilterMsg};
+use crate::model::{Model, Msg};
 
 /// The filter's field, its chips, and its error or match count. `view_switch`, which chooses
 /// between picture, heatmap and table, is placed beside the field.

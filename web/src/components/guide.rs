@@ -12,10 +12,12 @@ use yew::{Callback, Html, html};
 
 use super::send_on_event;
 use super::steps::has_next_step_button;
-use crate::model::focus::Landmark;
-use crate::model::guide::GuideMsg;
-use crate::model::side_panel::{NARRATOR_WHY_ID, SidePanelMsg};
-use crate::model::{BranchMsg, LayoutMode, Model, Msg};
+use crate::model::choices::screen::LayoutMode;
+use crate::model::runs::branches::BranchMsg;
+use crate::model::runs::landmark::Landmark;
+use crate::model::shown::guide::GuideMsg;
+use crate::model::shown::panel::{NARRATOR_WHY_ID, SidePanelMsg};
+use crate::model::{Model, Msg};
 
 pub(crate) fn headline(model: &Model) -> Html {
     // The divergence is a named place of the run, and nobody takes it for the present.

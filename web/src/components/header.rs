@@ -6,7 +6,8 @@ use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
 use super::{send_if_some, settings};
 use crate::effects::screen;
-use crate::model::{LayoutMode, Model, Msg, Preference, ScreenMsg};
+use crate::model::choices::screen::{LayoutMode, ScreenMsg};
+use crate::model::{Model, Msg, Preference};
 
 /// The site's header, with the section of the page's mode marked as current.
 pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {

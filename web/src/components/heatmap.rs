@@ -2,10 +2,10 @@
 //! color of their worst flag (such as leaderless or pending). Zooming in shows a range of the
 //! Regions. All cells of a kind are one SVG path, so 10,000 Regions need about 30 elements.
 
-use sim::sorted::SortedSet;
 use std::rc::Rc;
 
 use sim::RegionId;
+use sim::sorted::SortedSet;
 use text::text;
 use view::picture::heat::{HeatCell, HeatLayout, RowRange, cells};
 use view::state::cluster_view::RegionRow;
@@ -13,11 +13,11 @@ use view::state::flags::RegionFlag;
 use view::{EntityRef, Lang};
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
-use super::has_browser_modifier;
 use super::heatmap_symbols::{flag_class, flag_symbol};
-use super::send_on_event;
+use super::{has_browser_modifier, send_on_event};
 use crate::effects;
-use crate::model::{FilterMsg, Msg};
+use crate::model::Msg;
+use crate::model::choices::filter::FilterMsg;
 
 /// The pixels reserved for the line above the grid, with its gaps.
 const HEADER_HEIGHT: f64 = 40.0;

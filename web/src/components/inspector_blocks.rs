@@ -13,7 +13,7 @@ use super::fold::Fold;
 use super::inspector_rows::{differing_row, shared_row};
 use super::inspectors::why_button;
 use crate::model::Msg;
-use crate::model::side_panel::WhyQuestion;
+use crate::model::shown::panel::WhyQuestion;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {

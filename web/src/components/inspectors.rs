@@ -8,7 +8,7 @@ use yew::{Callback, Html, html};
 use super::inspector_blocks::InspectorBlocks;
 use super::just_happened::{JustHappened, divergence_row};
 use super::send_on_event;
-use crate::model::side_panel::SidePanelMsg;
+use crate::model::shown::panel::{SidePanelMsg, WhyQuestion};
 use crate::model::{Model, Msg};
 
 /// The content of the open inspector. Most consist only of the model's blocks of rows.
@@ -57,7 +57,7 @@ fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
 /// A *Why?* button that asks for the causes of something. `subject` names it for screen readers.
 pub(crate) fn why_button(
     id: String,
-    asked: crate::model::side_panel::WhyQuestion,
+    asked: WhyQuestion,
     subject: &str,
     lang: Lang,
     send: &Callback<Msg>,

@@ -13,9 +13,10 @@ use super::steps::{opening_text, steps_tab};
 use super::why::why_panel;
 use super::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::panel_tabs::PanelTab;
-use crate::model::side_panel::SidePanelMsg;
-use crate::model::{LayoutMode, Model, Msg};
+use crate::model::choices::panel::PanelTab;
+use crate::model::choices::screen::LayoutMode;
+use crate::model::shown::panel::SidePanelMsg;
+use crate::model::{Model, Msg};
 
 /// The number of tabs that have a button. The other inspectors are under More.
 const TAB_BUTTONS: usize = 4;

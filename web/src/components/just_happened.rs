@@ -1,8 +1,8 @@
 //! The list of recent events, newest first, and the point at which the compared clusters diverge.
 
 use std::rc::Rc;
-use text::text;
 
+use text::text;
 use view::Lang;
 use view::words::clock::{Elapsed, format_minutes};
 use view::words::narration::Importance;
@@ -12,10 +12,10 @@ use super::cluster::cluster_prefix;
 use super::fold::Fold;
 use super::inspectors::why_button;
 use super::send_on_event;
-use crate::model::divergence::DivergenceCause;
-use crate::model::focus::ClusterEvent;
-use crate::model::side_panel::SidePanelMsg;
-use crate::model::side_texts::EventItem;
+use crate::model::runs::comparison::DivergenceCause;
+use crate::model::runs::landmark::ClusterEvent;
+use crate::model::shown::panel::SidePanelMsg;
+use crate::model::shown::side_texts::EventItem;
 use crate::model::{Model, Msg, SeekTarget};
 
 #[derive(Clone, PartialEq, Properties)]

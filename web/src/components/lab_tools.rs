@@ -14,9 +14,12 @@ use super::filter::filter_bar;
 use super::overlays::palette_button;
 use super::{send_from_dropdown, send_on_event};
 use crate::effects;
-use crate::model::menu::MenuMsg;
-use crate::model::side_panel::{SidePanelMsg, Tool};
-use crate::model::{ClusterMsg, ConsoleMsg, Model, Msg, Preference, RegionDisplay, ScreenMsg};
+use crate::model::choices::console::ConsoleMsg;
+use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::screen::ScreenMsg;
+use crate::model::shown::panel::{SidePanelMsg, Tool};
+use crate::model::update::clusters::ClusterMsg;
+use crate::model::{Model, Msg, Preference, RegionDisplay};
 
 pub(super) fn scenario_and_tools(model: &Model, send: &Callback<Msg>) -> Html {
     html! {

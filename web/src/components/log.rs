@@ -7,7 +7,7 @@ use view::Lang;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::send_on_event;
-use crate::model::side_texts::LogEntry;
+use crate::model::shown::side_texts::LogEntry;
 use crate::model::{LogFilter, Model, Msg, Preference};
 
 pub(super) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {

@@ -7,12 +7,11 @@ use yew::{
     Callback, Component, Context, Html, KeyboardEvent, PointerEvent, Properties, classes, html,
 };
 
-use super::send_on_event;
-use super::{has_browser_modifier, send_if_some, with_inline_code};
+use super::{has_browser_modifier, send_if_some, send_on_event, with_inline_code};
 use crate::effects::{self, SavedFocus};
 use crate::model::Msg;
-use crate::model::menu::{ContextMenu, MenuItem, MenuMsg, MenuNote};
-use crate::model::overlays::HighlightMove;
+use crate::model::choices::menu::{ContextMenu, MenuItem, MenuMsg, MenuNote};
+use crate::model::choices::overlays::HighlightMove;
 
 /// An action with more commands shows only the number of the rest.
 const MAX_COMMANDS_SHOWN: usize = 5;

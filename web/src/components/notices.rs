@@ -5,8 +5,12 @@ use yew::{Callback, Html, html};
 
 use super::send_on_event;
 use super::share::share_notice;
-use crate::model::library::LibraryMsg;
-use crate::model::{BranchMsg, ConsoleMsg, Model, Msg, Notice, SavingMsg, SheetKind};
+use crate::model::choices::console::ConsoleMsg;
+use crate::model::choices::sheet::SheetKind;
+use crate::model::runs::branches::BranchMsg;
+use crate::model::update::library::LibraryMsg;
+use crate::model::update::saving::SavingMsg;
+use crate::model::{Model, Msg, Notice};
 
 /// A button: its test ID, the key of its label, and its message.
 type NoticeButton = (&'static str, &'static str, Msg);

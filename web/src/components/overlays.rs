@@ -12,8 +12,9 @@ use super::send_on_event;
 use super::sheet::sheet;
 use super::why::why_panel;
 use crate::effects;
-use crate::model::palette::PaletteMsg;
-use crate::model::{LayoutMode, Model, Msg, RegionDisplay};
+use crate::model::choices::palette::PaletteMsg;
+use crate::model::choices::screen::LayoutMode;
+use crate::model::{Model, Msg, RegionDisplay};
 
 /// The button that opens the command palette. It shows the platform's keyboard shortcut.
 pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {

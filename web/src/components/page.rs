@@ -24,10 +24,12 @@ use super::steps::{has_next_step_button, next_step_button};
 use super::time_bar::time_bar;
 use super::{classroom, ending, guide, send_from_dropdown, send_if_some, send_on_event, tour};
 use crate::effects;
-use crate::model::difference_search::SearchMsg;
-use crate::model::menu::MenuMsg;
-use crate::model::release_comparison::ComparisonMsg;
-use crate::model::{BranchMsg, LayoutMode, Model, Msg, ScreenMsg, SeekTarget};
+use crate::model::choices::difference_search::SearchMsg;
+use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::release_comparison::ComparisonMsg;
+use crate::model::choices::screen::{LayoutMode, ScreenMsg};
+use crate::model::runs::branches::BranchMsg;
+use crate::model::{Model, Msg, SeekTarget};
 
 /// Arranges the header, the course's panel, the clusters, the side panel and the overlays. CSS
 /// classes on the root tell the stylesheet which of them are present.

@@ -6,12 +6,11 @@ use view::control::actions::Care;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
 use super::console::help_line;
-use super::send_if_some;
-use super::send_on_event;
+use super::{send_if_some, send_on_event};
 use crate::effects::{self, SavedFocus};
 use crate::model::Msg;
-use crate::model::overlays::HighlightMove;
-use crate::model::palette::{Palette, PaletteEntry, PaletteMsg};
+use crate::model::choices::overlays::HighlightMove;
+use crate::model::choices::palette::{Palette, PaletteEntry, PaletteMsg};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -8,7 +8,7 @@ use text::Lang;
 use yew::{Callback, Html, html};
 
 use super::with_inline_code;
-use crate::model::release_comparison::{COMPARISON_ID, ComparisonMsg, ComparisonState};
+use crate::model::choices::release_comparison::{COMPARISON_ID, ComparisonMsg, ComparisonState};
 use crate::model::{Model, Msg};
 
 /// The comparison's section: the outcome in each release, or in those played so far.

@@ -3,9 +3,9 @@
 use view::Lang;
 use yew::{Callback, Html, Properties, classes, component, html};
 
-use super::glossary;
-use super::send_on_event;
-use crate::model::{Msg, Preference, Settings, Theme};
+use super::{glossary, send_on_event};
+use crate::model::choices::settings::Settings;
+use crate::model::{Msg, Preference, Theme};
 
 /// The popover's element ID, which buttons name in `popovertarget`.
 pub(crate) const POPOVER_ID: &str = "settings";

@@ -8,10 +8,11 @@ use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use super::send_on_event;
 use crate::effects::share as files;
-use crate::model::share::{
+use crate::model::choices::screen::{LayoutMode, ScreenMsg};
+use crate::model::choices::share::{
     AddressMsg, ExportFormat, LinkDestination, SHARE_DIALOG_ID, ShareDialog, ShareMsg,
 };
-use crate::model::{LayoutMode, Model, Msg, ScreenMsg};
+use crate::model::{Model, Msg};
 
 pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {

@@ -10,14 +10,15 @@ use yew::{Callback, Event, Html, classes, html};
 
 use super::build::build_forms;
 use super::cluster::cluster_prefix;
-use super::glossary;
-use super::send_on_event;
+use super::{glossary, send_on_event};
 use crate::effects;
-use crate::model::history::{Bookmark, BranchRow};
+use crate::model::choices::screen::LayoutMode;
+use crate::model::choices::sheet::SheetKind;
 use crate::model::runs::StoredRun;
-use crate::model::{
-    BookmarkMsg, BranchMsg, LayoutMode, Model, Msg, Preference, SavingMsg, SeekTarget, SheetKind,
-};
+use crate::model::runs::bookmarks::{Bookmark, BookmarkMsg};
+use crate::model::runs::branches::{BranchMsg, BranchRow};
+use crate::model::update::saving::SavingMsg;
+use crate::model::{Model, Msg, Preference, SeekTarget};
 
 /// The open sheet, if there is one.
 pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {

@@ -8,10 +8,11 @@ use yew::{Callback, Html, classes, html};
 use super::exercise::{exercise_task, exercise_title, solutions};
 use super::just_happened::divergence_row;
 use super::{send_on_event, with_inline_code};
-use crate::model::exercise::{ExerciseMsg, turn_start};
-use crate::model::guide::GuideMsg;
-use crate::model::tour::TourMsg;
-use crate::model::{LayoutMode, Model, Msg};
+use crate::model::choices::exercise::{ExerciseMsg, turn_start};
+use crate::model::choices::screen::LayoutMode;
+use crate::model::choices::tour::TourMsg;
+use crate::model::shown::guide::GuideMsg;
+use crate::model::{Model, Msg};
 
 /// A step's text is folded after the sentence that reaches this length. It is in bytes, because a
 /// Chinese character (three bytes) says about as much as three letters.

@@ -10,8 +10,9 @@ use yew::{Callback, Html, classes, html};
 use super::time_tools::{icon, time_tools};
 use super::timeline::timeline_slider;
 use super::{guide, send_on_event};
-use crate::model::guide::GuideMsg;
-use crate::model::{LayoutMode, Model, Msg, Notice, SeekTarget};
+use crate::model::choices::screen::LayoutMode;
+use crate::model::shown::guide::GuideMsg;
+use crate::model::{Model, Msg, Notice, SeekTarget};
 
 /// The whole bar. The lab has a row of extra time controls below it.
 pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {

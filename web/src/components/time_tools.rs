@@ -7,12 +7,13 @@ use yew::{Callback, Event, Html, classes, html};
 use super::timeline_buttons::TimelineButtons;
 use super::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::clock::{AUTO_SPEED, QuietMode, SPEEDS};
-use crate::model::guide::GuideMsg;
-use crate::model::side_panel::Tool;
-use crate::model::{
-    BookmarkMsg, BranchMsg, Model, Msg, SeekTarget, SheetKind, StepUnit, TimeDirection,
-};
+use crate::model::choices::sheet::SheetKind;
+use crate::model::runs::bookmarks::BookmarkMsg;
+use crate::model::runs::branches::BranchMsg;
+use crate::model::runs::clock::{AUTO_SPEED, QuietMode, SPEEDS};
+use crate::model::shown::guide::GuideMsg;
+use crate::model::shown::panel::Tool;
+use crate::model::{Model, Msg, SeekTarget, StepUnit, TimeDirection};
 
 // The icons, as SVG path data.
 const REDO_ICON: &str =

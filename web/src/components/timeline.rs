@@ -14,8 +14,10 @@ use yew::{Callback, Html, Properties, classes, component, html};
 
 use super::send_if_some;
 use crate::effects;
-use crate::model::history::{Bookmark, BranchRow};
-use crate::model::{LayoutMode, Model, Msg, SeekTarget};
+use crate::model::choices::screen::LayoutMode;
+use crate::model::runs::bookmarks::Bookmark;
+use crate::model::runs::branches::BranchRow;
+use crate::model::{Model, Msg, SeekTarget};
 
 /// The track's width in tenths of an SVG unit, however long the run is.
 const WIDTH_IN_TENTHS: u64 = 10_000;

@@ -8,9 +8,10 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::send_on_event;
-use crate::model::history::{Bookmark, BranchRow};
-use crate::model::side_texts::MarkerLabel;
-use crate::model::{BranchMsg, Msg, SeekTarget};
+use crate::model::runs::bookmarks::Bookmark;
+use crate::model::runs::branches::{BranchMsg, BranchRow};
+use crate::model::shown::side_texts::MarkerLabel;
+use crate::model::{Msg, SeekTarget};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -4,7 +4,7 @@ use figure::action_bar::tour_progress;
 use yew::{Callback, Html, html};
 
 use super::send_on_event;
-use crate::model::tour::TourMsg;
+use crate::model::choices::tour::TourMsg;
 use crate::model::{Model, Msg};
 
 /// The progress through the steps of the current act (one scenario of the tour).

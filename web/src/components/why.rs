@@ -14,13 +14,12 @@ use super::advice::what_helps;
 use super::cluster::joined_names;
 use super::fold::Fold;
 use super::guide::region_link;
-use super::log;
-use super::send_on_event;
-use super::{send_if_some, with_inline_code};
-use crate::model::focus::ClusterEvent;
-use crate::model::side_panel::{NARRATOR_WHY_ID, SidePanelMsg, WhyQuestion};
-use crate::model::why::WhyAnswer;
-use crate::model::{LayoutMode, Model, Msg, SeekTarget};
+use super::{log, send_if_some, send_on_event, with_inline_code};
+use crate::model::choices::screen::LayoutMode;
+use crate::model::runs::landmark::ClusterEvent;
+use crate::model::shown::panel::{NARRATOR_WHY_ID, SidePanelMsg, WhyQuestion};
+use crate::model::shown::why::WhyAnswer;
+use crate::model::{Model, Msg, SeekTarget};
 
 /// The number of log entries below the causes.
 const LOG_LINES: usize = 3;

@@ -4,8 +4,9 @@ use std::cell::Cell;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use super::{busy::BusyGuard, when_settled};
-use crate::model::library::unpack;
+use super::busy::BusyGuard;
+use super::when_settled;
+use crate::model::update::library::unpack;
 
 #[wasm_bindgen]
 extern "C" {

@@ -4,6 +4,22 @@
 //! A run is *untouched* if nothing was done in it, *viewed* if it only came from a link, and the
 //! visitor's *own* otherwise.
 
+pub(crate) mod actions;
+pub(crate) mod advice;
+pub(crate) mod bookmarks;
+pub(crate) mod branches;
+pub(crate) mod clock;
+pub(crate) mod comparison;
+pub(crate) mod journal;
+pub(crate) mod landmark;
+pub(crate) mod pace;
+pub(crate) mod past;
+pub(crate) mod playback;
+pub(crate) mod search_worker;
+pub(crate) mod session;
+pub(crate) mod storage;
+pub(crate) mod workers;
+
 use std::rc::Rc;
 
 use scenario::{
@@ -13,17 +29,19 @@ use scenario::{
 use view::Lang;
 use view::state::timeline::Frame;
 
-use super::clock::PlayMode;
-use super::exercise::ExerciseState;
-use super::focus::{Focus, SplitSearch, WhyTopic};
-use super::history::{Bookmark, Bookmarks, PastReplay};
-use super::journal::JournalSection;
-use super::panel_tabs::PanelTabs;
-use super::refresh::Derived;
-use super::session::{AfterReplay, Session, compared_clusters, is_begun};
-use super::side_texts::SideTexts;
-use super::viewing::ViewChoices;
-use super::{Effect, FilterAndZoom, Model, Notice, Update, journal};
+use crate::model::choices::exercise::ExerciseState;
+use crate::model::choices::filter::FilterAndZoom;
+use crate::model::choices::panel::PanelTabs;
+use crate::model::choices::viewing::ViewChoices;
+use crate::model::shown::focus::{Focus, SplitSearch, WhyTopic};
+use crate::model::shown::side_texts::SideTexts;
+use crate::model::update::refresh::Derived;
+use crate::model::{Effect, Model, Notice, Update};
+use bookmarks::{Bookmark, Bookmarks};
+use clock::PlayMode;
+use journal::JournalSection;
+use past::PastReplay;
+use session::{AfterReplay, Session, compared_clusters, is_begun};
 
 /// How many runs that were only viewed are kept; the oldest goes first. Own runs all stay.
 const MAX_VIEWED_RUNS: usize = 24;
@@ -33,7 +51,7 @@ const MAX_VIEWED_RUNS: usize = 24;
 const SAVED_BYTES_PER_MS: f64 = 30.0;
 
 /// The number of a run that has not been given one yet. Runs are numbered from 1.
-pub(super) const UNNUMBERED: u32 = 0;
+pub(crate) const UNNUMBERED: u32 = 0;
 
 /// All runs of the page. Each has a number of its own.
 pub(crate) struct Runs {
@@ -41,13 +59,13 @@ pub(crate) struct Runs {
     pub(crate) current: Session,
     /// The previous run. It stays on the screen during a short replay of the current one, so that
     /// the picture does not flicker.
-    pub(super) previous: Option<Session>,
+    pub(crate) previous: Option<Session>,
     /// In the order in which they were last shown.
     saved: Vec<StoredRun>,
     /// Stored text that cannot be read. It is saved again until the user removes it.
     pub(crate) unreadable: Vec<JournalSection>,
     /// The wall-clock time since the last save. It starts below zero: see [`SAVED_BYTES_PER_MS`].
-    pub(super) since_save_ms: f64,
+    pub(crate) since_save_ms: f64,
 }
 
 /// How much the user would lose with a run.
@@ -63,7 +81,7 @@ pub(crate) enum RunKind {
 
 impl RunKind {
     /// Classifies a run. `is_viewed` means that it came from a link, and has had no input since.
-    pub(super) fn classify(
+    pub(crate) fn classify(
         scenario: &Scenario,
         record: &RunRecord,
         bookmarks: &[Bookmark],
@@ -88,13 +106,13 @@ pub(crate) struct StoredRun {
     pub(crate) scenario: Rc<Scenario>,
     pub(crate) record: RunRecord,
     pub(crate) bookmarks: Bookmarks,
-    pub(super) kind: RunKind,
+    pub(crate) kind: RunKind,
     /// Notices of migration, for when the run is shown.
-    pub(super) notices: Vec<Text>,
+    pub(crate) notices: Vec<Text>,
     /// The views of its newest moment, if it was on the screen since the page was opened.
     pub(crate) last_frame: Option<Rc<Frame>>,
     /// The run as the text of a run file.
-    pub(super) file: Rc<str>,
+    pub(crate) file: Rc<str>,
 }
 
 impl StoredRun {
@@ -126,7 +144,7 @@ impl StoredRun {
 
 impl Runs {
     /// One run, at its beginning.
-    pub(super) fn new(mut shown: Session) -> Runs {
+    pub(crate) fn new(mut shown: Session) -> Runs {
         shown.number = 1;
         shown.capture();
         Runs {
@@ -170,11 +188,11 @@ impl Runs {
     }
 
     /// The number of the most recently shown saved run for which `is_wanted` holds.
-    pub(super) fn find_last_saved(&self, is_wanted: impl Fn(&StoredRun) -> bool) -> Option<u32> {
+    pub(crate) fn find_last_saved(&self, is_wanted: impl Fn(&StoredRun) -> bool) -> Option<u32> {
         self.saved.iter().rfind(|run| is_wanted(run)).map(|run| run.number)
     }
 
-    pub(super) fn all_saved(&self) -> impl Iterator<Item = &StoredRun> {
+    pub(crate) fn all_saved(&self) -> impl Iterator<Item = &StoredRun> {
         self.saved.iter()
     }
 
@@ -187,14 +205,14 @@ impl Runs {
     }
 
     /// Returns the existing `Rc` of an equal scenario, if any. Branches are recognized by pointer.
-    pub(super) fn intern_scenario(&self, scenario: Rc<Scenario>) -> Rc<Scenario> {
+    pub(crate) fn intern_scenario(&self, scenario: Rc<Scenario>) -> Rc<Scenario> {
         let mut known = self.saved.iter().map(|run| &run.scenario).chain([&self.current.scenario]);
         known.find(|known| **known == scenario).cloned().unwrap_or(scenario)
     }
 
     /// Gives the saved runs of a lesson its present texts. A saved run holds the texts of the
     /// version that saved it. After a mere rewording, it would count as a run of another lesson.
-    pub(super) fn update_lesson_texts(&mut self, lesson: &Scenario) {
+    pub(crate) fn update_lesson_texts(&mut self, lesson: &Scenario) {
         let script = revision::essential_script(lesson.clone());
         let roles = |scenario: &Scenario| -> Vec<_> {
             scenario.steps.iter().map(|step| step.role).collect()
@@ -236,7 +254,7 @@ impl Runs {
 
     /// The journal of all runs, the current one first. It includes the inputs that are to be
     /// performed `next`, so that after a crash the page knows which input caused it.
-    pub(super) fn journal(&mut self, next: &[RunInput]) -> String {
+    pub(crate) fn journal(&mut self, next: &[RunInput]) -> String {
         let current = self.current_as_stored(next);
         // Unreadable sections go before the saved runs, where they count as the oldest. As the
         // newest, one of them would take the place of the run that a new tab offers to continue.
@@ -249,7 +267,7 @@ impl Runs {
     }
 
     /// Makes `session` the current run. The previous one is saved, unless it is untouched.
-    pub(super) fn show(&mut self, session: Session) {
+    pub(crate) fn show(&mut self, session: Session) {
         let previous = self.current_as_stored(&[]);
         if previous.kind != RunKind::Untouched {
             self.saved.push(previous);
@@ -275,13 +293,13 @@ impl Runs {
     }
 
     /// Makes `session` the current run, and saves the previous one even if it is untouched.
-    pub(super) fn show_keeping_previous(&mut self, session: Session) {
+    pub(crate) fn show_keeping_previous(&mut self, session: Session) {
         self.saved.push(self.current_as_stored(&[]));
         self.put_on_screen(session);
     }
 
     /// Saves a copy of the current run under a new number.
-    pub(super) fn save_copy(&mut self) {
+    pub(crate) fn save_copy(&mut self) {
         self.saved.push(StoredRun { number: self.free_number(), ..self.current_as_stored(&[]) });
     }
 
@@ -289,19 +307,19 @@ impl Runs {
         number != UNNUMBERED && number != self.current.number && self.saved(number).is_none()
     }
 
-    pub(super) fn free_number(&self) -> u32 {
+    pub(crate) fn free_number(&self) -> u32 {
         (1..).find(|number| self.is_free(*number)).expect("there are more numbers than runs")
     }
 
     /// Makes `session` the current run under the previous one's number. That run is not saved.
-    pub(super) fn replace(&mut self, mut session: Session) {
+    pub(crate) fn replace(&mut self, mut session: Session) {
         session.number = self.current.number;
         self.put_on_screen(session);
     }
 
     /// Adds the runs of a journal, and returns the number of its first. Runs of different tabs can
     /// have the same number, so some get a new one.
-    pub(super) fn add(&mut self, runs: Vec<StoredRun>) -> Option<u32> {
+    pub(crate) fn add(&mut self, runs: Vec<StoredRun>) -> Option<u32> {
         let start = self.saved.len();
         for mut run in runs {
             run.scenario = self.intern_scenario(run.scenario);
@@ -317,7 +335,7 @@ impl Runs {
     }
 
     /// Makes the saved run with this number the current one, and begins to replay it.
-    pub(super) fn switch_to(&mut self, number: u32) {
+    pub(crate) fn switch_to(&mut self, number: u32) {
         let Some(index) = self.saved.iter().position(|run| run.number == number) else { return };
         let StoredRun { scenario, record, bookmarks, kind, notices, .. } = self.saved.remove(index);
         let mut session = Session::open(scenario, record, AfterReplay::default());
@@ -328,7 +346,7 @@ impl Runs {
         self.show(session);
     }
 
-    pub(super) fn delete(&mut self, number: u32) {
+    pub(crate) fn delete(&mut self, number: u32) {
         self.saved.retain(|run| run.number != number);
     }
 
@@ -386,7 +404,7 @@ impl Model {
     }
 
     /// Lets `change` replace the current run, and resets the state that belonged to the old one.
-    pub(super) fn change_run(&mut self, change: impl FnOnce(&mut Runs)) {
+    pub(crate) fn change_run(&mut self, change: impl FnOnce(&mut Runs)) {
         let old_scenario = self.runs.current.scenario.clone();
         change(&mut self.runs);
 
@@ -427,7 +445,7 @@ impl Model {
     }
 
     /// Takes the previous run off the screen, where it stayed during the current one's replay.
-    pub(super) fn drop_previous_run(&mut self) {
+    pub(crate) fn drop_previous_run(&mut self) {
         if self.runs.previous.take().is_some() {
             self.side_texts = SideTexts::default();
             self.split = SplitSearch::default();
@@ -439,7 +457,7 @@ impl Model {
 
     /// Shows a new run, paused. If it has another scenario, a notice offers the way back to the
     /// previous run.
-    pub(super) fn open_run(&mut self, session: Session) -> Update {
+    pub(crate) fn open_run(&mut self, session: Session) -> Update {
         let old_scenario = self.runs.current.scenario.clone();
         self.change_run(|runs| runs.show(session));
         self.notice = None;
@@ -463,7 +481,7 @@ impl Model {
     }
 
     /// Begins the current scenario again, in the same releases.
-    pub(super) fn restart(&mut self) -> Update {
+    pub(crate) fn restart(&mut self) -> Update {
         let clusters = self.runs.current.record().clusters.clone();
         self.selected = None;
         let update = self.start_scenario(self.runs.current.scenario.clone(), clusters);
@@ -474,7 +492,7 @@ impl Model {
     }
 
     /// Opens the library's scenario with this ID, in the releases that it compares.
-    pub(super) fn open_scenario(&mut self, id: &str) -> Update {
+    pub(crate) fn open_scenario(&mut self, id: &str) -> Update {
         let Some(scenario) = library::load(id) else {
             return Update::nothing();
         };

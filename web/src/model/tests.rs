@@ -1,17 +1,37 @@
 //! The page's logic, played natively on the incident itself.
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
-use scenario::{ClusterTarget, Request, Run, library};
-use sim::Release;
-
+use scenario::{ClusterTarget, Request, Run, RunInput, RunLimit, library};
+use sim::sorted::SortedSet;
+use sim::{Millis, RegionId, Release};
+use view::guide::AllowedActions;
 use view::inspect::Tab;
 use view::why::Question;
+use view::words::behavior::ReleaseBehavior;
+use view::{EntityRef, Lang};
 
-use super::panel_tabs::PanelTab;
-use super::share::Address;
-use super::side_panel::{Tool, WhyQuestion};
-use super::*;
+use crate::model::choices::classroom::ClassroomMsg;
+use crate::model::choices::console::{self, ConsoleMsg};
+use crate::model::choices::exercise::ExerciseMsg;
+use crate::model::choices::filter::FilterMsg;
+use crate::model::choices::panel::PanelTab;
+use crate::model::choices::screen::{LayoutMode, ScreenMsg};
+use crate::model::choices::settings::StoredValue;
+use crate::model::choices::share::{Address, AddressMsg, ShareMsg};
+use crate::model::choices::sheet::SheetKind;
+use crate::model::runs::bookmarks::BookmarkMsg;
+use crate::model::runs::branches::BranchMsg;
+use crate::model::runs::{clock, journal};
+use crate::model::shown::guide::GuideMsg;
+use crate::model::shown::panel::{SidePanelMsg, Tool, WhyQuestion};
+use crate::model::update::clusters::ClusterMsg;
+use crate::model::update::saving::SavingMsg;
+use crate::model::{
+    Effect, Model, Msg, Notice, Preference, PreviousExit, RegionDisplay, SeekTarget, StepUnit,
+    TimeDirection,
+};
 
 const TICK: Msg = Msg::Seek(SeekTarget::Step(StepUnit::Second, TimeDirection::Forward));
 
@@ -307,7 +327,7 @@ fn causes_are_shown_visited_and_closed_with_the_focus_where_it_was() {
     send(&mut model, Msg::SetPreference(Preference::Lang(Lang::Zh)));
     let shown = model.side_panel.why_answer.clone().expect("the answer stays");
     assert_ne!(shown.path, answer.path, "the causes are in the other language");
-    let event = super::focus::ClusterEvent { cluster: 1, id: causes[0].event };
+    let event = crate::model::runs::landmark::ClusterEvent { cluster: 1, id: causes[0].event };
     send(&mut model, Msg::Seek(SeekTarget::Event(event)));
     assert_eq!(model.playback.cursor, Some(causes[0].at));
     assert_eq!(model.focus.subject, Some(EntityRef::Store(sim::StoreId(502))));

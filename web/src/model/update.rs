@@ -6,25 +6,32 @@
 //! The modules here carry out those requests. Read `inputs` for the path of a command, and `frames`
 //! for the passing of time.
 
-mod classroom;
-mod clicks;
-mod drill;
-mod frames;
-mod history;
-mod inputs;
-mod lesson;
-mod overlays;
-mod sharing;
-mod time;
-mod viewing;
+pub(crate) mod classroom;
+pub(crate) mod clicks;
+pub(crate) mod clusters;
+pub(crate) mod drill;
+pub(crate) mod frames;
+pub(crate) mod hand_in;
+pub(crate) mod history;
+pub(crate) mod inputs;
+pub(crate) mod keys;
+pub(crate) mod lesson;
+pub(crate) mod library;
+pub(crate) mod overlays;
+pub(crate) mod refresh;
+pub(crate) mod saving;
+pub(crate) mod sharing;
+pub(crate) mod time;
+pub(crate) mod viewing;
 
 use view::EntityRef;
 
-use super::focus::WhyTopic;
-use super::library::LibraryMsg;
-use super::refresh::Derived;
-use super::{Effect, LayoutMode, Model, Msg, Preference, RegionDisplay, StoredValue, Update};
-pub(crate) use inputs::InputSubmission;
+use crate::model::choices::screen::LayoutMode;
+use crate::model::choices::settings::StoredValue;
+use crate::model::shown::focus::WhyTopic;
+use crate::model::{Effect, Model, Msg, Preference, RegionDisplay, Update};
+use library::LibraryMsg;
+use refresh::Derived;
 
 impl Model {
     /// Handles a message, and returns what the browser has to do for it.
@@ -147,7 +154,7 @@ impl Model {
     }
 
     /// Sets the selection. The side panel follows with the entity's inspector.
-    pub(super) fn select(&mut self, entity: Option<EntityRef>) {
+    pub(crate) fn select(&mut self, entity: Option<EntityRef>) {
         self.selected = entity;
         // Outside the lab, a selection only marks what the open menu belongs to.
         if self.mode == LayoutMode::Lab

@@ -3,8 +3,8 @@
 use yew::{Callback, Html, html};
 
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::classroom::checklist::{CHECKLIST_ID, Checklist, ITEM_KEYS};
-use crate::model::classroom::lesson::LessonMsg;
+use crate::model::choices::classroom::checklist::{CHECKLIST_ID, Checklist, ITEM_KEYS};
+use crate::model::choices::classroom::lesson::LessonMsg;
 use crate::model::{Model, Msg};
 
 /// The items to tick. If a command was held back and all are ticked, says that it can be repeated.

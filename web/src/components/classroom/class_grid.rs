@@ -7,8 +7,8 @@ use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 use crate::components::send_on_event;
 use crate::model::Msg;
-use crate::model::classroom::answers::CellPosition;
-use crate::model::classroom::trainer::TrainerMsg;
+use crate::model::choices::classroom::answers::CellPosition;
+use crate::model::choices::classroom::trainer::TrainerMsg;
 
 /// The grades in the legend's order. `None` stands for an exercise that was not handed in.
 const LEGEND: [Option<AnswerGrade>; 7] = [

@@ -6,8 +6,8 @@ use yew::{Callback, Html, classes, html};
 
 use super::class_grid::{class_grid, grade_class};
 use crate::components::send_on_event;
-use crate::model::classroom::answers::{CellPosition, CollectedAnswers, ReplayBudget};
-use crate::model::classroom::trainer::{CELL_ANSWERS_ID, RESULTS_ID, TrainerMsg};
+use crate::model::choices::classroom::answers::{CellPosition, CollectedAnswers, ReplayBudget};
+use crate::model::choices::classroom::trainer::{CELL_ANSWERS_ID, RESULTS_ID, TrainerMsg};
 use crate::model::{Model, Msg};
 
 /// How far the check of a table has come, in words.

@@ -9,7 +9,7 @@ use yew::{Callback, Html, classes, html};
 use super::can_link_to_site;
 use crate::components::exercise::hand_in_controls;
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::classroom::drill::DrillMsg;
+use crate::model::choices::classroom::drill::DrillMsg;
 use crate::model::{Model, Msg};
 
 /// The whole debrief of the drill `key`, ending with "Hand in" and a link to the next drill.

@@ -14,8 +14,10 @@ use crate::components::log::log_panel;
 use crate::components::monitoring::monitoring;
 use crate::components::time_bar::clock_bar;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
-use crate::model::classroom::drill::{DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE};
-use crate::model::classroom::lesson::STAGE_ID;
+use crate::model::choices::classroom::drill::{
+    DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE,
+};
+use crate::model::choices::classroom::lesson::STAGE_ID;
 use crate::model::{Model, Msg};
 
 /// The drill's panel: the ticket with the controls of the attempt, or afterwards the debrief.

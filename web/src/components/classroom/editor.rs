@@ -8,10 +8,11 @@ use super::editor_form::draft_form;
 use super::{all_lessons_link, file_button, link_field, own_lessons};
 use crate::components::send_on_event;
 use crate::effects::{self, share as files};
-use crate::model::classroom::editor::{
+use crate::model::choices::classroom::ClassroomMsg;
+use crate::model::choices::classroom::editor::{
     CheckState, EditorMsg, LessonEditor, LessonSource, ParsedLesson,
 };
-use crate::model::{ClassroomMsg, Model, Msg};
+use crate::model::{Model, Msg};
 
 /// The editor's page: the toolbar, the form or the text, the status with the outputs, and preview.
 pub(super) fn editor_page(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {

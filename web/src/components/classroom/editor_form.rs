@@ -11,7 +11,7 @@ use yew::{Callback, Event, Html, InputEvent, html};
 
 use crate::components::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::classroom::editor::{DraftField, EditorMsg};
+use crate::model::choices::classroom::editor::{DraftField, EditorMsg};
 use crate::model::{Model, Msg};
 
 /// The whole form: the title, the cluster, the steps, the task, its goals, and two options. The

@@ -8,9 +8,10 @@ use yew::{Callback, Html, html};
 use super::class_results::{checking_bar, checking_status};
 use super::link_field;
 use crate::components::send_on_event;
-use crate::model::classroom::hand_in_all::{HAND_IN_ALL_ID, HandInAllMsg, HandInStage};
-use crate::model::classroom::progress::ProgressMsg;
-use crate::model::{ClassroomMsg, Model, Msg};
+use crate::model::choices::classroom::ClassroomMsg;
+use crate::model::choices::classroom::hand_in_all::{HAND_IN_ALL_ID, HandInAllMsg, HandInStage};
+use crate::model::choices::classroom::progress::ProgressMsg;
+use crate::model::{Model, Msg};
 
 pub(super) fn hand_in_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;

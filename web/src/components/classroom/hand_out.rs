@@ -9,8 +9,11 @@ use yew::{Callback, Event, Html, InputEvent, html};
 use super::{dropdown, file_button, link_field};
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
-use crate::model::classroom::trainer::{HandoutChoice, TrainerMsg, TrainerPage, newer_text};
-use crate::model::{ClassroomMsg, Model, Msg};
+use crate::model::choices::classroom::ClassroomMsg;
+use crate::model::choices::classroom::trainer::{
+    HandoutChoice, TrainerMsg, TrainerPage, newer_text,
+};
+use crate::model::{Model, Msg};
 
 /// The choice of the handout, its link, and the controls that import one from a link or a file.
 pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {

@@ -14,8 +14,8 @@ use super::{can_link_to_site, problems};
 use crate::components::exercise::{exercise_task, exercise_title, hand_in_controls, solutions};
 use crate::components::exercise_status::{exercise_status, is_solved_and_settled};
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
-use crate::model::guide::GuideMsg;
+use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
+use crate::model::shown::guide::GuideMsg;
 use crate::model::{Model, Msg};
 
 /// What a stage puts into the three parts of the panel. A phone has the picture after the title.

@@ -6,8 +6,9 @@ use yew::{Callback, Html, html};
 use super::lesson_step::{new_terms, step_title};
 use super::{all_lessons_link, glossary_button};
 use crate::components::{send_from_dropdown, with_inline_code};
-use crate::model::classroom::lesson::{LessonMsg, LessonStage, lesson_steps, result_of};
-use crate::model::{LayoutMode, Model, Msg};
+use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, lesson_steps, result_of};
+use crate::model::choices::screen::LayoutMode;
+use crate::model::{Model, Msg};
 
 /// A dash for each step and for the task, beside the menu of steps. That menu also restarts or
 /// leaves the lesson.

@@ -9,8 +9,8 @@ use yew::{Callback, Html, classes, html};
 
 use super::checklist::checklist;
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::classroom::checklist::is_unsafe_recovery;
-use crate::model::classroom::lesson::{
+use crate::model::choices::classroom::checklist::is_unsafe_recovery;
+use crate::model::choices::classroom::lesson::{
     LessonMsg, LessonStage, LessonState, PREDICTION_ID, STEP_CONTROLS_ID, lesson_steps, result_of,
 };
 use crate::model::{Model, Msg};

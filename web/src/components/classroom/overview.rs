@@ -13,7 +13,7 @@ use super::progress::{self, learner_line};
 use super::{own_lessons, problems};
 use crate::components::release_comparison::library_root;
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::classroom::hand_in_all::HandInAllMsg;
+use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
 use crate::model::{Model, Msg};
 
 /// The lessons by part, with the learner's progress. The built-in course also has the drills, the

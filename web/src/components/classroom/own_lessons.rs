@@ -6,9 +6,9 @@ use yew::{Callback, Html, html};
 
 use super::file_button;
 use crate::components::send_on_event;
-use crate::model::classroom::OWN_LESSONS_HEADING_ID;
-use crate::model::classroom::own_lessons::OwnItem;
-use crate::model::{ClassroomMsg, Model, Msg};
+use crate::model::choices::classroom::own_lessons::OwnItem;
+use crate::model::choices::classroom::{ClassroomMsg, OWN_LESSONS_HEADING_ID};
+use crate::model::{Model, Msg};
 
 /// The list, a button that imports a trainer's file, and Undo for the last removal.
 pub(super) fn own_lessons_section(model: &Model, send: &Callback<Msg>) -> Html {

@@ -6,7 +6,7 @@ use yew::{Callback, Html, InputEvent, SubmitEvent, html};
 use super::file_button;
 use crate::components::send_on_event;
 use crate::effects;
-use crate::model::classroom::progress::{
+use crate::model::choices::classroom::progress::{
     CONFIRMATION_ID, Confirmation, PROGRESS_HEADING_ID, ProgressMsg,
 };
 use crate::model::{Model, Msg};

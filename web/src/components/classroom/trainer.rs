@@ -8,8 +8,8 @@ use super::hand_out::hand_out_section;
 use super::{all_lessons_link, file_button, problems};
 use crate::components::send_on_event;
 use crate::effects::share as files;
-use crate::model::classroom::answers::{CollectedAnswers, ReplayBudget};
-use crate::model::classroom::trainer::{TrainerMsg, TrainerPage};
+use crate::model::choices::classroom::answers::{CollectedAnswers, ReplayBudget};
+use crate::model::choices::classroom::trainer::{TrainerMsg, TrainerPage};
 use crate::model::{Model, Msg};
 
 /// The whole page: the results if there are any, what is handed out, and the collected answers.

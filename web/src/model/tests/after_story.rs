@@ -12,9 +12,9 @@ use super::guide::watch;
 use super::tab::{MemoryArea, Tab};
 use super::time::played_through;
 use super::*;
-use crate::model::guide::GuideMsg;
-use crate::model::menu::{MenuItem, MenuMsg};
-use crate::model::story_frame::StoryFrame;
+use crate::model::choices::menu::{MenuItem, MenuMsg};
+use crate::model::choices::story_frame::StoryFrame;
+use crate::model::shown::guide::GuideMsg;
 
 /// A short incident, at whose end store 4 runs in both releases.
 const INCIDENT: &str = "pd-10350";

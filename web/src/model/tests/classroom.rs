@@ -11,14 +11,17 @@ use view::scene::Layer;
 use super::course_tab::CourseTab;
 use super::tab::MemoryArea;
 use super::*;
-use crate::model::classroom::CoursePage;
-use crate::model::classroom::answers::ReplayBudget;
-use crate::model::classroom::drill::{DrillMsg, PARTITION_CAUSE, refusal_in_drill};
-use crate::model::classroom::editor::{CheckState, DraftField, EXAMPLE, EditorMsg, LessonEditor};
-use crate::model::classroom::lesson::{LessonMsg, LessonStage};
-use crate::model::classroom::progress::ProgressMsg;
-use crate::model::classroom::trainer::TrainerMsg;
-use crate::model::viewing::ViewMsg;
+use crate::model::choices::classroom::CoursePage;
+use crate::model::choices::classroom::answers::ReplayBudget;
+use crate::model::choices::classroom::drill::{DrillMsg, PARTITION_CAUSE, refusal_in_drill};
+use crate::model::choices::classroom::editor::{
+    CheckState, DraftField, EXAMPLE, EditorMsg, LessonEditor,
+};
+use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
+use crate::model::choices::classroom::progress::ProgressMsg;
+use crate::model::choices::classroom::trainer::TrainerMsg;
+use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::viewing::ViewMsg;
 
 pub(super) fn visit(model: &mut Model, query: &str, fragment: &str) {
     (model.mode, model.classroom.page) = (LayoutMode::Course, Some(CoursePage::Overview));
@@ -267,7 +270,7 @@ fn drill_hides_its_cause_until_the_debrief() {
     for msg in [Msg::Seek(SeekTarget::Moment(Millis::ZERO)), Msg::Branch(BranchMsg::Undo)] {
         send(&mut model, msg);
     }
-    send(&mut model, menu::MenuMsg::OpenForSelection.into());
+    send(&mut model, MenuMsg::OpenForSelection.into());
     assert_eq!((model.playback.cursor, model.run().record()), (None, &before));
     assert_eq!((model.overlays.menu.is_some(), model.guide.pace.awaited), (false, None));
 

@@ -5,16 +5,16 @@ use course::class::Assessment::{self, NotSolved, Solved};
 use course::drill::DrillKey;
 use view::words::clock::Elapsed;
 
-use super::super::classroom::CoursePage;
-use super::super::classroom::answers::ReplayBudget;
-use super::super::classroom::hand_in_all::HandInAllMsg;
-use super::super::classroom::progress::ProgressMsg;
-use super::super::classroom::trainer::TrainerMsg;
-use super::super::storage::StorageArea;
 use super::classroom::{opened, until, visit};
 use super::course_tab::CourseTab;
 use super::tab::{MemoryArea, Tab};
 use super::*;
+use crate::model::choices::classroom::CoursePage;
+use crate::model::choices::classroom::answers::ReplayBudget;
+use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
+use crate::model::choices::classroom::progress::ProgressMsg;
+use crate::model::choices::classroom::trainer::TrainerMsg;
+use crate::model::runs::storage::StorageArea;
 
 macro_rules! fixture {
     ($path:literal) => {

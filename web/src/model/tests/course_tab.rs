@@ -5,12 +5,12 @@ use std::cell::Cell;
 use super::classroom::until;
 use super::tab::MemoryArea;
 use super::*;
-use crate::model::classroom::CoursePage;
-use crate::model::classroom::answers::CollectedAnswers;
-use crate::model::classroom::editor::LessonEditor;
-use crate::model::classroom::hand_in_all::HandInAllMsg;
-use crate::model::classroom::progress::ProgressMsg;
-use crate::model::classroom::trainer::TrainerPage;
+use crate::model::choices::classroom::CoursePage;
+use crate::model::choices::classroom::answers::CollectedAnswers;
+use crate::model::choices::classroom::editor::LessonEditor;
+use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
+use crate::model::choices::classroom::progress::ProgressMsg;
+use crate::model::choices::classroom::trainer::TrainerPage;
 
 thread_local! {
     /// The wall clock of all tabs of a test, which also stands in for their random numbers.

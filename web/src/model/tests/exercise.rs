@@ -4,7 +4,7 @@ use view::state::replicas::ReplicasByTable;
 
 use super::guide::watch;
 use super::*;
-use crate::model::guide::GuideMsg;
+use crate::model::shown::guide::GuideMsg;
 
 /// The incident's release that needs a repair, where the story ends, as its page opens it.
 fn broken() -> Model {

@@ -5,8 +5,10 @@ use std::sync::Mutex;
 use explore::ReleaseAnswer;
 
 use super::*;
-use crate::model::release_comparison::{ComparisonMsg, ComparisonState, RunningComparison};
-use crate::model::workers::{ComparisonReport, WorkerTask, run_worker_task};
+use crate::model::choices::release_comparison::{
+    ComparisonMsg, ComparisonState, RunningComparison,
+};
+use crate::model::runs::workers::{ComparisonReport, WorkerTask, run_worker_task};
 
 /// The reports of the worker that these effects start, as one batch.
 pub(super) fn batch(effects: Vec<Effect>, wanted: WorkerTask) -> String {

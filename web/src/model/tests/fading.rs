@@ -2,8 +2,8 @@
 
 use super::classroom::{last_answer, lesson, opened, solve, tick_all, until};
 use super::*;
-use crate::model::classroom::CoursePage;
-use crate::model::classroom::lesson::{LessonMsg, LessonStage};
+use crate::model::choices::classroom::CoursePage;
+use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
 
 fn at_task(id: &str) -> Model {
     let mut model = opened(&format!("?lesson={id}"), "");

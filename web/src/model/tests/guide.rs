@@ -6,8 +6,8 @@ use view::guide::{AllowedActions, Awaited, Suggestion};
 use view::picture::ClickTarget as Part;
 
 use super::*;
-use crate::model::guide::GuideMsg;
-use crate::model::menu::MenuMsg;
+use crate::model::choices::menu::MenuMsg;
+use crate::model::shown::guide::GuideMsg;
 
 pub(super) fn playground() -> Model {
     let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
@@ -51,7 +51,7 @@ fn follow(model: &mut Model) -> Vec<String> {
             press(model, "action:fail");
             let menu = model.overlays.menu.as_ref().expect("the button has a menu");
             let index = menu.items.iter().position(|item| item.label() == "Fail zone dc1");
-            send(model, crate::model::menu::MenuMsg::Choose(index).into());
+            send(model, MenuMsg::Choose(index).into());
         }
         1 => press(model, "action:recovery"),
         _ => press(model, "suggestion"),

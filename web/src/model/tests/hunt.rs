@@ -4,8 +4,10 @@ use explore::step_title;
 
 use super::exploring::batch;
 use super::*;
-use crate::model::difference_search::{DifferenceSearch, SearchMsg, SearchPhase, TryResult};
-use crate::model::workers::WorkerTask;
+use crate::model::choices::difference_search::{
+    DifferenceSearch, SearchMsg, SearchPhase, TryResult,
+};
+use crate::model::runs::workers::WorkerTask;
 
 fn model_of(id: &str) -> Model {
     let cluster = library::load(id).expect("it is in the library");

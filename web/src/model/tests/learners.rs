@@ -7,11 +7,11 @@ use super::classroom::{solve, until};
 use super::course_tab::CourseTab;
 use super::tab::MemoryArea;
 use super::*;
-use crate::model::classroom::hand_in_all::{HandInAllMsg, HandInStage};
-use crate::model::classroom::lesson::LessonMsg;
-use crate::model::classroom::progress::{Confirmation, ProgressMsg};
-use crate::model::classroom::trainer::TrainerMsg;
-use crate::model::storage::StorageArea;
+use crate::model::choices::classroom::hand_in_all::{HandInAllMsg, HandInStage};
+use crate::model::choices::classroom::lesson::LessonMsg;
+use crate::model::choices::classroom::progress::{Confirmation, ProgressMsg};
+use crate::model::choices::classroom::trainer::TrainerMsg;
+use crate::model::runs::storage::StorageArea;
 
 fn file(name: &str, lesson: &str) -> String {
     format!("regionscope progress 2\nlearner {name}\nlesson {lesson} solved 5\n")

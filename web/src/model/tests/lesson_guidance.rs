@@ -7,7 +7,7 @@ use view::picture::{ClickTarget, Size};
 
 use super::classroom::{last_answer, lesson, opened, solve, tick_all, until};
 use super::*;
-use crate::model::classroom::lesson::{LessonMsg, LessonStage};
+use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
 
 fn at_task(id: &str) -> Model {
     let mut model = opened(&format!("?lesson={id}"), "");

@@ -2,9 +2,9 @@
 
 use super::tour::{click, front_page};
 use super::*;
-use crate::model::filter_and_zoom::FilterMsg;
-use crate::model::library::LibraryMsg;
-use crate::model::viewing::ViewMsg;
+use crate::model::choices::filter::FilterMsg;
+use crate::model::choices::viewing::ViewMsg;
+use crate::model::update::library::LibraryMsg;
 
 #[test]
 fn the_running_front_page_needs_no_frames() {

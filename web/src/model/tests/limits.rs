@@ -2,6 +2,7 @@
 
 use super::tab::{MemoryArea, Tab};
 use super::*;
+use crate::model::choices::share::SHARE_DIALOG_ID;
 
 const TINY: &str = "scenario tiny\nmax-replicas 1\nstore 1 tikv stopped\ntable a.b\n";
 
@@ -50,7 +51,7 @@ mod slow {
         let mut tab = Tab::new(&MemoryArea::default());
         tab.paste(&format!("{TINY}\nrun\n    cluster 8.5.8\n{lines}    until 0s\n"));
         let effects = tab.model.update(Msg::Share(ShareMsg::CopyLink)).effects;
-        assert_eq!(effects, [Effect::ShowDialog(share::SHARE_DIALOG_ID)], "nothing is copied");
+        assert_eq!(effects, [Effect::ShowDialog(SHARE_DIALOG_ID)], "nothing is copied");
         assert!(tab.model.share.link_error.is_some_and(|reason| reason.en.contains("file")));
     }
 

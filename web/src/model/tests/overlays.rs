@@ -4,9 +4,9 @@ use sim::StoreId;
 use view::control::actions::Care;
 
 use super::*;
-use crate::model::menu::{MenuItem, MenuMsg};
-use crate::model::overlays::HighlightMove;
-use crate::model::palette::PaletteMsg;
+use crate::model::choices::menu::{MenuItem, MenuMsg};
+use crate::model::choices::overlays::HighlightMove;
+use crate::model::choices::palette::PaletteMsg;
 
 fn model() -> Model {
     let scenario = library::load("tikv-18440").expect("it is in the library");

@@ -7,12 +7,12 @@ use super::classroom::{solve, until};
 use super::course_tab::CourseTab;
 use super::tab::MemoryArea;
 use super::*;
-use crate::model::classroom::CoursePage;
-use crate::model::classroom::answers::ReplayBudget;
-use crate::model::classroom::editor::{DraftField, EXAMPLE, EditorMsg, LessonSource};
-use crate::model::classroom::lesson::LessonMsg;
-use crate::model::classroom::trainer::{HandoutChoice, TrainerMsg, newer_text};
-use crate::model::storage::StorageArea;
+use crate::model::choices::classroom::CoursePage;
+use crate::model::choices::classroom::answers::ReplayBudget;
+use crate::model::choices::classroom::editor::{DraftField, EXAMPLE, EditorMsg, LessonSource};
+use crate::model::choices::classroom::lesson::LessonMsg;
+use crate::model::choices::classroom::trainer::{HandoutChoice, TrainerMsg, newer_text};
+use crate::model::runs::storage::StorageArea;
 
 const WRITE: &str = "?page=write";
 /// Two lessons that the form of build 89ff3086 made, both with the ID `my-lesson`.

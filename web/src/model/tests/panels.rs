@@ -1,8 +1,8 @@
 //! The tabs of the side panel, and the drawer.
 
 use super::*;
-use crate::model::drawer::{DrawerMsg, DrawerTab};
-use crate::model::menu::{MenuItem, MenuMsg};
+use crate::model::choices::drawer::{DrawerMsg, DrawerTab};
+use crate::model::choices::menu::{MenuItem, MenuMsg};
 
 #[test]
 fn why_is_a_tab_that_outlasts_a_selection_and_closes_with_the_lab() {

@@ -3,8 +3,9 @@
 use view::control::forms::FORMS;
 
 use super::*;
-use crate::model::build_forms::BuildMsg;
-use crate::model::console::answer_entries;
+use crate::model::choices::build_forms::BuildMsg;
+use crate::model::choices::console::answer_entries;
+use crate::model::choices::menu::MenuNote;
 
 #[test]
 fn a_refusal_offers_the_causes_of_what_makes_it_so() {
@@ -137,7 +138,7 @@ fn a_refused_click_names_no_command_to_type() {
     type_line(&mut model, "pd-ctl unsafe remove-failed-stores 6");
     let entry = model.console.entries.last().expect("it is answered");
     assert_eq!(
-        menu::MenuNote::from_refusal(entry, Lang::En).text,
+        MenuNote::from_refusal(entry, Lang::En).text,
         "PD answers only while it has a leader."
     );
     assert_eq!(

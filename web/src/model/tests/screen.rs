@@ -5,8 +5,9 @@ use view::picture::{ClickTarget as Part, Picture, Size};
 use view::scene::{Layer, ZoomLevel};
 
 use super::*;
-use crate::model::keys::{Keystroke, key_msg};
-use crate::model::viewing::ViewMsg;
+use crate::model::choices::viewing::ViewMsg;
+use crate::model::runs::RunKind;
+use crate::model::update::keys::{Keystroke, key_msg};
 
 const REGION: RegionId = RegionId(60);
 
@@ -145,7 +146,7 @@ fn messages_move_only_while_time_passes_and_most_frames_redraw_nothing_else() {
     }
     assert!(dots > 0 && redraws < 60, "{dots} dots, {redraws} redraws");
     let runs = journal::split(&model.runs.journal(&[]));
-    assert_eq!(runs[0].kind(), runs::RunKind::Untouched, "watching saves no run");
+    assert_eq!(runs[0].kind(), RunKind::Untouched, "watching saves no run");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Sharing, without a browser.
 
 use super::*;
-use crate::model::share::{ExportFormat, SHARE_DIALOG_ID};
+use crate::model::choices::share::{ExportFormat, SHARE_DIALOG_ID};
 
 fn address(query: &str, fragment: &str) -> Msg {
     let (query, fragment) = (query.to_owned(), fragment.to_owned());
@@ -165,7 +165,7 @@ fn a_saved_run_is_opened_from_its_file() {
     drop(other.update(Msg::Share(ShareMsg::FileChosen(name.clone(), Ok(text.clone())))));
     replay(&mut other);
     assert_eq!(prints(&other), prints(&model));
-    let garbled = Err(crate::model::file::FileReadError::UnknownEncoding);
+    let garbled = Err(crate::model::choices::file::FileReadError::UnknownEncoding);
     drop(other.update(Msg::Share(ShareMsg::FileChosen(name.clone(), garbled))));
     assert!(other.share.open_error.is_some());
 }

@@ -1,8 +1,8 @@
 //! No run is lost to another tab, a crash, or a full or damaged storage.
 
-use super::super::storage::StorageArea;
 use super::tab::{MemoryArea, Tab};
 use super::*;
+use crate::model::runs::storage::StorageArea;
 
 const PRECIOUS: &str = "CREATE TABLE test.precious;";
 const OTHER: &str = "CREATE TABLE test.other;";

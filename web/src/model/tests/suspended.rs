@@ -181,7 +181,7 @@ fn a_file_that_is_opened_is_shown_under_its_own_title() {
 
 #[test]
 fn what_broke_the_page_is_not_opened_again() {
-    let address = |query: &str| share::Address { query: query.to_owned(), ..Default::default() };
+    let address = |query: &str| Address { query: query.to_owned(), ..Default::default() };
     let mut model = page().with_restored_runs("", PreviousExit::Crashed(2));
     assert_eq!(model.notice, Some(Notice::SkippedAfterCrash), "the kept runs broke it twice");
     send(&mut model, Msg::Address(AddressMsg::AfterCrash(address("?incident=pd-9624"))));

@@ -3,8 +3,8 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use super::super::storage::{RunStorage, StorageArea};
 use super::*;
+use crate::model::runs::storage::{RunStorage, StorageArea};
 
 /// A storage area. Clones share their entries.
 #[derive(Clone, Default)]

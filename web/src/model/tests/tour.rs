@@ -5,11 +5,12 @@ use view::scene::{Amount, Grade, ZoomLevel};
 
 use super::guide::watch;
 use super::*;
-use crate::model::guide::GuideMsg;
-use crate::model::share::LinkDestination;
-use crate::model::story_frame::StoryFrame;
-use crate::model::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg, TourNext};
-use crate::model::viewing::ViewMsg;
+use crate::model::choices::release_comparison::ComparisonMsg;
+use crate::model::choices::share::LinkDestination;
+use crate::model::choices::story_frame::StoryFrame;
+use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg, TourNext};
+use crate::model::choices::viewing::ViewMsg;
+use crate::model::shown::guide::GuideMsg;
 
 pub(super) fn front_page() -> Model {
     let scenario = library::tour_ids().find_map(library::load).expect("the tour has a first act");
@@ -131,7 +132,7 @@ fn a_repair_in_free_play_keeps_the_large_value_and_so_does_its_link() {
 fn a_release_of_the_ending_is_shown_without_the_repair() {
     let mut model = at_the_contrast();
     click(&mut model);
-    let choice = release_comparison::ComparisonMsg::ChooseForFirstAct(Release::V8_5_5);
+    let choice = ComparisonMsg::ChooseForFirstAct(Release::V8_5_5);
     send(&mut model, choice.into());
     assert!(model.run().is_step_started(3) && !model.run().is_step_started(4));
 }

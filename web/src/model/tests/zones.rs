@@ -3,7 +3,7 @@
 use sim::StoreId;
 
 use super::*;
-use crate::model::menu::{MenuItem, MenuMsg};
+use crate::model::choices::menu::{MenuItem, MenuMsg};
 
 fn playground() -> Model {
     let scenario = library::load("own-cluster").expect("it is in the library");

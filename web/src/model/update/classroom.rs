@@ -5,13 +5,15 @@ use std::rc::Rc;
 
 use scenario::{HandIn, RunRecord, SavedRun, Scenario, library};
 
-use crate::model::classroom::own_lessons::OwnItem;
-use crate::model::classroom::progress::{ProgressMsg, ProgressRequest, attempt_id};
-use crate::model::classroom::{CoursePage, OWN_LESSONS_HEADING_ID, PageRequest};
-use crate::model::file::FileText;
-use crate::model::session::{AfterReplay, Session};
-use crate::model::share::Address;
-use crate::model::{ClassroomMsg, Effect, Model, Update};
+use crate::model::choices::classroom::own_lessons::OwnItem;
+use crate::model::choices::classroom::progress::{ProgressMsg, ProgressRequest, attempt_id};
+use crate::model::choices::classroom::{
+    ClassroomMsg, CoursePage, OWN_LESSONS_HEADING_ID, PageRequest,
+};
+use crate::model::choices::file::FileText;
+use crate::model::choices::share::Address;
+use crate::model::runs::session::{AfterReplay, Session};
+use crate::model::{Effect, Model, Update};
 
 impl Model {
     /// Passes a message to the course's page that it is for, or handles it for the overview.

@@ -12,10 +12,11 @@ use view::picture::ClickTarget;
 use view::state::cluster_view::LookupState;
 use view::why::Question;
 
-use crate::model::menu::{MenuAnchor, MenuNote};
-use crate::model::side_panel::WhyQuestion;
-use crate::model::viewing::ViewMsg;
-use crate::model::{Effect, InputSubmission, Model, SeekTarget, Update};
+use super::inputs::InputSubmission;
+use crate::model::choices::menu::{MenuAnchor, MenuNote};
+use crate::model::choices::viewing::ViewMsg;
+use crate::model::shown::panel::WhyQuestion;
+use crate::model::{Effect, Model, SeekTarget, Update};
 
 impl Model {
     /// Handles a click on a part of a cluster's picture, at `point` in the window.

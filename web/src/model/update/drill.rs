@@ -8,10 +8,11 @@ use scenario::{Run, RunInput, SavedRun};
 use sim::Millis;
 use sim::ids::SECOND;
 
-use crate::model::classroom::CoursePage;
-use crate::model::classroom::drill::{DrillMsg, DrillState};
-use crate::model::classroom::lesson::STAGE_ID;
-use crate::model::{Effect, InputSubmission, Model, SeekTarget, Update};
+use super::inputs::InputSubmission;
+use crate::model::choices::classroom::CoursePage;
+use crate::model::choices::classroom::drill::{DrillMsg, DrillState};
+use crate::model::choices::classroom::lesson::STAGE_ID;
+use crate::model::{Effect, Model, SeekTarget, Update};
 
 /// How long before a command its replay begins, so that the state before it can be seen.
 const LEAD_IN_MS: u64 = 3 * SECOND;

@@ -7,11 +7,12 @@
 
 use view::guide::Verdict;
 
-use crate::model::activity::Activity;
-use crate::model::clock::{MAX_FRAME_MS, PlayMode};
-use crate::model::playback::{FAST_VIEW_INTERVAL_MS, MIN_VIEW_INTERVAL_MS, is_large};
-use crate::model::refresh::Derived;
-use crate::model::{LayoutMode, Model, Notice, Update};
+use super::refresh::Derived;
+use crate::model::choices::activity::Activity;
+use crate::model::choices::screen::LayoutMode;
+use crate::model::runs::clock::{MAX_FRAME_MS, PlayMode};
+use crate::model::runs::playback::{FAST_VIEW_INTERVAL_MS, MIN_VIEW_INTERVAL_MS, is_large};
+use crate::model::{Model, Notice, Update};
 
 /// How often the runs are saved while time passes, in wall-clock milliseconds.
 const SAVE_INTERVAL_MS: f64 = 3_000.0;

@@ -6,12 +6,13 @@ use scenario::{ExerciseStatus, RunRecord};
 use sim::Millis;
 use view::scene::Layer;
 
-use crate::model::clock::PlayMode;
-use crate::model::history::{BranchHistory, BranchRow, PastReplay, UndoTarget};
-use crate::model::journal::JournalSection;
-use crate::model::refresh::Derived;
-use crate::model::session::AfterReplay;
-use crate::model::{BranchMsg, Effect, Model, Notice, Update};
+use super::refresh::Derived;
+use crate::model::runs::branches::{BranchHistory, BranchMsg, BranchRow, UndoTarget};
+use crate::model::runs::clock::PlayMode;
+use crate::model::runs::journal::JournalSection;
+use crate::model::runs::past::PastReplay;
+use crate::model::runs::session::AfterReplay;
+use crate::model::{Effect, Model, Notice, Update};
 
 impl Model {
     /// The state that Undo, Redo and the list of branches are computed from. Undo is restricted in

@@ -9,17 +9,19 @@ use sim::Command;
 use text::text;
 use view::guide::{Highlight, TrackedWrite, written_region};
 
-use crate::model::activity::Admission;
-use crate::model::classroom::checklist::CHECKLIST_ID;
-use crate::model::classroom::lesson::LessonMsg;
-use crate::model::clock::PlayMode;
-use crate::model::console::{ConsoleEntry, ConsoleRequest, EntryKind, answer_entries, store_ids};
-use crate::model::guide::acting::ActionInProgress;
-use crate::model::history::is_query;
-use crate::model::menu::{MenuAnchor, MenuNote};
-use crate::model::refresh::Derived;
-use crate::model::session::AfterReplay;
-use crate::model::{ConsoleMsg, Effect, Model, Msg, Notice, Update};
+use super::refresh::Derived;
+use crate::model::choices::action::ActionInProgress;
+use crate::model::choices::activity::Admission;
+use crate::model::choices::classroom::checklist::CHECKLIST_ID;
+use crate::model::choices::classroom::lesson::LessonMsg;
+use crate::model::choices::console::{
+    ConsoleEntry, ConsoleMsg, ConsoleRequest, EntryKind, answer_entries, store_ids,
+};
+use crate::model::choices::menu::{MenuAnchor, MenuNote};
+use crate::model::runs::branches::is_query;
+use crate::model::runs::clock::PlayMode;
+use crate::model::runs::session::AfterReplay;
+use crate::model::{Effect, Model, Msg, Notice, Update};
 
 /// Something that the visitor wants done in the run.
 pub(crate) enum InputSubmission {

@@ -7,17 +7,19 @@ use view::guide::{AllowedActions, click_target_for, written_region};
 use view::picture::ClickTarget;
 use view::scene::Layer;
 
-use crate::model::classroom::CoursePage;
-use crate::model::classroom::checklist::is_unsafe_recovery;
-use crate::model::classroom::lesson::{
+use super::inputs::InputSubmission;
+use super::refresh::Derived;
+use crate::model::choices::classroom::CoursePage;
+use crate::model::choices::classroom::checklist::is_unsafe_recovery;
+use crate::model::choices::classroom::lesson::{
     Assignment, LessonMsg, LessonRequest, LessonStage, LessonState, ReadSteps, STAGE_ID,
     initial_lesson_run,
 };
-use crate::model::console::answer_entries;
-use crate::model::drawer::Drawer;
-use crate::model::refresh::Derived;
-use crate::model::session::{AfterReplay, Session};
-use crate::model::{Effect, InputSubmission, LayoutMode, Model, Update};
+use crate::model::choices::console::answer_entries;
+use crate::model::choices::drawer::Drawer;
+use crate::model::choices::screen::LayoutMode;
+use crate::model::runs::session::{AfterReplay, Session};
+use crate::model::{Effect, Model, Update};
 
 impl Model {
     /// Opens a lesson, and continues the learner's last run of it if there is one.

@@ -5,10 +5,12 @@ use view::EntityRef;
 use view::control::actions::entity_name;
 use view::guide::Suggestion;
 
-use crate::model::menu::{MenuAnchor, MenuItem, MenuRequest};
-use crate::model::overlays::OverlayContext;
-use crate::model::palette::{PaletteContext, PaletteMsg, PaletteRequest};
-use crate::model::{Effect, InputSubmission, LayoutMode, Model, OverlayMsg, Update};
+use super::inputs::InputSubmission;
+use crate::model::choices::menu::{MenuAnchor, MenuItem, MenuRequest};
+use crate::model::choices::overlays::{OverlayContext, OverlayMsg};
+use crate::model::choices::palette::{PaletteContext, PaletteMsg, PaletteRequest};
+use crate::model::choices::screen::LayoutMode;
+use crate::model::{Effect, Model, Update};
 
 impl Model {
     pub(super) fn handle_overlay(&mut self, msg: OverlayMsg) -> Update {
@@ -23,7 +25,7 @@ impl Model {
     }
 
     /// The part of the page's state that menus and the palette need to build their items.
-    pub(in crate::model) fn overlay_context(&self) -> OverlayContext {
+    pub(crate) fn overlay_context(&self) -> OverlayContext {
         OverlayContext {
             frame: self.frame.clone(),
             target: self.target_clusters(),

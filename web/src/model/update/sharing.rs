@@ -7,13 +7,15 @@ use figure::drawing::{SLIDE_SCENE_SIZE, slide_file, svg_file};
 use scenario::{HandIn, OpenedRun, SavedRun};
 use view::picture::Size;
 
-use crate::model::clock::PlayMode;
-use crate::model::runs::RunKind;
-use crate::model::session::{AfterReplay, Session};
-use crate::model::share::{Address, SHARE_DIALOG_ID, ShareContext, ShareRequest, text_for_key};
-use crate::model::{
-    AddressMsg, BranchMsg, Effect, LayoutMode, Model, Msg, Notice, ShareMsg, Update,
+use crate::model::choices::screen::LayoutMode;
+use crate::model::choices::share::{
+    Address, AddressMsg, SHARE_DIALOG_ID, ShareContext, ShareMsg, ShareRequest, text_for_key,
 };
+use crate::model::runs::RunKind;
+use crate::model::runs::branches::BranchMsg;
+use crate::model::runs::clock::PlayMode;
+use crate::model::runs::session::{AfterReplay, Session};
+use crate::model::{Effect, Model, Msg, Notice, Update};
 
 /// The speed of a cure that is opened from an address, as an index: 4 times real time.
 const CURE_SPEED_INDEX: usize = 3;

@@ -6,12 +6,14 @@ use figure::action_bar::{SUGGESTION_BUTTON, SuggestedButton};
 use scenario::RunInput;
 use sim::Millis;
 
-use crate::model::clock::PlayMode;
-use crate::model::exercise::turn_start;
-use crate::model::focus::{Landmark, moment_of_result};
-use crate::model::playback::recorded_moment;
-use crate::model::refresh::Derived;
-use crate::model::{InputSubmission, Model, Notice, SeekTarget, StepUnit, TimeDirection, Update};
+use super::inputs::InputSubmission;
+use super::refresh::Derived;
+use crate::model::choices::exercise::turn_start;
+use crate::model::runs::clock::PlayMode;
+use crate::model::runs::landmark::Landmark;
+use crate::model::runs::playback::recorded_moment;
+use crate::model::shown::focus::moment_of_result;
+use crate::model::{Model, Notice, SeekTarget, StepUnit, TimeDirection, Update};
 
 impl Model {
     /// Handles the Play button: pauses, or else starts the clock or an incident's first step.

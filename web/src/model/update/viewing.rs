@@ -4,8 +4,8 @@ use sim::RegionId;
 use view::EntityRef;
 use view::scene::ZoomLevel;
 
-use crate::model::refresh::Derived;
-use crate::model::viewing::ViewMsg;
+use super::refresh::Derived;
+use crate::model::choices::viewing::ViewMsg;
 use crate::model::{Model, Update};
 
 impl Model {

@@ -14,8 +14,8 @@ use view::state::timeline::MarkerKind;
 
 use super::time::played_through;
 use super::*;
-use crate::model::focus::ClusterEvent;
-use crate::model::guide::GuideMsg;
+use crate::model::runs::landmark::ClusterEvent;
+use crate::model::shown::guide::GuideMsg;
 
 fn lab(id: &str) -> Model {
     let scenario = library::load(id).expect("it is in the library");

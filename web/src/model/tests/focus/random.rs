@@ -17,8 +17,8 @@ use view::why::event_subject;
 
 use super::places::Places;
 use super::*;
-use crate::model::focus::Landmark;
-use crate::model::viewing::ViewMsg;
+use crate::model::choices::viewing::ViewMsg;
+use crate::model::runs::landmark::Landmark;
 
 const MOVES: usize = 16;
 /// A move is watched for at most this long, so that some moves interrupt a step or an episode.

@@ -3,8 +3,8 @@
 use view::guide::AllowedActions;
 
 use super::*;
-use crate::model::menu::{MenuItem, MenuMsg};
-use crate::model::viewing::ViewMsg;
+use crate::model::choices::menu::{MenuItem, MenuMsg};
+use crate::model::choices::viewing::ViewMsg;
 
 fn menu_items(visitor: &mut Visitor, name: &str) -> Vec<MenuItem> {
     visitor.click(name);

@@ -12,7 +12,7 @@ use view::guide::Mechanism;
 use view::state::write_bars::{do_writes_succeed_at, write_bars};
 
 use super::*;
-use crate::model::guide::GuideMsg;
+use crate::model::shown::guide::GuideMsg;
 use visitor::Visitor;
 
 /// A visitor of the close-up who has carried out these lines.
@@ -264,7 +264,7 @@ mod slow {
     use scenario::Request;
 
     use super::*;
-    use crate::model::menu::{MenuItem, MenuMsg};
+    use crate::model::choices::menu::{MenuItem, MenuMsg};
 
     /// The parts of the opening that have a menu. Stores and replicas that are alike are left out.
     const MENUS: [&str; 15] = [

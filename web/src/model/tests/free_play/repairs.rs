@@ -3,7 +3,7 @@
 use view::guide::Suggestion;
 
 use super::*;
-use crate::model::classroom::lesson::{LessonMsg, LessonStage};
+use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
 use crate::model::tests::classroom;
 
 #[test]

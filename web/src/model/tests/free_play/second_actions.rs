@@ -6,8 +6,8 @@ use view::picture::Size;
 use view::state::cluster_view::TiupState;
 
 use super::*;
+use crate::model::choices::tour::TourMsg;
 use crate::model::tests::guide::watch;
-use crate::model::tour::TourMsg;
 
 fn button(visitor: &Visitor) -> String {
     visitor.model.suggested_button().expect("there is a filled button").label

@@ -7,12 +7,12 @@ use view::guide::Suggestion;
 use view::picture::{ClickTarget, Size};
 use view::scene::Measurement;
 
-use crate::model::guide::GuideMsg;
-use crate::model::menu::MenuMsg;
+use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::tour::TourMsg;
+use crate::model::choices::viewing::ViewMsg;
+use crate::model::shown::guide::GuideMsg;
 use crate::model::tests::tour::front_page;
 use crate::model::tests::*;
-use crate::model::tour::TourMsg;
-use crate::model::viewing::ViewMsg;
 
 /// The visitor acts again once the screen has said nothing new for this many tenths of a second.
 const PATIENCE: usize = 80;

@@ -1,0 +1,139 @@
+//! An on-call *drill*: the learner has to find and repair an unknown fault. Until the *debrief*,
+//! which judges the attempt, the cluster is hidden: the page shows only the symptoms and what the
+//! real tools would show, and refuses requests that only a simulator could serve.
+
+use course::drill::DrillReview;
+use course::{Debrief, Drill};
+use scenario::{Query, Request, Run, Text, changes_cluster};
+use sim::{Cluster, Command, Millis, PdCommand};
+use text::Lang;
+
+use crate::model::choices::console::answer_entries;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum DrillMsg {
+    /// The learner names the cause, by the ID of the drill that has it.
+    NameCause(&'static str),
+    Finish,
+    /// Do a slice of the review of the commands.
+    Review,
+    /// Play the run in the picture, from just before this moment.
+    Replay(Millis),
+    Restart,
+}
+
+/// The state of an open drill, apart from its run.
+pub(crate) struct DrillState {
+    pub(crate) drill: Drill,
+    pub(crate) symptoms: DrillSymptoms,
+    /// The causes to choose from, each with the ID of its drill.
+    pub(crate) causes: Vec<(&'static str, Text)>,
+    /// The judgement and the review of the learner's commands, once the drill is finished.
+    pub(crate) debrief: Option<(Debrief, DrillReview)>,
+}
+
+impl DrillState {
+    /// Opens a drill. `start` is its run at the moment at which the learner takes over.
+    pub(crate) fn new(drill: Drill, start: &Run) -> DrillState {
+        DrillState {
+            drill,
+            symptoms: DrillSymptoms::from_run(start),
+            causes: course::drill::causes(),
+            debrief: None,
+        }
+    }
+}
+
+/// The alerts and complaints with which a drill begins. They come from the simulated cluster.
+pub(crate) struct DrillSymptoms {
+    /// The names of the alerts that fire, gravest first.
+    pub(crate) alerts: Vec<&'static str>,
+    /// The failing query and its answer, as a user has pasted them into the ticket.
+    pub(crate) ticket_query: Option<(String, String)>,
+}
+
+impl DrillSymptoms {
+    /// Collects the symptoms from the run at the moment at which the learner takes over.
+    fn from_run(run: &Run) -> DrillSymptoms {
+        let cluster = &run.clusters()[0].cluster;
+        let mut alerts: Vec<_> =
+            cluster.monitor().firing_alerts().map(|alert| alert.rule.name()).collect();
+        // A rule fires once for each instance that it affects, but is listed only once.
+        alerts.dedup();
+        DrillSymptoms {
+            alerts,
+            ticket_query: closing_query(run).or_else(|| failing_tiflash_query(cluster)),
+        }
+    }
+}
+
+/// The query with which the drill's story ends, if it ends with one, and its answer.
+fn closing_query(run: &Run) -> Option<(String, String)> {
+    let last = run.issued().last()?;
+    if !matches!(last.request, Request::Query(_)) {
+        return None;
+    }
+
+    // The query is answered in English, as by the real tools. A drill has one cluster, and so there
+    // is one entry.
+    let answer = answer_entries(run, run.issued().len() - 1, Lang::En).pop()?;
+    Some((run.scenario().with_cluster_name(&last.request), answer.text))
+}
+
+/// A query that TiFlash cannot answer, and its error, for the drill's ticket. It is built here
+/// because it needs a session variable, which the console's commands cannot set.
+fn failing_tiflash_query(cluster: &Cluster) -> Option<(String, String)> {
+    for table in cluster.tidb().tables().filter(|table| table.awaits_tiflash()) {
+        if let Err(error) = cluster.query_tiflash(table.id) {
+            let engines = "SET tidb_isolation_read_engines = 'tiflash';";
+            let query = format!("{engines} SELECT COUNT(*) FROM {};", table.name);
+            return Some((query, error.to_string()));
+        }
+    }
+    None
+}
+
+/// Whether a query exists only in the simulator, and would give the fault away.
+fn reveals_faults(query: &Query) -> bool {
+    if let Query::Piped(query, _) = query {
+        return reveals_faults(query);
+    }
+    matches!(query, Query::Faults | Query::Precheck(_))
+}
+
+/// The cause whose repair is no command of an operator: only the network team can mend a link.
+pub(crate) const PARTITION_CAUSE: &str = "drill-partition";
+
+/// The text key of the reason why a hidden cluster refuses a request, or `None` if it accepts it.
+/// It refuses the queries that no real cluster answers, and the `heal` that ends every fault.
+pub(crate) fn refusal_while_hidden(request: &Request) -> Option<&'static str> {
+    if matches!(request, Request::Query(query) if reveals_faults(query)) {
+        Some("oncall-not-real")
+    } else if *request == Request::Command(Command::Heal(None)) {
+        Some("oncall-no-heal")
+    } else {
+        None
+    }
+}
+
+/// The text key of the reason why a drill refuses a request, or `None` if it accepts it. A drill
+/// takes only commands that exist in a real cluster, and a change only after the learner has named
+/// a cause. Only the named cause counts here, not the true one, so a refusal gives nothing away.
+pub(crate) fn refusal_in_drill(
+    request: &Request,
+    named_cause: Option<&str>,
+) -> Option<&'static str> {
+    let Request::Command(command) = request else { return refusal_while_hidden(request) };
+    // TiUP's commands for the whole of PD are parsed as these two, so they count as real.
+    let is_tiup = matches!(command, Command::Pd(PdCommand::StartPd | PdCommand::StopPd));
+    if named_cause == Some(PARTITION_CAUSE) && matches!(command, Command::Heal(_)) {
+        // No real command mends a network link, so `heal` stands for the network team.
+        refusal_while_hidden(request)
+    } else if !request.is_real() && !is_tiup {
+        Some("oncall-not-real")
+    } else if named_cause.is_none() && changes_cluster(request) {
+        Some("oncall-name-first")
+    } else {
+        None
+    }
+}

@@ -1,0 +1,90 @@
+//! The visitor's choices for the picture: its zoom level, its layers, and which clusters it shows.
+//! They are only recorded here. The module `focus` applies them.
+
+use scenario::Scenario;
+use sim::RegionId;
+use view::scene::{Layer, Scene, SceneOverrides, SceneSubject, ZoomLevel};
+
+use super::classroom::lesson::{LessonStage, lesson_steps};
+use crate::model::shown::focus::WhyTopic;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum ViewMsg {
+    /// Zoom into the Region that matters most.
+    OneRegion,
+    WholeCluster,
+    ToggleLayer(Layer),
+    /// Show all clusters even while they look alike, or stop doing so.
+    ToggleBoth,
+    /// Show this cluster where only one fits.
+    ShowCluster(usize),
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct ViewChoices {
+    /// The zoom level and the layers that the visitor has chosen.
+    pub(crate) overrides: SceneOverrides,
+    /// Whether the visitor wants all clusters shown even while they look alike.
+    pub(crate) wants_both: bool,
+    /// The cluster that is shown where only one fits.
+    pub(crate) single_cluster: usize,
+    pub(crate) shows_all_regions: bool,
+    pub(crate) why_topic: WhyTopic,
+}
+
+impl ViewChoices {
+    /// Records a choice of the visitor. `scene` is on the screen, and `close_up` is the Region that
+    /// zooming in would show.
+    pub(crate) fn update(
+        &mut self,
+        msg: ViewMsg,
+        scene: &Scene,
+        close_up: impl FnOnce() -> Option<RegionId>,
+    ) {
+        // A visitor who chooses a zoom level wants to see the picture, which the monitoring covers.
+        let is_zoom = matches!(msg, ViewMsg::OneRegion | ViewMsg::WholeCluster);
+        if is_zoom && scene.layers.has(Layer::Monitoring) {
+            self.overrides.set_layer(Layer::Monitoring, false);
+        }
+
+        match msg {
+            ViewMsg::OneRegion => {
+                self.overrides.zoom = close_up().map(ZoomLevel::Region);
+            }
+            ViewMsg::WholeCluster => self.overrides.zoom = Some(ZoomLevel::Cluster),
+            ViewMsg::ToggleLayer(layer) => {
+                self.overrides.set_layer(layer, !scene.layers.has(layer))
+            }
+            ViewMsg::ToggleBoth => self.wants_both = !self.wants_both,
+            ViewMsg::ShowCluster(cluster) => self.single_cluster = cluster,
+        }
+    }
+
+    /// Drops the visitor's zoom level, so that the steps and the events decide again.
+    pub(crate) fn reset_zoom(&mut self) {
+        self.overrides.zoom = None;
+    }
+
+    /// Shows or hides the Regions that the picture of the whole cluster leaves out. Does nothing in
+    /// any other scene.
+    pub(crate) fn toggle_all_regions(&mut self, scene: &Scene) {
+        if scene.zoom == ZoomLevel::Cluster && scene.subject != SceneSubject::Lookups {
+            self.shows_all_regions = !self.shows_all_regions;
+        }
+    }
+
+    /// Lets a lesson's new stage decide between the picture and the monitoring, since its text
+    /// speaks of one of them. The task begins with what the last step showed.
+    pub(crate) fn follow_monitoring(&mut self, stage: LessonStage, scenario: &Scenario) {
+        let last_scene = lesson_steps(scenario).rev().find_map(|(_, step)| step.scenes.first());
+        let was_shown = last_scene.is_some_and(|scene| scene.added_layers.has(Layer::Monitoring));
+        match stage {
+            LessonStage::Task => self.overrides.set_layer(Layer::Monitoring, was_shown),
+            LessonStage::Before(_) => self.overrides.reset_layer(Layer::Monitoring),
+            LessonStage::Loading
+            | LessonStage::Playing(_)
+            | LessonStage::After(_)
+            | LessonStage::End => {}
+        }
+    }
+}

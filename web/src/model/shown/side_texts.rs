@@ -1,0 +1,337 @@
+//! The texts beside the picture: the recent events, the logs, and the labels of the timeline's
+//! markers. They are cached, and rebuilt only when their inputs change. A *frame* holds the views
+//! of all clusters at the shown moment.
+
+use std::mem::discriminant;
+use std::rc::Rc;
+
+use scenario::{ConsoleOutcome, Request, Run};
+use sim::ids::SECOND;
+use sim::sorted::StableSort;
+use sim::{Command, Event, EventId, EventKind, Millis, StoreId};
+use text::text;
+use tool_output::log::{self, Level, RepeatedLine};
+use view::Lang;
+use view::state::timeline::{Frame, MarkerKind, TimelineMarker};
+use view::why::Question;
+use view::words::narration::{Importance, TableNames, describe};
+use view::words::phrases;
+
+use super::panel::WhyQuestion;
+use crate::model::LogFilter;
+use crate::model::runs::session::Session;
+use crate::model::update::clusters::cluster_name;
+
+/// The number of rows in the list of events.
+const MAX_EVENT_ITEMS: usize = 14;
+/// Events of one kind share a row if they happen within this time.
+const SAME_ROW_MS: u64 = 5 * SECOND;
+/// The number of log entries that are shown for each cluster.
+const MAX_LOG_ENTRIES: usize = 16;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct SideTexts {
+    /// The recent listed events, newest first.
+    pub(crate) events: Rc<Vec<EventItem>>,
+    /// Each cluster's log, newest first.
+    pub(crate) logs: Rc<Vec<Vec<LogEntry>>>,
+    /// The labels of the timeline's markers, by time.
+    pub(crate) markers: Rc<Vec<MarkerLabel>>,
+    /// The number of markers when a frame was last selected; `None` before the first time.
+    pub(crate) seen_marker_count: Option<usize>,
+    markers_lang: Option<Lang>,
+    events_key: Option<EventsCacheKey>,
+    logs_key: Option<LogsCacheKey>,
+}
+
+/// The cache key of the events: the index of each cluster's newest listed event.
+type EventsCacheKey = (Vec<Option<usize>>, Lang);
+/// The cache key of the logs: how much each cluster has logged.
+type LogsCacheKey = (Vec<usize>, LogFilter, Lang);
+
+/// An event as a sentence, and the indices of the clusters in which it happened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct EventItem {
+    /// Its ID in the first of `clusters`.
+    pub(crate) id: EventId,
+    pub(crate) at: Millis,
+    pub(crate) clusters: Vec<usize>,
+    pub(crate) text: String,
+    pub(crate) importance: Importance,
+    /// The question of its *Why?* button; `None` for an event without a cause.
+    pub(crate) why: Option<WhyQuestion>,
+    /// The earlier events that share its row.
+    pub(crate) similar: Vec<EventItem>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct MarkerLabel {
+    pub(crate) at: Millis,
+    pub(crate) kind: MarkerKind,
+    pub(crate) text: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LogEntry {
+    pub(crate) file: String,
+    pub(crate) level: Level,
+    pub(crate) text: String,
+    /// A note on how often the line repeats, if it does.
+    pub(crate) repeats: Option<String>,
+}
+
+impl SideTexts {
+    /// Rebuilds the labels of the timeline's markers, if their number or the language has changed.
+    pub(crate) fn update_markers(&mut self, session: &Session, frame: &Frame, lang: Lang) {
+        let markers = session.timeline().markers();
+        if self.markers.len() != markers.len() || self.markers_lang != Some(lang) {
+            let label = |marker: &TimelineMarker| marker_label(session, frame, marker, lang);
+            self.markers = Rc::new(markers.iter().map(label).collect());
+            self.markers_lang = Some(lang);
+        }
+    }
+
+    /// Rebuilds the list of recent events, if there is a new one or the language has changed.
+    pub(crate) fn update_events(&mut self, session: &Session, frame: &Frame, lang: Lang) {
+        let views = frame.clusters.iter().enumerate();
+        let newest_events =
+            views.map(|(cluster, view)| session.listed(cluster, view.event_count).last().copied());
+        let cache_key = Some((newest_events.collect(), lang));
+        if self.events_key != cache_key {
+            self.events = Rc::new(recent_events(session, frame, lang));
+            self.events_key = cache_key;
+        }
+    }
+
+    /// Rebuilds each cluster's log, if a line was added or the filter or language has changed.
+    pub(crate) fn update_logs(
+        &mut self,
+        session: &Session,
+        frame: &Frame,
+        lang: Lang,
+        filter: LogFilter,
+    ) {
+        let event_counts = || frame.clusters.iter().map(|view| view.event_count).enumerate();
+        let logged = event_counts().map(|(cluster, count)| session.log(cluster).printed(count));
+        let cache_key = Some((logged.collect(), filter, lang));
+        if self.logs_key == cache_key {
+            return;
+        }
+
+        let is_wanted = |line: &RepeatedLine| filter == LogFilter::All || line.level >= Level::Warn;
+        let logs = event_counts()
+            .map(|(cluster, count)| cluster_log(session, cluster, count, lang, is_wanted));
+        self.logs = Rc::new(logs.collect());
+        self.logs_key = cache_key;
+    }
+}
+
+/// The label of a marker on the timeline: its command, or a sentence about its event.
+fn marker_label(
+    session: &Session,
+    frame: &Frame,
+    marker: &TimelineMarker,
+    lang: Lang,
+) -> MarkerLabel {
+    let text = match marker.kind {
+        MarkerKind::Command | MarkerKind::Refusal => marker.label.clone(),
+        MarkerKind::Divergence => lang.text("clusters-diverge").to_owned(),
+        MarkerKind::Failure => failure_text(session, frame, marker, lang).unwrap_or_default(),
+    };
+    MarkerLabel { at: marker.at, kind: marker.kind, text }
+}
+
+/// The sentence about the event of a failure's marker.
+fn failure_text(
+    session: &Session,
+    frame: &Frame,
+    marker: &TimelineMarker,
+    lang: Lang,
+) -> Option<String> {
+    let (cluster, index) = marker.event?;
+    let names = TableNames::from_view(&frame.clusters[cluster]);
+    Some(describe(session.events(cluster).get(index)?, &names, lang).text)
+}
+
+/// An event, and all the clusters in which it happened at the same moment.
+struct SharedEvent<'a> {
+    event: &'a Event,
+    /// Its ID in the first of `clusters`.
+    id: EventId,
+    clusters: Vec<usize>,
+}
+
+impl SharedEvent<'_> {
+    /// Whether an `earlier` event belongs in this one's row. Each command has a row of its own.
+    fn shares_row_with(&self, earlier: &SharedEvent<'_>) -> bool {
+        discriminant(&self.event.kind) == discriminant(&earlier.event.kind)
+            && !matches!(self.event.kind, EventKind::Commanded(_))
+            && self.clusters == earlier.clusters
+            && self.event.at.since(earlier.event.at) <= SAME_ROW_MS
+    }
+
+    fn to_item(&self, session: &Session, frame: &Frame, lang: Lang) -> EventItem {
+        let cluster = self.clusters[0];
+        let names = TableNames::from_view(&frame.clusters[cluster]);
+        let sentence = describe(self.event, &names, lang);
+        let why = WhyQuestion { cluster, question: Question::Event(self.id) };
+        EventItem {
+            id: self.id,
+            at: self.event.at,
+            clusters: self.clusters.clone(),
+            text: with_refusals(sentence.text, self.event, session.run(), lang),
+            importance: sentence.importance,
+            why: (!self.event.causes.is_empty()).then_some(why),
+            similar: Vec::new(),
+        }
+    }
+}
+
+/// Adds to the `text` of a command's event which clusters refused the command. They have no event
+/// for it, and would seem never to have got it.
+pub(crate) fn with_refusals(text: String, event: &Event, run: &Run, lang: Lang) -> String {
+    let EventKind::Commanded(command) = &event.kind else { return text };
+    let request = Request::Command(Command::clone(command));
+    let issued =
+        run.issued().iter().find(|issued| issued.at == event.at && issued.request == request);
+    let mut refusing = Vec::new();
+    for (cluster, outcome) in issued.iter().flat_map(|issued| &issued.outcomes).enumerate() {
+        if let Some(ConsoleOutcome::Refused(_)) = outcome {
+            refusing.push(cluster_name(run, cluster, lang));
+        }
+    }
+    if refusing.is_empty() {
+        return text;
+    }
+    text!(lang, "focus-event-refused", event = text, releases = lang.list(&refusing))
+}
+
+/// The rows of the list of events, newest first.
+fn recent_events(session: &Session, frame: &Frame, lang: Lang) -> Vec<EventItem> {
+    let mut rows: Vec<(SharedEvent<'_>, EventItem)> = Vec::new();
+    for event in shared_events(session, frame) {
+        if let Some((_, row)) = rows.iter_mut().find(|(newest, _)| newest.shares_row_with(&event)) {
+            row.similar.push(event.to_item(session, frame, lang));
+        } else if rows.len() < MAX_EVENT_ITEMS {
+            let item = event.to_item(session, frame, lang);
+            rows.push((event, item));
+        }
+    }
+    rows.into_iter().map(|(_, item)| item).collect()
+}
+
+/// The most recent listed events of all clusters, newest first.
+fn shared_events<'a>(session: &'a Session, frame: &Frame) -> Vec<SharedEvent<'a>> {
+    let mut listed: Vec<SharedEvent<'a>> = Vec::new();
+    for (cluster, view) in frame.clusters.iter().enumerate() {
+        for index in listable_events(session, cluster, view.event_count) {
+            let event = &session.events(cluster)[index];
+            let same = listed
+                .iter_mut()
+                .find(|other| other.event.at == event.at && other.event.kind == event.kind);
+            match same {
+                Some(same) if same.clusters.contains(&cluster) => {}
+                Some(same) => same.clusters.push(cluster),
+                None => listed.push(SharedEvent {
+                    event,
+                    id: EventId(index as u64),
+                    clusters: vec![cluster],
+                }),
+            }
+        }
+    }
+    listed.stable_sort_by_key(|shared| std::cmp::Reverse(shared.event.at));
+    listed
+}
+
+/// The indices of the newest listed events among a cluster's first `event_count`, newest first.
+/// Events that only repeat a command are left out.
+fn listable_events(
+    session: &Session,
+    cluster: usize,
+    event_count: usize,
+) -> impl Iterator<Item = usize> {
+    // Many events can share a row, so a cluster supplies more events than the list has rows.
+    const MAX_EVENTS_PER_CLUSTER: usize = 10 * MAX_EVENT_ITEMS;
+    let events = session.events(cluster);
+    let newest_first = session.listed(cluster, event_count).iter().rev().copied();
+    newest_first.filter(move |index| !repeats_command(events, *index)).take(MAX_EVENTS_PER_CLUSTER)
+}
+
+/// Whether the event at `index` only repeats the command that has just caused it, as "store
+/// stopped" does after `stop store`.
+fn repeats_command(events: &[Event], index: usize) -> bool {
+    let effect = &events[index];
+    let is_command = |cause: &EventId| {
+        let cause = event_by_id(events, *cause);
+        cause.is_some_and(|cause| {
+            cause.at == effect.at && matches!(cause.kind, EventKind::Commanded(_))
+        })
+    };
+    let is_about_store = matches!(
+        effect.kind,
+        EventKind::StoreStarted(_)
+            | EventKind::StoreStopped(_)
+            | EventKind::StorePaused(_)
+            | EventKind::StoreWaitsForPd(_)
+            | EventKind::StoreStartFailed { .. }
+            | EventKind::StoreHeartbeatRefused { .. }
+            | EventKind::SplitBrain { .. }
+            | EventKind::StoreResumed(_)
+            | EventKind::DiskLost(_)
+    );
+    is_about_store && effect.causes.iter().any(is_command)
+}
+
+fn event_by_id(events: &[Event], EventId(index): EventId) -> Option<&Event> {
+    events.get(usize::try_from(index).ok()?)
+}
+
+/// The lines that the first of two `stores` has logged about the second one's address and the
+/// connection to it, within a cluster's first `event_count` events.
+pub(crate) fn connection_log(
+    session: &Session,
+    cluster: usize,
+    event_count: usize,
+    stores: (StoreId, StoreId),
+    lang: Lang,
+) -> Vec<LogEntry> {
+    let is_about_connection = |line: &RepeatedLine| {
+        matches!(
+            session.events(cluster)[line.first].kind,
+            EventKind::Resolved { store, target, .. }
+            | EventKind::ResolveFailed { store, target, .. }
+            | EventKind::PdRequestFailed { store, target, .. }
+            | EventKind::ConnectTimedOut { store, target, .. }
+            | EventKind::ConnectionAborted { store, target, .. } if (store, target) == stores
+        )
+    };
+    cluster_log(session, cluster, event_count, lang, is_about_connection)
+}
+
+/// The newest log lines for which `is_wanted` holds, newest first, within a cluster's first
+/// `event_count` events. A line that repeats is listed once, with a note.
+fn cluster_log(
+    session: &Session,
+    cluster_index: usize,
+    event_count: usize,
+    lang: Lang,
+    is_wanted: impl Fn(&RepeatedLine) -> bool,
+) -> Vec<LogEntry> {
+    let events = session.events(cluster_index);
+    let behaviors = session.behaviors()[cluster_index].behaviors;
+    let cluster = &session.run().clusters()[cluster_index].cluster;
+    let to_entry = |line: RepeatedLine| {
+        // The text comes from the first event that has logged this line. An event may print two
+        // lines, of which the last is shown.
+        let first_event = &events[line.first];
+        let printed_line = log::lines(first_event, &behaviors).pop()?;
+        let text = printed_line.with_clock_skew(cluster).to_string();
+        let repeats =
+            line.interval_ms().map(|ms| phrases::describe_repeats(line.count - 1, ms, lang));
+        Some(LogEntry { file: line.file.to_string(), level: line.level, text, repeats })
+    };
+    let oldest_first =
+        session.log(cluster_index).newest_entries(event_count, MAX_LOG_ENTRIES, is_wanted);
+    oldest_first.into_iter().rev().filter_map(to_entry).collect()
+}
