@@ -18,24 +18,24 @@ use crate::components::page;
 use crate::effects::busy::BusyGuard;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, Gesture, GestureListeners, crash, editor, screen, share};
+use crate::model::Model;
 use crate::model::choices::classroom::ClassroomMsg;
 use crate::model::choices::classroom::editor::EditorMsg;
 use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
 use crate::model::choices::console::ConsoleMsg;
 use crate::model::choices::difference_search::SearchMsg;
 use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::notice::SavingMsg;
 use crate::model::choices::palette::PaletteMsg;
 use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::screen::{LayoutMode, ScreenMsg};
 use crate::model::choices::share::{AddressMsg, ShareMsg};
+use crate::model::messages::keys::key_msg;
+use crate::model::messages::{Effect, LibraryMsg, Msg, Update};
 use crate::model::runs::clock::MAX_FRAME_MS;
 use crate::model::runs::journal;
 use crate::model::runs::storage::RunStorage;
 use crate::model::runs::workers::WorkerTask;
-use crate::model::update::keys::key_msg;
-use crate::model::update::library::LibraryMsg;
-use crate::model::update::saving::SavingMsg;
-use crate::model::{Effect, Model, Msg, Update};
 use crate::opening::StartedPage;
 
 /// How long one frame may simulate, in milliseconds, so that drawing keeps its share.
@@ -107,7 +107,11 @@ pub(crate) struct App {
 type Shortcuts = Rc<Cell<Option<(LayoutMode, bool)>>>;
 
 fn shortcut_settings(model: &Model) -> Option<(LayoutMode, bool)> {
-    model.activity().shows_run().then_some((model.mode, model.settings.shortcuts))
+    model
+        .state()
+        .activity()
+        .shows_run()
+        .then_some((model.choices.mode, model.choices.settings.shortcuts))
 }
 
 impl Component for App {
@@ -122,9 +126,10 @@ impl Component for App {
         let shortcuts = Rc::new(Cell::new(shortcut_settings(&model)));
         // An embedded cluster offers only the actions that its author allows. The context menu and
         // the palette would offer all actions, so their gestures are ignored there.
-        let gestures = if model.mode == LayoutMode::Embed { None } else { listen_to_gestures(ctx) };
+        let gestures =
+            if model.choices.mode == LayoutMode::Embed { None } else { listen_to_gestures(ctx) };
         // Only the course shows stored data that another page may change.
-        let is_course = model.mode == LayoutMode::Course;
+        let is_course = model.choices.mode == LayoutMode::Course;
 
         let mut app = App {
             model,
@@ -169,7 +174,8 @@ impl Component for App {
         }
 
         // A frame lets simulated time pass. Any other message goes straight to the model.
-        let is_clock_frame = matches!(msg, Msg::Frame(_)) && self.model.playback.clock.is_playing();
+        let is_clock_frame =
+            matches!(msg, Msg::Frame(_)) && self.model.runs.playback.clock.is_playing();
         let mut elapsed_ms = 0.0;
         let update = if let Msg::Frame(timestamp) = msg {
             elapsed_ms = self.note_frame(timestamp);
@@ -190,7 +196,7 @@ impl Component for App {
 
         // Drawing the page and the picture together takes longer than a frame. So during a
         // fast-forward, the picture follows one frame later, though it never misses two in a row.
-        let is_fast_forwarding = is_clock_frame && self.model.is_fast_forwarding();
+        let is_fast_forwarding = is_clock_frame && self.model.state().is_fast_forwarding();
         match self.postponed_picture_ms.take() {
             None if redraw && is_fast_forwarding => self.postponed_picture_ms = Some(elapsed_ms),
             postponed_ms => self.publish_picture(elapsed_ms + postponed_ms.unwrap_or(0.0)),
@@ -213,8 +219,11 @@ impl Component for App {
         if let Some(id) = self.pending_focus.take() {
             effects::focus(&id);
         }
-        if let Some(title) =
-            self.model.classroom.title(self.model.run().scenario(), self.model.lang)
+        if let Some(title) = self
+            .model
+            .choices
+            .classroom
+            .title(self.model.runs.run().scenario(), self.model.choices.lang)
         {
             effects::set_title(&title);
         }
@@ -232,14 +241,17 @@ impl Component for App {
             });
         }
         // Once the first run is drawn, the model gets the clicks that the static picture collected.
-        if !self.is_ready && self.model.screen.scene_box.is_some() && !self.model.is_replaying() {
+        if !self.is_ready
+            && self.model.choices.screen.scene_box.is_some()
+            && !self.model.is_replaying()
+        {
             self.is_ready = true;
             let clicks = screen::root_attribute("data-touch").unwrap_or_default();
             self.send.emit(ScreenMsg::Ready(clicks).into());
         }
 
         self.request_frame(ctx);
-        if self.model.sheet.is_some() {
+        if self.model.choices.sheet.is_some() {
             effects::show_sheet();
         }
     }
@@ -296,11 +308,15 @@ impl App {
         }
         let shared_area = storage::local();
         let tab_area = storage::session();
-        let update =
-            self.model.classroom.sync_storage(effect, &shared_area, &tab_area, storage::unix_ms());
+        let update = self.model.choices.classroom.sync_storage(
+            effect,
+            &shared_area,
+            &tab_area,
+            storage::unix_ms(),
+        );
         self.perform_effects(ctx, update);
 
-        if !self.model.classroom.has_unsaved_work() {
+        if !self.model.choices.classroom.has_unsaved_work() {
             self.leave_guard = None;
         } else if self.leave_guard.is_none() {
             self.leave_guard = storage::ask_before_leaving();
@@ -372,7 +388,7 @@ impl App {
 
     /// Hands the console's pending `--jq` filters to jq. Each result comes back as a message.
     fn start_jq_filters(&mut self) {
-        for (json, filter) in self.model.console.take_jq_queue() {
+        for (json, filter) in self.model.choices.console.take_jq_queue() {
             let send = self.send.clone();
             effects::filter_json(json, filter, move |json, filter, text| {
                 send.emit(Msg::Console(ConsoleMsg::Filtered { json, filter, text }));

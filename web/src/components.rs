@@ -58,7 +58,7 @@ mod cluster;
 
 use yew::{Callback, Html, KeyboardEvent, html};
 
-use crate::model::Msg;
+use crate::model::messages::Msg;
 
 /// A callback that ignores its event and sends `msg`.
 fn send_on_event<E>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {

@@ -18,17 +18,18 @@ use crate::components::page::page;
 use crate::effects::screen::{self, root_attribute};
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
+use crate::model::Model;
 use crate::model::choices::classroom::answers::CollectedAnswers;
 use crate::model::choices::classroom::{CoursePage, StoredCourseState, TAB_LEARNER_KEY};
 use crate::model::choices::screen::{LayoutMode, ScreenMsg};
-use crate::model::choices::settings::StoredValue;
+use crate::model::choices::settings::{Preference, RegionDisplay, StoredValue, Theme};
 use crate::model::choices::share::{Address, AddressMsg, ShareMsg};
 use crate::model::choices::story_frame::StoryFrame;
+use crate::model::messages::{Effect, Msg};
 use crate::model::runs::clock::MAX_FRAME_MS;
 use crate::model::runs::journal;
 use crate::model::runs::session::{AfterReplay, Session};
-use crate::model::runs::storage::{RunStorage, StorageArea};
-use crate::model::{Effect, Model, Msg, Preference, PreviousExit, RegionDisplay, Theme};
+use crate::model::runs::storage::{PreviousExit, RunStorage, StorageArea};
 
 /// The static picture stays this long at most while the run is replayed behind it.
 const HIDDEN_REPLAY_MS: f64 = 2_000.0;
@@ -76,7 +77,7 @@ pub(crate) fn precompile() {
     let saved = first_run(LayoutMode::Playground);
     let session = Session::open(Rc::new(saved.scenario), saved.record, AfterReplay::default());
     let mut model = Model::from_session(session);
-    model.mode = LayoutMode::Playground;
+    model.choices.mode = LayoutMode::Playground;
     model = model.with_restored_runs("", PreviousExit::TabClosed);
     model.update(Msg::Address(AddressMsg::Open(Address::default())));
     while model.is_replaying() {
@@ -121,11 +122,11 @@ fn replay_then_show(mut opened: StartedPage, deadline: f64) {
 
 /// Shows the app. On the front page, the picture's first layout gets a turn of its own.
 fn show_app(mut opened: StartedPage) {
-    if opened.model.mode != LayoutMode::Playground {
+    if opened.model.choices.mode != LayoutMode::Playground {
         return app::show(opened);
     }
     // The static picture has the room that the live one will get.
-    opened.model.screen.scene_box = screen::scene_size();
+    opened.model.choices.screen.scene_box = screen::scene_size();
     // Lay the picture out once in advance, with no time passed and no motion.
     opened.model.draw_scene(0.0, false);
     next_turn(move || app::show(opened));
@@ -142,10 +143,10 @@ fn first_run(mode: LayoutMode) -> SavedRun {
 
 /// Configures the model from the document's `data-` attributes, and opens storage and address.
 fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> StartedPage {
-    model.mode = mode;
+    model.choices.mode = mode;
     apply_document_attributes(&mut model, lang);
 
-    let mut opened = if model.mode == LayoutMode::Embed {
+    let mut opened = if model.choices.mode == LayoutMode::Embed {
         open_embedded(model)
     } else {
         open_with_storage(model)
@@ -164,29 +165,30 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
 /// Copies the page's configuration from the `data-` attributes of its root element into the model.
 fn apply_document_attributes(model: &mut Model, lang: Lang) {
     // `data-stage` marks a frame that is controlled by the article (the story) around it.
-    model.screen.story_frame = root_attribute("data-stage").map(|_| StoryFrame::default());
-    model.allowed_actions = root_attribute("data-actions")
+    model.choices.screen.story_frame = root_attribute("data-stage").map(|_| StoryFrame::default());
+    model.choices.allowed_actions = root_attribute("data-actions")
         .map(|actions| AllowedActions::parse(&actions))
         .unwrap_or_default();
-    model.screen.site_root = root_attribute("data-root");
-    model.screen.story = root_attribute("data-story");
-    model.settings.theme = Theme::from_name(&root_attribute("data-theme").unwrap_or_default());
+    model.choices.screen.site_root = root_attribute("data-root");
+    model.choices.screen.story = root_attribute("data-story");
+    model.choices.settings.theme =
+        Theme::from_name(&root_attribute("data-theme").unwrap_or_default());
 
     // A lesson in a frame has the embedded layout, but is a page of the course, too.
-    if model.mode == LayoutMode::Course || root_attribute("data-course").is_some() {
-        model.classroom.page = Some(CoursePage::Overview);
-        model.lang = lang;
+    if model.choices.mode == LayoutMode::Course || root_attribute("data-course").is_some() {
+        model.choices.classroom.page = Some(CoursePage::Overview);
+        model.choices.lang = lang;
     }
 }
 
 /// Shows the cluster that the embedding page has chosen (else the first), and enlarges the Region
 /// that it has chosen, if any.
 fn apply_embedding_choices(model: &mut Model) {
-    model.viewing.single_cluster =
+    model.choices.viewing.single_cluster =
         root_attribute("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
-    model.screen.host_open_region =
+    model.choices.screen.host_open_region =
         root_attribute("data-open").and_then(|id| id.parse().ok()).map(RegionId);
-    if let Some(region) = model.screen.host_open_region {
+    if let Some(region) = model.choices.screen.host_open_region {
         model.open_region(region);
         model.refresh();
     }
@@ -217,7 +219,7 @@ fn open_with_storage(mut model: Model) -> StartedPage {
     // After a reload, the restored run already contains what the address asks for, so the address
     // is not opened again. Following the same link again is a first visit, and does open it. The
     // course always opens its address, because it finds the run of its lesson by itself.
-    let is_course = model.activity().is_course();
+    let is_course = model.state().activity().is_course();
     let mut address = share::address();
     let is_reload =
         crashes.is_some() && storage.is_applied(&address.query_and_fragment()) && !is_course;
@@ -227,11 +229,11 @@ fn open_with_storage(mut model: Model) -> StartedPage {
 
     // The playground must match its static picture. So it does not continue the tab's last run,
     // but only offers it, as it does with the run of a closed tab. The course does the same.
-    let is_new_playground = model.mode == LayoutMode::Playground && !is_reload;
+    let is_new_playground = model.choices.mode == LayoutMode::Playground && !is_reload;
     let only_offers = previous_exit == PreviousExit::Left && (is_new_playground || is_course);
     let restore_as = if only_offers { PreviousExit::TabClosed } else { previous_exit };
     // A continued run gets its hints back, so they are read first.
-    model.classroom.stored.help =
+    model.choices.classroom.stored.help =
         storage::load_preference(StoredValue::ExerciseHelp.name()).unwrap_or_default();
     let model = model.with_restored_runs(&runs, restore_as);
     let mut opened = StartedPage { model, effects: Vec::new(), storage: Some(storage) };
@@ -263,22 +265,22 @@ impl StartedPage {
             |value: StoredValue| storage::load_preference(value.name()).unwrap_or_default();
         stored(StoredValue::ConsoleHistory)
             .lines()
-            .for_each(|line| self.model.console.add_to_history(line));
-        self.model.overlays.recent =
+            .for_each(|line| self.model.choices.console.add_to_history(line));
+        self.model.choices.overlays.recent =
             stored(StoredValue::RecentPaletteEntries).lines().map(str::to_owned).collect();
-        self.model.settings.region_display =
+        self.model.choices.settings.region_display =
             RegionDisplay::from_name(&stored(StoredValue::RegionDisplay));
 
-        self.model.classroom.stored = StoredCourseState {
-            help: std::mem::take(&mut self.model.classroom.stored.help),
+        self.model.choices.classroom.stored = StoredCourseState {
+            help: std::mem::take(&mut self.model.choices.classroom.stored.help),
             tab_learner: storage::session().get(TAB_LEARNER_KEY),
             answers: CollectedAnswers::load(&storage::session()),
             drill_seed: (storage::unix_ms() % DRILL_SEED_COUNT) as u32,
         };
-        self.model.classroom.read_learner(&storage::local());
-        if self.model.activity().is_course() {
-            self.model.classroom.own_lessons.entropy = storage::entropy();
-            self.model.classroom.own_lessons.sync(&storage::local(), storage::unix_ms());
+        self.model.choices.classroom.read_learner(&storage::local());
+        if self.model.state().activity().is_course() {
+            self.model.choices.classroom.own_lessons.entropy = storage::entropy();
+            self.model.choices.classroom.own_lessons.sync(&storage::local(), storage::unix_ms());
         }
 
         for preference in [

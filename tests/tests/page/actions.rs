@@ -147,11 +147,15 @@ mod slow {
 
     #[test]
     fn what_cannot_be_brought_back_is_marked() {
+        let mut offered = BTreeSet::new();
         let mut grave = BTreeSet::new();
         let mut mark = |_: &mut Run, view: ClusterView| {
-            let actions = all_of(&view).into_iter();
-            let marked = actions.filter(|action| action.care == Care::Dangerous);
-            grave.extend(marked.map(|action| action.request.to_string()));
+            for action in all_of(&view) {
+                offered.insert(action.request.to_string());
+                if action.care == Care::Dangerous {
+                    grave.insert(action.request.to_string());
+                }
+            }
         };
         at_moments("tikv-18440", &mut mark);
         // Before and after a recovery that names its stores.
@@ -173,8 +177,11 @@ mod slow {
         ] {
             assert!(grave.iter().any(|line| line.starts_with(start)), "{start} is not marked");
         }
-        let looks = grave.iter().any(|line| matches!(parse(line), Ok(Request::Query(Query::Help))));
-        assert!(!looks);
+        for start in ["stop store", "start store", "pd-ctl store limit", "pd-ctl operator add"] {
+            assert!(offered.iter().any(|line| line.starts_with(start)), "{start} is not offered");
+            assert!(!grave.iter().any(|line| line.starts_with(start)), "{start} is marked");
+        }
+        assert!(!grave.iter().any(|line| matches!(parse(line), Ok(Request::Query(_)))));
     }
 
     #[test]

@@ -58,6 +58,15 @@ const LAYERS: [(&str, &[&str]); 8] = [
     ("cluster", &["base", "proto", "runtime", "pd", "tikv", "tidb", "health"]),
 ];
 
+/// The same for the page's model. `Model` itself holds all layers, so only `update` may use it.
+const PAGE_LAYERS: [(&str, &[&str]); 5] = [
+    ("runs", &[]),
+    ("messages", &["runs", "choices"]),
+    ("choices", &["runs", "messages"]),
+    ("shown", &["runs", "choices"]),
+    ("update", &["runs", "messages", "choices", "shown", "Model"]),
+];
+
 /// The folders whose runs must be the same everywhere.
 const SIMULATED: [&str; 4] = ["crates/sim", "crates/scenario", "crates/tool-output", "crates/view"];
 
@@ -130,35 +139,72 @@ fn no_banned_name_is_used() -> Result<()> {
 
 #[test]
 fn each_layer_of_the_simulation_imports_only_those_below_it() -> Result<()> {
+    let faults = wrong_imports("crates/sim/src", "crate::", &LAYERS)?;
+    none_of("a layer of crates/sim/src imports what it may not", &faults);
+    Ok(())
+}
+
+#[test]
+fn each_layer_of_the_page_imports_only_those_below_it() -> Result<()> {
+    let faults = wrong_imports("web/src/model", "crate::model::", &PAGE_LAYERS)?;
+    none_of("a layer of web/src/model imports what it may not", &faults);
+    Ok(())
+}
+
+/// A part's messages are defined beside its state, where the test of the imports would allow them.
+#[test]
+fn what_the_page_shows_knows_no_message() -> Result<()> {
+    let mut files = project::files("web/src/model", ".rs")?;
+    files.retain(|file| file.path.starts_with("web/src/model/shown"));
+    assert!(!files.is_empty());
+    files.retain(|file| code_only(&file.text).contains("Msg"));
+    none_of("a message is used", &files.into_iter().map(|file| file.path).collect::<Vec<_>>());
+    Ok(())
+}
+
+#[test]
+fn only_the_update_layer_adds_methods_to_the_page_model() -> Result<()> {
+    let mut files = project::files("web/src", ".rs")?;
+    files.retain(|file| code_only(&file.text).contains("impl Model "));
+    assert!(!files.is_empty());
+    let mut paths: Vec<String> = files.into_iter().map(|file| file.path).collect();
+    paths.retain(|path| path != "web/src/model.rs" && !path.starts_with("web/src/model/update"));
+    none_of("Model has methods outside the update layer", &paths);
+    Ok(())
+}
+
+/// The imports by which the `layers` in `folder` break their order. `root` is the path with which
+/// the code names that folder's module.
+fn wrong_imports(folder: &str, root: &str, layers: &[(&str, &[&str])]) -> Result<Vec<String>> {
     let mut faults = Vec::new();
-    for File { path, text } in project::files("crates/sim/src", ".rs")? {
-        let place: Vec<&str> = path.split('/').skip(3).filter(|part| *part != "mod.rs").collect();
+    for File { path, text } in project::files(folder, ".rs")? {
+        let within = path[folder.len() + 1..].trim_end_matches(".rs");
+        let place: Vec<&str> = within.split('/').filter(|part| *part != "mod").collect();
         let layer = place[0];
-        if layer == "lib.rs" {
+        if layer == "lib" || layer == "tests" {
             continue;
         }
-        let row = LAYERS.iter().find(|(name, _)| *name == layer);
-        let (_, below) = row.with_context(|| format!("{path} is in none of LAYERS"))?;
+        let row = layers.iter().find(|(name, _)| *name == layer);
+        let (_, below) = row.with_context(|| format!("{path} is in no layer"))?;
         let code = code_only(&text);
         for (at, _) in code.match_indices("crate::") {
-            let import = code[at..].split("::").nth(1).unwrap_or_default();
+            let import = code[at..].strip_prefix(root).unwrap_or(&code[at..]);
             let is_part = |c: char| c.is_alphanumeric() || c == '_';
             let import = import.split(|c| !is_part(c)).next().unwrap_or_default();
             if import != layer && !below.contains(&import) {
                 faults.push(format!(
-                    "{path} uses crate::{import}; {layer} may use {below:?}, each by a `use` of \
-                     its own"
+                    "{path} uses {import:?}; {layer} may use {below:?} in {root}, each by a `use` \
+                     of its own"
                 ));
             }
         }
         // A test module in the file is one level deeper.
         let above_tests = code.split("\nmod tests {").next().unwrap_or_default();
         if above_tests.contains(&"super::".repeat(place.len())) {
-            faults.push(format!("{path} leaves its layer by super::; write crate::"));
+            faults.push(format!("{path} leaves its layer by super::; write {root}"));
         }
     }
-    none_of("a layer of crates/sim/src imports what it may not", &faults);
-    Ok(())
+    Ok(faults)
 }
 
 #[test]

@@ -5,15 +5,16 @@ use yew::{Callback, Event, Html, InputEvent, SubmitEvent, html};
 
 use super::send_on_event;
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::build_forms::BuildMsg;
 use crate::model::choices::sheet::SheetKind;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 pub(crate) fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" aria-haspopup="dialog" data-testid="open-build"
             onclick={send_on_event(send, Msg::Sheet(Some(SheetKind::Build)))}>
-            { model.lang.text("build") }
+            { model.choices.lang.text("build") }
         </button>
     }
 }
@@ -21,7 +22,7 @@ pub(crate) fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
 pub(crate) fn build_forms(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
-            <p class="mute">{ model.lang.text("build-hint") }</p>
+            <p class="mute">{ model.choices.lang.text("build-hint") }</p>
             { for FORMS.iter().enumerate().map(|(index, form)| {
                 build_form(index, form, model, send)
             }) }
@@ -31,20 +32,21 @@ pub(crate) fn build_forms(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The form at `form_index` of `FORMS`: its fields, the resulting command, and its last error.
 fn build_form(form_index: usize, form: &Form, model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
         Msg::Build(BuildMsg::Submit(form_index))
     });
     // Preview the command that the form would run. It is empty while the fields are invalid.
-    let command = match model.form_request(form_index, form) {
+    let command = match model.state().form_request(form_index, form) {
         Ok(request) => request.to_string(),
         Err(_) => String::new(),
     };
-    let error = match &model.build_forms.error {
+    let error = match &model.choices.build_forms.error {
         Some((failed_form, message)) if *failed_form == form_index => message.clone(),
         _ => String::new(),
     };
+    let view = model.runs.cluster_view(0);
     html! {
         <form class="build" {onsubmit} data-testid={format!("build-{}", form.id)}>
             <h3>{ form.title(lang) }</h3>
@@ -70,8 +72,8 @@ fn form_field(
     model: &Model,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
-    let entered = model.field_value(form_index, field_index).to_owned();
+    let lang = model.choices.lang;
+    let entered = model.state().field_value(form_index, field_index).to_owned();
     let id = format!("{}-{}", form.id, field.id);
     let to_msg = move |event: &Event| {
         Msg::Build(BuildMsg::SetField(form_index, field_index, effects::target_value(event)))
@@ -80,7 +82,7 @@ fn form_field(
     let control = match field.kind {
         FormFieldKind::OneOf(_) | FormFieldKind::Region | FormFieldKind::Table => html! {
             <select data-testid={id} onchange={send.reform(move |event: Event| to_msg(&event))}>
-                { for field.choices(model.cluster_view(0)).into_iter().map(|(value, note)| html! {
+                { for field.choices(view).into_iter().map(|(value, note)| html! {
                     <option value={value.clone()} selected={value == entered}>
                         { format!("{value} {note}") }
                     </option>

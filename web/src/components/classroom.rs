@@ -25,16 +25,17 @@ use yew::{Callback, Event, Html, html};
 
 use super::glossary;
 use crate::effects::{self, share as files};
+use crate::model::Model;
 use crate::model::choices::classroom::CoursePage;
 use crate::model::choices::file::FileText;
 use crate::model::choices::screen::LayoutMode;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 pub(super) use drill::terminal;
 pub(super) use lesson::next_lesson_link;
 
 /// The course's open page, if there is one.
 pub(super) fn current_page(model: &Model, send: &Callback<Msg>) -> Html {
-    match &model.classroom.page {
+    match &model.choices.classroom.page {
         None => Html::default(),
         Some(CoursePage::Overview) => overview::overview(model, send),
         Some(CoursePage::Cards(cards)) => cards::cards_page(model, cards),
@@ -49,13 +50,13 @@ pub(super) fn current_page(model: &Model, send: &Callback<Msg>) -> Html {
 /// Whether the page can link to the rest of the site. An embedded frame or a single HTML file holds
 /// only one lesson.
 fn can_link_to_site(model: &Model) -> bool {
-    model.screen.site_root.is_some() && model.mode != LayoutMode::Embed
+    model.choices.screen.site_root.is_some() && model.choices.mode != LayoutMode::Embed
 }
 
 fn glossary_button(model: &Model) -> Html {
     html! {
         <button type="button" class="screen-link" popovertarget={glossary::POPOVER_ID}>
-            { model.lang.text("glossary") }
+            { model.choices.lang.text("glossary") }
         </button>
     }
 }
@@ -63,8 +64,9 @@ fn glossary_button(model: &Model) -> Html {
 fn all_lessons_link(model: &Model) -> Html {
     html! {
         if can_link_to_site(model) {
-            <a class="screen-link" href={model.classroom.href(None)} data-testid="all-lessons">
-                { model.lang.text("overview-all") }
+            <a class="screen-link" href={model.choices.classroom.href(None)}
+                data-testid="all-lessons">
+                { model.choices.lang.text("overview-all") }
             </a>
         }
     }
@@ -74,9 +76,9 @@ fn all_lessons_link(model: &Model) -> Html {
 fn problems(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
-            if let Some(problem) = &model.classroom.error {
+            if let Some(problem) = &model.choices.classroom.error {
                 <p class="problem" role="alert" data-testid="course-problem">
-                    { problem.get(model.lang) }
+                    { problem.get(model.choices.lang) }
                 </p>
             }
             { progress::warnings(model, send) }
@@ -87,13 +89,14 @@ fn problems(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// Explains why the learner's last run of a lesson or drill is not continued, and links to it.
 fn earlier_run_notice(model: &Model) -> Html {
-    let Some(link) = &model.classroom.earlier_version_link else { return Html::default() };
+    let Some(link) = &model.choices.classroom.earlier_version_link else { return Html::default() };
     html! {
         <p class="earlier-run" role="status" data-testid="earlier-run">
-            { model.lang.text("lesson-changed") }{ " " }
+            { model.choices.lang.text("lesson-changed") }{ " " }
             if can_link_to_site(model) {
-                <a href={format!("{}#{link}", model.lab_address())} target="_blank" rel="noopener">
-                    { model.lang.text("lesson-earlier-run") }
+                <a href={format!("{}#{link}", model.state().lab_address())}
+                    target="_blank" rel="noopener">
+                    { model.choices.lang.text("lesson-earlier-run") }
                 </a>
             }
         </p>
@@ -103,15 +106,15 @@ fn earlier_run_notice(model: &Model) -> Html {
 /// A read-only field with `link`, and whether copying it worked. If the browser refuses to copy,
 /// the link is selected in this field. `label_key` is the text key of the field's label.
 pub(super) fn link_field(model: &Model, link: &str, label_key: &'static str) -> Html {
-    let lang = model.lang;
-    let status = model.share.copied.map(|is_copied| match is_copied {
+    let lang = model.choices.lang;
+    let status = model.choices.share.copied.map(|is_copied| match is_copied {
         true => lang.text("handin-copied"),
         false => lang.text("share-not-copied"),
     });
     html! {
         <>
             // The Share dialog has the same ID while it is open.
-            <input id={(!model.share.is_open).then_some("share-link")} class="link-field"
+            <input id={(!model.choices.share.is_open).then_some("share-link")} class="link-field"
                 type="text" readonly=true value={link.to_owned()} aria-label={lang.text(label_key)}
                 data-testid="course-link" />
             <p class="mute" role="status">{ status.unwrap_or_default() }</p>

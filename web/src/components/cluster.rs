@@ -17,10 +17,11 @@ use super::monitoring::monitoring;
 use super::region_table::RegionTable;
 use super::{send_if_some, send_on_event};
 use crate::effects;
+use crate::model::Model;
+use crate::model::choices::settings::RegionDisplay;
 use crate::model::choices::viewing::ViewMsg;
-use crate::model::shown::guide::GuideMsg;
-use crate::model::update::clusters::cluster_letter;
-use crate::model::{Model, Msg, RegionDisplay};
+use crate::model::messages::{GuideMsg, Msg};
+use crate::model::runs::names::cluster_letter;
 
 /// The height that a heatmap's heading and legend take, in pixels.
 const HEATMAP_MARGIN: f64 = 76.0;
@@ -30,37 +31,37 @@ const CLUSTER_GAP: f64 = 12.0;
 /// The clusters as a picture, heatmaps or tables, or else their monitoring. Empty until the
 /// available space has been measured.
 pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
-    let Some(room) = model.screen.scene_box else { return Html::default() };
-    if model.focus.scene.layers.has(Layer::Monitoring) {
+    let Some(room) = model.choices.screen.scene_box else { return Html::default() };
+    if model.shown.focus().scene.layers.has(Layer::Monitoring) {
         return monitoring(model);
     }
-    if model.region_display() == RegionDisplay::Picture {
+    if model.state().region_display() == RegionDisplay::Picture {
         return html! { <LivePicture feed={feed.clone()} send={send.clone()} /> };
     }
 
     // Heatmaps or tables: one section for each shown cluster, side by side.
-    let lang = model.lang;
-    let shown = model.shown_clusters();
+    let lang = model.choices.lang;
+    let shown = &model.shown.focus().panels;
     let width = f64::from(room.width) / shown.len() as f64 - CLUSTER_GAP;
-    let (matching_count, _) = model.filter.matches_and_total;
+    let (matching_count, _) = model.shown.regions().matches_and_total;
     let cluster_section = |index: usize| {
-        let view = model.cluster_view(index);
-        let rows = model.filter.rows[index].clone();
-        let heading = model.cluster_name(index);
+        let view = model.runs.cluster_view(index);
+        let rows = model.shown.regions().rows[index].clone();
+        let heading = model.state().cluster_name(index);
         html! {
             <section key={index} aria-label={heading.clone()}
                 data-testid={format!("world-{index}")}>
                 <h2>{ heading }</h2>
-                if model.region_display() == RegionDisplay::Heatmap {
-                    <Heatmap {index} {lang} {rows} stretch={model.filter.zoom_range}
-                        all={matching_count} differing={model.differing_regions.clone()}
-                        selected={model.selected} send={send.clone()}
+                if model.state().region_display() == RegionDisplay::Heatmap {
+                    <Heatmap {index} {lang} {rows} stretch={model.choices.filter.zoom_range}
+                        all={matching_count} differing={model.shown.regions().differing.clone()}
+                        selected={model.choices.selected()} send={send.clone()}
                         size={(width, f64::from(room.height) - HEATMAP_MARGIN)} />
                 } else {
                     <div class="twin-box" tabindex="0">
                         <RegionTable {lang} matrix={view.matrix.clone()} {rows}
                             resolvers={view.resolvers.clone()}
-                            selected={model.selected.and_then(EntityRef::region)} />
+                            selected={model.choices.selected().and_then(EntityRef::region)} />
                     </div>
                 }
             </section>
@@ -69,33 +70,35 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
     html! {
         <div class="twins">
             <div class="twin-row">{ for shown.iter().copied().map(cluster_section) }</div>
-            if model.region_display() == RegionDisplay::Heatmap { { heatmap::legend(lang) } }
+            if model.state().region_display() == RegionDisplay::Heatmap {
+                { heatmap::legend(lang) }
+            }
         </div>
     }
 }
 
 /// The controls above the scene: which cluster is shown, the layers, and the zoom level.
 pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let cluster_button = |index: usize| {
         html! {
-            <button type="button" aria-pressed={model.shown_clusters().contains(&index).to_string()}
+            <button type="button" aria-pressed={model.shown.focus().panels.contains(&index).to_string()}
                 data-testid={format!("side-{index}")}
                 onclick={send_on_event(send, ViewMsg::ShowCluster(index).into())}>
-                { model.cluster_name(index) }
+                { model.state().cluster_name(index) }
             </button>
         }
     };
     let on_zoom = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
     html! {
         <>
-            if model.has_cluster_switch() {
+            if model.shown.focus().has_cluster_switch {
                 <div class="view-switch" role="group" aria-label={lang.text("cluster")}>
-                    { for (0..model.frame.clusters.len()).map(cluster_button) }
+                    { for (0..model.runs.frame.clusters.len()).map(cluster_button) }
                 </div>
             }
             { layer_menu(model, send) }
-            { zoom_switch(model.focus.scene.zoom, lang, Some(&on_zoom)) }
+            { zoom_switch(model.shown.focus().scene.zoom, lang, Some(&on_zoom)) }
         </>
     }
 }
@@ -103,8 +106,8 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
 /// A collapsible list with a checkbox for each layer of the picture. When two clusters are
 /// compared, a further checkbox shows both at once.
 fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let viewing = &model.viewing;
+    let lang = model.choices.lang;
+    let viewing = &model.choices.viewing;
     let checkbox = |test_id: &'static str, label_key, is_on: bool, msg: ViewMsg| {
         html! {
             <label>
@@ -127,7 +130,7 @@ fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
             // Only a step puts the monitoring in the picture's place. The visitor has the drawer.
             Layer::Monitoring => return Html::default(),
         };
-        checkbox(key, key, model.focus.scene.layers.has(layer), ViewMsg::ToggleLayer(layer))
+        checkbox(key, key, model.shown.focus().scene.layers.has(layer), ViewMsg::ToggleLayer(layer))
     };
     let both_checkbox =
         checkbox("show-both", "layer-both", viewing.wants_both, ViewMsg::ToggleBoth);
@@ -136,7 +139,7 @@ fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
             <summary data-testid="layers">{ lang.text("view-layers") }</summary>
             <div>
                 { for Layer::ALL.map(layer_checkbox) }
-                if model.frame.clusters.len() == 2 {
+                if model.runs.frame.clusters.len() == 2 {
                     { both_checkbox }
                 }
             </div>
@@ -147,19 +150,19 @@ fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
 /// A dropdown for each cluster's release. A lesson's release is fixed, and is only named. The
 /// dropdowns are hidden while the action bar is collapsed to its suggested action.
 pub(crate) fn release_pickers(model: &Model, send: &Callback<Msg>) -> Html {
-    if model.activity().is_course() {
-        return html! { <span>{ "TiKV " }{ model.cluster_name(0) }</span> };
+    if model.state().activity().is_course() {
+        return html! { <span>{ "TiKV " }{ model.state().cluster_name(0) }</span> };
     }
-    if model.has_folded_actions() {
+    if model.state().has_folded_actions() {
         return Html::default();
     }
     let picker = |(index, chosen): (usize, Option<Release>)| {
-        html! { <ReleasePicker lang={model.lang} {index} {chosen} send={send.clone()} /> }
+        html! { <ReleasePicker lang={model.choices.lang} {index} {chosen} send={send.clone()} /> }
     };
     let releases = model.runs.on_screen().releases();
     html! {
         <>
-            { release_caption(releases.len(), model.lang) }
+            { release_caption(releases.len(), model.choices.lang) }
             { for releases.into_iter().enumerate().map(picker) }
         </>
     }
@@ -223,9 +226,9 @@ fn release_options(chosen: Option<Release>, lang: Lang) -> Html {
 
 /// The clusters that a command is for, such as `8.5.2 and 8.5.8`.
 pub(crate) fn target_names(model: &Model) -> String {
-    match model.target_clusters() {
-        ClusterTarget::All => joined_names(&model.cluster_names(), model.lang),
-        ClusterTarget::One(cluster) => model.cluster_name(cluster),
+    match model.state().target_clusters() {
+        ClusterTarget::All => joined_names(&model.state().cluster_names(), model.choices.lang),
+        ClusterTarget::One(cluster) => model.state().cluster_name(cluster),
     }
 }
 

@@ -10,25 +10,26 @@ use super::inspectors::why_button;
 use super::{send_if_some, send_on_event, with_inline_code};
 use crate::app::console_input_msg;
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::console::{
     CompletionList, Console, ConsoleEntry, ConsoleMsg, EntryKind,
 };
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// Longer output is rendered as one text node, because it is rendered again on each key press.
 const MAX_LINE_BLOCKS: usize = 100;
 
 /// The console. Unless it `shows_answers`, it is only the command line.
 pub(super) fn console_panel(model: &Model, shows_answers: bool, send: &Callback<Msg>) -> Html {
-    let target = match model.target_clusters() {
-        ClusterTarget::One(cluster) if model.frame.clusters.len() > 1 => {
-            Some(model.cluster_name(cluster))
+    let target = match model.state().target_clusters() {
+        ClusterTarget::One(cluster) if model.runs.frame.clusters.len() > 1 => {
+            Some(model.state().cluster_name(cluster))
         }
         _ => None,
     };
     html! {
-        <ConsolePanel lang={model.lang} console={model.console.clone()} {shows_answers} {target}
-            send={send.clone()} />
+        <ConsolePanel lang={model.choices.lang} console={model.choices.console.clone()}
+            {shows_answers} {target} send={send.clone()} />
     }
 }
 

@@ -9,7 +9,7 @@ use crate::model::Model;
 /// Computes the content of a [`Deferred`] panel. Returns `None` while the panel is held (throttled,
 /// or the timeline is dragged), which leaves it as it is.
 pub(super) fn unless_held(model: &Model, content: impl FnOnce() -> Html) -> Option<Html> {
-    if model.is_panel_held() { None } else { Some(content()) }
+    if model.shown.panel().is_held { None } else { Some(content()) }
 }
 
 #[derive(Properties)]

@@ -8,18 +8,19 @@ use text::{Lang, text};
 use yew::{Callback, Html, html};
 
 use super::{send_on_event, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::difference_search::{
     DifferenceSearch, SEARCH_DIALOG_ID, SEARCH_NEXT_ID, SEARCH_TITLE_ID, SearchMsg, SearchPhase,
     TryResult,
 };
+use crate::model::messages::Msg;
 use crate::model::runs::search_worker::FoundDifference;
-use crate::model::{Model, Msg};
 
 pub(crate) fn search_button(model: &Model, class: &'static str, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" {class} data-testid="find-difference"
             onclick={send_on_event(send, SearchMsg::Begin.into())}>
-            { model.lang.text("hunt-open") }
+            { model.choices.lang.text("hunt-open") }
         </button>
     }
 }
@@ -29,7 +30,9 @@ pub(crate) fn search_dialog(model: &Model, send: &Callback<Msg>) -> Html {
         <dialog id={SEARCH_DIALOG_ID} class="hunt" aria-labelledby={SEARCH_TITLE_ID}
             data-testid="hunt"
             onclose={send_on_event(send, SearchMsg::Closed.into())}>
-            if let Some(search) = &model.search { { dialog_content(search, model.lang, send) } }
+            if let Some(search) = &model.choices.search {
+                { dialog_content(search, model.choices.lang, send) }
+            }
         </dialog>
     }
 }

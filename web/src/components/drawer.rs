@@ -8,17 +8,19 @@ use super::deferred::{Deferred, unless_held};
 use super::log::log_panel;
 use super::monitoring::monitoring;
 use super::send_on_event;
+use crate::model::Model;
 use crate::model::choices::drawer::{DRAWER_ID, Drawer, DrawerMsg, DrawerTab};
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 pub(super) fn drawer(model: &Model, send: &Callback<Msg>) -> Html {
-    if !model.has_drawer() {
+    if !model.state().has_drawer() {
         return Html::default();
     }
-    let drawer = model.drawer;
+    let drawer = model.choices.drawer;
     let is_open = drawer.tab.is_some();
     // The folded drawer shows the prompt, so it needs the Console tab only for earlier answers.
-    let has_console_tab = model.has_console() && (is_open || !model.console.entries.is_empty());
+    let has_console_tab =
+        model.state().has_console() && (is_open || !model.choices.console.entries.is_empty());
     let class = classes!(
         "drawer",
         if is_open { "unfolded" } else { "folded" },
@@ -26,15 +28,15 @@ pub(super) fn drawer(model: &Model, send: &Callback<Msg>) -> Html {
     );
     html! {
         <div {class} id={DRAWER_ID} tabindex="-1" data-testid="drawer">
-            <h2 class="unseen">{ model.lang.text("console-answer") }</h2>
-            <DrawerHead lang={model.lang} {drawer} {has_console_tab} send={send.clone()} />
+            <h2 class="unseen">{ model.choices.lang.text("console-answer") }</h2>
+            <DrawerHead lang={model.choices.lang} {drawer} {has_console_tab} send={send.clone()} />
             if drawer.tab == Some(DrawerTab::Log) {
                 <Deferred content={unless_held(model, || log_panel(model, send))} />
             }
             if drawer.tab == Some(DrawerTab::Monitoring) {
                 <Deferred content={unless_held(model, || monitoring(model))} />
             }
-            if model.has_console() {
+            if model.state().has_console() {
                 { console_panel(model, drawer.tab == Some(DrawerTab::Console), send) }
             }
         </div>

@@ -9,15 +9,16 @@ use yew::{Callback, Html, classes, html};
 
 use super::difference_search::search_button;
 use super::send_on_event;
+use crate::model::Model;
 use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// A card for each act, the first act's outcome in every release, and links that lead further.
 pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let tour = &model.tour;
-    let root = model.screen.site_root.as_deref();
+    let lang = model.choices.lang;
+    let tour = &model.choices.tour;
+    let root = model.choices.screen.site_root.as_deref();
     let seen_count = tour.acts().filter(|(act, _)| tour.has_seen(*act)).count();
     let next_unseen = tour.acts().map(|(act, _)| act).find(|act| !tour.has_seen(*act));
     let (title, sentence) = match next_unseen {
@@ -36,7 +37,7 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
     let chart =
         ReleaseChart { on_click, root: super::release_comparison::library_root(model), lang };
     let questions =
-        model.comparison.first_act().question_views(first_act, &first_act.releases, lang);
+        model.choices.comparison.first_act().question_views(first_act, &first_act.releases, lang);
     html! {
         <section class="tour-ending" id={ENDING_ID} tabindex="-1" aria-labelledby="ending-title">
             <h2 id="ending-title">{ title }</h2>
@@ -54,7 +55,7 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
                         { lang.text("tour-course") }
                     </a>
                 }
-                if let Some((root, story)) = root.zip(model.screen.story.as_ref()) {
+                if let Some((root, story)) = root.zip(model.choices.screen.story.as_ref()) {
                     <a data-testid="open-story"
                         href={format!("{root}{}incidents/{story}.html", language_folder(lang))}>
                         { lang.text("lab-story") }
@@ -76,16 +77,16 @@ fn act_card(
     is_next: bool,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let lacks_replica =
-        model.cluster_view(0).matrix.rows.iter().any(|row| row.lacks_tiflash_replica);
+        model.runs.cluster_view(0).matrix.rows.iter().any(|row| row.lacks_tiflash_replica);
     let (label_key, msg) = if is_next {
         ("tour-next", TourMsg::Open(act))
-    } else if !model.tour.has_seen(act) {
+    } else if !model.choices.tour.has_seen(act) {
         ("tour-see", TourMsg::Open(act))
     } else if act == 0
-        && model.tour_part() == Some(0)
-        && model.run().next_step().is_none()
+        && model.runs.tour_part() == Some(0)
+        && model.runs.run().next_step().is_none()
         && lacks_replica
     {
         // The first act's bug is on the screen, so the visitor can leave the tour to repair it.
@@ -95,8 +96,8 @@ fn act_card(
     };
     html! {
         <li key={act} id={is_next.then_some(NEXT_CARD_ID)}
-            class={classes!(model.tour.has_seen(act).then_some("seen"))}>
-            if let Some(root) = model.screen.site_root.as_deref() {
+            class={classes!(model.choices.tour.has_seen(act).then_some("seen"))}>
+            if let Some(root) = model.choices.screen.site_root.as_deref() {
                 <img alt="" width="359" height="249"
                     src={format!(
                         "{root}{}pictures/{}-card.svg", language_folder(lang), scenario.id

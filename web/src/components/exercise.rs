@@ -13,21 +13,22 @@ use super::exercise_status::{is_solved_and_settled, watched_step};
 use super::steps::cure_list;
 use super::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::classroom::lesson::LessonMsg;
 use crate::model::choices::classroom::progress::ProgressMsg;
 use crate::model::choices::exercise::ExerciseMsg;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 pub(super) fn exercise_title(model: &Model) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let scenario = model.runs.on_screen().run().scenario();
     let Some(exercise) = &scenario.exercise else { return Html::default() };
     html! {
         <h2 id="turn" tabindex="-1">
             { lang.text("site-exercise") }{ " · " }{ with_inline_code(exercise.title.get(lang)) }
             // With several clusters, name the one in which the exercise is judged.
-            if model.frame.clusters.len() > 1 {
-                { " · " }{ model.cluster_name(0) }
+            if model.runs.frame.clusters.len() > 1 {
+                { " · " }{ model.state().cluster_name(0) }
             }
         </h2>
     }
@@ -35,9 +36,9 @@ pub(super) fn exercise_title(model: &Model) -> Html {
 
 /// The task's text and its hints. Once it is solved, the way to hand it in takes their place.
 pub(super) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let scenario = model.runs.on_screen().run().scenario();
-    let (Some(exercise), Some(attempt)) = (&scenario.exercise, model.attempt()) else {
+    let (Some(exercise), Some(attempt)) = (&scenario.exercise, model.state().attempt()) else {
         return Html::default();
     };
     let is_solved = is_solved_and_settled(model, &attempt);
@@ -45,13 +46,15 @@ pub(super) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
     // A solved lesson shows the text of its solution, which explains why the repair works. A
     // learner who never opened the solution would otherwise miss that explanation.
     let text = match scenario.solution_step() {
-        Some(step) if is_solved && model.activity().is_course() => &scenario.steps[step].text,
+        Some(step) if is_solved && model.state().activity().is_course() => {
+            &scenario.steps[step].text
+        }
         _ => &exercise.text,
     };
     html! {
         <div class="turn">
             <p>{ with_inline_code(text.get(lang)) }</p>
-            if model.frame.clusters.len() > 1 {
+            if model.runs.frame.clusters.len() > 1 {
                 <p data-testid="exercise-target">
                     { text!(lang, "exercise-target", clusters = target_names(model)) }
                 </p>
@@ -67,8 +70,8 @@ pub(super) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// How to begin depends on what the learner has: a console, the picture, or both.
 fn how_to_begin_key(model: &Model) -> &'static str {
-    match (model.activity().is_course(), model.has_console()) {
-        (true, true) if model.activity().hides_cluster() => "lesson-how-blind",
+    match (model.state().activity().is_course(), model.state().has_console()) {
+        (true, true) if model.state().activity().hides_cluster() => "lesson-how-blind",
         (true, true) => "lesson-how-commands",
         (true, false) => "lesson-how-clicks",
         (false, _) => "exercise-how",
@@ -84,17 +87,17 @@ fn help_buttons(
 ) -> Html {
     // A task may hide the picture so that the learner has to find the cause with commands. After
     // the last hint, the learner may reveal it, except in a drill.
-    let has_all_hints = model.exercise.hints_shown >= exercise.hints.len();
-    let can_reveal = model.activity().is_find_out_task()
+    let has_all_hints = model.choices.exercise.hints_shown >= exercise.hints.len();
+    let can_reveal = model.state().activity().is_find_out_task()
         && has_all_hints
-        && !model.activity().is_drill_like_task();
+        && !model.state().activity().is_drill_like_task();
     html! {
         <div class="help-buttons">
             { hint_button(model, attempt, send) }
             if can_reveal {
                 <button type="button" data-testid="reveal"
                     onclick={send_on_event(send, LessonMsg::RevealPicture.into())}>
-                    { model.lang.text("lesson-reveal") }
+                    { model.choices.lang.text("lesson-reveal") }
                 </button>
             }
         </div>
@@ -105,7 +108,7 @@ fn help_buttons(
 /// exercise gives by itself in response to what the learner has tried.
 pub(super) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     let exercise = &model.runs.on_screen().run().scenario().exercise;
-    let requested_count = model.exercise.hints_shown;
+    let requested_count = model.choices.exercise.hints_shown;
     let hints = exercise.iter().flat_map(|exercise| &exercise.hints).take(requested_count);
     let mut shown = Vec::new();
     // Once the goals hold, hints have nothing to add.
@@ -113,7 +116,7 @@ pub(super) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
         shown.extend(hints);
         // Conditional hints say what to do next, so a drill withholds them until the learner asks
         // for a first hint. They are of no use once the attempt is lost.
-        let is_withheld = model.classroom.drill().is_some() && requested_count == 0;
+        let is_withheld = model.choices.classroom.drill().is_some() && requested_count == 0;
         if !is_withheld && !attempt.is_lost() {
             shown.extend(attempt.conditional_hints.iter());
         }
@@ -121,7 +124,7 @@ pub(super) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     html! {
         <ol class="hints" aria-live="polite">
             { for shown.iter().map(|hint| html! {
-                <li>{ with_inline_code(hint.get(model.lang)) }</li>
+                <li>{ with_inline_code(hint.get(model.choices.lang)) }</li>
             }) }
         </ol>
     }
@@ -131,14 +134,14 @@ pub(super) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
 pub(super) fn hint_button(model: &Model, attempt: &Attempt, send: &Callback<Msg>) -> Html {
     let exercise = &model.runs.on_screen().run().scenario().exercise;
     let total = exercise.as_ref().map_or(0, |exercise| exercise.hints.len());
-    let requested = model.exercise.hints_shown;
+    let requested = model.choices.exercise.hints_shown;
     let has_more = requested < total;
     html! {
         if total > 0 && !attempt.is_solved() {
             <button type="button" data-testid="exercise-hint"
                 aria-disabled={(!has_more).to_string()}
                 onclick={has_more.then(|| send_on_event(send, Msg::Exercise(ExerciseMsg::Hint)))}>
-                { model.lang.text("exercise-hint") }
+                { model.choices.lang.text("exercise-hint") }
                 { format!(" {}/{total}", total.min(requested + 1)) }
             </button>
         }
@@ -148,7 +151,7 @@ pub(super) fn hint_button(model: &Model, attempt: &Attempt, send: &Callback<Msg>
 /// A collapsed list of a lesson's solutions or an incident's cures. Opening it tells the model
 /// that the learner has seen the solution.
 pub(super) fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
     // An optional step without a role (solution or mistake) is a cure.
     let has_cures = steps.iter().any(|step| step.optional && step.role == StepRole::Plain);
@@ -182,11 +185,11 @@ fn solution_item(model: &Model, index: usize, step: &Step, send: &Callback<Msg>)
         step.lines.iter().map(|line| scenario.with_cluster_name(&line.request)).collect();
     html! {
         <div class="solution">
-            <p>{ with_inline_code(step.text.get(model.lang)) }</p>
+            <p>{ with_inline_code(step.text.get(model.choices.lang)) }</p>
             <pre>{ lines.join("\n") }</pre>
             <button type="button" data-testid="play-solution"
                 onclick={send_on_event(send, Msg::PlayStep(Some(index)))}>
-                { model.lang.text("lesson-play-solution") }
+                { model.choices.lang.text("lesson-play-solution") }
             </button>
         </div>
     }
@@ -195,16 +198,16 @@ fn solution_item(model: &Model, index: usize, step: &Step, send: &Callback<Msg>)
 /// The buttons that hand in the learner's answer as a link or a file. Outside the course, a field
 /// asks for the learner's name.
 pub(super) fn hand_in_controls(model: &Model, send: &Callback<Msg>) -> Html {
-    if !model.can_hand_in() {
+    if !model.state().can_hand_in() {
         return Html::default();
     }
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let oninput = send
         .reform(|event: InputEvent| ProgressMsg::NameInput(effects::target_value(&event)).into());
     html! {
         <div class="hand-in" role="group" aria-label={lang.text("handin")}>
-            if !model.activity().is_course() {
-                <input type="text" value={model.classroom.name_input.clone()} {oninput}
+            if !model.state().activity().is_course() {
+                <input type="text" value={model.choices.classroom.name_input.clone()} {oninput}
                     maxlength="60"
                     aria-label={lang.text("name-title")} placeholder={lang.text("name-title")} />
             }
@@ -218,7 +221,7 @@ pub(super) fn hand_in_controls(model: &Model, send: &Callback<Msg>) -> Html {
                     { lang.text("handin-file") }
                 </button>
             </div>
-            { match &model.exercise.answer_link {
+            { match &model.choices.exercise.answer_link {
                 Some(Ok(link)) => link_field(model, link, "handin"),
                 Some(Err(error)) => html! { <p class="bad" role="alert">{ error.get(lang) }</p> },
                 None => html! { <p class="mute">{ lang.text("exercise-link") }</p> },

@@ -13,24 +13,25 @@ use yew::{Callback, Html, classes, html};
 
 use super::classroom::next_lesson_link;
 use super::{send_on_event, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::exercise::ExerciseMsg;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The verdict, the goals, and the buttons that lead on. Harm precedes the goals, so that no tick
 /// is seen without it. `cause` is a lesson's question about the cause.
 pub(super) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let scenario = model.runs.on_screen().run().scenario();
-    let (Some(exercise), Some(attempt)) = (&scenario.exercise, model.attempt()) else {
+    let (Some(exercise), Some(attempt)) = (&scenario.exercise, model.state().attempt()) else {
         // There is no attempt during a replay, or at a moment before the exercise.
         let key = if model.runs.current.is_replaying() { "replaying" } else { "looking-back" };
         return html! { <p class="mute">{ lang.text(key) }</p> };
     };
 
     let is_solved = is_solved_and_settled(model, &attempt);
-    let is_solution_kept = !is_solved && model.was_task_solved();
+    let is_solution_kept = !is_solved && model.state().was_task_solved();
     // In a drill, the goals would give the cause away.
-    let shows_goals = !model.activity().is_drill_like_task();
+    let shows_goals = !model.state().activity().is_drill_like_task();
     let has_verdict = is_solved || attempt.is_lost() || !attempt.harms.is_empty();
     let met = attempt.goals_met.iter().filter(|is_met| **is_met).count();
     html! {
@@ -71,7 +72,7 @@ pub(super) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) 
 pub(super) fn is_solved_and_settled(model: &Model, attempt: &Attempt) -> bool {
     attempt.is_solved()
         && course::diagnosis_failure(model.runs.on_screen().run()).is_none()
-        && !model.guide.verdict(0).is_electing()
+        && !model.runs.verdict(0).is_electing()
 }
 
 /// An item of the exercise's checklist. Screen readers get the text `status_key` for the symbol.
@@ -85,7 +86,7 @@ fn checklist_item(
     html! {
         <li {class}>
             <b aria-hidden="true">{ symbol }</b>
-            <span class="unseen">{ model.lang.text(status_key) }{ " " }</span>
+            <span class="unseen">{ model.choices.lang.text(status_key) }{ " " }</span>
             { with_inline_code(label) }
         </li>
     }
@@ -94,8 +95,8 @@ fn checklist_item(
 /// A checklist item for each goal. An open goal also shows its progress, unless the learner is not
 /// allowed to see the cluster.
 fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
-    let lang = model.lang;
-    let replicas = ReplicasByTable::from_view(model.cluster_view(0));
+    let lang = model.choices.lang;
+    let replicas = ReplicasByTable::from_view(model.runs.cluster_view(0));
     let goals = exercise.goals.iter().zip(&attempt.goals_met).enumerate();
     let items = goals.map(|(index, (goal, met))| {
         let mut label = match exercise.goal_wording(index) {
@@ -105,7 +106,7 @@ fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
         if *met {
             return checklist_item(model, "met", "✓", "goal-met", &label);
         }
-        if model.activity().hides_cluster() {
+        if model.state().activity().hides_cluster() {
             return checklist_item(model, "open", "○", "goal-open", &label);
         }
 
@@ -130,7 +131,7 @@ fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
 
 /// The checklist item that says whether the learner has named the right cause, as a drill asks.
 fn named_cause_item(model: &Model, exercise: &Exercise) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let run = model.runs.on_screen().run();
     if !exercise.rules.asks_cause {
         return Html::default();
@@ -145,8 +146,9 @@ fn named_cause_item(model: &Model, exercise: &Exercise) -> Html {
 /// A checklist item for each harm that the learner caused, and for why the run does not count.
 fn harm_items(model: &Model, attempt: &Attempt) -> Html {
     let run = model.runs.on_screen().run();
-    let harms = attempt.harms.iter().map(|harm| run.explain_harm(0, harm, model.lang));
-    let mismatches = attempt.start_mismatch.iter().map(|mismatch| mismatch.text(model.lang));
+    let harms = attempt.harms.iter().map(|harm| run.explain_harm(0, harm, model.choices.lang));
+    let mismatches =
+        attempt.start_mismatch.iter().map(|mismatch| mismatch.text(model.choices.lang));
     harms
         .chain(mismatches)
         .map(|label| checklist_item(model, "bad", "✗", "goal-harm", &label))
@@ -173,7 +175,8 @@ fn attempt_outcome(model: &Model, attempt: &Attempt) -> Html {
     let run = model.runs.on_screen().run();
     // The cluster is repaired, but the learner has not named the right cause.
     if attempt.is_met() && course::diagnosis_failure(run).is_some() {
-        return html! { <strong class="bad">{ model.lang.text("oncall-repaired-only") }</strong> };
+        let verdict = model.choices.lang.text("oncall-repaired-only");
+        return html! { <strong class="bad">{ verdict }</strong> };
     }
     if is_solved_and_settled(model, attempt) && !attempt.is_solution_played {
         return solved_outcome(model, attempt);
@@ -183,7 +186,7 @@ fn attempt_outcome(model: &Model, attempt: &Attempt) -> Html {
 
 /// Describes the cure that is being watched. Once it has finished, also says whether it helped.
 fn cure_outcome(model: &Model, attempt: &Attempt, step_index: usize, step: &Step) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let has_finished = attempt.is_solved() || model.runs.on_screen().run().is_step_done(step_index);
     let result = if has_finished { step.outcome() } else { None };
     html! {
@@ -205,7 +208,7 @@ fn cure_outcome(model: &Model, attempt: &Attempt, step_index: usize, step: &Step
 
 /// The verdict on an exercise that the learner has solved with their own commands.
 fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let run = model.runs.on_screen().run();
     html! {
         <>
@@ -213,7 +216,7 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
             if let Some(warning) = course::repair_warning(run) {
                 <p>{ "△ " }{ with_inline_code(warning.get(lang)) }</p>
             }
-            if model.classroom.is_assisted(&model.exercise) {
+            if model.choices.classroom.is_assisted(&model.choices.exercise) {
                 <p>{ lang.text("lesson-assisted") }</p>
             }
         </>
@@ -222,7 +225,7 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
 
 /// Explains a known mistake that the learner has made, and the state of the attempt.
 fn guidance(model: &Model, attempt: &Attempt) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
     let mistake = attempt.mistake_step.map(|index| steps[index].text.get(lang));
     // Once the goals hold, an earlier mistake no longer needs explaining.
@@ -233,13 +236,13 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
     let is_stuck = attempt.is_idle
         && mistake.is_none()
         && attempt.conditional_hints.is_empty()
-        && model.guide.pace.awaited.is_none_or(Awaited::is_long);
+        && model.runs.pace.awaited.is_none_or(Awaited::is_long);
     // The first state that applies is shown.
     let states = [
         (is_solved_and_settled(model, attempt), "lesson-played"),
         (attempt.is_met(), "lesson-holding"),
-        (attempt.is_lost() && model.activity().hides_cluster(), "lesson-lost-for-good"),
-        (attempt.is_lost() && model.was_task_solved(), "lesson-experiment-failed"),
+        (attempt.is_lost() && model.state().activity().hides_cluster(), "lesson-lost-for-good"),
+        (attempt.is_lost() && model.state().was_task_solved(), "lesson-experiment-failed"),
         (attempt.is_lost(), "lesson-lost"),
         (is_stuck, "exercise-idle"),
     ];

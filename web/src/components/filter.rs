@@ -9,15 +9,17 @@ use yew::{Callback, Html, classes, html};
 
 use super::{send_if_some, send_on_event};
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::filter::{FILTER_FIELD_ID, FilterMsg};
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The filter's field, its chips, and its error or match count. `view_switch`, which chooses
 /// between picture, heatmap and table, is placed beside the field.
 pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let filter = &model.filter;
-    let (matching, total) = filter.matches_and_total;
+    let lang = model.choices.lang;
+    let filter = &model.choices.filter;
+    let (matching, total) = model.shown.regions().matches_and_total;
+    let chip_counts = model.shown.regions().chip_counts(&model.runs.frame);
     let oninput = send.reform(|event: yew::InputEvent| {
         Msg::Filter(FilterMsg::SetText(effects::target_value(&event)))
     });
@@ -47,9 +49,7 @@ pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>)
             </label>
             { view_switch }
             <div class="chips" role="group" aria-label={lang.text("filter")}>
-                { for filter.chip_counts.iter().map(|(word, count)| {
-                    chip(model, word, *count, send)
-                }) }
+                { for chip_counts.map(|(word, count)| chip(model, word, count, send)) }
             </div>
             <span class="filter-said" id="filter-said" role="status" data-testid="filter-said">
                 if let Some(error) = &filter.error {
@@ -73,13 +73,13 @@ pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>)
 
 /// A button that adds `word` to the filter or removes it. `count` Regions match the word.
 fn chip(model: &Model, word: &'static str, count: usize, send: &Callback<Msg>) -> Html {
-    let is_on = filter::has_word(&model.filter.text, word);
+    let is_on = filter::has_word(&model.choices.filter.text, word);
     let class = classes!("chip", is_on.then_some("on"), (count == 0).then_some("none"));
     html! {
         <button type="button" {class} key={word} aria-pressed={is_on.to_string()}
             title={word} data-testid={format!("chip-{word}")}
             onclick={send_on_event(send, Msg::Filter(FilterMsg::ToggleChip(word)))}>
-            { chip_label(word, model.lang) }{ " " }<b>{ count }</b>
+            { chip_label(word, model.choices.lang) }{ " " }<b>{ count }</b>
         </button>
     }
 }

@@ -12,23 +12,22 @@ use yew::{Callback, Html, html};
 
 use super::send_on_event;
 use super::steps::has_next_step_button;
+use crate::model::Model;
+use crate::model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
 use crate::model::choices::screen::LayoutMode;
-use crate::model::runs::branches::BranchMsg;
+use crate::model::messages::{BranchMsg, GuideMsg, Msg};
 use crate::model::runs::landmark::Landmark;
-use crate::model::shown::guide::GuideMsg;
-use crate::model::shown::panel::{NARRATOR_WHY_ID, SidePanelMsg};
-use crate::model::{Model, Msg};
 
 pub(crate) fn headline(model: &Model) -> Html {
     // The divergence is a named place of the run, and nobody takes it for the present.
-    let is_divergence = matches!(model.focus.landmark, Some(Landmark::Divergence(_)));
-    let time = format_minutes(model.focus.moment.0);
+    let is_divergence = matches!(model.shown.focus().landmark, Some(Landmark::Divergence(_)));
+    let time = format_minutes(model.shown.focus().moment.0);
     html! {
         <h1 data-testid="headline">
-            if model.is_looking_back() && !is_divergence {
-                <span class="caution">{ text!(model.lang, "focus-past", time) }{ " " }</span>
+            if model.shown.focus().is_looking_back && !is_divergence {
+                <span class="caution">{ text!(model.choices.lang, "focus-past", time) }{ " " }</span>
             }
-            { terms::headline(&model.guide.headline) }
+            { terms::headline(&model.shown.narration().headline) }
         </h1>
     }
 }
@@ -38,36 +37,36 @@ pub(crate) fn headline(model: &Model) -> Html {
 pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <p>
-            if let Some(note) = &model.guide.undo_note {
+            if let Some(note) = &model.choices.undo_note {
                 <b data-testid="undone">{ terms::with_code(note) }</b>{ " " }
             }
-            if let Some(number) = model.guide.earlier_run {
-                <b>{ model.lang.text("branch-earlier-kept") }</b>{ " " }
+            if let Some(number) = model.choices.earlier_run {
+                <b>{ model.choices.lang.text("branch-earlier-kept") }</b>{ " " }
                 <button type="button" class="screen-link" data-testid="earlier-run"
                     onclick={send_on_event(send, Msg::Branch(BranchMsg::Switch(number)))}>
-                    { model.lang.text("branch-earlier-return") }
+                    { model.choices.lang.text("branch-earlier-return") }
                 </button>
                 { " " }
             }
             <span data-testid="sentence">
-                if model.is_on_tour() {
-                    { terms::with_tooltips(&model.guide.sentence, model.lang) }
+                if model.state().is_on_tour() {
+                    { terms::with_tooltips(&model.shown.narration().sentence, model.choices.lang) }
                 } else {
-                    { terms::with_code(&model.guide.sentence) }
+                    { terms::with_code(&model.shown.narration().sentence) }
                 }
             </span>
-            if let Some(TroubleElsewhere { text, region }) = &model.guide.elsewhere {
+            if let Some(TroubleElsewhere { text, region }) = &model.shown.narration().elsewhere {
                 { " " }
                 <span class="elsewhere" data-testid="elsewhere">
                     { text }{ " " }
-                    { region_link(*region, model.lang, send) }
+                    { region_link(*region, model.choices.lang, send) }
                 </span>
             }
-            if let Some(region) = model.guide.subject_link {
-                { " " }<span class="elsewhere">{ region_link(region, model.lang, send) }</span>
+            if let Some(region) = model.shown.narration().subject_link {
+                { " " }<span class="elsewhere">{ region_link(region, model.choices.lang, send) }</span>
             }
-            if let Some(note) = model.altered_step_note() {
-                { " " }<span class="caution">{ terms::with_code(&note) }</span>
+            if let Some(note) = &model.shown.narration().altered_step_note {
+                { " " }<span class="caution">{ terms::with_code(note) }</span>
             }
         </p>
     }
@@ -87,9 +86,9 @@ pub(super) fn region_link(region: RegionId, lang: Lang, send: &Callback<Msg>) ->
 pub(crate) fn narrator_why_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="screen-link" id={NARRATOR_WHY_ID}
-            disabled={model.guide.why.is_none() && model.mode != LayoutMode::Lab}
+            disabled={model.shown.narration().why.is_none() && model.choices.mode != LayoutMode::Lab}
             onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::AskNarrator))}>
-            { model.lang.text("why") }
+            { model.choices.lang.text("why") }
         </button>
     }
 }
@@ -97,22 +96,26 @@ pub(crate) fn narrator_why_button(model: &Model, send: &Callback<Msg>) -> Html {
 /// The action bar: the suggested action, and the other buttons unless they are collapsed.
 pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
     let press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
-    let buttons =
-        if model.has_folded_actions() { None } else { Some(&model.guide.bar.buttons[..]) };
-    let filled = if has_next_step_button(model) { None } else { model.filled_button() };
-    action_bar(filled.as_ref(), buttons, model.lang, Some(&press))
+    let buttons = if model.state().has_folded_actions() {
+        None
+    } else {
+        Some(&model.shown.action_bar().buttons[..])
+    };
+    let filled =
+        if has_next_step_button(model) { None } else { model.shown.filled_button(model.state()) };
+    action_bar(filled.as_ref(), buttons, model.choices.lang, Some(&press))
 }
 
 /// The main command of the last action. It expands to all commands of the action.
 pub(crate) fn last_commands(model: &Model) -> Html {
-    let lines = model.last_action_lines();
+    let lines = model.state().last_action_lines();
     // Show the first `heal`, because `delay`s may follow it. Otherwise show the last command.
     let heal = lines.iter().find(|line| line.starts_with("heal"));
     let main = heal.or_else(|| lines.iter().rfind(|line| !line.starts_with("wait")));
     html! {
         if let Some(main) = main {
             <details class="ran" data-testid="ran">
-                <summary title={model.lang.text("bar-commands")}><code>{ main }</code></summary>
+                <summary title={model.choices.lang.text("bar-commands")}><code>{ main }</code></summary>
                 <pre tabindex="0">{ lines.join("\n") }</pre>
             </details>
         }

@@ -6,19 +6,21 @@ use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
 use super::{send_if_some, settings};
 use crate::effects::screen;
+use crate::model::Model;
 use crate::model::choices::screen::{LayoutMode, ScreenMsg};
-use crate::model::{Model, Msg, Preference};
+use crate::model::choices::settings::Preference;
+use crate::model::messages::Msg;
 
 /// The site's header, with the section of the page's mode marked as current.
 pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let is_playground = model.is_playground();
-    let current = match model.mode {
+    let lang = model.choices.lang;
+    let is_playground = model.state().is_playground();
+    let current = match model.choices.mode {
         LayoutMode::Lab => SiteSection::Lab,
         LayoutMode::Course => SiteSection::Course,
         LayoutMode::Playground | LayoutMode::Embed => SiteSection::Playground,
     };
-    let root = model.screen.site_root.clone().map(AttrValue::from);
+    let root = model.choices.screen.site_root.clone().map(AttrValue::from);
     html! { <Header {lang} {current} {is_playground} {root} send={send.clone()} /> }
 }
 

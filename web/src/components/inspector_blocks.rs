@@ -12,8 +12,8 @@ use super::cluster::{cluster_prefix, joined_names};
 use super::fold::Fold;
 use super::inspector_rows::{differing_row, shared_row};
 use super::inspectors::why_button;
-use crate::model::Msg;
-use crate::model::shown::panel::WhyQuestion;
+use crate::model::messages::Msg;
+use crate::model::runs::advice::WhyQuestion;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {

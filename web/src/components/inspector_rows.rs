@@ -7,8 +7,8 @@ use yew::{Html, classes, html};
 use super::inspector_blocks::Props;
 use super::inspectors::why_button;
 use super::send_on_event;
-use crate::model::Msg;
-use crate::model::shown::panel::WhyQuestion;
+use crate::model::messages::Msg;
+use crate::model::runs::advice::WhyQuestion;
 
 /// A value of at most so many characters stays on one line.
 const MAX_UNWRAPPED_CHARS: usize = 10;

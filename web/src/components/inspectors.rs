@@ -8,18 +8,20 @@ use yew::{Callback, Html, html};
 use super::inspector_blocks::InspectorBlocks;
 use super::just_happened::{JustHappened, divergence_row};
 use super::send_on_event;
-use crate::model::shown::panel::{SidePanelMsg, WhyQuestion};
-use crate::model::{Model, Msg};
+use crate::model::Model;
+use crate::model::choices::panel::SidePanelMsg;
+use crate::model::messages::Msg;
+use crate::model::runs::advice::WhyQuestion;
 
 /// The content of the open inspector. Most consist only of the model's blocks of rows.
 pub(super) fn inspector_content(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     match open {
         Tab::Story => html! {
             <>
                 { divergence_row(model, send) }
-                <JustHappened {lang} items={model.side_texts.events.clone()} send={send.clone()}
-                    nothing={no_events_text(model)} cluster_names={model.cluster_names()} />
+                <JustHappened {lang} items={model.shown.panel().events.clone()} send={send.clone()}
+                    nothing={no_events_text(model)} cluster_names={model.state().cluster_names()} />
             </>
         },
         _ => inspector_blocks(model, send),
@@ -28,27 +30,29 @@ pub(super) fn inspector_content(model: &Model, open: Tab, send: &Callback<Msg>) 
 
 /// The text that says what to do while there are no events yet.
 fn no_events_text(model: &Model) -> String {
-    let awaits_start = model.has_steps() && model.is_paused_at_start();
+    let awaits_start = model.runs.has_steps() && model.runs.is_paused_at_start();
     let key = if awaits_start { "no-event-yet-incident" } else { "no-event-yet" };
-    model.lang.text(key).to_owned()
+    model.choices.lang.text(key).to_owned()
 }
 
 /// The inspector's blocks. While the visitor looks at the past, a note says which moment the blocks
 /// describe, if that is not the shown one.
 fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let clusters = model.side_panel.content_clusters.clone();
-    let cluster_names = model.cluster_names().get(clusters.clone()).unwrap_or_default().to_vec();
+    let lang = model.choices.lang;
+    let content = &model.shown.panel().inspector;
+    let clusters = content.clusters.clone();
+    let cluster_names =
+        model.state().cluster_names().get(clusters.clone()).unwrap_or_default().to_vec();
     html! {
         <>
-            if model.playback.cursor.is_some() && model.side_panel.content_at != model.frame.at {
+            if model.runs.playback.cursor.is_some() && content.at != model.runs.frame.at {
                 <p class="as-of">
                     { lang.text("inspect-as-of") }{ " · " }
-                    { Elapsed(model.side_panel.content_at).to_string() }
+                    { Elapsed(content.at).to_string() }
                 </p>
             }
-            <InspectorBlocks {lang} blocks={model.side_panel.blocks.clone()}
-                summaries={model.side_panel.summaries.clone()} {cluster_names}
+            <InspectorBlocks {lang} blocks={content.blocks.clone()}
+                summaries={content.summaries.clone()} {cluster_names}
                 first_cluster={clusters.start} send={send.clone()} />
         </>
     }

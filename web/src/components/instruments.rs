@@ -13,24 +13,24 @@ use super::steps::{opening_text, steps_tab};
 use super::why::why_panel;
 use super::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::choices::panel::PanelTab;
+use crate::model::Model;
+use crate::model::choices::panel::{PanelTab, SidePanelMsg};
 use crate::model::choices::screen::LayoutMode;
-use crate::model::shown::panel::SidePanelMsg;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The number of tabs that have a button. The other inspectors are under More.
 const TAB_BUTTONS: usize = 4;
 
 /// Whether the page has the side panel. An exercise keeps it when the lab is closed.
 pub(crate) fn has_side_panel(model: &Model) -> bool {
-    model.mode == LayoutMode::Lab || model.has_exercise_in_panel()
+    model.choices.mode == LayoutMode::Lab || model.state().has_exercise_in_panel()
 }
 
 /// The side panel. It takes room from the clusters instead of covering them.
 pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let is_lab = model.mode == LayoutMode::Lab;
-    let open = if is_lab { model.open_tab() } else { PanelTab::Steps };
+    let lang = model.choices.lang;
+    let is_lab = model.choices.mode == LayoutMode::Lab;
+    let open = if is_lab { model.state().open_tab() } else { PanelTab::Steps };
     html! {
         <aside class="instruments" aria-label={lang.text("instruments")} data-testid="instruments">
             <h2 class="unseen">{ lang.text("instruments") }</h2>
@@ -40,13 +40,13 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
             <section class="side" id="side" aria-label={lang.text("inspect-inspectors")}
                 tabindex="-1" data-testid="side">
                 if is_lab {
-                    <TabRow {open} has_steps={model.has_steps_tab()} {lang} send={send.clone()} />
+                    <TabRow {open} has_steps={model.state().has_steps_tab()} {lang} send={send.clone()} />
                 }
                 // Rendered three frames late, so that opening the page stays responsive.
                 <Deferred after=3 content={unless_held(model, || tab_sheet(model, open, send))} />
             </section>
             if is_lab { <Deferred content={unless_held(model, || open_tools(model, send))} /> }
-            if model.has_exercise_in_panel() {
+            if model.state().has_exercise_in_panel() {
                 <div class="way-on">{ exercise_status(model, Html::default(), send) }</div>
             }
         </aside>
@@ -59,7 +59,7 @@ fn tab_sheet(model: &Model, open: PanelTab, send: &Callback<Msg>) -> Html {
     html! {
         <div class="tab-sheet" id="sheet" key={tag} data-tab={tag} tabindex="0">
             // The scenario's text is on the first tab that opens.
-            if open == PanelTab::Inspector(Tab::Story) && !model.has_steps_tab() {
+            if open == PanelTab::Inspector(Tab::Story) && !model.state().has_steps_tab() {
                 { opening_text(model) }
             }
             { match open {

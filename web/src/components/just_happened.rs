@@ -12,11 +12,12 @@ use super::cluster::cluster_prefix;
 use super::fold::Fold;
 use super::inspectors::why_button;
 use super::send_on_event;
+use crate::model::Model;
+use crate::model::choices::panel::SidePanelMsg;
+use crate::model::messages::{Msg, SeekTarget};
 use crate::model::runs::comparison::DivergenceCause;
 use crate::model::runs::landmark::ClusterEvent;
-use crate::model::shown::panel::SidePanelMsg;
-use crate::model::shown::side_texts::EventItem;
-use crate::model::{Model, Msg, SeekTarget};
+use crate::model::shown::panel::texts::EventItem;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -100,7 +101,7 @@ fn event_text(props: &Props, why_id: String, item: &EventItem) -> Html {
 /// The link to the place at which the clusters diverge, if they do.
 pub(super) fn divergence_row(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(place) = model.runs.on_screen().divergence() else { return Html::default() };
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let label = match place.cause {
         DivergenceCause::Command => lang.text("diverge-commands-here"),
         DivergenceCause::Release { .. } => lang.text("steps-diverge"),

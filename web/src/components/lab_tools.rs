@@ -14,12 +14,13 @@ use super::filter::filter_bar;
 use super::overlays::palette_button;
 use super::{send_from_dropdown, send_on_event};
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::console::ConsoleMsg;
 use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::panel::{SidePanelMsg, Tool};
 use crate::model::choices::screen::ScreenMsg;
-use crate::model::shown::panel::{SidePanelMsg, Tool};
-use crate::model::update::clusters::ClusterMsg;
-use crate::model::{Model, Msg, Preference, RegionDisplay};
+use crate::model::choices::settings::{Preference, RegionDisplay};
+use crate::model::messages::{ClusterMsg, Msg};
 
 pub(super) fn scenario_and_tools(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
@@ -34,24 +35,24 @@ pub(super) fn scenario_and_tools(model: &Model, send: &Callback<Msg>) -> Html {
 pub(super) fn open_tools(model: &Model, send: &Callback<Msg>) -> Html {
     // The filter bar stays visible without the tools while a filter hides Regions, or while the
     // heatmap or table is shown: the bar has the switch back to the picture.
-    let is_view_changed =
-        !model.filter.text.is_empty() || model.region_display() != RegionDisplay::Picture;
+    let is_view_changed = !model.choices.filter.text.is_empty()
+        || model.state().region_display() != RegionDisplay::Picture;
     html! {
         <div class="setup">
-            if model.side_panel.shows(Tool::Build) {
+            if model.choices.panel.shows(Tool::Build) {
                 <div class="setup-row">
                     { build_button(model, send) }
-                    { palette_button(model.lang, send) }
+                    { palette_button(model.choices.lang, send) }
                 </div>
             }
-            if model.side_panel.shows(Tool::Behaviors) {
+            if model.choices.panel.shows(Tool::Behaviors) {
                 <div class="cluster-tools">
-                    { for (0..model.frame.clusters.len()).map(|index| {
+                    { for (0..model.runs.frame.clusters.len()).map(|index| {
                         cluster_tools(model, index, send)
                     }) }
                 </div>
             }
-            if model.side_panel.shows(Tool::Filter) || is_view_changed {
+            if model.choices.panel.shows(Tool::Filter) || is_view_changed {
                 { filter_bar(model, view_switch(model, send), send) }
             }
         </div>
@@ -64,9 +65,9 @@ fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
         let onchange = send_from_dropdown(send, Msg::SidePanel(SidePanelMsg::ToggleTool(tool)));
         html! {
             <label>
-                <input type="checkbox" checked={model.side_panel.shows(tool)} {onchange}
+                <input type="checkbox" checked={model.choices.panel.shows(tool)} {onchange}
                     data-testid={label_key} />
-                { model.lang.text(label_key) }
+                { model.choices.lang.text(label_key) }
             </label>
         }
     };
@@ -78,7 +79,7 @@ fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
     });
     html! {
         <details class="layers tool-menu">
-            <summary id="tools" data-testid="tools">{ model.lang.text("lab-tools") }</summary>
+            <summary id="tools" data-testid="tools">{ model.choices.lang.text("lab-tools") }</summary>
             <div>
                 { item(Tool::Build, "lab-tool-build") }
                 { item(Tool::Behaviors, "lab-tool-behaviors") }
@@ -86,18 +87,18 @@ fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
                 { item(Tool::Time, "lab-tool-time") }
                 <hr />
                 <label>
-                    <input type="checkbox" checked={model.side_panel.pinned} data-testid="pin"
+                    <input type="checkbox" checked={model.choices.panel.pinned} data-testid="pin"
                         onchange={toggle_pin} />
-                    { model.lang.text("inspect-pin") }
+                    { model.choices.lang.text("inspect-pin") }
                 </label>
-                if model.frame.clusters.len() > 1 { { target_picker(model, send) } }
+                if model.runs.frame.clusters.len() > 1 { { target_picker(model, send) } }
                 <hr />
                 <button type="button" data-testid="held-menu" aria-haspopup="menu"
                     onclick={send_from_dropdown(send, MenuMsg::OpenForSelection.into())}>
-                    { format!("{}: {}", model.lang.text("actions"), model.selection_name()) }
+                    { format!("{}: {}", model.choices.lang.text("actions"), model.state().selection_name()) }
                 </button>
                 <button type="button" data-testid="toggle-lab" onclick={close_lab}>
-                    { model.lang.text("lab-close") }
+                    { model.choices.lang.text("lab-close") }
                 </button>
             </div>
         </details>
@@ -106,9 +107,9 @@ fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The dropdown that chooses where commands are sent: to all clusters, or to one of them.
 fn target_picker(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let cluster_names = model.cluster_names();
-    let chosen = model.target_clusters();
+    let lang = model.choices.lang;
+    let cluster_names = model.state().cluster_names();
+    let chosen = model.state().target_clusters();
     // An option's value is its cluster's index, or empty for all clusters.
     let onchange = send.reform(|event: Event| {
         let index = effects::target_value(&event).parse();
@@ -136,12 +137,12 @@ fn target_picker(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The dropdown that opens another incident or cluster from the library.
 fn scenario_picker(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let open_id = model.runs.on_screen().run().scenario().id.clone();
-    let custom_title = model.custom_title().map(|title| title.get(lang).to_owned());
-    let label = lang.text(if model.has_steps() { "incident" } else { "cluster" });
+    let custom_title = model.state().custom_title().map(|title| title.get(lang).to_owned());
+    let label = lang.text(if model.runs.has_steps() { "incident" } else { "cluster" });
     html! {
-        <Scenarios {lang} {label} incidents={model.incidents.clone()} {open_id} {custom_title}
+        <Scenarios {lang} {label} incidents={model.choices.incidents.clone()} {open_id} {custom_title}
             send={send.clone()} />
     }
 }
@@ -186,8 +187,8 @@ fn Scenarios(props: &ScenariosProps) -> Html {
 
 /// A cluster's behaviors and invariants, and the buttons that copy and remove it.
 fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let cluster_count = model.frame.clusters.len();
+    let lang = model.choices.lang;
+    let cluster_count = model.runs.frame.clusters.len();
     let behaviors = model.runs.on_screen().behaviors()[index].behaviors;
     let button = |key: &'static str, id: &str, msg: ClusterMsg| {
         html! {
@@ -198,8 +199,8 @@ fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
         }
     };
     html! {
-        <div key={index} role="group" aria-label={model.cluster_name(index)}>
-            <b>{ model.cluster_name(index) }</b>
+        <div key={index} role="group" aria-label={model.state().cluster_name(index)}>
+            <b>{ model.state().cluster_name(index) }</b>
             <BehaviorPanel world={index} {lang} {behaviors} send={send.clone()} />
             if cluster_count < MAX_CLUSTERS {
                 { button("cluster-copy", "copy-world", ClusterMsg::Copy(index)) }
@@ -214,8 +215,8 @@ fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
 
 /// A lamp that shows whether the cluster's invariants hold. Its tooltip names the first violation.
 fn invariant_lamp(model: &Model, cluster_index: usize) -> Html {
-    let lang = model.lang;
-    let (class, symbol, title) = match model.cluster_view(cluster_index).violations.first() {
+    let lang = model.choices.lang;
+    let (class, symbol, title) = match model.runs.cluster_view(cluster_index).violations.first() {
         None => ("lamp ok", "✓", lang.text("invariants-hold").to_owned()),
         Some(violation) => {
             ("lamp bad", "✗", format!("{}: {violation}", lang.text("invariants-broken")))
@@ -227,18 +228,18 @@ fn invariant_lamp(model: &Model, cluster_index: usize) -> Html {
 /// The buttons that show the Regions as a picture, a heatmap or a table.
 fn view_switch(model: &Model, send: &Callback<Msg>) -> Html {
     let button = |display: RegionDisplay| {
-        let is_on = display == model.region_display();
+        let is_on = display == model.state().region_display();
         let choose = Msg::SetPreference(Preference::RegionDisplay(display));
         html! {
             <button type="button" class={classes!(is_on.then_some("on"))}
                 aria-pressed={is_on.to_string()} data-testid={format!("form-{}", display.name())}
                 onclick={send_on_event(send, choose)}>
-                { model.lang.text(display.label_key()) }
+                { model.choices.lang.text(display.label_key()) }
             </button>
         }
     };
     html! {
-        <div class="segments" role="group" aria-label={model.lang.text("view")}>
+        <div class="segments" role="group" aria-label={model.choices.lang.text("view")}>
             { for RegionDisplay::ALL.map(button) }
         </div>
     }

@@ -13,8 +13,8 @@ use super::messages::message_layer;
 use super::{has_browser_modifier, send_if_some};
 use crate::effects::animation::{self, RunningAnimation};
 use crate::effects::screen;
-use crate::model::Msg;
 use crate::model::choices::screen::ScreenMsg;
+use crate::model::messages::Msg;
 use crate::model::shown::picture::SceneFrame;
 
 /// Passes each frame straight to the scene's component, so that the page need not be rendered.

@@ -7,15 +7,17 @@ use view::Lang;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::send_on_event;
-use crate::model::shown::side_texts::LogEntry;
-use crate::model::{LogFilter, Model, Msg, Preference};
+use crate::model::Model;
+use crate::model::choices::settings::{LogFilter, Preference};
+use crate::model::messages::Msg;
+use crate::model::shown::panel::texts::LogEntry;
 
 pub(super) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {
-    let lines: Vec<_> = model.frame.clusters.iter().map(|view| view.log_lines).collect();
+    let lines: Vec<_> = model.runs.frame.clusters.iter().map(|view| view.log_lines).collect();
     html! {
-        <LogPanel lang={model.lang} filter={model.settings.log_filter} {lines}
-            cluster_names={model.cluster_names()}
-            logs={model.side_texts.logs.clone()} send={send.clone()} />
+        <LogPanel lang={model.choices.lang} filter={model.choices.settings.log_filter} {lines}
+            cluster_names={model.state().cluster_names()}
+            logs={model.shown.panel().logs.clone()} send={send.clone()} />
     }
 }
 

@@ -12,23 +12,23 @@ use crate::model::Model;
 pub(crate) fn monitoring(model: &Model) -> Html {
     let clusters = model.runs.on_screen().run().clusters();
     let dashboard = |(index, simulated): (usize, &scenario::SimulatedCluster)| {
-        let window = Window::until(&simulated.cluster, model.frame.at);
+        let window = Window::until(&simulated.cluster, model.runs.frame.at);
         html! {
             <div key={index}>
                 if clusters.len() > 1 {
                     <h3>
-                        { model.cluster_name(index) }
+                        { model.state().cluster_name(index) }
                     </h3>
                 }
-                <Dashboard lang={model.lang} {window} />
+                <Dashboard lang={model.choices.lang} {window} />
             </div>
         }
     };
     // The section can scroll, so it needs a tabindex for the keyboard to reach it.
     html! {
-        <section class="monitoring" tabindex="0" aria-label={model.lang.text("tab-metrics")}
+        <section class="monitoring" tabindex="0" aria-label={model.choices.lang.text("tab-metrics")}
             data-testid="monitoring">
-            { for clusters.iter().take(model.frame.clusters.len()).enumerate().map(dashboard) }
+            { for clusters.iter().take(model.runs.frame.clusters.len()).enumerate().map(dashboard) }
         </section>
     }
 }

@@ -5,12 +5,11 @@ use yew::{Callback, Html, html};
 
 use super::send_on_event;
 use super::share::share_notice;
+use crate::model::Model;
 use crate::model::choices::console::ConsoleMsg;
+use crate::model::choices::notice::{Notice, SavingMsg};
 use crate::model::choices::sheet::SheetKind;
-use crate::model::runs::branches::BranchMsg;
-use crate::model::update::library::LibraryMsg;
-use crate::model::update::saving::SavingMsg;
-use crate::model::{Model, Msg, Notice};
+use crate::model::messages::{BranchMsg, LibraryMsg, Msg};
 
 /// A button: its test ID, the key of its label, and its message.
 type NoticeButton = (&'static str, &'static str, Msg);
@@ -18,7 +17,7 @@ type NoticeButton = (&'static str, &'static str, Msg);
 /// The banners above the clusters: warnings that runs could not be saved or read, the model's
 /// current notice, and a notice about a shared link.
 pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let banner =
         |id: &'static str, role: &'static str, text: String, buttons: Vec<NoticeButton>| {
             html! {
@@ -33,14 +32,14 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
             }
         };
 
-    let unsaved = model.saving.shows_warning().then(|| {
+    let unsaved = model.choices.saving.shows_warning().then(|| {
         let buttons = vec![
             ("download-unsaved", "runs-download", Msg::Saving(SavingMsg::Download)),
             ("close-unsaved", "close", Msg::Saving(SavingMsg::CloseWarning)),
         ];
         banner("unsaved", "alert", lang.text("runs-unsaved").to_owned(), buttons)
     });
-    let unreadable = model.saving.unreadable.as_ref().map(|reason| {
+    let unreadable = model.choices.saving.unreadable.as_ref().map(|reason| {
         let buttons = vec![
             ("download-unreadable", "runs-download", Msg::Saving(SavingMsg::Download)),
             ("remove-unreadable", "runs-remove", Msg::Saving(SavingMsg::RemoveUnreadable)),
@@ -53,7 +52,7 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
     let status = notice_content(model).map(|(text, button)| {
         banner("notice", "status", text, vec![button, ("close-notice", "close", Msg::CloseNotice)])
     });
-    let waiting = (model.notice == Some(Notice::LibraryLoading)).then(|| {
+    let waiting = (model.choices.notice == Some(Notice::LibraryLoading)).then(|| {
         html! {
             <p class="notice waiting" role="status" data-testid="waiting">
                 { lang.text("download-waiting") }
@@ -75,12 +74,12 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
 /// The text of the model's notice and the button that it offers, or `None` if there is no banner.
 /// A button is its test ID, the text key of its label, and its message.
 fn notice_content(model: &Model) -> Option<(String, NoticeButton)> {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let plain = |key| lang.text(key).to_owned();
     let restart = ("afresh", "start-afresh", Msg::Restart);
     let show_history = ("show-history", "history", Msg::Sheet(Some(SheetKind::History)));
     let back_to_run = |label, number| ("go-back", label, Msg::Branch(BranchMsg::Switch(number)));
-    Some(match model.notice? {
+    Some(match model.choices.notice? {
         Notice::RestoredAfterCrash => (plain("run-restored"), show_history),
         Notice::SkippedAfterCrash => (plain("run-skipped"), show_history),
         Notice::DrillSaved => (plain("run-drill-kept"), show_history),

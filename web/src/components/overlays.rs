@@ -12,9 +12,11 @@ use super::send_on_event;
 use super::sheet::sheet;
 use super::why::why_panel;
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::palette::PaletteMsg;
 use crate::model::choices::screen::LayoutMode;
-use crate::model::{Model, Msg, RegionDisplay};
+use crate::model::choices::settings::RegionDisplay;
+use crate::model::messages::Msg;
 
 /// The button that opens the command palette. It shows the platform's keyboard shortcut.
 pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
@@ -38,9 +40,9 @@ pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
 /// Otherwise the moments in between would be mistaken for the result.
 fn replay_progress(model: &Model) -> Html {
     let Some(percent) = model.runs.on_screen().replay_percent() else { return Html::default() };
-    let label = model.lang.text("replaying-run");
+    let label = model.choices.lang.text("replaying-run");
     html! {
-        if model.activity().shows_run() && !model.activity().hides_cluster() {
+        if model.state().activity().shows_run() && !model.state().activity().hides_cluster() {
             <div class="replaying" role="status" data-testid="replaying-run">
                 <p>{ label }</p>
                 <progress max="100" value={percent.to_string()} aria-label={label}></progress>
@@ -52,33 +54,33 @@ fn replay_progress(model: &Model) -> Html {
 /// The picture's keys. The style sheet shows them while the keyboard's focus is in the picture.
 pub(super) fn key_hint(model: &Model) -> Html {
     html! {
-        if model.region_display() == RegionDisplay::Picture {
-            <p class="key-hint" role="note">{ model.lang.text("key-hint-picture") }</p>
+        if model.state().region_display() == RegionDisplay::Picture {
+            <p class="key-hint" role="note">{ model.choices.lang.text("key-hint-picture") }</p>
         }
     }
 }
 
 /// All overlays that are currently open.
 pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let target = target_names(model);
     html! {
         <>
             { replay_progress(model) }
-            if model.activity().shows_run() && model.mode != LayoutMode::Lab {
+            if model.state().activity().shows_run() && model.choices.mode != LayoutMode::Lab {
                 { why_panel(model, send) }
             }
-            if let Some(menu) = &model.overlays.menu {
+            if let Some(menu) = &model.choices.overlays.menu {
                 <MenuBox {lang} menu={menu.clone()} target={target.clone()}
                     tiup_name={model.runs.on_screen().run().scenario().cluster_name.clone()}
-                    is_lab={model.mode == LayoutMode::Lab} send={send.clone()} />
+                    is_lab={model.choices.mode == LayoutMode::Lab} send={send.clone()} />
             }
-            if let Some(palette) = &model.overlays.palette {
+            if let Some(palette) = &model.choices.overlays.palette {
                 <PaletteBox {lang} palette={palette.clone()} {target} send={send.clone()} />
             }
             { sheet(model, send) }
-            if matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) {
-                <LabHistory is_lab={model.mode == LayoutMode::Lab} send={send.clone()} />
+            if matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab) {
+                <LabHistory is_lab={model.choices.mode == LayoutMode::Lab} send={send.clone()} />
             }
         </>
     }

@@ -24,32 +24,33 @@ use super::steps::{has_next_step_button, next_step_button};
 use super::time_bar::time_bar;
 use super::{classroom, ending, guide, send_from_dropdown, send_if_some, send_on_event, tour};
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::difference_search::SearchMsg;
 use crate::model::choices::menu::MenuMsg;
 use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::screen::{LayoutMode, ScreenMsg};
-use crate::model::runs::branches::BranchMsg;
-use crate::model::{Model, Msg, SeekTarget};
+use crate::model::messages::{BranchMsg, Msg, SeekTarget};
 
 /// Arranges the header, the course's panel, the clusters, the side panel and the overlays. CSS
 /// classes on the root tell the stylesheet which of them are present.
 pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let is_embedded = model.mode == LayoutMode::Embed;
-    let shows_cluster = model.activity().shows_run() && !model.activity().hides_cluster();
+    let lang = model.choices.lang;
+    let is_embedded = model.choices.mode == LayoutMode::Embed;
+    let shows_cluster =
+        model.state().activity().shows_run() && !model.state().activity().hides_cluster();
     let class = classes!(
         "app",
         is_embedded.then_some("embedded"),
         has_side_panel(model).then_some("with-panel"),
-        (model.focus.sides == ShownPanels::All).then_some("comparing"),
-        model.screen.story_frame.is_some().then_some("over-story"),
-        model.activity().is_course().then_some("in-course"),
-        model.classroom.lesson().is_some().then_some("in-lesson"),
+        (model.shown.focus().sides == ShownPanels::All).then_some("comparing"),
+        model.choices.screen.story_frame.is_some().then_some("over-story"),
+        model.state().activity().is_course().then_some("in-course"),
+        model.choices.classroom.lesson().is_some().then_some("in-lesson"),
         (shows_cluster && model.runs.on_screen().replay_percent().is_some()).then_some("in-replay"),
         (!shows_cluster).then_some("without-cluster"),
     );
     // A press anywhere outside a dropdown or a note, such as a refusal, closes it.
-    let has_note = model.overlays.menu.as_ref().is_some_and(|menu| menu.note.is_some());
+    let has_note = model.choices.overlays.menu.as_ref().is_some_and(|menu| menu.note.is_some());
     let onpointerdown = send_if_some(send, move |event: PointerEvent| {
         effects::close_dropdown_outside(&event);
         has_note.then(|| MenuMsg::Close.into())
@@ -58,10 +59,10 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         <>
         <div {class} data-testid="live" {onpointerdown}>
             // In the course, the way on is in the panel, which comes before the picture.
-            if !is_embedded && !model.activity().is_course() { { skip_link(model) } }
+            if !is_embedded && !model.state().activity().is_course() { { skip_link(model) } }
             if !is_embedded { { header(model, send) } }
             { classroom::current_page(model, send) }
-            if model.activity().hides_cluster() { { classroom::terminal(model, send) } }
+            if model.state().activity().hides_cluster() { { classroom::terminal(model, send) } }
             { screen(
                 if shows_cluster { screen_rows(model, feed, send) } else { Screen::default() },
             ) }
@@ -71,10 +72,11 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             if !is_embedded {
                 { share_dialog(model, send) }
                 <Deferred after=2 content={Some(html! {
-                    <SettingsSheet {lang} settings={model.settings.clone()} send={send.clone()} />
+                    <SettingsSheet {lang} settings={model.choices.settings.clone()}
+                        send={send.clone()} />
                 })} />
                 <Deferred after=4 content={Some(html! {
-                    <Glossary {lang} is_lab={model.mode == LayoutMode::Lab} />
+                    <Glossary {lang} is_lab={model.choices.mode == LayoutMode::Lab} />
                 })} />
             }
             <p class="unseen" role="status" data-testid="outcome">
@@ -82,8 +84,8 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             </p>
             <div class="unseen" aria-hidden="true">{ fingerprints(model) }</div>
         </div>
-        if model.shows_comparison() { { release_comparison(model, send) } }
-        if model.shows_ending() { { ending::tour_ending(model, send) } }
+        if model.state().shows_comparison() { { release_comparison(model, send) } }
+        if model.state().shows_ending() { { ending::tour_ending(model, send) } }
         </>
     }
 }
@@ -94,12 +96,13 @@ fn skip_link(model: &Model) -> Html {
         event.prevent_default();
         effects::screen::focus_filled_button();
     };
-    html! { <a class="skip" href="#screen" {onclick}>{ model.lang.text("skip-to-action") }</a> }
+    let label = model.choices.lang.text("skip-to-action");
+    html! { <a class="skip" href="#screen" {onclick}>{ label }</a> }
 }
 
 /// Each cluster's fingerprint (a hash of its run), which tests compare with the command line's.
 fn fingerprints(model: &Model) -> Html {
-    let codes = model.frame.clusters.iter().enumerate().map(|(index, view)| {
+    let codes = model.runs.frame.clusters.iter().enumerate().map(|(index, view)| {
         let id = format!("fingerprint-{index}");
         html! { <span data-testid={id}>{ format!("{:016x}", view.fingerprint) }</span> }
     });
@@ -119,7 +122,7 @@ fn action_row(model: &Model, send: &Callback<Msg>) -> Html {
 /// The content of each row of the screen's layout. In the course there is no narrator's headline.
 fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Screen {
     Screen {
-        headline: if model.activity().is_course() {
+        headline: if model.state().activity().is_course() {
             Html::default()
         } else {
             guide::headline(model)
@@ -141,26 +144,28 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
 /// The menu that goes to where this run's releases diverge, plays the run in all releases, or
 /// searches for another run in which two differ.
 fn compare_menu(model: &Model, send: &Callback<Msg>) -> Html {
-    if model.is_on_tour() || !matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) {
+    if model.state().is_on_tour()
+        || !matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab)
+    {
         return Html::default();
     }
     html! {
         <details class="layers compare-menu">
-            <summary data-testid="compare">{ model.lang.text("lab-compare") }</summary>
+            <summary data-testid="compare">{ model.choices.lang.text("lab-compare") }</summary>
             <div>
                 if model.runs.on_screen().divergence().is_some() {
                     <button type="button" data-testid="first-difference"
                         onclick={send_from_dropdown(send, Msg::Seek(SeekTarget::Divergence))}>
-                        { model.lang.text("lab-first-difference") }
+                        { model.choices.lang.text("lab-first-difference") }
                     </button>
                 }
                 <button type="button" data-testid="all-releases"
                     onclick={send_from_dropdown(send, ComparisonMsg::Open.into())}>
-                    { model.lang.text("releases-open") }
+                    { model.choices.lang.text("releases-open") }
                 </button>
                 <button type="button" data-testid="find-difference"
                     onclick={send_from_dropdown(send, SearchMsg::Begin.into())}>
-                    { model.lang.text("hunt-open") }
+                    { model.choices.lang.text("hunt-open") }
                 </button>
             </div>
         </details>
@@ -170,16 +175,20 @@ fn compare_menu(model: &Model, send: &Callback<Msg>) -> Html {
 /// The links beside the actions: *Why?*, Undo, Share, and a navigation link. That one opens
 /// the lab, or returns to the article (the story) around an embedded frame.
 fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     // A lesson in a single HTML file has no site, and so no lab to open.
-    let has_site = model.screen.site_root.is_some();
+    let has_site = model.choices.screen.site_root.is_some();
     // The navigation link's text key and its message.
-    let navigation = match model.mode {
-        _ if model.screen.story_frame.is_some() => Some(("figure-live-return", ScreenMsg::Leave)),
+    let navigation = match model.choices.mode {
+        _ if model.choices.screen.story_frame.is_some() => {
+            Some(("figure-live-return", ScreenMsg::Leave))
+        }
         LayoutMode::Playground => Some(("header-lab", ScreenMsg::ToggleLab)),
         LayoutMode::Course if has_site => Some(("header-lab", ScreenMsg::OpenInLab)),
         // An author who restricts the actions of an embedded cluster offers no way to the lab.
-        LayoutMode::Embed if has_site && model.allowed_actions == AllowedActions::default() => {
+        LayoutMode::Embed
+            if has_site && model.choices.allowed_actions == AllowedActions::default() =>
+        {
             Some(("header-lab", ScreenMsg::OpenInLab))
         }
         _ => None,
@@ -197,11 +206,11 @@ fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
         <>
             { guide::narrator_why_button(model, send) }
             <button type="button" class="screen-link" data-testid="undo"
-                disabled={!model.can_undo()}
+                disabled={!model.state().can_undo()}
                 onclick={send_on_event(send, Msg::Branch(BranchMsg::Undo))}>
                 { lang.text("pace-undo") }
             </button>
-            if matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) {
+            if matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab) {
                 { share_button(model, send) }
             }
             if let Some((key, msg)) = navigation {
@@ -221,10 +230,10 @@ fn announcement(model: &Model) -> String {
         return String::new();
     }
     let sentence = |index: usize| {
-        let lang = model.lang;
-        let verdict = model.guide.verdict(index);
+        let lang = model.choices.lang;
+        let verdict = model.runs.verdict(index);
         // The full reason has counts that change too often to be read out while the clock runs.
-        let finding = if model.playback.clock.is_playing() {
+        let finding = if model.runs.playback.clock.is_playing() {
             verdict.reasons(lang).pop()
         } else {
             Some(verdict.finding_text(lang))
@@ -232,13 +241,17 @@ fn announcement(model: &Model) -> String {
         let finding = finding.map(|finding| format!("{finding}. ")).unwrap_or_default();
         format!(
             "{}: {}. {finding}",
-            model.cluster_name(index),
+            model.state().cluster_name(index),
             view::guide::health_text(verdict.health, lang)
         )
     };
-    let verdicts: String = (0..model.frame.clusters.len()).map(sentence).collect();
-    if model.is_on_tour() {
-        format!("{} {} {verdicts}", model.guide.headline, model.guide.sentence)
+    let verdicts: String = (0..model.runs.frame.clusters.len()).map(sentence).collect();
+    if model.state().is_on_tour() {
+        format!(
+            "{} {} {verdicts}",
+            model.shown.narration().headline,
+            model.shown.narration().sentence
+        )
     } else {
         verdicts
     }

@@ -8,12 +8,13 @@ use text::Lang;
 use yew::{Callback, Html, html};
 
 use super::with_inline_code;
+use crate::model::Model;
 use crate::model::choices::release_comparison::{COMPARISON_ID, ComparisonMsg, ComparisonState};
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The comparison's section: the outcome in each release, or in those played so far.
 pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let session = model.runs.on_screen();
     let scenario = session.run().scenario();
 
@@ -26,7 +27,7 @@ pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
     let on_click = ReleaseClick::Button(choose);
     let chart = ReleaseChart { on_click, root: library_root(model), lang };
 
-    let (status_key, content) = match &model.comparison.state {
+    let (status_key, content) = match &model.choices.comparison.state {
         ComparisonState::Waiting => ("releases-outdated", Html::default()),
         ComparisonState::Running(running) => {
             let (status_key, answers) = match &running.provisional {
@@ -71,6 +72,6 @@ fn progress_bar(progress: Option<ComparisonProgress>, lang: Lang) -> Html {
 /// `None` on an author's own site, which has no such stories.
 pub(super) fn library_root(model: &Model) -> Option<&str> {
     // Only a site with the stories names a story for its playground.
-    let has_stories = model.screen.story.is_some();
-    if has_stories { model.screen.site_root.as_deref() } else { None }
+    let has_stories = model.choices.screen.story.is_some();
+    if has_stories { model.choices.screen.site_root.as_deref() } else { None }
 }

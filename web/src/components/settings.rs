@@ -4,8 +4,8 @@ use view::Lang;
 use yew::{Callback, Html, Properties, classes, component, html};
 
 use super::{glossary, send_on_event};
-use crate::model::choices::settings::Settings;
-use crate::model::{Msg, Preference, Theme};
+use crate::model::choices::settings::{Preference, Settings, Theme};
+use crate::model::messages::Msg;
 
 /// The popover's element ID, which buttons name in `popovertarget`.
 pub(crate) const POPOVER_ID: &str = "settings";

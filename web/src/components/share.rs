@@ -8,17 +8,18 @@ use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use super::send_on_event;
 use crate::effects::share as files;
+use crate::model::Model;
 use crate::model::choices::screen::{LayoutMode, ScreenMsg};
 use crate::model::choices::share::{
     AddressMsg, ExportFormat, LinkDestination, SHARE_DIALOG_ID, ShareDialog, ShareMsg,
 };
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="screen-link" data-testid="open-share" aria-haspopup="dialog"
             onclick={send_on_event(send, Msg::Share(ShareMsg::Show))}>
-            { model.lang.text("share") }
+            { model.choices.lang.text("share") }
         </button>
     }
 }
@@ -27,7 +28,7 @@ pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <dialog id={SHARE_DIALOG_ID} class="share" aria-labelledby="share-title" data-testid="share"
             onclose={send_on_event(send, Msg::Share(ShareMsg::Closed))}>
-            if model.share.is_open {
+            if model.choices.share.is_open {
                 { dialog_content(model, send) }
             }
         </dialog>
@@ -36,8 +37,8 @@ pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The open dialog's heading, its picture, the three usual ways to share, and a fold for the rest.
 fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let share = &model.share;
+    let lang = model.choices.lang;
+    let share = &model.choices.share;
     html! {
         <>
             <div class="sheet-head">
@@ -49,10 +50,10 @@ fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
                 </button>
             </div>
             <div class="share-preview"><SceneView drawing={share.preview.clone()} /></div>
-            if model.can_share_start() { { destination_choice(model, send) } }
+            if model.state().can_share_start() { { destination_choice(model, send) } }
             { main_buttons(model, send) }
             { link_status(model, share) }
-            <details class="share-more" open={model.mode == LayoutMode::Lab}>
+            <details class="share-more" open={model.choices.mode == LayoutMode::Lab}>
                 <summary data-testid="share-more">{ lang.text("share-more") }</summary>
                 { link_section(model, share, send) }
                 { file_section(model, send) }
@@ -67,13 +68,13 @@ fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The choice of whether the link opens the shown moment or the start of the tour.
 fn destination_choice(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let option = |destination, name_key: &'static str, hint_key| {
         let msg = Msg::Share(ShareMsg::SetDestination(destination));
         html! {
             <label>
                 <input type="radio" name="share-destination" data-testid={name_key}
-                    checked={model.share.destination == destination}
+                    checked={model.choices.share.destination == destination}
                     onchange={send_on_event(send, msg)} />
                 <b>{ lang.text(name_key) }</b>{ " " }<span>{ lang.text(hint_key) }</span>
             </label>
@@ -92,10 +93,10 @@ fn destination_choice(model: &Model, send: &Callback<Msg>) -> Html {
 fn main_buttons(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="share-main">
-            if model.share.link_error.is_none() {
+            if model.choices.share.link_error.is_none() {
                 <button type="button" class="primary" data-testid="copy-link"
                     onclick={send_on_event(send, Msg::Share(ShareMsg::CopyLink))}>
-                    { model.lang.text("share-copy-link") }
+                    { model.choices.lang.text("share-copy-link") }
                 </button>
             }
             { export_button(ExportFormat::Png, model, send) }
@@ -107,7 +108,7 @@ fn main_buttons(model: &Model, send: &Callback<Msg>) -> Html {
 /// Says whether the link was copied, and shows it if it was not. Also warns of a link that is too
 /// long, or says why the run has none.
 fn link_status(model: &Model, share: &ShareDialog) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     if let Some(reason) = &share.link_error {
         return html! { <p class="share-refused" data-testid="no-link">{ reason.get(lang) }</p> };
     }
@@ -149,7 +150,7 @@ fn link_length(share: &ShareDialog, lang: Lang) -> Html {
 
 /// The link and its length, unless [`link_status`] shows them, and the button for a short address.
 fn link_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     if share.link_error.is_some() {
         return Html::default();
     }
@@ -174,25 +175,25 @@ fn link_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Htm
 /// (`posters`) from the button's attributes. Empty if the run has no link.
 fn embed_button(model: &Model) -> Html {
     // The link's fragment holds the run.
-    let Some((_, run)) = model.share.link.split_once('#') else { return Html::default() };
-    let scenario = model.run().scenario();
-    let [wide, narrow] = model.share.posters.clone();
+    let Some((_, run)) = model.choices.share.link.split_once('#') else { return Html::default() };
+    let scenario = model.runs.run().scenario();
+    let [wide, narrow] = model.choices.share.posters.clone();
     html! {
         <button type="button" class="share-embed" aria-haspopup="dialog"
             data-embed={scenario.id.clone()} data-run={run.to_owned()}
             data-wide={wide} data-narrow={narrow}
             data-en={scenario.title.get(Lang::En).to_owned()}
             data-zh={scenario.title.get(Lang::Zh).to_owned()}>
-            { model.lang.text("embedding-open") }
+            { model.choices.lang.text("embedding-open") }
         </button>
     }
 }
 
 /// The button that opens the run in the lesson editor. A page saved as a single file has no editor.
 fn lesson_section(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     html! {
-        if model.screen.site_root.is_some() && model.share.link_error.is_none() {
+        if model.choices.screen.site_root.is_some() && model.choices.share.link_error.is_none() {
             <section>
                 <h3>{ lang.text("lesson-own") }</h3>
                 <p class="share-hint">{ lang.text("editor-from-run-hint") }</p>
@@ -209,7 +210,7 @@ fn lesson_section(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The section with the button that downloads the run as a file.
 fn file_section(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     html! {
         <section>
             <h3>{ lang.text("share-files") }</h3>
@@ -223,8 +224,8 @@ fn file_section(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// A switch that chooses the cluster to export, and a button for each export format.
 fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let cluster_count = model.frame.clusters.len();
+    let lang = model.choices.lang;
+    let cluster_count = model.runs.frame.clusters.len();
     // The picture has its button above the fold.
     let formats = ExportFormat::ALL.into_iter().filter(|format| *format != ExportFormat::Png);
     html! {
@@ -234,7 +235,7 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
                 <div class="segments" role="group" aria-label={lang.text("share-world")}>
                     { for (0..cluster_count).map(|cluster| {
                         // If the chosen cluster has been removed since, the last one is chosen.
-                        let chosen = model.share.export_cluster.min(cluster_count - 1);
+                        let chosen = model.choices.share.export_cluster.min(cluster_count - 1);
                         let is_chosen = cluster == chosen;
                         html! {
                             <button type="button" aria-pressed={is_chosen.to_string()}
@@ -243,7 +244,7 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
                                 onclick={send_on_event(
                                     send, Msg::Share(ShareMsg::SetExportCluster(cluster))
                                 )}>
-                                { model.cluster_name(cluster) }
+                                { model.state().cluster_name(cluster) }
                             </button>
                         }
                     }) }
@@ -268,7 +269,7 @@ fn export_button(format: ExportFormat, model: &Model, send: &Callback<Msg>) -> H
 
 /// The section that opens a run from a chosen file or from pasted text, and says why if it cannot.
 fn open_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let send_file = send.clone();
     let onchange = Callback::from(move |event: Event| {
         let send = send_file.clone();
@@ -320,17 +321,17 @@ fn message_button(
     let onclick = send_on_event(send, Msg::Share(msg.clone()));
     html! {
         <button type="button" data-testid={test_id} {onclick}>
-            { model.lang.text(label_key) }
+            { model.choices.lang.text(label_key) }
         </button>
     }
 }
 
 /// A banner that says why the page's URL could not be opened, or has notes on the opened run.
 pub(crate) fn share_notice(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let reason = model.share.address_error.iter();
+    let lang = model.choices.lang;
+    let reason = model.choices.share.address_error.iter();
     let error = reason.map(|reason| text!(lang, "share-not-opened", reason = reason.get(lang)));
-    let notes = model.share.run_notices.iter().map(|note| note.get(lang).to_owned());
+    let notes = model.choices.share.run_notices.iter().map(|note| note.get(lang).to_owned());
     let notices: Vec<String> = error.chain(notes).collect();
     if notices.is_empty() {
         return Html::default();

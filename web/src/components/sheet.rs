@@ -12,20 +12,22 @@ use super::build::build_forms;
 use super::cluster::cluster_prefix;
 use super::{glossary, send_on_event};
 use crate::effects;
+use crate::model::Model;
+use crate::model::choices::notice::SavingMsg;
 use crate::model::choices::screen::LayoutMode;
+use crate::model::choices::settings::Preference;
 use crate::model::choices::sheet::SheetKind;
+use crate::model::messages::{BranchMsg, Msg, SeekTarget};
 use crate::model::runs::StoredRun;
 use crate::model::runs::bookmarks::{Bookmark, BookmarkMsg};
-use crate::model::runs::branches::{BranchMsg, BranchRow};
-use crate::model::update::saving::SavingMsg;
-use crate::model::{Model, Msg, Preference, SeekTarget};
+use crate::model::runs::branches::BranchRow;
 
 /// The open sheet, if there is one.
 pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(sheet) = model.sheet else {
+    let Some(sheet) = model.choices.sheet else {
         return Html::default();
     };
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let (title, content) = match sheet {
         SheetKind::Shortcuts => (lang.text("shortcuts"), shortcuts_sheet(model, send)),
         SheetKind::History => (lang.text("history"), history_sheet(model, send)),
@@ -68,8 +70,8 @@ const SHORTCUTS: [(&[&str], &str); 18] = [
 
 /// The list of shortcuts, the switch for the single-character ones, and the glossary.
 fn shortcuts_sheet(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let is_enabled = model.settings.shortcuts;
+    let lang = model.choices.lang;
+    let is_enabled = model.choices.settings.shortcuts;
     html! {
         <>
             <dl class="keys">
@@ -90,7 +92,7 @@ fn shortcuts_sheet(model: &Model, send: &Callback<Msg>) -> Html {
             </button>
             <h3>{ lang.text("glossary") }</h3>
             <div class="glossary">
-                { glossary::glossary_entries(lang, model.mode == LayoutMode::Lab) }
+                { glossary::glossary_entries(lang, model.choices.mode == LayoutMode::Lab) }
             </div>
         </>
     }
@@ -98,8 +100,8 @@ fn shortcuts_sheet(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The run's branches and bookmarks, the saved runs of other scenarios, and a download of all runs.
 fn history_sheet(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let rows = model.branch_rows();
+    let lang = model.choices.lang;
+    let rows = model.state().branch_rows();
     let bookmarks = &model.runs.on_screen().bookmarks;
     let other_runs = model.runs.other_scenarios().concat();
     html! {
@@ -165,7 +167,7 @@ fn run_buttons(number: u32, lang: Lang, send: &Callback<Msg>) -> Html {
 
 /// A branch of the run: its name, its time span, its buttons unless it is shown, and its outcome.
 fn branch_item(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let number = row.number;
     let span = format!("{} – {}", Elapsed(row.forks_at), Elapsed(row.ends_at));
     html! {
@@ -187,11 +189,11 @@ fn branch_item(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
 /// Each cluster's health at the end of a branch. For a branch that is not on the screen, also how
 /// it differs from the one that is.
 fn branch_outcome(row: &BranchRow, model: &Model) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let Some(end) = model.runs.last_frame(row.number) else { return Html::default() };
     let Some(shown) = model.runs.on_screen().timeline().newest() else { return Html::default() };
 
-    let names = model.branch_cluster_names(row.number);
+    let names = model.state().branch_cluster_names(row.number);
     let line = |(cluster, text): (usize, String)| {
         html! { <p>{ cluster_prefix(&names, &[cluster]) }{ text }</p> }
     };

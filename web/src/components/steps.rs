@@ -8,11 +8,11 @@ use yew::{Callback, Html, classes, html};
 use super::exercise::{exercise_task, exercise_title, solutions};
 use super::just_happened::divergence_row;
 use super::{send_on_event, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::exercise::{ExerciseMsg, turn_start};
 use crate::model::choices::screen::LayoutMode;
 use crate::model::choices::tour::TourMsg;
-use crate::model::shown::guide::GuideMsg;
-use crate::model::{Model, Msg};
+use crate::model::messages::{GuideMsg, Msg};
 
 /// A step's text is folded after the sentence that reaches this length. It is in bytes, because a
 /// Chinese character (three bytes) says about as much as three letters.
@@ -20,20 +20,20 @@ const LEAD_LENGTH: usize = 100;
 
 /// The scenario's text, its steps and its cures. The exercise folds the steps away.
 pub(super) fn steps_tab(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let shows_exercise = model.has_exercise_in_panel();
-    let has_exercise = model.exercise_start().is_some();
+    let lang = model.choices.lang;
+    let shows_exercise = model.state().has_exercise_in_panel();
+    let has_exercise = model.state().exercise_start().is_some();
     html! {
         <div class="steps">
             { opening_text(model) }
             if shows_exercise {
                 { exercise_title(model) }
                 { exercise_task(model, send) }
-            } else if model.has_steps() {
+            } else if model.runs.has_steps() {
                 { numbered_steps(model, send) }
             }
             if has_exercise { { solutions(model, send) } } else { { optional_steps(model, send) } }
-            if model.has_steps() && shows_exercise {
+            if model.runs.has_steps() && shows_exercise {
                 <details class="to-try">
                     <summary>{ lang.text("steps") }</summary>
                     { numbered_steps(model, send) }
@@ -48,7 +48,7 @@ pub(super) fn steps_tab(model: &Model, send: &Callback<Msg>) -> Html {
                             { lang.text("exercise-open") }
                         </button>
                     }
-                    if model.has_steps() { { play_all_button(model, send) } }
+                    if model.runs.has_steps() { { play_all_button(model, send) } }
                 </div>
             }
         </div>
@@ -58,8 +58,8 @@ pub(super) fn steps_tab(model: &Model, send: &Callback<Msg>) -> Html {
 /// The scenario's opening text, until the run starts. That of a user's own scenario stays, because
 /// it may state a limit, such as that the scenario holds only a sample of a real cluster.
 pub(super) fn opening_text(model: &Model) -> Html {
-    let is_shown = model.is_paused_at_start() || model.custom_title().is_some();
-    let opening = model.run().scenario().opening.get(model.lang);
+    let is_shown = model.runs.is_paused_at_start() || model.state().custom_title().is_some();
+    let opening = model.runs.run().scenario().opening.get(model.choices.lang);
     html! {
         if is_shown && !opening.is_empty() {
             <p class="scenario-opening" data-testid="opening">{ opening }</p>
@@ -70,17 +70,21 @@ pub(super) fn opening_text(model: &Model) -> Html {
 fn play_all_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" data-testid="play-all" onclick={send_on_event(send, Msg::PlayAll)}>
-            { model.lang.text("play-all") }
+            { model.choices.lang.text("play-all") }
         </button>
     }
 }
 
 /// Whether [`next_step_button`] is the filled button, in place of the action bar's own.
 pub(super) fn has_next_step_button(model: &Model) -> bool {
-    let is_playground_or_lab = matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab);
+    let is_playground_or_lab =
+        matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab);
     // An exercise on a single cluster needs no such button: it is the learner's turn.
-    let is_exercise = model.frame.clusters.len() == 1 && model.shows_exercise();
-    model.has_steps() && is_playground_or_lab && !is_exercise && !model.is_looking_back()
+    let is_exercise = model.runs.frame.clusters.len() == 1 && model.state().shows_exercise();
+    model.runs.has_steps()
+        && is_playground_or_lab
+        && !is_exercise
+        && !model.shown.focus().is_looking_back
 }
 
 /// The button that plays the next step. Its label also says when the steps begin or are done. After
@@ -88,7 +92,7 @@ pub(super) fn has_next_step_button(model: &Model) -> bool {
 pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
     // The steps are over when there is neither one to play again nor one that has not started.
-    let is_over = model.next_played_step().is_none() && run.next_step().is_none();
+    let is_over = model.runs.next_played_step().is_none() && run.next_step().is_none();
     if is_over
         && run.is_idle()
         && let Some((label, msg)) = way_on_after_steps(model)
@@ -101,7 +105,7 @@ pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
         };
     }
 
-    let label_key = if !is_over && model.is_paused_at_start() {
+    let label_key = if !is_over && model.runs.is_paused_at_start() {
         "steps-begin"
     } else if is_over && run.is_idle() {
         // The last step has not only started, but also finished its commands.
@@ -109,7 +113,7 @@ pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     } else {
         "next-step"
     };
-    let label = model.lang.text(label_key);
+    let label = model.choices.lang.text(label_key);
     html! {
         // At the end the button is only `aria-disabled`. With `disabled`, it would lose the focus.
         <button type="button" class="primary next-step" data-testid="next-step"
@@ -122,15 +126,15 @@ pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
 /// The label and the message of the filled button after the last step. It leads back to the tour,
 /// continues the visitor's own action, or opens the exercise.
 fn way_on_after_steps(model: &Model) -> Option<(String, Msg)> {
-    let lang = model.lang;
-    if model.saved_tour_run().is_some() {
+    let lang = model.choices.lang;
+    if model.state().saved_tour_run().is_some() {
         return Some((lang.text("tour-return").to_owned(), TourMsg::Return.into()));
     }
-    if let Some(suggested) = model.filled_button() {
+    if let Some(suggested) = model.shown.filled_button(model.state()) {
         let click = GuideMsg::ClickButton(SUGGESTION_BUTTON.to_owned(), None);
         return Some((suggested.label, Msg::Guide(click)));
     }
-    if model.can_open_exercise() {
+    if model.state().can_open_exercise() {
         return Some((lang.text("exercise-open").to_owned(), Msg::Exercise(ExerciseMsg::Open)));
     }
     None
@@ -145,15 +149,16 @@ fn numbered_steps(model: &Model, send: &Callback<Msg>) -> Html {
     let in_story = diverged_at.filter(|at| run.story_end().is_none_or(|end| *at <= end));
     let diverging_step = in_story.and_then(|at| run.step_at(at));
     // A step's text can give the exercise's solution away, and an action can make it untrue.
-    let explained = if model.has_exercise_in_panel() || model.is_scenario_altered() {
+    let explained = if model.state().has_exercise_in_panel() || model.state().is_scenario_altered()
+    {
         None
     } else {
-        model.explained_step()
+        model.runs.explained_step()
     };
 
     let steps = run.scenario().steps.iter().enumerate().filter(|(_, step)| !step.optional);
     html! {
-        <ol aria-label={model.lang.text("steps")}>
+        <ol aria-label={model.choices.lang.text("steps")}>
             { for steps.map(|(index, step)| html! {
                 <li key={index}>
                     { step_button(model, index, step, send) }
@@ -171,7 +176,7 @@ fn numbered_steps(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The buttons of the optional steps. In an exercise, its verdict has the played one's text.
 pub(super) fn cure_list(model: &Model, send: &Callback<Msg>) -> Html {
-    let explained = if model.is_in_exercise() { None } else { model.explained_step() };
+    let explained = if model.state().is_in_exercise() { None } else { model.runs.explained_step() };
     let steps = model.runs.on_screen().run().scenario().steps.iter().enumerate();
     html! {
         <ul>
@@ -193,8 +198,8 @@ fn optional_steps(model: &Model, send: &Callback<Msg>) -> Html {
         return Html::default();
     }
     html! {
-        <details class="to-try" open={!model.has_steps()} data-testid="to-try">
-            <summary>{ model.lang.text("steps-to-try") }</summary>
+        <details class="to-try" open={!model.runs.has_steps()} data-testid="to-try">
+            <summary>{ model.choices.lang.text("steps-to-try") }</summary>
             { cure_list(model, send) }
         </details>
     }
@@ -202,13 +207,13 @@ fn optional_steps(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The first sentences of a step's text, and a fold with the others.
 fn step_text(model: &Model, step: &Step) -> Html {
-    let (lead, rest) = split_after_lead(step.text.get(model.lang));
+    let (lead, rest) = split_after_lead(step.text.get(model.choices.lang));
     html! {
         <div class="caption">
             <p>{ with_inline_code(lead) }</p>
             if !rest.is_empty() {
                 <details class="details-fold">
-                    <summary>{ model.lang.text("guide-more") }</summary>
+                    <summary>{ model.choices.lang.text("guide-more") }</summary>
                     <p>{ with_inline_code(rest) }</p>
                 </details>
             }
@@ -231,10 +236,10 @@ fn split_after_lead(text: &str) -> (&str, &str) {
 
 /// A step's button, marked with its number unless it is optional.
 fn step_button(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let run = model.runs.on_screen().run();
     let is_done = run.is_step_done(index);
-    let is_current = model.explained_step() == Some(index);
+    let is_current = model.runs.explained_step() == Some(index);
     let class = classes!(
         "step",
         is_done.then_some("done"),

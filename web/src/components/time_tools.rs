@@ -7,13 +7,13 @@ use yew::{Callback, Event, Html, classes, html};
 use super::timeline_buttons::TimelineButtons;
 use super::{send_if_some, send_on_event};
 use crate::effects;
+use crate::model::Model;
+use crate::model::choices::panel::Tool;
 use crate::model::choices::sheet::SheetKind;
+use crate::model::messages::{BranchMsg, GuideMsg, Msg, SeekTarget};
 use crate::model::runs::bookmarks::BookmarkMsg;
-use crate::model::runs::branches::BranchMsg;
 use crate::model::runs::clock::{AUTO_SPEED, QuietMode, SPEEDS};
-use crate::model::shown::guide::GuideMsg;
-use crate::model::shown::panel::Tool;
-use crate::model::{Model, Msg, SeekTarget, StepUnit, TimeDirection};
+use crate::model::runs::playback::{StepUnit, TimeDirection};
 
 // The icons, as SVG path data.
 const REDO_ICON: &str =
@@ -23,11 +23,11 @@ const FORWARD_ICON: &str = "M4 3 L11 8 L4 13 Z M11 3 H13 V13 H11 Z";
 
 /// The row under the timeline, while the lab shows its tools.
 pub(super) fn time_tools(model: &Model, send: &Callback<Msg>) -> Html {
-    if !model.side_panel.shows(Tool::Time) {
+    if !model.choices.panel.shows(Tool::Time) {
         return Html::default();
     }
     let on_redo = send_on_event(send, Msg::Branch(BranchMsg::Redo));
-    let can_redo = model.branch_history().can_redo();
+    let can_redo = model.state().branch_history().can_redo();
     // Hours, minutes, seconds and tenths.
     const TIME_LENGTH: usize = "00:00:00.0".len();
     html! {
@@ -36,12 +36,12 @@ pub(super) fn time_tools(model: &Model, send: &Callback<Msg>) -> Html {
             { speed_controls(model, send) }
             { history_buttons(model, send) }
             <time class="mute">
-                { &WallClock::at(model.shown_at()).time_of_day()[..TIME_LENGTH] }
+                { &WallClock::at(model.runs.shown_at()).time_of_day()[..TIME_LENGTH] }
             </time>
-            <TimelineButtons lang={model.lang} marks={model.side_texts.markers.clone()}
-                branches={model.branch_rows()} bookmarks={model.runs.on_screen().bookmarks.to_vec()}
-                send={send.clone()} />
-            { icon_button("redo", model.lang, REDO_ICON, ("redo", can_redo), on_redo) }
+            <TimelineButtons lang={model.choices.lang} marks={model.shown.panel().markers.clone()}
+                branches={model.state().branch_rows()}
+                bookmarks={model.runs.on_screen().bookmarks.to_vec()} send={send.clone()} />
+            { icon_button("redo", model.choices.lang, REDO_ICON, ("redo", can_redo), on_redo) }
         </div>
     }
 }
@@ -63,10 +63,10 @@ fn icon_button(
 
 /// The buttons that step back and forward by one unit, and the dropdown that chooses the unit.
 fn step_controls(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let unit = model.playback.step_unit;
+    let lang = model.choices.lang;
+    let unit = model.runs.playback.step_unit;
     let step = |direction| send_on_event(send, Msg::Seek(SeekTarget::Step(unit, direction)));
-    let has_recorded_target = |direction| model.recorded_moment(unit, direction).is_some();
+    let has_recorded_target = |direction| model.runs.recorded_moment(unit, direction).is_some();
 
     // From the newest moment, a step forward simulates until the next event, second or command.
     let can_simulate_ahead = match unit {
@@ -74,7 +74,7 @@ fn step_controls(model: &Model, send: &Callback<Msg>) -> Html {
         StepUnit::Command => !model.runs.on_screen().run().is_idle(),
         _ => false,
     };
-    let is_in_past = model.playback.cursor.is_some();
+    let is_in_past = model.runs.playback.cursor.is_some();
     let can_go_forward =
         is_in_past || can_simulate_ahead || has_recorded_target(TimeDirection::Forward);
     let can_go_back = has_recorded_target(TimeDirection::Back);
@@ -91,7 +91,7 @@ fn step_controls(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The dropdown that chooses how far the step buttons move.
 fn step_unit_picker(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let onchange = send_if_some(send, |event: Event| {
         let index: usize = effects::target_value(&event).parse().ok()?;
         StepUnit::ALL.get(index).copied().map(Msg::SetStepUnit)
@@ -101,7 +101,8 @@ fn step_unit_picker(model: &Model, send: &Callback<Msg>) -> Html {
             <select {onchange} class="unit" title={lang.text("step-by")}
                 data-testid="step-unit">
                 { for StepUnit::ALL.into_iter().enumerate().map(|(index, unit)| html! {
-                    <option value={index.to_string()} selected={unit == model.playback.step_unit}>
+                    <option value={index.to_string()}
+                        selected={unit == model.runs.playback.step_unit}>
                         { lang.text(unit_key(unit)) }
                     </option>
                 }) }
@@ -123,8 +124,8 @@ fn unit_key(unit: StepUnit) -> &'static str {
 
 /// The buttons that toggle a bookmark at the shown moment, and open the history and the shortcuts.
 fn history_buttons(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let has_bookmark = model.runs.current.bookmarks.has(model.shown_at());
+    let lang = model.choices.lang;
+    let has_bookmark = model.runs.current.bookmarks.has(model.runs.shown_at());
     let bookmark_label = lang.text(if has_bookmark { "bookmark-remove" } else { "bookmark-set" });
     // The shown run counts as a branch, too.
     let branches = model.runs.branches().count() + 1;
@@ -163,7 +164,7 @@ pub(super) fn icon(path: &'static str) -> Html {
 /// The speed dropdown, and the toggle that speeds up quiet stretches. The toggle lights up while
 /// the clock is noticeably sped up.
 fn speed_controls(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     // An option's value is an index of `SPEEDS`, or `AUTO_SPEED` to let the events set the pace.
     let onchange =
         send_if_some(send, |event: Event| match effects::target_value(&event).parse().ok()? {
@@ -172,7 +173,7 @@ fn speed_controls(model: &Model, send: &Callback<Msg>) -> Html {
         });
 
     const NOTICEABLE_SPEED_UP: f64 = 1.5;
-    let clock = &model.playback.clock;
+    let clock = &model.runs.playback.clock;
     let is_toggle_on = clock.quiet_mode == QuietMode::SpeedUp;
     let is_sped_up = clock.quiet_speed_up() > NOTICEABLE_SPEED_UP && clock.is_playing();
     let toggle_class =
@@ -182,12 +183,12 @@ fn speed_controls(model: &Model, send: &Callback<Msg>) -> Html {
             <label><span class="unseen">{ lang.text("speed") }</span>
                 <select {onchange} data-testid="speed">
                     <option value={AUTO_SPEED.to_string()}
-                        selected={model.playback.clock.speed_index == AUTO_SPEED}>
+                        selected={model.runs.playback.clock.speed_index == AUTO_SPEED}>
                         { lang.text("pace-auto") }
                     </option>
                     { for SPEEDS.into_iter().enumerate().map(|(index, speed)| html! {
                         <option value={index.to_string()}
-                            selected={index == model.playback.clock.speed_index}>
+                            selected={index == model.runs.playback.clock.speed_index}>
                             { speed.label }
                         </option>
                     }) }

@@ -3,68 +3,90 @@
 //! periods are compressed, so a *position* on the timeline is not proportional to time.
 
 use std::fmt::Write as _;
+use std::ops::Range;
+use std::rc::Rc;
 
-use sim::Millis;
 use text::rough_duration;
 use view::Lang;
-use view::state::timeline::{MarkerKind, Timeline, TimelineMarker};
-use view::state::write_bars::{WriteBar, do_writes_succeed_at, write_bars};
+use view::state::timeline::MarkerKind;
+use view::state::write_bars::{WriteBar, do_writes_succeed_at};
 use view::words::clock::Elapsed;
 use yew::{Callback, Html, Properties, classes, component, html};
 
 use super::send_if_some;
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::screen::LayoutMode;
-use crate::model::runs::bookmarks::Bookmark;
-use crate::model::runs::branches::BranchRow;
-use crate::model::{Model, Msg, SeekTarget};
-
-/// The track's width in tenths of an SVG unit, however long the run is.
-const WIDTH_IN_TENTHS: u64 = 10_000;
+use crate::model::messages::{Msg, SeekTarget};
+use crate::model::shown::track::{TRACK_WIDTH, TimelineTrack, x_on_track};
 
 /// The track, and over it the range input that moves the shown moment.
 pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let timeline = model.runs.on_screen().timeline();
-    let position = timeline.position_of(model.shown_at());
-    let length = timeline.length();
+    let lang = model.choices.lang;
+    let session = model.runs.on_screen();
+    let timeline = session.timeline();
+    let track = model.shown.track();
+    let moment = model.runs.shown_at();
     let oninput = send_if_some(send, |event: yew::InputEvent| {
-        effects::target_value(&event)
-            .parse()
-            .ok()
-            .map(|position| Msg::Seek(SeekTarget::SliderPosition(position)))
+        let position = effects::target_value(&event).parse().ok()?;
+        Some(Msg::Seek(SeekTarget::SliderPosition(position)))
     });
-    let shown = model.shown_clusters();
-    let region = model.timeline_region();
-    let writes_row = |(row, &cluster): (usize, &usize)| {
-        let bars = write_bars(timeline, cluster, region);
-        html! { <Writes {bars} {cluster} {row} rows={shown.len()} /> }
-    };
     // The thumb hides the bar of the shown moment. Just after an outage, that is the only green
     // one, so the thumb is green in its place.
-    let do_writes_succeed = shown
-        .iter()
-        .all(|cluster| do_writes_succeed_at(timeline, *cluster, region, model.shown_at()));
-    let bookmarks = &model.runs.on_screen().bookmarks;
+    let mut clusters = track.rows.iter().map(|(cluster, _)| *cluster);
+    let do_writes_succeed =
+        clusters.all(|cluster| do_writes_succeed_at(timeline, cluster, track.region, moment));
+
+    let mut lab_marks = None;
+    if model.choices.mode == LayoutMode::Lab {
+        let other_branches = model.state().branch_rows().into_iter().filter(|row| !row.is_shown);
+        lab_marks = Some(LabMarks {
+            forks: other_branches.map(|row| x_on_track(row.forks_at, timeline)).collect(),
+            bookmarks: session.bookmarks.iter().map(|mark| x_on_track(mark.at, timeline)).collect(),
+        });
+    }
     html! {
         <div class="time-line">
-            <svg class="track" viewBox="0 0 1000 34" preserveAspectRatio="none" aria-hidden="true">
-                { for shown.iter().enumerate().map(writes_row) }
-                { for timeline.waits().map(|wait| {
-                    quiet_period_line(wait.from, wait.to, timeline, lang)
-                }) }
-                if model.mode == LayoutMode::Lab {
-                    { for model.branch_rows().iter().map(|row| branch_fork(row, timeline)) }
-                    { for timeline.markers().iter().map(|mark| marker_line(mark, timeline)) }
-                    { for bookmarks.iter().map(|bookmark| bookmark_flag(bookmark, timeline)) }
-                }
-            </svg>
-            <input type="range" min="0" max={length.max(1).to_string()} step="1"
-                value={position.to_string()} {oninput} data-testid="scrubber"
+            <TrackView track={track.clone()} {lab_marks} {lang} />
+            <input type="range" min="0" max={track.length.max(1).to_string()} step="1"
+                value={timeline.position_of(moment).to_string()} {oninput} data-testid="scrubber"
                 class={classes!(do_writes_succeed.then_some("writes-succeed"))}
-                aria-label={lang.text("time-line")}
-                aria-valuetext={Elapsed(model.shown_at()).to_string()} />
+                aria-label={lang.text("time-line")} aria-valuetext={Elapsed(moment).to_string()} />
         </div>
+    }
+}
+
+/// The x coordinates of the marks that only the lab draws, beside the track's markers.
+#[derive(PartialEq)]
+struct LabMarks {
+    forks: Vec<u64>,
+    bookmarks: Vec<u64>,
+}
+
+#[derive(PartialEq, Properties)]
+struct TrackProps {
+    track: Rc<TimelineTrack>,
+    lab_marks: Option<LabMarks>,
+    lang: Lang,
+}
+
+/// Each kind of mark has a list of its own, so that a new one replaces no element of another kind.
+#[component]
+fn TrackView(TrackProps { track, lab_marks, lang }: &TrackProps) -> Html {
+    let writes_row = |(row, (cluster, bars)): (usize, &(usize, Vec<WriteBar>))| {
+        html! { <Writes bars={bars.clone()} cluster={*cluster} {row} rows={track.rows.len()} /> }
+    };
+    let quiet_line = |(span, ms): &(Range<u64>, u64)| quiet_period_line(span, *ms, *lang);
+    html! {
+        <svg class="track" viewBox="0 0 1000 34" preserveAspectRatio="none" aria-hidden="true">
+            <>{ for track.rows.iter().enumerate().map(writes_row) }</>
+            <>{ for track.quiet_periods.iter().map(quiet_line) }</>
+            if let Some(LabMarks { forks, bookmarks }) = lab_marks {
+                <>{ for forks.iter().copied().map(branch_fork) }</>
+                <>{ for track.markers.iter().enumerate().map(marker_line) }</>
+                <>{ for bookmarks.iter().copied().map(bookmark_flag) }</>
+            }
+        </svg>
     }
 }
 
@@ -115,54 +137,45 @@ fn Writes(WritesProps { bars, cluster, row, rows }: &WritesProps) -> Html {
     }
 }
 
-/// A moment's distance from the track's left end, in tenths of an SVG unit.
-fn x_in_tenths(moment: Millis, timeline: &Timeline) -> u64 {
-    WIDTH_IN_TENTHS * timeline.position_of(moment) / timeline.length().max(1)
-}
-
-/// A moment's x coordinate on the track, with one decimal.
-fn x_coordinate(moment: Millis, timeline: &Timeline) -> String {
-    let tenths = x_in_tenths(moment, timeline);
-    format!("{}.{}", tenths / 10, tenths % 10)
+/// An x coordinate of the track in SVG units, which are ten times as large.
+fn in_svg_units(x: u64) -> String {
+    format!("{}.{}", x / 10, x % 10)
 }
 
 /// A vertical line at a marker's moment. Its class and height show the marker's kind.
-fn marker_line(marker: &TimelineMarker, timeline: &Timeline) -> Html {
-    let x = x_coordinate(marker.at, timeline);
+fn marker_line((index, &(kind, x)): (usize, &(MarkerKind, u64))) -> Html {
+    let x = in_svg_units(x);
     // A line starts at `top` and ends at the track's baseline, so a smaller `top` is taller.
-    let (class, top) = match marker.kind {
+    let (class, top) = match kind {
         MarkerKind::Command => ("tick command", "6"),
         MarkerKind::Refusal => ("tick refusal", "6"),
         MarkerKind::Failure => ("tick failure", "10"),
         MarkerKind::Divergence => ("tick divergence", "0"),
     };
-    html! { <line {class} x1={x.clone()} x2={x} y1={top} y2="30" /> }
+    html! { <line key={index} {class} x1={x.clone()} x2={x} y1={top} y2="30" /> }
 }
 
 /// A dotted line under a long quiet period, to show that it is not drawn to scale.
-fn quiet_period_line(from: Millis, to: Millis, timeline: &Timeline, lang: Lang) -> Html {
-    let (from_x, to_x) = (x_coordinate(from, timeline), x_coordinate(to, timeline));
-    let title = format!("{} {}", lang.text("quiet-for"), rough_duration(to.since(from)));
+fn quiet_period_line(span: &Range<u64>, length_ms: u64, lang: Lang) -> Html {
+    let (from_x, to_x) = (in_svg_units(span.start), in_svg_units(span.end));
+    let title = format!("{} {}", lang.text("quiet-for"), rough_duration(length_ms));
     html! {
         <line class="wait" x1={from_x} x2={to_x} y1="37" y2="37"><title>{ title }</title></line>
     }
 }
 
 /// A small fork at the moment where another branch of the run begins.
-fn branch_fork(row: &BranchRow, timeline: &Timeline) -> Html {
-    if row.is_shown {
-        return Html::default();
-    }
+fn branch_fork(x: u64) -> Html {
     // The fork is 15 units (150 tenths) wide, so it starts at least that far from the right end.
-    let left = x_in_tenths(row.forks_at, timeline).min(WIDTH_IN_TENTHS - 150) / 10;
+    let left = x.min(TRACK_WIDTH - 150) / 10;
     let d = format!("M{left} 18 L{} 32 H{}", left + 8, left + 15);
     html! { <path class="fork" {d} /> }
 }
 
 /// A small flag at a bookmark's moment.
-fn bookmark_flag(bookmark: &Bookmark, timeline: &Timeline) -> Html {
+fn bookmark_flag(x: u64) -> Html {
     // The flag is 8 units wide, so its center stays 4 units from both ends of the 1000-unit track.
-    let center = (x_in_tenths(bookmark.at, timeline) / 10).clamp(4, 996);
+    let center = (x / 10).clamp(4, 996);
     let (left, right) = (center - 4, center + 4);
     let d = format!("M{left} 0 H{right} V12 L{center} 8 L{left} 12 Z");
     html! { <path class="flag" {d} /> }

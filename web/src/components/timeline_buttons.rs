@@ -8,10 +8,10 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::send_on_event;
+use crate::model::messages::{BranchMsg, Msg, SeekTarget};
 use crate::model::runs::bookmarks::Bookmark;
-use crate::model::runs::branches::{BranchMsg, BranchRow};
-use crate::model::shown::side_texts::MarkerLabel;
-use crate::model::{Msg, SeekTarget};
+use crate::model::runs::branches::BranchRow;
+use crate::model::shown::panel::texts::MarkerLabel;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

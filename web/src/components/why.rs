@@ -15,30 +15,35 @@ use super::cluster::joined_names;
 use super::fold::Fold;
 use super::guide::region_link;
 use super::{log, send_if_some, send_on_event, with_inline_code};
+use crate::model::Model;
+use crate::model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
 use crate::model::choices::screen::LayoutMode;
+use crate::model::messages::{Msg, SeekTarget};
+use crate::model::runs::advice::{SuggestedFix, WhyQuestion};
 use crate::model::runs::landmark::ClusterEvent;
-use crate::model::shown::panel::{NARRATOR_WHY_ID, SidePanelMsg, WhyQuestion};
-use crate::model::shown::why::WhyAnswer;
-use crate::model::{Model, Msg, SeekTarget};
+use crate::model::shown::panel::why::WhyAnswer;
 
 /// The number of log entries below the causes.
 const LOG_LINES: usize = 3;
 
 /// The answer about the focus, if *Why?* is open: the content of the lab's tab, or else a card.
 pub(super) fn why_panel(model: &Model, send: &Callback<Msg>) -> Html {
-    let is_card = model.mode != LayoutMode::Lab;
-    let Some(answer) = model.side_panel.why_answer.clone() else {
-        let nothing = model.lang.text("why-nothing");
+    let is_card = model.choices.mode != LayoutMode::Lab;
+    let Some(answer) = model.shown.panel().why.clone() else {
+        let nothing = model.choices.lang.text("why-nothing");
         return html! { if !is_card { <p class="panel mute">{ nothing }</p> } };
     };
-    let releases = model.cluster_names();
-    html! { <WhyPanel lang={model.lang} {answer} {is_card} {releases} send={send.clone()} /> }
+    let releases = model.state().cluster_names();
+    let lang = model.choices.lang;
+    let fix = model.runs.advice.fix().cloned();
+    html! { <WhyPanel {lang} {answer} {fix} {is_card} {releases} send={send.clone()} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct Props {
     lang: Lang,
     answer: Rc<WhyAnswer>,
+    fix: Option<Rc<SuggestedFix>>,
     /// Whether it floats above the page, and so needs a title and a button that closes it.
     is_card: bool,
     /// The release of each cluster.
@@ -91,7 +96,7 @@ impl Component for WhyPanel {
                 if props.answer.path.is_some() || props.answer.log.is_some() {
                     { cause_details(props) }
                 }
-                if let Some(fix) = &props.answer.fix {
+                if let Some(fix) = &props.fix {
                     { what_helps(fix, &props.answered_for(), props.lang) }
                 }
             </section>

@@ -1,8 +1,13 @@
-//! All runs of the page. Only the current one is simulated, in a `Session`. The others are saved as
-//! their scenario and inputs, and are replayed to be shown again. Runs of the same scenario are
-//! *branches*, and the text in which browser storage keeps all runs is the *journal*.
-//! A run is *untouched* if nothing was done in it, *viewed* if it only came from a link, and the
-//! visitor's *own* otherwise.
+//! The first layer: the runs, and the time in them. It knows nothing of the screen.
+//!
+//! [`Runs`] holds all runs of the page. Only the current one is simulated, in a `Session`. The
+//! others are saved as their scenario and inputs, and are replayed to be shown again. Runs of the
+//! same scenario are *branches*, and the text in which browser storage keeps all runs is the
+//! *journal*. A run is *untouched* if nothing was done in it, *viewed* if it only came from a link,
+//! and the visitor's *own* otherwise.
+//!
+//! Start at `session`. Then read `playback` for the clock and the cursor, `moment` for the run as
+//! it is at the cursor, and `comparison` for how the clusters differ.
 
 pub(crate) mod actions;
 pub(crate) mod advice;
@@ -12,36 +17,31 @@ pub(crate) mod clock;
 pub(crate) mod comparison;
 pub(crate) mod journal;
 pub(crate) mod landmark;
+mod moment;
+pub(crate) mod names;
 pub(crate) mod pace;
 pub(crate) mod past;
 pub(crate) mod playback;
 pub(crate) mod search_worker;
 pub(crate) mod session;
+mod steps;
 pub(crate) mod storage;
 pub(crate) mod workers;
 
 use std::rc::Rc;
 
-use scenario::{
-    ClusterConfig, ExerciseStatus, RecordedInput, Run, RunInput, RunRecord, SavedRun, Scenario,
-    Text, library, revision,
-};
+use scenario::{RecordedInput, RunInput, RunRecord, SavedRun, Scenario, Text, library, revision};
 use view::Lang;
+use view::guide::Verdict;
 use view::state::timeline::Frame;
 
-use crate::model::choices::exercise::ExerciseState;
-use crate::model::choices::filter::FilterAndZoom;
-use crate::model::choices::panel::PanelTabs;
-use crate::model::choices::viewing::ViewChoices;
-use crate::model::shown::focus::{Focus, SplitSearch, WhyTopic};
-use crate::model::shown::side_texts::SideTexts;
-use crate::model::update::refresh::Derived;
-use crate::model::{Effect, Model, Notice, Update};
+use advice::AdviceQueue;
 use bookmarks::{Bookmark, Bookmarks};
-use clock::PlayMode;
 use journal::JournalSection;
+use pace::Pace;
 use past::PastReplay;
-use session::{AfterReplay, Session, compared_clusters, is_begun};
+use playback::Playback;
+use session::{AfterReplay, Session, is_begun};
 
 /// How many runs that were only viewed are kept; the oldest goes first. Own runs all stay.
 const MAX_VIEWED_RUNS: usize = 24;
@@ -66,6 +66,16 @@ pub(crate) struct Runs {
     pub(crate) unreadable: Vec<JournalSection>,
     /// The wall-clock time since the last save. It starts below zero: see [`SAVED_BYTES_PER_MS`].
     pub(crate) since_save_ms: f64,
+    pub(crate) playback: Playback,
+    pub(crate) pace: Pace,
+    /// The recorded views at the cursor. While time passes, the simulation may be ahead of them.
+    pub(crate) frame: Rc<Frame>,
+    /// The value of `playback.played_ms` when `frame` was selected.
+    pub(crate) frame_played_ms: f64,
+    /// The health of each cluster in `frame`.
+    verdicts: Vec<Verdict>,
+    pub(crate) past_replay: PastReplay,
+    pub(crate) advice: AdviceQueue,
 }
 
 /// How much the user would lose with a run.
@@ -147,7 +157,15 @@ impl Runs {
     pub(crate) fn new(mut shown: Session) -> Runs {
         shown.number = 1;
         shown.capture();
+        let frame = shown.timeline().newest().expect("its beginning was just recorded").clone();
         Runs {
+            playback: Playback::default(),
+            pace: Pace::default(),
+            verdicts: frame.clusters.iter().map(Verdict::from_view).collect(),
+            frame,
+            frame_played_ms: 0.0,
+            past_replay: PastReplay::default(),
+            advice: AdviceQueue::default(),
             current: shown,
             previous: None,
             saved: Vec::new(),
@@ -278,6 +296,7 @@ impl Runs {
     /// Makes `session` the current run, and gives it a number if it has none.
     fn put_on_screen(&mut self, mut session: Session) {
         session.capture();
+        session.serial = self.current.serial + 1;
         let replaced = std::mem::replace(&mut self.current, session);
 
         // The previous picture can stay during the replay only if it shows the same clusters.
@@ -390,124 +409,5 @@ impl Runs {
             viewed_count -= usize::from(is_dropped);
             !is_dropped
         });
-    }
-}
-
-impl Model {
-    pub(crate) fn run(&self) -> &Run {
-        self.runs.current.run()
-    }
-
-    /// Returns the effect that saves all runs in browser storage.
-    pub(crate) fn persist_runs(&mut self) -> Effect {
-        Effect::PersistRuns(self.runs.journal(&[]))
-    }
-
-    /// Lets `change` replace the current run, and resets the state that belonged to the old one.
-    pub(crate) fn change_run(&mut self, change: impl FnOnce(&mut Runs)) {
-        let old_scenario = self.runs.current.scenario.clone();
-        change(&mut self.runs);
-
-        // Show the new run's notices, and drop a notice that the old run has reached a limit.
-        self.share.run_notices = std::mem::take(&mut self.runs.current.notices);
-        self.notice = self.notice.filter(|notice| !matches!(notice, Notice::Limit(_)));
-
-        self.console.forget_run(self.run().clusters().len());
-        self.side_panel.forget_run();
-        self.past_replay = PastReplay::default();
-        self.guide.forget_run();
-        self.forget_question();
-        self.tour.has_left = false;
-        self.exercise.answer_link = None;
-        self.playback.forget_run(self.run().now());
-        self.pictures.forget_run();
-
-        // The selection, the filter and the exercise survive a change to another branch.
-        if !Rc::ptr_eq(&old_scenario, &self.runs.current.scenario) {
-            self.selected = None;
-            self.hovered = None;
-            self.side_panel.pinned_region = None;
-            self.console.last_answer_start = None;
-            self.filter = FilterAndZoom::default();
-            self.viewing = ViewChoices::default();
-            self.pictures.forget_arrangement();
-            self.focus = Focus::default();
-            self.exercise = ExerciseState::default();
-            self.side_panel.tabs = PanelTabs::default();
-        }
-        // While the previous run stays on the screen, its texts and its layout stay, too.
-        if self.runs.previous.is_none() {
-            self.side_texts = SideTexts::default();
-            self.split = SplitSearch::default();
-        }
-        self.select_frame();
-        self.invalidate(Derived::Texts);
-    }
-
-    /// Takes the previous run off the screen, where it stayed during the current one's replay.
-    pub(crate) fn drop_previous_run(&mut self) {
-        if self.runs.previous.take().is_some() {
-            self.side_texts = SideTexts::default();
-            self.split = SplitSearch::default();
-            self.side_panel.forget_run();
-            self.viewing.why_topic = WhyTopic::Headline;
-            self.past_replay = PastReplay::default();
-        }
-    }
-
-    /// Shows a new run, paused. If it has another scenario, a notice offers the way back to the
-    /// previous run.
-    pub(crate) fn open_run(&mut self, session: Session) -> Update {
-        let old_scenario = self.runs.current.scenario.clone();
-        self.change_run(|runs| runs.show(session));
-        self.notice = None;
-        if !Rc::ptr_eq(&old_scenario, &self.runs.current.scenario) {
-            let previous =
-                self.runs.find_last_saved(|run| Rc::ptr_eq(&run.scenario, &old_scenario));
-            self.notice = previous.map(Notice::OtherRunSaved);
-        }
-        self.playback.clock.mode = PlayMode::Paused;
-        Update { redraw: true, effects: vec![self.persist_runs()] }
-    }
-
-    /// Opens a scenario at its beginning, in these clusters.
-    fn start_scenario(&mut self, scenario: Rc<Scenario>, clusters: Vec<ClusterConfig>) -> Update {
-        let mut record = RunRecord { clusters, ..SavedRun::at_start((*scenario).clone()).record };
-        // Without this, a single cluster would imply that the exercise is open.
-        if scenario.exercise.is_some() {
-            record.exercise = Some(ExerciseStatus::Closed);
-        }
-        self.open_run(Session::open(scenario, record, AfterReplay::default()))
-    }
-
-    /// Begins the current scenario again, in the same releases.
-    pub(crate) fn restart(&mut self) -> Update {
-        let clusters = self.runs.current.record().clusters.clone();
-        self.selected = None;
-        let update = self.start_scenario(self.runs.current.scenario.clone(), clusters);
-        if self.plays_automatically() {
-            self.play_freely();
-        }
-        update
-    }
-
-    /// Opens the library's scenario with this ID, in the releases that it compares.
-    pub(crate) fn open_scenario(&mut self, id: &str) -> Update {
-        let Some(scenario) = library::load(id) else {
-            return Update::nothing();
-        };
-        let clusters = compared_clusters(&scenario);
-        self.start_scenario(self.runs.intern_scenario(Rc::new(scenario)), clusters)
-    }
-
-    /// The title of the current scenario, if it is not one of the library's incidents.
-    pub(crate) fn custom_title(&self) -> Option<&Text> {
-        let Scenario { id, title, .. } = &*self.runs.current.scenario;
-        // Only English is compared, because a stored run may have an earlier translation.
-        let is_listed = self
-            .incidents
-            .iter()
-            .any(|(listed_id, listed)| listed_id == id && listed.en == title.en);
-        (!is_listed).then_some(title)
     }
 }

@@ -12,26 +12,24 @@ use view::why::Question;
 use view::words::behavior::ReleaseBehavior;
 use view::{EntityRef, Lang};
 
+use crate::model::Model;
 use crate::model::choices::classroom::ClassroomMsg;
 use crate::model::choices::console::{self, ConsoleMsg};
 use crate::model::choices::exercise::ExerciseMsg;
 use crate::model::choices::filter::FilterMsg;
-use crate::model::choices::panel::PanelTab;
+use crate::model::choices::notice::{Notice, SavingMsg};
+use crate::model::choices::panel::{PanelTab, SidePanelMsg, Tool};
 use crate::model::choices::screen::{LayoutMode, ScreenMsg};
-use crate::model::choices::settings::StoredValue;
+use crate::model::choices::settings::{Preference, RegionDisplay, StoredValue};
 use crate::model::choices::share::{Address, AddressMsg, ShareMsg};
 use crate::model::choices::sheet::SheetKind;
+use crate::model::messages::{BranchMsg, ClusterMsg, Effect, GuideMsg, Msg, SeekTarget};
+use crate::model::runs::advice::WhyQuestion;
 use crate::model::runs::bookmarks::BookmarkMsg;
-use crate::model::runs::branches::BranchMsg;
+use crate::model::runs::landmark::ClusterEvent;
+use crate::model::runs::playback::{StepUnit, TimeDirection};
+use crate::model::runs::storage::PreviousExit;
 use crate::model::runs::{clock, journal};
-use crate::model::shown::guide::GuideMsg;
-use crate::model::shown::panel::{SidePanelMsg, Tool, WhyQuestion};
-use crate::model::update::clusters::ClusterMsg;
-use crate::model::update::saving::SavingMsg;
-use crate::model::{
-    Effect, Model, Msg, Notice, Preference, PreviousExit, RegionDisplay, SeekTarget, StepUnit,
-    TimeDirection,
-};
 
 const TICK: Msg = Msg::Seek(SeekTarget::Step(StepUnit::Second, TimeDirection::Forward));
 
@@ -53,7 +51,7 @@ fn send(model: &mut Model, msg: Msg) {
 }
 
 fn is_bookmarked(model: &Model) -> bool {
-    model.runs.current.bookmarks.has(model.shown_at())
+    model.runs.current.bookmarks.has(model.runs.shown_at())
 }
 
 /// One frame of 16 ms in which all work is done.
@@ -78,11 +76,11 @@ fn type_line(model: &mut Model, line: &str) {
 #[test]
 fn it_opens_on_the_incident_ready_to_play() {
     let model = page();
-    assert_eq!(model.frame.at, Millis::ZERO);
-    assert_eq!(model.cluster_view(0).matrix.rows.len(), 30);
-    assert_eq!(model.cluster_view(0).matrix.stores.len(), 8);
+    assert_eq!(model.runs.frame.at, Millis::ZERO);
+    assert_eq!(model.runs.cluster_view(0).matrix.rows.len(), 30);
+    assert_eq!(model.runs.cluster_view(0).matrix.stores.len(), 8);
     assert!(!model.wants_frames());
-    assert!(model.differing_regions.is_empty());
+    assert!(model.shown.regions().differing.is_empty());
 }
 
 #[test]
@@ -92,18 +90,18 @@ fn every_incident_opens_in_its_releases_and_begins() {
         let scenario = library::load(id).expect("it is in the library");
         send(&mut model, Msg::OpenScenario(id.into()));
         replay(&mut model);
-        assert_eq!(model.run().scenario().opening, scenario.opening, "{id}");
+        assert_eq!(model.runs.run().scenario().opening, scenario.opening, "{id}");
         let releases: Vec<_> = scenario.releases.into_iter().map(Some).collect();
         assert_eq!(model.runs.current.releases(), releases, "{id}");
         send(&mut model, Msg::Seek(SeekTarget::Step(StepUnit::Event, TimeDirection::Forward)));
-        assert!(model.shown_at() > Millis::ZERO, "{id}");
+        assert!(model.runs.shown_at() > Millis::ZERO, "{id}");
     }
 }
 
 #[test]
 fn a_refused_line_is_answered_and_changes_nothing() {
     let mut model = page();
-    let before = model.cluster_view(0).fingerprint;
+    let before = model.runs.cluster_view(0).fingerprint;
     for (line, answer) in [
         ("stop store 77", "no store 77 here"),
         ("ALTER TABLE tpcc.nope SET TIFLASH REPLICA 1;", "Table 'tpcc.nope' doesn't exist"),
@@ -115,11 +113,11 @@ fn a_refused_line_is_answered_and_changes_nothing() {
         ("frobnicate", "frobnicate"),
     ] {
         type_line(&mut model, line);
-        let entry = model.console.entries.last().expect("each line is answered");
+        let entry = model.choices.console.entries.last().expect("each line is answered");
         assert_eq!(entry.kind, console::EntryKind::Refused, "{line}");
         assert!(entry.text.contains(answer), "{line}: {}", entry.text);
     }
-    assert_eq!(model.cluster_view(0).fingerprint, before);
+    assert_eq!(model.runs.cluster_view(0).fingerprint, before);
 }
 
 #[test]
@@ -129,34 +127,35 @@ fn what_helps_is_looked_for_while_the_run_stands() {
     for _ in 0..30 {
         send(&mut model, TICK);
     }
-    let now = model.run().now();
+    let now = model.runs.run().now();
     type_line(&mut model, "precheck tpcc.item");
-    let last = |model: &Model| model.console.entries.last().expect("it was answered").text.clone();
+    let last =
+        |model: &Model| model.choices.console.entries.last().expect("it was answered").text.clone();
     assert_eq!(last(&model), "Looking for a fix in a copy of this cluster…");
     while model.wants_frames() {
         frame(&mut model);
     }
     assert!(last(&model).contains("  heal 2 pd"), "{}", last(&model));
-    assert_eq!(model.run().now(), now, "only the copies went on");
+    assert_eq!(model.runs.run().now(), now, "only the copies went on");
 }
 
 #[test]
 fn scrubbing_back_and_forth_finds_the_same_picture() {
     let mut model = page();
-    model.playback.clock.quiet_mode = clock::QuietMode::KeepSpeed;
+    model.runs.playback.clock.quiet_mode = clock::QuietMode::KeepSpeed;
     send(&mut model, Msg::PlayStep(None));
     for _ in 0..60 {
         frame(&mut model);
     }
-    let newest = model.frame.clone();
+    let newest = model.runs.frame.clone();
     send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(2_000))));
-    let then = model.frame.clone();
+    let then = model.runs.frame.clone();
     assert!(then.at <= Millis(2_000));
     assert_ne!(then, newest);
     send(&mut model, Msg::Seek(SeekTarget::Newest));
-    assert_eq!(model.frame, newest);
+    assert_eq!(model.runs.frame, newest);
     send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(2_000))));
-    assert_eq!(model.frame, then);
+    assert_eq!(model.runs.frame, then);
 }
 
 #[test]
@@ -166,13 +165,13 @@ fn playing_from_the_past_leads_back_to_the_present() {
         send(&mut model, TICK);
     }
     send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
-    assert_eq!(model.playback.cursor, Some(Millis(1_000)));
+    assert_eq!(model.runs.playback.cursor, Some(Millis(1_000)));
     send(&mut model, Msg::TogglePlay);
     for _ in 0..60 {
         frame(&mut model);
     }
-    assert_eq!(model.playback.cursor, None);
-    assert!(model.frame.at > Millis(5_000));
+    assert_eq!(model.runs.playback.cursor, None);
+    assert!(model.runs.frame.at > Millis(5_000));
 }
 
 #[test]
@@ -183,12 +182,12 @@ fn other_behaviors_replay_the_same_inputs() {
     for _ in 0..3 {
         send(&mut model, TICK);
     }
-    let (now, before) = (model.frame.at, model.cluster_view(1).fingerprint);
+    let (now, before) = (model.runs.frame.at, model.runs.cluster_view(1).fingerprint);
     send(&mut model, Msg::SetRelease(0, Release::V8_5_5));
     assert!(model.wants_frames());
     replay(&mut model);
-    assert_eq!(model.frame.at, now);
-    assert_eq!(model.cluster_view(1).fingerprint, before, "world B is the same");
+    assert_eq!(model.runs.frame.at, now);
+    assert_eq!(model.runs.cluster_view(1).fingerprint, before, "world B is the same");
     assert_eq!(model.runs.current.behaviors()[0].release, Some(Release::V8_5_5));
 }
 
@@ -203,13 +202,13 @@ fn an_input_is_kept_before_it_is_performed() {
     };
     let (runs, _) = journal::read(text);
     assert_eq!(runs[0].record.inputs.last().map(|input| &input.action), Some(action));
-    assert!(!model.run().is_step_started(0), "it is done by the second effect only");
+    assert!(!model.runs.run().is_step_started(0), "it is done by the second effect only");
 }
 
 #[test]
 fn the_incident_played_through_leaves_one_world_stuck() {
     let mut model = page();
-    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+    model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     send(&mut model, Msg::PlayAll);
     for _ in 0..100_000 {
         if !model.wants_frames() {
@@ -219,12 +218,12 @@ fn the_incident_played_through_leaves_one_world_stuck() {
     }
     assert!(!model.wants_frames(), "it does not end");
     assert!(
-        model.cluster_view(0).totals.tables_unavailable > 0,
+        model.runs.cluster_view(0).totals.tables_unavailable > 0,
         "{:?}",
-        model.cluster_view(0).totals
+        model.runs.cluster_view(0).totals
     );
-    assert_eq!(model.cluster_view(1).totals.tables_unavailable, 0);
-    assert_eq!(model.cluster_view(1).totals.dead_peers, 0);
+    assert_eq!(model.runs.cluster_view(1).totals.tables_unavailable, 0);
+    assert_eq!(model.runs.cluster_view(1).totals.dead_peers, 0);
     assert!(model.runs.current.divergence().is_some());
     let scenario = library::load("tikv-18440").expect("the incident is part of the program");
     let mut run = Run::from_releases(scenario, &[Release::V8_5_2, Release::V8_5_8], None)
@@ -236,13 +235,13 @@ fn the_incident_played_through_leaves_one_world_stuck() {
         frame(&mut model);
     }
     let expected = run.clusters()[0].cluster.fingerprint();
-    assert_eq!(model.cluster_view(0).fingerprint, expected, "frames make no difference");
+    assert_eq!(model.runs.cluster_view(0).fingerprint, expected, "frames make no difference");
 }
 
 #[test]
 fn a_step_stops_at_the_moment_its_last_line_is_done() {
     let mut model = page();
-    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+    model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     for end in [14_000, 15_000, 35_000] {
         send(&mut model, Msg::PlayStep(None));
         for _ in 0..10_000 {
@@ -251,26 +250,26 @@ fn a_step_stops_at_the_moment_its_last_line_is_done() {
             }
             frame(&mut model);
         }
-        assert_eq!(model.frame.at, Millis(end));
+        assert_eq!(model.runs.frame.at, Millis(end));
     }
 }
 
 #[test]
 fn another_incident_is_opened_with_its_own_releases_and_restored_as_itself() {
     let mut model = page();
-    let before = model.run().scenario().id.clone();
+    let before = model.runs.run().scenario().id.clone();
     send(&mut model, Msg::OpenScenario("no-such".into()));
-    assert_eq!(model.run().scenario().id, before);
-    let (id, _) = model.incidents[model.incidents.len() - 2].clone();
+    assert_eq!(model.runs.run().scenario().id, before);
+    let (id, _) = model.choices.incidents[model.choices.incidents.len() - 2].clone();
     send(&mut model, Msg::OpenScenario(id.to_owned()));
     let scenario = library::load(id).expect("it is one of the list");
-    assert_eq!(model.run().scenario().id, id);
+    assert_eq!(model.runs.run().scenario().id, id);
     let releases: Vec<_> =
         model.runs.current.behaviors().iter().map(|config| config.release).collect();
     assert_eq!(releases, scenario.releases.comparison_pair().map(Some));
     let restored = page().with_restored_runs(&model.runs.journal(&[]), PreviousExit::Left);
-    assert_eq!(restored.run().scenario().id, id);
-    assert_eq!(restored.notice, None, "nothing was begun");
+    assert_eq!(restored.runs.run().scenario().id, id);
+    assert_eq!(restored.choices.notice, None, "nothing was begun");
 }
 
 /// Ticks until the first step of the incident is done.
@@ -280,37 +279,37 @@ fn played(seconds: usize) -> Model {
     for _ in 0..seconds {
         send(&mut model, TICK);
     }
-    model.playback.clock.mode = clock::PlayMode::Paused;
+    model.runs.playback.clock.mode = clock::PlayMode::Paused;
     model
 }
 
 #[test]
 fn holding_a_thing_opens_its_inspector_and_letting_go_the_one_before() {
     let mut model = page();
-    let region = EntityRef::Region(model.cluster_view(0).matrix.rows[3].region);
-    let store = EntityRef::Store(model.cluster_view(0).matrix.stores[2].id);
-    assert_eq!(model.open_tab(), PanelTab::Steps);
+    let region = EntityRef::Region(model.runs.cluster_view(0).matrix.rows[3].region);
+    let store = EntityRef::Store(model.runs.cluster_view(0).matrix.stores[2].id);
+    assert_eq!(model.state().open_tab(), PanelTab::Steps);
     send(&mut model, Msg::Select(Some(region)));
-    assert_eq!(model.open_tab(), PanelTab::Inspector(Tab::Region));
-    assert!(!model.side_panel.blocks.is_empty());
+    assert_eq!(model.state().open_tab(), PanelTab::Inspector(Tab::Region));
+    assert!(!model.shown.panel().inspector.blocks.is_empty());
     send(&mut model, Msg::Select(Some(store)));
-    assert_eq!(model.open_tab(), PanelTab::Inspector(Tab::Store));
+    assert_eq!(model.state().open_tab(), PanelTab::Inspector(Tab::Store));
     send(&mut model, Msg::Select(None));
-    assert_eq!(model.open_tab(), PanelTab::Steps);
+    assert_eq!(model.state().open_tab(), PanelTab::Steps);
     send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Invariants)));
     send(&mut model, Msg::SidePanel(SidePanelMsg::TogglePin));
     send(&mut model, Msg::Select(Some(region)));
-    assert_eq!(model.open_tab(), PanelTab::Inspector(Tab::Invariants));
+    assert_eq!(model.state().open_tab(), PanelTab::Inspector(Tab::Invariants));
 }
 
 #[test]
 fn the_lab_opens_without_its_tools_and_the_key_of_the_filter_shows_them() {
     let mut model = page();
-    assert!(!model.side_panel.shows(Tool::Filter));
+    assert!(!model.choices.panel.shows(Tool::Filter));
     send(&mut model, Msg::Filter(FilterMsg::FocusFilter));
-    assert!(model.side_panel.shows(Tool::Filter));
+    assert!(model.choices.panel.shows(Tool::Filter));
     send(&mut model, Msg::SidePanel(SidePanelMsg::ToggleTool(Tool::Filter)));
-    assert!(!model.side_panel.shows(Tool::Filter));
+    assert!(!model.choices.panel.shows(Tool::Filter));
 }
 
 #[test]
@@ -321,19 +320,19 @@ fn causes_are_shown_visited_and_closed_with_the_focus_where_it_was() {
     let asked = WhyQuestion { cluster: 1, question: Question::Process(sim::StoreId(502)) };
     let update = model.update(Msg::SidePanel(SidePanelMsg::AskWhy(asked, "opener".to_owned())));
     assert_eq!(update.effects, [Effect::Focus("sheet".to_owned())]);
-    let answer = model.side_panel.why_answer.clone().expect("somebody asked");
+    let answer = model.shown.panel().why.clone().expect("somebody asked");
     let causes = answer.path.as_ref().map(|path| path.causes.clone()).expect("it stopped");
     assert_eq!(causes.len(), 2, "{causes:?}");
     send(&mut model, Msg::SetPreference(Preference::Lang(Lang::Zh)));
-    let shown = model.side_panel.why_answer.clone().expect("the answer stays");
+    let shown = model.shown.panel().why.clone().expect("the answer stays");
     assert_ne!(shown.path, answer.path, "the causes are in the other language");
-    let event = crate::model::runs::landmark::ClusterEvent { cluster: 1, id: causes[0].event };
+    let event = ClusterEvent { cluster: 1, id: causes[0].event };
     send(&mut model, Msg::Seek(SeekTarget::Event(event)));
-    assert_eq!(model.playback.cursor, Some(causes[0].at));
-    assert_eq!(model.focus.subject, Some(EntityRef::Store(sim::StoreId(502))));
+    assert_eq!(model.runs.playback.cursor, Some(causes[0].at));
+    assert_eq!(model.shown.focus().subject, Some(EntityRef::Store(sim::StoreId(502))));
     let update = model.update(Msg::SidePanel(SidePanelMsg::CloseWhy));
     assert_eq!(update.effects, [Effect::Focus("opener".to_owned())]);
-    assert_eq!(model.side_panel.why_answer, None);
+    assert_eq!(model.shown.panel().why, None);
 }
 
 #[test]
@@ -348,15 +347,16 @@ fn causes_of_something_broken_end_with_what_has_fixed_it_in_a_copy() {
         let question = Question::Process(sim::StoreId(store));
         let asked = WhyQuestion { cluster: 0, question };
         send(model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));
-        model.side_panel.why_answer.clone().expect("somebody asked").fix.clone()
+        assert!(model.shown.panel().why.is_some(), "somebody asked");
+        model.runs.advice.fix().cloned()
     };
     let pending = ask(&mut model, 6).expect("the store is stopped");
-    assert_eq!((pending.view.at, pending.advice), (model.run().now(), None));
+    assert_eq!((pending.view.at, &pending.advice), (model.runs.run().now(), &None));
     while model.wants_frames() {
         frame(&mut model);
     }
-    let answer = model.side_panel.why_answer.clone().expect("it is shown");
-    let found = answer.fix.as_ref().and_then(|fix| fix.advice.as_ref()).expect("it can be started");
+    let fix = model.runs.advice.fix().expect("it is shown");
+    let found = fix.advice.as_ref().expect("it can be started");
     let lines: Vec<_> = found[0][0].steps.iter().map(ToString::to_string).collect();
     assert_eq!(lines, ["start store 6", "wait until running 6"]);
     assert_eq!(ask(&mut model, 5), None, "nothing is wrong with it");
@@ -368,10 +368,7 @@ fn what_is_not_so_in_a_world_is_said_to_be_so() {
     let mut model = played(3);
     let asked = WhyQuestion { cluster: 0, question: Question::Pd };
     send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));
-    assert_eq!(
-        model.side_panel.why_answer.as_ref().map(|answer| answer.path.is_some()),
-        Some(false)
-    );
+    assert_eq!(model.shown.panel().why.as_ref().map(|answer| answer.path.is_some()), Some(false));
 }
 
 #[test]
@@ -379,27 +376,27 @@ fn an_inspector_shows_the_past_as_it_was() {
     let mut model = played(6);
     send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Store)));
     send(&mut model, Msg::Select(Some(EntityRef::Store(sim::StoreId(6)))));
-    let shown = |model: &Model| format!("{:?}", model.side_panel.blocks);
+    let shown = |model: &Model| format!("{:?}", model.shown.panel().inspector.blocks);
     assert!(shown(&model).contains("\"running\""), "{}", shown(&model));
-    let then = model.frame.at;
+    let then = model.runs.frame.at;
     send(&mut model, TICK);
     type_line(&mut model, "stop store 6");
     send(&mut model, TICK);
     assert!(shown(&model).contains("\"stopped\""), "{}", shown(&model));
     send(&mut model, Msg::Seek(SeekTarget::Moment(then)));
-    assert!(model.wants_frames() && model.side_panel.content_at != then, "it is on its way");
+    assert!(model.wants_frames() && model.shown.panel().inspector.at != then, "it is on its way");
     for _ in 0..100 {
         frame(&mut model);
     }
     assert!(!model.wants_frames());
-    assert_eq!((model.frame.at, model.side_panel.content_at), (then, then));
+    assert_eq!((model.runs.frame.at, model.shown.panel().inspector.at), (then, then));
     assert!(shown(&model).contains("\"running\""), "{}", shown(&model));
-    let past = model.past_replay.ready_run().expect("it is there");
-    for (world, view) in past.clusters().iter().zip(&model.frame.clusters) {
+    let past = model.runs.past_replay.ready_run().expect("it is there");
+    for (world, view) in past.clusters().iter().zip(&model.runs.frame.clusters) {
         assert_eq!(world.cluster.fingerprint(), view.fingerprint, "the past is the recorded one");
     }
     send(&mut model, Msg::Seek(SeekTarget::Newest));
-    assert_eq!(model.side_panel.content_at, model.run().now());
+    assert_eq!(model.shown.panel().inspector.at, model.runs.run().now());
 }
 
 mod after_story;
@@ -411,6 +408,7 @@ mod own_lessons;
 mod exercise;
 mod exploring;
 mod fading;
+mod filter;
 mod focus;
 mod free_play;
 mod gone;

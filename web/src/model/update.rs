@@ -1,41 +1,54 @@
-//! Handles the page's messages. [`Model::update`] filters each message by the activity, routes it
-//! to the part of the page that it is for, and then refreshes the derived state.
+//! The last layer: the handlers of messages. Only here is there a `&mut Model`. It knows nothing of
+//! the browser, and returns effects instead.
 //!
-//! The console, menus, palette, playback, history, viewing, sharing and classroom know nothing of
-//! [`Model`]: they get what they need as arguments, and return a request where others have to act.
-//! The modules here carry out those requests. Read `inputs` for the path of a command, and `frames`
-//! for the passing of time.
+//! [`Model::update`] filters each message by the activity, and routes it to its handler. A handler
+//! changes only the runs and the choices. It may read what is shown, since that is what the visitor
+//! has clicked on. `refresh` then derives the screen.
+//!
+//! Read `inputs` for the path of a command, and `frames` for the passing of time.
 
-pub(crate) mod classroom;
-pub(crate) mod clicks;
-pub(crate) mod clusters;
-pub(crate) mod drill;
-pub(crate) mod frames;
-pub(crate) mod hand_in;
-pub(crate) mod history;
-pub(crate) mod inputs;
-pub(crate) mod keys;
-pub(crate) mod lesson;
+mod classroom;
+mod clicks;
+mod clusters;
+mod difference_search;
+mod drill;
+mod exercise;
+mod frames;
+mod hand_in;
+mod history;
+mod inputs;
+mod lesson;
 pub(crate) mod library;
-pub(crate) mod overlays;
-pub(crate) mod refresh;
-pub(crate) mod saving;
-pub(crate) mod sharing;
-pub(crate) mod time;
-pub(crate) mod viewing;
+mod overlays;
+mod pace;
+mod panels;
+mod refresh;
+mod release_comparison;
+mod runs;
+mod saving;
+mod screen;
+mod sharing;
+mod sheets;
+mod story_frame;
+mod time;
+mod tour;
+mod viewing;
 
 use view::EntityRef;
 
+use crate::model::Model;
 use crate::model::choices::screen::LayoutMode;
-use crate::model::choices::settings::StoredValue;
-use crate::model::shown::focus::WhyTopic;
-use crate::model::{Effect, Model, Msg, Preference, RegionDisplay, Update};
-use library::LibraryMsg;
-use refresh::Derived;
+use crate::model::choices::settings::{Preference, RegionDisplay, StoredValue};
+use crate::model::choices::viewing::WhyTopic;
+use crate::model::messages::{Effect, LibraryMsg, Msg, SeekTarget, Update};
 
 impl Model {
-    /// Handles a message, and returns what the browser has to do for it.
+    /// Handles a message, and returns what the browser has to do for it. After `Msg::Frame`, the
+    /// screen is up to date only once [`Model::end_frame`] has been called.
     pub(crate) fn update(&mut self, msg: Msg) -> Update {
+        if let Msg::Frame(elapsed_ms) = msg {
+            return self.begin_frame(elapsed_ms);
+        }
         // A message that needs the library's texts or scenarios waits until they are downloaded.
         if let Some(waiting) = &mut self.awaiting_library
             && msg.needs_library()
@@ -46,31 +59,23 @@ impl Model {
             return self.handle_library(LibraryMsg::Fetch);
         }
 
-        // While the timeline is dragged (scrubbed), the action bar and the inspector are not
-        // updated. Catch up as soon as that ends, because the message's handler may read them.
-        let has_scrubbing_ended = self.playback.track_scrubbing(&msg);
-        if has_scrubbing_ended {
-            self.invalidate(Derived::Texts);
-            self.refresh();
-        }
-
-        // Frames and the workers' reports arrive many times a second.
-        let is_frequent = matches!(msg, Msg::Frame(_) | Msg::Comparison(_) | Msg::Search(_));
+        // While the timeline is dragged (scrubbed), the action bar and the panel stay as they are.
+        // They catch up as soon as that ends, because the message's handler may read them.
+        let was_scrubbing = self.runs.playback.is_scrubbing();
+        self.runs.playback.note_input(matches!(msg, Msg::Seek(SeekTarget::SliderPosition(_))));
+        let has_caught_up = was_scrubbing && !self.runs.playback.is_scrubbing() && self.refresh();
 
         // The activity, such as a lesson or a drill, may replace or ignore the message.
-        let mut update = match self.activity().filter(msg, || self.is_in_exercise()) {
+        let is_from_worker = matches!(msg, Msg::Comparison(_) | Msg::Search(_));
+        let mut update = match self.state().activity().filter(msg, || self.state().is_in_exercise())
+        {
             Some(msg) => self.route(msg),
             None => Update::nothing(),
         };
-        // The panel answers the visitor at once.
-        if update.redraw && !is_frequent {
-            self.side_panel.skip_throttle();
+        if update.redraw && !is_from_worker {
+            self.choices.input_count += 1;
         }
-        self.refresh();
-        update.redraw |= has_scrubbing_ended;
-        if update.redraw {
-            self.fill_panels();
-        }
+        update.redraw |= self.refresh() || has_caught_up;
         update
     }
 
@@ -80,11 +85,11 @@ impl Model {
             Msg::Frame(elapsed_ms) => self.begin_frame(elapsed_ms),
             Msg::TogglePlay => self.toggle_play(),
             Msg::SetSpeed(index) => {
-                self.playback.clock.set_speed(index);
+                self.runs.playback.clock.set_speed(index);
                 Update::redraw()
             }
             Msg::ToggleQuietSpeedUp => {
-                self.playback.clock.toggle_quiet_speed_up();
+                self.runs.playback.clock.toggle_quiet_speed_up();
                 Update::redraw()
             }
             Msg::Seek(seek) => self.seek(seek),
@@ -100,12 +105,12 @@ impl Model {
             Msg::Clusters(msg) => self.handle_clusters(msg),
             Msg::Branch(msg) => self.handle_branch(msg),
             Msg::Bookmark(msg) => {
-                let moment = self.shown_at();
+                let moment = self.runs.shown_at();
                 self.runs.current.bookmarks.update(msg, moment);
                 Update { redraw: true, effects: vec![self.persist_runs()] }
             }
             Msg::SetStepUnit(unit) => {
-                self.playback.step_unit = unit;
+                self.runs.playback.step_unit = unit;
                 Update::redraw()
             }
             Msg::Sheet(sheet) => self.show_sheet(sheet),
@@ -116,8 +121,8 @@ impl Model {
             Msg::PerformSaved(input) => self.perform_saved(input),
             Msg::Select(entity) => self.toggle_selection(entity),
             Msg::Hover(entity) => {
-                let redraw = self.hovered != entity;
-                self.hovered = entity;
+                let redraw = self.choices.hovered != entity;
+                self.choices.hovered = entity;
                 Update { redraw, effects: Vec::new() }
             }
             Msg::Filter(msg) => self.handle_filter(msg),
@@ -135,7 +140,7 @@ impl Model {
             Msg::Classroom(msg) => self.handle_classroom(msg),
             Msg::Library(msg) => self.handle_library(msg),
             Msg::CloseNotice => {
-                self.notice = None;
+                self.choices.notice = None;
                 Update::redraw()
             }
         }
@@ -146,64 +151,62 @@ impl Model {
     fn toggle_selection(&mut self, entity: Option<EntityRef>) -> Update {
         let mut effects = Vec::new();
         if entity.is_none() {
-            self.console.last_answer_start = None;
-            effects.extend(self.side_panel.close_why());
+            self.choices.console.last_answer_start = None;
+            effects.extend(self.choices.panel.close_why());
         }
-        self.select(if self.selected == entity { None } else { entity });
+        self.select(if self.choices.selected() == entity { None } else { entity });
         Update { redraw: true, effects }
     }
 
     /// Sets the selection. The side panel follows with the entity's inspector.
     pub(crate) fn select(&mut self, entity: Option<EntityRef>) {
-        self.selected = entity;
+        self.choices.select(entity);
         // Outside the lab, a selection only marks what the open menu belongs to.
-        if self.mode == LayoutMode::Lab
+        if self.choices.mode == LayoutMode::Lab
             && let Some(entity) = entity
         {
             self.bring_into_focus(entity);
-            self.viewing.why_topic = WhyTopic::Selection;
+            self.choices.viewing.why_topic = WhyTopic::Selection;
         } else {
-            self.viewing.why_topic = WhyTopic::Headline;
+            self.choices.viewing.why_topic = WhyTopic::Headline;
         }
-        self.invalidate(Derived::InspectorTab);
     }
 
     /// Applies a preference, and saves it in browser storage for the next visit.
     fn set_preference(&mut self, preference: Preference) -> Update {
         let effects = match preference {
             Preference::Lang(lang) => {
-                self.lang = lang;
-                self.invalidate(Derived::Texts);
+                self.choices.lang = lang;
                 let mut effects = vec![
                     Effect::SetLang(lang),
                     Effect::PersistValue(StoredValue::Lang, lang.tag().to_owned()),
                 ];
-                effects.extend(self.overlays.rebuild_msg().map(Effect::Send));
+                effects.extend(self.choices.overlays.rebuild_msg().map(Effect::Send));
                 effects
             }
             Preference::Theme(theme) => {
-                self.settings.theme = theme;
+                self.choices.settings.theme = theme;
                 let name = theme.name().to_owned();
                 vec![Effect::SetTheme(theme), Effect::PersistValue(StoredValue::Theme, name)]
             }
             Preference::MoreContrast(more) => {
-                self.settings.more_contrast = more;
+                self.choices.settings.more_contrast = more;
                 vec![
                     Effect::SetContrast(more),
                     persist_or_auto(StoredValue::Contrast, more, "more"),
                 ]
             }
             Preference::LessMotion(less) => {
-                self.settings.less_motion = less;
+                self.choices.settings.less_motion = less;
                 vec![Effect::SetMotion(less), persist_or_auto(StoredValue::Motion, less, "less")]
             }
             // The log's filter lasts only for this visit.
             Preference::LogFilter(filter) => {
-                self.settings.log_filter = filter;
+                self.choices.settings.log_filter = filter;
                 Vec::new()
             }
             Preference::RegionDisplay(display) => {
-                self.settings.region_display = display;
+                self.choices.settings.region_display = display;
                 // Only the lab has the heatmap and the table.
                 if display != RegionDisplay::Picture {
                     self.open_lab();
@@ -211,7 +214,7 @@ impl Model {
                 vec![Effect::PersistValue(StoredValue::RegionDisplay, display.name().to_owned())]
             }
             Preference::Shortcuts(are_enabled) => {
-                self.settings.shortcuts = are_enabled;
+                self.choices.settings.shortcuts = are_enabled;
                 let value = if are_enabled { "on" } else { "off" };
                 vec![Effect::PersistValue(StoredValue::Shortcuts, value.to_owned())]
             }

@@ -11,17 +11,18 @@ use crate::model::Model;
 
 /// The open lesson's card. In a course, it links to the page with all cards.
 pub(super) fn lesson_card(model: &Model) -> Html {
-    let lang = model.lang;
-    let card = CommandCard::from_lesson(model.run().scenario());
+    let lang = model.choices.lang;
+    let card = CommandCard::from_lesson(model.runs.run().scenario());
     // Only a lesson that belongs to a course has a key under which its progress is stored.
-    let is_in_course = model.classroom.lesson().is_some_and(|lesson| lesson.progress_key.is_some());
+    let is_in_course =
+        model.choices.classroom.lesson().is_some_and(|lesson| lesson.progress_key.is_some());
     html! {
         if !card.commands.is_empty() {
             <section class="command-card" data-testid="command-card">
                 <h2>{ lang.text("cards-own") }</h2>
                 { command_list(model, &card) }
                 if is_in_course && can_link_to_site(model) {
-                    <a class="screen-link" href={model.classroom.cards_href()}>
+                    <a class="screen-link" href={model.choices.classroom.cards_href()}>
                         { lang.text("cards-all") }
                     </a>
                 }
@@ -32,7 +33,7 @@ pub(super) fn lesson_card(model: &Model) -> Html {
 
 /// The printable page with all cards that have commands, each numbered like its lesson.
 pub(super) fn cards_page(model: &Model, cards: &[CommandCard]) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let numbered = (1..).zip(cards).filter(|(_, card)| !card.commands.is_empty());
     html! {
         <main class="course-page cards">
@@ -62,7 +63,7 @@ fn command_list(model: &Model, card: &CommandCard) -> Html {
         <dl>{ for card.commands.iter().map(|(line, meaning)| html! {
             <div>
                 <dt><code>{ line }</code></dt>
-                <dd>{ with_inline_code(meaning.get(model.lang)) }</dd>
+                <dd>{ with_inline_code(meaning.get(model.choices.lang)) }</dd>
             </div>
         }) }</dl>
     }

@@ -3,13 +3,14 @@
 use yew::{Callback, Html, html};
 
 use crate::components::{send_on_event, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::classroom::checklist::{CHECKLIST_ID, Checklist, ITEM_KEYS};
 use crate::model::choices::classroom::lesson::LessonMsg;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The items to tick. If a command was held back and all are ticked, says that it can be repeated.
 pub(super) fn checklist(model: &Model, checklist: Checklist, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let is_complete = !checklist.ticked.contains(&false);
     let is_released = checklist.has_held_back && is_complete;
     html! {

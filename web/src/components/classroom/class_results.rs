@@ -6,9 +6,10 @@ use yew::{Callback, Html, classes, html};
 
 use super::class_grid::{class_grid, grade_class};
 use crate::components::send_on_event;
+use crate::model::Model;
 use crate::model::choices::classroom::answers::{CellPosition, CollectedAnswers, ReplayBudget};
 use crate::model::choices::classroom::trainer::{CELL_ANSWERS_ID, RESULTS_ID, TrainerMsg};
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// How far the check of a table has come, in words.
 pub(super) fn checking_status(table: &ResultsTable, lang: Lang) -> String {
@@ -48,7 +49,7 @@ pub(super) fn results_section(
     answers: &CollectedAnswers,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let table = answers.table.as_ref();
     let rows = table.map(ResultsTable::rows).unwrap_or_default();
     let has_results = !rows.is_empty() && !answers.is_checking();
@@ -109,7 +110,7 @@ pub(super) fn results_section(
 
 /// One learner's answers to one exercise.
 fn cell_answers(model: &Model, grid: &ClassGrid, position: CellPosition) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let learner = &grid.learners[position.row];
     let title = grid.exercises[position.column].title.get(lang);
     let answers = &learner.cells[position.column].answers;
@@ -127,8 +128,8 @@ fn cell_answers(model: &Model, grid: &ClassGrid, position: CellPosition) -> Html
 
 /// The table with a row for each answer. It can scroll, so the keyboard must be able to focus it.
 fn results_table(model: &Model, rows: &[ResultRow]) -> Html {
-    let lang = model.lang;
-    let lab_url = model.lab_address();
+    let lang = model.choices.lang;
+    let lab_url = model.state().lab_address();
     html! {
         <div class="class-table" tabindex="0" role="group" aria-label={lang.text("trainer-table")}>
             <table data-testid="class-table">
@@ -146,7 +147,7 @@ fn results_table(model: &Model, rows: &[ResultRow]) -> Html {
 
 /// One answer's cells, with the result cell colored, and a link that replays the run in the lab.
 fn result_row(model: &Model, row: &ResultRow, lab_url: &str) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let result = row.result_text(lang);
     let tone = if row.result == Assessment::Unreadable { "bad" } else { grade_class(row.grade()) };
     html! {

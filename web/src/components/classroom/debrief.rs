@@ -9,8 +9,9 @@ use yew::{Callback, Html, classes, html};
 use super::can_link_to_site;
 use crate::components::exercise::hand_in_controls;
 use crate::components::{send_on_event, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::classroom::drill::DrillMsg;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The whole debrief of the drill `key`, ending with "Hand in" and a link to the next drill.
 pub(super) fn debrief(
@@ -20,7 +21,7 @@ pub(super) fn debrief(
     review: &DrillReview,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     html! {
         <>
             { verdict_with_reasons(model, debrief) }
@@ -45,7 +46,8 @@ pub(super) fn debrief(
             { hand_in_controls(model, send) }
             if can_link_to_site(model) {
                 <div class="in-sight">
-                    <a class="go-on" href={key.next(model.classroom.stored.drill_seed).to_query()}>
+                    <a class="go-on"
+                        href={key.next(model.choices.classroom.stored.drill_seed).to_query()}>
                         { lang.text("oncall-next") }
                     </a>
                 </div>
@@ -57,8 +59,8 @@ pub(super) fn debrief(
 /// Whether the learner has passed, followed by a line about naming the cause, a line about the
 /// repair, and the warning if there is one.
 fn verdict_with_reasons(model: &Model, debrief: &Debrief) -> Html {
-    let lang = model.lang;
-    let is_assisted = model.classroom.is_assisted(&model.exercise);
+    let lang = model.choices.lang;
+    let is_assisted = model.choices.classroom.is_assisted(&model.choices.exercise);
     // A pass has the style of success ("met") only if it needed no help and earned no warning.
     let (class, verdict_key) = match (debrief.is_passed(), is_assisted) {
         (true, false) if debrief.warning.is_some() => ("open", "oncall-warned"),
@@ -105,7 +107,7 @@ fn reviewed_command(
     is_review_done: bool,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let (class, rating_key) = match command.rating {
         CommandRating::Useful => ("met", "oncall-useful"),
         CommandRating::Needless => ("mute", "oncall-needless"),
@@ -138,7 +140,7 @@ fn reviewed_command(
 
 /// The learner's downtime, lost writes, commands and time, beside those of the known solution.
 fn score_table(model: &Model, debrief: &Debrief) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let row = |key: &'static str, cell: &dyn Fn(&RepairScore) -> String| {
         html! {
             <tr>

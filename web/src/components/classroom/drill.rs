@@ -14,17 +14,18 @@ use crate::components::log::log_panel;
 use crate::components::monitoring::monitoring;
 use crate::components::time_bar::clock_bar;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::classroom::drill::{
     DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE,
 };
 use crate::model::choices::classroom::lesson::STAGE_ID;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The drill's panel: the ticket with the controls of the attempt, or afterwards the debrief.
 pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let Some(exercise) = &state.drill.scenario.exercise else { return Html::default() };
-    let is_attempted = state.debrief.is_some() || model.run().is_repair_begun();
+    let is_attempted = state.debrief.is_some() || model.runs.run().is_repair_begun();
     // Once the learner has changed the cluster, a restart counts as another attempt.
     let restart_key = if is_attempted { "oncall-restart-counts" } else { "oncall-restart" };
     html! {
@@ -62,7 +63,7 @@ fn symptoms(model: &Model, DrillSymptoms { alerts, ticket_query: pasted }: &Dril
         <div class="opening" data-testid="opening">
             if let Some(most_severe) = alerts.first() {
                 <p>
-                    <strong>{ model.lang.text("oncall-alert") }</strong>{ " " }
+                    <strong>{ model.choices.lang.text("oncall-alert") }</strong>{ " " }
                     <code>{ *most_severe }</code>
                     if alerts.len() > 1 { { format!(" +{}", alerts.len() - 1) } }
                 </p>
@@ -77,9 +78,9 @@ fn symptoms(model: &Model, DrillSymptoms { alerts, ticket_query: pasted }: &Dril
 /// The state of the learner's attempt and what to do next, with the hints, the choice of the cause,
 /// and the button that finishes the drill or gives up.
 fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let run = model.run();
-    let Some(attempt) = model.attempt() else {
+    let lang = model.choices.lang;
+    let run = model.runs.run();
+    let Some(attempt) = model.state().attempt() else {
         return html! { <p class="mute">{ lang.text("replaying") }</p> };
     };
 
@@ -129,7 +130,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
 /// The text key of the advice on what to do next in a drill that is not over: name the cause,
 /// repair the cluster, or wait while the goals hold.
 fn next_action_key(model: &Model, attempt: &Attempt) -> &'static str {
-    let named_cause = model.run().named_cause();
+    let named_cause = model.runs.run().named_cause();
     if named_cause.is_none() {
         "oncall-next-name"
     } else if attempt.is_met() {
@@ -167,8 +168,8 @@ pub(super) fn cause_picker(
     to_msg: fn(&'static str) -> Msg,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
-    let run = model.run();
+    let lang = model.choices.lang;
+    let run = model.runs.run();
     let label = lang.text("oncall-cause");
     let named = causes.iter().map(|(id, _)| *id).find(|id| run.named_cause() == Some(id));
 
@@ -189,17 +190,17 @@ pub(super) fn cause_picker(
 pub(in crate::components) fn terminal(model: &Model, send: &Callback<Msg>) -> Html {
     let shows_answers = true;
     html! {
-        <main class={classes!("terminal", model.drawer.is_large.then_some("large"))}
+        <main class={classes!("terminal", model.choices.drawer.is_large.then_some("large"))}
             data-testid="terminal">
-            <h2 class="unseen">{ model.lang.text("instruments") }</h2>
+            <h2 class="unseen">{ model.choices.lang.text("instruments") }</h2>
             if !model.runs.current.is_replaying() {
                 { monitoring(model) }
                 { log_panel(model, send) }
             }
             <div class="terminal-console">
                 <div class="drawer-head">
-                    <h3>{ model.lang.text("console") }</h3>
-                    { size_button(model.drawer, model.lang, send) }
+                    <h3>{ model.choices.lang.text("console") }</h3>
+                    { size_button(model.choices.drawer, model.choices.lang, send) }
                 </div>
                 { console_panel(model, shows_answers, send) }
             </div>

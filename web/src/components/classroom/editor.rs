@@ -8,15 +8,16 @@ use super::editor_form::draft_form;
 use super::{all_lessons_link, file_button, link_field, own_lessons};
 use crate::components::send_on_event;
 use crate::effects::{self, share as files};
+use crate::model::Model;
 use crate::model::choices::classroom::ClassroomMsg;
 use crate::model::choices::classroom::editor::{
     CheckState, EditorMsg, LessonEditor, LessonSource, ParsedLesson,
 };
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The editor's page: the toolbar, the form or the text, the status with the outputs, and preview.
 pub(super) fn editor_page(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let problems = editor.problems(lang);
     let shown_draft = if editor.shows_text { None } else { editor.draft.as_ref() };
     // If the lesson has a form, warn that the form cannot show edits of the text.
@@ -55,7 +56,7 @@ pub(super) fn editor_page(model: &Model, editor: &LessonEditor, send: &Callback<
 /// text has been edited so that the form no longer matches it, the switch is replaced by a button
 /// that opens the form's version as a new lesson.
 fn toolbar(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let view_button = |shows_text: bool, key: &'static str| {
         let is_on = shows_text == editor.shows_text;
         html! {
@@ -94,8 +95,8 @@ fn toolbar(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
 
 /// The dropdown of the author's stored lessons. A lesson that is not stored yet is listed first.
 fn lesson_picker(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let own_lessons = &model.classroom.own_lessons;
+    let lang = model.choices.lang;
+    let own_lessons = &model.choices.classroom.own_lessons;
     let open_id = own_lessons.open_id.clone().unwrap_or_default();
     let option = |id: &str, title: String| {
         let selected = id == open_id;
@@ -141,7 +142,7 @@ fn source_field(
         <div class="source-box">
             <div class="source-lines" aria-hidden="true">{ for lines }</div>
             <textarea id="source" spellcheck="false" autocapitalize="off" {oninput}
-                value={editor.text.clone()} aria-label={model.lang.text("editor-text")}
+                value={editor.text.clone()} aria-label={model.choices.lang.text("editor-text")}
                 data-testid="source" aria-invalid={editor.parsed.is_err().to_string()} />
         </div>
     }
@@ -154,7 +155,7 @@ fn check_status(
     problems: &[(usize, String)],
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     html! {
         <>
             { for editor.error.iter().map(|message| html! {
@@ -181,7 +182,7 @@ fn save_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" data-testid="save-lesson"
             onclick={send_on_event(send, EditorMsg::SaveText.into())}>
-            { model.lang.text("editor-save") }
+            { model.choices.lang.text("editor-save") }
         </button>
     }
 }
@@ -194,8 +195,8 @@ fn output_controls(
     parsed: &ParsedLesson,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
-    let address = |link: &str| format!("{}#{link}", model.share.page);
+    let lang = model.choices.lang;
+    let address = |link: &str| format!("{}#{link}", model.choices.share.page);
     html! {
         <>
             <div class="button-row">

@@ -11,8 +11,9 @@ use yew::{Callback, Event, Html, InputEvent, html};
 
 use crate::components::{send_if_some, send_on_event};
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::classroom::editor::{DraftField, EditorMsg};
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The whole form: the title, the cluster, the steps, the task, its goals, and two options. The
 /// author picks the goals from conditions that the solution makes true (`new_goals`), and from
@@ -23,7 +24,7 @@ pub(super) fn draft_form(
     (new_goals, kept_goals): &(Vec<ConditionCheck>, Vec<ConditionCheck>),
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     // The learner either types commands or clicks. The checkbox switches to the other mode.
     let is_typed = draft.input_mode == InputMode::Commands;
     let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
@@ -65,7 +66,7 @@ fn goal_fields(
     kept_goals: &[ConditionCheck],
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let goal_checkbox = |goal: &ConditionCheck| {
         let line = goal.to_string();
         let label = phrases::describe_goal(&goal.condition, goal.holds, lang);
@@ -106,7 +107,7 @@ fn task_start_picker(
     };
     html! {
         <label class="field">
-            { model.lang.text("editor-task-from") }
+            { model.choices.lang.text("editor-task-from") }
             <select data-testid="task-from" {onchange}>
                 { for steps.iter().enumerate().map(option) }
             </select>
@@ -117,7 +118,7 @@ fn task_start_picker(
 /// The dropdown for the lesson's release, and a checkbox for each *warm-up* command (one that set
 /// up the playground's cluster), which says whether the lesson keeps it.
 fn cluster_fields(model: &Model, draft: &LessonDraft, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let onchange = send_if_some(send, |event: Event| {
         let release = Release::from_name(&effects::target_value(&event))?;
         Some(EditorMsg::SetRelease(release).into())
@@ -153,7 +154,7 @@ fn cluster_fields(model: &Model, draft: &LessonDraft, send: &Callback<Msg>) -> H
 
 /// A step's commands, and the fields for its title and text.
 fn step_fields(model: &Model, index: usize, step: &DraftStep, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     html! {
         <fieldset>
             <legend>{ text!(lang, "editor-step", number = index + 1) }</legend>

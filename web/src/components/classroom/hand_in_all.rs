@@ -8,14 +8,15 @@ use yew::{Callback, Html, html};
 use super::class_results::{checking_bar, checking_status};
 use super::link_field;
 use crate::components::send_on_event;
+use crate::model::Model;
 use crate::model::choices::classroom::ClassroomMsg;
 use crate::model::choices::classroom::hand_in_all::{HAND_IN_ALL_ID, HandInAllMsg, HandInStage};
 use crate::model::choices::classroom::progress::ProgressMsg;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 pub(super) fn hand_in_panel(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let Some(stage) = model.classroom.hand_in_stage() else { return Html::default() };
+    let lang = model.choices.lang;
+    let Some(stage) = model.choices.classroom.hand_in_stage() else { return Html::default() };
     let content = match stage {
         HandInStage::NeedsName => html! {
             <>
@@ -58,8 +59,9 @@ fn status(stage: &HandInStage, lang: Lang) -> String {
 }
 
 fn copy_and_save(model: &Model, bundle: &AnswerBundle, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let answers = bundle.to_text(model.classroom.learners.name(), &model.lab_address());
+    let lang = model.choices.lang;
+    let answers =
+        bundle.to_text(model.choices.classroom.learners.name(), &model.state().lab_address());
     // The field has one line, and would drop the line breaks between the answers.
     let one_line = answers.replace('\n', " ");
     html! {

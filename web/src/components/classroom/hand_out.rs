@@ -9,17 +9,18 @@ use yew::{Callback, Event, Html, InputEvent, html};
 use super::{dropdown, file_button, link_field};
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::classroom::ClassroomMsg;
 use crate::model::choices::classroom::trainer::{
     HandoutChoice, TrainerMsg, TrainerPage, newer_text,
 };
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The choice of the handout, its link, and the controls that import one from a link or a file.
 pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let link = trainer.link(&model.share.page);
-    let chosen = trainer.chosen(&model.classroom.own_lessons);
+    let lang = model.choices.lang;
+    let link = trainer.link(&model.choices.share.page);
+    let chosen = trainer.chosen(&model.choices.classroom.own_lessons);
     html! {
         <section>
             <h2>{ lang.text("trainer-hand-out") }</h2>
@@ -63,7 +64,7 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
 /// The controls that import an own lesson or course from a pasted link or from files, and the
 /// reason if that has failed.
 fn import_controls(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let on_paste = send
         .reform(|event: Event| TrainerMsg::OpenHandout(Ok(effects::target_value(&event))).into());
     let on_file = send.reform(|(_name, text)| TrainerMsg::OpenHandout(text).into());
@@ -87,8 +88,8 @@ fn import_controls(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -
 
 /// Everything that can be handed out, with its label: courses, then lessons, then drills.
 fn handout_choices(model: &Model) -> Vec<(HandoutChoice, String)> {
-    let lang = model.lang;
-    let classroom = &model.classroom;
+    let lang = model.choices.lang;
+    let classroom = &model.choices.classroom;
     let mut choices = vec![(HandoutChoice::BuiltInCourse, text!(lang, "trainer-whole-course"))];
     for course in classroom.own_lessons.items().iter().filter(|item| item.is_course()) {
         let label = text!(lang, "trainer-course", title = course.title(lang));
@@ -110,8 +111,8 @@ fn handout_choices(model: &Model) -> Vec<(HandoutChoice, String)> {
 
 /// The trainer's own lessons and then the built-in ones, each with its label.
 fn lesson_choices(model: &Model) -> Vec<(HandoutChoice, String)> {
-    let lang = model.lang;
-    let classroom = &model.classroom;
+    let lang = model.choices.lang;
+    let classroom = &model.choices.classroom;
     let own = classroom.own_lessons.items().iter().filter(|item| !item.is_course()).map(|item| {
         (
             HandoutChoice::Own(item.id.clone()),
@@ -133,7 +134,7 @@ fn course_editor(
     entries: &[OutlineEntry],
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let oninput =
         send.reform(|event: InputEvent| TrainerMsg::SetTitle(effects::target_value(&event)).into());
     // The first option is a placeholder. It needs some value, and `BuiltInCourse` is no lesson.
@@ -174,7 +175,7 @@ fn course_lesson_row(
     entry: &OutlineEntry,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let title = entry.title.get(lang);
     // A button that swaps this lesson with the one at `target`. At either end of the list there is
     // no `target`, but the button stays in place, so that the keyboard's focus is not lost.
@@ -194,11 +195,12 @@ fn course_lesson_row(
     let earlier = index.checked_sub(1);
     let later = if index + 1 < course.lessons.len() { Some(index + 1) } else { None };
     let remove = text!(lang, "trainer-take-out", title);
+    let own_lessons = &model.choices.classroom.own_lessons;
     html! {
         <li>
             <span>{ format!("{}. ", index + 1) }{ with_inline_code(title) }</span>
             <span class="button-row">
-                if newer_text(&course.lessons[index], &model.classroom.own_lessons).is_some() {
+                if newer_text(&course.lessons[index], own_lessons).is_some() {
                     <button type="button" class="screen-link" data-testid="renew-lesson"
                         onclick={send_on_event(send, TrainerMsg::UpdateLesson(index).into())}>
                         { lang.text("trainer-renew") }

@@ -14,9 +14,9 @@ use super::{can_link_to_site, problems};
 use crate::components::exercise::{exercise_task, exercise_title, hand_in_controls, solutions};
 use crate::components::exercise_status::{exercise_status, is_solved_and_settled};
 use crate::components::{send_on_event, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
-use crate::model::shown::guide::GuideMsg;
-use crate::model::{Model, Msg};
+use crate::model::messages::{GuideMsg, Msg};
 
 /// What a stage puts into the three parts of the panel. A phone has the picture after the title.
 #[derive(Default)]
@@ -27,9 +27,9 @@ struct StageParts {
 }
 
 pub(super) fn lesson_panel(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let scenario = model.run().scenario();
-    let stage = model.lesson_stage().expect("a lesson is open");
+    let lang = model.choices.lang;
+    let scenario = model.runs.run().scenario();
+    let stage = model.state().lesson_stage().expect("a lesson is open");
     let StageParts { title, text, way_on } = stage_parts(model, lesson, stage, send);
     html! {
         <aside class="lesson" aria-labelledby="course-title" data-testid="lesson">
@@ -70,14 +70,14 @@ fn stage_parts(
     stage: LessonStage,
     send: &Callback<Msg>,
 ) -> StageParts {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     match stage {
         LessonStage::Loading => StageParts {
             text: html! { <p class="mute">{ lang.text("replaying") }</p> },
             ..StageParts::default()
         },
         LessonStage::Before(index) | LessonStage::Playing(index) | LessonStage::After(index) => {
-            let step = &model.run().scenario().steps[index];
+            let step = &model.runs.run().scenario().steps[index];
             StageParts {
                 title: html! { if !step.is_setup() { <h2>{ step_title(model, index) }</h2> } },
                 text: current_step(model, lesson, index, stage, send),
@@ -97,17 +97,19 @@ fn stage_parts(
 /// the task.
 fn task_parts(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> StageParts {
     let shown_checklist = lesson.checklist.filter(|checklist| checklist.has_held_back);
-    let is_solved = model.attempt().is_some_and(|attempt| is_solved_and_settled(model, &attempt));
-    let hand_in_key = if model.was_task_solved() { "handin-attempt" } else { "handin-unsolved" };
+    let is_solved =
+        model.state().attempt().is_some_and(|attempt| is_solved_and_settled(model, &attempt));
+    let hand_in_key =
+        if model.state().was_task_solved() { "handin-attempt" } else { "handin-unsolved" };
     let text = html! {
         <>
             if !is_solved { { for shown_checklist.map(|state| checklist(model, state, send)) } }
             { exercise_task(model, send) }
             if is_solved { { lesson_card(model) } }
-            if model.is_in_exercise() { { solutions(model, send) } }
-            if model.is_in_exercise() && !is_solved && model.can_hand_in() {
+            if model.state().is_in_exercise() { { solutions(model, send) } }
+            if model.state().is_in_exercise() && !is_solved && model.state().can_hand_in() {
                 <details class="to-try">
-                    <summary>{ model.lang.text(hand_in_key) }</summary>
+                    <summary>{ model.choices.lang.text(hand_in_key) }</summary>
                     { hand_in_controls(model, send) }
                 </details>
             }
@@ -126,9 +128,9 @@ fn cause_question(
     is_solved: bool,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
-    let run = model.run();
-    if model.activity().is_drill_like_task() {
+    let lang = model.choices.lang;
+    let run = model.runs.run();
+    if model.state().activity().is_drill_like_task() {
         return super::drill::cause_picker(
             model,
             &lesson.causes,
@@ -158,18 +160,18 @@ fn cause_question(
 /// of view.
 fn phone_controls(model: &Model, stage: LessonStage, send: &Callback<Msg>) -> Html {
     html! {
-        if model.has_console() || stage == LessonStage::Task {
+        if model.state().has_console() || stage == LessonStage::Task {
             <div class="phone-controls">
-                if model.has_console() {
+                if model.state().has_console() {
                     <button type="button" data-testid="to-console"
                         onclick={send_on_event(send, LessonMsg::ToConsole.into())}>
-                        { model.lang.text("console") }
+                        { model.choices.lang.text("console") }
                     </button>
                 }
                 if stage == LessonStage::Task {
                     <button type="button" data-testid="lesson-skip-time"
                         onclick={send_on_event(send, Msg::Guide(GuideMsg::Skip))}>
-                        { model.lang.text("lesson-skip-time") }
+                        { model.choices.lang.text("lesson-skip-time") }
                     </button>
                 }
             </div>
@@ -191,9 +193,9 @@ fn stage_name(stage: LessonStage) -> &'static str {
 
 /// The line above the title: "Basics · lesson 2" in a course, or else that this is an own lesson.
 fn position_in_course(model: &Model, lesson: &LessonState) -> String {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let mut number: usize = 0;
-    for part in model.classroom.parts.iter() {
+    for part in model.choices.classroom.parts.iter() {
         for entry in &part.lessons {
             number += 1;
             if lesson.progress_key.as_ref() == Some(&entry.id) {
@@ -207,9 +209,11 @@ fn position_in_course(model: &Model, lesson: &LessonState) -> String {
 /// The link to the next lesson. After the last one it leads to a drill, or in an own course back to
 /// the overview.
 pub(in crate::components) fn next_lesson_link(model: &Model) -> Html {
-    let classroom = &model.classroom;
+    let classroom = &model.choices.classroom;
     // A lesson outside a course has no key for its progress, and no next lesson.
-    let Some(key) = model.classroom.lesson().and_then(|lesson| lesson.progress_key.as_ref()) else {
+    let Some(key) =
+        model.choices.classroom.lesson().and_then(|lesson| lesson.progress_key.as_ref())
+    else {
         return Html::default();
     };
     if !can_link_to_site(model) {
@@ -223,5 +227,6 @@ pub(in crate::components) fn next_lesson_link(model: &Model) -> Html {
         None if classroom.is_own_course => (classroom.href(None), "overview-all"),
         None => (course::drill::FINAL_DRILLS[0].to_query(), "oncall-start"),
     };
-    html! { <a class="go-on" {href} data-testid="next-lesson">{ model.lang.text(label) }</a> }
+    let label = model.choices.lang.text(label);
+    html! { <a class="go-on" {href} data-testid="next-lesson">{ label }</a> }
 }

@@ -6,15 +6,16 @@ use yew::{Callback, Html, html};
 use super::lesson_step::{new_terms, step_title};
 use super::{all_lessons_link, glossary_button};
 use crate::components::{send_from_dropdown, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, lesson_steps, result_of};
 use crate::model::choices::screen::LayoutMode;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// A dash for each step and for the task, beside the menu of steps. That menu also restarts or
 /// leaves the lesson.
 pub(super) fn outline(model: &Model, stage: LessonStage, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let scenario = model.run().scenario();
+    let lang = model.choices.lang;
+    let scenario = model.runs.run().scenario();
     let current = match stage {
         LessonStage::Before(index) | LessonStage::Playing(index) | LessonStage::After(index) => {
             index
@@ -53,7 +54,7 @@ pub(super) fn outline(model: &Model, stage: LessonStage, send: &Callback<Msg>) -
                         onclick={send_from_dropdown(send, LessonMsg::Restart.into())}>
                         { lang.text("lesson-restart") }
                     </button>
-                    if model.mode != LayoutMode::Embed { { glossary_button(model) } }
+                    if model.choices.mode != LayoutMode::Embed { { glossary_button(model) } }
                     { all_lessons_link(model) }
                 </div>
             </details>
@@ -63,8 +64,8 @@ pub(super) fn outline(model: &Model, stage: LessonStage, send: &Callback<Msg>) -
 
 /// A finished step, which the learner can expand to read it again.
 fn finished_step(model: &Model, index: usize) -> Html {
-    let lang = model.lang;
-    let step = &model.run().scenario().steps[index];
+    let lang = model.choices.lang;
+    let step = &model.runs.run().scenario().steps[index];
     html! {
         <li>
             <details>

@@ -9,16 +9,17 @@ use yew::{Callback, Html, classes, html};
 
 use super::checklist::checklist;
 use crate::components::{send_on_event, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::classroom::checklist::is_unsafe_recovery;
 use crate::model::choices::classroom::lesson::{
     LessonMsg, LessonStage, LessonState, PREDICTION_ID, STEP_CONTROLS_ID, lesson_steps, result_of,
 };
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// A step's title, or else its number among the steps that the learner sees.
 pub(super) fn step_title(model: &Model, index: usize) -> Html {
-    let lang = model.lang;
-    let scenario = model.run().scenario();
+    let lang = model.choices.lang;
+    let scenario = model.runs.run().scenario();
     if scenario.steps[index].has_title() {
         return with_inline_code(scenario.steps[index].title.get(lang));
     }
@@ -30,16 +31,17 @@ pub(super) fn step_title(model: &Model, index: usize) -> Html {
 pub(super) fn new_terms(model: &Model, step: &Step) -> Html {
     let entries = step.terms.iter().filter_map(|id| GLOSSARY.iter().find(|entry| entry.id == id));
     let terms: Vec<String> = entries.clone().map(|entry| entry.term.to_owned()).collect();
+    let lang = model.choices.lang;
     html! {
         if !terms.is_empty() {
             <details class="to-try">
                 <summary>
-                    { text!(model.lang, "lesson-new-terms", terms = model.lang.list(&terms)) }
+                    { text!(lang, "lesson-new-terms", terms = lang.list(&terms)) }
                 </summary>
                 <dl class="new-terms">
                     { for entries.map(|entry| html! {
                         <div>
-                            <dt>{ entry.term }</dt>{ " " }<dd>{ entry.meaning(model.lang) }</dd>
+                            <dt>{ entry.term }</dt>{ " " }<dd>{ entry.meaning(lang) }</dd>
                         </div>
                     }) }
                 </dl>
@@ -56,14 +58,14 @@ pub(super) fn current_step(
     stage: LessonStage,
     send: &Callback<Msg>,
 ) -> Html {
-    let lang = model.lang;
-    let step = &model.run().scenario().steps[index];
+    let lang = model.choices.lang;
+    let step = &model.runs.run().scenario().steps[index];
     let has_played = stage == LessonStage::After(index);
     let can_predict = stage == LessonStage::Before(index);
     let predicted = lesson.predictions.get(&index).copied();
     let result = if has_played { result_of(step) } else { None };
     let needs_checklist = stage == LessonStage::Before(index)
-        && lesson.is_predicted(&model.run().scenario().steps, index)
+        && lesson.is_predicted(&model.runs.run().scenario().steps, index)
         && step.learner_request().is_some_and(is_unsafe_recovery);
     html! {
         <>
@@ -81,7 +83,7 @@ pub(super) fn current_step(
                             model,
                             prediction,
                             predicted,
-                            model.run().right_choice(index),
+                            model.runs.run().right_choice(index),
                         ) }
                     } else {
                         { prediction_choices(model, prediction, predicted, can_predict, send) }
@@ -110,7 +112,7 @@ pub(super) fn step_controls(
     stage: LessonStage,
     send: &Callback<Msg>,
 ) -> Html {
-    let steps = &model.run().scenario().steps;
+    let steps = &model.runs.run().scenario().steps;
     let step = &steps[index];
     html! {
         <div id={STEP_CONTROLS_ID} class="act" tabindex="-1">
@@ -145,7 +147,7 @@ fn prediction_choices(
             <button type="button" class="choice" key={index} data-testid={format!("choice-{index}")}
                 aria-pressed={(predicted == Some(index)).to_string()}
                 onclick={send_on_event(send, LessonMsg::Predict(index).into())}>
-                { with_inline_code(choice.text.get(model.lang)) }
+                { with_inline_code(choice.text.get(model.choices.lang)) }
             </button>
         }
     });
@@ -159,7 +161,7 @@ fn prediction_result(
     predicted: Option<usize>,
     actual: Option<usize>,
 ) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let line = |is_right: bool, key: &'static str, choice: usize| {
         html! {
             <p class={classes!("answered", is_right.then_some("met"))}>
@@ -184,7 +186,7 @@ fn prediction_result(
 /// Tells the learner what to do to play the step, with a button that does it for them. A step
 /// without an action of the learner's has only Continue.
 fn step_instruction(model: &Model, step: &Step, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let (Some(instruction), Some(action)) = (&step.instruction, step.learner_request()) else {
         let key = if step.prediction.is_some() { "lesson-find-out" } else { "lesson-continue" };
         return continue_button(model, key, send);
@@ -193,7 +195,7 @@ fn step_instruction(model: &Model, step: &Step, send: &Callback<Msg>) -> Html {
     // If the learner has to type the command, show it, unless the instruction already has it in
     // backquotes.
     let instruction = instruction.get(lang);
-    let is_typed = model.run().scenario().input_mode == InputMode::Commands;
+    let is_typed = model.runs.run().scenario().input_mode == InputMode::Commands;
     let shows_command = is_typed && !instruction.contains('`');
     html! {
         <>
@@ -210,7 +212,7 @@ fn continue_button(model: &Model, key: &'static str, send: &Callback<Msg>) -> Ht
     html! {
         <button type="button" class="primary" data-testid="lesson-continue"
             onclick={send_on_event(send, LessonMsg::Continue.into())}>
-            { model.lang.text(key) }
+            { model.choices.lang.text(key) }
         </button>
     }
 }
@@ -220,7 +222,7 @@ fn secondary_button(model: &Model, key: &'static str, send: &Callback<Msg>) -> H
     html! {
         <button type="button" data-testid={key}
             onclick={send_on_event(send, LessonMsg::Continue.into())}>
-            { model.lang.text(key) }
+            { model.choices.lang.text(key) }
         </button>
     }
 }

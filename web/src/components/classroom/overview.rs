@@ -13,14 +13,15 @@ use super::progress::{self, learner_line};
 use super::{own_lessons, problems};
 use crate::components::release_comparison::library_root;
 use crate::components::{send_on_event, with_inline_code};
+use crate::model::Model;
 use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The lessons by part, with the learner's progress. The built-in course also has the drills, the
 /// trainer's links, the own lessons, and further reading.
 pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let classroom = &model.classroom;
+    let lang = model.choices.lang;
+    let classroom = &model.choices.classroom;
     let parts = &classroom.parts;
     let (title, intro) = if classroom.is_own_course {
         // An own course has a single part, which carries the course's title.
@@ -62,8 +63,8 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The link that starts or continues the course, the count of solved lessons, and the learner.
 fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let classroom = &model.classroom;
+    let lang = model.choices.lang;
+    let classroom = &model.choices.classroom;
     let progress = classroom.learners.progress();
     let lessons = classroom.parts.iter().flat_map(|part| &part.lessons);
     let statuses: Vec<ProgressStatus> =
@@ -97,8 +98,8 @@ fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// A lesson's link and opening sentence, with the learner's status or else its duration.
 fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
-    let lang = model.lang;
-    let status = model.classroom.learners.progress().lesson(&entry.id).status;
+    let lang = model.choices.lang;
+    let status = model.choices.classroom.learners.progress().lesson(&entry.id).status;
     let (sign, status_key) = match status {
         ProgressStatus::New => (number.to_string(), None),
         ProgressStatus::Begun | ProgressStatus::Shown => {
@@ -111,7 +112,7 @@ fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
     html! {
         <li class={classes!((status == ProgressStatus::Solved).then_some("done"))}>
             <span class="sign" aria-hidden="true">{ sign }</span>
-            <a href={model.classroom.href(Some(&entry.id))}>{ entry.title.get(lang) }</a>
+            <a href={model.choices.classroom.href(Some(&entry.id))}>{ entry.title.get(lang) }</a>
             <small>
                 if let Some(status_key) = status_key {
                     { lang.text(status_key) }
@@ -127,8 +128,8 @@ fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
 
 /// The drills that end the course, each with its ticket's title and the learner's result.
 fn final_drills(model: &Model) -> Html {
-    let lang = model.lang;
-    let progress = model.classroom.learners.progress();
+    let lang = model.choices.lang;
+    let progress = model.choices.classroom.learners.progress();
     let drills = FINAL_DRILLS.into_iter().filter_map(Drill::new).zip(1_usize..);
     let items = drills.map(|(drill, position)| drill_item(model, drill, position));
 
@@ -147,8 +148,8 @@ fn final_drills(model: &Model) -> Html {
 
 /// A link to the final drill at `position` (counted from 1), with the learner's result in it.
 fn drill_item(model: &Model, drill: Drill, position: usize) -> Html {
-    let lang = model.lang;
-    let status = model.classroom.learners.progress().drill(drill.key);
+    let lang = model.choices.lang;
+    let status = model.choices.classroom.learners.progress().drill(drill.key);
     let (sign, status_key) = match status {
         ProgressStatus::New | ProgressStatus::Begun => (position.to_string(), None),
         // A drill whose solution was shown or played has ended without the learner solving it.
@@ -170,8 +171,8 @@ fn drill_item(model: &Model, drill: Drill, position: usize) -> Html {
 
 /// The link to a new drill, and how many of the drills so far the learner has solved.
 fn practice_drills(model: &Model) -> Html {
-    let lang = model.lang;
-    let progress = model.classroom.learners.progress();
+    let lang = model.choices.lang;
+    let progress = model.choices.classroom.learners.progress();
     let all = progress.drills().count();
     let solved = progress.drills().filter(|(_, status)| *status == ProgressStatus::Solved).count();
     html! {
@@ -180,7 +181,7 @@ fn practice_drills(model: &Model) -> Html {
             <p>{ lang.text("oncall-intro") }</p>
             <div class="button-row">
                 <a class="go-on"
-                    href={DrillKey::Ticket(model.classroom.stored.drill_seed).to_query()}
+                    href={DrillKey::Ticket(model.choices.classroom.stored.drill_seed).to_query()}
                     data-testid="drill">
                     { lang.text("oncall-start") }
                 </a>
@@ -192,7 +193,7 @@ fn practice_drills(model: &Model) -> Html {
 
 /// The section for trainers, with links to their page and to the lesson editor.
 fn trainer_links(model: &Model) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     html! {
         <section>
             <h2>{ lang.text("overview-trainers") }</h2>
@@ -207,7 +208,7 @@ fn trainer_links(model: &Model) -> Html {
 
 /// Links to the incidents' stories. A site that was built for one scenario does not have them.
 fn further_reading(model: &Model) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let Some(root) = library_root(model) else {
         return Html::default();
     };

@@ -6,14 +6,15 @@ use yew::{Callback, Html, html};
 
 use super::file_button;
 use crate::components::send_on_event;
+use crate::model::Model;
 use crate::model::choices::classroom::own_lessons::OwnItem;
 use crate::model::choices::classroom::{ClassroomMsg, OWN_LESSONS_HEADING_ID};
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The list, a button that imports a trainer's file, and Undo for the last removal.
 pub(super) fn own_lessons_section(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let own_lessons = &model.classroom.own_lessons;
+    let lang = model.choices.lang;
+    let own_lessons = &model.choices.classroom.own_lessons;
     let open = send.reform(|(_name, text)| ClassroomMsg::OpenFile(text).into());
     let allows_several = false;
     html! {
@@ -48,7 +49,7 @@ pub(super) fn own_lessons_section(model: &Model, send: &Callback<Msg>) -> Html {
 /// An own lesson or course, with links that open, edit, download and remove it. A course is edited
 /// on the trainer's page.
 fn own_item_row(model: &Model, item: &OwnItem, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let id = &item.id;
     let (kind_key, edit_page) =
         if item.is_course() { ("own-course", "trainer") } else { ("lesson-own", "write") };
@@ -78,8 +79,8 @@ fn own_item_row(model: &Model, item: &OwnItem, send: &Callback<Msg>) -> Html {
 /// Offers a download of each item that the browser could not store, and says if the open lesson has
 /// become a copy.
 pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let own_lessons = &model.classroom.own_lessons;
+    let lang = model.choices.lang;
+    let own_lessons = &model.choices.classroom.own_lessons;
     html! {
         <>
             if own_lessons.unsaved().next().is_some() {

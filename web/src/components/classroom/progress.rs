@@ -6,16 +6,17 @@ use yew::{Callback, Html, InputEvent, SubmitEvent, html};
 use super::file_button;
 use crate::components::send_on_event;
 use crate::effects;
+use crate::model::Model;
 use crate::model::choices::classroom::progress::{
     CONFIRMATION_ID, Confirmation, PROGRESS_HEADING_ID, ProgressMsg,
 };
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// Asks for the learner's name, which selects their progress and their variant of each lesson.
 /// Other learners known to this browser are offered as buttons.
 pub(super) fn name_page(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let classroom = &model.classroom;
+    let lang = model.choices.lang;
+    let classroom = &model.choices.classroom;
     let oninput = send
         .reform(|event: InputEvent| ProgressMsg::NameInput(effects::target_value(&event)).into());
     let onsubmit = send.reform(|event: SubmitEvent| {
@@ -47,8 +48,8 @@ pub(super) fn name_page(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The learner's name with a button to change it. Empty for an anonymous learner.
 pub(super) fn learner_line(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let name = model.classroom.learners.name();
+    let lang = model.choices.lang;
+    let name = model.choices.classroom.learners.name();
     html! {
         if !name.is_empty() {
             <p class="learner">
@@ -64,8 +65,8 @@ pub(super) fn learner_line(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The overview's section that saves, loads and resets the progress.
 pub(super) fn progress_section(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let classroom = &model.classroom;
+    let lang = model.choices.lang;
+    let classroom = &model.choices.classroom;
     let load = send.reform(|(_name, text)| ProgressMsg::Load(text).into());
     let allows_several = false;
     let button = |label, id, msg| button(lang.text(label).to_owned(), id, msg, send);
@@ -95,8 +96,8 @@ pub(super) fn progress_section(model: &Model, send: &Callback<Msg>) -> Html {
 /// to do with a loaded progress file that has another learner's name: continue as that learner, or
 /// add the file to their own progress.
 fn confirmation_prompt(model: &Model, confirmation: &Confirmation, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let current_name = model.classroom.learners.name();
+    let lang = model.choices.lang;
+    let current_name = model.choices.classroom.learners.name();
     // An answer is its button's label, test ID and message.
     let (prompt, mut answers) = match confirmation {
         Confirmation::ForeignFile(loaded) => {
@@ -128,8 +129,8 @@ fn confirmation_prompt(model: &Model, confirmation: &Confirmation, send: &Callba
 
 /// Warns that the progress could not be stored and offers it as a file, or that it was damaged.
 pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let learners = &model.classroom.learners;
+    let lang = model.choices.lang;
+    let learners = &model.choices.classroom.learners;
     html! {
         <>
             if let Some(error) = &learners.storage_error {

@@ -8,13 +8,14 @@ use super::hand_out::hand_out_section;
 use super::{all_lessons_link, file_button, problems};
 use crate::components::send_on_event;
 use crate::effects::share as files;
+use crate::model::Model;
 use crate::model::choices::classroom::answers::{CollectedAnswers, ReplayBudget};
 use crate::model::choices::classroom::trainer::{TrainerMsg, TrainerPage};
-use crate::model::{Model, Msg};
+use crate::model::messages::Msg;
 
 /// The whole page: the results if there are any, what is handed out, and the collected answers.
 pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     html! {
         <main class="course-page wide">
             <p>{ all_lessons_link(model) }</p>
@@ -32,7 +33,7 @@ pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback
 
 /// Takes answers as pasted text or as files, with buttons that check and clear them.
 fn answers_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+    let lang = model.choices.lang;
     let oninput = send.reform(|event: InputEvent| {
         TrainerMsg::SetPastedAnswers(files::textarea_value(&event)).into()
     });

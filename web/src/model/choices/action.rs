@@ -1,10 +1,29 @@
-//! The progress of a clicked action. An action may consist of several commands with waits between
-//! them, so its inputs go to the run in batches.
+//! The visitor's actions on their way into the run. A clicked action may consist of several
+//! commands with waits between them, so its inputs go to the run in batches.
 
 use scenario::{Request, RunInput};
 use sim::{Command, PdCommand};
 
 use super::menu::MenuAnchor;
+
+/// Something that the visitor wants done in the run.
+pub(crate) enum InputSubmission {
+    /// An action that was clicked in the picture, the action bar or a menu.
+    Click {
+        /// The action's commands, with any waits between them.
+        requests: Vec<Request>,
+        /// The clusters that it is for. If empty, it is for those that the console targets.
+        only: Vec<usize>,
+        /// Where a refusal appears.
+        place: MenuAnchor,
+    },
+    /// Typed or pasted lines.
+    Text(String),
+    /// A line that the palette, a menu or a form has built. It counts as typed.
+    Request(Request),
+    /// Inputs that have no console line: steps of the scenario, or the naming of a cause.
+    Inputs(Vec<RunInput>),
+}
 
 /// The clicked action that is in progress. The default stands for none.
 #[derive(Default)]

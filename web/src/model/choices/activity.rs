@@ -11,9 +11,9 @@ use super::classroom::drill::{DrillMsg, DrillState, refusal_in_drill, refusal_wh
 use super::classroom::lesson::{LessonMsg, LessonStage, LessonState};
 use super::overlays::OverlayMsg;
 use super::sheet::SheetKind;
-use crate::model::runs::branches::BranchMsg;
+use super::state::State;
+use crate::model::messages::{BranchMsg, Msg};
 use crate::model::runs::session::Session;
-use crate::model::{Model, Msg};
 
 /// The visitor's activity. It is derived from the page's state and never stored, because going
 /// back on the timeline or undoing an action is enough to return from free play to the tour.
@@ -42,14 +42,14 @@ pub(crate) enum Admission<'a> {
     Refuse(&'a Request, &'static str),
 }
 
-impl Model {
-    pub(crate) fn activity(&self) -> Activity<'_> {
+impl<'a> State<'a> {
+    pub(crate) fn activity(self) -> Activity<'a> {
         let session = &self.runs.current;
-        match &self.classroom.page {
+        match &self.choices.classroom.page {
             Some(CoursePage::Lesson(lesson)) => Activity::Lesson(lesson, session),
             Some(CoursePage::Drill(drill)) => Activity::Drill(drill, session),
             Some(_) => Activity::CoursePage,
-            None if self.screen.is_driven_by_story() => Activity::Story,
+            None if self.choices.screen.is_driven_by_story() => Activity::Story,
             None if self.is_on_tour() => Activity::Tour,
             None => Activity::Free,
         }

@@ -12,6 +12,7 @@ pub(crate) mod learners;
 pub(crate) mod lesson;
 pub(crate) mod progress;
 pub(crate) mod own_lessons;
+mod stage;
 pub(crate) mod trainer;
 
 use course::drill::DrillKey;
@@ -21,8 +22,8 @@ use text::{Lang, text};
 
 use super::file::FileText;
 use super::share::Address;
+use crate::model::messages::{Effect, Update};
 use crate::model::runs::storage::StorageArea;
-use crate::model::{Effect, Update};
 use answers::CollectedAnswers;
 use drill::{DrillMsg, DrillState};
 use editor::{EditorMsg, LessonEditor};

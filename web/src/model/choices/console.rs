@@ -11,13 +11,15 @@ use scenario::{ClusterTarget, ConsoleOutcome, LineFilter, Request, Run, RunInput
 use sim::StoreId;
 use sim::raftstore::Store;
 use text::text;
+use tool_output::answer::{AdviceText, advice_text};
 use view::why::refused::{command_hint, full_width_hint};
 use view::words::clock::format_minutes;
 use view::{ClusterView, Lang};
 
 use super::overlays::HighlightMove;
 use super::settings::StoredValue;
-use crate::model::Effect;
+use crate::model::messages::Effect;
+use crate::model::runs::advice::RequestSearch;
 pub(crate) use completions::{CompletionList, completion_names};
 use entry::merge_and_name;
 pub(crate) use entry::{ConsoleEntry, EntryKind, answer_entries};
@@ -62,7 +64,7 @@ pub(crate) enum ConsoleMsg {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Console {
     pub(crate) line: String,
-    /// The clusters that the user has chosen for commands: see `Model::target_clusters`.
+    /// The clusters that the user has chosen for commands: see `State::target_clusters`.
     pub(crate) target: Option<ClusterTarget>,
     /// The lines with their answers, oldest first.
     pub(crate) entries: Rc<Vec<ConsoleEntry>>,
@@ -197,6 +199,31 @@ impl Console {
         self.last_answer_start = Some(self.entries.len());
         for entry in entries {
             self.push_entry(entry);
+        }
+    }
+
+    /// Says that advice on a request is being searched for, in each of these `clusters`.
+    pub(crate) fn announce_advice(&mut self, line: &str, clusters: Vec<usize>, lang: Lang) {
+        for cluster in clusters {
+            let answer = (EntryKind::Done, lang.text("advice-pending").to_owned());
+            let entry = ConsoleEntry::from_cluster(cluster, line, answer);
+            self.push_entry(ConsoleEntry { awaits_advice: true, ..entry });
+        }
+    }
+
+    /// Puts the result of a search in the place of its announcement.
+    pub(crate) fn show_advice(&mut self, search: &RequestSearch, lang: Lang) {
+        let announces_it = |entry: &&mut ConsoleEntry| {
+            entry.awaits_advice
+                && entry.cluster == Some(search.cluster)
+                && entry.line == search.line
+        };
+        if let Some(entry) = Rc::make_mut(&mut self.entries).iter_mut().find(announces_it) {
+            let advice = search.advisor.advice().iter();
+            let texts: Vec<_> =
+                advice.map(|advice| AdviceText::from_advice(advice, lang)).collect();
+            entry.text = advice_text(&texts, lang);
+            entry.awaits_advice = false;
         }
     }
 

@@ -2,7 +2,7 @@
 //! It is folded to the console's prompt until it is used.
 
 use super::screen::LayoutMode;
-use crate::model::{Effect, Model, Update};
+use super::state::State;
 
 /// The ID of the drawer's element.
 pub(crate) const DRAWER_ID: &str = "drawer";
@@ -30,35 +30,14 @@ pub(crate) struct Drawer {
     pub(crate) is_large: bool,
 }
 
-impl Model {
-    pub(crate) fn handle_drawer(&mut self, msg: DrawerMsg) -> Update {
-        let mut update = Update::redraw();
-        match msg {
-            DrawerMsg::Open(tab) => self.drawer.tab = Some(tab),
-            DrawerMsg::ToggleSize => self.drawer.is_large = !self.drawer.is_large,
-            DrawerMsg::Fold => {
-                self.drawer = Drawer::default();
-                // The button that had the focus disappears.
-                update.effects.push(Effect::Focus(DRAWER_ID.into()));
-            }
-        }
-        update
-    }
-
-    pub(crate) fn has_drawer(&self) -> bool {
-        self.mode == LayoutMode::Lab || self.activity().is_course()
-    }
-
-    /// Opens the drawer for an answer, if the page has a console.
-    pub(crate) fn reveal_console(&mut self) {
-        if self.has_console() {
-            self.drawer.tab = Some(DrawerTab::Console);
-        }
+impl State<'_> {
+    pub(crate) fn has_drawer(self) -> bool {
+        self.choices.mode == LayoutMode::Lab || self.activity().is_course()
     }
 
     /// Whether the log is on the screen. Without a picture, it always is.
-    pub(crate) fn shows_log(&self) -> bool {
-        let is_in_drawer = self.has_drawer() && self.drawer.tab == Some(DrawerTab::Log);
+    pub(crate) fn shows_log(self) -> bool {
+        let is_in_drawer = self.has_drawer() && self.choices.drawer.tab == Some(DrawerTab::Log);
         is_in_drawer || self.activity().hides_cluster()
     }
 }

@@ -13,10 +13,10 @@ use view::guide::{
 };
 use view::{ClusterView, EntityRef, Lang};
 
+use super::action::InputSubmission;
 use super::console::ConsoleEntry;
 use super::overlays::{HighlightMove, OverlayContext, Overlays};
-use crate::model::shown::panel::WhyQuestion;
-use crate::model::update::inputs::InputSubmission;
+use crate::model::runs::advice::WhyQuestion;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum MenuMsg {

@@ -10,11 +10,11 @@ use view::guide::AllowedActions;
 use view::state::timeline::Frame;
 use view::{ClusterView, EntityRef, Lang};
 
+use super::action::InputSubmission;
 use super::console::completion_names;
 use super::menu::{ContextMenu, MenuMsg};
 use super::palette::{Palette, PaletteMsg};
-use crate::model::Msg;
-use crate::model::update::inputs::InputSubmission;
+use crate::model::messages::Msg;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum OverlayMsg {

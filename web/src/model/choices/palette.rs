@@ -10,15 +10,14 @@ use sim::sorted::StableSort;
 use view::control::actions::{Care, MenuAction, MenuGroup, entity_name};
 use view::{EntityRef, Lang};
 
+use super::action::InputSubmission;
 use super::console::completion_names;
 use super::overlays::{HighlightMove, OverlayContext, Overlays};
 use super::palette_match::score;
-use super::settings::{Settings, StoredValue};
+use super::settings::{Preference, RegionDisplay, Settings, StoredValue, Theme};
 use super::sheet::SheetKind;
-use crate::model::update::inputs::InputSubmission;
-use crate::model::{
-    Effect, Msg, Preference, RegionDisplay, SeekTarget, StepUnit, Theme, TimeDirection,
-};
+use crate::model::messages::{Effect, Msg, SeekTarget};
+use crate::model::runs::playback::{StepUnit, TimeDirection};
 
 const MAX_SHOWN: usize = 50;
 const MAX_RECENT: usize = 12;

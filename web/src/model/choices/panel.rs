@@ -1,11 +1,49 @@
-//! Which tab of the lab's side panel is open. The visitor chooses it, and a selection or a
-//! question opens another one for as long as it lasts.
+//! The visitor's choices in the lab's side panel: the open tab, the pin and the tools. The visitor
+//! chooses a tab, and a selection or a question covers it with another for as long as it lasts.
+//!
+//! A new tab is a variant of [`PanelTab`], or of `view::inspect::Tab` if it inspects the cluster.
+//! `shown::panel` derives its content, and `components/instruments.rs` draws it.
 
+use sim::RegionId;
+use sim::sorted::SortedSet;
 use view::EntityRef;
 use view::inspect::Tab;
 
 use super::screen::LayoutMode;
-use crate::model::Model;
+use super::state::State;
+use crate::model::messages::Effect;
+use crate::model::runs::advice::WhyQuestion;
+
+/// The ID of the narrator's *Why?* button.
+pub(crate) const NARRATOR_WHY_ID: &str = "why-sentence";
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum SidePanelMsg {
+    Open(Tab),
+    OpenSteps,
+    /// Open the tab of *Why?*, and leave the keyboard's focus on its button.
+    OpenWhy,
+    ToggleTool(Tool),
+    /// Keep the inspector open whatever is selected, or stop doing so.
+    TogglePin,
+    /// Ask *Why?*. The string is the ID of the element to which the focus returns afterwards.
+    AskWhy(WhyQuestion, String),
+    /// Ask *Why?* about the narrator's headline.
+    AskNarrator,
+    CloseWhy,
+}
+
+/// An entry of the lab's menu of tools. A tool takes room only while it is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Tool {
+    /// The forms that build a cluster, and the palette.
+    Build,
+    Behaviors,
+    /// The filter, the heatmap and the table.
+    Filter,
+    /// The speed, branches and bookmarks.
+    Time,
+}
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum PanelTab {
@@ -17,47 +55,74 @@ pub(crate) enum PanelTab {
 }
 
 #[derive(Default)]
-pub(crate) struct PanelTabs {
+pub(crate) struct PanelChoices {
     /// The tab that the visitor has last chosen, other than *Why?*.
     chosen: PanelTab,
     /// The inspector of the selected entity, which covers the chosen tab.
     of_selection: Option<Tab>,
-    /// *Why?* covers both.
-    pub(crate) is_why_open: bool,
+    /// While *Why?* is open, the ID of the element to which the keyboard's focus returns from it.
+    /// *Why?* covers both other tabs.
+    why_opener: Option<String>,
+    /// Whether the open inspector stays, whatever is selected.
+    pub(crate) pinned: bool,
+    /// The Region that was inspected when the inspector was pinned.
+    pub(crate) pinned_region: Option<RegionId>,
+    pub(crate) open_tools: SortedSet<Tool>,
 }
 
-impl PanelTabs {
+impl PanelChoices {
+    pub(crate) fn shows(&self, tool: Tool) -> bool {
+        self.open_tools.contains(&tool)
+    }
+
+    /// Whether *Why?* is open, as the lab's tab or as a card.
+    pub(crate) fn shows_why(&self) -> bool {
+        self.why_opener.is_some()
+    }
+
+    /// Opens a tab other than *Why?*, and closes those that would cover it.
     pub(crate) fn choose(&mut self, tab: PanelTab) {
-        if tab == PanelTab::Why {
-            self.is_why_open = true;
-        } else {
-            *self = PanelTabs { chosen: tab, ..PanelTabs::default() };
+        self.chosen = tab;
+        self.of_selection = None;
+        self.why_opener = None;
+    }
+
+    pub(crate) fn open_why(&mut self, opener: String) {
+        self.why_opener = Some(opener);
+    }
+
+    /// Closes *Why?*. Returns the effect that restores the keyboard's focus.
+    pub(crate) fn close_why(&mut self) -> Option<Effect> {
+        self.why_opener.take().map(Effect::Focus)
+    }
+
+    /// Opens the inspector of the selected entity, and after a deselection returns to the tab that
+    /// was open before. A pinned inspector stays open.
+    pub(crate) fn follow_selection(&mut self, selected: Option<EntityRef>) {
+        if !self.pinned {
+            self.of_selection = selected.map(Tab::for_entity);
         }
     }
 
-    pub(crate) fn follow_selection(&mut self, selected: Option<EntityRef>) {
-        self.of_selection = selected.map(Tab::for_entity);
-    }
-
     fn topmost(&self) -> PanelTab {
-        if self.is_why_open {
+        if self.shows_why() {
             return PanelTab::Why;
         }
         self.of_selection.map_or(self.chosen, PanelTab::Inspector)
     }
 }
 
-impl Model {
+impl State<'_> {
     /// Whether the scenario has anything to play: steps, cures or an exercise. The tour has its
     /// own button.
-    pub(crate) fn has_steps_tab(&self) -> bool {
-        let scenario = self.run().scenario();
+    pub(crate) fn has_steps_tab(self) -> bool {
+        let scenario = self.runs.run().scenario();
         let has_cures = scenario.steps.iter().any(|step| step.optional);
-        !scenario.is_tour() && (self.has_steps() || has_cures || scenario.exercise.is_some())
+        !scenario.is_tour() && (self.runs.has_steps() || has_cures || scenario.exercise.is_some())
     }
 
-    pub(crate) fn open_tab(&self) -> PanelTab {
-        let tab = self.side_panel.tabs.topmost();
+    pub(crate) fn open_tab(self) -> PanelTab {
+        let tab = self.choices.panel.topmost();
         if tab == PanelTab::Steps && !self.has_steps_tab() {
             return PanelTab::Inspector(Tab::Story);
         }
@@ -66,12 +131,12 @@ impl Model {
 
     /// The inspector on the screen, if it reads the simulated cluster. The list of events needs
     /// only what is recorded.
-    pub(crate) fn open_inspector(&self) -> Option<Tab> {
+    pub(crate) fn open_inspector(self) -> Option<Tab> {
         let PanelTab::Inspector(tab) = self.open_tab() else { return None };
-        (self.mode == LayoutMode::Lab && tab != Tab::Story).then_some(tab)
+        (self.choices.mode == LayoutMode::Lab && tab != Tab::Story).then_some(tab)
     }
 
-    pub(crate) fn shows_events(&self) -> bool {
-        self.mode == LayoutMode::Lab && self.open_tab() == PanelTab::Inspector(Tab::Story)
+    pub(crate) fn shows_events(self) -> bool {
+        self.choices.mode == LayoutMode::Lab && self.open_tab() == PanelTab::Inspector(Tab::Story)
     }
 }

@@ -1,6 +1,47 @@
 //! The page's preferences, and the names under which the browser remembers them.
 
-use crate::model::{LogFilter, RegionDisplay, Theme};
+use view::Lang;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Preference {
+    Lang(Lang),
+    Theme(Theme),
+    /// Whether to use more contrast, whatever the system's setting is.
+    MoreContrast(bool),
+    /// Whether to use less motion, whatever the system's setting is.
+    LessMotion(bool),
+    LogFilter(LogFilter),
+    RegionDisplay(RegionDisplay),
+    /// Whether single-character keyboard shortcuts are enabled.
+    Shortcuts(bool),
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Theme {
+    /// The system's theme.
+    #[default]
+    Auto,
+    Light,
+    Dark,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum LogFilter {
+    /// Warnings and errors.
+    #[default]
+    WarningsAndErrors,
+    All,
+}
+
+/// How the lab shows the Regions.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum RegionDisplay {
+    #[default]
+    Picture,
+    /// A heatmap whose cells stand for several Regions each.
+    Heatmap,
+    Table,
+}
 
 /// The visitor's preferences, apart from the language.
 #[derive(Clone, PartialEq)]

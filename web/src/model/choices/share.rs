@@ -8,14 +8,15 @@ use std::rc::Rc;
 
 use figure::drawing::Drawing;
 use scenario::{OpenedRun, SavedRun, Scenario, Text};
-use sim::Millis;
 use view::Lang;
-use view::state::timeline::Frame;
 
 use super::file::FileText;
+use super::screen::LayoutMode;
+use super::state::State;
+use crate::model::messages::{Effect, Update};
 use crate::model::runs::clock::PlayMode;
+use crate::model::runs::names::{file_error_text, text_for_key};
 use crate::model::runs::{RunKind, Runs, journal};
-use crate::model::{Effect, Update};
 pub(crate) use export::ExportFormat;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -115,9 +116,6 @@ pub(crate) struct ShareDialog {
 pub(crate) struct ShareContext<'a> {
     /// Mutable, because making a link captures the run, and copying it saves all runs.
     pub(crate) runs: &'a mut Runs,
-    pub(crate) frame: &'a Frame,
-    /// The shown moment; `None` for the newest.
-    pub(crate) cursor: Option<Millis>,
     /// The path to the root of the site. A single file has none.
     pub(crate) root: Option<&'a str>,
     pub(crate) lang: Lang,
@@ -177,7 +175,7 @@ impl ShareDialog {
             }
             ShareMsg::Copied(copied) => self.copied = Some(copied),
             ShareMsg::SaveRun => {
-                let saved = context.runs.current.to_saved_run(context.cursor);
+                let saved = context.runs.saved_run();
                 let name = file_name(&saved.scenario, ".scn");
                 effects.push(Effect::Download { name, kind: "text/plain", text: saved.to_file() });
             }
@@ -211,7 +209,7 @@ impl ShareDialog {
     /// Prepares the run's link and its short address, and asks the page to show the dialog.
     fn open(&mut self, context: &mut ShareContext<'_>) -> ShareRequest {
         self.make_link(context);
-        let query = context.runs.current.to_saved_run(context.cursor).to_query();
+        let query = context.runs.saved_run().to_query();
         self.short_address =
             query.map(|query| format!("{}{query}", self.lab_address(context.root)));
         self.copied = None;
@@ -234,16 +232,17 @@ impl ShareDialog {
 
     /// Sets the link to the current run at the shown moment, or the reason why it has none.
     fn make_link(&mut self, context: &mut ShareContext<'_>) {
+        let cursor = context.runs.playback.cursor;
         let session = &mut context.runs.current;
         // A link cannot end in the middle of a simulated millisecond. Capturing finishes it.
         if session.run().is_mid_moment() {
             session.capture();
         }
-        (self.link, self.link_error) =
-            match session.to_saved_run(context.cursor).share_link(session.run()) {
-                Ok(link) => (format!("{}#{link}", self.page), None),
-                Err(error) => (String::new(), Some(error.text())),
-            };
+        (self.link, self.link_error) = match session.to_saved_run(cursor).share_link(session.run())
+        {
+            Ok(link) => (format!("{}#{link}", self.page), None),
+            Err(error) => (String::new(), Some(error.text())),
+        };
     }
 
     /// Shows why a text or a file was not opened.
@@ -300,12 +299,20 @@ pub(crate) fn file_name(scenario: &Scenario, ending: &str) -> String {
     format!("regionscope-{id}{ending}")
 }
 
-/// The parser's error message, which is not translated.
-pub(crate) fn file_error_text(error: &scenario::FileError) -> Text {
-    Text::from_fn(|_| error.to_string())
-}
+impl State<'_> {
+    /// Whether the share dialog offers a link to the start of the tour.
+    pub(crate) fn can_share_start(self) -> bool {
+        self.choices.mode == LayoutMode::Playground && self.is_on_tour()
+    }
 
-/// The text of this key, in all languages.
-pub(crate) fn text_for_key(key: &'static str) -> Text {
-    Text::from_fn(|lang| lang.text(key).to_owned())
+    /// Whether the front page shows a run from a link, and its clock has not been started.
+    pub(crate) fn is_shared_run_paused(self) -> bool {
+        self.choices.mode == LayoutMode::Playground
+            && self.runs.current.is_viewed
+            && !self.runs.playback.clock.is_playing()
+    }
+
+    pub(crate) fn lab_address(self) -> String {
+        self.choices.share.lab_address(self.choices.screen.site_root.as_deref())
+    }
 }

@@ -6,14 +6,10 @@
 
 use std::cell::OnceCell;
 
-use scenario::{RunInput, RunRecord, Scenario, library};
+use scenario::{Scenario, library};
 
 use super::screen::LayoutMode;
-use crate::model::runs::branches::BranchMsg;
-use crate::model::runs::session::{AfterReplay, compared_clusters};
-use crate::model::update::inputs::InputSubmission;
-use crate::model::update::refresh::Derived;
-use crate::model::{Effect, Model, Update};
+use super::state::State;
 
 /// The ID of the ending's element.
 pub(crate) const ENDING_ID: &str = "ending";
@@ -45,19 +41,7 @@ pub(crate) struct Tour {
     /// Whether the visitor has chosen free play without having acted yet.
     pub(crate) has_left: bool,
     /// Whether the visitor has asked for the other actions during this act.
-    is_unfolded: bool,
-}
-
-/// The meaning of the filled button on the tour.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TourNext {
-    /// End the step that is playing at once.
-    Skip,
-    Step(usize),
-    /// Begin the part at this index, which continues the act.
-    Part(usize),
-    /// Go to the ending below the cluster.
-    Ending,
+    pub(crate) is_unfolded: bool,
 }
 
 impl Default for Tour {
@@ -101,6 +85,12 @@ impl Tour {
         self.seen_acts.contains(&act)
     }
 
+    pub(crate) fn mark_seen(&mut self, act: usize) {
+        if !self.has_seen(act) {
+            self.seen_acts.push(act);
+        }
+    }
+
     /// The numbers of steps that the act of `part` has before that part, and after it.
     fn steps_around(&self, part: usize) -> (usize, usize) {
         let steps = |index: usize| self.part(index).steps.len();
@@ -112,198 +102,57 @@ impl Tour {
     }
 
     /// The index of the next part, if it continues the same act.
-    fn continuation(&self, part: usize) -> Option<usize> {
+    pub(crate) fn continuation(&self, part: usize) -> Option<usize> {
         let next = part + 1;
         (next < self.parts.len() && self.act_of(next) == self.act_of(part)).then_some(next)
     }
 }
 
-impl Model {
-    /// The index of the part that is on the screen, if the scenario belongs to the tour.
-    pub(crate) fn tour_part(&self) -> Option<usize> {
-        let scenario = self.runs.on_screen().run().scenario();
-        // Every part of the tour has a warm-up, so any other scenario needs no search.
-        scenario.warm_up_end()?;
-        library::tour_ids().position(|id| id == scenario.id)
-    }
-
-    /// Whether the scenario belongs to the tour, even if the visitor has gone over to free play.
-    pub(crate) fn is_tour_scenario(&self) -> bool {
-        self.tour_part().is_some()
-    }
-
+impl State<'_> {
     /// Whether the tour's texts are true of the shown moment: nothing but its steps has happened,
     /// and in its own releases.
-    pub(crate) fn is_on_tour(&self) -> bool {
-        if self.tour.has_left || !self.is_tour_scenario() {
+    pub(crate) fn is_on_tour(self) -> bool {
+        if self.choices.tour.has_left || !self.runs.is_tour_scenario() {
             return false;
         }
-        let actions = self.guide.history.actions.iter();
-        let mut so_far = actions.take_while(|action| action.at <= self.shown_at());
+        let actions = self.runs.on_screen().actions().list.iter();
+        let mut so_far = actions.take_while(|action| action.at <= self.runs.shown_at());
         so_far.all(|action| action.step.is_some()) && self.runs.on_screen().has_scenario_releases()
     }
 
-    /// The index of the tour's step at the shown moment, within its part.
-    pub(crate) fn tour_step(&self) -> usize {
-        self.guide.history.last_step_at(self.shown_at()).unwrap_or(0)
-    }
-
     /// The index of the current step within its act, and the number of the act's steps.
-    pub(crate) fn tour_progress(&self) -> (usize, usize) {
-        let (before, after) = self.tour_part().map_or((0, 0), |part| self.tour.steps_around(part));
+    pub(crate) fn tour_progress(self) -> (usize, usize) {
+        let (before, after) =
+            self.runs.tour_part().map_or((0, 0), |part| self.choices.tour.steps_around(part));
         let in_part = self.runs.on_screen().run().scenario().steps.len();
-        (before + self.tour_step(), before + in_part + after)
+        (before + self.runs.tour_step(), before + in_part + after)
     }
 
     /// Whether one button stands for the other actions and the choice of releases.
-    pub(crate) fn has_folded_actions(&self) -> bool {
-        self.mode == LayoutMode::Playground && self.is_on_tour() && !self.tour.is_unfolded
-    }
-
-    /// Shows the other actions. The first one takes the focus of the button that stood for them.
-    pub(crate) fn unfold_actions(&mut self) -> Update {
-        self.tour.is_unfolded = true;
-        let first = self.guide.bar.buttons.first();
-        let focus = first.map(|button| Effect::Focus(button.name().into()));
-        Update { redraw: true, effects: focus.into_iter().collect() }
-    }
-
-    /// The meaning of the filled button, while the visitor is on the tour.
-    pub(crate) fn next_on_tour(&self) -> Option<TourNext> {
-        let part = self.tour_part()?;
-        let scene_step = self.focus.step?;
-        Some(if !scene_step.is_done {
-            TourNext::Skip
-        } else if scene_step.step + 1 < self.runs.on_screen().scenario.steps.len() {
-            TourNext::Step(scene_step.step + 1)
-        } else {
-            self.tour.continuation(part).map_or(TourNext::Ending, TourNext::Part)
-        })
-    }
-
-    /// Marks the current act as seen once the visitor has reached its end.
-    pub(crate) fn mark_act_seen(&mut self) {
-        if let (Some(TourNext::Ending), Some(part)) = (self.next_on_tour(), self.tour_part()) {
-            let act = self.tour.act_of(part);
-            if !self.tour.has_seen(act) {
-                self.tour.seen_acts.push(act);
-            }
-        }
+    pub(crate) fn has_folded_actions(self) -> bool {
+        self.choices.mode == LayoutMode::Playground
+            && self.is_on_tour()
+            && !self.choices.tour.is_unfolded
     }
 
     /// Whether the ending stands below the cluster. Once it is there, it stays.
-    pub(crate) fn shows_ending(&self) -> bool {
-        self.mode == LayoutMode::Playground
-            && self.is_tour_scenario()
-            && !self.tour.seen_acts.is_empty()
+    pub(crate) fn shows_ending(self) -> bool {
+        self.choices.mode == LayoutMode::Playground
+            && self.runs.is_tour_scenario()
+            && !self.choices.tour.seen_acts.is_empty()
     }
 
     /// The number of the tour's saved run, while the front page shows another scenario, such as a
     /// difference that the search has found.
-    pub(crate) fn saved_tour_run(&self) -> Option<u32> {
-        if self.mode != LayoutMode::Playground || self.is_tour_scenario() {
+    pub(crate) fn saved_tour_run(self) -> Option<u32> {
+        if self.choices.mode != LayoutMode::Playground || self.runs.is_tour_scenario() {
             return None;
         }
         self.runs.find_last_saved(|run| run.scenario.is_tour())
     }
 
-    /// Handles a click on the tour's filled button.
-    pub(crate) fn continue_tour(&mut self, next: TourNext) -> Update {
-        match next {
-            TourNext::Skip => {
-                self.playback.cursor = None;
-                self.play_freely();
-                self.guide.pace.hurry();
-                Update::redraw()
-            }
-            TourNext::Step(step) => {
-                // From an earlier moment, the tour goes on in a branch.
-                let update = self.submit(InputSubmission::Inputs(vec![RunInput::StartStep(step)]));
-                self.play_freely();
-                update
-            }
-            TourNext::Part(part) => self.handle_tour(TourMsg::Open(part)),
-            TourNext::Ending => self.handle_tour(TourMsg::ShowEnding),
-        }
-    }
-
-    /// Handles a control of the tour. Unless it leads to the ending, it starts the clock and
-    /// returns to the picture.
-    pub(crate) fn handle_tour(&mut self, msg: TourMsg) -> Update {
-        let mut update = match msg {
-            TourMsg::ShowEnding => {
-                // On a phone, the cards stand in a column, and the next one may be out of sight.
-                let effects = vec![Effect::ScrollTo(ENDING_ID), Effect::Reveal(NEXT_CARD_ID)];
-                return Update { redraw: true, effects };
-            }
-            TourMsg::Open(part) => self.open_part(part),
-            TourMsg::Return => match self.saved_tour_run() {
-                Some(number) => return self.reopen_tour_run(number),
-                None => self.return_to_tour(),
-            },
-            TourMsg::Leave => {
-                self.tour.has_left = true;
-                self.invalidate(Derived::Guide);
-                Update::redraw()
-            }
-        };
-        self.tour.is_unfolded = false;
-        self.play_freely();
-        update.effects.extend([
-            Effect::ScrollToPicture,
-            Effect::Focus(figure::action_bar::SUGGESTION_BUTTON.into()),
-        ]);
-        update
-    }
-
-    /// Opens a part at the end of its first step. The visitor's layers and zoom level stay.
-    fn open_part(&mut self, part: usize) -> Update {
-        let Some(id) = library::tour_ids().nth(part) else { return Update::nothing() };
-        let visitor_choices = self.viewing.overrides;
-        let update = self.open_scenario(id);
-        // The first step is short. Without it the old cluster would stay on the screen for a frame.
-        self.finish_replay();
-        self.viewing.overrides = visitor_choices;
-        self.notice = None;
-        self.invalidate(Derived::Guide);
-        update
-    }
-
-    /// Shows the tour's saved run again, and its ending if the visitor has got that far.
-    fn reopen_tour_run(&mut self, number: u32) -> Update {
-        let mut update = self.handle_branch(BranchMsg::Switch(number));
-        self.finish_replay();
-        self.invalidate(Derived::Guide);
-        self.play_freely();
-        if self.shows_ending() {
-            // The ending is in the document only once the page has been drawn again.
-            update.effects.push(Effect::SendNextTurn(TourMsg::ShowEnding.into()));
-        }
-        update
-    }
-
-    /// Goes back to the moment before the visitor's first own action, in the tour's own releases.
-    /// The run so far stays as a branch.
-    fn return_to_tour(&mut self) -> Update {
-        let current = &self.runs.current;
-        let record = RunRecord {
-            clusters: compared_clusters(&current.scenario),
-            ..current.record().into_owned()
-        };
-        // The first inputs are the tour's steps. The next input is the visitor's first action.
-        let is_step =
-            |input: &&scenario::RecordedInput| matches!(input.action, RunInput::StartStep(_));
-        let step_count = record.inputs.iter().take_while(is_step).count();
-        let until = record.inputs.get(step_count).map_or(record.until, |input| input.at);
-
-        self.tour.has_left = false;
-        // A branch is needed only if the visitor has changed the releases or has acted.
-        if *current.record() != record || step_count < record.inputs.len() {
-            self.show_branch(&record, step_count, until, AfterReplay::default());
-        }
-        self.playback.cursor = None;
-        self.viewing.reset_zoom();
-        self.invalidate(Derived::Guide);
-        Update { redraw: true, effects: vec![self.persist_runs()] }
+    /// Whether a step of the tour or of a story is playing.
+    pub(crate) fn is_presenting_step(self) -> bool {
+        !self.runs.run().is_idle() && self.runs.is_live() && self.activity().is_presentation()
     }
 }

@@ -1,12 +1,13 @@
 //! The visitor's choices for the picture: its zoom level, its layers, and which clusters it shows.
-//! They are only recorded here. The module `focus` applies them.
+//! They are only recorded here. `shown::focus` applies them.
 
 use scenario::Scenario;
 use sim::RegionId;
 use view::scene::{Layer, Scene, SceneOverrides, SceneSubject, ZoomLevel};
 
 use super::classroom::lesson::{LessonStage, lesson_steps};
-use crate::model::shown::focus::WhyTopic;
+use super::state::State;
+use crate::model::runs::advice::WhyQuestion;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ViewMsg {
@@ -20,7 +21,17 @@ pub(crate) enum ViewMsg {
     ShowCluster(usize),
 }
 
-#[derive(Debug, Default)]
+/// The thing that the visitor has last shown interest in.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum WhyTopic {
+    #[default]
+    Headline,
+    Selection,
+    /// The question of a particular *Why?* button.
+    Asked(WhyQuestion),
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct ViewChoices {
     /// The zoom level and the layers that the visitor has chosen.
     pub(crate) overrides: SceneOverrides,
@@ -85,6 +96,15 @@ impl ViewChoices {
             | LessonStage::Playing(_)
             | LessonStage::After(_)
             | LessonStage::End => {}
+        }
+    }
+}
+
+impl State<'_> {
+    pub(crate) fn enlarged_by_visitor(self) -> Option<RegionId> {
+        match self.choices.viewing.overrides.zoom? {
+            ZoomLevel::Region(region) => Some(region),
+            ZoomLevel::Cluster => None,
         }
     }
 }

@@ -1,12 +1,8 @@
 //! Groups a run's requests into actions. An action is a step of the scenario, or commands
 //! of the visitor that belong together, such as those of one click.
 
-use std::rc::Rc;
-
-use scenario::{ConsoleOutcome, IssuedRequest, RecordedInput, Request, RunInput, Wait};
+use scenario::{ConsoleOutcome, IssuedRequest, RecordedInput, Request, Run, RunInput, Wait};
 use sim::{EventId, EventKind, Millis};
-
-use super::session::Session;
 
 /// An action of the visitor, or a step of the scenario.
 pub(crate) struct PastAction {
@@ -20,71 +16,72 @@ pub(crate) struct PastAction {
     pub(crate) step: Option<usize>,
 }
 
-/// The actions of the run on the screen, oldest first.
+/// The actions of a run.
 #[derive(Default)]
 pub(crate) struct ActionHistory {
-    pub(crate) actions: Vec<Rc<PastAction>>,
-    /// The source of the list: the run's number, and its count of requests.
-    source: Option<(u32, usize)>,
+    /// Oldest first.
+    pub(crate) list: Vec<PastAction>,
+    /// The number of the run's requests that were grouped.
+    request_count: usize,
+    /// The index of the first request of the last group, which later requests may continue.
+    last_group_start: usize,
+    /// The number of actions before that group.
+    closed_count: usize,
 }
 
 impl ActionHistory {
-    /// Rebuilds the list if the run has changed. Returns whether it was rebuilt.
-    pub(crate) fn update(&mut self, session: &Session) -> bool {
-        let issued = session.run().issued();
-        let source = Some((session.number, issued.len()));
-        if self.source == source {
-            return false;
+    /// Adds the requests that `run` has issued since the last call.
+    pub(super) fn update(&mut self, run: &Run) {
+        let issued = run.issued();
+        if self.request_count == issued.len() {
+            return;
         }
-        self.source = source;
+        self.request_count = issued.len();
 
         // A step's requests form one action. The visitor's do if each continues the one before.
-        let groups =
-            issued.chunk_by(|first, next| match (first.origin.step(), next.origin.step()) {
+        let mut group_start = self.last_group_start;
+        let groups = issued[group_start..].chunk_by(|first, next| {
+            match (first.origin.step(), next.origin.step()) {
                 (None, None) => {
                     belong_to_one_action((first.at, &first.request), (next.at, &next.request))
                 }
                 (step, next_step) => step == next_step,
-            });
-        self.actions.clear();
-        let mut group_start = 0;
+            }
+        });
+        self.list.truncate(self.closed_count);
         for group in groups {
-            let action = match group[0].origin.step() {
-                Some(step) => step_action(session, step, group),
-                None => visitor_action(session, &issued[..group_start], group),
-            };
-            self.actions.extend(action.map(Rc::new));
+            self.last_group_start = group_start;
+            self.closed_count = self.list.len();
+            self.list.extend(match group[0].origin.step() {
+                Some(step) => step_action(run, step, group),
+                None => visitor_action(run, &issued[..group_start], group),
+            });
             group_start += group.len();
         }
-        true
     }
 
     /// The index of the last step of the scenario that has begun by `moment`.
     pub(crate) fn last_step_at(&self, moment: Millis) -> Option<usize> {
-        self.actions
-            .iter()
-            .rev()
-            .filter(|action| action.at <= moment)
-            .find_map(|action| action.step)
+        self.list.iter().rev().filter(|action| action.at <= moment).find_map(|action| action.step)
     }
 
     /// The index of the last step that has begun by `moment`, and the visitor's first action after
     /// it. `None` if the visitor has not acted by then.
     pub(crate) fn first_action_after_step(&self, moment: Millis) -> Option<(usize, &PastAction)> {
-        let begun = &self.actions[..self.actions.partition_point(|action| action.at <= moment)];
+        let begun = &self.list[..self.list.partition_point(|action| action.at <= moment)];
         let position = begun.iter().rposition(|action| action.step.is_some())?;
         Some((begun[position].step?, begun.get(position + 1)?))
     }
 
-    pub(crate) fn last_action_at(&self, moment: Millis) -> Option<Rc<PastAction>> {
-        self.actions.iter().rfind(|action| action.at <= moment).cloned()
+    pub(crate) fn last_action_at(&self, moment: Millis) -> Option<&PastAction> {
+        self.list.iter().rfind(|action| action.at <= moment)
     }
 }
 
 /// The action for the scenario's step at index `step`, which has issued `requests`. The warm-up of
 /// the playground or the tour is no action.
-fn step_action(session: &Session, step: usize, requests: &[IssuedRequest]) -> Option<PastAction> {
-    let scenario = session.run().scenario();
+fn step_action(run: &Run, step: usize, requests: &[IssuedRequest]) -> Option<PastAction> {
+    let scenario = run.scenario();
     if step == 0 && scenario.warm_up_end().is_some() {
         return None;
     }
@@ -101,18 +98,18 @@ fn step_action(session: &Session, step: usize, requests: &[IssuedRequest]) -> Op
 /// The action for the visitor's `requests`, which follow the `earlier` ones. `None` if no cluster
 /// has carried out a command of them.
 fn visitor_action(
-    session: &Session,
+    run: &Run,
     earlier: &[IssuedRequest],
     requests: &[IssuedRequest],
 ) -> Option<PastAction> {
     let at = succeeded(requests).next()?.at;
-    let clusters = 0..session.run().clusters().len();
+    let clusters = 0..run.clusters().len();
     let first_events: Vec<Option<EventId>> =
-        clusters.map(|cluster| first_event(session, cluster, earlier, requests)).collect();
+        clusters.map(|cluster| first_event(run, cluster, earlier, requests)).collect();
     if first_events.iter().all(Option::is_none) {
         return None;
     }
-    let scenario = session.run().scenario();
+    let scenario = run.scenario();
     let lines =
         succeeded(requests).map(|issued| scenario.with_cluster_name(&issued.request)).collect();
     Some(PastAction { at, lines, first_events, step: None })
@@ -120,7 +117,7 @@ fn visitor_action(
 
 /// The event of the first command among `requests` that a cluster has carried out.
 fn first_event(
-    session: &Session,
+    run: &Run,
     cluster: usize,
     earlier: &[IssuedRequest],
     requests: &[IssuedRequest],
@@ -135,7 +132,7 @@ fn first_event(
     // the events of the `earlier` ones at this moment are skipped.
     let same_moment = earlier.iter().rev().take_while(|issued| issued.at == at);
     let skipped = same_moment.filter(is_carried_out).count();
-    let events = session.events(cluster);
+    let events = run.clusters()[cluster].cluster.events();
     let start = events.partition_point(|event| event.at < at);
     let mut commands = (start..events.len())
         .filter(|index| matches!(events[*index].kind, EventKind::Commanded(_)));

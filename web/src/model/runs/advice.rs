@@ -5,37 +5,36 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use scenario::{ConsoleOutcome, IssuedRequest, Query, Request, Run, SimulatedCluster};
-use sim::Cluster;
+use scenario::{ConsoleOutcome, IssuedRequest, Query, Request, Run};
 use sim::health::HealthScope;
-use tool_output::answer::{Advice, AdviceText, Advisor, advice_text};
-use view::{ClusterView, Lang, Projector, why};
-
-use crate::model::choices::console::{Console, ConsoleEntry, EntryKind};
-use crate::model::shown::panel::WhyQuestion;
-use crate::model::shown::why::WhyAnswer;
+use sim::{Cluster, Millis};
+use tool_output::answer::{Advice, Advisor};
+use view::Projector;
+use view::state::cluster_view::ClusterView;
+use view::why::{self, Question};
 
 /// The most scheduled items that a copy of the cluster simulates in one slice.
 const SLICE_ITEMS: usize = 150;
 
-/// The running searches for advice. They are worked on in order.
-#[derive(Default)]
-pub(crate) struct AdviceQueue {
-    searches: VecDeque<AdviceSearch>,
+/// A *Why?* question about one of the clusters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct WhyQuestion {
+    pub(crate) cluster: usize,
+    pub(crate) question: Question,
 }
 
-struct AdviceSearch {
-    /// One for each cluster in which advice is tried.
-    advisors: Vec<Advisor>,
-    destination: AdviceDestination,
-}
-
-/// Where a search's result is shown.
-enum AdviceDestination {
-    /// In this entry of the console.
-    Console(Box<ConsoleEntry>),
-    /// Below the causes that answer this question.
-    WhyPanel(WhyQuestion),
+/// The fault behind a *Why?* question. A search for advice is slow, so it starts again only if this
+/// changes, and not whenever time passes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct AskedFault {
+    pub(crate) asked: WhyQuestion,
+    /// The clusters that have the fault.
+    pub(crate) clusters: Vec<usize>,
+    pub(crate) scope: HealthScope,
+    /// The `serial` of the session.
+    pub(crate) session: u32,
+    pub(crate) action_count: usize,
+    pub(crate) cursor: Option<Millis>,
 }
 
 /// The advice below the answer to a *Why?* question.
@@ -47,29 +46,110 @@ pub(crate) struct SuggestedFix {
     pub(crate) advice: Option<Vec<Vec<Advice>>>,
 }
 
-impl AdviceSearch {
-    /// The searches for the run's request at index `issued`: one for each cluster in which the
-    /// request has met something unhealthy. Each has a console entry that says "pending".
-    fn for_request(run: &Run, issued: usize, lang: Lang) -> Vec<AdviceSearch> {
+/// The search for what helps one cluster after a request.
+pub(crate) struct RequestSearch {
+    pub(crate) cluster: usize,
+    /// The request, as it is typed.
+    pub(crate) line: String,
+    pub(crate) advisor: Advisor,
+}
+
+/// The search for what helps against the fault of a question.
+struct QuestionSearch {
+    fault: AskedFault,
+    /// One for each cluster that has the fault, because the same commands may end differently in
+    /// each release. Empty once the search has ended.
+    advisors: Vec<Advisor>,
+    /// `None` if the search has found nothing.
+    fix: Option<Rc<SuggestedFix>>,
+}
+
+/// A search that has just ended.
+pub(crate) enum EndedSearch {
+    Request(Box<RequestSearch>),
+    /// Its result is [`AdviceQueue::fix`].
+    Question,
+}
+
+/// The searches for advice. Those for requests come first, in their order.
+#[derive(Default)]
+pub(crate) struct AdviceQueue {
+    requests: VecDeque<RequestSearch>,
+    question: Option<QuestionSearch>,
+}
+
+impl AdviceQueue {
+    pub(crate) fn is_searching(&self) -> bool {
+        let has_question = self.question.as_ref().is_some_and(|search| !search.advisors.is_empty());
+        has_question || !self.requests.is_empty()
+    }
+
+    /// The fault of the last [`AdviceQueue::start_for_question`], unless that was cancelled.
+    pub(crate) fn fault(&self) -> Option<&AskedFault> {
+        self.question.as_ref().map(|search| &search.fault)
+    }
+
+    /// The advice against that fault, as far as it is known.
+    pub(crate) fn fix(&self) -> Option<&Rc<SuggestedFix>> {
+        self.question.as_ref()?.fix.as_ref()
+    }
+
+    /// Starts a search in each cluster in which the run's request at index `issued` has met
+    /// something unhealthy. Returns the indices of those clusters.
+    pub(crate) fn start_for_request(&mut self, run: &Run, issued: usize) -> Vec<usize> {
         let IssuedRequest { request, outcomes, .. } = &run.issued()[issued];
-        let mut searches = Vec::new();
+        let mut searched = Vec::new();
         for (index, (simulated, outcome)) in run.clusters().iter().zip(outcomes).enumerate() {
-            let SimulatedCluster { cluster, .. } = simulated;
             // A cluster that the request was not sent to has no outcome.
             let Some(outcome) = outcome else { continue };
-            let Some(scope) = unhealthy_scope(request, outcome, cluster) else { continue };
-            let advisor = Advisor::new(cluster, scope);
+            let Some(scope) = unhealthy_scope(request, outcome, &simulated.cluster) else {
+                continue;
+            };
+            let advisor = Advisor::new(&simulated.cluster, scope);
             if advisor.has_more_to_try() {
-                let pending_answer = (EntryKind::Done, lang.text("advice-pending").to_owned());
                 let line = run.scenario().with_cluster_name(request);
-                let entry = ConsoleEntry::from_cluster(index, &line, pending_answer);
-                searches.push(AdviceSearch {
-                    advisors: vec![advisor],
-                    destination: AdviceDestination::Console(Box::new(entry)),
-                });
+                self.requests.push_back(RequestSearch { cluster: index, line, advisor });
+                searched.push(index);
             }
         }
-        searches
+        searched
+    }
+
+    /// Starts the search for a fix of `fault`, in place of that for an earlier question. `run` is
+    /// the simulation at the moment that was asked about.
+    pub(crate) fn start_for_question(&mut self, fault: AskedFault, run: &Run) {
+        let cluster = |index: usize| &run.clusters()[index].cluster;
+        let advisors =
+            fault.clusters.iter().map(|index| Advisor::new(cluster(*index), fault.scope)).collect();
+        let view = Rc::new(Projector::default().project(cluster(fault.asked.cluster)));
+        let fix = Some(Rc::new(SuggestedFix { view, advice: None }));
+        self.question = Some(QuestionSearch { fault, advisors, fix });
+    }
+
+    pub(crate) fn cancel_question(&mut self) {
+        self.question = None;
+    }
+
+    /// Does a slice of the first search, and returns it if it ends.
+    pub(crate) fn work_slice(&mut self) -> Option<EndedSearch> {
+        if let Some(search) = self.requests.front_mut() {
+            if search.advisor.work(SLICE_ITEMS) {
+                return None;
+            }
+            return self.requests.pop_front().map(|search| EndedSearch::Request(Box::new(search)));
+        }
+
+        let QuestionSearch { advisors, fix, .. } = self.question.as_mut()?;
+        if advisors.is_empty() || advisors.iter_mut().any(|advisor| advisor.work(SLICE_ITEMS)) {
+            return None;
+        }
+        let advice: Vec<_> = advisors.drain(..).map(|advisor| advisor.advice().to_vec()).collect();
+        if advice.iter().all(Vec::is_empty) {
+            *fix = None;
+        } else if let Some(fix) = fix {
+            Rc::make_mut(fix).advice = Some(advice);
+        }
+        Some(EndedSearch::Question)
     }
 }
 
@@ -81,103 +161,8 @@ fn unhealthy_scope(
     cluster: &Cluster,
 ) -> Option<HealthScope> {
     if let ConsoleOutcome::Refused(refusal) = outcome {
-        return view::why::refused::unhealthy_scope(refusal);
+        return why::refused::unhealthy_scope(refusal);
     }
     let Request::Query(Query::Precheck(table)) = request else { return None };
     Some(HealthScope::Table(cluster.tidb().table(table)?.id))
-}
-
-impl AdviceQueue {
-    pub(crate) fn is_searching(&self) -> bool {
-        !self.searches.is_empty()
-    }
-
-    /// Starts the searches for the run's request at index `issued`, and says so in the console.
-    pub(crate) fn start_for_request(
-        &mut self,
-        run: &Run,
-        issued: usize,
-        console: &mut Console,
-        lang: Lang,
-    ) {
-        for search in AdviceSearch::for_request(run, issued, lang) {
-            if let AdviceDestination::Console(entry) = &search.destination {
-                console.push_entry(ConsoleEntry::clone(entry));
-            }
-            self.searches.push_back(search);
-        }
-    }
-
-    /// Starts the search for a fix of what a *Why?* question is about, and cancels that of an
-    /// earlier question. `run` is the simulation at the shown moment. Returns the pending fix, or
-    /// `None` if nothing is broken.
-    pub(crate) fn start_for_question(
-        &mut self,
-        asked: WhyQuestion,
-        affected: &[usize],
-        run: &Run,
-    ) -> Option<SuggestedFix> {
-        // Only the searches for the console go on; there is one *Why?* panel at a time.
-        self.searches.retain(|search| matches!(search.destination, AdviceDestination::Console(_)));
-
-        let clusters = run.clusters();
-        let cluster = &clusters[asked.cluster].cluster;
-        let scope = why::broken_scope(asked.question, cluster)?;
-        // The same commands may end differently in each release that has the fault.
-        let advisors =
-            affected.iter().map(|index| Advisor::new(&clusters[*index].cluster, scope)).collect();
-        self.searches
-            .push_back(AdviceSearch { advisors, destination: AdviceDestination::WhyPanel(asked) });
-        Some(SuggestedFix { view: Rc::new(Projector::default().project(cluster)), advice: None })
-    }
-
-    /// Does a slice of the first search. If it ends, writes its result into the console or into
-    /// `answer`, the open *Why?* panel, and returns `true`.
-    pub(crate) fn work_slice(
-        &mut self,
-        console: &mut Console,
-        answer: Option<&mut Rc<WhyAnswer>>,
-        lang: Lang,
-    ) -> bool {
-        let Some(AdviceSearch { advisors, destination }) = self.searches.front_mut() else {
-            return false;
-        };
-
-        // A search for a *Why?* panel is dropped unfinished if that panel has been closed, or shows
-        // another question by now.
-        let is_for_open_panel = answer.as_ref().is_some_and(|answer| {
-            matches!(destination, AdviceDestination::WhyPanel(asked) if *asked == answer.asked)
-        });
-        let answer = if is_for_open_panel { answer } else { None };
-        let is_wanted = matches!(destination, AdviceDestination::Console(_)) || answer.is_some();
-        let is_unfinished =
-            is_wanted && advisors.iter_mut().any(|advisor| advisor.work(SLICE_ITEMS));
-        if is_unfinished {
-            return false;
-        }
-
-        // The search has ended: its result replaces the "pending" text.
-        let advice: Vec<_> = advisors.iter().map(|advisor| advisor.advice().to_vec()).collect();
-        match destination {
-            AdviceDestination::Console(entry) => {
-                let entries = Rc::make_mut(&mut console.entries);
-                if let Some(pending) = entries.iter_mut().rfind(|other| **other == **entry) {
-                    let to_text = |advice| AdviceText::from_advice(advice, lang);
-                    let texts: Vec<_> = advice.iter().flatten().map(to_text).collect();
-                    pending.text = advice_text(&texts, lang);
-                }
-            }
-            AdviceDestination::WhyPanel(_) => {
-                if let Some(answer) = answer.map(Rc::make_mut) {
-                    if advice.iter().all(Vec::is_empty) {
-                        answer.fix = None;
-                    } else if let Some(fix) = &mut answer.fix {
-                        fix.advice = Some(advice);
-                    }
-                }
-            }
-        }
-        self.searches.pop_front();
-        true
-    }
 }

@@ -1,7 +1,6 @@
 //! Undo, Redo and branches. An input at an earlier moment begins a *branch*, a new run of the same
 //! scenario, and the run so far is saved. Undo begins a branch before the last *action*: one step,
-//! or the commands of one click. Start at [`BranchHistory`]. `past` replays a run up to an earlier
-//! moment, and `bookmarks` names moments.
+//! or the commands of one click. Start at [`BranchHistory`].
 
 use scenario::{
     ConsoleOutcome, RecordedInput, Request, RequestOrigin, Run, RunInput, RunRecord, SavedRun,
@@ -12,14 +11,6 @@ use view::Lang;
 
 use super::actions::continues_action;
 use super::{Runs, StoredRun};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum BranchMsg {
-    Switch(u32),
-    Delete(u32),
-    Undo,
-    Redo,
-}
 
 /// One row in the list of branches.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -25,8 +25,8 @@ use scenario::{OpenedRun, SavedRun, Text, migration};
 use sim::Millis;
 
 use super::bookmarks::{Bookmark, Bookmarks};
+use super::names::{file_error_text, text_for_key};
 use super::{RunKind, StoredRun};
-use crate::model::choices::share::{file_error_text, text_for_key};
 
 pub(crate) const FILE_NAME: &str = "regionscope-runs.txt";
 

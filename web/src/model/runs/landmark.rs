@@ -1,24 +1,15 @@
 //! A *landmark* is a place in the run that has a subject and words of its own: a step, an event, or
-//! the place at which the clusters diverge. Selecting one *visits* it: the focus takes its subject
-//! and its moment, until the visitor acts, moves in time or looks at another Region.
+//! the place at which the clusters diverge. Sending the cursor there *visits* it, until the visitor
+//! acts, moves in time or looks at another Region.
 
-use figure::staging;
-use scenario::Run;
-use sim::ids::SECOND;
-use sim::{Event, EventId, Millis, RegionId};
+use scenario::{Request, Run};
+use sim::{Event, EventId, Millis};
 use view::EntityRef;
-use view::scene::ZoomLevel;
 use view::why::event_subject;
 
+use super::Runs;
 use super::comparison::DivergenceCause;
 use super::session::Session;
-use crate::model::Model;
-use crate::model::choices::activity::Activity;
-use crate::model::choices::screen::LayoutMode;
-use crate::model::shown::focus::SceneStep;
-
-/// How long after its end a step's words still describe the cluster.
-const STEP_AFTERMATH_MS: u64 = 10 * SECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Landmark {
@@ -58,7 +49,22 @@ impl ClusterEvent {
     }
 }
 
-impl Model {
+/// The moment that shows the result of a finished step. A step ends in the millisecond in which the
+/// next one begins. If the next one begins with a command, this is the millisecond before.
+pub(crate) fn moment_of_result(run: &Run, step: usize) -> Option<Millis> {
+    let last_own = run.last_moment_of_step(step)?;
+    let shared = last_own.after(1);
+    let mut of_later_steps = run
+        .issued()
+        .iter()
+        .filter(|issued| issued.at == shared && issued.origin.step() > Some(step))
+        .peekable();
+    let is_undisturbed = of_later_steps.peek().is_some()
+        && of_later_steps.all(|issued| !matches!(issued.request, Request::Command(_)));
+    Some(if is_undisturbed && shared < run.now() { shared } else { last_own })
+}
+
+impl Runs {
     /// The event that the visitor has selected, or at which the releases diverge.
     pub(crate) fn visited_event(&self) -> Option<ClusterEvent> {
         match self.playback.visited? {
@@ -69,57 +75,6 @@ impl Model {
     }
 
     pub(crate) fn visited_subject(&self) -> Option<EntityRef> {
-        event_subject(&self.visited_event()?.in_run(self.runs.on_screen().run()).kind)
-    }
-
-    /// Ends a visit once time passes, or once the visitor enlarges a Region other than the event's.
-    pub(crate) fn end_visit_if_left(&mut self) {
-        let own_region = self.visited_subject().and_then(EntityRef::region);
-        let looks_elsewhere = self.visited_event().is_some()
-            && self.enlarged_by_visitor().is_some_and(|region| Some(region) != own_region);
-        if looks_elsewhere || self.playback.clock.is_playing() {
-            self.playback.visited = None;
-        }
-    }
-
-    pub(crate) fn choose_landmark(&self) -> Option<Landmark> {
-        match self.focus.step {
-            Some(step) => self.does_step_describe_screen(step).then_some(Landmark::Step(step.step)),
-            None => self.playback.visited.filter(|visited| !matches!(visited, Landmark::Step(_))),
-        }
-    }
-
-    /// Whether a step's words are about the shown Region and moment. The tour, lessons and embedded
-    /// stories keep their words, because their readers find their way by them.
-    fn does_step_describe_screen(&self, scene_step: SceneStep) -> bool {
-        if !matches!(self.activity(), Activity::Free) || self.mode == LayoutMode::Embed {
-            return true;
-        }
-        if self.is_scenario_altered() {
-            return false;
-        }
-        let session = self.runs.on_screen();
-        let step = scene_step.step_in(session);
-
-        let scene = staging::scene_from_looks(&step.scenes).unwrap_or_default();
-        let is_outside =
-            |region| scene.link_to(EntityRef::Region(region), self.cluster_view(0)).is_some();
-        if self.enlarged_by_visitor().is_some_and(is_outside) {
-            return false;
-        }
-
-        let Some(end) = session.run().last_moment_of_step(scene_step.step) else {
-            // The step is still playing.
-            return !self.focus.is_past;
-        };
-        // The clock runs on after a cure, until the exercise is judged.
-        scene_step.is_done && (step.optional || self.focus.moment <= end.after(STEP_AFTERMATH_MS))
-    }
-
-    fn enlarged_by_visitor(&self) -> Option<RegionId> {
-        match self.viewing.overrides.zoom? {
-            ZoomLevel::Region(region) => Some(region),
-            ZoomLevel::Cluster => None,
-        }
+        event_subject(&self.visited_event()?.in_run(self.on_screen().run()).kind)
     }
 }

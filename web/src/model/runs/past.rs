@@ -4,12 +4,8 @@
 
 use scenario::{Replay, Run, RunInput};
 use sim::Millis;
-use view::Lang;
-use view::words::clock::Elapsed;
 
-use super::advice::AdviceQueue;
 use super::session::Session;
-use crate::model::choices::console::{Console, ConsoleEntry, answer_entries};
 
 /// The most simulated time in one slice, in milliseconds.
 const SLICE_MS: u64 = 2_000;
@@ -96,33 +92,15 @@ impl PastReplay {
         }
     }
 
-    /// Replays a slice. Once the moment is reached, answers the queued queries in the console, each
-    /// with that moment before its line, and starts the search for advice on them.
-    pub(crate) fn work_slice(
-        &mut self,
-        console: &mut Console,
-        advice: &mut AdviceQueue,
-        lang: Lang,
-    ) {
-        let Some(past) = &mut self.0 else { return };
+    /// Replays a slice. Once the moment is reached, performs the queued queries, and returns their
+    /// indices among the requests of [`PastReplay::ready_run`].
+    pub(crate) fn work_slice(&mut self) -> Vec<usize> {
+        let Some(past) = &mut self.0 else { return Vec::new() };
         past.advance_slice();
-        if !past.is_ready || past.queries.is_empty() {
-            return;
+        if !past.is_ready {
+            return Vec::new();
         }
-
-        let mut entries = Vec::new();
-        let mut issued_indices = Vec::new();
-        for query in std::mem::take(&mut past.queries) {
-            let Some(issued) = past.run.perform(query) else { continue };
-            let time = Elapsed(past.run.now());
-            for entry in answer_entries(&past.run, issued, lang) {
-                entries.push(ConsoleEntry { line: format!("[{time}] {}", entry.line), ..entry });
-            }
-            issued_indices.push(issued);
-        }
-        console.show_answer(entries);
-        for issued in issued_indices {
-            advice.start_for_request(&past.run, issued, console, lang);
-        }
+        let queries = std::mem::take(&mut past.queries);
+        queries.into_iter().filter_map(|query| past.run.perform(query)).collect()
     }
 }

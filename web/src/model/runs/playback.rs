@@ -1,9 +1,6 @@
-//! The state of playback: the clock, the cursor on the timeline, and when the screen gets a new
-//! view of the simulation. Times of type `f64` are wall-clock milliseconds; [`Millis`] is
-//! simulated. `update/frames.rs` and `update/time.rs` connect it with the rest of the page.
+//! The state of playback: the clock, the cursor on the timeline, and when the next view of the
+//! simulation is due. Times of type `f64` are wall-clock milliseconds; [`Millis`] is simulated.
 //! A *view* is the recorded state of a cluster, and a *frame* has the views of all clusters.
-
-use std::rc::Rc;
 
 use figure::drawing::MOVEMENT_MS;
 use sim::Millis;
@@ -13,7 +10,6 @@ use view::state::timeline::{Frame, MarkerKind};
 use super::clock::{Clock, PlayMode};
 use super::landmark::Landmark;
 use super::session::Session;
-use crate::model::{Msg, SeekTarget, StepUnit, TimeDirection};
 
 /// A cluster with more Regions than this is large: a new view in each frame would leave no time to
 /// react to the mouse.
@@ -51,8 +47,10 @@ pub(crate) struct Playback {
     seen_events: usize,
     /// Whether the run was still being replayed at the end of the last frame.
     pub(crate) was_replaying: bool,
-    /// The views that were shown at the end of the last frame.
-    drawn: Option<Rc<Frame>>,
+    /// The time that all animation frames have taken together.
+    pub(crate) wall_ms: f64,
+    /// The part of that time in which the clock was running.
+    pub(crate) played_ms: f64,
 }
 
 impl Playback {
@@ -61,17 +59,18 @@ impl Playback {
         self.scrub_rest_ms > 0.0
     }
 
-    /// Starts, prolongs or ends scrubbing (dragging the timeline) according to `msg`. Any other
-    /// input ends it. Returns whether scrubbing has just ended.
-    pub(crate) fn track_scrubbing(&mut self, msg: &Msg) -> bool {
-        let was_scrubbing = self.is_scrubbing();
-        if let Msg::Frame(elapsed_ms) = msg {
-            self.scrub_rest_ms -= elapsed_ms;
-        } else {
-            self.is_scrubbed = matches!(msg, Msg::Seek(SeekTarget::SliderPosition(_)));
-            self.scrub_rest_ms = if self.is_scrubbed { SCRUB_REST_MS } else { 0.0 };
-        }
-        was_scrubbing && !self.is_scrubbing()
+    /// Notes an input of the visitor. A drag on the timeline begins or prolongs scrubbing, and any
+    /// other input ends it.
+    pub(crate) fn note_input(&mut self, is_drag: bool) {
+        self.is_scrubbed = is_drag;
+        self.scrub_rest_ms = if is_drag { SCRUB_REST_MS } else { 0.0 };
+    }
+
+    /// Advances the timers that also run during a pause, by an animation frame of `elapsed_ms`.
+    pub(crate) fn advance_timers(&mut self, elapsed_ms: f64) {
+        self.wall_ms += elapsed_ms;
+        self.since_view_ms += elapsed_ms;
+        self.scrub_rest_ms -= elapsed_ms;
     }
 
     /// Shows the newest moment, `now`, of a run that has replaced another.
@@ -167,17 +166,6 @@ impl Playback {
         }
         is_view_due
     }
-
-    /// Remembers that `frame` is drawn. Returns whether that needs a redraw.
-    pub(crate) fn note_drawn(&mut self, frame: &Rc<Frame>) -> bool {
-        let previous = self.drawn.replace(frame.clone());
-        previous.is_none_or(|previous| !Rc::ptr_eq(&previous, frame))
-    }
-
-    /// Forces a redraw at the end of this frame, even if the shown moment stays the same.
-    pub(crate) fn force_redraw(&mut self) {
-        self.drawn = None;
-    }
 }
 
 /// Whether the cluster has too many Regions for a new view in every frame.
@@ -226,4 +214,39 @@ pub(crate) fn recorded_moment(
         (StepUnit::Bookmark, TimeDirection::Back) => bookmarks.rfind(|moment| *moment < from),
         (StepUnit::Bookmark, TimeDirection::Forward) => bookmarks.find(|moment| *moment > from),
     }
+}
+
+/// The size of a step on the timeline.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum StepUnit {
+    /// To where something notable happened.
+    #[default]
+    Event,
+    /// By a second.
+    Second,
+    Command,
+    /// To where something failed.
+    Failure,
+    /// To where the clusters begin to differ.
+    Divergence,
+    Bookmark,
+}
+
+impl StepUnit {
+    /// All of them, in the order of the list.
+    pub(crate) const ALL: [StepUnit; 6] = [
+        StepUnit::Event,
+        StepUnit::Second,
+        StepUnit::Command,
+        StepUnit::Failure,
+        StepUnit::Divergence,
+        StepUnit::Bookmark,
+    ];
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum TimeDirection {
+    Back,
+    /// Towards the newest moment, and beyond it.
+    Forward,
 }

@@ -22,10 +22,11 @@ use view::words::narration::{EventFailure, Importance, is_listed, significance};
 use view::{ClusterView, Projector, Timeline};
 
 use super::UNNUMBERED;
+use super::actions::ActionHistory;
 use super::bookmarks::Bookmarks;
 use super::clock::PlayMode;
-use super::comparison::{DivergencePlace, DivergenceSearch};
-use crate::model::StepUnit;
+use super::comparison::{ClusterComparison, DivergencePlace};
+use super::playback::StepUnit;
 
 /// The most simulated time in one slice.
 const SLICE_MS: u64 = 500;
@@ -55,6 +56,9 @@ const NEXT_EVENT_LIMIT_MS: u64 = 3_600_000;
 pub(crate) struct Session {
     /// Its number among all runs, from 1; 0 until it has one.
     pub(crate) number: u32,
+    /// Tells it from every other session of the page, even from one that it replaces under the same
+    /// `number`.
+    pub(crate) serial: u32,
     pub(crate) bookmarks: Bookmarks,
     /// Whether it was opened from a link, and has had no input since.
     pub(crate) is_viewed: bool,
@@ -88,7 +92,8 @@ pub(crate) struct Session {
     seen_operators: SortedSet<(usize, RegionId, OperatorName)>,
     /// How many of the run's requests were scanned for markers.
     scanned_requests: usize,
-    divergence: DivergenceSearch,
+    actions: ActionHistory,
+    comparison: ClusterComparison,
 }
 
 /// Whether a run has caught up with its record.
@@ -127,6 +132,7 @@ impl Session {
             .expect("a scenario and its record are checked when they are read");
         Session {
             number: UNNUMBERED,
+            serial: 0,
             bookmarks: Bookmarks::default(),
             is_viewed: false,
             notices: Vec::new(),
@@ -146,7 +152,8 @@ impl Session {
             changed_at: Millis::ZERO,
             seen_operators: SortedSet::new(),
             scanned_requests: 0,
-            divergence: DivergenceSearch::default(),
+            actions: ActionHistory::default(),
+            comparison: ClusterComparison::default(),
         }
     }
 
@@ -335,7 +342,7 @@ impl Session {
         self.notable_count
     }
 
-    /// Records the present view of each cluster on the timeline, and updates logs and markers.
+    /// Records the present view of each cluster on the timeline, and all that follows from it.
     pub(crate) fn capture(&mut self) {
         self.run.finish_partial_moment();
         self.scan_events();
@@ -358,7 +365,8 @@ impl Session {
             log.read(simulated.cluster.events(), &simulated.cluster.behaviors());
         }
         self.mark_commands();
-        self.search_divergence();
+        self.actions.update(&self.run);
+        self.compare_clusters();
     }
 
     /// How the timeline draws the time up to now. It compresses quiet stretches. The playground and
@@ -509,15 +517,11 @@ impl Session {
         self.scanned_requests = issued.len();
     }
 
-    /// Continues the search for the place at which the clusters diverge, and marks its result.
-    fn search_divergence(&mut self) {
-        if self.divergence.is_finished {
-            return;
-        }
-        self.divergence.advance(&self.run, self.timeline.newest().expect("it was just recorded"));
-        if self.divergence.is_finished
-            && let Some(place) = self.divergence()
-        {
+    /// Compares the clusters of the newest frame, and marks their divergence once it is known.
+    fn compare_clusters(&mut self) {
+        let was_marked = self.comparison.final_divergence().is_some();
+        self.comparison.observe(&self.run, self.timeline.newest().expect("it was just recorded"));
+        if !was_marked && let Some(place) = self.comparison.final_divergence() {
             let kind = MarkerKind::Divergence;
             self.timeline.add_marker(TimelineMarker {
                 at: place.began_at,
@@ -544,12 +548,20 @@ impl Session {
         &self.timeline
     }
 
+    pub(crate) fn actions(&self) -> &ActionHistory {
+        &self.actions
+    }
+
+    pub(crate) fn comparison(&self) -> &ClusterComparison {
+        &self.comparison
+    }
+
     pub(crate) fn divergence(&self) -> Option<DivergencePlace> {
-        self.divergence.place
+        self.comparison.divergence()
     }
 
     pub(crate) fn diverged_at(&self) -> Option<Millis> {
-        Some(self.divergence.place?.at)
+        Some(self.divergence()?.at)
     }
 
     /// The release of each cluster; `None` for a mixture of behaviors.

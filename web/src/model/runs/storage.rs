@@ -17,7 +17,17 @@ use sim::sorted::StableSort;
 
 use super::RunKind;
 use super::journal::{self, JournalSection};
-use crate::model::PreviousExit;
+
+/// How the page that stored the runs has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PreviousExit {
+    /// The page was left, or loaded again.
+    Left,
+    /// The page crashed, so many times in a row.
+    Crashed(u32),
+    /// Its tab was closed: this is a new one.
+    TabClosed,
+}
 
 /// Prefix of the shared entries. A value is the time of saving on one line, then the run.
 const RUN_PREFIX: &str = "regionscope.v2.run.";

@@ -2,30 +2,34 @@
 //! the picture, its large value, *Why?* and the inspectors all read [`Focus`], and none of them
 //! chooses a Region, a release or a time for itself.
 //!
-//! Handlers only record what the visitor has asked for. [`Model::choose_focus`] then derives the
-//! focus from that, so start reading there.
+//! Start at [`Focus::derive`]. `scene` decides which Region the picture enlarges, and `inspected`
+//! which one the inspectors show.
 
 mod inspected;
-mod question;
 mod scene;
-mod split;
 mod step;
 
 use std::ops::Range;
 
 use figure::staging::ShownPanels;
+use sim::sorted::SortedSet;
 use sim::{Millis, RegionId};
+use view::EntityRef;
 use view::inspect::InspectorFocus;
-use view::scene::{ContrastMeasure, Scene};
-use view::{ClusterView, EntityRef};
+use view::scene::Scene;
+use view::state::cluster_view::ClusterView;
 
-use crate::model::Model;
+use crate::model::choices::state::State;
+use crate::model::runs::Runs;
+use crate::model::runs::advice::WhyQuestion;
 use crate::model::runs::landmark::Landmark;
-pub(crate) use question::WhyTopic;
-pub(crate) use split::SplitSearch;
-pub(crate) use step::{SceneStep, moment_of_result};
+use inspected::choose_inspected;
+pub(crate) use scene::SceneMemory;
+use scene::{SceneChoice, choose_scene};
+pub(crate) use step::SceneStep;
+use step::{choose_landmark, choose_step};
 
-#[derive(Debug, Default)]
+#[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct Focus {
     /// The Region, store or table that the screen is about; `None` for the whole cluster.
     pub(crate) subject: Option<EntityRef>,
@@ -34,84 +38,93 @@ pub(crate) struct Focus {
     pub(crate) moment: Millis,
     /// Whether the run has gone on beyond `moment`.
     pub(crate) is_past: bool,
+    /// Whether the headline says so, and the filled button leads to the newest moment. Steps and
+    /// lessons have buttons of their own to go on with.
+    pub(crate) is_looking_back: bool,
     /// The step or event that writes the headline. Without one, the narrator does.
     pub(crate) landmark: Option<Landmark>,
     /// The step of the scenario whose `look` selects the scene.
     pub(crate) step: Option<SceneStep>,
     pub(crate) scene: Scene,
-    /// The clusters that get a panel. Fewer may fit: see [`Model::shown_clusters`].
+    /// The clusters that would get a panel if there were room for all.
     pub(crate) sides: ShownPanels,
+    /// The indices of the clusters that do have a panel in the picture.
+    pub(crate) panels: Vec<usize>,
+    /// Whether the clusters do not fit side by side, so that the visitor switches between them.
+    pub(crate) has_cluster_switch: bool,
     /// The Region that the step or the visitor has enlarged. If it has ceased to exist, `scene`
     /// shows the whole cluster instead.
     pub(crate) chosen_region: Option<RegionId>,
+    /// The Region that would be enlarged without the visitor's choices.
+    suggested_region: Option<RegionId>,
     pub(crate) inspected: InspectorFocus,
-    /// The scene before the visitor's choices are applied.
-    base_scene: Scene,
-    /// The measure by which the clusters differed when they were last at rest.
-    settled_measure: Option<ContrastMeasure>,
 }
 
 impl Focus {
+    /// The focus for the shown moment. `differing` has the Regions in which the clusters differ.
+    pub(super) fn derive(
+        state: State<'_>,
+        differing: &SortedSet<RegionId>,
+        memory: &mut SceneMemory,
+    ) -> Focus {
+        let State { runs, choices } = state;
+        let step = choose_step(state);
+        let landmark = choose_landmark(state, step);
+        let is_past = runs.playback.cursor.is_some();
+        let follows_step = matches!(landmark, Some(Landmark::Step(_)));
+        let SceneChoice { scene, sides, chosen_region, suggested_region } =
+            choose_scene(state, step, memory);
+
+        let count = runs.frame.clusters.len();
+        let fits_all = choices.screen.scene_size().is_none_or(|size| size.fits_panels(count));
+        let (clusters, panels) = match sides {
+            ShownPanels::Shared => (0..count, vec![0]),
+            ShownPanels::One(cluster) => (cluster..cluster + 1, vec![cluster]),
+            ShownPanels::All if fits_all => (0..count, (0..count).collect()),
+            ShownPanels::All => (0..count, vec![choices.viewing.single_cluster.min(count - 1)]),
+        };
+
+        let subject = choose_subject(state, &scene, runs.cluster_view(clusters.start));
+        let focus = Focus {
+            subject,
+            clusters,
+            moment: runs.shown_at(),
+            is_past,
+            is_looking_back: is_past && !follows_step && !state.activity().is_course(),
+            landmark,
+            step,
+            scene,
+            sides,
+            panels,
+            has_cluster_switch: sides == ShownPanels::All && !fits_all,
+            chosen_region,
+            suggested_region,
+            inspected: InspectorFocus::default(),
+        };
+        Focus { inspected: choose_inspected(state, &focus, differing), ..focus }
+    }
+
     /// The step that writes the headline, if one does.
     pub(crate) fn headline_step(&self) -> Option<SceneStep> {
         self.step.filter(|step| self.landmark == Some(Landmark::Step(step.step)))
     }
-}
-
-impl Model {
-    /// Derives the focus for the shown moment. Later parts depend on earlier ones.
-    pub(crate) fn choose_focus(&mut self) {
-        self.focus.moment = self.shown_at();
-        self.focus.is_past = self.playback.cursor.is_some();
-        self.end_visit_if_left();
-        self.focus.step = self.choose_step();
-        self.focus.landmark = self.choose_landmark();
-        self.choose_scene();
-        self.focus.clusters = match self.focus.sides {
-            ShownPanels::One(cluster) => cluster..cluster + 1,
-            ShownPanels::Shared | ShownPanels::All => 0..self.frame.clusters.len(),
-        };
-        self.focus.subject = self.choose_subject();
-        self.focus.inspected = self.choose_inspected();
-    }
-
-    /// The selection, or else the subject of the visited event, or else the enlarged Region. Only
-    /// what the scene includes can be the subject.
-    fn choose_subject(&self) -> Option<EntityRef> {
-        let scene = &self.focus.scene;
-        let is_drawn = |entity: &EntityRef| scene.link_to(*entity, self.focused_view()).is_none();
-        let asked_for = self.selected.into_iter().chain(self.visited_subject()).find(is_drawn);
-        asked_for.or(scene.region().map(EntityRef::Region))
-    }
 
     /// The view of the first cluster in the focus.
-    pub(crate) fn focused_view(&self) -> &ClusterView {
-        self.cluster_view(self.focus.clusters.start)
+    pub(super) fn first_view<'a>(&self, runs: &'a Runs) -> &'a ClusterView {
+        runs.cluster_view(self.clusters.start)
     }
 
-    /// Whether the visitor has gone back in time, so that the headline says so, and the filled
-    /// button leads to the newest moment. Steps and lessons have their own way on.
-    pub(crate) fn is_looking_back(&self) -> bool {
-        self.focus.is_past && self.focus.headline_step().is_none() && !self.activity().is_course()
+    /// A Region that a question is about, if the scene includes none of them.
+    pub(super) fn link_to_subject(&self, asked: WhyQuestion, runs: &Runs) -> Option<RegionId> {
+        let subject = asked.question.subject(runs.events_so_far(asked.cluster))?;
+        self.scene.link_to(subject, runs.cluster_view(asked.cluster))
     }
+}
 
-    /// The indices of the clusters that have a panel in the picture.
-    pub(crate) fn shown_clusters(&self) -> Vec<usize> {
-        let last = self.frame.clusters.len() - 1;
-        match self.focus.sides {
-            ShownPanels::Shared => vec![0],
-            ShownPanels::One(cluster) => vec![cluster.min(last)],
-            ShownPanels::All if self.has_cluster_switch() => {
-                vec![self.viewing.single_cluster.min(last)]
-            }
-            ShownPanels::All => (0..=last).collect(),
-        }
-    }
-
-    /// Whether the clusters do not fit side by side, so that the visitor switches between them.
-    pub(crate) fn has_cluster_switch(&self) -> bool {
-        let count = self.frame.clusters.len();
-        let fits = self.screen.scene_size().is_none_or(|size| size.fits_panels(count));
-        self.focus.sides == ShownPanels::All && !fits
-    }
+/// The selection, or else the subject of the visited event, or else the enlarged Region. Only what
+/// the scene includes can be the subject.
+fn choose_subject(state: State<'_>, scene: &Scene, view: &ClusterView) -> Option<EntityRef> {
+    let mut asked_for = state.choices.selected().into_iter().chain(state.runs.visited_subject());
+    let drawn = asked_for.find(|entity| scene.link_to(*entity, view).is_none());
+    drawn.or(scene.region().map(EntityRef::Region))
 }

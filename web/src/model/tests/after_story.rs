@@ -14,7 +14,7 @@ use super::time::played_through;
 use super::*;
 use crate::model::choices::menu::{MenuItem, MenuMsg};
 use crate::model::choices::story_frame::StoryFrame;
-use crate::model::shown::guide::GuideMsg;
+use crate::model::messages::GuideMsg;
 
 /// A short incident, at whose end store 4 runs in both releases.
 const INCIDENT: &str = "pd-10350";
@@ -26,12 +26,13 @@ fn click_switch(model: &mut Model, stores: &[StoreId], cluster: usize) {
 
 /// For each cluster, whether the store is stopped.
 fn stopped(model: &Model, store: u64) -> Vec<bool> {
-    let stores = model.frame.clusters.iter().filter_map(|view| view.matrix.store(StoreId(store)));
+    let stores =
+        model.runs.frame.clusters.iter().filter_map(|view| view.matrix.store(StoreId(store)));
     stores.map(|store| store.is_stopped()).collect()
 }
 
 fn note(model: &Model) -> Option<&str> {
-    Some(&model.overlays.menu.as_ref()?.note.as_ref()?.text)
+    Some(&model.choices.overlays.menu.as_ref()?.note.as_ref()?.text)
 }
 
 fn open_exercise(model: &mut Model) {
@@ -40,23 +41,30 @@ fn open_exercise(model: &mut Model) {
 }
 
 fn let_time_pass(model: &mut Model, duration_ms: u64) {
-    let end = model.run().now().after(duration_ms);
-    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
-    watch(model, |model| model.frame.at >= end);
+    let end = model.runs.run().now().after(duration_ms);
+    model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+    watch(model, |model| model.runs.frame.at >= end);
 }
 
 #[test]
 fn the_filled_button_starts_a_stopped_store_again_and_then_gives_way_to_the_exercise() {
     let mut model = played_through(INCIDENT);
-    assert!(model.can_open_exercise() && model.filled_button().is_none());
+    assert!(
+        model.state().can_open_exercise() && model.shown.filled_button(model.state()).is_none()
+    );
 
     click_switch(&mut model, &[StoreId(4)], 1);
     assert_eq!(stopped(&model, 4), [true, true]);
-    assert_eq!(model.filled_button().expect("it continues the action").label, "Start TiKV 4");
+    assert_eq!(
+        model.shown.filled_button(model.state()).expect("it continues the action").label,
+        "Start TiKV 4"
+    );
 
     send(&mut model, Msg::Guide(GuideMsg::ClickButton(SUGGESTION_BUTTON.into(), None)));
     assert_eq!(stopped(&model, 4), [false, false]);
-    assert!(model.can_open_exercise() && model.filled_button().is_none());
+    assert!(
+        model.state().can_open_exercise() && model.shown.filled_button(model.state()).is_none()
+    );
 }
 
 #[test]
@@ -70,7 +78,8 @@ fn a_release_follows_a_switch_only_from_the_same_state() {
     click_switch(&mut model, &[StoreId(6)], 2);
 
     assert_eq!(stopped(&model, 6), [true; 3]);
-    let outcomes = model.run().issued().iter().skip(1).map(|issued| issued.outcomes[1].is_some());
+    let outcomes =
+        model.runs.run().issued().iter().skip(1).map(|issued| issued.outcomes[1].is_some());
     assert_eq!(outcomes.collect::<Vec<_>>(), [false, false], "B is not told to stop it again");
     assert_eq!(note(&model), None);
 }
@@ -85,31 +94,31 @@ fn a_click_on_a_release_that_gets_no_commands_does_nothing_and_says_why() {
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     let store = ClickTarget::Entity(EntityRef::Store(StoreId(4)));
     send(&mut model, ScreenMsg::ClickPicture(store, 0, None).into());
-    let items = &model.overlays.menu.as_ref().expect("the store has a menu").items;
+    let items = &model.choices.overlays.menu.as_ref().expect("the store has a menu").items;
     let action = items
         .iter()
         .position(|item| matches!(item, MenuItem::Quick(_)) && item.disabled_reason().is_none());
     send(&mut model, MenuMsg::Choose(action).into());
     assert!(note(&model).is_some_and(|note| note.starts_with("Commands go only to master.")));
 
-    assert!(model.run().issued().iter().all(|issued| issued.origin.step().is_some()));
-    assert_eq!(model.target_clusters(), ClusterTarget::One(1));
+    assert!(model.runs.run().issued().iter().all(|issued| issued.origin.step().is_some()));
+    assert_eq!(model.state().target_clusters(), ClusterTarget::One(1));
 }
 
 #[test]
 fn the_exercise_begins_without_what_was_done_in_free_play() {
     let mut model = played_through(INCIDENT);
     click_switch(&mut model, &[StoreId(4)], 0);
-    assert_eq!(model.attempt(), None);
+    assert_eq!(model.state().attempt(), None);
 
     open_exercise(&mut model);
-    let attempt = model.attempt().expect("the exercise is open");
+    let attempt = model.state().attempt().expect("the exercise is open");
     assert_eq!((attempt.command_count, attempt.harms), (0, Vec::new()));
 
-    let earlier = model.guide.earlier_run.expect("free play is kept");
+    let earlier = model.choices.earlier_run.expect("free play is kept");
     send(&mut model, Msg::Branch(BranchMsg::Switch(earlier)));
     replay(&mut model);
-    assert_eq!((stopped(&model, 4), model.attempt()), (vec![true, true], None));
+    assert_eq!((stopped(&model, 4), model.state().attempt()), (vec![true, true], None));
 }
 
 #[test]
@@ -119,7 +128,10 @@ fn commands_for_one_release_stay_there_and_do_not_reach_the_exercise() {
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(0))));
     send(&mut model, Msg::Guide(GuideMsg::ClickButton(SUGGESTION_BUTTON.into(), None)));
     assert_eq!(stopped(&model, 4), [false, true]);
-    assert!(model.filled_button().is_none(), "it offers to start the other release's store");
+    assert!(
+        model.shown.filled_button(model.state()).is_none(),
+        "it offers to start the other release's store"
+    );
 
     let mut model = played_through(INCIDENT);
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
@@ -131,15 +143,15 @@ fn commands_for_one_release_stay_there_and_do_not_reach_the_exercise() {
 #[test]
 fn a_cure_opens_the_exercise_and_going_back_into_the_story_closes_it() {
     let mut model = played_through(INCIDENT);
-    let cure = model.run().scenario().steps.iter().position(|step| step.optional);
+    let cure = model.runs.run().scenario().steps.iter().position(|step| step.optional);
     send(&mut model, Msg::PlayStep(cure));
     replay(&mut model);
-    assert!(model.has_exercise_in_panel());
+    assert!(model.state().has_exercise_in_panel());
 
     send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
     type_line(&mut model, "stop store 4");
     replay(&mut model);
-    assert_eq!(model.run().record().exercise, Some(ExerciseStatus::Closed));
+    assert_eq!(model.runs.run().record().exercise, Some(ExerciseStatus::Closed));
 }
 
 #[test]
@@ -150,21 +162,21 @@ fn links_and_files_say_whether_the_exercise_is_open() {
     open_exercise(&mut untouched_exercise);
 
     for (model, is_open) in [(free_play, false), (untouched_exercise, true)] {
-        let saved = model.saved_run();
-        let link = saved.share_link(model.run()).expect("it is short");
+        let saved = model.runs.saved_run();
+        let link = saved.share_link(model.runs.run()).expect("it is short");
         assert!(link.starts_with("v5."), "{link}");
         for text in [link, saved.to_file()] {
             let mut tab = Tab::new(&MemoryArea::default());
             tab.paste(&text);
-            assert_eq!(tab.model.has_exercise_in_panel(), is_open);
-            assert_eq!(tab.model.share.run_notices, []);
+            assert_eq!(tab.model.state().has_exercise_in_panel(), is_open);
+            assert_eq!(tab.model.choices.share.run_notices, []);
         }
     }
 }
 
 #[test]
 fn the_link_of_an_untouched_incident_counts_as_handed_out() {
-    let link = format!("https://example.org/lab/#{}", page().saved_run().to_link());
+    let link = format!("https://example.org/lab/#{}", page().runs.saved_run().to_link());
     let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
 
     table.add(&find_submissions(&link)[0]);
@@ -175,41 +187,45 @@ fn the_link_of_an_untouched_incident_counts_as_handed_out() {
 #[test]
 fn a_reload_keeps_the_exercise_open_with_its_hints() {
     let mut tab = Tab::new(&MemoryArea::default());
-    tab.paste(&played_through(INCIDENT).saved_run().to_file());
+    tab.paste(&played_through(INCIDENT).runs.saved_run().to_file());
     tab.send(Msg::Exercise(ExerciseMsg::Open));
-    assert!(tab.reloaded().model.has_exercise_in_panel());
+    assert!(tab.reloaded().model.state().has_exercise_in_panel());
 
     let effects = tab.model.update(Msg::Exercise(ExerciseMsg::Hint)).effects;
     let Some(Effect::PersistValue(StoredValue::ExerciseHelp, help)) = effects.last() else {
         panic!("the hint is not stored: {effects:?}");
     };
     let mut reloaded = page();
-    reloaded.classroom.stored.help.clone_from(help);
+    reloaded.choices.classroom.stored.help.clone_from(help);
     let reloaded = reloaded.with_restored_runs(&tab.download(), PreviousExit::Left);
-    assert_eq!(reloaded.exercise.hints_shown, 1);
+    assert_eq!(reloaded.choices.exercise.hints_shown, 1);
 
     let number = tab.model.runs.current.number;
     tab.send(Msg::OpenScenario("pd-9624".into()));
-    assert_eq!(tab.model.exercise.hints_shown, 0);
+    assert_eq!(tab.model.choices.exercise.hints_shown, 0);
     tab.switch(number);
-    assert_eq!(tab.model.exercise.hints_shown, 1, "another scenario does not cost them either");
+    assert_eq!(
+        tab.model.choices.exercise.hints_shown, 1,
+        "another scenario does not cost them either"
+    );
 }
 
 #[test]
 fn a_story_that_the_reader_takes_over_is_free_play_also_in_the_lab() {
-    let address = played_through(INCIDENT).saved_run().to_query().expect("it only has steps");
+    let address = played_through(INCIDENT).runs.saved_run().to_query().expect("it only has steps");
     let mut model = page();
-    (model.mode, model.screen.story_frame) = (LayoutMode::Embed, Some(StoryFrame::default()));
+    (model.choices.mode, model.choices.screen.story_frame) =
+        (LayoutMode::Embed, Some(StoryFrame::default()));
     for line in [format!("open {}", address.trim_start_matches('?')), "live".to_owned()] {
         send(&mut model, ScreenMsg::FromStory(line).into());
         replay(&mut model);
     }
-    let scene = model.focus.scene.clone();
+    let scene = model.shown.focus().scene.clone();
 
     click_switch(&mut model, &[StoreId(4)], 1);
 
-    assert_eq!((stopped(&model, 4), &model.focus.scene), (vec![true, true], &scene));
-    let in_lab = SavedRun::from_link(&model.saved_run().to_link()).expect("it opens");
+    assert_eq!((stopped(&model, 4), &model.shown.focus().scene), (vec![true, true], &scene));
+    let in_lab = SavedRun::from_link(&model.runs.saved_run().to_link()).expect("it opens");
     assert_eq!(in_lab.record.exercise, Some(ExerciseStatus::Closed));
 }
 
@@ -233,16 +249,16 @@ mod slow {
     /// Clicks a switch, and checks in which clusters its first store has flipped.
     fn check_click(model: &mut Model, stores: &[StoreId], clicked: usize, place: &str) {
         let state_in = |model: &Model, cluster: usize| {
-            let store = model.cluster_view(cluster).matrix.store(stores[0])?;
+            let store = model.runs.cluster_view(cluster).matrix.store(stores[0])?;
             Some((store.is_stopped(), store.can_start_with_data()))
         };
         let before = [0, 1].map(|cluster| state_in(model, cluster));
         let (was_stopped, can_start) = before[clicked].expect("the clicked store is there");
-        let request_count = model.run().issued().len();
+        let request_count = model.runs.run().issued().len();
 
         click_switch(model, stores, clicked);
 
-        let [issued] = &model.run().issued()[request_count..] else {
+        let [issued] = &model.runs.run().issued()[request_count..] else {
             panic!("{place}: a click is one command");
         };
         // A Tombstone gets the command, too, but PD does not let it register.
@@ -263,7 +279,7 @@ mod slow {
     fn at_the_end_of_every_incident_each_switch_flips_its_store_and_nothing_else_changes() {
         for id in seeds::sample(library::incident_ids(), 5) {
             let mut model = played_through(id);
-            let scene = model.focus.scene.clone();
+            let scene = model.shown.focus().scene.clone();
             let switches = switches(&mut model);
             for cluster in 0..2 {
                 assert!(switches.iter().any(|(own, _)| *own == cluster), "{id}: {switches:?}");
@@ -274,10 +290,10 @@ mod slow {
                 let place = format!("{id}: {stores:?} in cluster {cluster}");
                 check_click(&mut model, stores, *cluster, &place);
 
-                assert!(!model.shows_exercise(), "{place}");
-                let shown = Scene { compares_releases: true, ..model.focus.scene.clone() };
+                assert!(!model.state().shows_exercise(), "{place}");
+                let shown = Scene { compares_releases: true, ..model.shown.focus().scene.clone() };
                 assert_eq!(shown, scene, "{place}");
-                assert_eq!(model.shown_clusters(), [0, 1], "{place}");
+                assert_eq!(model.shown.focus().panels, [0, 1], "{place}");
             }
         }
     }
@@ -285,16 +301,16 @@ mod slow {
     #[test]
     fn only_a_fault_that_begins_after_the_story_opens_a_layer() {
         let mut model = played_through("tikv-18440");
-        let scene = model.focus.scene.clone();
-        assert!(model.cluster_view(0).matrix.refused_lookups().next().is_some());
+        let scene = model.shown.focus().scene.clone();
+        assert!(model.runs.cluster_view(0).matrix.refused_lookups().next().is_some());
 
         type_line(&mut model, "stop store 5");
         let_time_pass(&mut model, 60_000);
-        assert_eq!(model.focus.scene, scene);
+        assert_eq!(model.shown.focus().scene, scene);
 
         type_line(&mut model, "fill disk of 6");
         let_time_pass(&mut model, 30_000);
         let layers = scene.layers.with(Layer::Disks, true);
-        assert_eq!(model.focus.scene, Scene { layers, ..scene });
+        assert_eq!(model.shown.focus().scene, Scene { layers, ..scene });
     }
 }

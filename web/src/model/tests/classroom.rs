@@ -24,7 +24,8 @@ use crate::model::choices::menu::MenuMsg;
 use crate::model::choices::viewing::ViewMsg;
 
 pub(super) fn visit(model: &mut Model, query: &str, fragment: &str) {
-    (model.mode, model.classroom.page) = (LayoutMode::Course, Some(CoursePage::Overview));
+    (model.choices.mode, model.choices.classroom.page) =
+        (LayoutMode::Course, Some(CoursePage::Overview));
     let (page, query, fragment) = ("https://h/course/".into(), query.into(), fragment.into());
     send(model, Msg::Address(AddressMsg::Open(Address { page, query, fragment })));
     settle(model);
@@ -61,15 +62,15 @@ pub(super) fn until(model: &mut Model, done: impl Fn(&Model) -> bool) {
     }
     panic!(
         "{}: stuck at {:?}, {:?}",
-        model.run().scenario().id,
-        model.lesson_stage(),
-        model.attempt()
+        model.runs.run().scenario().id,
+        model.state().lesson_stage(),
+        model.state().attempt()
     );
 }
 
 /// Runs until the page waits for the learner.
 fn settle(model: &mut Model) {
-    let is_at_task = |model: &Model| model.is_in_exercise() && !model.is_replaying();
+    let is_at_task = |model: &Model| model.state().is_in_exercise() && !model.is_replaying();
     until(model, |model| !model.wants_frames() || is_at_task(model));
 }
 
@@ -80,7 +81,7 @@ pub(super) fn lesson(model: &mut Model, msg: LessonMsg) {
 
 /// Goes through the checklist, if the page has one.
 pub(super) fn tick_all(model: &mut Model) {
-    let checklist = model.classroom.lesson().and_then(|sitting| sitting.checklist);
+    let checklist = model.choices.classroom.lesson().and_then(|sitting| sitting.checklist);
     for (item, is_ticked) in checklist.iter().flat_map(|it| it.ticked).enumerate() {
         if !is_ticked {
             send(model, LessonMsg::ToggleChecklistItem(item).into());
@@ -89,54 +90,64 @@ pub(super) fn tick_all(model: &mut Model) {
 }
 
 pub(super) fn solve(model: &mut Model) {
-    let scenario = model.run().scenario().clone();
+    let scenario = model.runs.run().scenario().clone();
     for line in &scenario.steps[scenario.solution_step().expect("it has a solution")].lines {
         tick_all(model);
         type_line(model, &line.request.to_string());
-        until(model, |model| model.run().is_idle());
+        until(model, |model| model.runs.run().is_idle());
     }
-    until(model, |model| model.is_solved() && !model.wants_frames());
+    until(model, |model| model.state().is_solved() && !model.wants_frames());
 }
 
 pub(super) fn last_answer(model: &Model) -> &str {
-    &model.console.entries.last().expect("something was typed").text
+    &model.choices.console.entries.last().expect("something was typed").text
 }
 
 #[test]
 fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
     let mut model = opened("", &example_link());
     assert_eq!(
-        model.lesson_stage(),
+        model.state().lesson_stage(),
         Some(LessonStage::Before(1)),
         "the set-up has played by itself"
     );
-    let (start, fingerprint) = (model.run().now(), model.cluster_view(0).fingerprint);
+    let (start, fingerprint) = (model.runs.run().now(), model.runs.cluster_view(0).fingerprint);
     for msg in [LessonMsg::Continue.into(), Msg::TogglePlay, TICK, Msg::PlayAll] {
         send(&mut model, msg);
         settle(&mut model);
     }
     type_line(&mut model, "stop store 3");
     assert_eq!(last_answer(&model), "First choose your prediction.");
-    assert_eq!((model.run().now(), model.cluster_view(0).fingerprint), (start, fingerprint));
+    assert_eq!(
+        (model.runs.run().now(), model.runs.cluster_view(0).fingerprint),
+        (start, fingerprint)
+    );
 
     lesson(&mut model, LessonMsg::Predict(0));
     lesson(&mut model, LessonMsg::Continue);
     assert_eq!(
-        (model.lesson_stage(), model.run().right_choice(1)),
+        (model.state().lesson_stage(), model.runs.run().right_choice(1)),
         (Some(LessonStage::After(1)), Some(1))
     );
-    assert_eq!(model.run().now().since(start), 30_000);
-    assert_eq!(model.attempt(), None);
+    assert_eq!(model.runs.run().now().since(start), 30_000);
+    assert_eq!(model.state().attempt(), None);
     lesson(&mut model, LessonMsg::Continue);
-    assert_eq!(model.attempt().expect("the task has begun").goals_met, [false, false]);
-    assert!(!model.can_undo(), "the steps cannot be undone");
+    assert_eq!(model.state().attempt().expect("the task has begun").goals_met, [false, false]);
+    assert!(!model.state().can_undo(), "the steps cannot be undone");
 
-    let start = model.run().now();
+    let start = model.runs.run().now();
     (0..20).for_each(|_| tick(&mut model));
-    assert_eq!(model.run().now().since(start), 2_000, "the clock does not wait for the learner");
+    assert_eq!(
+        model.runs.run().now().since(start),
+        2_000,
+        "the clock does not wait for the learner"
+    );
     solve(&mut model);
-    assert!(!model.attempt().expect("the task has begun").is_solution_played);
-    assert!(model.classroom.learners.progress().is_empty(), "it is no lesson of the course");
+    assert!(!model.state().attempt().expect("the task has begun").is_solution_played);
+    assert!(
+        model.choices.classroom.learners.progress().is_empty(),
+        "it is no lesson of the course"
+    );
 }
 
 #[test]
@@ -144,17 +155,19 @@ fn a_task_shows_failing_lookups_only_if_its_lesson_is_about_them() {
     for (query, is_shown) in [("?lesson=scale-in", false), ("?lesson=address-cache", true)] {
         let mut model = opened(query, "");
         lesson(&mut model, LessonMsg::ToTask);
-        until(&mut model, |model| model.cluster_view(0).matrix.refused_lookups().next().is_some());
-        assert_eq!(model.focus.scene.layers.has(Layer::Caches), is_shown, "{query}");
+        until(&mut model, |model| {
+            model.runs.cluster_view(0).matrix.refused_lookups().next().is_some()
+        });
+        assert_eq!(model.shown.focus().scene.layers.has(Layer::Caches), is_shown, "{query}");
 
         solve(&mut model);
-        assert!(!model.focus.scene.layers.has(Layer::Caches), "{query}");
+        assert!(!model.shown.focus().scene.layers.has(Layer::Caches), "{query}");
     }
 }
 
 #[test]
 fn each_step_that_looks_at_the_monitoring_opens_it_whatever_the_learner_chose_before() {
-    let shows = |model: &Model| model.focus.scene.layers.has(Layer::Monitoring);
+    let shows = |model: &Model| model.shown.focus().scene.layers.has(Layer::Monitoring);
     let mut model = opened("?lesson=first-five-minutes", "");
     assert!(shows(&model));
     send(&mut model, ViewMsg::WholeCluster.into());
@@ -169,16 +182,18 @@ fn each_step_that_looks_at_the_monitoring_opens_it_whatever_the_learner_chose_be
 
 /// Whether a switch, a menu of the picture or the action bar offers a request.
 fn is_clickable(model: &Model, request: &Request) -> bool {
-    let (view, allowed, lang) = (model.cluster_view(0), model.allowed_actions, model.lang);
+    let (view, allowed, lang) =
+        (model.runs.cluster_view(0), model.choices.allowed_actions, model.choices.lang);
     let stores = || view.matrix.stores.iter().map(|lane| lane.id);
     let regions = || view.matrix.rows.iter().map(|row| row.region);
     let peers = regions().flat_map(|region| stores().map(move |it| EntityRef::Peer(region, it)));
     let things = stores().map(EntityRef::Store).chain(regions().map(EntityRef::Region));
     let things: Vec<_> = things.chain(peers).chain([EntityRef::Pd]).collect();
     let menus = things.iter().flat_map(|thing| top_actions(view, Some(*thing), allowed, lang));
-    let bar = model.guide.bar.buttons.iter();
-    let bar =
-        bar.flat_map(|it| it.actions(view, model.focus.scene.region(), allowed, lang)).flatten();
+    let bar = model.shown.action_bar().buttons.iter();
+    let bar = bar
+        .flat_map(|it| it.actions(view, model.shown.focus().scene.region(), allowed, lang))
+        .flatten();
     let mut choices =
         stores().filter_map(|it| toggle_stores(view, &[it], lang)).chain(menus).chain(bar);
     let mut more = things.iter().flat_map(|thing| model.overlay_context().actions_on(Some(*thing)));
@@ -199,8 +214,8 @@ fn other_clicks_than_the_steps_action_are_refused() {
             &mut model,
             ScreenMsg::ClickPicture(Part::Switch(vec![sim::StoreId(store)]), 0, None).into(),
         );
-        assert_eq!(model.lesson_stage(), Some(stage));
-        assert_eq!(model.overlays.menu.take().is_some(), store == 2, "a note says why");
+        assert_eq!(model.state().lesson_stage(), Some(stage));
+        assert_eq!(model.choices.overlays.menu.take().is_some(), store == 2, "a note says why");
     }
 }
 
@@ -214,15 +229,18 @@ fn reload_continues_the_task_and_remembers_the_help() {
 
     let mut again =
         opened("", "").with_restored_runs(&model.runs.journal(&[]), PreviousExit::TabClosed);
-    again.classroom.stored.help.clone_from(help);
+    again.choices.classroom.stored.help.clone_from(help);
     visit(&mut again, "", &example_link());
     assert_eq!(
-        (again.lesson_stage(), again.attempt().expect("the task has begun").command_count),
+        (
+            again.state().lesson_stage(),
+            again.state().attempt().expect("the task has begun").command_count
+        ),
         (Some(LessonStage::Task), 1)
     );
-    assert!(again.exercise.saw_solution && again.notice.is_none());
+    assert!(again.choices.exercise.saw_solution && again.choices.notice.is_none());
     lesson(&mut again, LessonMsg::Restart);
-    assert_eq!(again.lesson_stage(), Some(LessonStage::Before(1)));
+    assert_eq!(again.state().lesson_stage(), Some(LessonStage::Before(1)));
 }
 
 #[test]
@@ -238,10 +256,10 @@ fn a_reworded_lesson_continues_its_run_and_a_changed_one_begins_anew() {
         let edited = Lesson::parse(&EXAMPLE.replace(old, new)).expect("it is a lesson");
         let mut again = opened("", "").with_restored_runs(&stored, PreviousExit::TabClosed);
         visit(&mut again, "", &edited.to_link().expect("it has a link"));
-        assert_eq!(again.lesson_stage(), Some(stage), "{new}");
-        assert!(again.run().scenario().to_string().contains(new));
+        assert_eq!(again.state().lesson_stage(), Some(stage), "{new}");
+        assert!(again.runs.run().scenario().to_string().contains(new));
         assert_eq!(
-            again.classroom.earlier_version_link.is_some(),
+            again.choices.classroom.earlier_version_link.is_some(),
             stage != LessonStage::Task,
             "{new}"
         );
@@ -254,7 +272,7 @@ fn wrong_address_opens_the_overview_with_the_reason() {
     for (query, fragment) in
         [("?lesson=x", ""), ("?drill=x", ""), ("?page=x", ""), (&drill, ""), ("", "v2.AAAA")]
     {
-        let room = opened(query, fragment).classroom;
+        let room = opened(query, fragment).choices.classroom;
         assert!(matches!(room.page, Some(CoursePage::Overview)) && room.error.is_some(), "{query}");
     }
 }
@@ -266,30 +284,33 @@ fn drill_hides_its_cause_until_the_debrief() {
         type_line(&mut model, line);
         assert!(last_answer(&model).starts_with("A real cluster has no"), "{line}");
     }
-    let before = model.run().record().clone();
+    let before = model.runs.run().record().clone();
     for msg in [Msg::Seek(SeekTarget::Moment(Millis::ZERO)), Msg::Branch(BranchMsg::Undo)] {
         send(&mut model, msg);
     }
     send(&mut model, MenuMsg::OpenForSelection.into());
-    assert_eq!((model.playback.cursor, model.run().record()), (None, &before));
-    assert_eq!((model.overlays.menu.is_some(), model.guide.pace.awaited), (false, None));
+    assert_eq!((model.runs.playback.cursor, model.runs.run().record()), (None, &before));
+    assert_eq!((model.choices.overlays.menu.is_some(), model.runs.pace.awaited), (false, None));
 
     type_line(&mut model, "pd-ctl store delete 1");
     assert!(last_answer(&model).starts_with("Name the cause"));
-    assert_eq!(model.run().record(), &before);
+    assert_eq!(model.runs.run().record(), &before);
     send(&mut model, DrillMsg::NameCause(DrillKey::Drill(7).scenario_id()).into());
 
     solve(&mut model);
-    assert!(model.activity().hides_cluster());
+    assert!(model.state().activity().hides_cluster());
     send(&mut model, DrillMsg::Finish.into());
-    assert!(!model.activity().hides_cluster());
+    assert!(!model.state().activity().hides_cluster());
     assert_eq!(
-        model.classroom.learners.progress().drill(DrillKey::Drill(7)),
+        model.choices.classroom.learners.progress().drill(DrillKey::Drill(7)),
         ProgressStatus::Solved
     );
-    assert!(model.playback.cursor.is_some() && model.playback.clock.is_playing(), "it replays");
+    assert!(
+        model.runs.playback.cursor.is_some() && model.runs.playback.clock.is_playing(),
+        "it replays"
+    );
     let marks = |model: &Model| {
-        let (_, review) = model.classroom.drill()?.debrief.as_ref()?;
+        let (_, review) = model.choices.classroom.drill()?.debrief.as_ref()?;
         review.is_done().then(|| review.commands().iter().map(|it| it.rating).collect::<Vec<_>>())
     };
     while marks(&model).is_none() {
@@ -302,7 +323,7 @@ fn drill_hides_its_cause_until_the_debrief() {
 fn a_drill_refuses_the_simulators_commands_and_takes_its_own_solutions() {
     let mut model = opened("?ticket=12", "");
     send(&mut model, DrillMsg::NameCause("drill-slow-store").into());
-    let before = model.run().record().clone();
+    let before = model.runs.run().record().clone();
     for line in [
         "slow disk of 2 by 0ms",
         "fill disk of 2 to 0%",
@@ -321,7 +342,11 @@ fn a_drill_refuses_the_simulators_commands_and_takes_its_own_solutions() {
     send(&mut model, DrillMsg::NameCause(PARTITION_CAUSE).into());
     type_line(&mut model, "heal");
     assert!(last_answer(&model).starts_with("Tell the network team"));
-    assert_eq!(model.run().record().inputs.len(), before.inputs.len() + 1, "only the other cause");
+    assert_eq!(
+        model.runs.run().record().inputs.len(),
+        before.inputs.len() + 1,
+        "only the other cause"
+    );
 
     for id in library::DRILLS {
         let steps = library::load(id).expect("it is listed").steps;
@@ -342,17 +367,23 @@ fn a_restart_after_the_first_change_is_a_second_attempt() {
         tab.send(DrillMsg::NameCause(PARTITION_CAUSE));
         type_line(&mut tab.model, line);
         tab.send(DrillMsg::Restart);
-        assert!(tab.model.console.entries.is_empty());
-        let stored = tab.at("").model.classroom.learners.progress().drill(number);
+        assert!(tab.model.choices.console.entries.is_empty());
+        let stored = tab.at("").model.choices.classroom.learners.progress().drill(number);
         assert_eq!(stored.saw_solution(), status == ProgressStatus::Assisted, "{line}");
 
         tab.send(DrillMsg::NameCause(number.scenario_id()));
         solve(&mut tab.model);
         tab.send(DrillMsg::Finish);
-        assert_eq!(tab.model.classroom.learners.progress().drill(number), status, "{line}");
+        assert_eq!(tab.model.choices.classroom.learners.progress().drill(number), status, "{line}");
         tab.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
-        let link =
-            tab.model.exercise.answer_link.clone().and_then(Result::ok).expect("it has a link");
+        let link = tab
+            .model
+            .choices
+            .exercise
+            .answer_link
+            .clone()
+            .and_then(Result::ok)
+            .expect("it has a link");
         let answer = scenario::OpenedRun::from_link(&link).expect("it opens");
         assert_eq!(answer.hand_in.saw_solution, status == ProgressStatus::Assisted, "{line}");
         assert_eq!(answer.saved.viewed_at, None, "although the debrief looks back");
@@ -363,9 +394,9 @@ fn a_restart_after_the_first_change_is_a_second_attempt() {
 fn a_task_without_a_picture_begins_with_an_empty_console() {
     let mut model = opened("?lesson=first-five-minutes", "");
     type_line(&mut model, "tiup cluster display regionscope");
-    assert!(model.console.entries[0].is_table());
+    assert!(model.choices.console.entries[0].is_table());
     lesson(&mut model, LessonMsg::ToTask);
-    assert_eq!(*model.console.entries, []);
+    assert_eq!(*model.choices.console.entries, []);
 }
 
 #[test]
@@ -374,7 +405,7 @@ fn each_drill_opens_with_something_from_its_cluster() {
     let mut quiet = Vec::new();
     for (kind, seed) in std::collections::BTreeMap::from_iter(kinds) {
         let model = opened(&DrillKey::Ticket(seed).to_query(), "");
-        let opening = &model.classroom.drill().expect("it is a drill").symptoms;
+        let opening = &model.choices.classroom.drill().expect("it is a drill").symptoms;
         let pasted = opening.ticket_query.as_ref().map_or("", |(_, answer)| answer);
         if opening.alerts.is_empty() && !pasted.starts_with("ERROR") {
             assert!(!pasted.is_empty(), "{kind}");
@@ -395,8 +426,8 @@ fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
     send(&mut first, Msg::Exercise(ExerciseMsg::SawSolution));
 
     let mut model = opened("", "");
-    let kept = first.classroom.learners.progress().clone();
-    model.classroom.learners.update_progress(|progress| progress.merge(kept));
+    let kept = first.choices.classroom.learners.progress().clone();
+    model.choices.classroom.learners.update_progress(|progress| progress.merge(kept));
     visit(&mut model, &number.to_query(), "");
     send(&mut model, DrillMsg::NameCause(number.scenario_id()).into());
     solve(&mut model);
@@ -404,13 +435,14 @@ fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
     visit(&mut model, "?lesson=majority", "");
     lesson(&mut model, LessonMsg::ToTask);
     solve(&mut model);
-    let progress = model.classroom.learners.progress();
+    let progress = model.choices.classroom.learners.progress();
     assert_eq!(
         [progress.drill(number), progress.lesson("majority").status],
         [ProgressStatus::Assisted; 2]
     );
     send(&mut model, Msg::Exercise(ExerciseMsg::CopyAnswer));
-    let link = model.exercise.answer_link.clone().and_then(Result::ok).expect("it has a link");
+    let link =
+        model.choices.exercise.answer_link.clone().and_then(Result::ok).expect("it has a link");
     assert!(scenario::OpenedRun::from_link(&link).expect("it opens").hand_in.saw_solution);
 }
 
@@ -418,36 +450,45 @@ fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
 fn the_lab_opens_and_names_a_drill_only_on_request() {
     let mut drill = opened("?drill=7", "");
     type_line(&mut drill, "pd-ctl store");
-    let (stored, id) = (drill.runs.journal(&[]), &drill.run().scenario().id);
+    let (stored, id) = (drill.runs.journal(&[]), &drill.runs.run().scenario().id);
     for (ended, notice) in
         [(PreviousExit::Left, Some(Notice::DrillSaved)), (PreviousExit::TabClosed, None)]
     {
         let mut lab = page().with_restored_runs(&stored, ended);
-        assert_eq!((lab.run().scenario().id.as_str(), lab.notice), ("tikv-18440", notice));
+        assert_eq!(
+            (lab.runs.run().scenario().id.as_str(), lab.choices.notice),
+            ("tikv-18440", notice)
+        );
         let number = lab.runs.find_last_saved(|run| run.scenario.id == *id).expect("it is kept");
         let name = lab.runs.saved(number).expect("it is kept").name(Lang::En);
         assert_eq!(name, "On call · drill 7");
         send(&mut lab, Msg::Branch(BranchMsg::Switch(number)));
-        assert_eq!(lab.run().scenario().id, *id);
+        assert_eq!(lab.runs.run().scenario().id, *id);
     }
 }
 
 #[test]
 fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     let mut model = opened("?class", &example_link());
-    assert!(matches!(model.classroom.page, Some(CoursePage::NamePrompt)));
+    assert!(matches!(model.choices.classroom.page, Some(CoursePage::NamePrompt)));
     send(&mut model, ProgressMsg::NameInput(" Li Ming ".into()).into());
     send(&mut model, ProgressMsg::SubmitName.into());
-    assert_eq!(model.run().scenario().variant, course::variant_for_name("Li Ming"));
+    assert_eq!(model.runs.run().scenario().variant, course::variant_for_name("Li Ming"));
     lesson(&mut model, LessonMsg::ToTask);
     let mut chat = String::new();
     for _ in 0..2 {
         send(&mut model, Msg::Exercise(ExerciseMsg::CopyAnswer));
         chat += &format!(
             "10:02 Li Ming: {}\n",
-            model.exercise.answer_link.clone().expect("it was handed in").expect("it has a link")
+            model
+                .choices
+                .exercise
+                .answer_link
+                .clone()
+                .expect("it was handed in")
+                .expect("it has a link")
         );
-        if !model.is_solved() {
+        if !model.state().is_solved() {
             solve(&mut model);
         }
     }
@@ -455,7 +496,9 @@ fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     let mut model = opened("?page=trainer", &example_link());
     send(&mut model, TrainerMsg::SetPastedAnswers(chat).into());
     send(&mut model, TrainerMsg::Check(ReplayBudget::Usual).into());
-    let Some(CoursePage::Trainer(trainer)) = &model.classroom.page else { panic!("another page") };
+    let Some(CoursePage::Trainer(trainer)) = &model.choices.classroom.page else {
+        panic!("another page")
+    };
     assert_eq!(trainer.link("course/"), Ok(format!("course/?class#{}", example_link())));
     let table = trainer.answers.table.as_ref().expect("it is checked");
     let rows: Vec<_> = table.rows().iter().map(|it| (it.name.as_str(), it.result)).collect();
@@ -463,7 +506,9 @@ fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
 }
 
 fn editor(model: &Model) -> &LessonEditor {
-    let Some(CoursePage::Editor(editor)) = &model.classroom.page else { panic!("another page") };
+    let Some(CoursePage::Editor(editor)) = &model.choices.classroom.page else {
+        panic!("another page")
+    };
     editor
 }
 
@@ -480,7 +525,7 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     replay(&mut run);
     for line in ["wait 20s", "stop store 1", "wait 30s", "start store 1", "wait 30s"] {
         type_line(&mut run, line);
-        until(&mut run, |model| model.run().is_idle());
+        until(&mut run, |model| model.runs.run().is_idle());
     }
     let mut model = opened("?page=write", "");
     assert_eq!(findings(&mut model), [], "the example is a good lesson");
@@ -488,7 +533,7 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     send(&mut model, EditorMsg::Input(wrong.clone()).into());
     assert_eq!(editor(&model).problems(Lang::En)[0].0, 12);
 
-    let fragment = run.saved_run().to_link();
+    let fragment = run.runs.saved_run().to_link();
     let address = Address { query: "?page=write".into(), fragment, ..Address::default() };
     send(&mut model, Msg::Address(AddressMsg::Fragment(address)));
     send(&mut model, EditorMsg::SetField(DraftField::Title, "<b>Restart</b>".into()).into());
@@ -496,7 +541,7 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     assert_eq!(findings(&mut model), [], "{}", editor(&model).text);
     let parsed = editor(&model).parsed.as_ref().expect("the text is a lesson");
     assert_eq!(parsed.title.en, "<b>Restart</b>");
-    assert_eq!(model.classroom.own_lessons.items()[1].text, wrong);
+    assert_eq!(model.choices.classroom.own_lessons.items()[1].text, wrong);
 }
 
 fn at_task(id: &str) -> Model {
@@ -510,10 +555,10 @@ fn skip_passes_a_minute_although_pd_pauses_between_moves() {
     let mut model = at_task("scale-out");
     type_line(&mut model, "add store 50 tikv");
     for _ in 0..3 {
-        let before = model.run().now();
+        let before = model.runs.run().now();
         send(&mut model, Msg::Guide(GuideMsg::Skip));
         (0..8).for_each(|_| tick(&mut model));
-        assert!(model.run().now().since(before) >= 60_000, "{:?}", model.run().now());
+        assert!(model.runs.run().now().since(before) >= 60_000, "{:?}", model.runs.run().now());
     }
 }
 
@@ -521,9 +566,9 @@ fn skip_passes_a_minute_although_pd_pauses_between_moves() {
 fn a_typed_wait_is_echoed_and_over_before_the_next_command() {
     let mut model = at_task("zones-and-labels");
     type_line(&mut model, "wait 35m");
-    assert_eq!(model.console.entries.last().map(|it| it.line.as_str()), Some("wait 35m"));
+    assert_eq!(model.choices.console.entries.last().map(|it| it.line.as_str()), Some("wait 35m"));
     (0..10).for_each(|_| tick(&mut model));
-    assert!(model.run().is_idle(), "{:?}", model.run().now());
+    assert!(model.runs.run().is_idle(), "{:?}", model.runs.run().now());
 }
 
 mod slow {
@@ -535,38 +580,40 @@ mod slow {
         let mut count = 0;
         let parts = course::built_in_parts();
         while let Some(course::OutlineEntry { id, .. }) =
-            model.classroom.learners.progress().next_lesson(&parts)
+            model.choices.classroom.learners.progress().next_lesson(&parts)
         {
             visit(&mut model, &format!("?lesson={id}"), "");
-            let scenario = model.run().scenario().clone();
+            let scenario = model.runs.run().scenario().clone();
             while let Some(LessonStage::Before(step) | LessonStage::After(step)) =
-                model.lesson_stage()
+                model.state().lesson_stage()
             {
                 send(&mut model, LessonMsg::Predict(0).into());
                 tick_all(&mut model);
                 let action = scenario.steps[step].learner_request();
-                match action.filter(|_| model.lesson_stage() == Some(LessonStage::Before(step))) {
+                match action
+                    .filter(|_| model.state().lesson_stage() == Some(LessonStage::Before(step)))
+                {
                     Some(action) => {
                         let is_typed = scenario.input_mode == InputMode::Commands;
                         assert!(is_typed || is_clickable(&model, action), "{id}: {action}");
                         type_line(&mut model, &action.to_string());
-                        assert!(model.run().is_step_started(step), "{id}: {action}");
+                        assert!(model.runs.run().is_step_started(step), "{id}: {action}");
                     }
                     None => send(&mut model, LessonMsg::Continue.into()),
                 }
-                if model.is_lesson_step_playing() {
+                if model.state().is_lesson_step_playing() {
                     send(&mut model, LessonMsg::Continue.into());
                 }
                 settle(&mut model);
             }
             assert_eq!(
-                model.classroom.learners.progress().lesson(id).status,
+                model.choices.classroom.learners.progress().lesson(id).status,
                 ProgressStatus::Begun
             );
             send(&mut model, Msg::PlayStep(scenario.solution_step()));
             until(&mut model, |model| !model.wants_frames());
             assert_eq!(
-                model.classroom.learners.progress().lesson(id).status,
+                model.choices.classroom.learners.progress().lesson(id).status,
                 ProgressStatus::Played,
                 "{id}"
             );

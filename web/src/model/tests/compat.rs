@@ -29,16 +29,16 @@ fn the_four_runs_of_55eb78a_survive_the_migration() {
     let mut tab = Tab::load(&shared, &session, None);
     assert!(tab.shows("stop store 6"));
     assert_eq!(tab.model.runs.current.bookmarks[0].name, "before the recovery");
-    assert_eq!(tab.model.branch_rows().len(), 2);
+    assert_eq!(tab.model.state().branch_rows().len(), 2);
     tab.send(TICK);
 
     let mut tab = Tab::new(&shared);
-    assert_eq!(tab.model.saving.unreadable, None);
+    assert_eq!(tab.model.choices.saving.unreadable, None);
     let runs = journal::read(&tab.download()).0.split_off(1);
     assert_eq!(runs.len(), 4);
     assert!(runs.iter().any(|run| run.scenario.title.en == "Small world"));
     tab.switch(runs.iter().find(|run| run.scenario.id == "tikv-9590").expect("it is kept").number);
-    let notes = &tab.model.share.run_notices;
+    let notes = &tab.model.choices.share.run_notices;
     assert!(notes.iter().any(|note| note.en.contains("5.0.0-rc")), "{notes:?}");
 }
 
@@ -46,13 +46,20 @@ fn the_four_runs_of_55eb78a_survive_the_migration() {
 fn a_link_says_so_only_if_it_ends_differently() {
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(fixture!("inputs/ends-differently.link"));
-    let notes = &tab.model.share.run_notices;
+    let notes = &tab.model.choices.share.run_notices;
     assert!(notes.iter().any(|note| note.en.contains("ends differently")), "{notes:?}");
     tab.send(Msg::Share(ShareMsg::Show));
-    let link = tab.model.share.link.clone();
+    let link = tab.model.choices.share.link.clone();
     assert!(scenario::OpenedRun::from_link(&link).is_ok_and(|opened| opened.outcome.is_some()));
     tab.paste(&link);
-    assert!(tab.model.share.run_notices.iter().all(|note| !note.en.contains("ends differently")));
+    assert!(
+        tab.model
+            .choices
+            .share
+            .run_notices
+            .iter()
+            .all(|note| !note.en.contains("ends differently"))
+    );
 }
 
 /// The scenarios of the runs that 89ff3086 stored, in the order of their numbers.
@@ -71,11 +78,11 @@ const RUNS_OF_89FF3086: [&str; 9] = [
 #[test]
 fn the_nine_stored_runs_of_89ff3086_open() {
     let mut tab = Tab::new(&MemoryArea::from_json(fixture!("compat/89ff3086/local-storage.json")));
-    assert_eq!(tab.model.saving.unreadable, None);
+    assert_eq!(tab.model.choices.saving.unreadable, None);
     assert_eq!(tab.model.runs.other_scenarios().concat().len(), 9);
     for (number, id) in (1..).zip(RUNS_OF_89FF3086) {
         tab.switch(number);
-        assert_eq!(tab.model.run().scenario().id, id);
+        assert_eq!(tab.model.runs.run().scenario().id, id);
         let moments = tab.model.runs.current.bookmarks.iter().map(|it| Elapsed(it.at).to_string());
         assert_eq!(moments.collect::<String>(), if number == 2 { "00:00:28.6" } else { "" });
     }
@@ -101,7 +108,7 @@ fn answers_of_89ff3086_show_their_results_in_the_lab() {
     let mut tab = Tab::new(&MemoryArea::default());
     let results = fixture!("compat/89ff3086/hand-ins.txt").lines().map(|link| {
         tab.paste(link);
-        let attempt = tab.model.attempt().expect("it is an exercise");
+        let attempt = tab.model.state().attempt().expect("it is an exercise");
         (attempt.is_solved(), attempt.command_count)
     });
     assert_eq!(
@@ -116,7 +123,10 @@ fn an_answer_of_89868bde_opens_at_its_end() {
     assert!(scenario::SavedRun::from_link(link).is_ok_and(|saved| saved.viewed_at.is_some()));
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(link);
-    assert_eq!((tab.model.run().named_cause().is_some(), tab.model.playback.cursor), (true, None));
+    assert_eq!(
+        (tab.model.runs.run().named_cause().is_some(), tab.model.runs.playback.cursor),
+        (true, None)
+    );
 }
 
 #[test]
@@ -129,9 +139,9 @@ fn a_lesson_and_a_drill_that_have_changed_since_89ff3086_offer_the_earlier_run()
         ("?lesson=scale-out", None),
     ] {
         let mut model = opened("", "").with_restored_runs(&runs, PreviousExit::TabClosed);
-        model.classroom.read_learner(&shared);
+        model.choices.classroom.read_learner(&shared);
         visit(&mut model, query, "");
-        let link = model.classroom.earlier_version_link;
+        let link = model.choices.classroom.earlier_version_link;
         let saved = link.map(|link| scenario::SavedRun::from_link(&link).expect("it opens"));
         assert_eq!(saved.map(|saved| saved.scenario.id).as_deref(), earlier, "{query}");
     }
@@ -142,14 +152,14 @@ fn page_of_class_link(link: &str) -> String {
     let request = link.strip_prefix("https://example.org/course/").expect("it is of the course");
     let (query, fragment) = request.split_once('#').unwrap_or((request, ""));
     let mut model = opened(query, fragment);
-    assert!(matches!(model.classroom.page, Some(CoursePage::NamePrompt)), "{query}");
+    assert!(matches!(model.choices.classroom.page, Some(CoursePage::NamePrompt)), "{query}");
     send(&mut model, ProgressMsg::NameInput("learner-1".into()).into());
     send(&mut model, ProgressMsg::SubmitName.into());
     until(&mut model, |model| !model.is_replaying());
-    assert_eq!(model.classroom.error, None);
-    match &model.classroom.page {
+    assert_eq!(model.choices.classroom.error, None);
+    match &model.choices.classroom.page {
         Some(CoursePage::Overview) => "overview".to_owned(),
-        Some(CoursePage::Lesson(_)) => model.run().scenario().id.clone(),
+        Some(CoursePage::Lesson(_)) => model.runs.run().scenario().id.clone(),
         Some(CoursePage::Drill(on_call)) => on_call.drill.key.to_string(),
         Some(
             CoursePage::NamePrompt
@@ -174,9 +184,9 @@ fn the_progress_file_of_89ff3086_loads() {
     let mut model = opened("", "");
     let file = fixture!("compat/89ff3086/regionscope-progress.txt");
     send(&mut model, ProgressMsg::Load(Ok(file.into())).into());
-    let progress = model.classroom.learners.progress();
+    let progress = model.choices.classroom.learners.progress();
     assert_eq!(progress.learner, "learner-1");
-    let lessons = model.classroom.parts.iter().flat_map(|part| &part.lessons);
+    let lessons = model.choices.classroom.parts.iter().flat_map(|part| &part.lessons);
     assert_eq!(
         lessons.filter(|it| progress.lesson(&it.id).status == ProgressStatus::Solved).count(),
         3
@@ -198,7 +208,7 @@ fn the_drafts_and_the_progress_of_89ff3086_open_whether_or_not_there_is_room_to_
         for _ in 0..2 {
             let tab = CourseTab::new(&shared, "?page=write");
             assert_eq!(tab.editor().text, fixture!("compat/89ff3086/own-lesson.scn"));
-            let (texts, room) = (tab.texts(), &tab.model.classroom);
+            let (texts, room) = (tab.texts(), &tab.model.choices.classroom);
             assert!(texts.len() == 2 && texts[1].starts_with("scenario earlier-draft"));
             let progress = room.learners.progress().to_string();
             let saved = fixture!("compat/89ff3086/regionscope-progress.txt");
@@ -232,7 +242,7 @@ fn open_each_run(tab: &mut Tab) -> Vec<String> {
     let mut ids = Vec::new();
     for run in runs.iter().filter(|run| run.scenario.id != "tikv-18440") {
         tab.switch(run.number);
-        ids.push(tab.model.run().scenario().id.clone());
+        ids.push(tab.model.runs.run().scenario().id.clone());
     }
     ids.sort();
     ids
@@ -247,7 +257,7 @@ fn the_download_of_89868bde_opens_with_the_runbook_and_adds_the_other_runs() {
 
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(download);
-    assert_eq!(tab.model.run().scenario().id, "retire-node");
+    assert_eq!(tab.model.runs.run().scenario().id, "retire-node");
     assert!(tab.shows("stop store 3"));
     let mut ids = open_each_run(&mut tab);
     ids.retain(|id| id != "playground");
@@ -272,7 +282,7 @@ fn own_course_of_89868bde(shared: &MemoryArea) -> CourseTab {
 
 /// For each lesson of the tab's course, whether the learner has solved it.
 fn solved_lessons(tab: &CourseTab) -> Vec<bool> {
-    let room = &tab.model.classroom;
+    let room = &tab.model.choices.classroom;
     let lessons = room.parts.iter().flat_map(|part| &part.lessons);
     lessons
         .map(|it| room.learners.progress().lesson(&it.id).status == ProgressStatus::Solved)
@@ -281,7 +291,7 @@ fn solved_lessons(tab: &CourseTab) -> Vec<bool> {
 
 /// The learner's drills, each with whether it is solved.
 fn drills(tab: &CourseTab) -> Vec<(DrillKey, bool)> {
-    let drills = tab.model.classroom.learners.progress().drills();
+    let drills = tab.model.choices.classroom.learners.progress().drills();
     drills.map(|(number, status)| (number, status == ProgressStatus::Solved)).collect()
 }
 
@@ -298,7 +308,7 @@ fn the_progress_file_of_89868bde_loads() {
 fn both_learners_of_89868bde_keep_their_progress() {
     let shared = storage_of_89868bde();
     let mut overview = CourseTab::new(&shared, "");
-    assert_eq!(overview.model.classroom.learners.name(), "learner-2");
+    assert_eq!(overview.model.choices.classroom.learners.name(), "learner-2");
     assert_eq!(drills(&overview), [(DrillKey::Ticket(7), true)]);
     overview.sign_in("learner-1");
     assert_eq!(drills(&overview), [(DrillKey::Ticket(7), false)]);
@@ -349,7 +359,7 @@ const RUNS_OF_079480EE: [&str; 9] = [
 fn the_download_of_079480ee_opens_with_the_runbook_and_adds_the_other_runs() {
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(fixture!("compat/079480ee/regionscope-runs.txt"));
-    assert_eq!(tab.model.run().scenario().id, "replace-pd");
+    assert_eq!(tab.model.runs.run().scenario().id, "replace-pd");
     assert!(tab.shows("stop store 3"));
     assert_eq!(tab.model.runs.current.bookmarks[0].at, sim::Millis(120_000));
     assert_eq!(open_each_run(&mut tab), RUNS_OF_079480EE);
@@ -409,7 +419,7 @@ fn stored_runs_since_89868bde_open() {
         (storage_of_8ea83bac(), &["pd-10350", "pd-9624", "playground", "scale-out"]),
     ] {
         let mut tab = Tab::new(&storage);
-        assert_eq!(tab.model.saving.unreadable, None);
+        assert_eq!(tab.model.choices.saving.unreadable, None);
         assert_eq!(open_each_run(&mut tab), expected);
     }
 }
@@ -435,7 +445,7 @@ fn downloads_since_dac5397d_open_with_their_story_and_add_the_other_runs() {
         let mut tab = Tab::new(&MemoryArea::default());
         tab.paste(download);
 
-        assert_eq!(tab.model.run().scenario().id, id);
+        assert_eq!(tab.model.runs.run().scenario().id, id);
         assert!(tab.shows(command));
         assert_eq!(tab.model.runs.current.bookmarks[0].at.0 / 1000, bookmark_seconds);
         assert_eq!(open_each_run(&mut tab), all_ids);
@@ -494,7 +504,7 @@ fn progress_since_079480ee_opens_from_storage_and_from_its_file() {
         from_file.send(ProgressMsg::Load(Ok(file.into())));
 
         for tab in [from_file, open_own_course(&storage, link)] {
-            assert_eq!(tab.model.classroom.learners.name(), name);
+            assert_eq!(tab.model.choices.classroom.learners.name(), name);
             assert_eq!(solved_lessons(&tab), solved);
             assert_eq!(drills(&tab), finished_drills);
         }
@@ -552,17 +562,17 @@ fn runs_of_8ea83bac_with_a_command_after_the_story_open_in_their_exercise() {
 
     for run in [links[0], fixture!("compat/8ea83bac/after-last-step.scn")] {
         tab.paste(run);
-        assert!(tab.model.has_exercise_in_panel());
-        let harms = tab.model.attempt().expect("the exercise is open").harms;
+        assert!(tab.model.state().has_exercise_in_panel());
+        let harms = tab.model.state().attempt().expect("the exercise is open").harms;
         assert_eq!(harms, [scenario::Harm::StoppedStore(sim::StoreId(4))]);
-        assert_eq!(tab.model.share.run_notices, []);
+        assert_eq!(tab.model.choices.share.run_notices, []);
     }
 
     for run in [links[1], fixture!("compat/8ea83bac/exercise-begun.scn")] {
         tab.paste(run);
-        assert!(tab.model.has_exercise_in_panel());
-        assert_eq!(tab.model.attempt().expect("the exercise is open").goals_met, [false]);
-        assert_eq!(tab.model.target_clusters(), ClusterTarget::One(0));
+        assert!(tab.model.state().has_exercise_in_panel());
+        assert_eq!(tab.model.state().attempt().expect("the exercise is open").goals_met, [false]);
+        assert_eq!(tab.model.state().target_clusters(), ClusterTarget::One(0));
     }
 }
 
@@ -578,7 +588,7 @@ fn the_stored_playground_of_8ea83bac_keeps_its_bookmark() {
 #[test]
 fn the_learner_and_the_trainer_of_8ea83bac_keep_their_results() {
     let mut tab = CourseTab::new(&storage_of_8ea83bac(), "");
-    let learners = &tab.model.classroom.learners;
+    let learners = &tab.model.choices.classroom.learners;
     assert_eq!(learners.name(), "learner-1");
     assert_eq!(learners.progress().lesson("scale-out").status, ProgressStatus::Solved);
     assert_eq!(solved_lessons(&tab).into_iter().filter(|is_solved| *is_solved).count(), 1);
@@ -604,10 +614,10 @@ fn a_file_that_is_chosen_in_the_wrong_place_says_where_it_opens() {
     let mut tab = Tab::new(&MemoryArea::default());
     let choose = |text: &str| Msg::Share(ShareMsg::FileChosen("a.txt".into(), Ok(text.into())));
     tab.send(choose(fixture!("compat/bf39e856/progress-learner-2.txt")));
-    let error = tab.model.share.open_error.clone().expect("it is refused");
+    let error = tab.model.choices.share.open_error.clone().expect("it is refused");
     assert!(error.en.contains("“Your progress”"), "{error:?}");
     tab.send(choose(fixture!("compat/bf39e856/own-lesson-link.txt")));
-    assert_eq!(tab.model.run().scenario().id, "restart-a-store");
+    assert_eq!(tab.model.runs.run().scenario().id, "restart-a-store");
 }
 
 mod slow {
@@ -643,36 +653,37 @@ mod slow {
         shared.quota.set(Some(shared.used() * 3 / 2));
         let mut tab = Tab::new(&shared);
         tab.go_back();
-        assert_eq!(tab.model.run().scenario().title.en, "Zone \"z1\" <lost> & found");
-        assert_eq!(tab.model.run().now(), sim::Millis(1_629_872));
+        assert_eq!(tab.model.runs.run().scenario().title.en, "Zone \"z1\" <lost> & found");
+        assert_eq!(tab.model.runs.run().now(), sim::Millis(1_629_872));
         assert_eq!(shared.get("regionscope.run"), None);
 
         let mut tab = Tab::new(&shared);
-        assert_eq!(tab.model.saving.unreadable, None);
+        assert_eq!(tab.model.choices.saving.unreadable, None);
         let solved = [(1, "pd-10350", 1), (2, "tikv-18440", 9), (3, "tikv-19980", 1)];
         for (number, id, commands) in solved {
             tab.switch(number);
-            assert_eq!(tab.model.run().scenario().id, id);
+            assert_eq!(tab.model.runs.run().scenario().id, id);
             // The goals still have to hold. The run of tikv-19980 was also saved 14 s into an
             // upgrade, which took no time in that version.
             tab.enter("wait 5m");
             for _ in 0..5_000 {
-                if tab.model.attempt().is_some_and(|attempt| !attempt.is_solved()) {
+                if tab.model.state().attempt().is_some_and(|attempt| !attempt.is_solved()) {
                     super::super::frame(&mut tab.model);
                 }
             }
-            let attempt = tab.model.attempt().expect("it is an exercise");
+            let attempt = tab.model.state().attempt().expect("it is an exercise");
             assert_eq!((attempt.is_solved(), attempt.command_count), (true, commands), "{id}");
         }
         tab.switch(4);
-        assert!(tab.shows("stop store 3") && tab.model.branch_rows().len() == 2);
+        assert!(tab.shows("stop store 3") && tab.model.state().branch_rows().len() == 2);
         let links: Vec<_> = fixture!("compat/c5760fc/links.txt").lines().collect();
         for (number, bookmarks) in [(5, "00:14:35.2"), (6, ""), (7, "00:27:09.8")] {
             tab.switch(number);
             let linked =
                 scenario::SavedRun::from_link(links[number as usize - 5]).expect("it opens");
             // The page adds whether the exercise is open, which that version did not say.
-            let record = scenario::RunRecord { exercise: None, ..tab.model.run().record().clone() };
+            let record =
+                scenario::RunRecord { exercise: None, ..tab.model.runs.run().record().clone() };
             assert_eq!(record, linked.record, "run {number}");
             let moments =
                 tab.model.runs.current.bookmarks.iter().map(|it| Elapsed(it.at).to_string());

@@ -42,8 +42,8 @@ impl CourseTab {
         let cluster = library::load("own-cluster").expect("it is in the library");
         let mut model = Model::new(cluster, &[Release::V8_5_8])
             .with_restored_runs(runs, PreviousExit::TabClosed);
-        let room = &mut model.classroom;
-        (model.mode, room.page) = (LayoutMode::Course, Some(CoursePage::Overview));
+        let room = &mut model.choices.classroom;
+        (model.choices.mode, room.page) = (LayoutMode::Course, Some(CoursePage::Overview));
         (room.stored.answers, room.own_lessons.entropy) =
             (CollectedAnswers::load(session), unix_ms());
         room.read_learner(shared);
@@ -89,7 +89,7 @@ impl CourseTab {
                 Effect::SetAddress(address) => self.address = address,
                 Effect::Download { text, .. } => self.download = text,
                 other => {
-                    let room = &mut self.model.classroom;
+                    let room = &mut self.model.choices.classroom;
                     effects.extend(
                         room.sync_storage(&other, &self.shared, &self.session, unix_ms()).effects,
                     );
@@ -107,18 +107,18 @@ impl CourseTab {
 
     /// Stores what frames have added to the progress.
     pub(super) fn keep_progress(&mut self) {
-        self.model.classroom.learners.sync(&self.shared);
+        self.model.choices.classroom.learners.sync(&self.shared);
     }
 
     pub(super) fn editor(&self) -> &LessonEditor {
-        let Some(CoursePage::Editor(editor)) = &self.model.classroom.page else {
+        let Some(CoursePage::Editor(editor)) = &self.model.choices.classroom.page else {
             panic!("another page")
         };
         editor
     }
 
     pub(super) fn trainer(&self) -> &TrainerPage {
-        let Some(CoursePage::Trainer(it)) = &self.model.classroom.page else {
+        let Some(CoursePage::Trainer(it)) = &self.model.choices.classroom.page else {
             panic!("another page")
         };
         it
@@ -126,6 +126,13 @@ impl CourseTab {
 
     /// The files on the shelf, the last changed first.
     pub(super) fn texts(&self) -> Vec<&str> {
-        self.model.classroom.own_lessons.items().iter().map(|item| item.text.as_str()).collect()
+        self.model
+            .choices
+            .classroom
+            .own_lessons
+            .items()
+            .iter()
+            .map(|item| item.text.as_str())
+            .collect()
     }
 }

@@ -4,7 +4,7 @@ use view::state::replicas::ReplicasByTable;
 
 use super::guide::watch;
 use super::*;
-use crate::model::shown::guide::GuideMsg;
+use crate::model::messages::GuideMsg;
 
 /// The incident's release that needs a repair, where the story ends, as its page opens it.
 fn broken() -> Model {
@@ -14,10 +14,10 @@ fn broken() -> Model {
     send(&mut model, Msg::Address(AddressMsg::Open(address)));
     replay(&mut model);
     send(&mut model, Msg::PlayAll);
-    while model.run().story_end().is_none() {
+    while model.runs.run().story_end().is_none() {
         frame(&mut model);
     }
-    model.playback.clock.mode = clock::PlayMode::Paused;
+    model.runs.playback.clock.mode = clock::PlayMode::Paused;
     send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
     replay(&mut model);
     model
@@ -31,7 +31,7 @@ fn play(model: &mut Model) {
 
 /// The place of the offered step whose title contains these words.
 fn offered(model: &Model, words: &str) -> usize {
-    let steps = &model.run().scenario().steps;
+    let steps = &model.runs.run().scenario().steps;
     let found = steps.iter().position(|step| step.optional && step.title.en.contains(words));
     found.expect("it is offered")
 }
@@ -43,41 +43,44 @@ mod slow {
     fn exercise_is_solved_by_commands_and_time_stops_there() {
         let mut model = broken();
         assert_eq!(
-            model.attempt().expect("it is the reader's turn").goals_met,
+            model.state().attempt().expect("it is the reader's turn").goals_met,
             [false, false, true]
         );
-        let start = model.run().now();
-        assert_eq!(model.run().story_end(), Some(start));
-        let wanted = model.replicas_to_fix(0);
+        let start = model.runs.run().now();
+        assert_eq!(model.runs.run().story_end(), Some(start));
+        let wanted = model.state().replicas_to_fix(0);
         assert!(wanted.iter().all(|(_, store)| store.0 == 503), "{wanted:?}");
         assert_eq!(wanted.len(), 9, "one replica of each written Region");
         let cure = offered(&model, "Set 0 TiFlash");
-        for line in model.run().scenario().steps[cure].lines.clone() {
+        for line in model.runs.run().scenario().steps[cure].lines.clone() {
             type_line(&mut model, &line.request.to_string());
-            watch(&mut model, |model| model.run().is_idle());
+            watch(&mut model, |model| model.runs.run().is_idle());
         }
-        let solved = model.attempt().expect("it goes on");
+        let solved = model.state().attempt().expect("it goes on");
         assert!(solved.is_met(), "{solved:?}");
-        assert_eq!(model.replicas_to_fix(0), []);
+        assert_eq!(model.state().replicas_to_fix(0), []);
         assert_eq!((solved.command_count, solved.mistake_step), (4, None));
         send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
         replay(&mut model);
-        assert_eq!(model.run().now(), start);
-        assert!(!model.is_solved() && model.branch_history().can_redo(), "nothing is lost");
+        assert_eq!(model.runs.run().now(), start);
+        assert!(
+            !model.state().is_solved() && model.state().branch_history().can_redo(),
+            "nothing is lost"
+        );
         let done = |model: &Model| {
-            let goals = &model.run().scenario().exercise.as_ref().expect("it has one").goals;
-            let replicas = ReplicasByTable::from_view(model.cluster_view(0));
+            let goals = &model.runs.run().scenario().exercise.as_ref().expect("it has one").goals;
+            let replicas = ReplicasByTable::from_view(model.runs.cluster_view(0));
             goals.iter().map(|goal| replicas.progress(&goal.condition)).collect::<Vec<_>>()
         };
         assert_eq!(done(&model), [Some((0, 5)), Some((0, 4)), None]);
         for region in [52894, 52903, 52912, 52973, 52934, 52950, 52959, 52996, 53005] {
             type_line(&mut model, &format!("pd-ctl operator add remove-peer {region} 503"));
         }
-        model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+        model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
         assert!(model.wants_frames(), "a command lets time pass");
         play(&mut model);
-        assert!(model.is_solved(), "time stops once it is solved");
-        assert!(model.run().now().since(start) < 1_800_000, "{:?}", model.run().now());
+        assert!(model.state().is_solved(), "time stops once it is solved");
+        assert!(model.runs.run().now().since(start) < 1_800_000, "{:?}", model.runs.run().now());
     }
 
     #[test]
@@ -91,17 +94,20 @@ mod slow {
                         &format!("ALTER TABLE tpcc.{table} SET TIFLASH REPLICA {count};"),
                     );
                 }
-                let start = model.run().now();
+                let start = model.runs.run().now();
                 (0..125).for_each(|_| frame(&mut model));
-                assert!(model.run().now().since(start) <= 2_000, "two seconds are two seconds");
+                assert!(
+                    model.runs.run().now().since(start) <= 2_000,
+                    "two seconds are two seconds"
+                );
                 for _ in 0..if count == 0 { skips } else { 6 } {
                     send(&mut model, Msg::Guide(GuideMsg::Skip));
                     watch(&mut model, |model| {
-                        !model.guide.pace.needs_view_now() || model.is_solved()
+                        !model.runs.pace.needs_view_now() || model.state().is_solved()
                     });
                 }
             }
-            assert_eq!(model.is_solved(), skips > 0);
+            assert_eq!(model.state().is_solved(), skips > 0);
         }
     }
 
@@ -115,10 +121,10 @@ mod slow {
         play(&mut model);
         send(&mut model, Msg::Exercise(ExerciseMsg::Open));
         type_line(&mut model, "restart store 1");
-        assert!(model.guide.verdict(0).is_electing());
+        assert!(model.runs.verdict(0).is_electing());
         watch(&mut model, |model| !model.wants_frames());
-        assert!(model.is_solved() && !model.guide.pace.is_idle_paused);
-        assert_eq!(model.cluster_view(0).totals.leaderless_regions, 0);
+        assert!(model.state().is_solved() && !model.runs.pace.is_idle_paused);
+        assert_eq!(model.runs.cluster_view(0).totals.leaderless_regions, 0);
     }
 
     #[test]
@@ -127,32 +133,36 @@ mod slow {
         let query = "?incident=tikv-18440&a=8.5.2&at=2175100&cure=2".into();
         let address = Address { query, ..Address::default() };
         send(&mut model, Msg::Address(AddressMsg::Open(address)));
-        assert!(model.shows_exercise(), "also while the story is replayed");
+        assert!(model.state().shows_exercise(), "also while the story is replayed");
         replay(&mut model);
-        assert!(!model.is_solved() && model.wants_frames());
+        assert!(!model.state().is_solved() && model.wants_frames());
         play(&mut model);
-        assert!(model.is_solved());
+        assert!(model.state().is_solved());
     }
 
     #[test]
     fn undo_goes_one_step_back_also_in_a_run_from_an_address() {
         let mut model = broken();
-        let end = model.run().now();
+        let end = model.runs.run().now();
         for msg in [BranchMsg::Undo, BranchMsg::Undo, BranchMsg::Redo] {
             send(&mut model, Msg::Branch(msg));
             replay(&mut model);
         }
-        assert_eq!(end.since(model.run().now()), 1_800_000, "the last step takes half an hour");
-        assert_eq!(model.run().next_step(), Some(8), "it is the ninth");
+        assert_eq!(
+            end.since(model.runs.run().now()),
+            1_800_000,
+            "the last step takes half an hour"
+        );
+        assert_eq!(model.runs.run().next_step(), Some(8), "it is the ninth");
     }
 
     #[test]
     fn a_stopped_store_is_in_the_way_before_a_lost_one() {
         let mut model = broken();
         type_line(&mut model, "stop store 503");
-        model.playback.clock.mode = clock::PlayMode::Paused;
-        assert!(!model.replicas_to_fix(0).is_empty());
-        assert!(model.replicas_to_fix(0).iter().all(|(_, store)| store.0 == 503));
+        model.runs.playback.clock.mode = clock::PlayMode::Paused;
+        assert!(!model.state().replicas_to_fix(0).is_empty());
+        assert!(model.state().replicas_to_fix(0).iter().all(|(_, store)| store.0 == 503));
     }
 
     #[test]
@@ -161,29 +171,29 @@ mod slow {
         let cure = offered(&model, "Set 0 TiFlash");
         send(&mut model, Msg::PlayStep(Some(cure)));
         assert!(
-            !model.wants_frames() && !model.run().is_step_started(cure),
+            !model.wants_frames() && !model.runs.run().is_step_started(cure),
             "nothing is broken yet"
         );
         let mut model = broken();
-        let start = model.run().now();
+        let start = model.runs.run().now();
         for words in ["Set 0 TiFlash", "Restart the stores"] {
             let cure = offered(&model, words);
             send(&mut model, Msg::PlayStep(Some(cure)));
             play(&mut model);
-            let begun = model.run().record().inputs.last().expect("it was begun").clone();
+            let begun = model.runs.run().record().inputs.last().expect("it was begun").clone();
             assert_eq!((begun.at, begun.action), (start, RunInput::StartStep(cure)));
-            assert_eq!(model.explained_step(), Some(cure));
+            assert_eq!(model.runs.explained_step(), Some(cure));
         }
-        let attempt = model.attempt().expect("it is the reader's turn");
+        let attempt = model.state().attempt().expect("it is the reader's turn");
         assert_eq!(
             attempt.mistake_step,
-            model.explained_step(),
+            model.runs.explained_step(),
             "it is said why that does not help"
         );
         assert_eq!(attempt.harms, []);
         send(&mut model, Msg::Seek(SeekTarget::Moment(Millis::ZERO)));
         assert_eq!(
-            (model.explained_step(), model.attempt()),
+            (model.runs.explained_step(), model.state().attempt()),
             (Some(0), None),
             "words and picture agree"
         );
@@ -192,27 +202,27 @@ mod slow {
     #[test]
     fn commands_go_to_the_world_that_is_repaired_until_somebody_chooses_others() {
         let mut model = page();
-        assert_eq!(model.target_clusters(), ClusterTarget::All);
+        assert_eq!(model.state().target_clusters(), ClusterTarget::All);
         send(&mut model, Msg::PlayAll);
-        while model.run().story_end().is_none() {
+        while model.runs.run().story_end().is_none() {
             frame(&mut model);
         }
         assert_eq!(
-            model.target_clusters(),
+            model.state().target_clusters(),
             ClusterTarget::All,
             "the end of the story is free play"
         );
         send(&mut model, Msg::Exercise(ExerciseMsg::Open));
-        assert_eq!(model.target_clusters(), ClusterTarget::One(0));
+        assert_eq!(model.state().target_clusters(), ClusterTarget::One(0));
         let table = "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0;";
         type_line(&mut model, table);
-        let issued = model.run().issued().last().expect("it was carried out");
+        let issued = model.runs.run().issued().last().expect("it was carried out");
         assert_eq!(issued.request.to_string(), table);
         assert!(issued.outcomes[0].is_some() && issued.outcomes[1].is_none());
         send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::All)));
-        assert_eq!(model.target_clusters(), ClusterTarget::All);
+        assert_eq!(model.state().target_clusters(), ClusterTarget::All);
         send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
-        assert_eq!(model.target_clusters(), ClusterTarget::One(0));
+        assert_eq!(model.state().target_clusters(), ClusterTarget::One(0));
     }
 
     #[test]
@@ -220,14 +230,18 @@ mod slow {
         let mut model = page();
         send(&mut model, Msg::OpenScenario("own-cluster".into()));
         replay(&mut model);
-        assert_eq!(model.cluster_view(0).totals.leaderless_regions, 0, "it begins with leaders");
+        assert_eq!(
+            model.runs.cluster_view(0).totals.leaderless_regions,
+            0,
+            "it begins with leaders"
+        );
         let next = |model: &mut Model| {
             send(model, Msg::PlayStep(None));
-            let end = model.run().now().after(30_000);
-            watch(model, |model| end <= model.frame.at);
+            let end = model.runs.run().now().after(30_000);
+            watch(model, |model| end <= model.runs.frame.at);
             let stopped =
-                model.cluster_view(0).matrix.stores.iter().filter(|lane| lane.is_stopped());
-            (stopped.count(), model.cluster_view(0).totals.leaderless_regions)
+                model.runs.cluster_view(0).matrix.stores.iter().filter(|lane| lane.is_stopped());
+            (stopped.count(), model.runs.cluster_view(0).totals.leaderless_regions)
         };
         assert_eq!(next(&mut model), (1, 0), "two of three voters elect a new leader");
     }
@@ -241,11 +255,11 @@ mod slow {
             }
             send(&mut model, Msg::Clusters(ClusterMsg::Remove(1)));
             replay(&mut model);
-            assert_eq!(model.frame.clusters.len(), 1);
-            assert!(model.can_undo());
+            assert_eq!(model.runs.frame.clusters.len(), 1);
+            assert!(model.state().can_undo());
             send(&mut model, Msg::Branch(BranchMsg::Undo));
             replay(&mut model);
-            assert_eq!((model.frame.clusters.len(), model.notice), (2, None));
+            assert_eq!((model.runs.frame.clusters.len(), model.choices.notice), (2, None));
         }
     }
 
@@ -258,19 +272,19 @@ mod slow {
             replay(model);
         };
         open(&mut model, "?incident=pd-5044");
-        assert_eq!(model.attempt(), None, "first the story is told");
+        assert_eq!(model.state().attempt(), None, "first the story is told");
         send(&mut model, Msg::PlayAll);
-        while model.run().story_end().is_none() {
+        while model.runs.run().story_end().is_none() {
             frame(&mut model);
         }
-        assert!(model.can_open_exercise(), "then one can prevent it");
+        assert!(model.state().can_open_exercise(), "then one can prevent it");
         send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
         replay(&mut model);
-        assert_eq!((model.run().now(), model.frame.clusters.len()), (Millis(10_000), 1));
-        assert_eq!(model.attempt().expect("it begins here").goals_met, [false, true]);
+        assert_eq!((model.runs.run().now(), model.runs.frame.clusters.len()), (Millis(10_000), 1));
+        assert_eq!(model.state().attempt().expect("it begins here").goals_met, [false, true]);
         let cure = offered(&model, "three zones");
         send(&mut model, Msg::PlayStep(Some(cure)));
         play(&mut model);
-        assert!(model.is_solved(), "{:?}", model.attempt());
+        assert!(model.state().is_solved(), "{:?}", model.state().attempt());
     }
 }

@@ -47,10 +47,10 @@ mod slow {
         let reports =
             batch(model.update(ComparisonMsg::Open.into()).effects, WorkerTask::CompareReleases);
         send(&mut model, ComparisonMsg::Reports(reports.clone()).into());
-        let ComparisonState::Done(comparison) = &model.comparison.state else {
-            panic!("{:?}", model.comparison.state)
+        let ComparisonState::Done(comparison) = &model.choices.comparison.state else {
+            panic!("{:?}", model.choices.comparison.state)
         };
-        let question = comparison.question(model.run().scenario());
+        let question = comparison.question(model.runs.run().scenario());
         let answers = [Release::V5_4_3, Release::V8_5_8].map(|it| question.answer(it));
         assert_eq!(answers, [ReleaseAnswer::No, ReleaseAnswer::Yes]);
 
@@ -66,9 +66,9 @@ mod slow {
         type_line(&mut model, "wait 5m");
         model.sync_comparison();
         send(&mut model, ComparisonMsg::Reports(reports).into());
-        assert_eq!(model.comparison.state, ComparisonState::Waiting);
+        assert_eq!(model.choices.comparison.state, ComparisonState::Waiting);
         super::super::classroom::until(&mut model, |model| {
-            model.comparison.state == ComparisonState::Running(RunningComparison::default())
+            model.choices.comparison.state == ComparisonState::Running(RunningComparison::default())
         });
     }
 
@@ -82,11 +82,15 @@ mod slow {
         let mut charts = Vec::new();
         for report in reports.split('\u{c}') {
             send(&mut model, ComparisonMsg::Reports(report.to_owned()).into());
-            if let ComparisonState::Running(running) = &model.comparison.state
+            if let ComparisonState::Running(running) = &model.choices.comparison.state
                 && let Some(provisional) = &running.provisional
             {
-                let scenario = model.run().scenario();
-                charts.push(provisional.question_view(scenario, &[Release::V5_4_3], model.lang));
+                let scenario = model.runs.run().scenario();
+                charts.push(provisional.question_view(
+                    scenario,
+                    &[Release::V5_4_3],
+                    model.choices.lang,
+                ));
             }
         }
 
@@ -110,7 +114,7 @@ mod slow {
             );
             send(&mut model, ComparisonMsg::Reports("failed".to_owned()).into());
             assert_eq!(
-                (model.sync_comparison(), &model.comparison.state),
+                (model.sync_comparison(), &model.choices.comparison.state),
                 (None, &ComparisonState::Failed)
             );
         }
@@ -120,12 +124,12 @@ mod slow {
     fn a_release_of_the_ending_is_shown_in_the_first_act_whatever_was_seen_last() {
         let act = library::load("tour-check").expect("it is in the library");
         let mut model = Model::new(act, &[Release::V8_5_2, Release::Proposed]);
-        model.mode = LayoutMode::Playground;
+        model.choices.mode = LayoutMode::Playground;
         replay(&mut model);
         send(&mut model, ComparisonMsg::ChooseForFirstAct(Release::V7_5_7).into());
-        let steps = &model.run().scenario().steps;
+        let steps = &model.runs.run().scenario().steps;
         let last = steps.iter().rposition(|step| !step.optional).expect("the act has steps");
-        assert!(model.tour_part() == Some(0) && model.run().is_step_started(last));
+        assert!(model.runs.tour_part() == Some(0) && model.runs.run().is_step_started(last));
         assert_eq!(model.runs.current.releases(), [Release::V8_5_2, Release::V7_5_7].map(Some));
     }
 }

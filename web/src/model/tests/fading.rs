@@ -7,7 +7,7 @@ use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
 
 fn at_task(id: &str) -> Model {
     let mut model = opened(&format!("?lesson={id}"), "");
-    assert!(!model.activity().hides_cluster(), "the first steps have their picture");
+    assert!(!model.state().activity().hides_cluster(), "the first steps have their picture");
     lesson(&mut model, LessonMsg::ToTask);
     model
 }
@@ -28,16 +28,16 @@ fn each_task_that_says_find_hides_the_picture() {
 #[test]
 fn the_picture_returns_with_the_repair_or_the_solution() {
     let mut model = at_task("address-cache");
-    assert!(model.activity().hides_cluster());
+    assert!(model.state().activity().hides_cluster());
     type_line(&mut model, "faults");
     assert!(last_answer(&model).starts_with("A real cluster has no"));
     solve(&mut model);
-    assert!(!model.activity().hides_cluster());
+    assert!(!model.state().activity().hides_cluster());
 
     let mut model = at_task("address-cache");
     send(&mut model, Msg::Exercise(ExerciseMsg::SawSolution));
-    until(&mut model, |model| !model.activity().hides_cluster());
-    assert!(!at_task("scale-in").activity().hides_cluster());
+    until(&mut model, |model| !model.state().activity().hides_cluster());
+    assert!(!at_task("scale-in").state().activity().hides_cluster());
 }
 
 #[test]
@@ -45,7 +45,7 @@ fn a_task_without_the_picture_has_no_cure_for_everything() {
     let mut model = opened("?lesson=bring-it-back", "");
     lesson(&mut model, LessonMsg::ToTask);
     until(&mut model, |model| {
-        model.lesson_stage() == Some(LessonStage::Task) && model.run().is_idle()
+        model.state().lesson_stage() == Some(LessonStage::Task) && model.runs.run().is_idle()
     });
     type_line(&mut model, "heal");
     assert!(last_answer(&model).starts_with("Tell the network team"), "{}", last_answer(&model));
@@ -56,11 +56,11 @@ fn a_wait_that_gives_up_says_so() {
     let mut model = opened("?lesson=scale-in", "");
     lesson(&mut model, LessonMsg::ToTask);
     until(&mut model, |model| {
-        model.lesson_stage() == Some(LessonStage::Task) && model.run().is_idle()
+        model.state().lesson_stage() == Some(LessonStage::Task) && model.runs.run().is_idle()
     });
     for (condition, is_told) in [("all regions led", false), ("recovery failed", true)] {
         type_line(&mut model, &format!("wait until {condition} for at most 20s"));
-        until(&mut model, |model| model.console.pending_wait.is_none());
+        until(&mut model, |model| model.choices.console.pending_wait.is_none());
         assert_eq!(last_answer(&model).contains("gave up"), is_told, "{condition}");
     }
 }
@@ -68,10 +68,10 @@ fn a_wait_that_gives_up_says_so() {
 #[test]
 fn unsafe_recovery_waits_for_the_checklist_in_the_step_and_again_in_the_task() {
     let mut model = opened("?lesson=unsafe-recovery", "");
-    let steps = model.run().scenario().steps.clone();
+    let steps = model.runs.run().scenario().steps.clone();
     let step =
         steps.iter().position(|step| step.learner_request().is_some()).expect("it has an action");
-    while model.lesson_stage() != Some(LessonStage::Before(step)) {
+    while model.state().lesson_stage() != Some(LessonStage::Before(step)) {
         lesson(&mut model, LessonMsg::Continue);
     }
     let line = steps[step].lines[0].request.to_string();
@@ -80,22 +80,27 @@ fn unsafe_recovery_waits_for_the_checklist_in_the_step_and_again_in_the_task() {
     lesson(&mut model, LessonMsg::Continue);
     type_line(&mut model, &line);
     assert!(last_answer(&model).starts_with("Go through the checklist"));
-    assert!(!model.run().is_step_started(step));
+    assert!(!model.runs.run().is_step_started(step));
     tick_all(&mut model);
     type_line(&mut model, &line);
-    assert!(model.run().is_step_started(step));
+    assert!(model.runs.run().is_step_started(step));
 
     lesson(&mut model, LessonMsg::ToTask);
     type_line(&mut model, "pd-ctl unsafe remove-failed-stores 4,5");
     assert!(last_answer(&model).starts_with("Go through the checklist"));
-    assert_eq!(model.attempt().map(|attempt| attempt.command_count), Some(0));
+    assert_eq!(model.state().attempt().map(|attempt| attempt.command_count), Some(0));
     solve(&mut model);
 }
 
 #[test]
 fn the_checklist_goes_once_the_recovery_has_run_and_is_unticked_for_the_next_attempt() {
     let checklist = |model: &Model| {
-        model.classroom.lesson().and_then(|lesson| lesson.checklist).expect("the lesson has one")
+        model
+            .choices
+            .classroom
+            .lesson()
+            .and_then(|lesson| lesson.checklist)
+            .expect("the lesson has one")
     };
     let recovery = "pd-ctl unsafe remove-failed-stores 4,5,6,30";
     let mut model = opened("?lesson=unsafe-recovery", "");
@@ -113,7 +118,7 @@ fn the_checklist_goes_once_the_recovery_has_run_and_is_unticked_for_the_next_att
 
 #[test]
 fn each_lesson_has_a_card_with_real_commands_only() {
-    let Some(CoursePage::Cards(cards)) = opened("?page=cards", "").classroom.page else {
+    let Some(CoursePage::Cards(cards)) = opened("?page=cards", "").choices.classroom.page else {
         panic!("the cards open");
     };
     assert_eq!(cards.len(), library::LESSONS.len());
@@ -130,11 +135,11 @@ fn each_lesson_has_a_card_with_real_commands_only() {
 fn the_last_lesson_asks_for_the_cause_before_the_repair() {
     let mut model = at_task("missing-tiflash-replica");
     type_line(&mut model, "pd-ctl operator add remove-peer 110 21");
-    assert_eq!(model.attempt().map(|attempt| attempt.command_count), Some(0));
+    assert_eq!(model.state().attempt().map(|attempt| attempt.command_count), Some(0));
     send(&mut model, LessonMsg::NameCause("drill-dead-learners").into());
     solve(&mut model);
     assert!(
-        !model.activity().is_drill_like_task()
-            && model.run().named_cause() == Some("drill-dead-learners")
+        !model.state().activity().is_drill_like_task()
+            && model.runs.run().named_cause() == Some("drill-dead-learners")
     );
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 fn of_world(model: &Model) -> ClusterTarget {
-    model.target_clusters()
+    model.state().target_clusters()
 }
 
 #[test]
@@ -16,14 +16,14 @@ fn the_console_speaks_to_all_worlds_once_its_own_is_gone() {
     send(&mut model, Msg::OpenScenario("pd-9624".to_owned()));
     assert_eq!(of_world(&model), ClusterTarget::All);
     type_line(&mut model, "pd-ctl store");
-    assert!(!model.console.entries.is_empty());
+    assert!(!model.choices.console.entries.is_empty());
 }
 
 #[test]
 fn nothing_is_asked_of_a_removed_world() {
     let mut model = played(30);
     send(&mut model, Msg::Clusters(ClusterMsg::Remove(0)));
-    assert!(model.is_replaying() && model.frame.clusters.len() == 1);
+    assert!(model.is_replaying() && model.runs.frame.clusters.len() == 1);
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     assert_eq!(of_world(&model), ClusterTarget::All);
     send(&mut model, Msg::SetRelease(1, Release::V8_5_7));
@@ -43,14 +43,14 @@ fn causes_are_not_asked_of_a_run_that_is_no_longer_shown() {
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     type_line(&mut model, "stop store 6");
     type_line(&mut model, "stop store 6");
-    let asked = model.console.entries.last().and_then(|entry| entry.why);
+    let asked = model.choices.console.entries.last().and_then(|entry| entry.why);
     let asked = asked.expect("the second time it is refused");
     assert_eq!(asked.cluster, 1);
     send(&mut model, Msg::Clusters(ClusterMsg::Remove(1)));
     replay(&mut model);
-    assert!(model.console.entries.iter().all(|entry| entry.why.is_none()));
+    assert!(model.choices.console.entries.iter().all(|entry| entry.why.is_none()));
     send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, "why-last-0".to_owned())));
-    assert_eq!(model.side_panel.why_answer, None);
+    assert_eq!(model.shown.panel().why, None);
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn an_input_during_a_replay_is_not_lost_by_other_behaviors_or_another_world() {
         assert!(model.is_replaying());
         send(&mut model, other.clone());
         replay(&mut model);
-        let run = model.run();
+        let run = model.runs.run();
         let is_done = run.issued().iter().any(|it| it.request.to_string() == "stop store 6");
         assert!(is_done, "after {other:?}");
     }
@@ -79,14 +79,14 @@ fn the_moment_of_a_link_is_not_looked_at_in_another_run() {
     send(&mut made, Msg::Seek(SeekTarget::Moment(Millis(20_000))));
     send(&mut made, Msg::Share(ShareMsg::Show));
     let mut model = page();
-    send(&mut model, Msg::Share(ShareMsg::Input(made.share.link.clone())));
+    send(&mut model, Msg::Share(ShareMsg::Input(made.choices.share.link.clone())));
     send(&mut model, Msg::Share(ShareMsg::OpenPasted));
     assert!(model.is_replaying());
     send(&mut model, Msg::OpenScenario("pd-9624".to_owned()));
     send(&mut model, Msg::TogglePlay);
     frame(&mut model);
     send(&mut model, Msg::TogglePlay);
-    assert_eq!(model.playback.cursor, None, "the new run is not looked back at");
+    assert_eq!(model.runs.playback.cursor, None, "the new run is not looked back at");
 }
 
 #[test]

@@ -7,12 +7,12 @@ use view::picture::ClickTarget as Part;
 
 use super::*;
 use crate::model::choices::menu::MenuMsg;
-use crate::model::shown::guide::GuideMsg;
+use crate::model::messages::GuideMsg;
 
 pub(super) fn playground() -> Model {
     let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
     let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
-    model.mode = LayoutMode::Playground;
+    model.choices.mode = LayoutMode::Playground;
     replay(&mut model);
     send(&mut model, Msg::Guide(GuideMsg::Start));
     model
@@ -37,8 +37,13 @@ pub(super) fn watch(model: &mut Model, done: impl Fn(&Model) -> bool) -> Vec<Str
         send(model, Msg::Frame(100.0));
         while model.work_slice() {}
         model.end_frame();
-        sentences.push(model.guide.sentence.clone());
-        assert!(sentences.len() < 2_000, "{}: {:?}", model.guide.headline, sentences.last());
+        sentences.push(model.shown.narration().sentence.clone());
+        assert!(
+            sentences.len() < 2_000,
+            "{}: {:?}",
+            model.shown.narration().headline,
+            sentences.last()
+        );
     }
     sentences
 }
@@ -46,31 +51,31 @@ pub(super) fn watch(model: &mut Model, done: impl Fn(&Model) -> bool) -> Vec<Str
 /// Takes the way to the bug: fails the zone, gives up its stores, and then follows the filled
 /// button.
 fn follow(model: &mut Model) -> Vec<String> {
-    match model.guide.history.actions.len() {
+    match model.runs.on_screen().actions().list.len() {
         0 => {
             press(model, "action:fail");
-            let menu = model.overlays.menu.as_ref().expect("the button has a menu");
+            let menu = model.choices.overlays.menu.as_ref().expect("the button has a menu");
             let index = menu.items.iter().position(|item| item.label() == "Fail zone dc1");
             send(model, MenuMsg::Choose(index).into());
         }
         1 => press(model, "action:recovery"),
         _ => press(model, "suggestion"),
     }
-    watch(model, |model| model.guide.bar.suggestion != Some(Suggestion::Watch))
+    watch(model, |model| model.shown.action_bar().suggestion != Some(Suggestion::Watch))
 }
 
 #[test]
 fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
     let mut model = playground();
-    assert!(model.guide.headline.contains("simulated"));
+    assert!(model.shown.narration().headline.contains("simulated"));
     let mut seen = [follow(&mut model), follow(&mut model), follow(&mut model)].concat();
-    seen.extend(watch(&mut model, |model| model.shown_clusters() == [0, 1]));
+    seen.extend(watch(&mut model, |model| model.shown.focus().panels == [0, 1]));
     assert!(seen.len() < 600, "{} tenths of a second", seen.len());
     for stage in ["as Tombstone", "destroys them", "forces the survivor", "take the vote"] {
         assert!(seen.iter().filter(|it| it.contains(stage)).count() >= 20, "{stage}");
     }
     let headline = "In 8.5.2, the TiFlash replica of table stock never comes back.";
-    assert_eq!(model.guide.headline, headline);
+    assert_eq!(model.shown.narration().headline, headline);
 }
 
 #[test]
@@ -78,31 +83,35 @@ fn each_suggestion_is_one_undo_and_the_warm_up_is_none() {
     let mut model = playground();
     let mut before = Vec::new();
     while before.is_empty()
-        || model.frame.clusters.iter().any(|view| !view.findings.faults.is_empty())
+        || model.runs.frame.clusters.iter().any(|view| !view.findings.faults.is_empty())
     {
-        before.push(model.run().record().inputs.len());
+        before.push(model.runs.run().record().inputs.len());
         follow(&mut model);
-        assert!(model.overlays.menu.is_none() && before.len() <= 7, "{:?}", model.overlays.menu);
+        assert!(
+            model.choices.overlays.menu.is_none() && before.len() <= 7,
+            "{:?}",
+            model.choices.overlays.menu
+        );
     }
-    assert_eq!(model.guide.history.actions.len(), 5);
+    assert_eq!(model.runs.on_screen().actions().list.len(), 5);
     assert_eq!(
-        model.guide.sentence,
+        model.shown.narration().sentence,
         "Every Region has all its replicas, and the cluster is healthy."
     );
     for inputs in before.into_iter().rev() {
         send(&mut model, Msg::Branch(BranchMsg::Undo));
         replay(&mut model);
-        assert_eq!(model.run().record().inputs.len(), inputs);
+        assert_eq!(model.runs.run().record().inputs.len(), inputs);
     }
-    assert!(!model.can_undo() && model.guide.headline.contains("simulated"));
+    assert!(!model.state().can_undo() && model.shown.narration().headline.contains("simulated"));
 }
 
 #[test]
 fn an_idle_page_runs_in_real_time_and_rests_until_it_is_touched() {
     let mut model = playground();
-    let start = model.run().now();
+    let start = model.runs.run().now();
     let tenths = watch(&mut model, |model| !model.wants_frames()).len() as u64;
-    assert!(tenths <= 1_200 && model.run().now().since(start) <= 100 * tenths, "{tenths}");
+    assert!(tenths <= 1_200 && model.runs.run().now().since(start) <= 100 * tenths, "{tenths}");
     touch(&mut model, Part::Entity(EntityRef::Pd));
     assert!(model.wants_frames());
 }
@@ -111,13 +120,13 @@ fn an_idle_page_runs_in_real_time_and_rests_until_it_is_touched() {
 fn an_election_is_shown_and_a_long_wait_is_skipped_on_request() {
     let mut model = playground();
     touch(&mut model, Part::Switch(vec![StoreId(1)]));
-    let seen = watch(&mut model, |model| model.guide.pace.awaited.is_some_and(Awaited::is_long));
+    let seen = watch(&mut model, |model| model.runs.pace.awaited.is_some_and(Awaited::is_long));
     assert!(seen.iter().filter(|it| it.contains("asks for votes")).count() >= 20);
-    let due = model.guide.pace.awaited.and_then(Awaited::due);
+    let due = model.runs.pace.awaited.and_then(Awaited::due);
     send(&mut model, Msg::Guide(GuideMsg::Skip));
     frame(&mut model);
-    assert_eq!(Some(model.frame.at), due);
-    assert!(model.guide.headline.starts_with("TiKV 1 is Down"));
+    assert_eq!(Some(model.runs.frame.at), due);
+    assert!(model.shown.narration().headline.starts_with("TiKV 1 is Down"));
 }
 
 #[test]
@@ -129,7 +138,7 @@ fn each_vote_of_an_opened_region_has_time_to_fly() {
     model.refresh();
     touch(&mut model, Part::Switch(vec![StoreId(1)]));
     let has = |model: &Model, role| {
-        let mut stores = model.run().clusters()[0].cluster.stores();
+        let mut stores = model.runs.run().clusters()[0].cluster.stores();
         stores.any(|store| store.peer(RegionId(60)).is_some_and(|peer| peer.raft_role() == role))
     };
     watch(&mut model, |model| has(model, RaftRole::Candidate));
@@ -141,8 +150,8 @@ fn a_write_opens_its_region_in_slow_motion() {
     let mut model = playground();
     press(&mut model, "action:more");
     send(&mut model, MenuMsg::Choose(None).into());
-    assert_eq!(model.focus.scene.region(), Some(RegionId(30)));
-    let seen = watch(&mut model, |model| model.guide.sentence.contains("committed"));
+    assert_eq!(model.shown.focus().scene.region(), Some(RegionId(30)));
+    let seen = watch(&mut model, |model| model.shown.narration().sentence.contains("committed"));
     assert!((20..60).contains(&seen.len()), "{}", seen.len());
 }
 
@@ -153,7 +162,7 @@ fn a_refusal_appears_at_the_click() {
     touch(&mut model, Part::Entity(EntityRef::Store(StoreId(1))));
     send(&mut model, MenuMsg::TypeAhead("scale".to_owned()).into());
     send(&mut model, MenuMsg::Choose(None).into());
-    let menu = model.overlays.menu.expect("PD does not answer");
+    let menu = model.choices.overlays.menu.expect("PD does not answer");
     let refused = menu.note.and_then(|note| note.refused).map(|(line, _)| line);
     let line = "tiup cluster scale-in regionscope -N 10.0.1.1:20160";
     assert_eq!((menu.place.point, refused.as_deref()), (Some((7, 9)), Some(line)));
@@ -163,10 +172,13 @@ fn a_refusal_appears_at_the_click() {
 fn a_zone_lists_its_stores_and_an_embed_limits_the_switches() {
     let mut model = playground();
     touch(&mut model, Part::Stores(vec![StoreId(5), StoreId(503)]));
-    let menu = model.overlays.menu.take().expect("a zone has a menu");
+    let menu = model.choices.overlays.menu.take().expect("a zone has a menu");
     let labels: Vec<_> = menu.items.iter().map(|item| item.label()).collect();
     assert_eq!(labels, ["Stop dc2", "TiKV 5", "TiFlash 503"]);
-    model.allowed_actions = AllowedActions::parse("write");
+    model.choices.allowed_actions = AllowedActions::parse("write");
     touch(&mut model, Part::Switch(vec![StoreId(5)]));
-    assert!(!model.can_undo() && model.overlays.menu.is_some_and(|menu| menu.items.is_empty()));
+    assert!(
+        !model.state().can_undo()
+            && model.choices.overlays.menu.is_some_and(|menu| menu.items.is_empty())
+    );
 }

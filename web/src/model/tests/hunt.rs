@@ -20,7 +20,7 @@ fn show(model: &mut Model, reports: String) -> &DifferenceSearch {
     while let [Effect::SendAfter(_, next), ..] = &model.update(msg).effects[..] {
         msg = next.clone();
     }
-    model.search.as_ref().expect("the dialog stays open")
+    model.choices.search.as_ref().expect("the dialog stays open")
 }
 
 /// If this fails after a change of the simulation or of the tries, choose another `FIRST_SEED`.
@@ -41,11 +41,11 @@ fn the_first_search_of_the_tour_and_of_the_talk_soon_finds_their_bug() {
 
         // The result has waited for its button.
         send(&mut model, SearchMsg::Play.into());
-        assert!(model.search.is_none(), "{id}");
-        assert!(model.run().scenario().id.starts_with("found-tiflash-missing"), "{id}");
+        assert!(model.choices.search.is_none(), "{id}");
+        assert!(model.runs.run().scenario().id.starts_with("found-tiflash-missing"), "{id}");
 
         // All steps show one Region from close by, and the last one says what blocks it.
-        let steps = &model.run().scenario().steps;
+        let steps = &model.runs.run().scenario().steps;
         let mut regions: Vec<_> = steps.iter().map(|step| step.scenes[0].open_region).collect();
         regions.dedup();
         assert!(matches!(regions[..], [Some(_)]), "{id}: {regions:?}");

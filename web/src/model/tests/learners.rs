@@ -25,7 +25,7 @@ fn with_solved(shared: &MemoryArea, name: &str, lesson: &str) -> CourseTab {
 }
 
 fn shown(tab: &CourseTab) -> String {
-    tab.model.classroom.learners.progress().to_string()
+    tab.model.choices.classroom.learners.progress().to_string()
 }
 
 #[test]
@@ -35,13 +35,16 @@ fn an_older_tab_keeps_its_learner_and_does_not_bring_the_name_back() {
     let mut lesson = CourseTab::new(&shared, "?lesson=majority");
     overview.sign_in("learner-2");
     lesson.send(LessonMsg::ToTask);
-    assert_eq!(lesson.model.classroom.learners.name(), "learner-1");
+    assert_eq!(lesson.model.choices.classroom.learners.name(), "learner-1");
 
     let mut next = CourseTab::new(&shared, "");
     assert_eq!(shown(&next), "regionscope progress 2\nlearner learner-2\n");
-    assert_eq!(next.model.classroom.learners.other_names().collect::<Vec<_>>(), ["learner-1"]);
+    assert_eq!(
+        next.model.choices.classroom.learners.other_names().collect::<Vec<_>>(),
+        ["learner-1"]
+    );
     next.sign_in("Learner-1 ");
-    let progress = next.model.classroom.learners.progress();
+    let progress = next.model.choices.classroom.learners.progress();
     let results = ["scale-in", "majority"].map(|id| progress.lesson(id).status);
     assert_eq!(results, [ProgressStatus::Solved, ProgressStatus::Begun]);
 }
@@ -52,7 +55,7 @@ fn a_file_with_another_name_is_loaded_only_after_a_question() {
     let (own, other) = (file("learner-1", "majority"), file("learner-2", "scale-in"));
     let mut tab = with_solved(&shared, "learner-1", "majority");
     tab.send(ProgressMsg::Load(Ok(other.clone())));
-    assert!(matches!(tab.model.classroom.confirmation, Some(Confirmation::ForeignFile(_))));
+    assert!(matches!(tab.model.choices.classroom.confirmation, Some(Confirmation::ForeignFile(_))));
     tab.send(ProgressMsg::Cancel);
     assert_eq!(shown(&tab.reloaded()), own);
 
@@ -66,7 +69,10 @@ fn a_file_with_another_name_is_loaded_only_after_a_question() {
     tab.send(ProgressMsg::LoadAsMine);
     assert_eq!(shown(&tab.reloaded()), own + "lesson scale-in solved 5\n");
     tab.send(ProgressMsg::Load(Ok("scenario x".into())));
-    assert!(tab.model.classroom.error.is_some() && !tab.model.classroom.has_loaded_progress);
+    assert!(
+        tab.model.choices.classroom.error.is_some()
+            && !tab.model.choices.classroom.has_loaded_progress
+    );
 }
 
 #[test]
@@ -75,7 +81,7 @@ fn the_first_name_takes_over_what_was_done_without_one() {
     tab.sign_in("Ann");
     assert_eq!(shown(&tab.reloaded()), file("Ann", "majority"));
     tab.sign_in("");
-    assert!(tab.model.classroom.learners.progress().is_empty());
+    assert!(tab.model.choices.classroom.learners.progress().is_empty());
 }
 
 #[test]
@@ -86,7 +92,7 @@ fn a_reset_spares_the_others_and_is_not_undone_by_an_older_tab() {
     let mut older = CourseTab::new(&shared, "?lesson=majority");
     tab.send(ProgressMsg::AskReset);
     tab.send(ProgressMsg::Reset);
-    assert!(tab.reloaded().model.classroom.learners.progress().is_empty());
+    assert!(tab.reloaded().model.choices.classroom.learners.progress().is_empty());
     older.send(LessonMsg::ToTask);
     let mut tab = tab.reloaded();
     assert!(shown(&tab).contains("majority begun") && !shown(&tab).contains("scale-in"));
@@ -100,7 +106,8 @@ fn a_run_is_continued_only_by_its_learner_and_not_after_a_reset() {
     let lesson = Lesson::parse(text).expect("it is a lesson");
     assert!(!lesson.has_variants(), "all learners get the same scenario");
     let address = format!("?class#{}", lesson.to_link().expect("it has a link"));
-    let commands = |tab: &CourseTab| tab.model.attempt().map_or(0, |attempt| attempt.command_count);
+    let commands =
+        |tab: &CourseTab| tab.model.state().attempt().map_or(0, |attempt| attempt.command_count);
     let mut tab = CourseTab::new(&MemoryArea::default(), &address);
     tab.sign_in("Ann");
     tab.send(LessonMsg::ToTask);
@@ -125,11 +132,11 @@ fn damaged_progress_keeps_its_whole_lines_and_is_stored_again() {
         shared.set("regionscope.learner", "Ann");
         shared.set(key, &(file("Ann", "majority") + "lesson scale-in sol"));
         let mut tab = CourseTab::new(&shared, "");
-        assert!(tab.model.classroom.learners.damage_notice.is_some(), "{key}");
+        assert!(tab.model.choices.classroom.learners.damage_notice.is_some(), "{key}");
         tab.send(ProgressMsg::Load(Ok(file("Ann", "scale-out"))));
         let tab = tab.reloaded();
         assert_eq!(shown(&tab), file("Ann", "majority") + "lesson scale-out solved 5\n");
-        assert_eq!(tab.model.classroom.learners.damage_notice, None);
+        assert_eq!(tab.model.choices.classroom.learners.damage_notice, None);
     }
 }
 
@@ -139,14 +146,14 @@ fn progress_that_cannot_be_stored_warns_and_is_stored_once_it_can() {
     shared.quota.set(Some(0));
     let mut tab = CourseTab::new(&shared, "?lesson=majority");
     tab.send(LessonMsg::ToTask);
-    until(&mut tab.model, Model::is_in_exercise);
+    until(&mut tab.model, |model| model.state().is_in_exercise());
     solve(&mut tab.model);
     tab.send(ProgressMsg::Save);
-    assert!(tab.model.classroom.learners.storage_error.is_some());
+    assert!(tab.model.choices.classroom.learners.storage_error.is_some());
     assert!(tab.download.contains("majority solved"));
     shared.quota.set(None);
     tab.keep_progress();
-    assert_eq!(tab.model.classroom.learners.storage_error, None);
+    assert_eq!(tab.model.choices.classroom.learners.storage_error, None);
     assert!(shown(&tab.at("")).contains("majority solved"));
 }
 
@@ -158,6 +165,7 @@ fn progress_of_a_later_version_is_left_alone_with_a_warning() {
     let tab = with_solved(&shared, "Ann", "majority");
     assert!(
         tab.model
+            .choices
             .classroom
             .learners
             .storage_error
@@ -170,7 +178,7 @@ fn progress_of_a_later_version_is_left_alone_with_a_warning() {
 fn hand_in_all(tab: &mut CourseTab) -> &AnswerBundle {
     tab.send(HandInAllMsg::Start);
     tab.send(HandInAllMsg::Download);
-    let Some(HandInStage::Ready(bundle)) = tab.model.classroom.hand_in_stage() else {
+    let Some(HandInStage::Ready(bundle)) = tab.model.choices.classroom.hand_in_stage() else {
         panic!("the answers are not ready")
     };
     bundle
@@ -210,7 +218,7 @@ fn hand_in_all_gives_the_trainer_this_learners_best_attempts_with_their_hints() 
 
     overview.send(ProgressMsg::AskReset);
     overview.send(ProgressMsg::Reset);
-    assert!(overview.model.classroom.hand_in_stage().is_none());
+    assert!(overview.model.choices.classroom.hand_in_stage().is_none());
     assert!(hand_in_all(&mut overview).links.is_empty());
     assert_eq!(shared.get("regionscope.hints.1").as_deref(), Some(""));
 }
@@ -226,7 +234,7 @@ fn a_lesson_stays_solved_for_hand_in_all_after_an_experiment() {
 
     type_line(&mut tab.model, "stop store 6,12");
     tab.send(TICK);
-    assert!(tab.model.attempt().is_some_and(|attempt| !attempt.harms.is_empty()));
+    assert!(tab.model.state().attempt().is_some_and(|attempt| !attempt.harms.is_empty()));
 
     let mut overview = tab.at("");
     let bundle = hand_in_all(&mut overview);

@@ -12,18 +12,19 @@ use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
 fn at_task(id: &str) -> Model {
     let mut model = opened(&format!("?lesson={id}"), "");
     lesson(&mut model, LessonMsg::ToTask);
-    until(&mut model, |model| model.is_in_task() && model.run().is_idle());
+    until(&mut model, |model| model.state().is_in_task() && model.runs.run().is_idle());
     model
 }
 
 /// The requests of the switch or of the menu that a click on `target` leads to.
 fn requests_behind(model: &Model, target: &ClickTarget) -> Vec<Request> {
-    let view = model.cluster_view(0);
+    let view = model.runs.cluster_view(0);
     let mut actions = Vec::new();
     if let ClickTarget::Switch(stores) = target {
-        actions.extend(toggle_stores(view, stores, model.lang));
+        actions.extend(toggle_stores(view, stores, model.choices.lang));
     } else if let ClickTarget::Entity(entity) = target {
-        actions = top_actions(view, Some(*entity), model.allowed_actions, model.lang);
+        actions =
+            top_actions(view, Some(*entity), model.choices.allowed_actions, model.choices.lang);
     }
     actions.into_iter().flat_map(|action| action.requests).collect()
 }
@@ -56,15 +57,16 @@ fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_learner_has_predicte
         }
         let mut model = opened(&format!("?lesson={id}"), "");
         while let Some(stage @ (LessonStage::Before(index) | LessonStage::After(index))) =
-            model.lesson_stage()
+            model.state().lesson_stage()
         {
-            let step = model.run().scenario().steps[index].clone();
+            let step = model.runs.run().scenario().steps[index].clone();
             if step.prediction.is_some() || stage == LessonStage::After(index) {
                 assert!(!has_pointer(&mut model, sizes[0]), "{id}: {stage:?}");
             }
             send(&mut model, LessonMsg::Predict(0).into());
             if let (LessonStage::Before(_), Some(request)) = (stage, step.learner_request()) {
-                let target = model.lesson_click_target().expect("the step asks for a click");
+                let target =
+                    model.state().lesson_click_target().expect("the step asks for a click");
                 assert!(requests_behind(&model, &target).contains(request), "{id}: {target}");
                 for size in sizes {
                     assert!(has_pointer(&mut model, size), "{id}: {target} at {size:?}");
@@ -72,10 +74,12 @@ fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_learner_has_predicte
                 click_count += 1;
             }
             send(&mut model, LessonMsg::Continue.into());
-            if model.is_lesson_step_playing() {
+            if model.state().is_lesson_step_playing() {
                 send(&mut model, LessonMsg::Continue.into());
             }
-            until(&mut model, |model| model.is_between_lesson_steps() || model.is_in_task());
+            until(&mut model, |model| {
+                model.state().is_between_lesson_steps() || model.state().is_in_task()
+            });
         }
     }
     assert_eq!(click_count, 10);
@@ -84,32 +88,34 @@ fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_learner_has_predicte
 #[test]
 fn a_wait_reports_its_end_and_the_tasks_clock_runs_on() {
     let mut model = at_task("unsafe-recovery");
-    let scenario = model.run().scenario().clone();
+    let scenario = model.runs.run().scenario().clone();
     let solution = &scenario.steps[scenario.solution_step().expect("it has one")].lines;
     // The last line waits until the table is writable, which a learner need not know to do.
     for line in &solution[..solution.len() - 1] {
         tick_all(&mut model);
         type_line(&mut model, &line.request.to_string());
-        until(&mut model, |model| model.run().is_idle() && model.console.pending_wait.is_none());
+        until(&mut model, |model| {
+            model.runs.run().is_idle() && model.choices.console.pending_wait.is_none()
+        });
     }
 
     assert!(last_answer(&model).starts_with("The wait ended at "), "{}", last_answer(&model));
-    let entries = model.console.entries.iter();
+    let entries = model.choices.console.entries.iter();
     assert_eq!(entries.filter(|entry| entry.line == "wait until recovery finished").count(), 1);
-    assert!(!model.attempt().expect("the task has begun").is_met());
-    until(&mut model, Model::is_solved);
+    assert!(!model.state().attempt().expect("the task has begun").is_met());
+    until(&mut model, |model| model.state().is_solved());
 }
 
 #[test]
 fn a_solved_task_stays_solved_after_an_experiment() {
     let mut model = at_task("cluster-parts");
-    assert!(!model.was_task_solved());
+    assert!(!model.state().was_task_solved());
     solve(&mut model);
 
     type_line(&mut model, "tiup cluster stop regionscope -N pd-1:2379");
-    until(&mut model, |model| model.attempt().is_some_and(|attempt| attempt.is_lost()));
+    until(&mut model, |model| model.state().attempt().is_some_and(|attempt| attempt.is_lost()));
 
-    assert!(model.was_task_solved());
+    assert!(model.state().was_task_solved());
 }
 
 #[test]
@@ -117,16 +123,21 @@ fn the_console_goes_on_from_the_steps_into_the_task_without_a_divider() {
     let mut model = opened("?lesson=scale-in", "");
     type_line(&mut model, "pd-ctl store");
     lesson(&mut model, LessonMsg::ToTask);
-    assert!(model.console.entries.first().is_some_and(|entry| !entry.is_last_of_run));
+    assert!(model.choices.console.entries.first().is_some_and(|entry| !entry.is_last_of_run));
 }
 
 #[test]
 fn one_click_restores_the_links_of_an_isolated_store_with_one_command() {
     let model = at_task("elections");
-    let scenario = model.run().scenario();
+    let scenario = model.runs.run().scenario();
     let solution = &scenario.steps[scenario.solution_step().expect("it has one")];
 
-    let actions = top_actions(model.cluster_view(0), None, model.allowed_actions, model.lang);
+    let actions = top_actions(
+        model.runs.cluster_view(0),
+        None,
+        model.choices.allowed_actions,
+        model.choices.lang,
+    );
 
     let restore = actions.iter().find(|action| action.label == "Restore the cut links");
     assert_eq!(restore.expect("a store is cut off").requests, [solution.lines[0].request.clone()]);
@@ -135,12 +146,12 @@ fn one_click_restores_the_links_of_an_isolated_store_with_one_command() {
 #[test]
 fn the_console_names_the_stores_that_a_start_on_empty_disks_has_registered() {
     let mut model = at_task("unsafe-recovery");
-    let old_count = model.run().clusters()[0].cluster.stores().count();
+    let old_count = model.runs.run().clusters()[0].cluster.stores().count();
 
     type_line(&mut model, "tiup cluster start regionscope -R tikv");
 
-    let note = model.console.entries.last().and_then(|entry| entry.note.clone());
-    assert_eq!(model.run().clusters()[0].cluster.stores().count(), old_count + 2);
+    let note = model.choices.console.entries.last().and_then(|entry| entry.note.clone());
+    assert_eq!(model.runs.run().clusters()[0].cluster.stores().count(), old_count + 2);
     assert!(note.as_ref().is_some_and(|note| note.contains("2 new stores")), "{note:?}");
 }
 
@@ -148,19 +159,26 @@ fn the_console_names_the_stores_that_a_start_on_empty_disks_has_registered() {
 fn a_step_about_the_charts_folds_the_console_unless_it_asks_for_a_command() {
     let mut model = opened("?lesson=first-five-minutes", "");
     let mut fold_count = 0;
-    while let Some(stage @ (LessonStage::Before(_) | LessonStage::After(_))) = model.lesson_stage()
+    while let Some(stage @ (LessonStage::Before(_) | LessonStage::After(_))) =
+        model.state().lesson_stage()
     {
-        let was_open = model.drawer.tab.is_some();
+        let was_open = model.choices.drawer.tab.is_some();
         send(&mut model, LessonMsg::Predict(0).into());
         send(&mut model, LessonMsg::Continue.into());
-        if model.is_lesson_step_playing() {
+        if model.state().is_lesson_step_playing() {
             send(&mut model, LessonMsg::Continue.into());
         }
-        until(&mut model, |model| model.is_between_lesson_steps() || model.is_in_task());
+        until(&mut model, |model| {
+            model.state().is_between_lesson_steps() || model.state().is_in_task()
+        });
 
-        if let Some(LessonStage::Before(index)) = model.lesson_stage() {
-            let has_command = model.run().scenario().steps[index].learner_request().is_some();
-            assert_eq!(model.drawer.tab.is_some(), was_open && has_command, "after {stage:?}");
+        if let Some(LessonStage::Before(index)) = model.state().lesson_stage() {
+            let has_command = model.runs.run().scenario().steps[index].learner_request().is_some();
+            assert_eq!(
+                model.choices.drawer.tab.is_some(),
+                was_open && has_command,
+                "after {stage:?}"
+            );
             fold_count += usize::from(was_open && !has_command);
         }
     }

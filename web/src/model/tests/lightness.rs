@@ -4,7 +4,7 @@ use super::tour::{click, front_page};
 use super::*;
 use crate::model::choices::filter::FilterMsg;
 use crate::model::choices::viewing::ViewMsg;
-use crate::model::update::library::LibraryMsg;
+use crate::model::messages::LibraryMsg;
 
 #[test]
 fn the_running_front_page_needs_no_frames() {
@@ -32,18 +32,18 @@ fn events_and_controls_follow_a_scrub_when_the_hand_rests() {
     let mut model = front_page();
     click(&mut model);
     send(&mut model, ScreenMsg::ToggleLab.into());
-    let (events, now) = (model.side_texts.events.len(), model.draw_scene(0.0, false).drawing);
+    let (events, now) = (model.shown.panel().events.len(), model.draw_scene(0.0, false).drawing);
 
     send(&mut model, Msg::Seek(SeekTarget::SliderPosition(0)));
     let scrubbed = model.draw_scene(0.0, false).drawing;
     assert!(scrubbed.items != now.items && scrubbed.controls == now.controls);
-    assert!(model.side_texts.events.len() == events && !model.is_at_rest());
+    assert!(model.shown.panel().events.len() == events && !model.is_at_rest());
 
     while !model.is_at_rest() {
         frame(&mut model);
     }
     assert!(model.draw_scene(0.0, false).drawing.controls != now.controls);
-    assert!(model.side_texts.events.len() < events);
+    assert!(model.shown.panel().events.len() < events);
 }
 
 #[test]
@@ -56,14 +56,18 @@ fn each_way_into_the_lab_waits_for_the_library_and_survives_a_failed_download() 
         for _ in 0..2 {
             assert_eq!(model.update(way.clone()).effects, [Effect::FetchLibrary], "{way:?}");
         }
-        assert_eq!(model.notice, Some(Notice::LibraryLoading));
+        assert_eq!(model.choices.notice, Some(Notice::LibraryLoading));
         send(&mut model, Msg::Library(LibraryMsg::Failed));
         assert_eq!(
-            (model.mode, &model.notice),
+            (model.choices.mode, &model.choices.notice),
             (LayoutMode::Playground, &Some(Notice::LibraryMissing))
         );
         send(&mut model, Msg::Library(LibraryMsg::Arrived));
-        assert_eq!((model.mode, &model.notice), (LayoutMode::Lab, &None), "{way:?}");
+        assert_eq!(
+            (model.choices.mode, &model.choices.notice),
+            (LayoutMode::Lab, &None),
+            "{way:?}"
+        );
     }
 }
 
@@ -79,19 +83,19 @@ fn the_running_lab_updates_its_panel_four_times_a_second_and_at_once_for_the_vis
         send(&mut model, Msg::Frame(16.0));
         while model.work_slice() {}
         if model.end_frame().redraw {
-            updates += usize::from(!model.is_panel_held());
-            holds += usize::from(model.is_panel_held());
+            updates += usize::from(!model.shown.panel().is_held);
+            holds += usize::from(model.shown.panel().is_held);
         }
     }
     assert!((12..=17).contains(&updates) && holds > 0, "{updates} updates in four seconds");
 
     let is_held_again = (0..100).any(|_| {
         frame(&mut model);
-        model.is_panel_held()
+        model.shown.panel().is_held
     });
     assert!(is_held_again);
     send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Region)));
-    assert!(!model.is_panel_held() && !model.side_panel.blocks.is_empty());
+    assert!(!model.shown.panel().is_held && !model.shown.panel().inspector.blocks.is_empty());
 }
 
 #[test]
@@ -105,12 +109,12 @@ fn a_fast_forward_draws_four_pictures_a_second_and_still_animates_a_zoom() {
     for _ in 0..250 {
         frame(&mut model);
         drawings.push(model.draw_scene(16.0, true).drawing);
-        assert!(!model.pictures.is_moving());
+        assert!(!model.shown.picture().is_moving());
     }
     drawings.dedup();
     assert!((8..=17).contains(&drawings.len()), "{} pictures in four seconds", drawings.len());
 
     send(&mut model, ViewMsg::WholeCluster.into());
     model.draw_scene(0.0, true);
-    assert!(model.pictures.is_moving());
+    assert!(model.shown.picture().is_moving());
 }

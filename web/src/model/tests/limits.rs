@@ -18,7 +18,7 @@ mod slow {
             tab.send(Msg::CloseNotice);
             tab.send(msg);
             frame(&mut tab.model);
-            assert_eq!(tab.model.notice, Some(Notice::Limit(RunLimit::Time)));
+            assert_eq!(tab.model.choices.notice, Some(Notice::Limit(RunLimit::Time)));
             assert!(!tab.model.wants_frames());
         }
         let restored = page().with_restored_runs(&tab.download(), PreviousExit::Left);
@@ -37,7 +37,7 @@ mod slow {
         text += "\nrun\n cluster 8.5.8\n at 0s load a.b 1000/s\n at 1h stop store 2\n until 1h\n";
         let mut tab = Tab::new(&MemoryArea::default());
         tab.paste(&text);
-        assert_eq!(tab.model.notice, Some(Notice::Limit(RunLimit::History)));
+        assert_eq!(tab.model.choices.notice, Some(Notice::Limit(RunLimit::History)));
         assert!(!tab.shows("stop store 2") && tab.download().contains("stop store 2"));
     }
 
@@ -52,18 +52,20 @@ mod slow {
         tab.paste(&format!("{TINY}\nrun\n    cluster 8.5.8\n{lines}    until 0s\n"));
         let effects = tab.model.update(Msg::Share(ShareMsg::CopyLink)).effects;
         assert_eq!(effects, [Effect::ShowDialog(SHARE_DIALOG_ID)], "nothing is copied");
-        assert!(tab.model.share.link_error.is_some_and(|reason| reason.en.contains("file")));
+        assert!(
+            tab.model.choices.share.link_error.is_some_and(|reason| reason.en.contains("file"))
+        );
     }
 
     #[test]
     fn long_output_of_a_filter_is_shortened_and_keeps_its_error() {
         let mut model = page();
         type_line(&mut model, "pd-ctl store --jq='repeat(1)'");
-        for (json, filter) in model.console.take_jq_queue() {
+        for (json, filter) in model.choices.console.take_jq_queue() {
             let text = Some("1\n".repeat(30_000) + "jq: error: too much");
             send(&mut model, Msg::Console(ConsoleMsg::Filtered { json, filter, text }));
         }
-        let rest: Vec<_> = model.console.entries[0].text.lines().skip(20_000).collect();
+        let rest: Vec<_> = model.choices.console.entries[0].text.lines().skip(20_000).collect();
         assert!(matches!(rest[..], [note, "jq: error: too much"] if note.contains("at most")));
     }
 }

@@ -37,7 +37,7 @@ fn open_more(model: &mut Model, thing: Option<EntityRef>) {
 }
 
 fn lanes_stopped(model: &Model) -> usize {
-    let lanes = &model.cluster_view(0).matrix.stores;
+    let lanes = &model.runs.cluster_view(0).matrix.stores;
     lanes.iter().filter(|lane| lane.is_stopped()).count()
 }
 
@@ -45,13 +45,13 @@ fn lanes_stopped(model: &Model) -> usize {
 fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
     let mut model = model();
     send(&mut model, MenuMsg::Open(store(5), Some((10, 10))));
-    assert_eq!(model.selected, store(5), "what the menu is of is held");
-    let menu = model.overlays.menu.clone().expect("it is open");
+    assert_eq!(model.choices.selected(), store(5), "what the menu is of is held");
+    let menu = model.choices.overlays.menu.clone().expect("it is open");
     let Some(MenuItem::Quick(first)) = menu.items.first() else { panic!("an action comes first") };
     assert_eq!(first.requests[0].to_string(), "stop store 5");
     let effects = send(&mut model, MenuMsg::Choose(None));
-    assert_eq!(model.overlays.menu, None);
-    let issued = model.run().issued().last().expect("it was carried out");
+    assert_eq!(model.choices.overlays.menu, None);
+    let issued = model.runs.run().issued().last().expect("it was carried out");
     assert_eq!(issued.request.to_string(), "stop store 5");
     assert_eq!(issued.outcomes.iter().flatten().count(), 2, "in both worlds");
     assert!(
@@ -64,7 +64,7 @@ fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
     assert_eq!(lanes_stopped(&model), 1);
     // The console's history has it.
     model.update(Msg::Console(ConsoleMsg::Older));
-    assert_eq!(model.console.line, "stop store 5");
+    assert_eq!(model.choices.console.line, "stop store 5");
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn a_line_for_one_world_is_carried_out_there_alone() {
     model.update(Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     send(&mut model, MenuMsg::Open(store(5), None));
     send(&mut model, MenuMsg::Choose(None));
-    let issued = model.run().issued().last().expect("it was carried out");
+    let issued = model.runs.run().issued().last().expect("it was carried out");
     assert_eq!(issued.outcomes.iter().map(Option::is_some).collect::<Vec<_>>(), [false, true]);
 }
 
@@ -81,20 +81,20 @@ fn a_line_for_one_world_is_carried_out_there_alone() {
 fn what_makes_no_sense_now_does_nothing_and_the_menu_stays() {
     let mut model = model();
     open_more(&mut model, store(5));
-    let menu = model.overlays.menu.clone().expect("it is open");
+    let menu = model.choices.overlays.menu.clone().expect("it is open");
     let start = menu.items.iter().position(|item| item.label() == "Start the process");
-    let before = model.run().issued().len();
+    let before = model.runs.run().issued().len();
     send(&mut model, MenuMsg::Choose(start));
-    assert!(model.overlays.menu.is_some());
-    assert_eq!(model.run().issued().len(), before);
+    assert!(model.choices.overlays.menu.is_some());
+    assert_eq!(model.runs.run().issued().len(), before);
 }
 
 #[test]
 fn a_menu_points_at_the_first_item_that_can_be_chosen() {
     let mut model = model();
-    let row = model.cluster_view(0).matrix.rows[0].clone();
+    let row = model.runs.cluster_view(0).matrix.rows[0].clone();
     open_more(&mut model, row.leader.map(|leader| EntityRef::Peer(row.region, leader)));
-    let menu = model.overlays.menu.clone().expect("it is open");
+    let menu = model.choices.overlays.menu.clone().expect("it is open");
     let is_idle = |item: &MenuItem| {
         matches!(
             item,
@@ -112,11 +112,11 @@ fn what_is_open_speaks_the_language_that_is_chosen_meanwhile() {
     let speak = |model: &mut Model, lang| send(model, Msg::SetPreference(Preference::Lang(lang)));
     send(&mut model, MenuMsg::Open(store(5), Some((10, 10))));
     speak(&mut model, Lang::Zh);
-    let menu = model.overlays.menu.clone().expect("it is still open");
+    let menu = model.choices.overlays.menu.clone().expect("it is still open");
     assert_eq!((menu.items[0].label(), menu.place.point), ("停止 TiKV 5", Some((10, 10))));
     assert_eq!(first_found(&mut model, "stop 6").0, "停止进程");
     speak(&mut model, Lang::En);
-    let palette = model.overlays.palette.clone().expect("it is still open");
+    let palette = model.choices.overlays.palette.clone().expect("it is still open");
     assert_eq!(
         (palette.entries[0].label.as_str(), palette.typed.as_str()),
         ("Stop the process", "stop 6")
@@ -128,7 +128,7 @@ fn a_menu_is_walked_by_arrows_and_by_the_letters_of_its_items() {
     let mut model = model();
     open_more(&mut model, store(5));
     let active = |model: &Model| {
-        let menu = model.overlays.menu.as_ref().expect("it is open");
+        let menu = model.choices.overlays.menu.as_ref().expect("it is open");
         menu.items[menu.highlighted].label().to_owned()
     };
     send(&mut model, MenuMsg::MoveHighlight(HighlightMove::Previous));
@@ -140,18 +140,18 @@ fn a_menu_is_walked_by_arrows_and_by_the_letters_of_its_items() {
     send(&mut model, MenuMsg::TypeAhead("c".to_owned()));
     assert_eq!(active(&model), "Change the capacity of the disk…");
     send(&mut model, MenuMsg::Close);
-    assert_eq!(model.overlays.menu, None);
+    assert_eq!(model.choices.overlays.menu, None);
 }
 
 #[test]
 fn a_menu_turns_to_what_its_thing_is_part_of() {
     let mut model = model();
-    let region = model.cluster_view(0).matrix.rows[0].region;
+    let region = model.runs.cluster_view(0).matrix.rows[0].region;
     open_more(&mut model, Some(EntityRef::Peer(region, StoreId(5))));
-    let menu = model.overlays.menu.clone().expect("it is open");
+    let menu = model.choices.overlays.menu.clone().expect("it is open");
     let turn = menu.items.iter().position(|item| *item.label() == format!("Region {region}"));
     send(&mut model, MenuMsg::Choose(turn));
-    let menu = model.overlays.menu.clone().expect("another is open");
+    let menu = model.choices.overlays.menu.clone().expect("another is open");
     assert_eq!(menu.entity, Some(EntityRef::Region(region)));
 }
 
@@ -159,32 +159,33 @@ fn a_menu_turns_to_what_its_thing_is_part_of() {
 fn an_action_with_a_parameter_asks_for_it_and_is_refused_where_it_is_wrong() {
     let mut model = model();
     open_more(&mut model, store(5));
-    let menu = model.overlays.menu.clone().expect("it is open");
+    let menu = model.choices.overlays.menu.clone().expect("it is open");
     let slow = menu.items.iter().position(|item| item.label().starts_with("Slow"));
     send(&mut model, MenuMsg::Choose(slow));
-    let palette = model.overlays.palette.clone().expect("it asks");
+    let palette = model.choices.overlays.palette.clone().expect("it asks");
     let form = palette.form.expect("for a parameter");
     assert_eq!(&palette.typed[form.selection], "200ms");
     send(&mut model, PaletteMsg::Input("slow disk of 5 by much".to_owned()));
     send(&mut model, PaletteMsg::Choose(None));
-    let form = model.overlays.palette.clone().and_then(|p| p.form).expect("it is still open");
+    let form =
+        model.choices.overlays.palette.clone().and_then(|p| p.form).expect("it is still open");
     assert_eq!(form.error.map(|(at, _)| at), Some(19), "at the word that is wrong");
     send(&mut model, PaletteMsg::Input("slow disk of 5 by 1".to_owned()));
     send(&mut model, PaletteMsg::Complete);
-    let typed = model.overlays.palette.clone().expect("it is open").typed;
+    let typed = model.choices.overlays.palette.clone().expect("it is open").typed;
     assert_eq!(typed, "slow disk of 5 by 1s ");
     send(&mut model, PaletteMsg::Choose(None));
-    assert_eq!(model.overlays.palette, None);
-    let issued = model.run().issued().last().expect("it was carried out");
+    assert_eq!(model.choices.overlays.palette, None);
+    let issued = model.runs.run().issued().last().expect("it was carried out");
     assert_eq!(issued.request.to_string(), "slow disk of 5 by 1s");
 }
 
 fn first_found(model: &mut Model, typed: &str) -> (String, String) {
-    if model.overlays.palette.is_none() {
+    if model.choices.overlays.palette.is_none() {
         send(model, PaletteMsg::Toggle);
     }
     send(model, PaletteMsg::Input(typed.to_owned()));
-    let palette = model.overlays.palette.as_ref().expect("it is open");
+    let palette = model.choices.overlays.palette.as_ref().expect("it is open");
     let found = palette.entries.first().expect("something fits");
     (found.label.clone(), found.line.clone())
 }
@@ -192,7 +193,7 @@ fn first_found(model: &mut Model, typed: &str) -> (String, String) {
 #[test]
 fn the_palette_finds_actions_incidents_preferences_and_typed_lines() {
     let mut model = model();
-    let region = model.cluster_view(0).matrix.rows[3].region;
+    let region = model.runs.cluster_view(0).matrix.rows[3].region;
     let found = |model: &mut Model, typed: &str| first_found(model, typed).1;
     assert_eq!(found(&mut model, "stop 6"), "stop store 6");
     assert_eq!(found(&mut model, "max-replicas"), "pd-ctl config set max-replicas 5");
@@ -205,12 +206,12 @@ fn the_palette_finds_actions_incidents_preferences_and_typed_lines() {
     assert_eq!(found(&mut model, "stop store 5,6"), "stop store 5,6", "a line is a line");
     for harmless in ["dry", "dry run", "quit", "health"] {
         send(&mut model, PaletteMsg::Input(harmless.to_owned()));
-        let palette = model.overlays.palette.as_ref().expect("it is open");
+        let palette = model.choices.overlays.palette.as_ref().expect("it is open");
         let dangerous = palette.entries.iter().find(|found| found.care == Care::Dangerous);
         assert_eq!(dangerous, None, "{harmless}");
     }
     send(&mut model, PaletteMsg::Input("no such thing at all".to_owned()));
-    assert!(model.overlays.palette.as_ref().expect("it is open").entries.is_empty());
+    assert!(model.choices.overlays.palette.as_ref().expect("it is open").entries.is_empty());
 }
 
 #[test]
@@ -218,19 +219,19 @@ fn what_was_chosen_before_comes_first_and_is_kept() {
     let mut model = model();
     assert_eq!(first_found(&mut model, "faults").1, "faults");
     let effects = send(&mut model, PaletteMsg::Choose(Some(1)));
-    let chosen = model.overlays.recent[0].clone();
+    let chosen = model.choices.overlays.recent[0].clone();
     assert!(
         effects.contains(&Effect::PersistValue(StoredValue::RecentPaletteEntries, chosen.clone()))
     );
     let mut later = self::model();
-    later.console.add_to_history("stop store 5");
-    later.console.add_to_history("heal");
-    later.overlays.recent = vec![chosen.clone()];
+    later.choices.console.add_to_history("stop store 5");
+    later.choices.console.add_to_history("heal");
+    later.choices.overlays.recent = vec![chosen.clone()];
     send(&mut later, PaletteMsg::Toggle);
-    let palette = later.overlays.palette.clone().expect("it is open");
+    let palette = later.choices.overlays.palette.clone().expect("it is open");
     assert!(palette.entries[0].is_recent);
     later.update(Msg::Console(ConsoleMsg::Older));
-    assert_eq!(later.console.line, "heal");
+    assert_eq!(later.choices.console.line, "heal");
 }
 
 #[test]
@@ -241,15 +242,15 @@ fn the_console_completes_the_word_being_typed() {
     };
     typed(&mut model, "pd-ctl sto");
     model.update(Msg::Console(ConsoleMsg::Complete(None)));
-    assert_eq!(model.console.line, "pd-ctl store ");
+    assert_eq!(model.choices.console.line, "pd-ctl store ");
     typed(&mut model, "stop store 50");
     model.update(Msg::Console(ConsoleMsg::Newer));
     model.update(Msg::Console(ConsoleMsg::Newer));
     model.update(Msg::Console(ConsoleMsg::Complete(None)));
-    assert_eq!(model.console.line, "stop store 503 ");
+    assert_eq!(model.choices.console.line, "stop store 503 ");
     model.update(Msg::Console(ConsoleMsg::Dismiss));
     model.update(Msg::Console(ConsoleMsg::Older));
-    assert_eq!(model.console.line, "", "there is no older line");
+    assert_eq!(model.choices.console.line, "", "there is no older line");
 }
 
 #[test]
@@ -257,9 +258,9 @@ fn a_line_that_cannot_be_read_is_answered_with_the_place() {
     let mut model = model();
     model.update(Msg::Console(ConsoleMsg::Input("stop store x".to_owned())));
     model.update(Msg::Console(ConsoleMsg::Submit));
-    let entry = model.console.entries.last().expect("it is answered");
+    let entry = model.choices.console.entries.last().expect("it is answered");
     assert_eq!(entry.error_column, Some(12));
-    assert_eq!(model.console.last_answer_start, Some(0));
+    assert_eq!(model.choices.console.last_answer_start, Some(0));
     model.update(Msg::Console(ConsoleMsg::Dismiss));
-    assert_eq!(model.console.last_answer_start, None);
+    assert_eq!(model.choices.console.last_answer_start, None);
 }

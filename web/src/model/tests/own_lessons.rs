@@ -32,9 +32,9 @@ fn from_playground() -> String {
     replay(&mut model);
     for line in ["add store 6 tikv", "wait 20s"] {
         type_line(&mut model, line);
-        until(&mut model, |model| model.run().is_idle());
+        until(&mut model, |model| model.runs.run().is_idle());
     }
-    format!("{WRITE}#{}", model.saved_run().to_link())
+    format!("{WRITE}#{}", model.runs.saved_run().to_link())
 }
 
 fn results(tab: &CourseTab) -> Vec<Assessment> {
@@ -66,7 +66,10 @@ fn two_tabs_that_edit_one_lesson_keep_both_versions() {
         write(&mut other, text);
     }
     write(&mut one, "a longer lesson");
-    assert_eq!([&one, &other].map(|tab| tab.model.classroom.own_lessons.is_forked), [false, true]);
+    assert_eq!(
+        [&one, &other].map(|tab| tab.model.choices.classroom.own_lessons.is_forked),
+        [false, true]
+    );
     assert_eq!(CourseTab::new(&shared, "").texts(), ["a longer lesson", "first!!"]);
     assert_eq!(other.reloaded().editor().text, "first!!");
 }
@@ -76,18 +79,18 @@ fn full_storage_warns_and_offers_each_lesson_until_there_is_room() {
     let shared = MemoryArea::default();
     shared.quota.set(Some(0));
     let mut tab = CourseTab::new(&shared, WRITE);
-    assert!(!tab.model.classroom.has_unsaved_work());
+    assert!(!tab.model.choices.classroom.has_unsaved_work());
     write(&mut tab, "one");
     tab.send(EditorMsg::Open(LessonSource::Example));
     write(&mut tab, "two");
     let unsaved: Vec<_> =
-        tab.model.classroom.own_lessons.unsaved().map(|it| it.id.clone()).collect();
+        tab.model.choices.classroom.own_lessons.unsaved().map(|it| it.id.clone()).collect();
     assert_eq!(unsaved.len(), 2);
     tab.send(ClassroomMsg::Download(unsaved[1].clone()));
     assert_eq!(tab.download, "one");
     shared.quota.set(None);
     tab.send(ClassroomMsg::Refresh);
-    assert!(!tab.model.classroom.has_unsaved_work());
+    assert!(!tab.model.choices.classroom.has_unsaved_work());
     assert_eq!(tab.reloaded().texts(), ["two", "one"]);
 }
 
@@ -97,7 +100,7 @@ fn a_removal_can_be_undone_and_spares_what_another_tab_has_written_since() {
     let mut editor = CourseTab::new(&shared, WRITE);
     write(&mut editor, "one");
     let mut overview = CourseTab::new(&shared, "");
-    let id = overview.model.classroom.own_lessons.items()[0].id.clone();
+    let id = overview.model.choices.classroom.own_lessons.items()[0].id.clone();
     overview.send(ClassroomMsg::Remove(id.clone()));
     assert_eq!(shared.used(), 0);
     overview.send(ClassroomMsg::UndoRemove);
@@ -175,7 +178,7 @@ fn answers_are_checked_against_every_lesson_of_the_browser() {
     assert!(again.reloaded().trainer().answers.is_empty());
     again.session.quota.set(Some(0));
     again.send(TrainerMsg::SetPastedAnswers(CHAT.into()));
-    assert!(again.model.classroom.has_unsaved_work());
+    assert!(again.model.choices.classroom.has_unsaved_work());
 }
 
 #[test]
@@ -184,7 +187,7 @@ fn a_course_is_ordered_handed_out_taken_and_checked() {
     let mut editor = CourseTab::new(&shared, WRITE);
     write(&mut editor, EXAMPLE);
     let mut trainer = CourseTab::new(&shared, "?page=trainer");
-    let own = HandoutChoice::Own(trainer.model.classroom.own_lessons.items()[0].id.clone());
+    let own = HandoutChoice::Own(trainer.model.choices.classroom.own_lessons.items()[0].id.clone());
     trainer.send(TrainerMsg::NewCourse);
     trainer.send(TrainerMsg::SetTitle("On call".into()));
     let built_in = |id: &str| HandoutChoice::Lesson(id.into());
@@ -197,31 +200,32 @@ fn a_course_is_ordered_handed_out_taken_and_checked() {
     write(&mut editor, &EXAMPLE.replace("Bring a store back", "Reworded"));
     let mut trainer = trainer.reloaded();
     let example = Lesson::parse(EXAMPLE).expect("it is a lesson");
-    assert!(newer_text(&example, &trainer.model.classroom.own_lessons).is_some());
+    assert!(newer_text(&example, &trainer.model.choices.classroom.own_lessons).is_some());
     trainer.send(TrainerMsg::UpdateLesson(0));
     let link = trainer.trainer().link("").expect("the course has a link");
 
-    let cut = CourseTab::new(&MemoryArea::default(), &link[..link.len() - 40]).model.classroom;
+    let cut =
+        CourseTab::new(&MemoryArea::default(), &link[..link.len() - 40]).model.choices.classroom;
     assert!(cut.error.is_some_and(|why| why.en.contains("incomplete")));
 
     let mut learner = CourseTab::new(&MemoryArea::default(), &link);
     learner.sign_in("Ann");
-    let entries = learner.model.classroom.parts[0].lessons.clone();
+    let entries = learner.model.choices.classroom.parts[0].lessons.clone();
     assert_eq!(
         (entries.len(), &*entries[0].title.en, &*entries[1].id),
         (2, "Reworded", "majority")
     );
     let mut chat = String::new();
     for entry in &entries {
-        learner = learner.at(&learner.model.classroom.href(Some(&entry.id)));
+        learner = learner.at(&learner.model.choices.classroom.href(Some(&entry.id)));
         learner.send(LessonMsg::ToTask);
         solve(&mut learner.model);
         learner.keep_progress();
         learner.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
-        let answer = learner.model.exercise.answer_link.clone().expect("it was handed in");
+        let answer = learner.model.choices.exercise.answer_link.clone().expect("it was handed in");
         chat += &format!("Ann: {}\n", answer.expect("it has a link"));
     }
-    let room = learner.at(&learner.model.classroom.href(None)).model.classroom;
+    let room = learner.at(&learner.model.choices.classroom.href(None)).model.choices.classroom;
     assert!(matches!(room.page, Some(CoursePage::Overview)) && room.is_own_course);
     assert!(
         entries
@@ -233,7 +237,8 @@ fn a_course_is_ordered_handed_out_taken_and_checked() {
     trainer.send(TrainerMsg::Check(ReplayBudget::Usual));
     assert_eq!(results(&trainer), [Solved; 2]);
 
-    let id = trainer.model.classroom.own_lessons.open_id.clone().expect("the course is chosen");
+    let id =
+        trainer.model.choices.classroom.own_lessons.open_id.clone().expect("the course is chosen");
     trainer.send(ClassroomMsg::Download(id));
     let mut by_file = CourseTab::new(&MemoryArea::default(), "");
     by_file.send(ClassroomMsg::OpenFile(Ok(trainer.download.clone())));

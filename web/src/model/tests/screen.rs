@@ -6,15 +6,15 @@ use view::scene::{Layer, ZoomLevel};
 
 use super::*;
 use crate::model::choices::viewing::ViewMsg;
+use crate::model::messages::keys::{Keystroke, key_msg};
 use crate::model::runs::RunKind;
-use crate::model::update::keys::{Keystroke, key_msg};
 
 const REGION: RegionId = RegionId(60);
 
 fn playground(mode: LayoutMode) -> Model {
     let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
     let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
-    model.mode = mode;
+    model.choices.mode = mode;
     replay(&mut model);
     resize(&mut model, 1200, 520);
     model
@@ -35,14 +35,14 @@ fn touch_region(model: &mut Model) {
 
 fn picture(model: &mut Model) -> Picture {
     model.draw_scene(0.0, false);
-    model.pictures.picture().expect("the box is measured").clone()
+    model.shown.picture().picture().expect("the box is measured").clone()
 }
 
 #[test]
 fn one_cluster_is_shown_until_the_releases_differ() {
     let mut model = playground(LayoutMode::Playground);
     run_for(&mut model, "stop store 1,2,502", 25);
-    let before = model.shown_at();
+    let before = model.runs.shown_at();
     assert!(matches!(&picture(&mut model).panels[..], [only] if only.heading.is_none()));
     run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
     let panels = picture(&mut model).panels.into_iter();
@@ -50,17 +50,17 @@ fn one_cluster_is_shown_until_the_releases_differ() {
     assert_eq!(roles, ["with the bug", "with the fix"]);
 
     resize(&mut model, 366, 560);
-    assert_eq!(model.shown_clusters(), [0, 1], "a phone shows both");
+    assert_eq!(model.shown.focus().panels, [0, 1], "a phone shows both");
     resize(&mut model, 366, 200);
     send(&mut model, ViewMsg::ShowCluster(1).into());
-    assert_eq!(model.shown_clusters(), [1], "a tiny frame shows one at a time");
+    assert_eq!(model.shown.focus().panels, [1], "a tiny frame shows one at a time");
     send(&mut model, Msg::Seek(SeekTarget::Moment(before)));
-    assert!(model.shown_clusters() == [0] && !model.has_cluster_switch());
+    assert!(model.shown.focus().panels == [0] && !model.shown.focus().has_cluster_switch);
     send(&mut model, Msg::SetRelease(0, Release::V8_5_8));
     replay(&mut model);
     send(&mut model, Msg::Seek(SeekTarget::Newest));
     assert!(
-        model.shown_clusters() == [0] && !model.has_cluster_switch(),
+        model.shown.focus().panels == [0] && !model.shown.focus().has_cluster_switch,
         "one release never differs"
     );
 }
@@ -68,7 +68,7 @@ fn one_cluster_is_shown_until_the_releases_differ() {
 #[test]
 fn the_scene_follows_the_events_until_the_visitor_chooses() {
     let mut model = playground(LayoutMode::Playground);
-    let has_caches = |model: &Model| model.focus.scene.layers.has(Layer::Caches);
+    let has_caches = |model: &Model| model.shown.focus().scene.layers.has(Layer::Caches);
     run_for(&mut model, "stop store 1,2,502", 25);
     run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
     assert!(!has_caches(&model));
@@ -90,7 +90,7 @@ fn a_change_moves_unless_motion_is_reduced() {
         let mut frames: Vec<_> =
             (0..60).map(|_| model.draw_scene(16.0, has_motion).drawing).collect();
         frames.dedup();
-        assert!(frames.last() != Some(&before) && !model.pictures.is_moving());
+        assert!(frames.last() != Some(&before) && !model.shown.picture().is_moving());
         assert_eq!(frames.len() > 10, has_motion, "{} frames", frames.len());
     }
 }
@@ -101,7 +101,7 @@ fn clusters_stay_apart_after_a_difference_has_passed() {
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     run_for(&mut model, "stop store 503", 1);
     run_for(&mut model, "start store 503", 20);
-    assert_eq!(model.shown_clusters(), [0, 1]);
+    assert_eq!(model.shown.focus().panels, [0, 1]);
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn the_lab_keeps_run_and_picture_and_takes_its_filter_with_it() {
     let mut model = playground(LayoutMode::Playground);
     let first = picture(&mut model);
     send(&mut model, ScreenMsg::ToggleLab.into());
-    assert!(model.mode == LayoutMode::Lab && first == picture(&mut model));
+    assert!(model.choices.mode == LayoutMode::Lab && first == picture(&mut model));
     send(&mut model, Msg::Filter(FilterMsg::SetText("stock".into())));
     assert!(first != picture(&mut model));
     send(&mut model, Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Table)));
@@ -122,7 +122,7 @@ fn an_open_region_shows_the_logs_of_an_earlier_moment() {
     let mut model = playground(LayoutMode::Playground);
     touch_region(&mut model);
     send(&mut model, TICK);
-    let (at, then) = (model.shown_at(), picture(&mut model));
+    let (at, then) = (model.runs.shown_at(), picture(&mut model));
     (0..5).for_each(|_| send(&mut model, TICK));
     assert!(then != picture(&mut model));
     send(&mut model, Msg::Seek(SeekTarget::Moment(at)));
@@ -153,13 +153,13 @@ fn messages_move_only_while_time_passes_and_most_frames_redraw_nothing_else() {
 fn early_clicks_are_performed_if_the_author_allows_them() {
     for (actions, is_done) in [("switch,region", true), ("", false)] {
         let mut model = playground(LayoutMode::Embed);
-        model.allowed_actions = AllowedActions::parse(actions);
+        model.choices.allowed_actions = AllowedActions::parse(actions);
         let clicks = "nonsense switch:77 switch:2 region:60";
         send(&mut model, ScreenMsg::Ready(clicks.into()).into());
-        let mut lanes = model.cluster_view(0).matrix.stores.iter();
+        let mut lanes = model.runs.cluster_view(0).matrix.stores.iter();
         assert_eq!(lanes.any(|lane| lane.id == StoreId(2) && lane.is_stopped()), is_done);
         assert!(
-            model.focus.scene.region().is_some(),
+            model.shown.focus().scene.region().is_some(),
             "looking changes nothing, and is always allowed"
         );
     }
@@ -169,15 +169,15 @@ fn early_clicks_are_performed_if_the_author_allows_them() {
 fn an_embedded_cluster_has_no_lab_and_escape_leaves_it_last() {
     let mut model = playground(LayoutMode::Embed);
     send(&mut model, ScreenMsg::ToggleLab.into());
-    assert_eq!(model.mode, LayoutMode::Embed);
+    assert_eq!(model.choices.mode, LayoutMode::Embed);
     touch_region(&mut model);
     assert_eq!(model.update(ScreenMsg::Escape.into()).effects, []);
     assert_eq!(
         model.update(ScreenMsg::Escape.into()).effects,
         [Effect::PostToParent("back".into())]
     );
-    model.viewing.overrides.zoom = Some(ZoomLevel::Region(REGION));
-    model.screen.host_open_region = Some(REGION);
+    model.choices.viewing.overrides.zoom = Some(ZoomLevel::Region(REGION));
+    model.choices.screen.host_open_region = Some(REGION);
     assert_eq!(
         model.update(ScreenMsg::Escape.into()).effects,
         [Effect::PostToParent("back".into())]
@@ -192,8 +192,7 @@ fn a_cache_entry_shows_only_its_own_log_lines() {
     run_for(&mut model, "stop store 1,2", 20);
     let asked = WhyQuestion { cluster: 0, question: Question::Resolve(StoreId(5), StoreId(2)) };
     send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));
-    let log =
-        model.side_panel.why_answer.as_ref().and_then(|it| it.log.clone()).expect("it has a log");
+    let log = model.shown.panel().why.as_ref().and_then(|it| it.log.clone()).expect("it has a log");
     assert!(!log.is_empty() && log.iter().all(|it| it.text.contains("store_id=2]")), "{log:?}");
 }
 
@@ -203,16 +202,19 @@ fn another_release_suspends_the_exercise_with_a_way_back() {
     send(&mut model, Msg::OpenScenario("pd-10350".into()));
     send(&mut model, Msg::Clusters(ClusterMsg::Remove(1)));
     send(&mut model, Msg::PlayAll);
-    while model.run().story_end().is_none() {
+    while model.runs.run().story_end().is_none() {
         frame(&mut model);
     }
-    assert!(!model.is_in_exercise(), "a single release does not open it either");
+    assert!(!model.state().is_in_exercise(), "a single release does not open it either");
     send(&mut model, Msg::Exercise(ExerciseMsg::Open));
-    let [faulty, fixed] = model.run().scenario().releases.comparison_pair();
+    let [faulty, fixed] = model.runs.run().scenario().releases.comparison_pair();
     for (release, notice) in [(fixed, Some(Notice::ExerciseNeedsRelease(faulty))), (faulty, None)] {
         send(&mut model, Msg::SetRelease(0, release));
         replay(&mut model);
-        assert_eq!((model.notice, model.is_in_exercise()), (notice, notice.is_none()));
+        assert_eq!(
+            (model.choices.notice, model.state().is_in_exercise()),
+            (notice, notice.is_none())
+        );
     }
 }
 

@@ -19,7 +19,7 @@ fn replay(model: &mut Model) {
 }
 
 fn prints(model: &Model) -> Vec<u64> {
-    model.run().clusters().iter().map(|world| world.cluster.fingerprint()).collect()
+    model.runs.run().clusters().iter().map(|world| world.cluster.fingerprint()).collect()
 }
 
 #[test]
@@ -27,25 +27,25 @@ fn an_address_for_people_opens_the_run_at_its_moment() {
     let mut model = page();
     drop(model.update(address("?incident=pd-9624&at=60000", "")));
     replay(&mut model);
-    assert_eq!(model.run().scenario().id, "pd-9624");
-    assert_eq!(model.run().now(), Millis(60_000));
-    assert_eq!(model.share.address_error, None);
-    let link = model.saved_run().to_link();
+    assert_eq!(model.runs.run().scenario().id, "pd-9624");
+    assert_eq!(model.runs.run().now(), Millis(60_000));
+    assert_eq!(model.choices.share.address_error, None);
+    let link = model.runs.saved_run().to_link();
     let mut other = page();
     drop(other.update(address("", &link)));
     replay(&mut other);
     assert_eq!(prints(&other), prints(&model));
-    assert_eq!(other.saved_run(), model.saved_run());
+    assert_eq!(other.runs.saved_run(), model.runs.saved_run());
 }
 
 #[test]
 fn an_embed_reports_a_different_ending_but_not_an_earlier_revision() {
     let notices = |mode, link: &str| {
         let mut model = page();
-        model.mode = mode;
+        model.choices.mode = mode;
         drop(model.update(address("", link)));
         replay(&mut model);
-        model.share.run_notices.iter().map(|notice| notice.en.as_str()).collect::<String>()
+        model.choices.share.run_notices.iter().map(|notice| notice.en.as_str()).collect::<String>()
     };
 
     let codes = include_str!("../../../../tests/compat/079480ee/embed-codes.txt");
@@ -62,11 +62,12 @@ fn an_embed_reports_a_different_ending_but_not_an_earlier_revision() {
 fn an_address_with_another_patch_release_says_which_one_stands_for_it() {
     let mut model = page();
     drop(model.update(address("?incident=tikv-18440&a=8.5.3&b=8.5.9", "")));
-    let notes: Vec<&str> = model.share.run_notices.iter().map(|note| note.en.as_str()).collect();
+    let notes: Vec<&str> =
+        model.choices.share.run_notices.iter().map(|note| note.en.as_str()).collect();
     assert_eq!(notes.len(), 2);
     assert_eq!(notes[0], "8.5.3 behaves like 8.5.2.");
     drop(model.update(Msg::Address(AddressMsg::CloseNotice)));
-    assert!(model.share.run_notices.is_empty());
+    assert!(model.choices.share.run_notices.is_empty());
 }
 
 #[test]
@@ -76,14 +77,14 @@ fn a_link_brings_back_the_moment_that_was_looked_at() {
     replay(&mut model);
     drop(model.update(Msg::Seek(SeekTarget::Moment(Millis(20_000)))));
     drop(model.update(Msg::Share(ShareMsg::Show)));
-    assert!(model.share.link.starts_with("https://example.org/#v5."));
-    let link = model.share.link.clone();
+    assert!(model.choices.share.link.starts_with("https://example.org/#v5."));
+    let link = model.choices.share.link.clone();
     let (_, fragment) = link.split_once('#').expect("it has a fragment");
     let mut other = page();
     drop(other.update(address("?incident=nonsense", fragment)));
     replay(&mut other);
-    assert_eq!(other.playback.cursor, Some(Millis(20_000)));
-    assert_eq!(other.run().seed(), 3);
+    assert_eq!(other.runs.playback.cursor, Some(Millis(20_000)));
+    assert_eq!(other.runs.run().seed(), 3);
     assert_eq!(prints(&other), prints(&model));
 }
 
@@ -97,16 +98,16 @@ fn a_wrong_address_is_reported_and_changes_nothing() {
         ("", "v9.AAAA", "newer"),
     ] {
         let mut model = page();
-        let before = model.saved_run();
+        let before = model.runs.saved_run();
         drop(model.update(address(query, fragment)));
-        let notice = model.share.address_error.clone().expect("it is reported").en;
+        let notice = model.choices.share.address_error.clone().expect("it is reported").en;
         assert!(notice.contains(words), "{query}{fragment}: {notice}");
-        assert_eq!(model.saved_run(), before);
+        assert_eq!(model.runs.saved_run(), before);
     }
     let mut model = page();
     // The skip link's fragment is no link.
     drop(model.update(address("", "world-0")));
-    assert_eq!(model.share.address_error, None);
+    assert_eq!(model.choices.share.address_error, None);
 }
 
 #[test]
@@ -116,8 +117,8 @@ fn what_is_pasted_is_opened_or_refused_with_its_place() {
         drop(model.update(Msg::Share(ShareMsg::Input(text.to_owned()))));
         let update = model.update(Msg::Share(ShareMsg::OpenPasted));
         let closed = update.effects.contains(&Effect::CloseDialog(SHARE_DIALOG_ID));
-        assert_eq!(closed, model.share.open_error.is_none());
-        (model.share.open_error.clone(), model.run().scenario().id.clone())
+        assert_eq!(closed, model.choices.share.open_error.is_none());
+        (model.choices.share.open_error.clone(), model.runs.run().scenario().id.clone())
     };
     let (refused, id) = paste("scenario mine\ntitle en <b>x</b>\n");
     assert!(refused.is_some_and(|why| why.en.starts_with("text:2:1: ")));
@@ -127,10 +128,10 @@ fn what_is_pasted_is_opened_or_refused_with_its_place() {
     let text = library::source_text("pd-10350").expect("it is in the library");
     let own = text.replace("scenario pd-10350", "scenario mine");
     assert_eq!(paste(&own), (None, "mine".to_owned()));
-    let link = model.saved_run().to_link();
+    let link = model.runs.saved_run().to_link();
     let mut other = page();
     drop(other.update(address("", &link)));
-    assert_eq!(other.run().scenario().id, "mine");
+    assert_eq!(other.runs.run().scenario().id, "mine");
 }
 
 #[test]
@@ -167,5 +168,5 @@ fn a_saved_run_is_opened_from_its_file() {
     assert_eq!(prints(&other), prints(&model));
     let garbled = Err(crate::model::choices::file::FileReadError::UnknownEncoding);
     drop(other.update(Msg::Share(ShareMsg::FileChosen(name.clone(), garbled))));
-    assert!(other.share.open_error.is_some());
+    assert!(other.choices.share.open_error.is_some());
 }

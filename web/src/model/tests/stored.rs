@@ -40,12 +40,12 @@ fn a_full_storage_warns_until_a_removal_makes_room() {
     let first = tab.model.runs.current.number;
     shared.quota.set(Some(shared.used()));
     tab.send(Msg::Restart);
-    assert!(!tab.model.saving.shows_warning(), "there is no new work yet");
+    assert!(!tab.model.choices.saving.shows_warning(), "there is no new work yet");
     tab.enter(OTHER);
-    assert!(tab.model.saving.shows_warning());
+    assert!(tab.model.choices.saving.shows_warning());
     assert!(shared.contains(PRECIOUS) && tab.reloaded().shows(OTHER));
     tab.send(Msg::Branch(BranchMsg::Delete(first)));
-    assert!(shared.contains(OTHER) && !tab.model.saving.shows_warning());
+    assert!(shared.contains(OTHER) && !tab.model.choices.saving.shows_warning());
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn a_failed_save_keeps_the_previous_one_and_offers_a_file_that_opens() {
         shared.quota.set(Some(quota));
         tab.enter(OTHER);
         tab.send(BOOKMARK);
-        assert!(tab.model.saving.shows_warning() && shared.contains(PRECIOUS), "{quota}");
+        assert!(tab.model.choices.saving.shows_warning() && shared.contains(PRECIOUS), "{quota}");
         let mut elsewhere = Tab::new(&MemoryArea::default());
         elsewhere.paste(&tab.download());
         assert!(elsewhere.shows(OTHER) && is_bookmarked(&elsewhere.model));
@@ -103,7 +103,7 @@ fn unreadable_text_stays_until_the_user_removes_it() {
         shared.set(if is_legacy { "regionscope.run" } else { &key }, &damage(&value));
         Tab::new(&shared).enter(OTHER);
         let mut tab = Tab::new(&shared);
-        assert!(tab.model.saving.unreadable.is_some() && tab.download().contains("marker"));
+        assert!(tab.model.choices.saving.unreadable.is_some() && tab.download().contains("marker"));
         tab.send(Msg::Saving(SavingMsg::RemoveUnreadable));
         assert!(!shared.contains("marker") && shared.contains(OTHER));
     }
@@ -116,7 +116,7 @@ fn a_pasted_scenario_is_kept_before_it_is_played() {
     tab.send(Msg::OpenScenario("pd-10350".into()));
     let mut tab = Tab::new(&shared);
     tab.go_back();
-    assert_eq!(tab.model.run().scenario().id, "mine");
+    assert_eq!(tab.model.runs.run().scenario().id, "mine");
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn a_run_keeps_its_bookmarks_when_its_own_link_is_opened() {
     let (_, mut tab) = with_work();
     tab.send(BOOKMARK);
     tab.send(Msg::Share(ShareMsg::CopyLink));
-    tab.paste(&tab.model.share.link.clone());
+    tab.paste(&tab.model.choices.share.link.clone());
     assert!(is_bookmarked(&tab.reloaded().model));
 }
 
@@ -146,8 +146,8 @@ fn repeated_crashes_open_less_and_remove_nothing() {
         let (shared, mut tab) = with_work();
         tab.enter(OTHER);
         let mut tab = Tab::load(&shared, &tab.session, Some(crashes));
-        assert_eq!(tab.model.notice, notice);
-        assert_eq!(tab.model.saving.unreadable.is_some(), crashes == 3);
+        assert_eq!(tab.model.choices.notice, notice);
+        assert_eq!(tab.model.choices.saving.unreadable.is_some(), crashes == 3);
         assert_eq!((tab.shows(PRECIOUS), tab.shows(OTHER)), (crashes == 1, false));
         tab.enter("stop store 1");
         assert!(shared.contains(OTHER), "after {crashes} crashes");

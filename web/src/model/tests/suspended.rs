@@ -47,16 +47,16 @@ fn one_comes_back_to_the_run_and_its_branches_after_opening_another_scenario() {
     send(&mut model, Msg::Branch(BranchMsg::Undo));
     replay(&mut model);
     send(&mut model, TICK);
-    let (before, rows) = (prints(&model), model.branch_rows());
+    let (before, rows) = (prints(&model), model.state().branch_rows());
     assert_eq!(rows.len(), 2);
     send(&mut model, Msg::OpenScenario("pd-9624".into()));
-    assert!(matches!(model.notice, Some(Notice::OtherRunSaved(_))));
-    assert!(model.branch_rows().is_empty(), "another scenario has its own branches");
+    assert!(matches!(model.choices.notice, Some(Notice::OtherRunSaved(_))));
+    assert!(model.state().branch_rows().is_empty(), "another scenario has its own branches");
     send(&mut model, TICK);
     let other = prints(&model);
     go_back(&mut model);
     assert_eq!(prints(&model), before);
-    assert_eq!(model.branch_rows(), rows);
+    assert_eq!(model.state().branch_rows(), rows);
     assert_eq!(titles(&model).len(), 1, "now the other one is to be come back to");
     go_back(&mut model);
     assert_eq!(prints(&model), other);
@@ -69,7 +69,7 @@ fn going_back_from_a_scenario_in_which_nothing_was_done_leaves_no_notice() {
     send(&mut model, Msg::OpenScenario("own-cluster".into()));
     replay(&mut model);
     go_back(&mut model);
-    assert_eq!((prints(&model), model.notice), (before, None));
+    assert_eq!((prints(&model), model.choices.notice), (before, None));
 }
 
 #[test]
@@ -79,10 +79,10 @@ fn a_scenario_that_is_opened_again_begins_anew_beside_what_was_done_in_it() {
     send(&mut model, Msg::OpenScenario("pd-9624".into()));
     assert_eq!(titles(&model).len(), 1);
     send(&mut model, Msg::OpenScenario("tikv-18440".into()));
-    assert_eq!(model.notice, None, "nothing was done in the one that was left");
-    assert_eq!((model.frame.at, titles(&model).len()), (Millis::ZERO, 0));
+    assert_eq!(model.choices.notice, None, "nothing was done in the one that was left");
+    assert_eq!((model.runs.frame.at, titles(&model).len()), (Millis::ZERO, 0));
     replay(&mut model);
-    let rows = model.branch_rows();
+    let rows = model.state().branch_rows();
     let [kept] = rows.iter().filter(|row| !row.is_shown).collect::<Vec<_>>()[..] else {
         panic!("one branch beside the new one: {rows:?}");
     };
@@ -101,9 +101,9 @@ fn a_scenario_of_ones_own_is_there_again_after_a_reload_and_so_is_what_was_left_
     let runs = kept_after(&mut model, Msg::Bookmark(BookmarkMsg::Toggle));
     let mut again = page().with_restored_runs(&runs, PreviousExit::Left);
     replay(&mut again);
-    assert_eq!(again.notice, Some(Notice::Continued));
+    assert_eq!(again.choices.notice, Some(Notice::Continued));
     assert_eq!(prints(&again), own);
-    assert!(again.run().scenario().title.en.starts_with("My own: "));
+    assert!(again.runs.run().scenario().title.en.starts_with("My own: "));
     go_back(&mut again);
     assert_eq!(prints(&again), left);
     assert!(titles(&again)[0].starts_with("My own: "), "{:?}", titles(&again));
@@ -114,7 +114,7 @@ fn time_that_passes_step_by_step_is_kept() {
     let mut model = page();
     let runs = kept_after(&mut model, TICK);
     let again = page().with_restored_runs(&runs, PreviousExit::Left);
-    assert_eq!(again.notice, Some(Notice::Continued));
+    assert_eq!(again.choices.notice, Some(Notice::Continued));
     assert_eq!(again.runs.current.record().until, Millis(1_000));
 }
 
@@ -124,14 +124,14 @@ fn a_link_to_the_same_scenario_keeps_the_run_that_it_takes_the_place_of() {
     let before = prints(&model);
     paste(&mut model, "?incident=tikv-18440&at=5000");
     replay(&mut model);
-    assert_eq!(model.shown_at(), Millis(5_000));
-    let rows = model.branch_rows();
+    assert_eq!(model.runs.shown_at(), Millis(5_000));
+    let rows = model.state().branch_rows();
     assert_eq!(rows.len(), 2, "{rows:?}");
     let kept = rows.iter().find(|row| !row.is_shown).expect("one of the two").number;
     // The same link again changes nothing.
     paste(&mut model, "?incident=tikv-18440&at=5000");
     replay(&mut model);
-    assert_eq!(model.branch_rows().len(), 2);
+    assert_eq!(model.state().branch_rows().len(), 2);
     switch(&mut model, kept);
     assert_eq!(prints(&model), before);
 }
@@ -144,7 +144,7 @@ fn an_input_during_a_replay_is_not_lost_by_starting_again() {
     assert!(model.is_replaying());
     send(&mut model, Msg::Restart);
     replay(&mut model);
-    assert_eq!(model.branch_rows().len(), 3);
+    assert_eq!(model.state().branch_rows().len(), 3);
     let is_it = |input: &scenario::RecordedInput| match &input.action {
         scenario::RunInput::Issue { request, .. } => request.to_string() == "stop store 5",
         scenario::RunInput::StartStep(_)
@@ -162,8 +162,8 @@ fn a_new_tab_opens_on_the_incident_and_the_runs_of_the_closed_one_are_kept() {
     let before = prints(&model);
     let kept = kept_after(&mut model, Msg::Bookmark(BookmarkMsg::Toggle));
     let mut again = page().with_restored_runs(&kept, PreviousExit::TabClosed);
-    assert_eq!((again.frame.at, again.is_replaying()), (Millis::ZERO, false));
-    let Some(Notice::OtherRunSaved(number)) = again.notice else { panic!("it is said") };
+    assert_eq!((again.runs.frame.at, again.is_replaying()), (Millis::ZERO, false));
+    let Some(Notice::OtherRunSaved(number)) = again.choices.notice else { panic!("it is said") };
     switch(&mut again, number);
     assert_eq!(prints(&again), before);
 }
@@ -171,30 +171,34 @@ fn a_new_tab_opens_on_the_incident_and_the_runs_of_the_closed_one_are_kept() {
 #[test]
 fn a_file_that_is_opened_is_shown_under_its_own_title() {
     let mut model = page();
-    assert_eq!(model.custom_title(), None);
+    assert_eq!(model.state().custom_title(), None);
     paste(&mut model, &own_scenario());
-    let title = model.custom_title().expect("it is not one of the list").en.clone();
+    let title = model.state().custom_title().expect("it is not one of the list").en.clone();
     assert!(title.starts_with("My own: "), "{title}");
     send(&mut model, Msg::OpenScenario("pd-10350".to_owned()));
-    assert_eq!(model.custom_title(), None);
+    assert_eq!(model.state().custom_title(), None);
 }
 
 #[test]
 fn what_broke_the_page_is_not_opened_again() {
     let address = |query: &str| Address { query: query.to_owned(), ..Default::default() };
     let mut model = page().with_restored_runs("", PreviousExit::Crashed(2));
-    assert_eq!(model.notice, Some(Notice::SkippedAfterCrash), "the kept runs broke it twice");
+    assert_eq!(
+        model.choices.notice,
+        Some(Notice::SkippedAfterCrash),
+        "the kept runs broke it twice"
+    );
     send(&mut model, Msg::Address(AddressMsg::AfterCrash(address("?incident=pd-9624"))));
-    assert_eq!(model.run().scenario().id, "tikv-18440");
+    assert_eq!(model.runs.run().scenario().id, "tikv-18440");
     let kept = with_an_action().runs.journal(&[]);
     let mut model = page().with_restored_runs(&kept, PreviousExit::Crashed(1));
     send(&mut model, Msg::Address(AddressMsg::AfterCrash(address(""))));
-    assert_eq!(model.notice, Some(Notice::RestoredAfterCrash), "nothing was asked for");
+    assert_eq!(model.choices.notice, Some(Notice::RestoredAfterCrash), "nothing was asked for");
     let broken = AddressMsg::AfterCrash(address("?incident=pd-9624"));
     let effects = model.update(Msg::Address(broken)).effects;
     assert_eq!(effects, [Effect::SetAddress(String::new())], "a reload does not open it either");
-    assert_eq!(model.notice, Some(Notice::SkippedAfterCrash));
-    assert_eq!(model.run().scenario().id, "tikv-18440");
+    assert_eq!(model.choices.notice, Some(Notice::SkippedAfterCrash));
+    assert_eq!(model.runs.run().scenario().id, "tikv-18440");
 }
 
 #[test]
@@ -204,7 +208,7 @@ fn a_cluster_that_cannot_be_built_is_refused() {
     let at = text.find(" voters ").expect("its regions have voters");
     let broken = format!("{} learners {}", &text[..at], &text[at + " voters ".len()..]);
     paste(&mut model, &broken);
-    let refused = model.share.open_error.clone().expect("it is refused").en;
+    let refused = model.choices.share.open_error.clone().expect("it is refused").en;
     assert!(refused.contains("has no voter"), "{refused}");
-    assert_eq!(model.run().scenario().id, "tikv-18440");
+    assert_eq!(model.runs.run().scenario().id, "tikv-18440");
 }

@@ -106,7 +106,7 @@ impl Tab {
     pub(super) fn paste(&mut self, text: &str) {
         self.send(Msg::Share(ShareMsg::Input(text.to_owned())));
         self.send(Msg::Share(ShareMsg::OpenPasted));
-        assert_eq!(self.model.share.open_error, None);
+        assert_eq!(self.model.choices.share.open_error, None);
     }
 
     pub(super) fn switch(&mut self, number: u32) {
@@ -116,15 +116,15 @@ impl Tab {
 
     /// Accepts the notice's offer to go back to a run.
     pub(super) fn go_back(&mut self) {
-        let Some(Notice::OtherRunSaved(number)) = self.model.notice else {
-            panic!("no run is offered: {:?}", self.model.notice);
+        let Some(Notice::OtherRunSaved(number)) = self.model.choices.notice else {
+            panic!("no run is offered: {:?}", self.model.choices.notice);
         };
         self.switch(number);
     }
 
     /// Whether a line of the run on the screen ends with this text.
     pub(super) fn shows(&self, text: &str) -> bool {
-        let file = self.model.saved_run().to_file();
+        let file = self.model.runs.saved_run().to_file();
         file.lines().skip_while(|line| *line != "run").any(|line| line.ends_with(text))
     }
 

@@ -21,21 +21,22 @@ pub(super) fn with_an_action() -> Model {
 }
 
 pub(super) fn prints(model: &Model) -> Vec<u64> {
-    model.frame.clusters.iter().map(|view| view.fingerprint).collect()
+    model.runs.frame.clusters.iter().map(|view| view.fingerprint).collect()
 }
 
 fn numbers(model: &Model) -> Vec<(u32, bool)> {
-    model.branch_rows().iter().map(|row| (row.number, row.is_shown)).collect()
+    model.state().branch_rows().iter().map(|row| (row.number, row.is_shown)).collect()
 }
 
 #[test]
 fn a_branch_from_storage_is_listed_with_its_end_and_no_span_runs_backwards() {
     let mut stored = with_an_action();
-    let end = stored.run().now();
+    let end = stored.runs.run().now();
 
     let model = page().with_restored_runs(&stored.runs.journal(&[]), PreviousExit::TabClosed);
 
-    let spans: Vec<_> = model.branch_rows().iter().map(|row| (row.forks_at, row.ends_at)).collect();
+    let spans: Vec<_> =
+        model.state().branch_rows().iter().map(|row| (row.forks_at, row.ends_at)).collect();
     assert_eq!(spans, [(Millis(2_000), end), (Millis::ZERO, Millis::ZERO)]);
 }
 
@@ -44,18 +45,18 @@ fn a_command_in_the_past_branches_off_there_and_the_old_future_is_kept() {
     let mut model = with_an_action();
     let (old, shown) = (prints(&model), Millis(1_500));
     send(&mut model, Msg::Seek(SeekTarget::Moment(shown)));
-    let seen = model.frame.clone();
+    let seen = model.runs.frame.clone();
     type_line(&mut model, "stop store 5");
-    assert_eq!(model.frame, seen, "there is something to see at once: the moment looked at");
+    assert_eq!(model.runs.frame, seen, "there is something to see at once: the moment looked at");
     replay(&mut model);
-    assert_eq!((model.playback.cursor, model.run().now()), (None, shown));
-    assert_eq!(model.console.entries.last().map(|entry| entry.text.as_str()), Some("ok"));
+    assert_eq!((model.runs.playback.cursor, model.runs.run().now()), (None, shown));
+    assert_eq!(model.choices.console.entries.last().map(|entry| entry.text.as_str()), Some("ok"));
     assert_eq!(numbers(&model), [(1, false), (2, true)]);
-    let rows = model.branch_rows();
+    let rows = model.state().branch_rows();
     let names: Vec<&str> = rows.iter().map(|row| row.name.as_str()).collect();
     assert_eq!(names, ["stop store 6", "stop store 5"]);
     assert_eq!((rows[0].forks_at, rows[1].forks_at), (Millis(2_000), shown));
-    assert_eq!(model.guide.earlier_run, Some(1), "a link leads back");
+    assert_eq!(model.choices.earlier_run, Some(1), "a link leads back");
     send(&mut model, Msg::Branch(BranchMsg::Switch(1)));
     replay(&mut model);
     assert_eq!(prints(&model), old, "the old future is as it was");
@@ -76,7 +77,7 @@ fn a_branch_is_the_run_that_one_would_have_had_without_looking_back() {
     assert_eq!(prints(&model), prints(&straight));
     send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(500))));
     send(&mut straight, Msg::Seek(SeekTarget::Moment(Millis(500))));
-    assert_eq!(*model.frame, *straight.frame, "the views before it were taken over");
+    assert_eq!(*model.runs.frame, *straight.runs.frame, "the views before it were taken over");
 }
 
 #[test]
@@ -88,20 +89,20 @@ fn what_was_done_last_is_undone_and_done_again_one_by_one() {
     send(&mut model, Msg::Branch(BranchMsg::Undo));
     replay(&mut model);
     let first = prints(&model);
-    assert_eq!(model.run().record().inputs.len(), 1, "a question changes nothing");
+    assert_eq!(model.runs.run().record().inputs.len(), 1, "a question changes nothing");
     send(&mut model, Msg::Branch(BranchMsg::Undo));
     replay(&mut model);
-    assert_eq!((model.frame.at, model.can_undo()), (Millis(2_000), false));
+    assert_eq!((model.runs.frame.at, model.state().can_undo()), (Millis(2_000), false));
     assert_eq!(numbers(&model).len(), 2, "what is on the way is no branch of its own");
     send(&mut model, Msg::Branch(BranchMsg::Redo));
     replay(&mut model);
-    assert_eq!(model.frame.at, Millis(2_000));
+    assert_eq!(model.runs.frame.at, Millis(2_000));
     seconds(&mut model, 3);
     assert_eq!(prints(&model), first);
     send(&mut model, Msg::Branch(BranchMsg::Redo));
     replay(&mut model);
     assert_eq!(prints(&model), both);
-    assert!(!model.branch_history().can_redo());
+    assert!(!model.state().branch_history().can_redo());
 }
 
 #[test]
@@ -114,15 +115,15 @@ fn time_that_passed_after_an_undo_is_a_branch_of_its_own() {
     send(&mut model, Msg::Branch(BranchMsg::Redo));
     replay(&mut model);
     assert_ne!(prints(&model), undisturbed);
-    let left = model.branch_rows().into_iter().find(|row| !row.is_shown);
+    let left = model.state().branch_rows().into_iter().find(|row| !row.is_shown);
     let left = left.expect("the undisturbed run is kept").number;
     send(&mut model, Msg::Branch(BranchMsg::Switch(left)));
     replay(&mut model);
     assert_eq!(prints(&model), undisturbed);
-    let other = model.branch_rows().into_iter().find(|row| !row.is_shown);
+    let other = model.state().branch_rows().into_iter().find(|row| !row.is_shown);
     let other = other.expect("the run with the action is kept").number;
     send(&mut model, Msg::Branch(BranchMsg::Delete(other)));
-    assert!(model.branch_rows().is_empty());
+    assert!(model.state().branch_rows().is_empty());
 }
 
 #[test]
@@ -134,12 +135,16 @@ fn a_question_about_the_past_is_answered_as_of_then_and_changes_nothing() {
     send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
     type_line(&mut model, "faults");
     replay(&mut model);
-    assert_eq!(model.playback.cursor, Some(Millis(1_000)), "one still looks at the same moment");
-    assert!(model.branch_rows().is_empty());
-    let texts: Vec<&str> = model.console.entries.iter().map(|e| e.text.as_str()).collect();
+    assert_eq!(
+        model.runs.playback.cursor,
+        Some(Millis(1_000)),
+        "one still looks at the same moment"
+    );
+    assert!(model.state().branch_rows().is_empty());
+    let texts: Vec<&str> = model.choices.console.entries.iter().map(|e| e.text.as_str()).collect();
     assert_eq!(texts.first().map(|_| texts[1]), texts.last().copied(), "{texts:?}");
     send(&mut model, Msg::Seek(SeekTarget::Newest));
-    assert_eq!(model.frame.at, Millis(5_000));
+    assert_eq!(model.runs.frame.at, Millis(5_000));
     assert_ne!(prints(&model), before);
 }
 
@@ -149,25 +154,25 @@ fn stepping_back_finds_each_moment_that_stepping_forth_found() {
     let forth = Msg::Seek(SeekTarget::Step(StepUnit::Event, TimeDirection::Forward));
     let back = Msg::Seek(SeekTarget::Step(StepUnit::Event, TimeDirection::Back));
     type_line(&mut model, "stop store 6");
-    let mut seen = vec![model.frame.clone()];
+    let mut seen = vec![model.runs.frame.clone()];
     for _ in 0..6 {
         send(&mut model, forth.clone());
-        seen.push(model.frame.clone());
+        seen.push(model.runs.frame.clone());
     }
     seen.dedup();
     for frame in seen.iter().rev().skip(1) {
         send(&mut model, back.clone());
-        assert_eq!(model.frame.at, frame.at);
-        assert_eq!(model.frame, *frame);
+        assert_eq!(model.runs.frame.at, frame.at);
+        assert_eq!(model.runs.frame, *frame);
     }
     send(&mut model, forth);
-    assert_eq!(model.frame.at, seen[1].at);
+    assert_eq!(model.runs.frame.at, seen[1].at);
 }
 
 #[test]
 fn playing_records_every_notable_moment() {
     let mut model = page();
-    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+    model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     for _ in 0..3 {
         send(&mut model, Msg::PlayStep(None));
         while model.wants_frames() {
@@ -191,7 +196,7 @@ fn one_goes_to_commands_failures_and_bookmarks() {
     seconds(&mut model, 1);
     let go = |model: &mut Model, unit, way| {
         send(model, Msg::Seek(SeekTarget::Step(unit, way)));
-        model.shown_at()
+        model.runs.shown_at()
     };
     assert_eq!(go(&mut model, StepUnit::Command, TimeDirection::Back), Millis(5_000));
     assert_eq!(go(&mut model, StepUnit::Command, TimeDirection::Back), Millis(2_000));
@@ -216,7 +221,7 @@ fn up_to_four_worlds_replay_the_same_inputs_and_one_can_be_left_out() {
     for worlds in 3..=scenario::MAX_CLUSTERS {
         send(&mut model, Msg::Clusters(ClusterMsg::Copy(1)));
         replay(&mut model);
-        assert_eq!(model.frame.clusters.len(), worlds);
+        assert_eq!(model.runs.frame.clusters.len(), worlds);
     }
     assert_eq!(prints(&model), [two[0], two[1], two[1], two[1]]);
     send(&mut model, Msg::Clusters(ClusterMsg::Copy(0)));
@@ -224,7 +229,7 @@ fn up_to_four_worlds_replay_the_same_inputs_and_one_can_be_left_out() {
     send(&mut model, Msg::Clusters(ClusterMsg::Remove(0)));
     replay(&mut model);
     assert_eq!(prints(&model), [two[1], two[1], two[1]]);
-    assert_eq!(model.frame.at, Millis(5_000));
+    assert_eq!(model.runs.frame.at, Millis(5_000));
 }
 
 #[test]
@@ -233,7 +238,7 @@ fn an_input_during_a_replay_is_performed_at_its_end() {
     send(&mut model, Msg::SetRelease(0, Release::V8_5_5));
     type_line(&mut model, "stop store 5");
     replay(&mut model);
-    let inputs = &model.run().record().inputs;
+    let inputs = &model.runs.run().record().inputs;
     let times: Vec<u64> = inputs.iter().map(|input| input.at.0).collect();
     assert_eq!(times, [2_000, 5_000]);
 }
@@ -243,7 +248,7 @@ fn all_branches_are_kept_and_restored() {
     let mut model = with_an_action();
     let old = prints(&model);
     send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
-    model.console.line = "stop store 5".to_owned();
+    model.choices.console.line = "stop store 5".to_owned();
     let update = model.update(Msg::Console(ConsoleMsg::Submit));
     let [Effect::PersistValue(..), Effect::PersistRuns(text)] = update.effects.as_slice() else {
         panic!("unexpected effects: {:?}", update.effects);
@@ -252,7 +257,7 @@ fn all_branches_are_kept_and_restored() {
     replay(&mut model);
     let new = prints(&model);
     assert_eq!(
-        page().with_restored_runs(text, PreviousExit::Crashed(1)).notice,
+        page().with_restored_runs(text, PreviousExit::Crashed(1)).choices.notice,
         Some(Notice::RestoredAfterCrash)
     );
     let mut restored = page().with_restored_runs(text, PreviousExit::Left);
@@ -261,16 +266,16 @@ fn all_branches_are_kept_and_restored() {
     }
     assert_eq!(prints(&restored), new);
     assert_eq!(numbers(&restored), numbers(&model));
-    let other = restored.branch_rows().into_iter().find(|row| !row.is_shown);
+    let other = restored.state().branch_rows().into_iter().find(|row| !row.is_shown);
     let other = other.expect("the old future is there").number;
     send(&mut restored, Msg::Branch(BranchMsg::Switch(other)));
     replay(&mut restored);
     assert_eq!(prints(&restored), old);
     send(&mut restored, Msg::Restart);
-    assert_eq!((restored.frame.at, restored.notice), (Millis::ZERO, None));
-    assert_eq!(restored.branch_rows().len(), 3, "to start again loses nothing");
+    assert_eq!((restored.runs.frame.at, restored.choices.notice), (Millis::ZERO, None));
+    assert_eq!(restored.state().branch_rows().len(), 3, "to start again loses nothing");
     send(&mut restored, Msg::Restart);
-    assert_eq!(restored.branch_rows().len(), 3, "nothing was done to be kept");
+    assert_eq!(restored.state().branch_rows().len(), 3, "nothing was done to be kept");
     send(&mut restored, Msg::Branch(BranchMsg::Switch(other)));
     replay(&mut restored);
     assert_eq!(prints(&restored), old, "the run that was left is as it was");
@@ -284,8 +289,8 @@ fn a_kept_run_that_does_not_fit_its_scenario_is_left_out_and_reported() {
     let (before, after) = journal.rsplit_once("stop store 6").expect("it was done");
     let kept = format!("{before}step 99{after}");
     let restored = page().with_restored_runs(&kept, PreviousExit::Left);
-    assert_eq!((restored.frame.at, restored.notice), (Millis::ZERO, None));
-    let shown = restored.saving.unreadable.expect("it is said").en;
+    assert_eq!((restored.runs.frame.at, restored.choices.notice), (Millis::ZERO, None));
+    let shown = restored.choices.saving.unreadable.expect("it is said").en;
     assert!(shown.contains("the scenario has no step 99"), "{shown}");
 }
 
@@ -306,7 +311,7 @@ fn a_wait_that_is_typed_ends_where_it_says() {
     type_line(&mut model, "wait 30s");
     play(&mut model);
     assert_eq!(
-        (model.frame.at, model.playback.clock.mode),
+        (model.runs.frame.at, model.runs.playback.clock.mode),
         (Millis(30_000), clock::PlayMode::Paused)
     );
 }
@@ -315,7 +320,7 @@ fn a_wait_that_is_typed_ends_where_it_says() {
 pub(super) fn played_through(id: &str) -> Model {
     let mut model = page();
     send(&mut model, Msg::OpenScenario(id.into()));
-    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+    model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     send(&mut model, Msg::PlayAll);
     while model.wants_frames() {
         frame(&mut model);
@@ -326,18 +331,18 @@ pub(super) fn played_through(id: &str) -> Model {
 #[test]
 fn a_step_that_is_done_shows_its_moment_again() {
     let mut model = played_through("tikv-18440");
-    let count = model.run().scenario().steps.iter().filter(|step| !step.optional).count();
+    let count = model.runs.run().scenario().steps.iter().filter(|step| !step.optional).count();
     for step in (0..count).rev() {
         send(&mut model, Msg::PlayStep(Some(step)));
-        assert_eq!(model.explained_step(), Some(step));
+        assert_eq!(model.runs.explained_step(), Some(step));
     }
     for step in 1..count {
         send(&mut model, Msg::PlayStep(None));
-        assert_eq!(model.explained_step(), Some(step), "the next one follows");
+        assert_eq!(model.runs.explained_step(), Some(step), "the next one follows");
     }
-    let inputs = model.run().record().inputs.len();
+    let inputs = model.runs.run().record().inputs.len();
     send(&mut model, Msg::PlayStep(None));
-    assert_eq!(model.run().record().inputs.len(), inputs, "there is none after the last");
+    assert_eq!(model.runs.run().record().inputs.len(), inputs, "there is none after the last");
 }
 
 mod slow {
@@ -346,20 +351,20 @@ mod slow {
     #[test]
     fn play_stops_when_only_what_repeats_has_happened_for_half_an_hour() {
         let mut model = page();
-        model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+        model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
         send(&mut model, Msg::PlayAll);
         play(&mut model);
-        let before = model.frame.at;
+        let before = model.runs.frame.at;
         send(&mut model, Msg::TogglePlay);
         play(&mut model);
-        assert_eq!(model.notice, Some(Notice::PausedWhileQuiet));
-        let passed = model.frame.at.since(before);
+        assert_eq!(model.choices.notice, Some(Notice::PausedWhileQuiet));
+        let passed = model.runs.frame.at.since(before);
         assert!((1_800_000..7_200_000).contains(&passed), "{passed} ms");
-        let (before, views) = (model.frame.at, model.runs.current.timeline().len());
+        let (before, views) = (model.runs.frame.at, model.runs.current.timeline().len());
         send(&mut model, Msg::TogglePlay);
-        assert_eq!(model.notice, None);
+        assert_eq!(model.choices.notice, None);
         play(&mut model);
-        assert!(before < model.frame.at, "it can be played on");
+        assert!(before < model.runs.frame.at, "it can be played on");
         let more = model.runs.current.timeline().len() - views;
         assert!(more < 60, "{more} views of what only repeats");
     }
@@ -367,19 +372,19 @@ mod slow {
     #[test]
     fn play_stops_although_pd_creates_the_same_operators_again_and_again() {
         let mut model = with_an_action();
-        model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+        model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
         send(&mut model, Msg::PlayAll);
         play(&mut model);
-        let before = model.frame.at;
+        let before = model.runs.frame.at;
         send(&mut model, Msg::TogglePlay);
-        while model.wants_frames() && model.frame.at < before.after(6 * 3_600_000) {
+        while model.wants_frames() && model.runs.frame.at < before.after(6 * 3_600_000) {
             frame(&mut model);
         }
         assert_eq!(
-            model.notice,
+            model.choices.notice,
             Some(Notice::PausedWhileQuiet),
             "{} ms later",
-            model.frame.at.since(before)
+            model.runs.frame.at.since(before)
         );
     }
 }

@@ -8,14 +8,15 @@ use super::*;
 use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::share::LinkDestination;
 use crate::model::choices::story_frame::StoryFrame;
-use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg, TourNext};
+use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
 use crate::model::choices::viewing::ViewMsg;
-use crate::model::shown::guide::GuideMsg;
+use crate::model::messages::GuideMsg;
+use crate::model::shown::filled_button::TourNext;
 
 pub(super) fn front_page() -> Model {
     let scenario = library::tour_ids().find_map(library::load).expect("the tour has a first act");
     let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
-    model.mode = LayoutMode::Playground;
+    model.choices.mode = LayoutMode::Playground;
     replay(&mut model);
     send(&mut model, ScreenMsg::Resized(Size::new(1200, 520)).into());
     send(&mut model, ScreenMsg::Ready(String::new()).into());
@@ -26,13 +27,13 @@ pub(super) fn front_page() -> Model {
 pub(super) fn click(model: &mut Model) -> usize {
     send(model, Msg::Guide(GuideMsg::ClickButton("suggestion".to_owned(), None)));
     replay(model);
-    watch(model, |model| model.next_on_tour() != Some(TourNext::Skip)).len()
+    watch(model, |model| model.shown.next_on_tour(model.state()) != Some(TourNext::Skip)).len()
 }
 
 /// The large value of each side.
 fn large_values(model: &mut Model) -> Vec<(Amount, Grade)> {
     model.draw_scene(0.0, false);
-    let panels = &model.pictures.picture().expect("it has been drawn").panels;
+    let panels = &model.shown.picture().picture().expect("it has been drawn").panels;
     let values = panels.iter().filter_map(|panel| panel.measurement);
     values.map(|value| (value.amount, value.grade)).collect()
 }
@@ -53,7 +54,7 @@ fn at_the_contrast() -> Model {
 }
 
 fn filled_label(model: &Model) -> String {
-    model.filled_button().expect("there is a filled button").label
+    model.shown.filled_button(model.state()).expect("there is a filled button").label
 }
 
 /// Opens a link on a new front page.
@@ -69,29 +70,36 @@ fn open_link(link: &str) -> Model {
 fn shared_link(model: &mut Model) -> String {
     send(model, Msg::Share(ShareMsg::Show));
     send(model, Msg::Share(ShareMsg::Closed));
-    model.share.link.clone()
+    model.choices.share.link.clone()
 }
 
 #[test]
 fn three_clicks_reveal_the_contrast_and_the_fourth_repairs_it() {
     let mut model = front_page();
-    assert_eq!(model.focus.scene.region(), Some(RegionId(60)));
+    assert_eq!(model.shown.focus().scene.region(), Some(RegionId(60)));
     for _ in 0..3 {
-        assert!(model.shown_clusters() == [0] && !model.shows_ending());
+        assert!(model.shown.focus().panels == [0] && !model.state().shows_ending());
         let tenths = click(&mut model);
-        assert!(tenths < 150, "{tenths} tenths of a second for “{}”", model.guide.headline);
+        assert!(
+            tenths < 150,
+            "{tenths} tenths of a second for “{}”",
+            model.shown.narration().headline
+        );
     }
-    assert_eq!(model.guide.headline, "With the bug, the replica never comes back.");
+    assert_eq!(model.shown.narration().headline, "With the bug, the replica never comes back.");
     assert_eq!(large_values(&mut model), [BROKEN, WHOLE]);
     assert_eq!(filled_label(&model), "Repair 8.5.2");
 
     assert!(click(&mut model) < 150);
-    assert_eq!(model.guide.headline, "Remove the dead member, and the replica comes back.");
+    assert_eq!(
+        model.shown.narration().headline,
+        "Remove the dead member, and the replica comes back."
+    );
     assert_eq!(large_values(&mut model), [WHOLE, WHOLE]);
     let texts = drawn_texts(&mut model);
     assert!(texts.contains("repaired by you") && !texts.contains("No store can"), "{texts}");
 
-    assert!(model.shows_ending());
+    assert!(model.state().shows_ending());
     assert_eq!(filled_label(&model), "What went wrong?");
     let effects =
         model.update(Msg::Guide(GuideMsg::ClickButton("suggestion".into(), None))).effects;
@@ -106,10 +114,10 @@ fn three_clicks_reveal_the_contrast_and_the_fourth_repairs_it() {
 fn a_repair_in_free_play_keeps_the_large_value_and_so_does_its_link() {
     let mut model = at_the_contrast();
     send(&mut model, TourMsg::Leave.into());
-    model.console.target = Some(ClusterTarget::One(0));
+    model.choices.console.target = Some(ClusterTarget::One(0));
     type_line(&mut model, "pd-ctl operator add remove-peer 60 503");
-    let end = model.run().now().after(90_000);
-    while model.run().now() < end {
+    let end = model.runs.run().now().after(90_000);
+    while model.runs.run().now() < end {
         send(&mut model, Msg::Frame(100.0));
         while model.work_slice() {}
         model.end_frame();
@@ -121,10 +129,10 @@ fn a_repair_in_free_play_keeps_the_large_value_and_so_does_its_link() {
     assert_eq!(large_values(&mut open_link(&shared_link(&mut model))), [WHOLE, WHOLE]);
 
     // The old value does not hide a new outage.
-    model.console.target = None;
+    model.choices.console.target = None;
     type_line(&mut model, "stop store 5");
-    let end = model.run().now().after(5_000);
-    watch(&mut model, |model| model.frame.at >= end);
+    let end = model.runs.run().now().after(5_000);
+    watch(&mut model, |model| model.runs.frame.at >= end);
     assert!(matches!(large_values(&mut model)[..], [(_, Grade::Broken), (_, Grade::Broken)]));
 }
 
@@ -134,7 +142,7 @@ fn a_release_of_the_ending_is_shown_without_the_repair() {
     click(&mut model);
     let choice = ComparisonMsg::ChooseForFirstAct(Release::V8_5_5);
     send(&mut model, choice.into());
-    assert!(model.run().is_step_started(3) && !model.run().is_step_started(4));
+    assert!(model.runs.run().is_step_started(3) && !model.runs.run().is_step_started(4));
 }
 
 #[test]
@@ -142,45 +150,51 @@ fn the_experiment_says_that_the_bug_did_not_strike_and_is_no_act() {
     let mut model = at_the_contrast();
     click(&mut model);
     send(&mut model, TourMsg::Open(Tour::experiment()).into());
-    assert_eq!(model.tour_progress(), (0, 4));
+    assert_eq!(model.state().tour_progress(), (0, 4));
     for _ in 0..3 {
-        assert!(click(&mut model) < 150, "{}", model.guide.headline);
+        assert!(click(&mut model) < 150, "{}", model.shown.narration().headline);
     }
-    assert_eq!(model.guide.headline, "Without the slow link, the bug did not strike.");
+    assert_eq!(model.shown.narration().headline, "Without the slow link, the bug did not strike.");
     assert_eq!(large_values(&mut model), [WHOLE, WHOLE]);
     assert_eq!(filled_label(&model), "Back to the three causes");
-    assert_eq!(model.tour.acts().filter(|(act, _)| model.tour.has_seen(*act)).count(), 1);
+    assert_eq!(
+        model.choices.tour.acts().filter(|(act, _)| model.choices.tour.has_seen(*act)).count(),
+        1
+    );
 }
 
 #[test]
 fn a_link_into_the_tour_without_its_repair_still_leads_to_the_ending() {
     let links = include_str!("../../../../tests/compat/079480ee/links.txt");
     let model = open_link(links.lines().next().expect("the first link is the tour's"));
-    assert_eq!(model.guide.headline, "With the bug, the replica never comes back.");
-    assert!(model.next_on_tour() == Some(TourNext::Ending) && model.shows_ending());
+    assert_eq!(model.shown.narration().headline, "With the bug, the replica never comes back.");
+    assert!(
+        model.shown.next_on_tour(model.state()) == Some(TourNext::Ending)
+            && model.state().shows_ending()
+    );
 }
 
 #[test]
 fn another_scenario_leads_back_to_the_ending() {
     let mut model = at_the_contrast();
     click(&mut model);
-    assert_eq!(model.saved_tour_run(), None);
+    assert_eq!(model.state().saved_tour_run(), None);
     send(&mut model, Msg::OpenScenario("pd-10350".into()));
     replay(&mut model);
-    assert!(model.saved_tour_run().is_some() && !model.shows_ending());
+    assert!(model.state().saved_tour_run().is_some() && !model.state().shows_ending());
 
     let effects = model.update(TourMsg::Return.into()).effects;
     assert!(effects.contains(&Effect::SendNextTurn(TourMsg::ShowEnding.into())), "{effects:?}");
-    assert_eq!(model.next_on_tour(), Some(TourNext::Ending));
+    assert_eq!(model.shown.next_on_tour(model.state()), Some(TourNext::Ending));
 }
 
 #[test]
 fn only_the_tour_can_be_shared_from_its_start() {
     let mut model = at_the_contrast();
-    model.share.page = "https://example.org/zh/".into();
+    model.choices.share.page = "https://example.org/zh/".into();
     send(&mut model, Msg::Share(ShareMsg::Show));
-    assert!(model.can_share_start());
-    let preview: Vec<_> = model.share.preview.texts().collect();
+    assert!(model.state().can_share_start());
+    let preview: Vec<_> = model.choices.share.preview.texts().collect();
     assert!(preview.contains(&"0%") && preview.contains(&"100%"), "{preview:?}");
 
     send(&mut model, Msg::Share(ShareMsg::SetDestination(LinkDestination::Start)));
@@ -190,18 +204,18 @@ fn only_the_tour_can_be_shared_from_its_start() {
     send(&mut model, Msg::Share(ShareMsg::Closed));
     type_line(&mut model, "stop store 5");
     send(&mut model, Msg::Share(ShareMsg::Show));
-    assert!(!model.can_share_start() && model.share.chosen_link().contains('#'));
+    assert!(!model.state().can_share_start() && model.choices.share.chosen_link().contains('#'));
 }
 
 #[test]
 fn sharing_leaves_the_clock_as_it_was() {
     let mut model = front_page();
     for is_playing in [true, false] {
-        assert_eq!(model.playback.clock.is_playing(), is_playing);
+        assert_eq!(model.runs.playback.clock.is_playing(), is_playing);
         send(&mut model, Msg::Share(ShareMsg::Show));
-        assert!(!model.playback.clock.is_playing());
+        assert!(!model.runs.playback.clock.is_playing());
         send(&mut model, Msg::Share(ShareMsg::Closed));
-        assert_eq!(model.playback.clock.is_playing(), is_playing);
+        assert_eq!(model.runs.playback.clock.is_playing(), is_playing);
         send(&mut model, Msg::TogglePlay);
     }
 }
@@ -210,43 +224,43 @@ fn sharing_leaves_the_clock_as_it_was() {
 fn a_run_that_is_shared_in_a_recovery_says_that_it_is_paused_and_resumes() {
     let mut sender = front_page();
     click(&mut sender);
-    let end = sender.run().now().after(25_000);
-    watch(&mut sender, |model| model.frame.at >= end);
+    let end = sender.runs.run().now().after(25_000);
+    watch(&mut sender, |model| model.runs.frame.at >= end);
     type_line(&mut sender, "pd-ctl unsafe remove-failed-stores 1,2,502");
-    watch(&mut sender, |model| model.cluster_view(0).is_recovering());
+    watch(&mut sender, |model| model.runs.cluster_view(0).is_recovering());
 
     let mut model = open_link(&shared_link(&mut sender));
-    let button = model.filled_button().expect("there is a filled button");
-    assert!(model.is_shared_run_paused() && !button.is_waiting);
+    let button = model.shown.filled_button(model.state()).expect("there is a filled button");
+    assert!(model.state().is_shared_run_paused() && !button.is_waiting);
     assert_eq!(button.label, "Resume the paused run");
     send(&mut model, Msg::Guide(GuideMsg::ClickButton("suggestion".into(), None)));
-    assert!(model.playback.clock.is_playing() && !model.is_shared_run_paused());
+    assert!(model.runs.playback.clock.is_playing() && !model.state().is_shared_run_paused());
 }
 
 #[test]
 fn a_beat_holds_until_the_next_click() {
     let mut model = front_page();
     click(&mut model);
-    let said = model.guide.sentence.clone();
+    let said = model.shown.narration().sentence.clone();
     let sentences = watch(&mut model, |model| !model.wants_frames());
     assert!(sentences.len() > 100 && sentences.iter().all(|sentence| *sentence == said));
-    assert_eq!(model.next_on_tour(), Some(TourNext::Step(2)));
+    assert_eq!(model.shown.next_on_tour(model.state()), Some(TourNext::Step(2)));
 }
 
 #[test]
 fn every_act_is_played_to_its_end_and_marked_as_seen() {
     let mut model = front_page();
-    let acts: Vec<_> = model.tour.acts().map(|(first, _)| first).collect();
+    let acts: Vec<_> = model.choices.tour.acts().map(|(first, _)| first).collect();
     assert_eq!(acts.len(), 3);
     for act in acts {
         send(&mut model, TourMsg::Open(act).into());
-        assert!(!model.tour.has_seen(act));
-        let count = model.tour_progress().1;
+        assert!(!model.choices.tour.has_seen(act));
+        let count = model.state().tour_progress().1;
         for at in 1..count {
-            assert!(click(&mut model) < 150, "{}", model.guide.headline);
-            assert_eq!(model.tour_progress(), (at, count), "an act has one run of marks");
+            assert!(click(&mut model) < 150, "{}", model.shown.narration().headline);
+            assert_eq!(model.state().tour_progress(), (at, count), "an act has one run of marks");
         }
-        assert!(model.tour.has_seen(act), "{}", model.guide.headline);
+        assert!(model.choices.tour.has_seen(act), "{}", model.shown.narration().headline);
     }
 }
 
@@ -254,21 +268,27 @@ fn every_act_is_played_to_its_end_and_marked_as_seen() {
 fn an_action_leaves_the_tour_and_one_click_returns() {
     let mut model = front_page();
     click(&mut model);
-    let headline = model.guide.headline.clone();
+    let headline = model.shown.narration().headline.clone();
     type_line(&mut model, "start store 1,2");
-    watch(&mut model, |model| model.guide.verdict(0).health != view::guide::Health::Unavailable);
-    assert!(model.next_on_tour().is_none() && model.guide.headline != headline);
+    watch(&mut model, |model| model.runs.verdict(0).health != view::guide::Health::Unavailable);
+    assert!(
+        model.shown.next_on_tour(model.state()).is_none()
+            && model.shown.narration().headline != headline
+    );
 
     send(&mut model, TourMsg::Return.into());
     replay(&mut model);
-    assert_eq!((model.next_on_tour(), &model.guide.headline), (Some(TourNext::Step(2)), &headline));
-    assert!(model.cluster_view(0).matrix.stores[0].is_stopped());
+    assert_eq!(
+        (model.shown.next_on_tour(model.state()), &model.shown.narration().headline),
+        (Some(TourNext::Step(2)), &headline)
+    );
+    assert!(model.runs.cluster_view(0).matrix.stores[0].is_stopped());
 }
 
 #[test]
 fn the_other_actions_are_folded_until_the_visitor_asks_or_leaves() {
     let mut model = front_page();
-    assert!(model.has_folded_actions());
+    assert!(model.state().has_folded_actions());
     send(
         &mut model,
         Msg::Guide(GuideMsg::ClickButton(
@@ -276,13 +296,13 @@ fn the_other_actions_are_folded_until_the_visitor_asks_or_leaves() {
             None,
         )),
     );
-    assert!(!model.has_folded_actions() && model.is_on_tour());
+    assert!(!model.state().has_folded_actions() && model.state().is_on_tour());
     type_line(&mut model, "stop store 1");
     send(&mut model, TourMsg::Return.into());
     replay(&mut model);
-    assert!(model.has_folded_actions());
+    assert!(model.state().has_folded_actions());
     send(&mut model, TourMsg::Leave.into());
-    assert!(!model.has_folded_actions());
+    assert!(!model.state().has_folded_actions());
 }
 
 #[test]
@@ -290,7 +310,7 @@ fn the_whole_cluster_holds_from_beat_to_beat() {
     let mut model = front_page();
     send(&mut model, ViewMsg::WholeCluster.into());
     click(&mut model);
-    assert!(model.is_on_tour() && model.focus.scene.zoom == ZoomLevel::Cluster);
+    assert!(model.state().is_on_tour() && model.shown.focus().scene.zoom == ZoomLevel::Cluster);
 }
 
 #[test]
@@ -298,13 +318,14 @@ fn other_releases_end_the_words_of_the_tour() {
     let mut model = front_page();
     send(&mut model, Msg::SetRelease(0, Release::V8_5_8));
     replay(&mut model);
-    assert_eq!(model.next_on_tour(), None, "its contrast would be untrue");
+    assert_eq!(model.shown.next_on_tour(model.state()), None, "its contrast would be untrue");
 }
 
 #[test]
 fn a_story_is_told_when_its_step_has_been_played() {
     let mut model = front_page();
-    (model.mode, model.screen.story_frame) = (LayoutMode::Embed, Some(StoryFrame::default()));
+    (model.choices.mode, model.choices.screen.story_frame) =
+        (LayoutMode::Embed, Some(StoryFrame::default()));
     let tell = |model: &mut Model, line: &str| {
         send(model, ScreenMsg::FromStory(line.to_owned()).into());
     };
@@ -322,6 +343,6 @@ fn a_story_is_told_when_its_step_has_been_played() {
             watch(&mut model, |model| !model.wants_frames());
         }
         assert_eq!(model.line_for_story().as_deref(), Some("ready"));
-        assert_eq!(model.run().next_step(), Some(steps_done), "{line}");
+        assert_eq!(model.runs.run().next_step(), Some(steps_done), "{line}");
     }
 }

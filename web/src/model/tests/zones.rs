@@ -8,13 +8,13 @@ use crate::model::choices::menu::{MenuItem, MenuMsg};
 fn playground() -> Model {
     let scenario = library::load("own-cluster").expect("it is in the library");
     let mut model = Model::new(scenario, &[Release::V8_5_8]);
-    model.mode = LayoutMode::Playground;
+    model.choices.mode = LayoutMode::Playground;
     replay(&mut model);
     model
 }
 
 fn items(model: &Model) -> Rc<[MenuItem]> {
-    model.overlays.menu.as_ref().expect("a menu is open").items.clone()
+    model.choices.overlays.menu.as_ref().expect("a menu is open").items.clone()
 }
 
 fn choose(model: &mut Model, is_it: impl Fn(&MenuItem) -> bool) {
@@ -26,13 +26,13 @@ fn choose(model: &mut Model, is_it: impl Fn(&MenuItem) -> bool) {
 fn a_store_is_added_to_the_chosen_zone_and_another_is_moved_there() {
     let mut model = playground();
     let zone = |model: &Model, id| {
-        model.cluster_view(0).matrix.store(StoreId(id)).map(|it| it.zone.clone())
+        model.runs.cluster_view(0).matrix.store(StoreId(id)).map(|it| it.zone.clone())
     };
     send(&mut model, MenuMsg::Open(None, None).into());
     choose(&mut model, |item| item.request_needing_zone().is_some());
     let labels: Vec<_> = items(&model).iter().map(|item| item.label().to_owned()).collect();
     assert_eq!(labels, ["Zone z1", "Zone z2", "Zone z3", "A new zone, z4"]);
-    assert!(model.run().record().inputs.is_empty(), "nothing has run yet");
+    assert!(model.runs.run().record().inputs.is_empty(), "nothing has run yet");
     choose(&mut model, |item| item.label().ends_with("z4"));
     assert_eq!(zone(&model, 5).as_deref(), Some("z4"));
 

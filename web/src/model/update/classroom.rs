@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use scenario::{HandIn, RunRecord, SavedRun, Scenario, library};
 
+use crate::model::Model;
 use crate::model::choices::classroom::own_lessons::OwnItem;
 use crate::model::choices::classroom::progress::{ProgressMsg, ProgressRequest, attempt_id};
 use crate::model::choices::classroom::{
@@ -12,16 +13,16 @@ use crate::model::choices::classroom::{
 };
 use crate::model::choices::file::FileText;
 use crate::model::choices::share::Address;
+use crate::model::messages::{Effect, Update};
 use crate::model::runs::session::{AfterReplay, Session};
-use crate::model::{Effect, Model, Update};
 
 impl Model {
     /// Passes a message to the course's page that it is for, or handles it for the overview.
     pub(super) fn handle_classroom(&mut self, msg: ClassroomMsg) -> Update {
-        let lang = self.lang;
-        let lab_address = self.lab_address();
-        let classroom = &mut self.classroom;
-        let copied = &mut self.share.copied;
+        let lang = self.choices.lang;
+        let lab_address = self.state().lab_address();
+        let classroom = &mut self.choices.classroom;
+        let copied = &mut self.choices.share.copied;
         // After a change to the own lessons: store it, and move the focus to their list's heading.
         let sync_own_lessons =
             || vec![Effect::SyncOwnLessons, Effect::Focus(OWN_LESSONS_HEADING_ID.into())];
@@ -57,7 +58,7 @@ impl Model {
     /// Passes on a message about the learner's name or progress, and carries out its request. The
     /// focus then goes to the name's field (`learner`), or to the title of the reopened page.
     fn handle_progress(&mut self, msg: ProgressMsg) -> Vec<Effect> {
-        match self.classroom.handle_progress(msg, &self.runs, &mut self.exercise) {
+        match self.choices.classroom.handle_progress(msg, &self.runs, &mut self.choices.exercise) {
             ProgressRequest::Effects(effects) => effects,
             ProgressRequest::Pause => {
                 let mut effects = self.pause().effects;
@@ -75,17 +76,17 @@ impl Model {
     /// Opens a trainer's file with a lesson or a course, and keeps it in browser storage. The focus
     /// goes to the new page's title, or to the name's field if the page asks for a name.
     fn open_handout(&mut self, text: FileText) -> Vec<Effect> {
-        let address = match self.classroom.import_handout(text, &self.share.page) {
+        let address = match self.choices.classroom.import_handout(text, &self.choices.share.page) {
             Ok(address) => address,
             Err(problem) => {
-                self.classroom.error = Some(problem);
+                self.choices.classroom.error = Some(problem);
                 return vec![Effect::Focus("course-title".into())];
             }
         };
         let mut effects =
             vec![Effect::SyncOwnLessons, Effect::SetAddress(address.query_and_fragment())];
         effects.extend(self.open_course_page(address).effects);
-        let asks_for_name = matches!(self.classroom.page, Some(CoursePage::NamePrompt));
+        let asks_for_name = matches!(self.choices.classroom.page, Some(CoursePage::NamePrompt));
         effects.push(Effect::Focus(if asks_for_name { "learner" } else { "course-title" }.into()));
         effects
     }
@@ -93,8 +94,12 @@ impl Model {
     /// Opens the course's page that an address names, and pauses or replaces the run if that page
     /// needs it.
     pub(super) fn open_course_page(&mut self, address: Address) -> Update {
-        self.share.page.clone_from(&address.page);
-        match self.classroom.open(address, &mut self.share.copied, self.lang) {
+        self.choices.share.page.clone_from(&address.page);
+        match self.choices.classroom.open(
+            address,
+            &mut self.choices.share.copied,
+            self.choices.lang,
+        ) {
             PageRequest::Show(update) => update,
             PageRequest::Pause(effects) => {
                 let mut update = self.pause();
@@ -110,11 +115,11 @@ impl Model {
     /// the current one if that fits, and otherwise the newest saved run that does.
     pub(super) fn resume_or_start(&mut self, start: SavedRun) {
         self.runs.update_lesson_texts(&start.scenario);
-        self.classroom.earlier_version_link = None;
+        self.choices.classroom.earlier_version_link = None;
 
         // A run can be continued if it has the very same scenario, and is no other learner's.
         let source = start.scenario.to_string();
-        let learners = &self.classroom.learners;
+        let learners = &self.choices.classroom.learners;
         let can_continue = |scenario: &Scenario, record: &RunRecord| {
             scenario.id == start.scenario.id
                 && scenario.to_string() == source
@@ -128,11 +133,12 @@ impl Model {
             if let Some(number) = last {
                 self.continue_saved_run(number);
             } else {
-                self.classroom.earlier_version_link = self.earlier_version_link(&start.scenario);
+                self.choices.classroom.earlier_version_link =
+                    self.earlier_version_link(&start.scenario);
                 self.start_run(start);
             }
         }
-        self.notice = None;
+        self.choices.notice = None;
     }
 
     /// The link to the learner's last run of another version of a lesson or drill. Such a run
@@ -145,7 +151,7 @@ impl Model {
             let is_same_lesson = run.scenario.id == lesson.id
                 && run.scenario.variant == lesson.variant
                 && (is_built_in || run.scenario.title == lesson.title);
-            is_same_lesson && self.classroom.is_own_attempt(run)
+            is_same_lesson && self.choices.classroom.is_own_attempt(run)
         })?;
 
         let run = self.runs.saved(number)?;
@@ -162,8 +168,8 @@ impl Model {
     pub(super) fn start_run(&mut self, SavedRun { scenario, record, .. }: SavedRun) {
         let scenario = self.runs.intern_scenario(Rc::new(scenario));
         self.change_run(|runs| runs.show(Session::open(scenario, record, AfterReplay::default())));
-        self.notice = None;
-        self.selected = None;
-        self.viewing.reset_zoom();
+        self.choices.notice = None;
+        self.choices.select(None);
+        self.choices.viewing.reset_zoom();
     }
 }

@@ -12,11 +12,13 @@ use view::picture::ClickTarget;
 use view::state::cluster_view::LookupState;
 use view::why::Question;
 
-use super::inputs::InputSubmission;
+use crate::model::Model;
+use crate::model::choices::action::InputSubmission;
 use crate::model::choices::menu::{MenuAnchor, MenuNote};
 use crate::model::choices::viewing::ViewMsg;
-use crate::model::shown::panel::WhyQuestion;
-use crate::model::{Effect, Model, SeekTarget, Update};
+use crate::model::messages::{Effect, GuideMsg, SeekTarget, Update};
+use crate::model::runs::advice::WhyQuestion;
+use crate::model::runs::clock::AUTO_SPEED;
 
 impl Model {
     /// Handles a click on a part of a cluster's picture, at `point` in the window.
@@ -28,15 +30,19 @@ impl Model {
     ) -> Update {
         self.note_user_activity();
         // If one picture stands for all clusters, the click counts for the targeted one.
-        let cluster = match self.target_clusters() {
-            ClusterTarget::One(targeted) if self.focus.sides == ShownPanels::Shared => targeted,
+        let cluster = match self.state().target_clusters() {
+            ClusterTarget::One(targeted) if self.shown.focus().sides == ShownPanels::Shared => {
+                targeted
+            }
             ClusterTarget::One(_) | ClusterTarget::All => cluster,
         };
 
         let place = MenuAnchor { point, button: None, cluster };
         match target {
             // A power switch stops or starts its stores.
-            ClickTarget::Switch(stores) if self.allowed_actions.contains(ActionKind::Switch) => {
+            ClickTarget::Switch(stores)
+                if self.choices.allowed_actions.contains(ActionKind::Switch) =>
+            {
                 self.flip_switch(&stores, place)
             }
             // Where switching is not allowed, it opens the stores' menu instead.
@@ -46,7 +52,7 @@ impl Model {
             },
             // The row that stands for the Regions that are left out shows or hides them.
             ClickTarget::MoreRegions => {
-                self.viewing.toggle_all_regions(&self.focus.scene);
+                self.choices.viewing.toggle_all_regions(&self.shown.focus().scene);
                 self.handle_view(ViewMsg::WholeCluster)
             }
             ClickTarget::Link(store) => self.explain_link(store, place),
@@ -62,26 +68,28 @@ impl Model {
         if let Some(refusal) = self.refuse_click_outside_target(&place) {
             return refusal;
         }
-        let Some(action) = toggle_stores(self.cluster_view(place.cluster), stores, self.lang)
+        let Some(action) =
+            toggle_stores(self.runs.cluster_view(place.cluster), stores, self.choices.lang)
         else {
             return Update::redraw();
         };
 
         let states_in = |cluster: usize| -> Vec<_> {
-            let found = stores.iter().filter_map(|id| self.cluster_view(cluster).matrix.store(*id));
+            let found =
+                stores.iter().filter_map(|id| self.runs.cluster_view(cluster).matrix.store(*id));
             found
                 .map(|store| {
                     (store.is_stopped(), store.waits_for_pd(), store.can_start_with_data())
                 })
                 .collect()
         };
-        let cluster_count = self.frame.clusters.len();
+        let cluster_count = self.runs.frame.clusters.len();
         let clicked_states = states_in(place.cluster);
         let alike: Vec<usize> =
             (0..cluster_count).filter(|cluster| states_in(*cluster) == clicked_states).collect();
 
         let must_narrow =
-            self.target_clusters() == ClusterTarget::All && alike.len() < cluster_count;
+            self.state().target_clusters() == ClusterTarget::All && alike.len() < cluster_count;
         let only = if must_narrow { alike } else { Vec::new() };
         self.submit(InputSubmission::Click { requests: action.requests, only, place })
     }
@@ -89,38 +97,40 @@ impl Model {
     /// If commands do not go to the cluster that was clicked, shows a note that says why. The click
     /// must then do nothing, because it would change another picture than its own.
     pub(super) fn refuse_click_outside_target(&mut self, place: &MenuAnchor) -> Option<Update> {
-        let ClusterTarget::One(targeted) = self.target_clusters() else { return None };
+        let ClusterTarget::One(targeted) = self.state().target_clusters() else { return None };
         if targeted == place.cluster {
             return None;
         }
 
-        let lang = self.lang;
-        let release = self.cluster_name(targeted);
-        let reason = if self.console.target.is_some() {
+        let lang = self.choices.lang;
+        let release = self.state().cluster_name(targeted);
+        let reason = if self.choices.console.target.is_some() {
             text!(lang, "click-outside-run-in", release)
         } else {
             text!(lang, "click-outside-exercise", release)
         };
-        let title = text!(lang, "click-outside", release = self.cluster_name(place.cluster));
-        self.overlays.show_note(title, MenuNote::plain(&reason), place.clone());
+        let title =
+            text!(lang, "click-outside", release = self.state().cluster_name(place.cluster));
+        self.choices.overlays.show_note(title, MenuNote::plain(&reason), place.clone());
         Some(Update::redraw())
     }
 
     /// Opens a menu that explains a store's slow link, and offers to restore it.
     fn explain_link(&mut self, store: StoreId, place: MenuAnchor) -> Update {
-        let restore = restore_links(self.cluster_view(place.cluster), store, self.lang);
+        let restore =
+            restore_links(self.runs.cluster_view(place.cluster), store, self.choices.lang);
         let actions = restore
             .into_iter()
-            .filter(|action| self.allowed_actions.contains(action.kind))
+            .filter(|action| self.choices.allowed_actions.contains(action.kind))
             .collect();
-        self.overlays.show_quick_actions(
-            self.lang.text("picture-link-slow"),
+        self.choices.overlays.show_quick_actions(
+            self.choices.lang.text("picture-link-slow"),
             actions,
             place,
-            self.lang,
+            self.choices.lang,
         );
-        if let Some(menu) = &mut self.overlays.menu {
-            menu.note = Some(MenuNote::plain(self.lang.text("guide-slow-link")));
+        if let Some(menu) = &mut self.choices.overlays.menu {
+            menu.note = Some(MenuNote::plain(self.choices.lang.text("guide-slow-link")));
         }
         Update::redraw()
     }
@@ -128,7 +138,7 @@ impl Model {
     /// Explains what store `from` has cached about the address of store `to`. While `from` is still
     /// looking the address up, this opens *Why?*, and otherwise a short note.
     fn explain_cache(&mut self, from: StoreId, to: StoreId, place: MenuAnchor) -> Update {
-        let mut lookups = self.cluster_view(place.cluster).matrix.failed_lookups.iter();
+        let mut lookups = self.runs.cluster_view(place.cluster).matrix.failed_lookups.iter();
         let is_still_looking_up = lookups.any(|lookup| {
             (lookup.from, lookup.to) == (from, to) && lookup.state != LookupState::Ended
         });
@@ -138,8 +148,8 @@ impl Model {
                 question: Question::Resolve(from, to),
             });
         }
-        let note = MenuNote::plain(&text!(self.lang, "guide-cached", from, to));
-        self.overlays.show_note(format!("{from} → {to}"), note, place);
+        let note = MenuNote::plain(&text!(self.choices.lang, "guide-cached", from, to));
+        self.choices.overlays.show_note(format!("{from} → {to}"), note, place);
         Update::redraw()
     }
 
@@ -159,29 +169,42 @@ impl Model {
         }
 
         // Any other button has actions, or a reason why it is disabled.
-        let Some(&button) = self.guide.bar.buttons.iter().find(|button| button.name() == name)
+        let Some(&button) =
+            self.shown.action_bar().buttons.iter().find(|button| button.name() == name)
         else {
             return Update::nothing();
         };
-        let label = button.label(self.lang);
-        let view = self.cluster_view(place.cluster);
-        match button.actions(view, self.focus.scene.region(), self.allowed_actions, self.lang) {
+        let label = button.label(self.choices.lang);
+        let view = self.runs.cluster_view(place.cluster);
+        match button.actions(
+            view,
+            self.shown.focus().scene.region(),
+            self.choices.allowed_actions,
+            self.choices.lang,
+        ) {
             Err(reason) => {
-                self.overlays.show_note(label.to_owned(), MenuNote::plain(reason), place)
+                self.choices.overlays.show_note(label.to_owned(), MenuNote::plain(reason), place)
             }
             Ok(others) if button == BarButton::Fail => {
-                let experiments = self.experiments(place.cluster);
-                self.overlays.show_experiments(label, experiments, others, place, self.lang);
+                let experiments = self.shown.experiments(self.state(), place.cluster);
+                self.choices.overlays.show_experiments(
+                    label,
+                    experiments,
+                    others,
+                    place,
+                    self.choices.lang,
+                );
             }
             Ok(actions) if button.has_menu() => {
-                self.overlays.show_quick_actions(label, actions, place, self.lang);
+                self.choices.overlays.show_quick_actions(label, actions, place, self.choices.lang);
                 if button == BarButton::More {
                     self.offer_start_over();
                 }
             }
             // A button without a menu performs its first action directly.
             Ok(mut actions) => {
-                if let Some(click) = self.overlays.prepare_click(actions.remove(0), place, &context)
+                if let Some(click) =
+                    self.choices.overlays.prepare_click(actions.remove(0), place, &context)
                 {
                     return self.submit(click);
                 }
@@ -192,18 +215,18 @@ impl Model {
 
     /// Handles the action bar's filled button: the tour's next step, or the suggested action.
     fn follow_suggestion(&mut self, place: MenuAnchor) -> Update {
-        if self.is_looking_back() {
+        if self.shown.focus().is_looking_back {
             let mut update = self.seek(SeekTarget::Newest);
             // In an incident, the button gives way to that of the steps.
-            if self.has_steps() {
+            if self.runs.has_steps() {
                 update.effects.push(Effect::FocusPicture);
             }
             return update;
         }
-        if let Some(next) = self.next_on_tour() {
+        if let Some(next) = self.shown.next_on_tour(self.state()) {
             return self.continue_tour(next);
         }
-        let update = match self.guide.bar.suggestion.clone() {
+        let update = match self.shown.action_bar().suggestion.clone() {
             Some(Suggestion::Do(action)) => {
                 let click = InputSubmission::Click {
                     requests: action.requests,
@@ -221,5 +244,21 @@ impl Model {
         // Both starting over and watching need the clock to run.
         self.play_freely();
         update
+    }
+
+    pub(crate) fn handle_guide(&mut self, msg: GuideMsg) -> Update {
+        match msg {
+            GuideMsg::Start => self.play_freely(),
+            GuideMsg::ClickButton(name, point) => return self.click_button(&name, point),
+            GuideMsg::Skip => self.skip_wait(),
+            GuideMsg::FollowEvents => self.runs.playback.clock.speed_index = AUTO_SPEED,
+            GuideMsg::ShowRegion(region) => {
+                self.open_region(region);
+                self.note_user_activity();
+                // The link disappears with its line, so the focus has to go elsewhere.
+                return Update { redraw: true, effects: vec![Effect::FocusPicture] };
+            }
+        }
+        Update::redraw()
     }
 }

@@ -1,42 +1,16 @@
 //! Changes the clusters that a run compares: their releases and behaviors, and their number. Each
 //! change edits the run's record, and replays the run from it.
 
-use scenario::{ClusterConfig, ClusterTarget, MAX_CLUSTERS, Run, RunInput, RunRecord};
+use scenario::{ClusterConfig, ClusterTarget, MAX_CLUSTERS, RunInput, RunRecord};
 use sim::Release;
-use view::Lang;
 use view::words::behavior::{ReleaseBehavior, release_with_behaviors};
 
+use crate::model::Model;
+use crate::model::choices::notice::Notice;
+use crate::model::messages::{ClusterMsg, Update};
 use crate::model::runs::session::{AfterReplay, Session};
-use crate::model::{Model, Notice, Update};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ClusterMsg {
-    /// Add a copy of the cluster at this index.
-    Copy(usize),
-    /// Remove the cluster at this index. The run that has it is saved, for Undo.
-    Remove(usize),
-}
 
 impl Model {
-    pub(crate) fn cluster_name(&self, cluster: usize) -> String {
-        cluster_name(self.runs.on_screen().run(), cluster, self.lang)
-    }
-
-    pub(crate) fn cluster_names(&self) -> Vec<String> {
-        (0..self.runs.on_screen().run().clusters().len())
-            .map(|cluster| self.cluster_name(cluster))
-            .collect()
-    }
-
-    /// The names of the clusters in a branch, which may run other releases than the shown one.
-    pub(crate) fn branch_cluster_names(&self, number: u32) -> Vec<String> {
-        let Some(branch) = self.runs.saved(number) else { return self.cluster_names() };
-        let releases: Vec<_> = branch.record.clusters.iter().map(|config| config.release).collect();
-        (0..releases.len())
-            .map(|cluster| name_from_releases(&releases, cluster, self.lang))
-            .collect()
-    }
-
     /// Adds or removes a cluster, and replays the run.
     pub(crate) fn handle_clusters(&mut self, msg: ClusterMsg) -> Update {
         let mut record = self.runs.current.record().into_owned();
@@ -47,20 +21,20 @@ impl Model {
                 record.clusters.push(record.clusters[cluster]);
                 copy_cluster_inputs(&mut record, cluster, copy);
                 // Show the clusters side by side, although the copy still looks like its original.
-                self.viewing.wants_both = true;
+                self.choices.viewing.wants_both = true;
                 self.replay_with_record(record)
             }
             ClusterMsg::Remove(cluster) if cluster < count && count > 1 => {
                 record.clusters.remove(cluster);
                 remove_cluster_inputs(&mut record, cluster);
                 // The console's target is an index, which may now mean another cluster.
-                self.console.target = None;
+                self.choices.console.target = None;
 
                 // The run with the cluster is saved, so that Undo can bring it back.
                 let old_number = self.runs.current.number;
                 let session = self.session_with_record(record);
                 self.change_run(|runs| runs.show_keeping_previous(session));
-                self.notice = Some(Notice::ClusterRemoved(old_number));
+                self.choices.notice = Some(Notice::ClusterRemoved(old_number));
                 Update { redraw: true, effects: vec![self.persist_runs()] }
             }
             // The cluster does not exist, or there would be too many clusters, or none.
@@ -102,9 +76,9 @@ impl Model {
             let faulty_release = self.runs.current.scenario.releases[0];
             let warning = Notice::ExerciseNeedsRelease(faulty_release);
             if config.release == Some(faulty_release) {
-                self.notice.take_if(|notice| *notice == warning);
-            } else if self.shows_exercise() {
-                self.notice = Some(warning);
+                self.choices.notice.take_if(|notice| *notice == warning);
+            } else if self.state().shows_exercise() {
+                self.choices.notice = Some(warning);
             }
         }
         self.replay_with_record(record)
@@ -166,30 +140,6 @@ fn single_cluster(input: &mut RunInput) -> Option<&mut usize> {
         | RunInput::Issue { target: ClusterTarget::All, .. }
         | RunInput::NameCause(_) => None,
     }
-}
-
-pub(crate) fn cluster_name(run: &Run, cluster: usize, lang: Lang) -> String {
-    let releases: Vec<_> = run.clusters().iter().map(|simulated| simulated.release).collect();
-    name_from_releases(&releases, cluster, lang)
-}
-
-/// A cluster's release, or "Custom" for behaviors that no release has, followed by its suffix.
-fn name_from_releases(releases: &[Option<Release>], cluster: usize, lang: Lang) -> String {
-    let name = releases[cluster].map_or(lang.text("release-custom"), Release::name);
-    format!("{name}{}", cluster_suffix(releases, cluster))
-}
-
-/// The letter that tells a cluster from others of its release, as in ` (B)`. Otherwise empty.
-pub(crate) fn cluster_suffix(releases: &[Option<Release>], cluster: usize) -> String {
-    if releases.iter().filter(|other| **other == releases[cluster]).count() == 1 {
-        return String::new();
-    }
-    format!(" ({})", cluster_letter(cluster))
-}
-
-/// The letter that names the cluster at `index`: A, B, C …
-pub(crate) fn cluster_letter(index: usize) -> String {
-    char::from(b'A' + u8::try_from(index % 26).unwrap_or(0)).to_string()
 }
 
 #[cfg(test)]

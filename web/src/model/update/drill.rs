@@ -8,11 +8,12 @@ use scenario::{Run, RunInput, SavedRun};
 use sim::Millis;
 use sim::ids::SECOND;
 
-use super::inputs::InputSubmission;
+use crate::model::Model;
+use crate::model::choices::action::InputSubmission;
 use crate::model::choices::classroom::CoursePage;
 use crate::model::choices::classroom::drill::{DrillMsg, DrillState};
 use crate::model::choices::classroom::lesson::STAGE_ID;
-use crate::model::{Effect, Model, SeekTarget, Update};
+use crate::model::messages::{Effect, SeekTarget, Update};
 
 /// How long before a command its replay begins, so that the state before it can be seen.
 const LEAD_IN_MS: u64 = 3 * SECOND;
@@ -27,7 +28,8 @@ impl Model {
             record,
             viewed_at: None,
         });
-        self.classroom.page = Some(CoursePage::Drill(Box::new(DrillState::new(drill, &start))));
+        self.choices.classroom.page =
+            Some(CoursePage::Drill(Box::new(DrillState::new(drill, &start))));
         self.play_freely();
         Update::redraw()
     }
@@ -35,7 +37,7 @@ impl Model {
     /// Handles a message of the open drill. Naming the cause and finishing apply only before the
     /// debrief, and the review and the replay only during it.
     pub(super) fn handle_drill(&mut self, msg: DrillMsg) -> Update {
-        let Some(CoursePage::Drill(state)) = &mut self.classroom.page else {
+        let Some(CoursePage::Drill(state)) = &mut self.choices.classroom.page else {
             return Update::nothing();
         };
         match (msg, &mut state.debrief) {
@@ -64,7 +66,7 @@ impl Model {
     /// Begins the drill again. If the learner has changed the cluster or seen the debrief, the next
     /// attempt counts as one with help.
     fn restart_drill(&mut self) -> Update {
-        let Some(CoursePage::Drill(state)) = &mut self.classroom.page else {
+        let Some(CoursePage::Drill(state)) = &mut self.choices.classroom.page else {
             return Update::nothing();
         };
         // During a replay the run has not reached the learner's commands yet, so it cannot tell
@@ -76,23 +78,25 @@ impl Model {
         let start = SavedRun::at_exercise_start(state.drill.scenario.clone());
         let mut effects = vec![Effect::Focus(STAGE_ID.into())];
         let had_debrief = state.debrief.take().is_some();
-        if had_debrief || self.run().is_repair_begun() {
-            self.exercise.saw_solution = true;
-            effects.extend(self.classroom.record_status(ProgressStatus::Shown, &self.runs));
+        if had_debrief || self.runs.run().is_repair_begun() {
+            self.choices.exercise.saw_solution = true;
+            effects.extend(self.choices.classroom.record_status(ProgressStatus::Shown, &self.runs));
         }
 
         self.start_run(start);
-        self.console.clear();
+        self.choices.console.clear();
         self.play_freely();
-        effects
-            .extend([self.persist_runs(), self.exercise.persist_help(&self.runs.current.scenario)]);
+        effects.extend([
+            self.persist_runs(),
+            self.choices.exercise.persist_help(&self.runs.current.scenario),
+        ]);
         Update { redraw: true, effects }
     }
 
     /// Judges the run, notes the result, and opens the debrief with a replay of the repair.
     fn finish_drill(&mut self) -> Update {
-        let status_if_passed = self.classroom.status_if_solved(&self.exercise);
-        let Some(CoursePage::Drill(state)) = &mut self.classroom.page else {
+        let status_if_passed = self.choices.classroom.status_if_solved(&self.choices.exercise);
+        let Some(CoursePage::Drill(state)) = &mut self.choices.classroom.page else {
             return Update::nothing();
         };
         // A run that is still being replayed has not reached the state that is to be judged.
@@ -127,17 +131,17 @@ impl Model {
         is_passed: bool,
         status_if_passed: ProgressStatus,
     ) -> Vec<Effect> {
-        self.exercise.saw_solution |= !is_passed;
+        self.choices.exercise.saw_solution |= !is_passed;
         let status = if is_passed { status_if_passed } else { ProgressStatus::Shown };
-        let mut effects = self.classroom.record_status(status, &self.runs);
+        let mut effects = self.choices.classroom.record_status(status, &self.runs);
         effects.push(Effect::Focus(STAGE_ID.into()));
-        effects.push(self.exercise.persist_help(&self.runs.current.scenario));
+        effects.push(self.choices.exercise.persist_help(&self.runs.current.scenario));
         effects
     }
 
     /// Plays the recorded run from shortly before `moment`, but not from before the exercise.
     fn replay_from(&mut self, moment: Millis) -> Update {
-        let exercise_start = self.run().exercise_start().unwrap_or(Millis::ZERO);
+        let exercise_start = self.runs.run().exercise_start().unwrap_or(Millis::ZERO);
         let Millis(ms) = moment;
         let lead_in_start = Millis(ms.saturating_sub(LEAD_IN_MS));
         let update = self.seek(SeekTarget::Moment(lead_in_start.max(exercise_start)));

@@ -5,52 +5,36 @@
 use scenario::{ExerciseStatus, RunRecord};
 use sim::Millis;
 use view::scene::Layer;
+use view::words::clock::Elapsed;
 
-use super::refresh::Derived;
-use crate::model::runs::branches::{BranchHistory, BranchMsg, BranchRow, UndoTarget};
+use crate::model::Model;
+use crate::model::choices::console::{ConsoleEntry, answer_entries};
+use crate::model::choices::notice::Notice;
+use crate::model::messages::{BranchMsg, Effect, Update};
+use crate::model::runs::branches::UndoTarget;
 use crate::model::runs::clock::PlayMode;
 use crate::model::runs::journal::JournalSection;
 use crate::model::runs::past::PastReplay;
 use crate::model::runs::session::AfterReplay;
-use crate::model::{Effect, Model, Notice, Update};
 
 impl Model {
-    /// The state that Undo, Redo and the list of branches are computed from. Undo is restricted in
-    /// an embed, which begins with its author's prepared run, and in the course.
-    pub(crate) fn branch_history(&self) -> BranchHistory<'_> {
-        BranchHistory {
-            runs: &self.runs,
-            embedded_run: self.share.embedded_run.as_ref(),
-            is_in_course: self.activity().is_course(),
-        }
-    }
-
-    /// Whether Undo has an action to take back, or a just removed cluster to bring back.
-    pub(crate) fn can_undo(&self) -> bool {
-        matches!(self.notice, Some(Notice::ClusterRemoved(_))) || self.branch_history().can_undo()
-    }
-
-    pub(crate) fn branch_rows(&self) -> Vec<BranchRow> {
-        self.branch_history().rows(self.lang)
-    }
-
     /// Handles Undo and Redo, and the switch to or the deletion of a saved branch.
     pub(crate) fn handle_branch(&mut self, msg: BranchMsg) -> Update {
         let mut undo_note = None;
-        let target = match (msg, self.notice) {
+        let target = match (msg, self.choices.notice) {
             // Right after a cluster was removed, Undo brings it back.
             (BranchMsg::Switch(number), _)
             | (BranchMsg::Undo, Some(Notice::ClusterRemoved(number))) => {
-                self.notice = None;
+                self.choices.notice = None;
                 Some(UndoTarget::Saved(number))
             }
             (BranchMsg::Undo, _) => {
-                if self.branch_history().undoes_command() {
-                    undo_note = self.undo_note();
+                if self.state().branch_history().undoes_command() {
+                    undo_note = self.shown.undo_note(self.state());
                 }
-                self.branch_history().undo()
+                self.state().branch_history().undo()
             }
-            (BranchMsg::Redo, _) => self.branch_history().redo(),
+            (BranchMsg::Redo, _) => self.state().branch_history().redo(),
             (BranchMsg::Delete(number), _) => return self.delete_branch(number),
         };
 
@@ -67,13 +51,13 @@ impl Model {
             None => return Update::nothing(),
         }
 
-        self.guide.undo_note = undo_note;
+        self.choices.undo_note = undo_note;
 
         // Pages that play by themselves go on in the new branch; the others wait for Play.
-        if self.plays_automatically() {
+        if self.state().plays_automatically() {
             self.play_freely();
         } else {
-            self.playback.clock.mode = PlayMode::Paused;
+            self.runs.playback.clock.mode = PlayMode::Paused;
         }
         Update { redraw: true, effects: vec![self.persist_runs()] }
     }
@@ -85,7 +69,7 @@ impl Model {
             effects.push(Effect::DiscardRun(JournalSection::from_run(run)));
         }
         self.runs.delete(number);
-        self.guide.earlier_run.take_if(|earlier| *earlier == number);
+        self.choices.earlier_run.take_if(|earlier| *earlier == number);
         effects.push(self.persist_runs());
         Update { redraw: true, effects }
     }
@@ -100,7 +84,7 @@ impl Model {
     ) {
         let mut branch = self.runs.current.branch(record, inputs, until, on_ready);
         // A branch that goes back into the story leaves the exercise.
-        if self.run().exercise_start().is_some_and(|start| until < start) {
+        if self.runs.run().exercise_start().is_some_and(|start| until < start) {
             branch.set_exercise_status(self.status_to_record(ExerciseStatus::Closed));
         }
         self.change_run(|runs| runs.show(branch));
@@ -109,52 +93,72 @@ impl Model {
     /// Offers the way back to the run of the `earlier` record, which a new branch has replaced. The
     /// course has no way to switch between branches.
     pub(crate) fn offer_earlier_run(&mut self, earlier: &RunRecord) {
-        if self.activity().is_course() {
+        if self.state().activity().is_course() {
             return;
         }
         // The run may have been merged into a longer one. An untouched run is not saved at all.
         let saved = self.runs.branches().rfind(|run| earlier.is_prefix_of(&run.record));
-        self.guide.earlier_run = saved.map(|run| run.number);
+        self.choices.earlier_run = saved.map(|run| run.number);
     }
 
     /// Starts a replay up to the shown moment if that is an earlier one, and an inspector or the
     /// Raft logs need its full state. Drops the replay otherwise.
     pub(crate) fn update_past_replay(&mut self) {
         // Queued queries still need the replay, and dragging the timeline would restart it often.
-        if self.past_replay.has_queries() || self.playback.is_scrubbing() {
+        if self.runs.past_replay.has_queries() || self.runs.playback.is_scrubbing() {
             return;
         }
 
-        let has_inspector = self.open_inspector().is_some() || self.side_panel.shows_why();
-        let is_needed = has_inspector || self.focus.scene.layers.has(Layer::Logs);
-        let shows_newest = self.playback.cursor.is_none();
+        let has_inspector =
+            self.state().open_inspector().is_some() || self.choices.panel.shows_why();
+        let is_needed = has_inspector || self.shown.focus().scene.layers.has(Layer::Logs);
+        let shows_newest = self.runs.playback.cursor.is_none();
         if shows_newest || !is_needed {
-            self.past_replay = PastReplay::default();
+            self.runs.past_replay = PastReplay::default();
         } else if self.may_replay_past() {
-            self.past_replay.replay_to(&self.runs.current, self.frame.at);
+            self.runs.past_replay.replay_to(&self.runs.current, self.runs.frame.at);
         }
     }
 
     /// Whether the replay up to the shown moment may run now. During play it runs only for the Raft
     /// logs, which are not recorded.
     fn may_replay_past(&self) -> bool {
-        (!self.playback.clock.is_playing() || self.focus.scene.layers.has(Layer::Logs))
+        (!self.runs.playback.clock.is_playing() || self.shown.focus().scene.layers.has(Layer::Logs))
             && !self.runs.current.is_replaying()
     }
 
     pub(crate) fn is_replaying_past(&self) -> bool {
-        self.past_replay.is_under_way()
-            && (self.may_replay_past() || self.past_replay.has_queries())
+        self.runs.past_replay.is_under_way()
+            && (self.may_replay_past() || self.runs.past_replay.has_queries())
     }
 
     /// Does a slice of the replay up to the shown moment. Returns whether there is more to do.
     pub(crate) fn work_on_past_replay(&mut self) -> bool {
-        self.past_replay.work_slice(&mut self.console, &mut self.advice, self.lang);
-        if self.past_replay.is_under_way() {
+        let queries = self.runs.past_replay.work_slice();
+        if !queries.is_empty() {
+            self.answer_past_queries(&queries);
+        }
+        if self.runs.past_replay.is_under_way() {
             return true;
         }
-        self.playback.force_redraw();
-        self.invalidate(Derived::Inspector);
+        self.has_undrawn_work = true;
         false
+    }
+
+    /// Prints the answers to the replayed run's requests at these indices, each with its moment
+    /// before the line, and starts the search for advice on them.
+    fn answer_past_queries(&mut self, queries: &[usize]) {
+        let Some(run) = self.runs.past_replay.ready_run() else { return };
+        let lang = self.choices.lang;
+        let time = Elapsed(run.now());
+        let entries = queries.iter().flat_map(|issued| answer_entries(run, *issued, lang));
+        self.choices.console.show_answer(
+            entries.map(|entry| ConsoleEntry { line: format!("[{time}] {}", entry.line), ..entry }),
+        );
+        for &issued in queries {
+            let clusters = self.runs.advice.start_for_request(run, issued);
+            let line = run.scenario().with_cluster_name(&run.issued()[issued].request);
+            self.choices.console.announce_advice(&line, clusters, lang);
+        }
     }
 }

@@ -9,8 +9,8 @@ use sim::Command;
 use text::text;
 use view::guide::{Highlight, TrackedWrite, written_region};
 
-use super::refresh::Derived;
-use crate::model::choices::action::ActionInProgress;
+use crate::model::Model;
+use crate::model::choices::action::{ActionInProgress, InputSubmission};
 use crate::model::choices::activity::Admission;
 use crate::model::choices::classroom::checklist::CHECKLIST_ID;
 use crate::model::choices::classroom::lesson::LessonMsg;
@@ -18,51 +18,28 @@ use crate::model::choices::console::{
     ConsoleEntry, ConsoleMsg, ConsoleRequest, EntryKind, answer_entries, store_ids,
 };
 use crate::model::choices::menu::{MenuAnchor, MenuNote};
+use crate::model::choices::notice::Notice;
+use crate::model::messages::{Effect, Msg, Update};
 use crate::model::runs::branches::is_query;
 use crate::model::runs::clock::PlayMode;
 use crate::model::runs::session::AfterReplay;
-use crate::model::{Effect, Model, Msg, Notice, Update};
-
-/// Something that the visitor wants done in the run.
-pub(crate) enum InputSubmission {
-    /// An action that was clicked in the picture, the action bar or a menu.
-    Click {
-        /// The action's commands, with any waits between them.
-        requests: Vec<Request>,
-        /// The clusters that it is for. If empty, it is for those that the console targets.
-        only: Vec<usize>,
-        /// Where a refusal appears.
-        place: MenuAnchor,
-    },
-    /// Typed or pasted lines.
-    Text(String),
-    /// A line that the palette, a menu or a form has built. It counts as typed.
-    Request(Request),
-    /// Inputs that have no console line: steps of the scenario, or the naming of a cause.
-    Inputs(Vec<RunInput>),
-}
 
 impl Model {
     /// Passes a message to the console, and carries out its request, such as to submit a line.
     pub(super) fn handle_console(&mut self, msg: ConsoleMsg) -> Update {
-        let cluster_count = self.run().clusters().len();
-        match self.console.update(msg, &self.frame.clusters[0], cluster_count, self.lang) {
+        let cluster_count = self.runs.run().clusters().len();
+        match self.choices.console.update(
+            msg,
+            &self.runs.frame.clusters[0],
+            cluster_count,
+            self.choices.lang,
+        ) {
             Some(ConsoleRequest::Submit(text)) => return self.submit(InputSubmission::Text(text)),
-            Some(ConsoleRequest::ReportMissingJq) => self.notice = Some(Notice::JqMissing),
-            Some(ConsoleRequest::CloseNotice) => self.notice = None,
+            Some(ConsoleRequest::ReportMissingJq) => self.choices.notice = Some(Notice::JqMissing),
+            Some(ConsoleRequest::CloseNotice) => self.choices.notice = None,
             None => {}
         }
         Update::redraw()
-    }
-
-    /// The clusters that commands go to. Unless the visitor has chosen, that is all of them, or in
-    /// an exercise the first, which needs the repair.
-    pub(crate) fn target_clusters(&self) -> ClusterTarget {
-        match self.console.target {
-            Some(chosen) => chosen,
-            None if self.frame.clusters.len() > 1 && self.shows_exercise() => ClusterTarget::One(0),
-            None => ClusterTarget::All,
-        }
     }
 
     /// Passes a submission on to the run, if the activity admits it. Clicks, keys, menus and the
@@ -70,9 +47,9 @@ impl Model {
     pub(crate) fn submit(&mut self, submission: InputSubmission) -> Update {
         let is_typed = matches!(submission, InputSubmission::Text(_) | InputSubmission::Request(_));
         let (inputs, click) = self.convert_to_inputs(submission);
-        self.guide.earlier_run = None;
+        self.choices.earlier_run = None;
 
-        let mut update = match (self.activity().admit(&inputs), click) {
+        let mut update = match (self.state().activity().admit(&inputs), click) {
             // The console has already answered the lines that it could not parse.
             _ if is_typed && inputs.is_empty() => Update::redraw(),
             (Admission::Accept, Some(place)) => self.start_action(inputs, place),
@@ -85,7 +62,7 @@ impl Model {
         };
         if is_typed {
             self.reveal_console();
-            update.effects.insert(0, self.console.persist_history());
+            update.effects.insert(0, self.choices.console.persist_history());
         }
         update
     }
@@ -96,7 +73,7 @@ impl Model {
         &mut self,
         submission: InputSubmission,
     ) -> (Vec<RunInput>, Option<MenuAnchor>) {
-        let target = self.target_clusters();
+        let target = self.state().target_clusters();
         match submission {
             InputSubmission::Click { requests, only, place } => {
                 let mut targets: Vec<_> = only.into_iter().map(ClusterTarget::One).collect();
@@ -111,11 +88,17 @@ impl Model {
                 }
                 (inputs, Some(place))
             }
-            InputSubmission::Text(text) => {
-                (self.console.parse_lines(&text, self.runs.current.run(), target, self.lang), None)
-            }
+            InputSubmission::Text(text) => (
+                self.choices.console.parse_lines(
+                    &text,
+                    self.runs.current.run(),
+                    target,
+                    self.choices.lang,
+                ),
+                None,
+            ),
             InputSubmission::Request(request) => {
-                self.console.add_to_history(&request.to_string());
+                self.choices.console.add_to_history(&request.to_string());
                 (vec![RunInput::Issue { request, target }], None)
             }
             InputSubmission::Inputs(inputs) => (inputs, None),
@@ -129,15 +112,15 @@ impl Model {
         reason_key: &'static str,
         click: Option<MenuAnchor>,
     ) -> Update {
-        let reason = self.lang.text(reason_key);
+        let reason = self.choices.lang.text(reason_key);
         match click {
             Some(place) => {
-                let title = self.lang.text("lesson-refused").to_owned();
-                self.overlays.show_note(title, MenuNote::plain(reason), place);
+                let title = self.choices.lang.text("lesson-refused").to_owned();
+                self.choices.overlays.show_note(title, MenuNote::plain(reason), place);
             }
             None => {
                 let line = self.runs.current.scenario.with_cluster_name(request);
-                self.console.refuse(&line, reason);
+                self.choices.console.refuse(&line, reason);
             }
         }
         Update::redraw()
@@ -145,7 +128,7 @@ impl Model {
 
     /// Refuses a request for now, and leads the learner to the lesson's checklist.
     fn ask_for_checklist(&mut self, request: &Request, click: Option<MenuAnchor>) -> Update {
-        if let Some(lesson) = self.classroom.lesson_mut() {
+        if let Some(lesson) = self.choices.classroom.lesson_mut() {
             lesson.show_checklist();
         }
         let mut update = self.show_refusal(request, "checklist-first", click);
@@ -157,44 +140,44 @@ impl Model {
     /// [`Model::continue_action`] takes up the rest.
     fn start_action(&mut self, mut inputs: Vec<RunInput>, place: MenuAnchor) -> Update {
         // One action at a time: the previous one is still waiting to issue its other commands.
-        if self.guide.current_action.is_pending() && self.is_live() {
-            let note = MenuNote::plain(self.lang.text("bar-busy"));
-            self.overlays.show_note(text!(self.lang, "guide-refused"), note, place);
+        if self.choices.action.is_pending() && self.runs.is_live() {
+            let note = MenuNote::plain(self.choices.lang.text("bar-busy"));
+            self.choices.overlays.show_note(text!(self.choices.lang, "guide-refused"), note, place);
             return Update::redraw();
         }
 
         // If the action writes to a Region, enlarge that Region so that the write can be followed.
         if let Some(region) = inputs.iter().filter_map(request_of).find_map(written_region)
-            && self.focus.scene.region() != Some(region)
+            && self.shown.focus().scene.region() != Some(region)
         {
             self.open_region(region);
         }
 
         // An exercise drops the action's `wait until` lines: knowing when to wait is part of it.
-        if self.is_in_exercise() {
+        if self.state().is_in_exercise() {
             inputs.retain(|input| {
                 !matches!(request_of(input), Some(Request::Wait(Wait::Until { .. })))
             });
         }
         for request in inputs.iter().filter_map(request_of) {
-            self.console.add_to_history(&request.to_string());
+            self.choices.console.add_to_history(&request.to_string());
         }
 
         let mut action = ActionInProgress::new(inputs, place);
         let mut update = self.schedule_inputs(action.take_batch());
         // Store the action only after scheduling. Scheduling may start a branch, and that resets
         // `current_action`.
-        self.guide.current_action = action;
-        update.effects.insert(0, self.console.persist_history());
+        self.choices.action = action;
+        update.effects.insert(0, self.choices.console.persist_history());
         update
     }
 
     /// Continues a clicked action once its wait is over. Returns `None` if nothing is due.
     pub(super) fn continue_action(&mut self) -> Option<Update> {
-        if !self.guide.current_action.is_pending() || !self.is_live() || !self.run().is_idle() {
+        if !self.choices.action.is_pending() || !self.runs.is_live() || !self.runs.run().is_idle() {
             return None;
         }
-        let batch = self.guide.current_action.take_batch();
+        let batch = self.choices.action.take_batch();
         Some(self.schedule_inputs(batch))
     }
 
@@ -202,17 +185,21 @@ impl Model {
     /// queries are answered by a replay, and anything else starts a branch.
     fn schedule_inputs(&mut self, inputs: Vec<RunInput>) -> Update {
         let are_queries = inputs.iter().all(is_query);
-        if self.activity().is_course() && !self.is_in_exercise() && !are_queries {
+        if self.state().activity().is_course() && !self.state().is_in_exercise() && !are_queries {
             // A lesson has no branches before its task, so the input goes to the newest moment.
-            self.playback.cursor = None;
+            self.runs.playback.cursor = None;
         }
 
         let mut effects = Vec::new();
-        match self.playback.cursor {
+        match self.runs.playback.cursor {
             None => effects = self.save_and_send(inputs),
             Some(_) if are_queries => {
                 for query in inputs {
-                    self.past_replay.queue_query(query, &self.runs.current, self.frame.at);
+                    self.runs.past_replay.queue_query(
+                        query,
+                        &self.runs.current,
+                        self.runs.frame.at,
+                    );
                 }
             }
             Some(moment) => {
@@ -252,14 +239,14 @@ impl Model {
     /// Performs an input that has already been saved, and shows its result.
     pub(crate) fn perform_saved(&mut self, input: RunInput) -> Update {
         // Another message may have moved the cursor or changed the run since the input was saved.
-        if !self.is_live() {
+        if !self.runs.is_live() {
             return self.submit(InputSubmission::Inputs(vec![input]));
         }
 
         // These notices and links describe the run as it was before this input.
-        self.notice.take_if(|notice| notice.ends_with_next_input());
-        self.share.copied = None;
-        self.exercise.answer_link = None;
+        self.choices.notice.take_if(|notice| notice.ends_with_next_input());
+        self.choices.share.copied = None;
+        self.choices.exercise.answer_link = None;
         // Print the pending answers of a lesson's steps first, to keep the console in order.
         self.echo_lesson_steps();
 
@@ -269,26 +256,29 @@ impl Model {
         let names_new_stores = matches!(request, Some(Request::Command(Command::AddStores(_))));
         let is_wait = matches!(request, Some(Request::Wait(_)));
         if is_wait && let Some(wait) = request {
-            self.console.pending_wait = Some(wait.clone());
+            self.choices.console.pending_wait = Some(wait.clone());
             // A wait is answered only at its end, so its echo is the sign that it was taken.
-            self.console.echo(wait);
+            self.choices.console.echo(wait);
         }
 
         if is_command {
-            self.console.report_unfinished_wait(self.runs.current.run(), self.lang);
+            self.choices.console.report_unfinished_wait(self.runs.current.run(), self.choices.lang);
         }
 
-        let old_stores = store_ids(self.run());
+        let old_stores = store_ids(self.runs.run());
         let issued = self.runs.current.perform(input);
         self.show_answers(issued);
         if is_command && !names_new_stores {
-            self.console.note_new_stores(&old_stores, self.runs.current.run(), self.lang);
+            self.choices.console.note_new_stores(
+                &old_stores,
+                self.runs.current.run(),
+                self.choices.lang,
+            );
         }
         self.select_frame();
-        self.invalidate(Derived::Guide);
 
         let has_succeeded = issued.is_some_and(|index| {
-            self.run().issued()[index].outcomes.contains(&Some(ConsoleOutcome::Done))
+            self.runs.run().issued()[index].outcomes.contains(&Some(ConsoleOutcome::Done))
         });
         if is_command && has_succeeded {
             self.follow_action();
@@ -300,13 +290,13 @@ impl Model {
     /// Starts the clock if the input that was just performed needs time to pass: it is a wait, a
     /// successful command, or part of a clicked action that has more commands to come.
     fn start_clock_after_input(&mut self, is_wait: bool, is_successful_command: bool) {
-        match self.playback.clock.mode {
-            PlayMode::Paused | PlayMode::Freely if self.guide.current_action.is_pending() => {
+        match self.runs.playback.clock.mode {
+            PlayMode::Paused | PlayMode::Freely if self.choices.action.is_pending() => {
                 self.play_freely();
             }
             // The clock runs until the wait is over. Outside a task, it then stops.
             PlayMode::Paused | PlayMode::Freely if is_wait => {
-                self.playback.clock.mode = PlayMode::UntilStepEnd;
+                self.runs.playback.clock.mode = PlayMode::UntilStepEnd;
             }
             PlayMode::Paused if is_successful_command => self.play_freely(),
             PlayMode::Paused
@@ -315,7 +305,7 @@ impl Model {
             | PlayMode::UntilScenarioEnd => {}
         }
         // Time passes at the chosen speed again, so that the input's effects can be seen.
-        self.playback.clock.end_quiet_stretch();
+        self.runs.playback.clock.end_quiet_stretch();
     }
 
     /// Shows the answers to an input that was just performed. `issued` is its index among the run's
@@ -323,9 +313,10 @@ impl Model {
     fn show_answers(&mut self, issued: Option<usize>) {
         // A drill hides the cluster. Its answers get neither a *Why?* button nor advice, because
         // both would reveal the fault.
-        let is_hidden = self.activity().hides_cluster();
-        let mut entries =
-            issued.map(|index| answer_entries(self.run(), index, self.lang)).unwrap_or_default();
+        let is_hidden = self.state().activity().hides_cluster();
+        let mut entries = issued
+            .map(|index| answer_entries(self.runs.run(), index, self.choices.lang))
+            .unwrap_or_default();
         if is_hidden {
             entries.iter_mut().for_each(|entry| entry.why = None);
         }
@@ -333,14 +324,12 @@ impl Model {
         self.echo_lesson_steps();
 
         let Some(issued) = issued else { return };
-        self.console.show_answer(entries);
+        self.choices.console.show_answer(entries);
         if !is_hidden {
-            self.advice.start_for_request(
-                self.runs.current.run(),
-                issued,
-                &mut self.console,
-                self.lang,
-            );
+            let run = self.runs.current.run();
+            let clusters = self.runs.advice.start_for_request(run, issued);
+            let line = run.scenario().with_cluster_name(&run.issued()[issued].request);
+            self.choices.console.announce_advice(&line, clusters, self.choices.lang);
         }
     }
 
@@ -369,19 +358,19 @@ impl Model {
         let newest_first = run.clusters()[0].cluster.events().iter().rev();
         let mut new_events = newest_first.take_while(|event| event.at == run.now());
         let has_highlight = new_events.any(|event| Highlight::from_event(&event.kind).is_some());
-        let should_pause = has_highlight && !self.is_presenting_step();
+        let should_pause = has_highlight && !self.state().is_presenting_step();
         let written = issued.and_then(|issued| written_region(&issued.request));
-        let view = self.cluster_view(0);
+        let view = self.runs.cluster_view(0);
         let is_write_delayed = written
             .and_then(|region| view.matrix.row(region))
             .is_some_and(|row| view.matrix.commits_slowly(row));
-        self.guide.pace.begin_action(writes, should_pause);
-        self.guide.pace.is_write_delayed = is_write_delayed;
-        self.guide.undo_note = None;
-        self.playback.clock.align_to_millisecond();
+        self.runs.pace.begin_action(writes, should_pause);
+        self.runs.pace.is_write_delayed = is_write_delayed;
+        self.choices.undo_note = None;
+        self.runs.playback.clock.align_to_millisecond();
 
         // `count_answer` returns the place of the click if this input belongs to a clicked action.
-        if let Some(place) = self.guide.current_action.count_answer() {
+        if let Some(place) = self.choices.action.count_answer() {
             self.show_refusal_at(place, answers);
         }
     }
@@ -392,20 +381,24 @@ impl Model {
         let is_refused = |entry: &ConsoleEntry| entry.kind == EntryKind::Refused;
         let Some(refusal) = answers.iter().find(|entry| is_refused(entry)) else { return };
         let title = if answers.iter().all(is_refused) {
-            self.guide.current_action = ActionInProgress::default();
-            text!(self.lang, "guide-refused")
+            self.choices.action = ActionInProgress::default();
+            text!(self.choices.lang, "guide-refused")
         } else {
-            let release = self.cluster_name(refusal.cluster.unwrap_or_default());
-            text!(self.lang, "guide-refused-in", release)
+            let release = self.state().cluster_name(refusal.cluster.unwrap_or_default());
+            text!(self.choices.lang, "guide-refused-in", release)
         };
-        self.overlays.show_note(title, MenuNote::from_refusal(refusal, self.lang), place);
+        self.choices.overlays.show_note(
+            title,
+            MenuNote::from_refusal(refusal, self.choices.lang),
+            place,
+        );
     }
 
     /// Replays one more slice of the current run. At the end, performs the inputs that were queued
     /// meanwhile. Returns whether there is more to replay.
     pub(crate) fn replay_slice(&mut self) -> bool {
-        let is_cut_short =
-            self.run().limit().is_some() && self.run().now() < self.runs.current.record().until;
+        let is_cut_short = self.runs.run().limit().is_some()
+            && self.runs.run().now() < self.runs.current.record().until;
         if is_cut_short {
             // The replay has hit a limit of the simulator. The next save would store only the
             // replayed part, so a copy keeps the whole record.
@@ -416,13 +409,12 @@ impl Model {
 
         // A link records how its run ended. Say so if this version comes to another end.
         let recorded_outcome = self.runs.current.recorded_outcome.take();
-        let difference = recorded_outcome.and_then(|outcome| outcome.notice(self.run()));
-        self.share.run_notices.extend(difference);
+        let difference = recorded_outcome.and_then(|outcome| outcome.notice(self.runs.run()));
+        self.choices.share.run_notices.extend(difference);
 
         self.record_exercise_status();
         self.drop_previous_run();
         self.resume_after_replay(after_replay);
-        self.invalidate(Derived::Narration);
         false
     }
 
@@ -430,13 +422,13 @@ impl Model {
     /// cursor to `show_at`, if that is given.
     fn resume_after_replay(&mut self, AfterReplay { inputs, show_at }: AfterReplay) {
         if !inputs.is_empty() || show_at.is_some() {
-            self.playback.cursor = None;
+            self.runs.playback.cursor = None;
         }
         for input in inputs {
             // At the newest moment, the returned update only asks for a redraw.
             drop(self.perform_saved(input));
         }
-        self.playback.cursor = show_at.or(self.playback.cursor);
+        self.runs.playback.cursor = show_at.or(self.runs.playback.cursor);
         self.select_frame();
     }
 

@@ -1,14 +1,12 @@
 //! Drives the run of a lesson: plays its steps, shows their answers, and begins the task. A *stage*
 //! is the learner's place in the lesson, such as before a step or in the task.
 
-use scenario::story::InputMode;
 use scenario::{Request, RunInput, SavedRun};
-use view::guide::{AllowedActions, click_target_for, written_region};
-use view::picture::ClickTarget;
+use view::guide::{AllowedActions, written_region};
 use view::scene::Layer;
 
-use super::inputs::InputSubmission;
-use super::refresh::Derived;
+use crate::model::Model;
+use crate::model::choices::action::InputSubmission;
 use crate::model::choices::classroom::CoursePage;
 use crate::model::choices::classroom::checklist::is_unsafe_recovery;
 use crate::model::choices::classroom::lesson::{
@@ -18,25 +16,25 @@ use crate::model::choices::classroom::lesson::{
 use crate::model::choices::console::answer_entries;
 use crate::model::choices::drawer::Drawer;
 use crate::model::choices::screen::LayoutMode;
+use crate::model::messages::{Effect, Update};
 use crate::model::runs::session::{AfterReplay, Session};
-use crate::model::{Effect, Model, Update};
 
 impl Model {
     /// Opens a lesson, and continues the learner's last run of it if there is one.
     pub(super) fn open_lesson(&mut self, assignment: Assignment) -> Update {
         // Without a list in the lesson, all actions are allowed, but an embed keeps its author's.
         if let Some(allowed) = assignment.allowed_actions() {
-            self.allowed_actions = allowed;
-        } else if self.mode != LayoutMode::Embed {
-            self.allowed_actions = AllowedActions::default();
+            self.choices.allowed_actions = allowed;
+        } else if self.choices.mode != LayoutMode::Embed {
+            self.choices.allowed_actions = AllowedActions::default();
         }
 
         let Assignment { scenario, progress_key, is_built_in } = assignment;
         let mut read_steps = ReadSteps::Nothing;
-        if self.mode == LayoutMode::Embed {
+        if self.choices.mode == LayoutMode::Embed {
             // The editor's preview is an embed that is reopened at each change of the text. It
             // starts a new run, but remembers the steps that were passed, to stay at its place.
-            if let Some(lesson) = self.classroom.lesson() {
+            if let Some(lesson) = self.choices.classroom.lesson() {
                 read_steps = lesson.passed_steps(&self.runs.current);
             }
             self.start_run(initial_lesson_run(scenario));
@@ -45,66 +43,22 @@ impl Model {
         }
 
         let lesson = LessonState::new(progress_key, is_built_in, read_steps, &self.runs.current);
-        self.classroom.page = Some(CoursePage::Lesson(lesson));
-        self.drawer = Drawer::default();
+        self.choices.classroom.page = Some(CoursePage::Lesson(lesson));
+        self.choices.drawer = Drawer::default();
         self.play_freely();
         Update { redraw: true, effects: self.sync_lesson() }
     }
 
-    /// The learner's place in the open lesson. `None` outside a lesson.
-    pub(crate) fn lesson_stage(&self) -> Option<LessonStage> {
-        Some(self.classroom.lesson()?.stage_in(&self.runs.current))
-    }
-
-    /// Whether the lesson keeps the clock from running.
-    pub(crate) fn is_between_lesson_steps(&self) -> bool {
-        matches!(
-            self.lesson_stage(),
-            Some(LessonStage::Before(_) | LessonStage::After(_) | LessonStage::End)
-        )
-    }
-
-    /// Whether a step of a lesson is playing.
-    pub(crate) fn is_lesson_step_playing(&self) -> bool {
-        matches!(self.lesson_stage(), Some(LessonStage::Playing(_)))
-    }
-
-    /// The part of the picture that plays the current step, while the step waits for that click.
-    pub(crate) fn lesson_click_target(&self) -> Option<ClickTarget> {
-        let Some(LessonStage::Before(index)) = self.lesson_stage() else { return None };
-        let lesson = self.classroom.lesson()?;
-        let scenario = self.run().scenario();
-        let request = scenario.steps[index].learner_request()?;
-        let is_due =
-            lesson.is_predicted(&scenario.steps, index) && !lesson.holds_back(Some(request));
-        if !is_due || scenario.input_mode != InputMode::Clicks {
-            return None;
-        }
-        click_target_for(request, self.cluster_view(0))
-    }
-
-    /// Whether the learner is working on a lesson's task or on a drill.
-    pub(crate) fn is_in_task(&self) -> bool {
-        self.activity().is_course() && self.is_in_exercise()
-    }
-
-    /// Whether the learner has solved the open lesson's task, in this attempt or an earlier one.
-    pub(crate) fn was_task_solved(&self) -> bool {
-        let Some(lesson) = self.classroom.lesson() else { return false };
-        // A lesson outside a course has no progress.
-        lesson.was_solved || self.classroom.recorded_status().is_solved()
-    }
-
     /// Passes a message to the open lesson, and carries out its request.
     pub(super) fn handle_lesson(&mut self, msg: LessonMsg) -> Update {
-        let Some(lesson) = self.classroom.lesson_mut() else { return Update::nothing() };
+        let Some(lesson) = self.choices.classroom.lesson_mut() else { return Update::nothing() };
         let mut effects = Vec::new();
         match lesson.update(msg, &self.runs.current) {
             Some(LessonRequest::Focus(id)) => effects.push(Effect::Focus(id.into())),
             Some(LessonRequest::PlayStep(step)) => effects = self.play_lesson_step(step),
             // The learner skips to the step's end. The step gets there only if the clock runs.
             Some(LessonRequest::Hurry) => {
-                self.playback.cursor = None;
+                self.runs.playback.cursor = None;
                 self.play_freely();
             }
             Some(LessonRequest::NameCause(cause)) => {
@@ -113,8 +67,8 @@ impl Model {
             }
             Some(LessonRequest::Restart) => {
                 self.start_run(initial_lesson_run((*self.runs.current.scenario).clone()));
-                self.exercise.answer_link = None;
-                self.drawer = Drawer::default();
+                self.choices.exercise.answer_link = None;
+                self.choices.drawer = Drawer::default();
             }
             None => {}
         }
@@ -124,10 +78,12 @@ impl Model {
 
     /// Starts the lesson's step at this index, and the clock.
     fn play_lesson_step(&mut self, step: usize) -> Vec<Effect> {
-        self.playback.cursor = None;
+        self.runs.playback.cursor = None;
         self.play_freely();
-        let is_query =
-            matches!(self.run().scenario().steps[step].learner_request(), Some(Request::Query(_)));
+        let is_query = matches!(
+            self.runs.run().scenario().steps[step].learner_request(),
+            Some(Request::Query(_))
+        );
         let mut effects =
             self.submit(InputSubmission::Inputs(vec![RunInput::StartStep(step)])).effects;
         // Scroll to the step's result. On a phone the console is below the picture, so for a query,
@@ -141,7 +97,7 @@ impl Model {
     /// Keeps the open lesson in step with its run: begins the task when it is due, reveals a hidden
     /// picture, and reacts to a new stage.
     pub(crate) fn sync_lesson(&mut self) -> Vec<Effect> {
-        let Some(lesson) = self.classroom.lesson() else { return Vec::new() };
+        let Some(lesson) = self.choices.classroom.lesson() else { return Vec::new() };
         let mut stage = lesson.stage_in(&self.runs.current);
         if lesson.is_task_due(stage, &self.runs.current.scenario) {
             self.begin_task();
@@ -150,11 +106,11 @@ impl Model {
 
         // A hidden picture is shown once its task is solved, or the solution was read.
         let should_reveal = stage == LessonStage::Task
-            && self.activity().is_find_out_task()
-            && (self.exercise.saw_solution || self.is_solved());
-        if should_reveal && let Some(lesson) = self.classroom.lesson_mut() {
+            && self.state().activity().is_find_out_task()
+            && (self.choices.exercise.saw_solution || self.state().is_solved());
+        if should_reveal && let Some(lesson) = self.choices.classroom.lesson_mut() {
             lesson.is_revealed = true;
-            self.playback.force_redraw();
+            self.has_undrawn_work = true;
         }
         self.enter_stage(stage)
     }
@@ -163,7 +119,7 @@ impl Model {
     /// step that needs no action by the learner, and saves the progress.
     fn enter_stage(&mut self, stage: LessonStage) -> Vec<Effect> {
         let scenario = self.runs.current.scenario.clone();
-        let lesson = self.classroom.lesson_mut().expect("only an open lesson has a stage");
+        let lesson = self.choices.classroom.lesson_mut().expect("only an open lesson has a stage");
         let Some(arrival) = lesson.enter_stage(stage, &scenario) else { return Vec::new() };
         let progress_key = lesson.progress_key.clone();
 
@@ -179,7 +135,10 @@ impl Model {
             effects.push(self.persist_runs());
         }
         if let (Some(step), Some(key)) = (arrival.reached_step, progress_key) {
-            self.classroom.learners.update_progress(|progress| progress.record_step(&key, step));
+            self.choices
+                .classroom
+                .learners
+                .update_progress(|progress| progress.record_step(&key, step));
             effects.push(Effect::SyncProgress);
         }
 
@@ -189,13 +148,12 @@ impl Model {
             && step.learner_request().is_none()
             && step.scenes.iter().any(|scene| scene.added_layers.has(Layer::Monitoring))
         {
-            self.drawer = Drawer::default();
+            self.choices.drawer = Drawer::default();
         }
 
-        // The new stage may show the monitoring in place of the picture, and changes the texts.
-        self.viewing.follow_monitoring(stage, &scenario);
-        self.invalidate(Derived::Guide);
-        self.playback.force_redraw();
+        // The new stage may show the monitoring in place of the picture.
+        self.choices.viewing.follow_monitoring(stage, &scenario);
+        self.has_undrawn_work = true;
         effects
     }
 
@@ -206,21 +164,21 @@ impl Model {
         if scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture) {
             // The learner has to find the fault with the console. Old answers from the steps could
             // be mistaken for evidence of that fault.
-            self.console.clear();
+            self.choices.console.clear();
         }
         let record = SavedRun::at_exercise_start((*scenario).clone()).record;
         let session = Session::open(scenario, record, AfterReplay::default());
         self.change_run(|runs| runs.replace(session));
         // For the learner, the task continues the steps.
-        self.console.remove_last_divider();
-        self.classroom.lesson_mut().expect("a lesson is open").begin_task();
+        self.choices.console.remove_last_divider();
+        self.choices.classroom.lesson_mut().expect("a lesson is open").begin_task();
         self.play_freely();
     }
 
     /// Shows in the console the answers to what a lesson's steps have issued since the last call.
     /// Returns whether that included a write, which is shown in slow motion.
     pub(crate) fn echo_lesson_steps(&mut self) -> bool {
-        let Some(lesson) = self.classroom.lesson_mut() else { return false };
+        let Some(lesson) = self.choices.classroom.lesson_mut() else { return false };
         let unechoed = lesson.take_unechoed(&self.runs.current);
         let all_issued = self.runs.current.run().issued();
         if unechoed.clone().any(|index| is_unsafe_recovery(&all_issued[index].request)) {
@@ -229,7 +187,7 @@ impl Model {
 
         let mut has_written = false;
         for index in unechoed {
-            let issued = &self.run().issued()[index];
+            let issued = &self.runs.run().issued()[index];
             // The learner's own requests are answered when they are performed, and a wait has no
             // answer.
             let Some(step) = issued.origin.step() else { continue };
@@ -239,15 +197,15 @@ impl Model {
 
             // Only optional steps (such as the solution), queries and the learner's own action are
             // printed. A step's other commands break the cluster, and would give the task away.
-            let step = &self.run().scenario().steps[step];
+            let step = &self.runs.run().scenario().steps[step];
             let is_shown = step.optional
                 || matches!(issued.request, Request::Query(_))
                 || step.learner_request() == Some(&issued.request);
             has_written |= written_region(&issued.request).is_some();
-            let entries = answer_entries(self.run(), index, self.lang);
+            let entries = answer_entries(self.runs.run(), index, self.choices.lang);
             self.update_guide_after_input(Some(index), &entries);
             if is_shown {
-                self.console.show_answer(entries);
+                self.choices.console.show_answer(entries);
                 self.reveal_console();
             }
         }

@@ -7,18 +7,13 @@
 use scenario::library;
 use view::Lang;
 
+use crate::model::Model;
 use crate::model::choices::filter::FilterMsg;
+use crate::model::choices::notice::Notice;
 use crate::model::choices::overlays::OverlayMsg;
 use crate::model::choices::screen::ScreenMsg;
-use crate::model::runs::branches::BranchMsg;
-use crate::model::{Effect, Model, Msg, Notice, Preference, Update};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum LibraryMsg {
-    Fetch,
-    Arrived,
-    Failed,
-}
+use crate::model::choices::settings::Preference;
+use crate::model::messages::{BranchMsg, Effect, LibraryMsg, Msg, Update};
 
 /// Hands the content of `library.txt` to the crates that it belongs to. Each of its files is a form
 /// feed, the file's name on a line, and its content.
@@ -89,23 +84,29 @@ impl Msg {
 }
 
 impl Model {
+    /// Lists the scenarios that the library has by now.
+    pub(crate) fn list_incidents(&mut self) {
+        let titles = library::incident_titles().chain(library::cluster_titles());
+        self.choices.incidents = titles.collect();
+    }
+
     /// Handles the library's download. Once it has arrived, sends the messages that waited for it.
     pub(crate) fn handle_library(&mut self, msg: LibraryMsg) -> Update {
         let mut effects = Vec::new();
-        self.notice
+        self.choices
+            .notice
             .take_if(|notice| matches!(notice, Notice::LibraryLoading | Notice::LibraryMissing));
         match msg {
             LibraryMsg::Fetch => {
-                self.notice = Some(Notice::LibraryLoading);
+                self.choices.notice = Some(Notice::LibraryLoading);
                 effects.push(Effect::FetchLibrary);
             }
             LibraryMsg::Arrived => {
-                self.incidents =
-                    library::incident_titles().chain(library::cluster_titles()).collect();
+                self.list_incidents();
                 let waiting = self.awaiting_library.take().unwrap_or_default();
                 effects.extend(waiting.into_iter().map(Effect::Send));
             }
-            LibraryMsg::Failed => self.notice = Some(Notice::LibraryMissing),
+            LibraryMsg::Failed => self.choices.notice = Some(Notice::LibraryMissing),
         }
         Update { redraw: true, effects }
     }

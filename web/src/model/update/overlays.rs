@@ -2,22 +2,22 @@
 
 use sim::StoreId;
 use view::EntityRef;
-use view::control::actions::entity_name;
 use view::guide::Suggestion;
 
-use super::inputs::InputSubmission;
+use crate::model::Model;
+use crate::model::choices::action::InputSubmission;
 use crate::model::choices::menu::{MenuAnchor, MenuItem, MenuRequest};
 use crate::model::choices::overlays::{OverlayContext, OverlayMsg};
 use crate::model::choices::palette::{PaletteContext, PaletteMsg, PaletteRequest};
 use crate::model::choices::screen::LayoutMode;
-use crate::model::{Effect, Model, Update};
+use crate::model::messages::{Effect, Update};
 
 impl Model {
     pub(super) fn handle_overlay(&mut self, msg: OverlayMsg) -> Update {
         match msg {
             OverlayMsg::Menu(msg) => {
                 let context = self.overlay_context();
-                let request = self.overlays.update_menu(msg, &context);
+                let request = self.choices.overlays.update_menu(msg, &context);
                 self.handle_menu_request(request)
             }
             OverlayMsg::Palette(msg) => self.handle_palette(msg),
@@ -27,39 +27,39 @@ impl Model {
     /// The part of the page's state that menus and the palette need to build their items.
     pub(crate) fn overlay_context(&self) -> OverlayContext {
         OverlayContext {
-            frame: self.frame.clone(),
-            target: self.target_clusters(),
-            selected: self.selected,
-            open_region: self.focus.scene.region(),
-            allowed: self.allowed_actions,
-            is_lab: self.mode == LayoutMode::Lab,
-            lang: self.lang,
+            frame: self.runs.frame.clone(),
+            target: self.state().target_clusters(),
+            selected: self.choices.selected(),
+            open_region: self.shown.focus().scene.region(),
+            allowed: self.choices.allowed_actions,
+            is_lab: self.choices.mode == LayoutMode::Lab,
+            lang: self.choices.lang,
         }
     }
 
     /// Selects an entity, and opens its menu.
     pub(super) fn open_menu(&mut self, entity: EntityRef, place: MenuAnchor) -> Update {
         let context = self.overlay_context();
-        let request = self.overlays.open_menu(Some(entity), place, &context);
+        let request = self.choices.overlays.open_menu(Some(entity), place, &context);
         self.handle_menu_request(request)
     }
 
     pub(super) fn open_group_menu(&mut self, stores: &[StoreId], place: MenuAnchor) -> Update {
         let context = self.overlay_context();
-        self.overlays.open_group_menu(stores, place, &context);
+        self.choices.overlays.open_group_menu(stores, place, &context);
         Update::redraw()
     }
 
     /// Adds "Start over" to the open menu, unless the filled button offers it. The playground has
     /// it only once the visitor has done something.
     pub(super) fn offer_start_over(&mut self) {
-        let can_restart = self.mode == LayoutMode::Lab
-            || (self.mode == LayoutMode::Playground && self.can_undo());
-        if !can_restart || self.guide.bar.suggestion == Some(Suggestion::StartOver) {
+        let can_restart = self.choices.mode == LayoutMode::Lab
+            || (self.choices.mode == LayoutMode::Playground && self.state().can_undo());
+        if !can_restart || self.shown.action_bar().suggestion == Some(Suggestion::StartOver) {
             return;
         }
-        if let Some(menu) = &mut self.overlays.menu {
-            let item = MenuItem::StartOver(self.lang.text("start-again"));
+        if let Some(menu) = &mut self.choices.overlays.menu {
+            let item = MenuItem::StartOver(self.choices.lang.text("start-again"));
             menu.items = menu.items.iter().cloned().chain([item]).collect();
         }
     }
@@ -72,7 +72,7 @@ impl Model {
             MenuRequest::Select(entity) => self.select(Some(entity)),
             MenuRequest::Close => self.close_menu(),
             MenuRequest::Prepare(action) => {
-                let place = self.overlays.menu.as_ref().map(|menu| menu.place.clone());
+                let place = self.choices.overlays.menu.as_ref().map(|menu| menu.place.clone());
                 self.close_menu();
                 if let Some(place) = place
                     && let Some(refusal) = self.refuse_click_outside_target(&place)
@@ -80,7 +80,7 @@ impl Model {
                     return refusal;
                 }
                 let context = self.overlay_context();
-                if let Some(submission) = self.overlays.prepare_request(action, &context) {
+                if let Some(submission) = self.choices.overlays.prepare_request(action, &context) {
                     return self.submit(submission);
                 }
             }
@@ -97,7 +97,7 @@ impl Model {
                 return self.restart();
             }
             MenuRequest::Submit(submission) => {
-                let place = self.overlays.menu.as_ref().map(|menu| menu.place.clone());
+                let place = self.choices.overlays.menu.as_ref().map(|menu| menu.place.clone());
                 self.close_menu();
                 let refusal = place.and_then(|place| self.refuse_click_outside_target(&place));
                 return refusal.unwrap_or_else(|| self.submit(submission));
@@ -108,9 +108,9 @@ impl Model {
 
     /// Closes the menu. A selection outlasts it only in the lab, whose inspectors show it.
     fn close_menu(&mut self) {
-        self.overlays.menu = None;
-        if self.mode != LayoutMode::Lab {
-            self.selected = None;
+        self.choices.overlays.menu = None;
+        if self.choices.mode != LayoutMode::Lab {
+            self.choices.select(None);
         }
     }
 
@@ -118,11 +118,11 @@ impl Model {
     fn handle_palette(&mut self, msg: PaletteMsg) -> Update {
         let context = PaletteContext {
             page: self.overlay_context(),
-            focused_region: self.focus.inspected.region,
-            incidents: &self.incidents,
-            settings: &self.settings,
+            focused_region: self.shown.focus().inspected.region,
+            incidents: &self.choices.incidents,
+            settings: &self.choices.settings,
         };
-        let mut update = match self.overlays.update_palette(msg, &context) {
+        let mut update = match self.choices.overlays.update_palette(msg, &context) {
             PaletteRequest::Ignore => return Update::nothing(),
             PaletteRequest::Redraw => return Update::redraw(),
             PaletteRequest::SubmitForm(line) => return self.submit(InputSubmission::Text(line)),
@@ -133,12 +133,7 @@ impl Model {
             }
         };
         // Choosing an entry has changed the palette's list of recently used ones.
-        update.effects.insert(0, self.overlays.persist_recent());
+        update.effects.insert(0, self.choices.overlays.persist_recent());
         update
-    }
-
-    /// The name of the selected entity, or of the cluster if nothing is selected.
-    pub(crate) fn selection_name(&self) -> String {
-        entity_name(self.cluster_view(0), self.selected, self.lang)
     }
 }

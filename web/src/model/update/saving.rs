@@ -2,43 +2,15 @@
 //! read. The *journal* is the stored text of all runs.
 
 use course::drill::is_drill;
-use scenario::Text;
 
-use crate::model::choices::share::text_for_key;
+use crate::model::Model;
+use crate::model::choices::notice::{Notice, SavingMsg};
+use crate::model::messages::{Effect, Update};
 use crate::model::runs::journal::{self, UnreadableSection};
+use crate::model::runs::names::text_for_key;
 use crate::model::runs::session::AfterReplay;
+use crate::model::runs::storage::PreviousExit;
 use crate::model::runs::{RunKind, StoredRun, UNNUMBERED};
-use crate::model::{Effect, Model, Notice, PreviousExit, Update};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum SavingMsg {
-    /// Reports whether the last save in browser storage has worked.
-    Stored(bool),
-    /// Download all runs as one file, including the unreadable ones.
-    Download,
-    CloseWarning,
-    CloseUnreadable,
-    RemoveUnreadable,
-}
-
-#[derive(Debug, Default)]
-pub(crate) struct SavingStatus {
-    has_failed: bool,
-    /// A closed warning returns only after saving has worked in between.
-    is_warning_closed: bool,
-    /// Why a stored run cannot be read, until the notice is closed.
-    pub(crate) unreadable: Option<Text>,
-}
-
-impl SavingStatus {
-    fn is_working(&self) -> bool {
-        !self.has_failed
-    }
-
-    pub(crate) fn shows_warning(&self) -> bool {
-        self.has_failed && !self.is_warning_closed
-    }
-}
 
 impl Model {
     /// Handles the result of a save, and the buttons of the warnings about unsaved or unreadable
@@ -47,22 +19,22 @@ impl Model {
         let mut effects = Vec::new();
         match msg {
             // Nothing changes if saving has worked or failed just as it did the last time.
-            SavingMsg::Stored(is_stored) if is_stored == self.saving.is_working() => {
+            SavingMsg::Stored(is_stored) if is_stored == self.choices.saving.is_working() => {
                 return Update::nothing();
             }
             SavingMsg::Stored(is_stored) => {
-                self.saving.has_failed = !is_stored;
-                self.saving.is_warning_closed = false;
+                self.choices.saving.has_failed = !is_stored;
+                self.choices.saving.is_warning_closed = false;
             }
             SavingMsg::Download => effects.push(Effect::Download {
                 name: journal::FILE_NAME.to_owned(),
                 kind: "text/plain",
                 text: self.runs.journal(&[]),
             }),
-            SavingMsg::CloseWarning => self.saving.is_warning_closed = true,
-            SavingMsg::CloseUnreadable => self.saving.unreadable = None,
+            SavingMsg::CloseWarning => self.choices.saving.is_warning_closed = true,
+            SavingMsg::CloseUnreadable => self.choices.saving.unreadable = None,
             SavingMsg::RemoveUnreadable => {
-                self.saving.unreadable = None;
+                self.choices.saving.unreadable = None;
                 effects.extend(self.runs.unreadable.drain(..).map(Effect::DiscardRun));
                 effects.push(self.persist_runs());
             }
@@ -74,7 +46,7 @@ impl Model {
     pub(crate) fn add_journal(&mut self, text: &str) -> Option<u32> {
         let (runs, unreadable) = journal::read(text);
         for UnreadableSection { section, reason } in unreadable {
-            self.saving.unreadable = Some(reason);
+            self.choices.saving.unreadable = Some(reason);
             self.runs.unreadable.push(section);
         }
         self.runs.add(runs)
@@ -88,7 +60,7 @@ impl Model {
             // After the second crash no run was opened, so reading the runs may be the cause.
             self.runs.unreadable = journal::split(text);
             let has_runs = !self.runs.unreadable.is_empty();
-            self.saving.unreadable = has_runs.then(|| text_for_key("runs-crashing"));
+            self.choices.saving.unreadable = has_runs.then(|| text_for_key("runs-crashing"));
             return self;
         }
 
@@ -96,7 +68,7 @@ impl Model {
         self.runs.current.number = UNNUMBERED;
         let first = self.add_journal(text).and_then(|number| self.runs.saved(number)).cloned();
         self.runs.current.number = self.runs.free_number();
-        self.notice =
+        self.choices.notice =
             matches!(ended, PreviousExit::Crashed(_)).then_some(Notice::SkippedAfterCrash);
         let Some(first) = first else { return self };
 
@@ -114,19 +86,21 @@ impl Model {
         let is_own_drill = run.kind == RunKind::Own && is_drill(&run.scenario.id);
         match (ended, run.record.inputs.split_last()) {
             (PreviousExit::TabClosed, _) if is_own_drill => {}
-            (PreviousExit::Left, _) if is_own_drill => self.notice = Some(Notice::DrillSaved),
+            (PreviousExit::Left, _) if is_own_drill => {
+                self.choices.notice = Some(Notice::DrillSaved)
+            }
             (PreviousExit::TabClosed, _) => {
-                self.notice = is_touched.then_some(Notice::OtherRunSaved(run.number));
+                self.choices.notice = is_touched.then_some(Notice::OtherRunSaved(run.number));
             }
             (PreviousExit::Left, _) => {
                 self.continue_saved_run(run.number);
-                self.notice = is_touched.then_some(Notice::Continued);
+                self.choices.notice = is_touched.then_some(Notice::Continued);
             }
             // The last input has probably caused the crash, so the run continues just before it.
             (PreviousExit::Crashed(1), Some((last, before))) => {
                 self.continue_saved_run(run.number);
                 self.show_branch(&run.record, before.len(), last.at, AfterReplay::default());
-                self.notice = Some(Notice::RestoredAfterCrash);
+                self.choices.notice = Some(Notice::RestoredAfterCrash);
             }
             (PreviousExit::Crashed(_), _) => {}
         }

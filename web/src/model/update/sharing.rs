@@ -7,15 +7,17 @@ use figure::drawing::{SLIDE_SCENE_SIZE, slide_file, svg_file};
 use scenario::{HandIn, OpenedRun, SavedRun};
 use view::picture::Size;
 
+use crate::model::Model;
+use crate::model::choices::notice::Notice;
 use crate::model::choices::screen::LayoutMode;
 use crate::model::choices::share::{
-    Address, AddressMsg, SHARE_DIALOG_ID, ShareContext, ShareMsg, ShareRequest, text_for_key,
+    Address, AddressMsg, SHARE_DIALOG_ID, ShareContext, ShareMsg, ShareRequest,
 };
+use crate::model::messages::{BranchMsg, Effect, Msg, Update};
 use crate::model::runs::RunKind;
-use crate::model::runs::branches::BranchMsg;
 use crate::model::runs::clock::PlayMode;
+use crate::model::runs::names::text_for_key;
 use crate::model::runs::session::{AfterReplay, Session};
-use crate::model::{Effect, Model, Msg, Notice, Update};
 
 /// The speed of a cure that is opened from an address, as an index: 4 times real time.
 const CURE_SPEED_INDEX: usize = 3;
@@ -34,70 +36,54 @@ impl Model {
     pub(super) fn handle_share(&mut self, msg: ShareMsg) -> Update {
         let mut context = ShareContext {
             runs: &mut self.runs,
-            frame: &self.frame,
-            cursor: self.playback.cursor,
-            root: self.screen.site_root.as_deref(),
-            lang: self.lang,
+            root: self.choices.screen.site_root.as_deref(),
+            lang: self.choices.lang,
         };
-        let effects = match self.share.update(msg, &mut context) {
+        let effects = match self.choices.share.update(msg, &mut context) {
             ShareRequest::Effects(effects) => effects,
             ShareRequest::ShowDialog => {
-                if self.playback.clock.is_playing() {
-                    self.share.interrupted_mode = Some(self.playback.clock.mode);
+                if self.runs.playback.clock.is_playing() {
+                    self.choices.share.interrupted_mode = Some(self.runs.playback.clock.mode);
                 }
-                self.playback.clock.mode = PlayMode::Paused;
+                self.runs.playback.clock.mode = PlayMode::Paused;
                 // The dialog offers static pictures of the scene, without a heading or a caption.
                 let sizes = POSTER_SIZES.map(|(width, height)| Size::new(width, height));
-                self.share.posters = sizes.map(|size| svg_file("", "", &self.still_drawing(size)));
-                let is_narrow = self.screen.scene_size().is_some_and(|size| size.width < 480);
+                self.choices.share.posters = sizes
+                    .map(|size| svg_file("", "", &self.shown.still_drawing(self.state(), size)));
+                let is_narrow =
+                    self.choices.screen.scene_size().is_some_and(|size| size.width < 480);
                 let size = if is_narrow { NARROW_PREVIEW_SIZE } else { PREVIEW_SIZE };
-                self.share.preview = Rc::new(self.still_drawing(size));
+                self.choices.share.preview = Rc::new(self.shown.still_drawing(self.state(), size));
                 vec![Effect::ShowDialog(SHARE_DIALOG_ID)]
             }
             ShareRequest::Resume(mode) => {
-                self.playback.clock.mode = mode;
-                self.guide.pace.reset_idle_timer();
+                self.runs.playback.clock.mode = mode;
+                self.runs.pace.reset_idle_timer();
                 Vec::new()
             }
             ShareRequest::SaveSlide(name) => {
-                let scene = self.still_drawing(SLIDE_SCENE_SIZE);
-                let svg = slide_file(&self.guide.headline, &self.guide.sentence, &scene);
+                let scene = self.shown.still_drawing(self.state(), SLIDE_SCENE_SIZE);
+                let svg = slide_file(
+                    &self.shown.narration().headline,
+                    &self.shown.narration().sentence,
+                    &scene,
+                );
                 vec![Effect::DownloadPng { name, svg }]
             }
             ShareRequest::OpenRun(opened, kind) => {
                 let update = self.open_shared_run(*opened, kind);
-                return self.share.close_after(update);
+                return self.choices.share.close_after(update);
             }
             ShareRequest::OpenJournal(text) => {
                 let Some(first_run) = self.add_journal(&text) else {
-                    self.share.show_open_error(text_for_key("runs-damaged"));
+                    self.choices.share.show_open_error(text_for_key("runs-damaged"));
                     return Update::redraw();
                 };
                 let update = self.handle_branch(BranchMsg::Switch(first_run));
-                return self.share.close_after(update);
+                return self.choices.share.close_after(update);
             }
         };
         Update { redraw: true, effects }
-    }
-
-    /// Whether the share dialog offers a link to the start of the tour.
-    pub(crate) fn can_share_start(&self) -> bool {
-        self.mode == LayoutMode::Playground && self.is_on_tour()
-    }
-
-    /// Whether the front page shows a run from a link, and its clock has not been started.
-    pub(crate) fn is_shared_run_paused(&self) -> bool {
-        self.mode == LayoutMode::Playground
-            && self.runs.current.is_viewed
-            && !self.playback.clock.is_playing()
-    }
-
-    pub(crate) fn lab_address(&self) -> String {
-        self.share.lab_address(self.screen.site_root.as_deref())
-    }
-
-    pub(crate) fn saved_run(&self) -> SavedRun {
-        self.runs.current.to_saved_run(self.playback.cursor)
     }
 
     /// Handles the page's address, at the start or when its fragment changes.
@@ -113,14 +99,14 @@ impl Model {
             // The address may have caused the crash, so it is cleared instead of opened.
             AddressMsg::AfterCrash(Address { page, query, fragment }) => {
                 if !query.is_empty() || SavedRun::is_link(&fragment) {
-                    self.notice = Some(Notice::SkippedAfterCrash);
+                    self.choices.notice = Some(Notice::SkippedAfterCrash);
                     effects.push(Effect::SetAddress(page.clone()));
                 }
-                self.share.page = page;
+                self.choices.share.page = page;
             }
             AddressMsg::CloseNotice => {
-                self.share.address_error = None;
-                self.share.run_notices.clear();
+                self.choices.share.address_error = None;
+                self.choices.share.run_notices.clear();
             }
         }
         Update { redraw: true, effects }
@@ -129,10 +115,10 @@ impl Model {
     /// Opens the run that an address names. If the address is invalid, the page stays as it is and
     /// shows the error.
     fn open_address(&mut self, Address { page, query, fragment }: Address) -> Update {
-        if self.activity().is_course() {
+        if self.state().activity().is_course() {
             return self.open_course_page(Address { page, query, fragment });
         }
-        self.share.page = page;
+        self.choices.share.page = page;
         // The fragment may hold a whole run as a link. Otherwise the query may name a scenario.
         let is_link = SavedRun::is_link(&fragment);
         let opened = if is_link {
@@ -149,15 +135,15 @@ impl Model {
                 let has_cure = !is_link && opened.saved.has_cure();
                 let update = self.open_shared_run(opened, RunKind::Viewed);
                 if has_cure {
-                    self.playback.clock.mode = PlayMode::UntilStepEnd;
-                    self.playback.clock.speed_index = CURE_SPEED_INDEX;
+                    self.runs.playback.clock.mode = PlayMode::UntilStepEnd;
+                    self.runs.playback.clock.speed_index = CURE_SPEED_INDEX;
                 }
                 update
             }
             // Without `MarkAddressApplied`, a reload tries the address again. By then a newer
             // version of the app may be able to open it.
             Err(error) => {
-                self.share.address_error = Some(error);
+                self.choices.share.address_error = Some(error);
                 return Update::redraw();
             }
         };
@@ -167,7 +153,7 @@ impl Model {
 
     /// Resets an embed to the run that its author has prepared. `None` if there is no such run.
     pub(crate) fn reopen_embedded_run(&mut self) -> Option<Update> {
-        let saved = self.share.embedded_run.clone()?;
+        let saved = self.choices.share.embedded_run.clone()?;
         if saved.record.inputs.is_empty() {
             return None;
         }
@@ -178,16 +164,16 @@ impl Model {
     pub(crate) fn open_and_play(&mut self, saved: SavedRun) -> Update {
         let mut update = self.open_shared_run(saved.into(), RunKind::Own);
         self.finish_replay();
-        self.notice = None;
+        self.choices.notice = None;
         update.effects.push(Effect::Send(Msg::PlayAll));
         update
     }
 
     /// Opens the run of a link or a file: replays it, and then shows the moment that it names.
     fn open_shared_run(&mut self, mut opened: OpenedRun, kind: RunKind) -> Update {
-        self.share.address_error = None;
-        if self.mode == LayoutMode::Embed {
-            self.share.embedded_run = Some(opened.saved.clone());
+        self.choices.share.address_error = None;
+        if self.choices.mode == LayoutMode::Embed {
+            self.choices.share.embedded_run = Some(opened.saved.clone());
             // The readers of somebody's documentation cannot update its link. They are still told
             // after the replay if the run ends differently.
             opened.revision_notice = None;
@@ -209,7 +195,8 @@ impl Model {
 
         // If the visitor has an own run of the same scenario, a notice offers the way back to it.
         let earlier = self.runs.branches().rfind(|run| run.kind == RunKind::Own);
-        self.notice = earlier.map(|run| Notice::OtherRunSaved(run.number)).or(self.notice);
+        self.choices.notice =
+            earlier.map(|run| Notice::OtherRunSaved(run.number)).or(self.choices.notice);
         update
     }
 }

@@ -2,29 +2,29 @@
 //! The *cursor* is the shown moment if that is not the newest. An *incident* is a scenario with
 //! steps that reproduce a failure.
 
-use figure::action_bar::{SUGGESTION_BUTTON, SuggestedButton};
+use figure::action_bar::SUGGESTION_BUTTON;
 use scenario::RunInput;
 use sim::Millis;
 
-use super::inputs::InputSubmission;
-use super::refresh::Derived;
+use crate::model::Model;
+use crate::model::choices::action::InputSubmission;
 use crate::model::choices::exercise::turn_start;
+use crate::model::choices::notice::Notice;
+use crate::model::messages::{SeekTarget, Update};
 use crate::model::runs::clock::PlayMode;
-use crate::model::runs::landmark::Landmark;
-use crate::model::runs::playback::recorded_moment;
-use crate::model::shown::focus::moment_of_result;
-use crate::model::{Model, Notice, SeekTarget, StepUnit, TimeDirection, Update};
+use crate::model::runs::landmark::{Landmark, moment_of_result};
+use crate::model::runs::playback::{StepUnit, TimeDirection};
 
 impl Model {
     /// Handles the Play button: pauses, or else starts the clock or an incident's first step.
     pub(super) fn toggle_play(&mut self) -> Update {
-        self.playback.clock.end_quiet_stretch();
-        if self.playback.clock.is_playing() {
+        self.runs.playback.clock.end_quiet_stretch();
+        if self.runs.playback.clock.is_playing() {
             return self.pause();
         }
         // Before its first step an incident is a healthy cluster, in which nothing happens.
-        let is_untouched = self.run().record().inputs.is_empty();
-        if is_untouched && self.has_steps() && !self.activity().is_course() {
+        let is_untouched = self.runs.run().record().inputs.is_empty();
+        if is_untouched && self.runs.has_steps() && !self.state().activity().is_course() {
             return self.play_or_revisit_step(None);
         }
         self.play_freely();
@@ -33,34 +33,23 @@ impl Model {
 
     /// Stops the clock, brings the screen up to date, and saves the runs.
     pub(crate) fn pause(&mut self) -> Update {
-        self.playback.clock.mode = PlayMode::Paused;
-        self.playback.frame_goal = self.run().now();
-        if self.is_live() {
+        self.runs.playback.clock.mode = PlayMode::Paused;
+        self.runs.playback.frame_goal = self.runs.run().now();
+        if self.runs.is_live() {
             self.show_newest_view();
-            self.invalidate(Derived::Guide);
         }
         Update { redraw: true, effects: vec![self.persist_runs()] }
     }
 
-    /// The filled button as it is drawn. One that only waits for the cluster would wait for ever in
-    /// a pause, so there it offers to start the clock.
-    pub(crate) fn filled_button(&self) -> Option<SuggestedButton> {
-        let button = self.suggested_button()?;
-        if button.is_waiting && !self.playback.clock.is_playing() {
-            let label = self.lang.text("share-resume").to_owned();
-            return Some(SuggestedButton { label, is_waiting: false });
-        }
-        Some(button)
-    }
-
     /// Lets the clock run without a fixed end, and restarts the timers that pause it by themselves.
     pub(crate) fn play_freely(&mut self) {
-        self.guide.pace.reset_idle_timer();
-        self.playback.clock.mode = PlayMode::Freely;
+        self.runs.pace.reset_idle_timer();
+        self.runs.playback.clock.mode = PlayMode::Freely;
         // Pause at the solution, unless it was reached before and its elections are over.
-        self.exercise.pauses_when_solved = !self.is_solved() || self.is_electing();
+        self.choices.exercise.pauses_when_solved =
+            !self.state().is_solved() || self.runs.is_electing();
         self.runs.current.reset_quiet_timer();
-        self.notice.take_if(|notice| *notice == Notice::PausedWhileQuiet);
+        self.choices.notice.take_if(|notice| *notice == Notice::PausedWhileQuiet);
     }
 
     /// Queues all remaining steps. Each begins at the very moment at which the one before it ends,
@@ -70,12 +59,12 @@ impl Model {
         if self.runs.current.is_replaying() {
             return Update::nothing();
         }
-        self.playback.cursor = None;
+        self.runs.playback.cursor = None;
         self.reset_focus_choices();
-        let has_steps_left = self.has_steps() && self.run().story_end().is_none();
+        let has_steps_left = self.runs.has_steps() && self.runs.run().story_end().is_none();
         let mode = if has_steps_left { PlayMode::UntilStepEnd } else { PlayMode::UntilScenarioEnd };
-        self.playback.clock.start(mode);
-        let run = self.run();
+        self.runs.playback.clock.start(mode);
+        let run = self.runs.run();
         let steps = run.scenario().steps.iter().enumerate();
         let remaining = steps
             .filter(|(index, step)| !step.optional && !run.is_step_started(*index))
@@ -86,7 +75,7 @@ impl Model {
 
     /// Moves the cursor on the timeline. Any move but the one to the newest moment pauses.
     pub(crate) fn seek(&mut self, seek: SeekTarget) -> Update {
-        let old_now = self.run().now();
+        let old_now = self.runs.run().now();
         let destination = match seek {
             SeekTarget::SliderPosition(position) => {
                 self.runs.current.timeline().time_at_position(position).unwrap_or(old_now)
@@ -105,30 +94,28 @@ impl Model {
                 let Some(moment) = event.first_shown_at(&self.runs.current) else {
                     return Update::nothing();
                 };
-                self.viewing.single_cluster = event.cluster;
+                self.choices.viewing.single_cluster = event.cluster;
                 return self.visit(Landmark::Event(event), moment);
             }
             SeekTarget::Step(unit @ StepUnit::Divergence, direction)
-                if self.recorded_moment(unit, direction).is_some() =>
+                if self.runs.recorded_moment(unit, direction).is_some() =>
             {
                 return self.seek(SeekTarget::Divergence);
             }
             SeekTarget::Step(unit, direction) => self.reach_next_moment(unit, direction),
         };
         if seek != SeekTarget::Newest {
-            self.playback.clock.mode = PlayMode::Paused;
+            self.runs.playback.clock.mode = PlayMode::Paused;
         }
-        let now = self.run().now();
-        self.playback.move_cursor(destination, now);
+        let now = self.runs.run().now();
+        self.runs.playback.move_cursor(destination, now);
         self.select_frame();
-        // Two moments can share a frame, and still have different words.
-        self.invalidate(Derived::Narration);
 
         // A step forward from the newest moment has extended the run.
         let mut effects = Vec::new();
         if now > old_now {
             effects.push(self.persist_runs());
-            if self.is_solved() {
+            if self.state().is_solved() {
                 effects.extend(self.record_solved());
             }
         }
@@ -140,7 +127,7 @@ impl Model {
         // The landmark belongs to the current run.
         self.drop_previous_run();
         let update = self.seek(SeekTarget::Moment(moment));
-        self.playback.visited = Some(landmark);
+        self.runs.playback.visited = Some(landmark);
         self.reset_focus_choices();
         update
     }
@@ -148,29 +135,24 @@ impl Model {
     /// Returns the moment that is one `unit` away from the shown one. A step forward from the
     /// newest moment simulates up to there, except during the steps of a lesson.
     fn reach_next_moment(&mut self, unit: StepUnit, direction: TimeDirection) -> Millis {
-        if let Some(moment) = self.recorded_moment(unit, direction) {
+        if let Some(moment) = self.runs.recorded_moment(unit, direction) {
             return moment;
         }
 
         // Nothing is recorded in that direction.
         if direction == TimeDirection::Back {
-            return self.shown_at();
+            return self.runs.shown_at();
         }
-        let is_at_newest = self.shown_at() >= self.run().now() && !self.runs.current.is_replaying();
-        if is_at_newest && !self.is_between_lesson_steps() && !self.is_lesson_step_playing() {
+        let is_at_newest =
+            self.runs.shown_at() >= self.runs.run().now() && !self.runs.current.is_replaying();
+        if is_at_newest
+            && !self.state().is_between_lesson_steps()
+            && !self.state().is_lesson_step_playing()
+        {
             self.runs.current.advance_by(unit);
             self.report_limit();
         }
-        self.run().now()
-    }
-
-    /// The recorded moment that is one `unit` away from the shown one, if there is one.
-    pub(crate) fn recorded_moment(
-        &self,
-        unit: StepUnit,
-        direction: TimeDirection,
-    ) -> Option<Millis> {
-        recorded_moment(&self.runs.current, self.shown_at(), unit, direction)
+        self.runs.run().now()
     }
 
     /// Plays the scenario's step at `index`, or else the next one. For a step that was played
@@ -178,24 +160,24 @@ impl Model {
     /// suggested button instead.
     pub(super) fn play_or_revisit_step(&mut self, index: Option<usize>) -> Update {
         if let Some(index) = index
-            && self.run().scenario().steps.get(index).is_some_and(|step| step.optional)
+            && self.runs.run().scenario().steps.get(index).is_some_and(|step| step.optional)
         {
             return self.play_optional_step(index);
         }
 
         // A step that was played already is not played again: show its last moment.
-        if let Some(index) = index.or_else(|| self.next_played_step())
-            && let Some(end) = moment_of_result(self.run(), index)
+        if let Some(index) = index.or_else(|| self.runs.next_played_step())
+            && let Some(end) = moment_of_result(self.runs.run(), index)
         {
             return self.visit(Landmark::Step(index), end);
         }
 
-        let Some(index) = index.or_else(|| self.run().next_step()) else {
+        let Some(index) = index.or_else(|| self.runs.run().next_step()) else {
             return self.click_button(SUGGESTION_BUTTON, None);
         };
-        self.playback.cursor = None;
+        self.runs.playback.cursor = None;
         self.reset_focus_choices();
-        self.playback.clock.start(PlayMode::UntilStepEnd);
+        self.runs.playback.clock.start(PlayMode::UntilStepEnd);
         self.submit(InputSubmission::Inputs(vec![RunInput::StartStep(index)]))
     }
 
@@ -203,33 +185,17 @@ impl Model {
     /// a branch where the exercise begins, so that each optional step finds the same state.
     fn play_optional_step(&mut self, index: usize) -> Update {
         // Optional steps are not available while the other steps are still playing.
-        if turn_start(self.run()).is_none() {
+        if turn_start(self.runs.run()).is_none() {
             return Update::nothing();
         }
         self.reset_focus_choices();
-        self.playback.clock.start(PlayMode::UntilStepEnd);
-        self.exercise.pauses_when_solved = true;
+        self.runs.playback.clock.start(PlayMode::UntilStepEnd);
+        self.choices.exercise.pauses_when_solved = true;
         let inputs = vec![RunInput::StartStep(index)];
-        if self.has_steps() || self.run().scenario().exercise.is_some() {
+        if self.runs.has_steps() || self.runs.run().scenario().exercise.is_some() {
             self.branch_from_turn_start(inputs)
         } else {
             self.submit(InputSubmission::Inputs(inputs))
         }
-    }
-
-    /// While an earlier moment is shown, returns the first step that was played already and ends
-    /// after that moment. Optional steps do not count.
-    pub(crate) fn next_played_step(&self) -> Option<usize> {
-        let cursor = self.playback.cursor?;
-        let run = self.run();
-        let shown_step = self.shown_step();
-        let ends_later = |index: &usize| {
-            let Some(end) = run.last_moment_of_step(*index) else { return false };
-            let is_later_step = Some(*index) > shown_step;
-            let is_shown_step = Some(*index) == shown_step;
-            is_later_step || (is_shown_step && cursor < end)
-        };
-        let steps = run.scenario().steps.iter().enumerate();
-        steps.filter(|(_, step)| !step.optional).map(|(index, _)| index).find(ends_later)
     }
 }

@@ -7,10 +7,10 @@ use course::drill::FINAL_DRILLS;
 use scenario::SavedRun;
 
 use super::Classroom;
+use crate::model::choices::exercise::name_for_file;
+use crate::model::messages::{Effect, Update};
 use crate::model::runs::journal;
 use crate::model::runs::session::is_begun;
-use crate::model::update::hand_in::name_for_file;
-use crate::model::{Effect, Update};
 
 /// The ID of the panel that shows the answers.
 pub(crate) const HAND_IN_ALL_ID: &str = "hand-in-all";

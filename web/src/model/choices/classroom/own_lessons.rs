@@ -18,7 +18,7 @@ use scenario::variant::split_mix64;
 use sim::sorted::StableSort;
 use text::{Lang, text};
 
-use crate::model::Effect;
+use crate::model::messages::Effect;
 use crate::model::runs::storage::StorageArea;
 
 const KEY_PREFIX: &str = "regionscope.own.";

@@ -7,10 +7,10 @@ use scenario::{RunInput, RunRecord, Scenario};
 use sim::Millis;
 
 use super::{Classroom, CoursePage};
-use crate::model::Effect;
 use crate::model::choices::exercise::ExerciseState;
 use crate::model::choices::file::FileText;
 use crate::model::choices::share::Address;
+use crate::model::messages::Effect;
 use crate::model::runs::{RunKind, Runs, StoredRun};
 
 /// The ID of the element that asks for a [`Confirmation`].

@@ -11,7 +11,7 @@ use super::answers::{CellPosition, CollectedAnswers, ReplayBudget};
 use super::own_lessons::{OwnLessons, is_same_text};
 use super::{Classroom, CoursePage};
 use crate::model::choices::file::FileText;
-use crate::model::{Effect, Update};
+use crate::model::messages::{Effect, Update};
 
 /// The ID of the section with the table, which may be below the window's edge.
 pub(crate) const RESULTS_ID: &str = "class-results";

@@ -8,8 +8,8 @@ use view::Lang;
 use view::why::Question;
 use view::why::refused::{RefusalHint, full_width_hint, question, refusal_hint};
 
-use crate::model::shown::panel::WhyQuestion;
-use crate::model::update::clusters::cluster_name;
+use crate::model::runs::advice::WhyQuestion;
+use crate::model::runs::names::cluster_name;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ConsoleEntry {
@@ -25,6 +25,8 @@ pub(crate) struct ConsoleEntry {
     pub(crate) line_filters: Vec<LineFilter>,
     /// Whether the run was rewound or replaced after this entry.
     pub(crate) is_last_of_run: bool,
+    /// Whether `text` only says that advice is being searched for.
+    pub(crate) awaits_advice: bool,
     pub(crate) kind: EntryKind,
     /// The column of the line's syntax error, in characters from 1.
     pub(crate) error_column: Option<usize>,
@@ -57,6 +59,7 @@ impl ConsoleEntry {
             jq_filter: None,
             line_filters: Vec::new(),
             is_last_of_run: false,
+            awaits_advice: false,
             cluster_name: None,
             kind,
             error_column: None,

@@ -11,7 +11,7 @@ use view::state::timeline::{Frame, Timeline};
 use view::words::narration::TableNames;
 
 use super::{ShareContext, ShareRequest, file_name};
-use crate::model::Effect;
+use crate::model::messages::Effect;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ExportFormat {
@@ -63,9 +63,9 @@ pub(super) fn export(
     let session = &context.runs.current;
     let lang = context.lang;
     // The choice may be left over from a run with more clusters.
-    let cluster = cluster.min(context.frame.clusters.len() - 1);
-    let view = &context.frame.clusters[cluster];
-    let shown_at = context.cursor.unwrap_or(context.frame.at);
+    let cluster = cluster.min(context.runs.frame.clusters.len() - 1);
+    let view = &context.runs.frame.clusters[cluster];
+    let shown_at = context.runs.shown_at();
 
     // The file is named after the cluster's letter. A mixture of behaviors has no release to name.
     let letter = CLUSTER_LETTERS[cluster % CLUSTER_LETTERS.len()];

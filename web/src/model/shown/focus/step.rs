@@ -1,14 +1,19 @@
-//! Decides which step of the scenario the focus follows.
+//! Decides which step of the scenario the focus follows, and whether its words still apply.
 
 use figure::staging::{self, ShownPanels};
-use scenario::{Request, Run, Step};
-use sim::Millis;
-use view::ClusterView;
+use scenario::Step;
+use sim::ids::SECOND;
+use view::{ClusterView, EntityRef};
 
-use crate::model::Model;
+use crate::model::choices::activity::Activity;
 use crate::model::choices::classroom::lesson::LessonStage;
+use crate::model::choices::screen::LayoutMode;
+use crate::model::choices::state::State;
 use crate::model::runs::landmark::Landmark;
 use crate::model::runs::session::Session;
+
+/// How long after its end a step's words still describe the cluster.
+const STEP_AFTERMATH_MS: u64 = 10 * SECOND;
 
 /// A step whose `look` selects the scene.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,59 +44,64 @@ impl SceneStep {
     }
 }
 
-/// The moment that shows the result of a finished step. A step ends in the millisecond in which the
-/// next one begins. If the next one begins with a command, this is the millisecond before.
-pub(crate) fn moment_of_result(run: &Run, step: usize) -> Option<Millis> {
-    let last_own = run.last_moment_of_step(step)?;
-    let shared = last_own.after(1);
-    let mut of_later_steps = run
-        .issued()
-        .iter()
-        .filter(|issued| issued.at == shared && issued.origin.step() > Some(step))
-        .peekable();
-    let is_undisturbed = of_later_steps.peek().is_some()
-        && of_later_steps.all(|issued| !matches!(issued.request, Request::Command(_)));
-    Some(if is_undisturbed && shared < run.now() { shared } else { last_own })
+/// The scenario's step that determines the scene at the shown moment. `None` in free play, in
+/// an exercise with one cluster, and while an event or the divergence is visited.
+pub(super) fn choose_step(state: State<'_>) -> Option<SceneStep> {
+    let visited_step = match state.runs.playback.visited {
+        Some(Landmark::Step(step)) => Some(step),
+        Some(Landmark::Event(_) | Landmark::Divergence(_)) => return None,
+        None => None,
+    };
+    // A lesson knows its step and whether it is done. The `None` arms are outside of lessons.
+    let step = match state.lesson_stage() {
+        Some(LessonStage::Before(step) | LessonStage::Playing(step)) => {
+            return Some(SceneStep { step, is_done: false });
+        }
+        Some(LessonStage::After(step)) => return Some(SceneStep { step, is_done: true }),
+        Some(LessonStage::Loading | LessonStage::Task | LessonStage::End) => return None,
+        None if state.is_on_tour() => state.runs.tour_step(),
+        // The visitor has left the tour for free play.
+        None if state.runs.is_tour_scenario() => return None,
+        // A step's scene would point at the answer to an exercise.
+        None if state.shows_exercise() && state.runs.frame.clusters.len() == 1 => return None,
+        // The step that the visitor has gone back to, or else that of the last action.
+        None => visited_step.or_else(|| state.runs.last_action()?.step)?,
+    };
+    let end = state.runs.on_screen().run().last_moment_of_step(step);
+    Some(SceneStep { step, is_done: end.is_some_and(|end| end <= state.runs.shown_at()) })
 }
 
-impl Model {
-    /// Whether the visitor's commands or releases have made the run differ from the one that the
-    /// scenario's texts were written for.
-    pub(crate) fn is_scenario_altered(&self) -> bool {
-        if self.activity().is_course() {
-            return false;
-        }
-        let session = self.runs.on_screen();
-        let mut actions = self.guide.history.actions.iter();
-        let has_acted =
-            actions.any(|action| action.step.is_none() && action.at <= self.focus.moment);
-        has_acted || session.releases()[0] != Some(session.scenario.releases[0])
+/// The step or event that writes the headline, given the `step` that selects the scene.
+pub(super) fn choose_landmark(state: State<'_>, step: Option<SceneStep>) -> Option<Landmark> {
+    match step {
+        Some(step) => does_step_describe_screen(state, step).then_some(Landmark::Step(step.step)),
+        None => state.runs.playback.visited.filter(|visited| !matches!(visited, Landmark::Step(_))),
+    }
+}
+
+/// Whether a step's words are about the shown Region and moment. The tour, lessons and embedded
+/// stories keep their words, because their readers find their way by them.
+fn does_step_describe_screen(state: State<'_>, scene_step: SceneStep) -> bool {
+    if !matches!(state.activity(), Activity::Free) || state.choices.mode == LayoutMode::Embed {
+        return true;
+    }
+    if state.is_scenario_altered() {
+        return false;
+    }
+    let session = state.runs.on_screen();
+    let step = scene_step.step_in(session);
+
+    let scene = staging::scene_from_looks(&step.scenes).unwrap_or_default();
+    let is_outside =
+        |region| scene.link_to(EntityRef::Region(region), state.runs.cluster_view(0)).is_some();
+    if state.enlarged_by_visitor().is_some_and(is_outside) {
+        return false;
     }
 
-    /// The scenario's step that determines the scene at the shown moment. `None` in free play, in
-    /// an exercise with one cluster, and while an event or the divergence is visited.
-    pub(super) fn choose_step(&self) -> Option<SceneStep> {
-        let visited_step = match self.playback.visited {
-            Some(Landmark::Step(step)) => Some(step),
-            Some(Landmark::Event(_) | Landmark::Divergence(_)) => return None,
-            None => None,
-        };
-        // A lesson knows its step and whether it is done. The `None` arms are outside of lessons.
-        let step = match self.lesson_stage() {
-            Some(LessonStage::Before(step) | LessonStage::Playing(step)) => {
-                return Some(SceneStep { step, is_done: false });
-            }
-            Some(LessonStage::After(step)) => return Some(SceneStep { step, is_done: true }),
-            Some(LessonStage::Loading | LessonStage::Task | LessonStage::End) => return None,
-            None if self.is_on_tour() => self.tour_step(),
-            // The visitor has left the tour for free play.
-            None if self.is_tour_scenario() => return None,
-            // A step's scene would point at the answer to an exercise.
-            None if self.shows_exercise() && self.frame.clusters.len() == 1 => return None,
-            // The step that the visitor has gone back to, or else that of the last action.
-            None => visited_step.or_else(|| self.guide.last_action.as_ref()?.step)?,
-        };
-        let end = self.runs.on_screen().run().last_moment_of_step(step);
-        Some(SceneStep { step, is_done: end.is_some_and(|end| end <= self.focus.moment) })
-    }
+    let Some(end) = session.run().last_moment_of_step(scene_step.step) else {
+        // The step is still playing.
+        return state.runs.playback.cursor.is_none();
+    };
+    // The clock runs on after a cure, until the exercise is judged.
+    scene_step.is_done && (step.optional || state.runs.shown_at() <= end.after(STEP_AFTERMATH_MS))
 }

@@ -11,11 +11,12 @@ use view::why::{Question, event_subject, leaves_dead_member, past_event_clause};
 use view::words::clock::format_minutes;
 use view::words::narration::TableNames;
 
-use crate::model::Model;
-use crate::model::runs::comparison::{DivergenceCause, first_targeted_command};
+use super::Narrator;
+use crate::model::runs::advice::WhyQuestion;
+use crate::model::runs::comparison::{DivergenceCause, SeparateCommand};
 use crate::model::runs::landmark::{ClusterEvent, Landmark};
-use crate::model::shown::panel::WhyQuestion;
-use crate::model::shown::side_texts::with_refusals;
+use crate::model::shown::panel::texts::with_refusals;
+use crate::model::shown::panel::why::trace_causes;
 
 pub(crate) struct LandmarkWords {
     pub(crate) headline: String,
@@ -23,9 +24,9 @@ pub(crate) struct LandmarkWords {
     pub(crate) sentence: Option<String>,
 }
 
-impl Model {
+impl Narrator<'_> {
     /// The words of the focus's landmark, unless that is a step.
-    pub(crate) fn visited_words(&self) -> Option<LandmarkWords> {
+    pub(super) fn visited_words(&self) -> Option<LandmarkWords> {
         match self.focus.landmark? {
             Landmark::Step(_) => None,
             Landmark::Event(event) => Some(self.event_words(event)),
@@ -41,23 +42,23 @@ impl Model {
 
     /// Names both times if the picture shows a later one than that of the `diverging` event.
     fn with_both_times(&self, mut words: LandmarkWords, diverging: ClusterEvent) -> LandmarkWords {
-        let began = format_minutes(diverging.in_run(self.runs.on_screen().run()).at.0);
+        let began = format_minutes(diverging.in_run(self.state.runs.on_screen().run()).at.0);
         let shown = format_minutes(self.focus.moment.0);
         if began != shown
             && let Some(sentence) = &mut words.sentence
         {
             sentence.push(' ');
-            sentence.push_str(&text!(self.lang, "diverge-shown-later", began, shown));
+            sentence.push_str(&text!(self.state.choices.lang, "diverge-shown-later", began, shown));
         }
         words
     }
 
     /// Says what happened, in which clusters, and what began it.
     fn event_words(&self, visited: ClusterEvent) -> LandmarkWords {
-        let lang = self.lang;
-        let session = self.runs.on_screen();
+        let lang = self.state.choices.lang;
+        let session = self.state.runs.on_screen();
         let event = visited.in_run(session.run());
-        let names = TableNames::from_view(self.cluster_view(visited.cluster));
+        let names = TableNames::from_view(self.state.runs.cluster_view(visited.cluster));
         let clause =
             with_refusals(past_event_clause(event, &names, lang), event, session.run(), lang);
         let headline = text!(lang, "headline", clause);
@@ -66,19 +67,19 @@ impl Model {
         }
 
         let asked = WhyQuestion { cluster: visited.cluster, question: Question::Event(visited.id) };
-        let (_, summary) = self.trace_causes(asked, visited.id);
+        let (_, summary) = trace_causes(self.state, asked, visited.id);
         let cause = summary.root_cause;
         let happened_in: Vec<String> = self
             .focus
             .clusters
             .clone()
             .filter(|cluster| visited.counterpart_in(*cluster, session).is_some())
-            .map(|cluster| self.cluster_name(cluster))
+            .map(|cluster| self.state.cluster_name(cluster))
             .collect();
         let sentence = if happened_in.len() < self.focus.clusters.len() {
             text!(lang, "focus-event-only", clusters = lang.list(&happened_in), cause)
         } else if summary.is_caused_by_bug && happened_in.len() > 1 {
-            text!(lang, "focus-cause-in", release = self.cluster_name(visited.cluster), cause)
+            text!(lang, "focus-cause-in", release = self.state.cluster_name(visited.cluster), cause)
         } else {
             cause
         };
@@ -86,26 +87,28 @@ impl Model {
     }
 
     fn separate_command_words(&self) -> Option<LandmarkWords> {
-        let lang = self.lang;
-        let (cluster, issued) = first_targeted_command(self.runs.on_screen().run())?;
-        let release = self.cluster_name(cluster);
+        let lang = self.state.choices.lang;
+        let session = self.state.runs.on_screen();
+        let SeparateCommand { cluster, request, .. } = session.comparison().separate_command()?;
+        let issued = &session.run().issued()[request];
+        let release = self.state.cluster_name(cluster);
         let sentence = text!(lang, "diverge-commands-sentence", release, command = issued.request);
         Some(LandmarkWords { headline: text!(lang, "diverge-commands"), sentence: Some(sentence) })
     }
 
     /// Names the dead learners that the Region of the focus has in `cluster`, but not in `other`.
     fn dead_learner_words(&self, cluster: usize, other: usize) -> Option<LandmarkWords> {
-        let lang = self.lang;
+        let lang = self.state.choices.lang;
         let region = self.focus.scene.region().or(self.focus.subject?.region())?;
-        let view = self.cluster_view(cluster);
-        let in_other = dead_learner_stores(self.cluster_view(other), region);
+        let view = self.state.runs.cluster_view(cluster);
+        let in_other = dead_learner_stores(self.state.runs.cluster_view(other), region);
         let mut stores = dead_learner_stores(view, region);
         stores.retain(|store| !in_other.contains(store));
         if stores.is_empty() {
             return None;
         }
 
-        let [release, other] = [cluster, other].map(|index| self.cluster_name(index));
+        let [release, other] = [cluster, other].map(|index| self.state.cluster_name(index));
         let count = stores.len();
         let headline = text!(lang, "diverge-dead", release, count);
         let stores = zone_or_store_names(view, &stores, lang);
@@ -120,9 +123,9 @@ impl Model {
         other: usize,
         instead: Option<ClusterEvent>,
     ) -> LandmarkWords {
-        let lang = self.lang;
-        let session = self.runs.on_screen();
-        let view = self.cluster_view(diverging.cluster);
+        let lang = self.state.choices.lang;
+        let session = self.state.runs.on_screen();
+        let view = self.state.runs.cluster_view(diverging.cluster);
         let at = diverging.in_run(session.run()).at;
         let kind = &diverging.in_run(session.run()).kind;
         let subject = event_subject(kind);
@@ -153,10 +156,10 @@ impl Model {
             };
         }
 
-        let release = self.cluster_name(diverging.cluster);
+        let release = self.state.cluster_name(diverging.cluster);
         let first_side =
             text!(lang, "diverge-first-side", time = format_minutes(at.0), release, event);
-        let release = self.cluster_name(other);
+        let release = self.state.cluster_name(other);
         let second_side = match other_event {
             Some(event) => text!(lang, "diverge-side", release, event),
             None => text!(lang, "diverge-side-not", release),

@@ -22,28 +22,28 @@ pub(super) struct Places {
 impl Places {
     /// Reads the picture that was drawn last.
     pub(super) fn new(model: &Model) -> Places {
-        let picture = model.pictures.picture().expect("it was drawn").clone();
+        let picture = model.shown.picture().picture().expect("it was drawn").clone();
         let mut placements = SortedSet::new();
         for (index, panel) in picture.panels.iter().enumerate() {
-            let matrix = &model.cluster_view(panel.cluster).matrix;
+            let matrix = &model.runs.cluster_view(panel.cluster).matrix;
             for row in matrix.rows.iter() {
                 let stores = matrix.members(row).map(|(_, store)| store.id).collect();
                 placements.insert((index, row.region, stores));
             }
         }
 
-        let step = model.focus.step.map(|step| step.step_in(model.runs.on_screen()));
+        let step = model.shown.focus().step.map(|step| step.step_in(model.runs.on_screen()));
         let look = step.and_then(|step| figure::staging::scene_from_looks(&step.scenes));
         // Only a headline that names a Region can call for its row.
-        let headline = &model.guide.headline;
+        let headline = &model.shown.narration().headline;
         let naming = if headline.contains("Region ") { headline.clone() } else { String::new() };
         Places {
             picture,
             look,
             placements,
-            pointers: (model.selected, model.focus.subject, naming),
-            is_past: model.focus.is_past,
-            request_count: model.run().issued().len(),
+            pointers: (model.choices.selected(), model.shown.focus().subject, naming),
+            is_past: model.shown.focus().is_past,
+            request_count: model.runs.run().issued().len(),
         }
     }
 

@@ -58,7 +58,7 @@ fn play(seed: u64, moves: &mut Vec<String>, coverage: &mut Coverage) {
     moves.push(id.to_owned());
 
     // Releases differ only late in an incident, which single steps would seldom reach.
-    if model.has_steps() && random.once_in(2) {
+    if model.runs.has_steps() && random.once_in(2) {
         moves.push("PlayAll".to_owned());
         send(model, Msg::PlayAll);
         watch(model, 6 * LONGEST_WATCH_MS);
@@ -72,7 +72,7 @@ fn play(seed: u64, moves: &mut Vec<String>, coverage: &mut Coverage) {
             check_move(model, &msg);
         }
         check_screen(model, &mut places, coverage);
-        if model.playback.clock.is_playing() {
+        if model.runs.playback.clock.is_playing() {
             watch(model, random.between(0, LONGEST_WATCH_MS));
             check_screen(model, &mut places, coverage);
         }
@@ -80,14 +80,14 @@ fn play(seed: u64, moves: &mut Vec<String>, coverage: &mut Coverage) {
 }
 
 /// Lets up to `duration_ms` pass, and pauses.
-fn watch(model: &mut Model, duration_ms: u64) {
-    let goal = model.run().now().after(duration_ms);
-    while model.runs.current.work_slice(goal, model.playback.clock.mode) {}
+pub(super) fn watch(model: &mut Model, duration_ms: u64) {
+    let goal = model.runs.run().now().after(duration_ms);
+    while model.runs.current.work_slice(goal, model.runs.playback.clock.mode) {}
     send(model, Msg::TogglePlay);
 }
 
 /// Finishes the replays. Unlike whole frames, this spends no time on the search for advice.
-fn replay(model: &mut Model) {
+pub(super) fn replay(model: &mut Model) {
     while model.is_replaying() {
         model.work_slice();
         if !model.is_replaying() {
@@ -96,8 +96,8 @@ fn replay(model: &mut Model) {
     }
 }
 
-fn random_entity(model: &Model, random: &mut Prng) -> EntityRef {
-    let view = model.cluster_view(0);
+pub(super) fn random_entity(model: &Model, random: &mut Prng) -> EntityRef {
+    let view = model.runs.cluster_view(0);
     let mut entities = vec![
         EntityRef::Region(random.one_of(&view.matrix.rows).region),
         EntityRef::Store(random.one_of(&view.matrix.stores).id),
@@ -109,21 +109,23 @@ fn random_entity(model: &Model, random: &mut Prng) -> EntityRef {
 }
 
 /// The messages of one thing that a visitor does. Empty if the screen does not offer it.
-fn random_move(model: &Model, random: &mut Prng) -> Vec<Msg> {
-    let cluster = random.below(model.frame.clusters.len());
-    let view = model.cluster_view(cluster);
+pub(super) fn random_move(model: &Model, random: &mut Prng) -> Vec<Msg> {
+    let cluster = random.below(model.runs.frame.clusters.len());
+    let view = model.runs.cluster_view(cluster);
     let listed = model.runs.current.listed(cluster, view.event_count);
-    let steps = 0..model.run().scenario().steps.len();
-    let played: Vec<usize> = steps.filter(|step| model.run().is_step_done(*step)).collect();
+    let steps = 0..model.runs.run().scenario().steps.len();
+    let played: Vec<usize> = steps.filter(|step| model.runs.run().is_step_done(*step)).collect();
 
     vec![match random.below(13) {
-        0 | 1 if model.has_steps() => Msg::PlayStep(None),
-        2 if model.has_steps() && !played.is_empty() => Msg::PlayStep(Some(random.one_of(&played))),
+        0 | 1 if model.runs.has_steps() => Msg::PlayStep(None),
+        2 if model.runs.has_steps() && !played.is_empty() => {
+            Msg::PlayStep(Some(random.one_of(&played)))
+        }
         3 => Msg::Select(Some(random_entity(model, random))),
         4 => {
             random.one_of(&[ViewMsg::OneRegion, ViewMsg::WholeCluster, ViewMsg::ToggleBoth]).into()
         }
-        5 => Msg::Seek(SeekTarget::Moment(Millis(random.between(0, model.run().now().0)))),
+        5 => Msg::Seek(SeekTarget::Moment(Millis(random.between(0, model.runs.run().now().0)))),
         6 => Msg::Seek(random.one_of(&[SeekTarget::Divergence, SeekTarget::Newest])),
         7 if !listed.is_empty() => {
             let id = EventId(random.one_of(listed) as u64);
@@ -141,7 +143,7 @@ fn random_move(model: &Model, random: &mut Prng) -> Vec<Msg> {
 
 /// Types the first command of an action from a store's menu, sometimes for `cluster` alone.
 fn random_command(model: &Model, cluster: usize, random: &mut Prng) -> Vec<Msg> {
-    let view = model.cluster_view(cluster);
+    let view = model.runs.cluster_view(cluster);
     let store = EntityRef::Store(random.one_of(&view.matrix.stores).id);
     let actions = top_actions(view, Some(store), AllowedActions::ALL, Lang::En);
     let commands: Vec<_> = actions.iter().filter_map(|action| action.requests.first()).collect();
@@ -157,29 +159,29 @@ fn random_command(model: &Model, cluster: usize, random: &mut Prng) -> Vec<Msg> 
 
 /// Checks that the focus has gone where the visitor has sent it.
 fn check_move(model: &Model, msg: &Msg) {
-    let focus = &model.focus;
+    let focus = &model.shown.focus();
     if let Msg::Select(_) = msg
-        && model.selected.is_some()
+        && model.choices.selected().is_some()
     {
-        assert_eq!(focus.subject, model.selected);
+        assert_eq!(focus.subject, model.choices.selected());
     } else if let Msg::PlayStep(Some(step)) = *msg {
         assert_eq!(focus.step.map(|shown| shown.step), Some(step));
-        assert_eq!(focus.landmark.is_none(), model.is_scenario_altered());
-        let end = model.run().last_moment_of_step(step).expect("it was played");
+        assert_eq!(focus.landmark.is_none(), model.state().is_scenario_altered());
+        let end = model.runs.run().last_moment_of_step(step).expect("it was played");
         assert!((end..=end.after(1)).contains(&focus.moment));
     } else if let Msg::Seek(SeekTarget::Moment(moment)) = *msg {
         assert_eq!(focus.moment, moment);
     } else if let Msg::Seek(SeekTarget::Event(visited)) = *msg {
-        let event = visited.in_run(model.run());
+        let event = visited.in_run(model.runs.run());
         assert_eq!(focus.subject, event_subject(&event.kind));
         let mut recorded = model.runs.current.timeline().frames().iter().map(|frame| frame.at);
         assert_eq!(Some(focus.moment), recorded.find(|at| *at >= event.at));
         assert!(focus.clusters.contains(&visited.cluster));
     } else if *msg == Msg::Console(ConsoleMsg::Submit) {
-        let issued = model.run().issued().last().expect("a command was typed");
+        let issued = model.runs.run().issued().last().expect("a command was typed");
         if issued.origin.step().is_none() && issued.outcomes.contains(&Some(ConsoleOutcome::Done)) {
             assert_eq!(focus.landmark, None, "the narrator takes over");
-            assert!(model.playback.clock.is_playing() && !focus.is_past);
+            assert!(model.runs.playback.clock.is_playing() && !focus.is_past);
         }
     }
 }
@@ -202,7 +204,7 @@ fn check_screen(model: &mut Model, places: &mut Option<Places>, coverage: &mut C
 fn is_out_of_picture(entity: EntityRef, model: &Model, panels: &[Panel]) -> bool {
     panels.iter().all(|panel| {
         let Some(detail) = &panel.region_detail else { return false };
-        let rows = model.cluster_view(panel.cluster).matrix.rows.iter();
+        let rows = model.runs.cluster_view(panel.cluster).matrix.rows.iter();
         let own_regions: Vec<RegionId> = rows
             .filter(|row| {
                 entity.region() == Some(row.region)
@@ -215,15 +217,17 @@ fn is_out_of_picture(entity: EntityRef, model: &Model, panels: &[Panel]) -> bool
 }
 
 fn check_picture(model: &Model, panels: &[Panel]) {
-    let focus = &model.focus;
+    let focus = &model.shown.focus();
     let recorded = model.runs.current.timeline().frame_at(focus.moment).expect("it is recorded");
-    assert_eq!(model.frame.at, recorded.at, "the picture's moment");
+    assert_eq!(model.runs.frame.at, recorded.at, "the picture's moment");
 
     assert!(panels.iter().all(|panel| focus.clusters.contains(&panel.cluster)));
     for cluster in focus.clusters.clone() {
         let stands_for_it = |panel: &Panel| match panel.heading {
             Some(_) => panel.cluster == cluster,
-            None => look_alike(model.cluster_view(panel.cluster), model.cluster_view(cluster)),
+            None => {
+                look_alike(model.runs.cluster_view(panel.cluster), model.runs.cluster_view(cluster))
+            }
         };
         assert!(panels.iter().any(stands_for_it), "cluster {cluster} is not drawn");
     }
@@ -233,21 +237,22 @@ fn check_picture(model: &Model, panels: &[Panel]) {
 }
 
 fn check_headline(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
-    let Model { focus, guide, .. } = model;
+    let focus = model.shown.focus();
+    let narration = model.shown.narration();
     if focus.is_past {
         coverage.insert("past");
-        assert!(model.is_looking_back() || focus.headline_step().is_some());
+        assert!(model.shown.focus().is_looking_back || focus.headline_step().is_some());
     }
     let subject = match focus.landmark {
         Some(Landmark::Step(step)) => {
             coverage.insert("step");
-            assert_eq!(model.explained_step(), Some(step), "the step in the panel");
-            let looks = &model.run().scenario().steps[step].scenes;
+            assert_eq!(model.runs.explained_step(), Some(step), "the step in the panel");
+            let looks = &model.runs.run().scenario().steps[step].scenes;
             looks.iter().find_map(|look| look.open_region).map(EntityRef::Region)
         }
         Some(Landmark::Event(event)) => {
             coverage.insert("event");
-            event_subject(&event.in_run(model.run()).kind)
+            event_subject(&event.in_run(model.runs.run()).kind)
         }
         Some(Landmark::Divergence(_)) => {
             coverage.insert("divergence");
@@ -255,20 +260,20 @@ fn check_headline(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
             assert_eq!(Some(focus.moment), model.runs.current.diverged_at());
             None
         }
-        None => guide.why.and_then(|why| {
+        None => narration.why.and_then(|why| {
             assert!(focus.clusters.contains(&why.asked.cluster), "the headline's cluster");
-            why.asked.question.subject(model.events_so_far(why.asked.cluster))
+            why.asked.question.subject(model.runs.events_so_far(why.asked.cluster))
         }),
     };
     if subject.is_some_and(|subject| is_out_of_picture(subject, model, panels)) {
-        let has_link = guide.subject_link.is_some() || guide.elsewhere.is_some();
+        let has_link = narration.subject_link.is_some() || narration.elsewhere.is_some();
         assert!(has_link, "the headline is about {subject:?}");
     }
 }
 
 fn check_large_value(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
-    let has_separate_command = model.run().issued().iter().any(|issued| {
-        issued.at <= model.focus.moment
+    let has_separate_command = model.runs.run().issued().iter().any(|issued| {
+        issued.at <= model.shown.focus().moment
             && matches!(issued.request, Request::Command(_))
             && issued.outcomes.contains(&None)
             && issued.outcomes.contains(&Some(ConsoleOutcome::Done))
@@ -280,14 +285,19 @@ fn check_large_value(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
 
     let Some(value) = panels[0].measurement else { return };
     coverage.insert("value");
-    assert_eq!(Some(value.measure), model.focus.scene.measure, "the focus chooses the measure");
+    assert_eq!(
+        Some(value.measure),
+        model.shown.focus().scene.measure,
+        "the focus chooses the measure"
+    );
     if value.measure == ContrastMeasure::LogLines {
-        let last_step = model.guide.history.last_step_at(model.focus.moment);
-        let step = model.focus.step.map(|shown| shown.step).or(last_step).expect("a step asks");
-        let looks = &model.run().scenario().steps[step].scenes;
+        let last_step = model.runs.on_screen().actions().last_step_at(model.shown.focus().moment);
+        let step =
+            model.shown.focus().step.map(|shown| shown.step).or(last_step).expect("a step asks");
+        let looks = &model.runs.run().scenario().steps[step].scenes;
         assert!(looks.iter().any(|look| look.measure == Some(ContrastMeasure::LogLines)));
     }
-    if matches!(model.focus.landmark, Some(Landmark::Divergence(_))) {
+    if matches!(model.shown.focus().landmark, Some(Landmark::Divergence(_))) {
         assert_ne!(panels[1].measurement, Some(value), "the releases diverge in their value");
     }
 
@@ -296,7 +306,7 @@ fn check_large_value(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
     let named = match name {
         Some(SubjectName::Region(region)) => Some(EntityRef::Region(*region)),
         Some(SubjectName::Table(name)) => {
-            let mut tables = model.cluster_view(0).tables.iter();
+            let mut tables = model.runs.cluster_view(0).tables.iter();
             tables.find(|table| table.short_name() == name).map(|table| EntityRef::Table(table.id))
         }
         Some(SubjectName::Tables(_)) | None => None,
@@ -307,12 +317,12 @@ fn check_large_value(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
 }
 
 fn check_why(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
-    let Some(answer) = &model.side_panel.why_answer else { return };
+    let Some(answer) = &model.shown.panel().why else { return };
     coverage.insert("why");
     let WhyQuestion { cluster, question } = answer.asked;
-    assert!(model.focus.clusters.contains(&cluster), "the cluster of Why?");
+    assert!(model.shown.focus().clusters.contains(&cluster), "the cluster of Why?");
 
-    let events = model.events_so_far(cluster);
+    let events = model.runs.events_so_far(cluster);
     let explained = answer.path.as_ref().map(|path| path.causes[0].event);
     assert_eq!(explained, question.answer(events), "the moment of Why?");
     if question.subject(events).is_some_and(|subject| is_out_of_picture(subject, model, panels)) {
@@ -321,11 +331,12 @@ fn check_why(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
 }
 
 fn check_inspector(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
-    let Some(tab) = model.open_inspector() else { return };
+    let Some(tab) = model.state().open_inspector() else { return };
     coverage.insert("inspector");
-    let Model { focus, side_panel, .. } = model;
-    assert_eq!(side_panel.content_at, model.frame.at, "the inspector's moment");
-    assert_eq!(side_panel.content_clusters, focus.clusters);
+    let focus = model.shown.focus();
+    let content = &model.shown.panel().inspector;
+    assert_eq!(content.at, model.runs.frame.at, "the inspector's moment");
+    assert_eq!(content.clusters, focus.clusters);
 
     if let Some(region) = focus.inspected.region {
         assert!(
@@ -336,10 +347,16 @@ fn check_inspector(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
     if let Some(store) = focus.subject.and_then(EntityRef::store) {
         assert_eq!(focus.inspected.store, Some(store));
     }
-    let run = model.run_at(model.frame.at).expect("the replay has ended");
+    let run = model.runs.run_at(model.runs.frame.at).expect("the replay has ended");
     let fresh = focus.clusters.clone().filter_map(|index| {
         let cluster = &run.clusters()[index].cluster;
-        Summary::new(tab, cluster, model.cluster_view(index), focus.inspected, model.lang)
+        Summary::new(
+            tab,
+            cluster,
+            model.runs.cluster_view(index),
+            focus.inspected,
+            model.choices.lang,
+        )
     });
-    assert_eq!(*side_panel.summaries, merge_summaries(fresh), "the inspector is out of date");
+    assert_eq!(*content.summaries, merge_summaries(fresh), "the inspector is out of date");
 }

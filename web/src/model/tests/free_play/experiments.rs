@@ -8,7 +8,7 @@ use crate::model::choices::viewing::ViewMsg;
 
 fn menu_items(visitor: &mut Visitor, name: &str) -> Vec<MenuItem> {
     visitor.click(name);
-    visitor.model.overlays.menu.take().expect("it has a menu").items.to_vec()
+    visitor.model.choices.overlays.menu.take().expect("it has a menu").items.to_vec()
 }
 
 fn tried_questions(visitor: &mut Visitor) -> Vec<&'static str> {
@@ -28,11 +28,16 @@ fn the_filled_button_leads_through_each_experiment_once_and_then_starts_over() {
     let mut visitor = after(&[]);
     let mut labels = Vec::new();
     loop {
-        let label = visitor.model.suggested_button().expect("there is a suggestion").label;
+        let label = visitor
+            .model
+            .shown
+            .suggested_button(visitor.model.state())
+            .expect("there is a suggestion")
+            .label;
         if label == "Start over" {
             break;
         }
-        if visitor.model.cluster_view(0).findings.faults.is_empty() {
+        if visitor.model.runs.cluster_view(0).findings.faults.is_empty() {
             labels.push(label);
         }
         visitor.act("suggestion");
@@ -70,16 +75,20 @@ fn an_experiment_is_tried_by_any_input_that_amounts_to_it_until_that_is_undone()
 #[test]
 fn an_embed_offers_only_the_experiments_that_its_author_allows() {
     let mut model = after(&[]).model;
-    model.allowed_actions = AllowedActions::parse("pd");
-    let labels: Vec<_> =
-        model.experiments(0).into_iter().map(|experiment| experiment.action.label).collect();
+    model.choices.allowed_actions = AllowedActions::parse("pd");
+    let labels: Vec<_> = model
+        .shown
+        .experiments(model.state(), 0)
+        .into_iter()
+        .map(|experiment| experiment.action.label)
+        .collect();
     assert_eq!(labels, ["Stop PD"]);
 }
 
 #[test]
 fn an_action_that_does_not_apply_stays_in_its_menu_with_the_reason() {
     let mut visitor = after(&["switch 502", "PD > Stop PD"]);
-    let input_count = visitor.model.run().record().inputs.len();
+    let input_count = visitor.model.runs.run().record().inputs.len();
     for (menu, label, reason) in [
         ("TiFlash replicas", "Set 2 TiFlash", "too few"),
         ("store 502", "Fill the disk", "is stopped"),
@@ -95,7 +104,7 @@ fn an_action_that_does_not_apply_stays_in_its_menu_with_the_reason() {
 
         visitor.click(menu);
         send(&mut visitor.model, MenuMsg::Choose(Some(index)).into());
-        assert_eq!(visitor.model.run().record().inputs.len(), input_count, "{label}");
+        assert_eq!(visitor.model.runs.run().record().inputs.len(), input_count, "{label}");
     }
 }
 
@@ -104,5 +113,5 @@ fn one_region_opens_a_region_that_is_written_to() {
     let mut model = crate::model::tests::guide::playground();
     send(&mut model, ViewMsg::WholeCluster.into());
     send(&mut model, ViewMsg::OneRegion.into());
-    assert_eq!(model.focus.scene.region(), Some(RegionId(60)));
+    assert_eq!(model.shown.focus().scene.region(), Some(RegionId(60)));
 }

@@ -12,7 +12,7 @@ use view::guide::Mechanism;
 use view::state::write_bars::{do_writes_succeed_at, write_bars};
 
 use super::*;
-use crate::model::shown::guide::GuideMsg;
+use crate::model::messages::GuideMsg;
 use visitor::Visitor;
 
 /// A visitor of the close-up who has carried out these lines.
@@ -27,19 +27,20 @@ fn after(lines: &[&str]) -> Visitor {
 #[test]
 fn undo_and_scrubbing_show_the_episode_of_their_moment() {
     let mut visitor = after(&["switch 1"]);
-    let (outcome, moment) = (visitor.model.guide.headline.clone(), visitor.model.frame.at);
+    let (outcome, moment) =
+        (visitor.model.shown.narration().headline.clone(), visitor.model.runs.frame.at);
     assert!(outcome.ends_with("leads now, and writes go on."), "{outcome}");
     visitor.act("switch 502");
     let model = &mut visitor.model;
-    assert_ne!(model.guide.headline, outcome);
+    assert_ne!(model.shown.narration().headline, outcome);
 
     send(model, Msg::TogglePlay);
     send(model, Msg::Seek(SeekTarget::Moment(Millis(moment.0 - 1))));
-    assert_eq!(model.guide.headline, outcome, "after scrubbing");
+    assert_eq!(model.shown.narration().headline, outcome, "after scrubbing");
     send(model, Msg::Seek(SeekTarget::Newest));
     send(model, Msg::Branch(BranchMsg::Undo));
     replay(model);
-    assert_eq!(model.guide.headline, outcome, "after Undo");
+    assert_eq!(model.shown.narration().headline, outcome, "after Undo");
 }
 
 #[test]
@@ -47,10 +48,13 @@ fn a_shared_link_shows_the_episode_of_its_moment() {
     let mut sender = after(&["switch 502", "switch 503"]).model;
     send(&mut sender, Msg::Share(ShareMsg::Show));
     let mut receiver = page();
-    send(&mut receiver, Msg::Share(ShareMsg::Input(sender.share.link.clone())));
+    send(&mut receiver, Msg::Share(ShareMsg::Input(sender.choices.share.link.clone())));
     send(&mut receiver, Msg::Share(ShareMsg::OpenPasted));
     replay(&mut receiver);
-    assert_eq!(receiver.guide.headline, "TiFlash 503 stopped: analytics on table stock fail.");
+    assert_eq!(
+        receiver.shown.narration().headline,
+        "TiFlash 503 stopped: analytics on table stock fail."
+    );
 }
 
 #[test]
@@ -58,12 +62,12 @@ fn trouble_elsewhere_is_a_line_whose_link_shows_its_region() {
     let mut visitor = after(&[]);
     visitor.click("switch 2");
     let model = &mut visitor.model;
-    assert_eq!(model.focus.scene.region(), Some(RegionId(60)));
-    let line = model.guide.elsewhere.clone().expect("TiKV 2 led other Regions");
+    assert_eq!(model.shown.focus().scene.region(), Some(RegionId(60)));
+    let line = model.shown.narration().elsewhere.clone().expect("TiKV 2 led other Regions");
     send(model, Msg::Guide(GuideMsg::ShowRegion(line.region)));
-    assert_eq!(model.focus.scene.region(), Some(RegionId(40)));
-    assert_eq!(model.guide.headline, "TiKV 2 stopped, and Region 40 lost its leader.");
-    assert_eq!(model.guide.elsewhere, None);
+    assert_eq!(model.shown.focus().scene.region(), Some(RegionId(40)));
+    assert_eq!(model.shown.narration().headline, "TiKV 2 stopped, and Region 40 lost its leader.");
+    assert_eq!(model.shown.narration().elsewhere, None);
 }
 
 #[test]
@@ -71,7 +75,7 @@ fn writes_hang_only_where_a_table_that_is_written_to_has_no_leader() {
     for (store, hangs) in [(1, true), (2, false)] {
         let mut visitor = after(&[]);
         visitor.click(&format!("switch {store}"));
-        let view = visitor.model.cluster_view(0);
+        let view = visitor.model.runs.cluster_view(0);
         assert!(!view.matrix.outages.is_empty(), "TiKV {store} led Regions");
         assert_eq!(view.has_hanging_writes, hangs, "TiKV {store}");
     }
@@ -80,11 +84,11 @@ fn writes_hang_only_where_a_table_that_is_written_to_has_no_leader() {
 #[test]
 fn the_timeline_names_its_region_or_the_one_table_that_is_written_to() {
     let mut model = after(&[]).model;
-    assert_eq!(model.timeline_label(), "Writes to Region 60");
+    assert_eq!(model.shown.track().label, "Writes to Region 60");
     model.open_region(RegionId(40));
     model.refresh();
-    assert_eq!(model.timeline_label(), "Writes to stock", "nobody writes to Region 40");
-    assert_eq!(Visitor::new("Whole cluster").model.timeline_label(), "Writes to stock");
+    assert_eq!(model.shown.track().label, "Writes to stock", "nobody writes to Region 40");
+    assert_eq!(Visitor::new("Whole cluster").model.shown.track().label, "Writes to stock");
 }
 
 /// The timeline's bars after these lines, each as whether writes succeeded and whether they failed.
@@ -94,7 +98,7 @@ fn bars_after(view: &str, lines: &[&str]) -> Vec<(bool, bool)> {
         visitor.act(line);
     }
     let model = &visitor.model;
-    let bars = write_bars(model.runs.on_screen().timeline(), 0, model.timeline_region());
+    let bars = write_bars(model.runs.on_screen().timeline(), 0, model.shown.track().region);
     let mut outcomes: Vec<_> = bars.iter().map(|bar| (bar.has_succeeded, bar.has_failed)).collect();
     outcomes.dedup();
     outcomes
@@ -133,7 +137,7 @@ fn the_timeline_is_green_as_soon_as_the_narrator_says_that_writes_go_on() {
     visitor.click("store 5");
     visitor.choose("Isolate");
     let model = &mut visitor.model;
-    super::guide::watch(model, |model| model.guide.headline.ends_with("writes go on."));
+    super::guide::watch(model, |model| model.shown.narration().headline.ends_with("writes go on."));
     let bars = write_bars(model.runs.on_screen().timeline(), 0, None);
     assert!(bars.iter().any(|bar| bar.has_failed));
     assert!(bars.last().is_some_and(|bar| bar.has_succeeded && !bar.has_failed));
@@ -158,11 +162,14 @@ fn the_timelines_handle_turns_green_with_the_first_write_after_an_outage() {
 #[test]
 fn a_stop_beside_a_full_disk_is_blamed_for_the_failing_writes() {
     let visitor = after(&["store 2 > Fill the disk", "switch 5"]);
-    assert_eq!(visitor.model.guide.headline, "TiKV 5 stopped: too few voters with room are left.");
-    assert!(visitor.model.guide.sentence.contains("can commit no new write"));
+    assert_eq!(
+        visitor.model.shown.narration().headline,
+        "TiKV 5 stopped: too few voters with room are left."
+    );
+    assert!(visitor.model.shown.narration().sentence.contains("can commit no new write"));
     let visitor = after(&["switch 5", "store 2 > Fill the disk"]);
     let headline = "The disk of TiKV 2 is full: too few voters with room are left.";
-    assert_eq!(visitor.model.guide.headline, headline);
+    assert_eq!(visitor.model.shown.narration().headline, headline);
 }
 
 #[test]
@@ -179,8 +186,13 @@ fn the_headline_names_what_a_second_action_has_done_to_the_writes() {
         (["PD > Stop PD", "store 1 > Restart"], "TiKV 1 cannot finish starting without PD."),
     ] {
         let visitor = after(&lines);
-        assert_eq!(visitor.model.guide.headline, headline);
-        let button = visitor.model.suggested_button().expect("there is a repair").label;
+        assert_eq!(visitor.model.shown.narration().headline, headline);
+        let button = visitor
+            .model
+            .shown
+            .suggested_button(visitor.model.state())
+            .expect("there is a repair")
+            .label;
         assert!(!button.contains("unsafe recovery"), "{headline} [{button}]");
     }
 }
@@ -189,41 +201,44 @@ fn the_headline_names_what_a_second_action_has_done_to_the_writes() {
 fn restoring_the_links_also_restores_those_of_a_stopped_store() {
     let visitor =
         after(&["store 1 > Isolate", "switch 2", "store 1 > Restore the cut links", "switch 2"]);
-    assert!(!visitor.model.cluster_view(0).matrix.has_cut_link());
+    assert!(!visitor.model.runs.cluster_view(0).matrix.has_cut_link());
 }
 
 #[test]
 fn no_election_is_awaited_under_a_leader_that_applies_nothing() {
     let visitor = after(&["store 1 > More > Pause applying"]);
-    assert!(!visitor.model.cluster_view(0).matrix.outages.is_empty());
-    assert_eq!(visitor.model.guide.pace.awaited, None);
+    assert!(!visitor.model.runs.cluster_view(0).matrix.outages.is_empty());
+    assert_eq!(visitor.model.runs.pace.awaited, None);
 }
 
 #[test]
 fn a_replica_is_not_almost_ready_while_a_tiflash_store_does_not_answer() {
     let visitor = after(&["table shop.stock > Set 0", "switch 502", "table shop.stock > Set 1"]);
-    let guide = &visitor.model.guide;
-    assert_eq!(guide.headline, "TiFlash has copied table stock, but it cannot be used yet.");
-    assert!(guide.sentence.contains("TiFlash 502 does not answer"), "{}", guide.sentence);
+    let narration = visitor.model.shown.narration();
+    assert_eq!(narration.headline, "TiFlash has copied table stock, but it cannot be used yet.");
+    assert!(narration.sentence.contains("TiFlash 502 does not answer"), "{}", narration.sentence);
 }
 
 #[test]
 fn a_voter_whose_messages_are_all_dropped_does_not_count_towards_the_majority() {
     let mut visitor = after(&["replica 2 > More > Drop messages of this peer"]);
     let accepts_writes = |visitor: &Visitor| {
-        !visitor.model.cluster_view(0).matrix.outages.contains_key(&RegionId(60))
+        !visitor.model.runs.cluster_view(0).matrix.outages.contains_key(&RegionId(60))
     };
     assert!(accepts_writes(&visitor));
     visitor.click("switch 5");
-    assert!(!accepts_writes(&visitor), "{}", visitor.model.guide.headline);
+    assert!(!accepts_writes(&visitor), "{}", visitor.model.shown.narration().headline);
 }
 
 #[test]
 fn a_chinese_headline_keeps_the_name_of_its_table() {
     let mut model = after(&["table shop.stock > Set 1"]).model;
-    model.lang = Lang::Zh;
-    model.refresh_guide(true);
-    assert!(model.guide.headline.starts_with("stock "), "{}", model.guide.headline);
+    send(&mut model, Msg::SetPreference(Preference::Lang(Lang::Zh)));
+    assert!(
+        model.shown.narration().headline.starts_with("stock "),
+        "{}",
+        model.shown.narration().headline
+    );
 }
 
 #[test]
@@ -232,29 +247,29 @@ fn a_region_that_is_merged_away_is_told_and_the_picture_zooms_out() {
     visitor.model.open_region(RegionId(30));
     type_line(&mut visitor.model, "pd-ctl operator add merge-region 30 40");
     visitor.watch();
-    assert_eq!(visitor.model.guide.headline, "Region 30 was merged into Region 40.");
-    assert_eq!(visitor.model.focus.scene.region(), None);
+    assert_eq!(visitor.model.shown.narration().headline, "Region 30 was merged into Region 40.");
+    assert_eq!(visitor.model.shown.focus().scene.region(), None);
 }
 
 #[test]
 fn why_answers_the_headline_with_a_mechanism_until_the_next_action() {
     let mut visitor = after(&["switch 502", "switch 503"]);
     send(&mut visitor.model, Msg::SidePanel(SidePanelMsg::AskNarrator));
-    let answer = visitor.model.side_panel.why_answer.clone().expect("it was asked");
-    let headline = visitor.model.guide.headline.clone();
+    let answer = visitor.model.shown.panel().why.clone().expect("it was asked");
+    let headline = visitor.model.shown.narration().headline.clone();
     assert_eq!(answer.narrated, Some((headline, Mechanism::TiflashLearners)));
     assert!(answer.path.is_some());
     visitor.click("switch 503");
-    assert_eq!(visitor.model.side_panel.why_answer, None);
+    assert_eq!(visitor.model.shown.panel().why, None);
 }
 
 #[test]
 fn without_the_slow_link_the_recovery_ends_with_why_the_bug_did_not_strike() {
     let visitor =
         after(&["link 5 > Restore the link", "Fail something > Fail zone dc1", "Unsafe recovery"]);
-    let guide = &visitor.model.guide;
-    assert_eq!(guide.headline, "Writes work again, and the bug did not strike.");
-    assert!(guide.sentence.contains("ahead of the last voter"), "{}", guide.sentence);
+    let narration = visitor.model.shown.narration();
+    assert_eq!(narration.headline, "Writes work again, and the bug did not strike.");
+    assert!(narration.sentence.contains("ahead of the last voter"), "{}", narration.sentence);
 }
 
 mod slow {
@@ -294,7 +309,10 @@ mod slow {
             let mut visitor = Visitor::new(view);
             for line in lines.lines() {
                 visitor.act(line);
-                assert!(visitor.model.guide.why.is_some(), "no Why? after {line} in play {number}");
+                assert!(
+                    visitor.model.shown.narration().why.is_some(),
+                    "no Why? after {line} in play {number}"
+                );
             }
             writeln!(transcript, "# Play {number}: {view}\n{}", visitor.transcript).expect("text");
         }
@@ -307,7 +325,7 @@ mod slow {
         let mut visitor = after(&[]);
         visitor.click(menu);
         let mut path = menu.to_owned();
-        while let Some(open) = visitor.model.overlays.menu.clone() {
+        while let Some(open) = visitor.model.choices.overlays.menu.clone() {
             for item in open.items.iter() {
                 let requests = if let MenuItem::Quick(action) = item {
                     action.requests.clone()
@@ -345,8 +363,9 @@ mod slow {
         for line in MENUS.into_iter().flat_map(|menu| offered_lines(menu, &mut seen)) {
             let visitor = after(&[&line]);
             // To write a row is to ask for a look at its Region.
-            let has_stayed = visitor.model.focus.scene.region() == Some(RegionId(60));
-            let is_merged = visitor.model.guide.headline.starts_with("Region 60 was merged");
+            let has_stayed = visitor.model.shown.focus().scene.region() == Some(RegionId(60));
+            let is_merged =
+                visitor.model.shown.narration().headline.starts_with("Region 60 was merged");
             assert!(has_stayed || is_merged || line.ends_with("Write a row"), "{line}");
             writeln!(transcript, "{}", visitor.transcript).expect("a string takes any text");
         }

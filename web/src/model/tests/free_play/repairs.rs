@@ -17,12 +17,12 @@ fn a_store_without_its_disk_is_not_said_to_go_on_serving() {
 fn dead_learners_are_counted_and_the_last_voter_is_not_given_up() {
     let mut visitor = after(&["Fail something > Fail zone dc1", "switch 502", "Unsafe recovery"]);
     let headline = "In 8.5.2, writes work again, but 2 dead learners stay listed.";
-    assert_eq!(visitor.model.guide.headline, headline);
+    assert_eq!(visitor.model.shown.narration().headline, headline);
 
     visitor.act("switch 5");
-    let guide = &visitor.model.guide;
-    assert_eq!(guide.headline, "TiKV 5 stopped: it had the only voter, so writes stop.");
-    assert_eq!(guide.sentence, "A write needs most of the voters. Start TiKV 5 again.");
+    let narration = visitor.model.shown.narration();
+    assert_eq!(narration.headline, "TiKV 5 stopped: it had the only voter, so writes stop.");
+    assert_eq!(narration.sentence, "A write needs most of the voters. Start TiKV 5 again.");
 }
 
 #[test]
@@ -31,12 +31,12 @@ fn a_release_without_unsafe_recovery_gets_its_stores_started() {
     send(&mut visitor.model, Msg::SetRelease(0, Release::from_name("5.4.3").expect("a release")));
     replay(&mut visitor.model);
     visitor.act("Fail something > Fail zone dc1");
-    assert!(visitor.model.guide.sentence.ends_with("Start TiKV 1 or TiKV 2 again."));
+    assert!(visitor.model.shown.narration().sentence.ends_with("Start TiKV 1 or TiKV 2 again."));
 
     visitor.act("Unsafe recovery");
-    let guide = &visitor.model.guide;
-    assert!(guide.sentence.contains("8.5.8 lost"), "{}", visitor.transcript);
-    let Some(Suggestion::Do(action)) = &guide.bar.suggestion else {
+    let narration = visitor.model.shown.narration();
+    assert!(narration.sentence.contains("8.5.8 lost"), "{}", visitor.transcript);
+    let Some(Suggestion::Do(action)) = &visitor.model.shown.action_bar().suggestion else {
         panic!("{}", visitor.transcript)
     };
     assert!(action.label.starts_with("Start "), "{action:?}");
@@ -47,14 +47,14 @@ fn a_release_without_unsafe_recovery_gets_its_stores_started() {
 fn the_narrator_gives_no_advice_during_a_task() {
     let mut model = classroom::opened("?lesson=majority", "");
     classroom::lesson(&mut model, LessonMsg::ToTask);
-    classroom::until(&mut model, |model| model.lesson_stage() == Some(LessonStage::Task));
-    assert_eq!(model.guide.sentence, "A write needs most of the voters.");
+    classroom::until(&mut model, |model| model.state().lesson_stage() == Some(LessonStage::Task));
+    assert_eq!(model.shown.narration().sentence, "A write needs most of the voters.");
 }
 
 #[test]
 fn a_slow_undo_does_not_tell_the_moments_that_it_replays() {
     let mut model = after(&["switch 5", "Unsafe recovery"]).model;
-    let outcome = model.guide.headline.clone();
+    let outcome = model.shown.narration().headline.clone();
     type_line(&mut model, "stop store 2");
     send(&mut model, Msg::Branch(BranchMsg::Undo));
 
@@ -63,7 +63,7 @@ fn a_slow_undo_does_not_tell_the_moments_that_it_replays() {
         send(&mut model, Msg::Frame(1_000.0));
         model.work_slice();
         model.end_frame();
-        headlines.push(model.guide.headline.clone());
+        headlines.push(model.shown.narration().headline.clone());
     }
     headlines.dedup();
     assert_eq!(headlines, ["Replaying the run…", &outcome]);
@@ -74,9 +74,13 @@ fn a_leader_whose_entries_are_all_dropped_takes_no_writes_until_its_links_are_re
     let mut visitor = after(&[]);
     type_line(&mut visitor.model, "drop 100% MsgAppend region 60 1 <-> 2,5");
     visitor.watch();
-    assert!(visitor.model.guide.headline.ends_with("Writes fail."), "{}", visitor.transcript);
-    assert_eq!(visitor.model.guide.pace.awaited, None);
+    assert!(
+        visitor.model.shown.narration().headline.ends_with("Writes fail."),
+        "{}",
+        visitor.transcript
+    );
+    assert_eq!(visitor.model.runs.pace.awaited, None);
 
     visitor.act("suggestion");
-    assert!(visitor.model.cluster_view(0).can_write_everywhere(), "{}", visitor.transcript);
+    assert!(visitor.model.runs.cluster_view(0).can_write_everywhere(), "{}", visitor.transcript);
 }

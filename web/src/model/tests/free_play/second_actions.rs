@@ -10,13 +10,18 @@ use crate::model::choices::tour::TourMsg;
 use crate::model::tests::guide::watch;
 
 fn button(visitor: &Visitor) -> String {
-    visitor.model.suggested_button().expect("there is a filled button").label
+    visitor
+        .model
+        .shown
+        .suggested_button(visitor.model.state())
+        .expect("there is a filled button")
+        .label
 }
 
 /// Asserts the headline after each list of lines.
 fn assert_headlines(cases: &[(&[&str], &str)]) {
     for (lines, headline) in cases {
-        assert_eq!(after(lines).model.guide.headline, *headline, "{lines:?}");
+        assert_eq!(after(lines).model.shown.narration().headline, *headline, "{lines:?}");
     }
 }
 
@@ -61,7 +66,7 @@ fn an_action_without_effect_says_so() {
         "The disk of TiKV 2 had no other files.",
     )]);
     let visitor = after(&["switch 2", "store 2 > More > Fill the disk"]);
-    assert!(visitor.model.guide.sentence.ends_with("no effect until you start it."));
+    assert!(visitor.model.shown.narration().sentence.ends_with("no effect until you start it."));
 }
 
 #[test]
@@ -91,16 +96,16 @@ fn analytics_fail_when_the_last_tiflash_replica_gets_no_writes() {
 fn no_election_is_awaited_while_the_last_follower_loses_all_messages() {
     let mut visitor = after(&["replica 2 > More > Drop messages of this peer", "switch 1"]);
     let headline = "TiKV 1 stopped: no majority is left, so writes stop.";
-    assert_eq!(visitor.model.guide.headline, headline);
+    assert_eq!(visitor.model.shown.narration().headline, headline);
     assert_eq!(button(&visitor), "Restore the cut links");
     visitor.act("suggestion");
-    assert!(visitor.model.cluster_view(0).matrix.outages.is_empty());
+    assert!(visitor.model.runs.cluster_view(0).matrix.outages.is_empty());
 }
 
 #[test]
 fn a_cut_off_learner_is_neither_the_cause_nor_the_cure_of_a_lost_majority() {
     let visitor = after(&["store 503 > Isolate", "switch 5", "switch 2"]);
-    let sentence = &visitor.model.guide.sentence;
+    let sentence = &visitor.model.shown.narration().sentence;
     assert!(sentence.starts_with("A write needs most of the voters."), "{sentence}");
     assert_eq!(button(&visitor), "Start TiKV 2 and 5");
 }
@@ -108,10 +113,10 @@ fn a_cut_off_learner_is_neither_the_cause_nor_the_cure_of_a_lost_majority() {
 #[test]
 fn a_store_that_restarts_while_it_is_cut_off_can_be_brought_back() {
     let mut visitor = after(&["store 2 > Isolate", "store 2 > Restart"]);
-    assert_eq!(visitor.model.guide.headline, "TiKV 2 started, and waits for PD.");
+    assert_eq!(visitor.model.shown.narration().headline, "TiKV 2 started, and waits for PD.");
     assert_eq!(button(&visitor), "Restore the cut links");
     visitor.act("suggestion");
-    assert!(visitor.model.cluster_view(0).matrix.stores.iter().all(|store| store.is_up()));
+    assert!(visitor.model.runs.cluster_view(0).matrix.stores.iter().all(|store| store.is_up()));
 }
 
 #[test]
@@ -126,10 +131,13 @@ fn the_switch_stops_a_store_that_waits_for_pd() {
 fn the_filled_button_rebuilds_a_pd_that_has_started_from_empty_disks() {
     let mut visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
     let headline = "PD runs, but no longer knows this cluster, so writes fail.";
-    assert_eq!(visitor.model.guide.headline, headline);
+    assert_eq!(visitor.model.shown.narration().headline, headline);
     assert_eq!(button(&visitor), "Rebuild PD with the old cluster ID");
     visitor.act("suggestion");
-    assert_eq!(visitor.model.guide.headline, "PD was rebuilt, and knows all 5 stores again.");
+    assert_eq!(
+        visitor.model.shown.narration().headline,
+        "PD was rebuilt, and knows all 5 stores again."
+    );
 }
 
 #[test]
@@ -138,24 +146,27 @@ fn undo_says_what_it_has_taken_back_until_the_next_action() {
     send(&mut visitor.model, Msg::Branch(BranchMsg::Undo));
     replay(&mut visitor.model);
     assert_eq!(
-        visitor.model.guide.undo_note.as_deref(),
+        visitor.model.choices.undo_note.as_deref(),
         Some(r#"You undid "TiKV 2 stopped", and are back here."#)
     );
     visitor.click("switch 503");
-    assert_eq!(visitor.model.guide.undo_note, None);
+    assert_eq!(visitor.model.choices.undo_note, None);
 }
 
 #[test]
 fn no_replica_is_awaited_once_its_rule_is_deleted() {
     let visitor = after(&["table shop.stock > More > Delete the TiFlash rule"]);
-    assert_eq!(visitor.model.guide.headline, "PD's TiFlash rule for table stock is deleted.");
+    assert_eq!(
+        visitor.model.shown.narration().headline,
+        "PD's TiFlash rule for table stock is deleted."
+    );
     assert_eq!(button(&visitor), "Set 0 TiFlash replicas, wait, set them again");
 }
 
 #[test]
 fn replicas_that_the_close_up_does_not_show_are_called_those_of_other_regions() {
     let visitor = after(&["store 2 > Lose the disk", "suggestion"]);
-    let headline = &visitor.model.guide.headline;
+    let headline = &visitor.model.shown.narration().headline;
     assert!(headline.ends_with("replicas of other Regions."), "{headline}");
 }
 
@@ -174,7 +185,7 @@ fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
         "TiKV 2 cannot take the lead of Region 60.",
     )]);
     let visitor = after(&["store 503 > Isolate", "store 1 > Lose the disk", "Unsafe recovery"]);
-    let sentence = &visitor.model.guide.sentence;
+    let sentence = &visitor.model.shown.narration().sentence;
     assert!(sentence.ends_with("PD cannot reach TiFlash 503."), "{sentence}");
     assert!(visitor.transcript.contains("Unsafe recovery is waiting for TiFlash 503."));
 }
@@ -182,7 +193,7 @@ fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
 #[test]
 fn an_election_is_awaited_while_full_disks_stop_other_regions() {
     let visitor = after(&["store 5 > Fill the disk", "store 1 > Lose the disk"]);
-    let headline = &visitor.model.guide.headline;
+    let headline = &visitor.model.shown.narration().headline;
     assert!(!headline.contains("electing"), "{headline}");
 }
 
@@ -198,12 +209,15 @@ fn a_stopped_pd_marks_no_store_as_down() {
     for _ in 0..32 {
         visitor.act("Skip");
     }
-    assert_eq!(visitor.model.guide.headline, "PD stopped: your app can neither read nor write.");
+    assert_eq!(
+        visitor.model.shown.narration().headline,
+        "PD stopped: your app can neither read nor write."
+    );
 }
 
 #[test]
 fn a_cluster_is_not_called_healthy_while_a_replica_is_cut_off_or_gone() {
-    let health = |visitor: &Visitor| visitor.model.guide.verdict(0).health;
+    let health = |visitor: &Visitor| visitor.model.runs.verdict(0).health;
     let visitor = after(&["replica 2 > More > Drop messages of this peer"]);
     assert_eq!(health(&visitor), Health::Degraded);
 
@@ -212,7 +226,7 @@ fn a_cluster_is_not_called_healthy_while_a_replica_is_cut_off_or_gone() {
     visitor.choose("More");
     visitor.choose("Delete the TiFlash rule");
     let members = |visitor: &Visitor| {
-        let matrix = &visitor.model.cluster_view(0).matrix;
+        let matrix = &visitor.model.runs.cluster_view(0).matrix;
         matrix.members(matrix.row(RegionId(60)).expect("it exists")).count()
     };
     for _ in 0..100 {
@@ -249,23 +263,27 @@ fn a_store_with_a_full_disk_does_not_take_the_lead() {
 
 #[test]
 fn a_slow_link_is_still_slow_after_it_was_cut_and_restored() {
-    let links = |visitor: &Visitor| visitor.model.cluster_view(0).matrix.faulty_links.clone();
+    let links = |visitor: &Visitor| visitor.model.runs.cluster_view(0).matrix.faulty_links.clone();
     let mut visitor = after(&["store 5 > Isolate", "store 5 > Restore the cut links"]);
     assert_eq!(links(&visitor), links(&after(&[])));
-    assert_eq!(visitor.model.guide.headline, "TiKV 5 is back: 3 of 3 voters are up.");
+    assert_eq!(visitor.model.shown.narration().headline, "TiKV 5 is back: 3 of 3 voters are up.");
 
     send(&mut visitor.model, Msg::Branch(BranchMsg::Undo));
     replay(&mut visitor.model);
-    let row = visitor.model.cluster_view(0).matrix.row(RegionId(60)).expect("the Region exists");
+    let row =
+        visitor.model.runs.cluster_view(0).matrix.row(RegionId(60)).expect("the Region exists");
     let replica = row.replica_on(sim::StoreId(5)).expect("it is a member");
     assert_eq!(replica.participation, view::state::participation::Participation::CutOff);
 }
 
 #[test]
 fn why_explains_a_needless_recovery_and_a_down_store_that_cannot_be_replaced() {
-    let mechanism = |visitor: &Visitor| visitor.model.guide.why.as_ref()?.mechanism;
+    let mechanism = |visitor: &Visitor| visitor.model.shown.narration().why.as_ref()?.mechanism;
     let visitor = after(&["switch 2", "Unsafe recovery"]);
-    assert_eq!(visitor.model.guide.headline, "Recovery has finished, and gave up TiKV 2.");
+    assert_eq!(
+        visitor.model.shown.narration().headline,
+        "Recovery has finished, and gave up TiKV 2."
+    );
     assert_eq!(mechanism(&visitor), Some(Mechanism::GiveUp));
     let visitor = after(&["switch 5", "switch 1", "Skip"]);
     assert_eq!(mechanism(&visitor), Some(Mechanism::DownWithoutMajority));
@@ -281,8 +299,8 @@ fn nothing_is_told_as_progress_while_scheduling_is_halted() {
         let mut visitor = Visitor::new("Whole cluster");
         visitor.act("PD > More > Halt all scheduling");
         visitor.act(line);
-        assert_eq!(visitor.model.guide.headline, headline, "{}", visitor.transcript);
-        assert_eq!(visitor.model.guide.pace.awaited, None, "{line}");
+        assert_eq!(visitor.model.shown.narration().headline, headline, "{}", visitor.transcript);
+        assert_eq!(visitor.model.runs.pace.awaited, None, "{line}");
         assert_eq!(button(&visitor), "Resume scheduling", "{line}");
     }
 }
@@ -292,9 +310,9 @@ fn the_picture_leaves_the_tours_scene_after_a_click_on_a_switch() {
     let mut visitor = after(&[]);
     send(&mut visitor.model, Msg::Tour(TourMsg::Return));
     visitor.model.refresh();
-    assert!(visitor.model.focus.scene.is_authored);
+    assert!(visitor.model.shown.focus().scene.is_authored);
     visitor.act("switch 2");
-    assert!(!visitor.model.focus.scene.is_authored);
+    assert!(!visitor.model.shown.focus().scene.is_authored);
 }
 
 #[test]
@@ -306,9 +324,9 @@ fn a_full_leader_is_not_said_to_fall_behind() {
 
 #[test]
 fn only_the_stores_that_can_start_are_advised() {
-    let sentence = after(&["store 2 > Lose the disk", "switch 5"]).model.guide.sentence;
+    let sentence = after(&["store 2 > Lose the disk", "switch 5"]).model.shown.narration().sentence.clone();
     assert!(sentence.contains("Start TiKV 5 again,"), "{sentence}");
-    let sentence = after(&["switch 2", "switch 5"]).model.guide.sentence;
+    let sentence = after(&["switch 2", "switch 5"]).model.shown.narration().sentence.clone();
     assert!(sentence.contains("Start TiKV 2 or TiKV 5 again,"), "{sentence}");
 }
 
@@ -319,7 +337,10 @@ fn an_empty_store_leaves_although_scheduling_is_halted() {
     visitor.transcript.clear();
     visitor.act("store 6 > Scale in");
     assert!(!visitor.transcript.contains("nothing happens"), "{}", visitor.transcript);
-    assert_eq!(visitor.model.guide.headline, "TiKV 6 is empty, and has left the cluster.");
+    assert_eq!(
+        visitor.model.shown.narration().headline,
+        "TiKV 6 is empty, and has left the cluster."
+    );
 }
 
 #[test]
@@ -335,7 +356,7 @@ fn escape_after_a_write_to_the_shown_region_does_not_zoom_out() {
     let mut visitor = after(&["replica 2 > Write a row"]);
     send(&mut visitor.model, ScreenMsg::Escape.into());
     visitor.model.refresh();
-    assert_eq!(visitor.model.focus.scene.region(), Some(RegionId(60)));
+    assert_eq!(visitor.model.shown.focus().scene.region(), Some(RegionId(60)));
 }
 
 #[test]
@@ -347,10 +368,14 @@ fn the_picture_does_not_wait_for_a_movement_when_the_narrator_has_news() {
     visitor.model.draw_scene(0.0, true);
     visitor.watch();
     let model = &mut visitor.model;
-    assert!(model.guide.sentence.contains("Disconnected"), "{}", model.guide.sentence);
+    assert!(
+        model.shown.narration().sentence.contains("Disconnected"),
+        "{}",
+        model.shown.narration().sentence
+    );
 
     model.draw_scene(0.0, true);
-    let columns = &model.pictures.picture().expect("it was drawn").panels[0].columns;
+    let columns = &model.shown.picture().picture().expect("it was drawn").panels[0].columns;
     assert!(columns.iter().all(|column| column.pd_belief.is_none()));
 }
 
@@ -359,9 +384,9 @@ fn the_verdict_counts_the_regions_that_take_no_writes_for_any_reason() {
     let mut visitor = after(&["store 2 > Fill the disk"]);
     visitor.click("switch 5");
     visitor.model.refresh();
-    let outages = &visitor.model.cluster_view(0).matrix.outages;
+    let outages = &visitor.model.runs.cluster_view(0).matrix.outages;
     assert!(outages.values().any(|code| Some(code) != outages.values().next()), "{outages:?}");
-    assert_eq!(visitor.model.guide.verdict(0).unavailable_region_count(), Some(7));
+    assert_eq!(visitor.model.runs.verdict(0).unavailable_region_count(), Some(7));
 }
 
 #[test]
@@ -371,7 +396,7 @@ fn a_write_that_needs_the_slow_link_is_not_slowed_further() {
         visitor.click("replica 1");
         visitor.choose("Write a row");
         let model = &visitor.model;
-        assert_eq!(model.guide.pace.is_in_slow_motion(model.frame.at), is_slowed, "{before}");
+        assert_eq!(model.runs.pace.is_in_slow_motion(model.runs.frame.at), is_slowed, "{before}");
     }
 }
 
@@ -380,8 +405,8 @@ fn a_removal_that_goes_through_when_a_voter_is_back_is_told() {
     let mut visitor = after(&["switch 2"]);
     visitor.click("replica 1");
     visitor.choose("Remove this");
-    watch(&mut visitor.model, |model| model.guide.headline.starts_with("TiKV refuses"));
-    let why = visitor.model.guide.why.expect("there is an answer");
+    watch(&mut visitor.model, |model| model.shown.narration().headline.starts_with("TiKV refuses"));
+    let why = visitor.model.shown.narration().why.expect("there is an answer");
     assert_eq!(why.mechanism, Some(Mechanism::MemberChange));
 
     visitor.act("switch 2");
@@ -392,7 +417,7 @@ fn a_removal_that_goes_through_when_a_voter_is_back_is_told() {
 #[test]
 fn resuming_tells_that_pd_has_done_the_work_that_waited() {
     let lines = ["PD > More > Halt all scheduling", "table shop.stock > Set 1", "suggestion"];
-    let sentence = after(&lines).model.guide.sentence;
+    let sentence = after(&lines).model.shown.narration().sentence.clone();
     assert!(sentence.starts_with("PD catches up"), "{sentence}");
 }
 
@@ -418,16 +443,18 @@ fn a_request_for_tiflash_replicas_is_named_during_an_outage() {
 fn writes_are_said_to_work_after_a_recovery_only_when_clients_find_the_region() {
     let mut visitor = after(&["Fail something > Fail zone dc1"]);
     visitor.click("Unsafe recovery");
-    let answered = |model: &Model| model.cluster_view(0).writes_to(RegionId(60)).answered;
+    let answered = |model: &Model| model.runs.cluster_view(0).writes_to(RegionId(60)).answered;
     let answered_before = answered(&visitor.model);
 
-    watch(&mut visitor.model, |model| model.guide.headline.starts_with("Recovery has finished"));
+    watch(&mut visitor.model, |model| {
+        model.shown.narration().headline.starts_with("Recovery has finished")
+    });
     assert_eq!(button(&visitor), "Watch what happens…");
     let model = &mut visitor.model;
-    watch(model, |model| model.guide.headline.contains("rites work again"));
-    let told_at = model.frame.at;
+    watch(model, |model| model.shown.narration().headline.contains("rites work again"));
+    let told_at = model.runs.frame.at;
     watch(model, |model| answered(model) > answered_before);
-    assert!(model.frame.at.since(told_at) < 5_000, "a client backs off for 3 seconds at most");
+    assert!(model.runs.frame.at.since(told_at) < 5_000, "a client backs off for 3 seconds at most");
 }
 
 #[test]
@@ -441,8 +468,11 @@ fn a_zone_is_called_disconnected_only_when_pd_has_noticed_all_of_it() {
 #[test]
 fn a_scale_in_that_pd_has_taken_over_is_told_although_tiup_has_failed() {
     let visitor = after(&["store 5 > Isolate", "store 2 > Scale in"]);
-    assert_eq!(visitor.model.cluster_view(0).tiup, TiupState::Failed);
-    assert_eq!(visitor.model.guide.headline, "PD has nowhere to put the replicas of TiKV 2.");
+    assert_eq!(visitor.model.runs.cluster_view(0).tiup, TiupState::Failed);
+    assert_eq!(
+        visitor.model.shown.narration().headline,
+        "PD has nowhere to put the replicas of TiKV 2."
+    );
 }
 
 #[test]
@@ -460,10 +490,11 @@ fn the_headline_counts_the_failing_regions_as_the_picture_does() {
     visitor.act("switch 2");
     visitor.click("switch 5");
     visitor.model.refresh();
-    let guide = &visitor.model.guide;
-    let count = guide.verdict(0).unavailable_region_count().expect("Regions are unavailable");
-    assert_eq!(guide.headline, format!("TiKV 5 stopped, and {count} Regions take no writes."));
-    assert!(guide.sentence.contains("of them have no majority."), "{}", guide.sentence);
+    let narration = visitor.model.shown.narration();
+    let count =
+        visitor.model.runs.verdict(0).unavailable_region_count().expect("Regions are unavailable");
+    assert_eq!(narration.headline, format!("TiKV 5 stopped, and {count} Regions take no writes."));
+    assert!(narration.sentence.contains("of them have no majority."), "{}", narration.sentence);
 }
 
 #[test]
@@ -471,28 +502,28 @@ fn an_action_is_not_blamed_for_leaders_that_were_missing_before() {
     let mut visitor = Visitor::new("Whole cluster");
     visitor.click("store 2");
     visitor.choose("Restart");
-    watch(&mut visitor.model, |model| model.guide.headline.contains("electing"));
+    watch(&mut visitor.model, |model| model.shown.narration().headline.contains("electing"));
     visitor.click("switch 1");
     visitor.model.refresh();
     let headline = "TiKV 1 stopped, and 4 Regions are electing leaders.";
-    assert_eq!(visitor.model.guide.headline, headline);
+    assert_eq!(visitor.model.shown.narration().headline, headline);
 }
 
 #[test]
 fn a_tiflash_replica_that_tidb_cannot_confirm_is_not_waited_for() {
     let visitor = after(&["switch 503", "table shop.orders > Set 1"]);
-    let guide = &visitor.model.guide;
-    assert!(guide.headline.ends_with("cannot be used yet."), "{}", visitor.transcript);
-    assert!(guide.pace.awaited.is_some_and(|awaited| awaited.is_long()));
+    let narration = visitor.model.shown.narration();
+    assert!(narration.headline.ends_with("cannot be used yet."), "{}", visitor.transcript);
+    assert!(visitor.model.runs.pace.awaited.is_some_and(|awaited| awaited.is_long()));
     // Any wait without a timer is given up after five minutes.
-    assert!(visitor.model.frame.at < Millis(4 * sim::ids::MINUTE));
+    assert!(visitor.model.runs.frame.at < Millis(4 * sim::ids::MINUTE));
 }
 
 #[test]
 fn replicas_that_pd_has_added_and_removed_are_counted_apart() {
     let halt = "PD > More > Halt all scheduling";
     let lines = [halt, "table shop.stock > Set 1", "table shop.orders > Set 1", "suggestion"];
-    let sentence = after(&lines).model.guide.sentence;
+    let sentence = after(&lines).model.shown.narration().sentence.clone();
     assert!(sentence.ends_with("PD has added 2 replicas and removed 1."), "{sentence}");
 }
 
@@ -503,7 +534,7 @@ fn a_lack_of_tikv_stores_is_not_remarked_on_under_the_progress_of_tiflash() {
     visitor.act("Unsafe recovery");
     let model = &mut visitor.model;
     send(model, ScreenMsg::Resized(Size::new(1_350, 560)).into());
-    assert!(!model.cluster_view(1).pd.blocked_repairs.is_empty());
+    assert!(!model.runs.cluster_view(1).pd.blocked_repairs.is_empty());
     let drawing = model.draw_scene(0.0, false).drawing;
     let texts = drawing.texts().collect::<Vec<_>>().join(" | ");
     assert!(texts.contains("50%") && !texts.contains("No spare TiKV store"), "{texts}");
@@ -514,12 +545,12 @@ fn a_command_for_one_cluster_shows_both_and_a_click_on_the_other_changes_neither
     let mut visitor = after(&[]);
     send(&mut visitor.model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     visitor.click("switch 1");
-    assert_eq!(visitor.model.shown_clusters(), [0, 1]);
+    assert_eq!(visitor.model.shown.focus().panels, [0, 1]);
 
     // The visitor clicks in the first cluster's picture.
     visitor.click("switch 2");
     let stopped = |cluster| {
-        let stores = visitor.model.cluster_view(cluster).matrix.stores.iter();
+        let stores = visitor.model.runs.cluster_view(cluster).matrix.stores.iter();
         stores.filter(|store| store.is_stopped()).map(|store| store.id.0).collect::<Vec<_>>()
     };
     assert_eq!([stopped(0), stopped(1)], [vec![], vec![1]]);

@@ -10,7 +10,7 @@ use view::scene::Measurement;
 use crate::model::choices::menu::MenuMsg;
 use crate::model::choices::tour::TourMsg;
 use crate::model::choices::viewing::ViewMsg;
-use crate::model::shown::guide::GuideMsg;
+use crate::model::messages::GuideMsg;
 use crate::model::tests::tour::front_page;
 use crate::model::tests::*;
 
@@ -43,7 +43,6 @@ impl Visitor {
 
         // The opening is the same in each play, and is left out of the transcript.
         let mut visitor = Visitor { model, transcript: String::new(), last_screen: Vec::new() };
-        visitor.model.refresh();
         visitor.write_screen();
         visitor.transcript.clear();
         visitor
@@ -70,7 +69,7 @@ impl Visitor {
             ("replica", id) => ClickTarget::Entity(EntityRef::Peer(RegionId(60), store(id))),
             ("PD", _) => ClickTarget::Entity(EntityRef::Pd),
             ("table", name) => {
-                let mut tables = self.model.cluster_view(0).tables.iter();
+                let mut tables = self.model.runs.cluster_view(0).tables.iter();
                 let table = tables.find(|table| *table.name == *name).expect("the table exists");
                 ClickTarget::Entity(EntityRef::Table(table.id))
             }
@@ -86,7 +85,7 @@ impl Visitor {
     }
 
     fn click_button(&mut self, label: &str) {
-        let mut buttons = self.model.guide.bar.buttons.iter();
+        let mut buttons = self.model.shown.action_bar().buttons.iter();
         let button = buttons.find(|button| button.label(Lang::En) == label);
         let name = button.map_or(label, |button| button.name()).to_owned();
         assert!(button.is_some() || label == "suggestion", "there is no button {label:?}");
@@ -95,7 +94,7 @@ impl Visitor {
 
     /// The labels of the open menu's items.
     fn menu_labels(&self) -> Vec<String> {
-        let items = self.model.overlays.menu.iter().flat_map(|menu| menu.items.iter());
+        let items = self.model.choices.overlays.menu.iter().flat_map(|menu| menu.items.iter());
         items.map(|item| item.label().to_owned()).collect()
     }
 
@@ -110,17 +109,15 @@ impl Visitor {
 
     /// Lets time pass, and writes down each new screen.
     pub(super) fn watch(&mut self) {
-        if let Some(note) = self.model.overlays.menu.take().and_then(|menu| menu.note) {
+        if let Some(note) = self.model.choices.overlays.menu.take().and_then(|menu| menu.note) {
             let answer = note.refused.map(|(_, answer)| answer).unwrap_or_default();
             let reason = if note.text.is_empty() { answer } else { note.text };
             writeln!(self.transcript, "  Refused: {reason}").expect("a string takes any text");
         }
         let mut unchanged = 0;
         for _ in 0..LONGEST_WATCH {
-            self.model.refresh();
-            let guide = &self.model.guide;
-            let is_waiting = guide.bar.suggestion == Some(Suggestion::Watch)
-                || guide.pace.awaited.is_some_and(|awaited| !awaited.is_long());
+            let is_waiting = self.model.shown.action_bar().suggestion == Some(Suggestion::Watch)
+                || self.model.runs.pace.awaited.is_some_and(|awaited| !awaited.is_long());
             unchanged = if self.write_screen() || is_waiting { 0 } else { unchanged + 1 };
             if unchanged == PATIENCE {
                 return;
@@ -134,12 +131,16 @@ impl Visitor {
 
     /// Writes down the parts of the screen that have changed. Returns whether any has.
     fn write_screen(&mut self) -> bool {
-        let guide = &self.model.guide;
-        let button = self.model.suggested_button().map(|button| format!("    [{}]", button.label));
-        let elsewhere = guide.elsewhere.as_ref().map(|line| format!("    ({})", line.text));
+        let narration = self.model.shown.narration();
+        let button = self
+            .model
+            .shown
+            .suggested_button(self.model.state())
+            .map(|button| format!("    [{}]", button.label));
+        let elsewhere = narration.elsewhere.as_ref().map(|line| format!("    ({})", line.text));
         let screen = vec![
-            format!("  {}", guide.headline),
-            format!("    {}", guide.sentence),
+            format!("  {}", narration.headline),
+            format!("    {}", narration.sentence),
             elsewhere.unwrap_or_default(),
             self.large_values(),
             button.unwrap_or_default(),
@@ -161,9 +162,9 @@ impl Visitor {
 
     /// The large value of each release. Empty unless the releases are shown side by side.
     fn large_values(&self) -> String {
-        let scene = &self.model.focus.scene;
+        let scene = &self.model.shown.focus().scene;
         let Some(measure) = scene.measure else { return String::new() };
-        let views: Vec<_> = self.model.frame.clusters.iter().collect();
+        let views: Vec<_> = self.model.runs.frame.clusters.iter().collect();
         let value = |value: Measurement| format!("{:?} {:?}", value.amount, value.grade);
         let values = Measurement::for_each_cluster(measure, &views, scene).into_iter().map(value);
         format!("    {measure:?}: {}", values.collect::<Vec<_>>().join(" | "))

@@ -1,11 +1,11 @@
 //! The keyboard shortcuts.
 
+use super::{BranchMsg, Msg, SeekTarget};
 use crate::model::choices::filter::FilterMsg;
 use crate::model::choices::screen::{LayoutMode, ScreenMsg};
 use crate::model::choices::sheet::SheetKind;
 use crate::model::runs::bookmarks::BookmarkMsg;
-use crate::model::runs::branches::BranchMsg;
-use crate::model::{Msg, SeekTarget, StepUnit, TimeDirection};
+use crate::model::runs::playback::{StepUnit, TimeDirection};
 
 /// A key that was pressed outside of any field or control that handles it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

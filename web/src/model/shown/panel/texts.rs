@@ -1,6 +1,5 @@
-//! The texts beside the picture: the recent events, the logs, and the labels of the timeline's
-//! markers. They are cached, and rebuilt only when their inputs change. A *frame* holds the views
-//! of all clusters at the shown moment.
+//! The lists beside the picture: the recent events, the logs, and the labels of the timeline's
+//! markers. A *frame* holds the views of all clusters at the shown moment.
 
 use std::mem::discriminant;
 use std::rc::Rc;
@@ -17,10 +16,12 @@ use view::why::Question;
 use view::words::narration::{Importance, TableNames, describe};
 use view::words::phrases;
 
-use super::panel::WhyQuestion;
-use crate::model::LogFilter;
+use crate::model::choices::settings::LogFilter;
+use crate::model::runs::Runs;
+use crate::model::runs::advice::WhyQuestion;
+use crate::model::runs::names::cluster_name;
 use crate::model::runs::session::Session;
-use crate::model::update::clusters::cluster_name;
+use crate::model::shown::cache::Cached;
 
 /// The number of rows in the list of events.
 const MAX_EVENT_ITEMS: usize = 14;
@@ -28,26 +29,6 @@ const MAX_EVENT_ITEMS: usize = 14;
 const SAME_ROW_MS: u64 = 5 * SECOND;
 /// The number of log entries that are shown for each cluster.
 const MAX_LOG_ENTRIES: usize = 16;
-
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct SideTexts {
-    /// The recent listed events, newest first.
-    pub(crate) events: Rc<Vec<EventItem>>,
-    /// Each cluster's log, newest first.
-    pub(crate) logs: Rc<Vec<Vec<LogEntry>>>,
-    /// The labels of the timeline's markers, by time.
-    pub(crate) markers: Rc<Vec<MarkerLabel>>,
-    /// The number of markers when a frame was last selected; `None` before the first time.
-    pub(crate) seen_marker_count: Option<usize>,
-    markers_lang: Option<Lang>,
-    events_key: Option<EventsCacheKey>,
-    logs_key: Option<LogsCacheKey>,
-}
-
-/// The cache key of the events: the index of each cluster's newest listed event.
-type EventsCacheKey = (Vec<Option<usize>>, Lang);
-/// The cache key of the logs: how much each cluster has logged.
-type LogsCacheKey = (Vec<usize>, LogFilter, Lang);
 
 /// An event as a sentence, and the indices of the clusters in which it happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,6 +52,9 @@ pub(crate) struct MarkerLabel {
     pub(crate) text: String,
 }
 
+/// A cluster's log, newest first.
+pub(crate) type ClusterLog = Vec<LogEntry>;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LogEntry {
     pub(crate) file: String,
@@ -80,49 +64,55 @@ pub(crate) struct LogEntry {
     pub(crate) repeats: Option<String>,
 }
 
-impl SideTexts {
-    /// Rebuilds the labels of the timeline's markers, if their number or the language has changed.
-    pub(crate) fn update_markers(&mut self, session: &Session, frame: &Frame, lang: Lang) {
-        let markers = session.timeline().markers();
-        if self.markers.len() != markers.len() || self.markers_lang != Some(lang) {
-            let label = |marker: &TimelineMarker| marker_label(session, frame, marker, lang);
-            self.markers = Rc::new(markers.iter().map(label).collect());
-            self.markers_lang = Some(lang);
-        }
-    }
+/// Derives the three lists, each again only if its inputs have changed.
+#[derive(Default)]
+pub(super) struct TextCaches {
+    /// By the index of each cluster's newest listed event.
+    events: Cached<ListInputs<Vec<Option<usize>>>, Vec<EventItem>>,
+    /// By the filter, and by how much each cluster has logged.
+    logs: Cached<ListInputs<(LogFilter, Vec<usize>)>, Vec<ClusterLog>>,
+    /// By their number.
+    markers: Cached<ListInputs<usize>, Vec<MarkerLabel>>,
+}
 
-    /// Rebuilds the list of recent events, if there is a new one or the language has changed.
-    pub(crate) fn update_events(&mut self, session: &Session, frame: &Frame, lang: Lang) {
-        let views = frame.clusters.iter().enumerate();
-        let newest_events =
+/// The `serial` of the session, the language, and what the list itself depends on.
+type ListInputs<Own> = (u32, Lang, Own);
+
+impl TextCaches {
+    /// The recent listed events, newest first.
+    pub(super) fn events(&mut self, runs: &Runs, lang: Lang) -> Rc<Vec<EventItem>> {
+        let session = runs.on_screen();
+        let views = runs.frame.clusters.iter().enumerate();
+        let newest =
             views.map(|(cluster, view)| session.listed(cluster, view.event_count).last().copied());
-        let cache_key = Some((newest_events.collect(), lang));
-        if self.events_key != cache_key {
-            self.events = Rc::new(recent_events(session, frame, lang));
-            self.events_key = cache_key;
-        }
+        let inputs = (session.serial, lang, newest.collect());
+        self.events.get(inputs, || recent_events(session, &runs.frame, lang))
     }
 
-    /// Rebuilds each cluster's log, if a line was added or the filter or language has changed.
-    pub(crate) fn update_logs(
+    pub(super) fn logs(
         &mut self,
-        session: &Session,
-        frame: &Frame,
-        lang: Lang,
+        runs: &Runs,
         filter: LogFilter,
-    ) {
-        let event_counts = || frame.clusters.iter().map(|view| view.event_count).enumerate();
+        lang: Lang,
+    ) -> Rc<Vec<ClusterLog>> {
+        let session = runs.on_screen();
+        let event_counts = || runs.frame.clusters.iter().map(|view| view.event_count).enumerate();
         let logged = event_counts().map(|(cluster, count)| session.log(cluster).printed(count));
-        let cache_key = Some((logged.collect(), filter, lang));
-        if self.logs_key == cache_key {
-            return;
-        }
+        self.logs.get((session.serial, lang, (filter, logged.collect())), || {
+            let is_wanted =
+                |line: &RepeatedLine| filter == LogFilter::All || line.level >= Level::Warn;
+            let log = |(cluster, count)| cluster_log(session, cluster, count, lang, is_wanted);
+            event_counts().map(log).collect()
+        })
+    }
 
-        let is_wanted = |line: &RepeatedLine| filter == LogFilter::All || line.level >= Level::Warn;
-        let logs = event_counts()
-            .map(|(cluster, count)| cluster_log(session, cluster, count, lang, is_wanted));
-        self.logs = Rc::new(logs.collect());
-        self.logs_key = cache_key;
+    /// The labels of the timeline's markers, by time.
+    pub(super) fn markers(&mut self, runs: &Runs, lang: Lang) -> Rc<Vec<MarkerLabel>> {
+        let session = runs.on_screen();
+        let markers = session.timeline().markers();
+        self.markers.get((session.serial, lang, markers.len()), || {
+            markers.iter().map(|marker| marker_label(session, &runs.frame, marker, lang)).collect()
+        })
     }
 }
 

@@ -1,0 +1,119 @@
+//! [`State`]: the runs and the choices together, for the questions that need both. Those about one
+//! topic stand with it, such as `is_on_tour` in `tour`.
+
+use scenario::{ClusterTarget, Scenario, Text};
+use view::control::actions::entity_name;
+
+use super::Choices;
+use super::notice::Notice;
+use crate::model::runs::Runs;
+use crate::model::runs::branches::{BranchHistory, BranchRow};
+use crate::model::runs::names::{cluster_name, name_from_releases};
+
+/// All that the screen is derived from. It only reads.
+#[derive(Clone, Copy)]
+pub(crate) struct State<'a> {
+    pub(crate) runs: &'a Runs,
+    pub(crate) choices: &'a Choices,
+}
+
+impl<'a> State<'a> {
+    /// The clusters that commands go to. Unless the visitor has chosen, that is all of them, or in
+    /// an exercise the first, which needs the repair.
+    pub(crate) fn target_clusters(self) -> ClusterTarget {
+        match self.choices.console.target {
+            Some(chosen) => chosen,
+            None if self.runs.frame.clusters.len() > 1 && self.shows_exercise() => {
+                ClusterTarget::One(0)
+            }
+            None => ClusterTarget::All,
+        }
+    }
+
+    pub(crate) fn cluster_name(self, cluster: usize) -> String {
+        cluster_name(self.runs.on_screen().run(), cluster, self.choices.lang)
+    }
+
+    pub(crate) fn cluster_names(self) -> Vec<String> {
+        (0..self.runs.on_screen().run().clusters().len())
+            .map(|cluster| self.cluster_name(cluster))
+            .collect()
+    }
+
+    /// The names of the clusters in a branch, which may run other releases than the shown one.
+    pub(crate) fn branch_cluster_names(self, number: u32) -> Vec<String> {
+        let Some(branch) = self.runs.saved(number) else { return self.cluster_names() };
+        let releases: Vec<_> = branch.record.clusters.iter().map(|config| config.release).collect();
+        (0..releases.len())
+            .map(|cluster| name_from_releases(&releases, cluster, self.choices.lang))
+            .collect()
+    }
+
+    /// The name of the selected entity, or of the cluster if nothing is selected.
+    pub(crate) fn selection_name(self) -> String {
+        entity_name(self.runs.cluster_view(0), self.choices.selected(), self.choices.lang)
+    }
+
+    /// The title of the current scenario, if it is not one of the library's incidents.
+    pub(crate) fn custom_title(self) -> Option<&'a Text> {
+        let Scenario { id, title, .. } = &*self.runs.current.scenario;
+        // Only English is compared, because a stored run may have an earlier translation.
+        let is_listed = self
+            .choices
+            .incidents
+            .iter()
+            .any(|(listed_id, listed)| listed_id == id && listed.en == title.en);
+        (!is_listed).then_some(title)
+    }
+
+    /// Whether the visitor's commands or releases have made the run differ from the one that the
+    /// scenario's texts were written for.
+    pub(crate) fn is_scenario_altered(self) -> bool {
+        if self.activity().is_course() {
+            return false;
+        }
+        let session = self.runs.on_screen();
+        let mut actions = self.runs.on_screen().actions().list.iter();
+        let has_acted =
+            actions.any(|action| action.step.is_none() && action.at <= self.runs.shown_at());
+        has_acted || session.releases()[0] != Some(session.scenario.releases[0])
+    }
+
+    /// The commands of the last action. Of a lesson's step, only the learner's own command counts.
+    pub(crate) fn last_action_lines(self) -> &'a [String] {
+        let Some(last_action) = self.runs.last_action() else { return &[] };
+        let scenario = self.runs.on_screen().run().scenario();
+        match last_action.step.and_then(|index| scenario.steps.get(index)) {
+            Some(step) if scenario.setup_steps().contains(&step) => &[],
+            Some(step) if self.activity().is_course() && !step.optional => {
+                // The learner's command comes first, and is listed only if it has succeeded.
+                let learner_command =
+                    step.learner_request().map(|request| scenario.with_cluster_name(request));
+                let has_succeeded = learner_command.is_some()
+                    && learner_command.as_ref() == last_action.lines.first();
+                if has_succeeded { &last_action.lines[..1] } else { &[] }
+            }
+            Some(_) | None => &last_action.lines,
+        }
+    }
+
+    /// The state that Undo, Redo and the list of branches are computed from. Undo is restricted in
+    /// an embed, which begins with its author's prepared run, and in the course.
+    pub(crate) fn branch_history(self) -> BranchHistory<'a> {
+        BranchHistory {
+            runs: self.runs,
+            embedded_run: self.choices.share.embedded_run.as_ref(),
+            is_in_course: self.activity().is_course(),
+        }
+    }
+
+    /// Whether Undo has an action to take back, or a just removed cluster to bring back.
+    pub(crate) fn can_undo(self) -> bool {
+        matches!(self.choices.notice, Some(Notice::ClusterRemoved(_)))
+            || self.branch_history().can_undo()
+    }
+
+    pub(crate) fn branch_rows(self) -> Vec<BranchRow> {
+        self.branch_history().rows(self.choices.lang)
+    }
+}

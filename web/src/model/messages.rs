@@ -1,0 +1,176 @@
+//! The page's messages: what the visitor or the browser asks for. `effects` has what the page asks
+//! of the browser in return. A part that has several messages defines them beside its state.
+
+mod effects;
+pub(crate) mod keys;
+
+use scenario::RunInput;
+use sim::{Millis, RegionId, Release};
+use view::EntityRef;
+use view::words::behavior::ReleaseBehavior;
+
+use crate::model::choices::build_forms::BuildMsg;
+use crate::model::choices::classroom::ClassroomMsg;
+use crate::model::choices::classroom::drill::DrillMsg;
+use crate::model::choices::classroom::editor::EditorMsg;
+use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
+use crate::model::choices::classroom::lesson::LessonMsg;
+use crate::model::choices::classroom::progress::ProgressMsg;
+use crate::model::choices::classroom::trainer::TrainerMsg;
+use crate::model::choices::console::ConsoleMsg;
+use crate::model::choices::difference_search::SearchMsg;
+use crate::model::choices::drawer::DrawerMsg;
+use crate::model::choices::exercise::ExerciseMsg;
+use crate::model::choices::filter::FilterMsg;
+use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::notice::SavingMsg;
+use crate::model::choices::overlays::OverlayMsg;
+use crate::model::choices::palette::PaletteMsg;
+use crate::model::choices::panel::SidePanelMsg;
+use crate::model::choices::release_comparison::ComparisonMsg;
+use crate::model::choices::screen::ScreenMsg;
+use crate::model::choices::settings::Preference;
+use crate::model::choices::share::{AddressMsg, ShareMsg};
+use crate::model::choices::sheet::SheetKind;
+use crate::model::choices::tour::TourMsg;
+use crate::model::choices::viewing::ViewMsg;
+use crate::model::runs::bookmarks::BookmarkMsg;
+use crate::model::runs::landmark::ClusterEvent;
+use crate::model::runs::playback::{StepUnit, TimeDirection};
+pub(crate) use effects::{Effect, Update};
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Msg {
+    /// An animation frame begins, this many milliseconds after the last.
+    Frame(f64),
+    TogglePlay,
+    /// Use the speed at this index of [`clock::SPEEDS`].
+    SetSpeed(usize),
+    /// Speed quiet stretches up, or stop doing so.
+    ToggleQuietSpeedUp,
+    Seek(SeekTarget),
+    /// Play the scenario's step at this index, or else the next one.
+    PlayStep(Option<usize>),
+    PlayAll,
+    Restart,
+    Exercise(ExerciseMsg),
+    /// Open the library's scenario with this ID.
+    OpenScenario(String),
+    /// Give the cluster at this index another release.
+    SetRelease(usize, Release),
+    /// In the cluster at this index, set a behavior to its value at that index.
+    SetBehavior(usize, ReleaseBehavior, usize),
+    Clusters(ClusterMsg),
+    Branch(BranchMsg),
+    Bookmark(BookmarkMsg),
+    /// Choose the unit by which the step buttons move.
+    SetStepUnit(StepUnit),
+    /// Open this sheet, or close the open one.
+    Sheet(Option<SheetKind>),
+    Build(BuildMsg),
+    Console(ConsoleMsg),
+    Drawer(DrawerMsg),
+    Overlays(OverlayMsg),
+    /// Perform an input that has been saved in browser storage.
+    PerformSaved(RunInput),
+    /// Select an entity, or deselect.
+    Select(Option<EntityRef>),
+    /// The mouse is over this entity, or over none.
+    Hover(Option<EntityRef>),
+    Filter(FilterMsg),
+    SetPreference(Preference),
+    SidePanel(SidePanelMsg),
+    Screen(ScreenMsg),
+    View(ViewMsg),
+    Tour(TourMsg),
+    Comparison(ComparisonMsg),
+    Search(SearchMsg),
+    Address(AddressMsg),
+    Share(ShareMsg),
+    Saving(SavingMsg),
+    Guide(GuideMsg),
+    Classroom(ClassroomMsg),
+    Library(LibraryMsg),
+    CloseNotice,
+}
+
+/// Lets a part's message become a [`Msg`] with `into()`, through the variant that holds it.
+macro_rules! into_msg {
+    ($($part:ty => $variant:path,)*) => {
+        $(impl From<$part> for Msg {
+            fn from(msg: $part) -> Msg {
+                $variant(msg).into()
+            }
+        })*
+    };
+}
+
+into_msg! {
+    ClassroomMsg => Msg::Classroom,
+    SearchMsg => Msg::Search,
+    MenuMsg => OverlayMsg::Menu,
+    PaletteMsg => OverlayMsg::Palette,
+    ScreenMsg => Msg::Screen,
+    ComparisonMsg => Msg::Comparison,
+    TourMsg => Msg::Tour,
+    ViewMsg => Msg::View,
+    DrillMsg => ClassroomMsg::Drill,
+    EditorMsg => ClassroomMsg::Editor,
+    HandInAllMsg => ClassroomMsg::HandInAll,
+    LessonMsg => ClassroomMsg::Lesson,
+    ProgressMsg => ClassroomMsg::Progress,
+    TrainerMsg => ClassroomMsg::Trainer,
+    OverlayMsg => Msg::Overlays,
+}
+
+/// A destination on the timeline.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum SeekTarget {
+    /// A position of the timeline's slider.
+    SliderPosition(u64),
+    Moment(Millis),
+    /// The newest moment.
+    Newest,
+    /// One unit away from the shown moment.
+    Step(StepUnit, TimeDirection),
+    /// The place at which the clusters diverge.
+    Divergence,
+    Event(ClusterEvent),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum GuideMsg {
+    /// Let the cluster run by itself.
+    Start,
+    /// The button with this `data-touch` was clicked. Its menu opens at the point, or else at it.
+    ClickButton(String, Option<(i32, i32)>),
+    /// Skip the time until what the cluster is waiting for.
+    Skip,
+    /// Let the events set the speed.
+    FollowEvents,
+    /// Enlarge the Region that the line on trouble elsewhere names.
+    ShowRegion(RegionId),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum BranchMsg {
+    Switch(u32),
+    Delete(u32),
+    Undo,
+    Redo,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ClusterMsg {
+    /// Add a copy of the cluster at this index.
+    Copy(usize),
+    /// Remove the cluster at this index. The run that has it is saved, for Undo.
+    Remove(usize),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LibraryMsg {
+    Fetch,
+    Arrived,
+    Failed,
+}

@@ -1,0 +1,81 @@
+//! The content of the open inspector, which reads the simulated clusters themselves.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use scenario::Run;
+use sim::Millis;
+use view::Lang;
+use view::inspect::{self, InspectorFocus, MergedBlock, Summary, Tab};
+use view::state::timeline::Frame;
+
+use crate::model::choices::state::State;
+use crate::model::runs::Runs;
+use crate::model::shown::focus::Focus;
+
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct InspectorContent {
+    /// Each version of the inspector's sentence, with the indexes of the clusters that have it.
+    pub(crate) summaries: Rc<Vec<(Vec<usize>, Summary)>>,
+    /// The inspector's rows, for all clusters.
+    pub(crate) blocks: Rc<Vec<MergedBlock>>,
+    /// The moment that the content describes.
+    pub(crate) at: Millis,
+    /// The clusters that the content describes. Its indexes count from the first of them.
+    pub(crate) clusters: Range<usize>,
+}
+
+/// All that [`InspectorContent::derive`] reads.
+#[derive(Clone, PartialEq)]
+pub(super) struct InspectorInputs {
+    tab: Tab,
+    inspected: InspectorFocus,
+    clusters: Range<usize>,
+    lang: Lang,
+    /// The `serial` of the session on the screen.
+    session: u32,
+    frame: Rc<Frame>,
+    /// The time of the inspected simulation, and its number of requests.
+    progress: (Millis, usize),
+}
+
+impl InspectorInputs {
+    pub(super) fn new(state: State<'_>, focus: &Focus, tab: Tab) -> InspectorInputs {
+        let run = inspected_run(state.runs);
+        InspectorInputs {
+            tab,
+            inspected: focus.inspected,
+            clusters: focus.clusters.clone(),
+            lang: state.choices.lang,
+            session: state.runs.on_screen().serial,
+            frame: state.runs.frame.clone(),
+            progress: (run.now(), run.issued().len()),
+        }
+    }
+}
+
+impl InspectorContent {
+    pub(super) fn derive(runs: &Runs, inputs: &InspectorInputs) -> InspectorContent {
+        let InspectorInputs { tab, inspected, lang, .. } = *inputs;
+        let run = inspected_run(runs);
+        let mut blocks = Vec::new();
+        let mut summaries = Vec::new();
+        for index in inputs.clusters.clone() {
+            let cluster = &run.clusters()[index].cluster;
+            let view = runs.cluster_view(index);
+            blocks.push(inspect::inspect(tab, cluster, view, inspected, lang));
+            summaries.extend(Summary::new(tab, cluster, view, inspected, lang));
+        }
+        InspectorContent {
+            summaries: Rc::new(inspect::merge_summaries(summaries.into_iter())),
+            blocks: Rc::new(inspect::merge_blocks(&blocks)),
+            at: run.now(),
+            clusters: inputs.clusters.clone(),
+        }
+    }
+}
+
+/// At an earlier moment, the replayed copy of the run is inspected.
+fn inspected_run(runs: &Runs) -> &Run {
+    runs.past_replay.ready_run().unwrap_or(runs.on_screen().run())
+}

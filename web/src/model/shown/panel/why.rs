@@ -1,0 +1,233 @@
+//! The answer to *Why?*: which question is meant, and its causes in the clusters of the focus.
+//! Start at [`Explainer::answer`]. The advice below the answer is searched for in `runs::advice`.
+
+use std::rc::Rc;
+
+use scenario::Run;
+use sim::{EventId, RegionId};
+use view::guide::Mechanism;
+use view::why::{CausePath, Question, WhySummary, broken_scope};
+use view::words::narration::TableNames;
+
+use super::texts::{LogEntry, connection_log};
+use crate::model::choices::activity::Activity;
+use crate::model::choices::state::State;
+use crate::model::choices::viewing::WhyTopic;
+use crate::model::runs::Runs;
+use crate::model::runs::advice::{AskedFault, WhyQuestion};
+use crate::model::runs::landmark::ClusterEvent;
+use crate::model::shown::focus::Focus;
+use crate::model::shown::inputs::FocusInputs;
+use crate::model::shown::narration::{NarrationInputs, Narrator, NarratorWhy, ShownNarration};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct WhyAnswer {
+    pub(crate) asked: WhyQuestion,
+    /// The clusters of the focus that have this answer.
+    pub(crate) clusters: Vec<usize>,
+    /// The same question for each cluster of the focus that has another answer.
+    pub(crate) other_questions: Vec<WhyQuestion>,
+    /// A Region that the question is about, if the picture shows another one.
+    pub(crate) subject_link: Option<RegionId>,
+    /// The narrator's headline and the mechanism behind it, if the question is about that headline.
+    pub(crate) narrated: Option<(String, Mechanism)>,
+    /// The state and its cause; `None` if no event answers the question.
+    pub(crate) summary: Option<WhySummary>,
+    /// The chain of events that led to it.
+    pub(crate) path: Option<CausePath>,
+    /// The log lines about the address, if the question is about an address cache.
+    pub(crate) log: Option<Vec<LogEntry>>,
+    /// The fault to search advice for, if something is broken and holds still.
+    pub(crate) fault: Option<AskedFault>,
+}
+
+/// All that [`Explainer::answer`] reads.
+#[derive(PartialEq)]
+pub(super) struct WhyInputs {
+    narrator: NarrationInputs,
+    narration: Rc<ShownNarration>,
+    may_advise: bool,
+}
+
+impl WhyInputs {
+    pub(super) fn new(
+        state: State<'_>,
+        focus: &FocusInputs,
+        narration: &Rc<ShownNarration>,
+    ) -> WhyInputs {
+        WhyInputs {
+            narrator: NarrationInputs::new(state, focus),
+            narration: narration.clone(),
+            may_advise: run_to_advise_on(state.runs).is_some(),
+        }
+    }
+}
+
+/// Answers *Why?* for a focus and its narration.
+pub(super) struct Explainer<'a> {
+    pub(super) state: State<'a>,
+    pub(super) focus: &'a Focus,
+    pub(super) narration: &'a ShownNarration,
+}
+
+impl Explainer<'_> {
+    /// `None` if there is no question about the focus.
+    pub(super) fn answer(&self) -> Option<WhyAnswer> {
+        let NarratorWhy { asked, mechanism } = self.focus_question()?;
+        let (path, summary) = self.find_causes(asked).unzip();
+
+        let narrator = Narrator { state: self.state, focus: self.focus };
+        let mut clusters = Vec::new();
+        let mut other_questions = Vec::new();
+        for cluster in self.focus.clusters.clone() {
+            if cluster == asked.cluster {
+                clusters.push(cluster);
+            } else if let Some(other) = self.same_question_in(cluster, asked) {
+                let (_, other_summary) = self.find_causes(other).unzip();
+                // The narrator's headline can be about one cluster, although the causes are alike.
+                let is_headline_shared = mechanism.is_none()
+                    || (!self.narration.names_release
+                        && narrator.is_headline_shared(asked.cluster, cluster));
+                if other_summary == summary && is_headline_shared {
+                    clusters.push(cluster);
+                } else {
+                    other_questions.push(other);
+                }
+            }
+        }
+
+        Some(WhyAnswer {
+            asked,
+            fault: self.fault_to_advise_on(asked, &clusters),
+            clusters,
+            other_questions,
+            subject_link: self.focus.link_to_subject(asked, self.state.runs),
+            narrated: mechanism.map(|mechanism| (self.narration.why_heading.clone(), mechanism)),
+            summary,
+            path,
+            log: self.lookup_log(asked),
+        })
+    }
+
+    /// The question about the focus. Only the narrator's own question comes with a mechanism.
+    fn focus_question(&self) -> Option<NarratorWhy> {
+        let asked = match self.state.choices.viewing.why_topic {
+            // The visitor has gone back to before the thing that was asked about.
+            WhyTopic::Asked(asked)
+                if self.focus.is_past
+                    && asked
+                        .question
+                        .answer(self.state.runs.events_so_far(asked.cluster))
+                        .is_none() =>
+            {
+                None
+            }
+            WhyTopic::Asked(asked) => Some(asked),
+            WhyTopic::Selection => self.subject_question().or_else(|| self.landmark_question()),
+            WhyTopic::Headline => self.landmark_question(),
+        };
+        asked.map(|asked| NarratorWhy { asked, mechanism: None }).or(self.narration.why)
+    }
+
+    fn subject_question(&self) -> Option<WhyQuestion> {
+        self.if_answerable(Question::about(
+            self.focus.subject?,
+            self.focus.first_view(self.state.runs),
+        ))
+    }
+
+    fn landmark_question(&self) -> Option<WhyQuestion> {
+        if let Some(event) = self.state.runs.visited_event() {
+            return Some(WhyQuestion {
+                cluster: event.cluster,
+                question: Question::Event(event.id),
+            });
+        }
+        if self.focus.headline_step().is_none() || !matches!(self.state.activity(), Activity::Free)
+        {
+            return None;
+        }
+        self.if_answerable(Question::about_scene(
+            &self.focus.scene,
+            self.focus.first_view(self.state.runs),
+        )?)
+    }
+
+    /// The question for the first cluster of the focus, if an event has answered it by now.
+    fn if_answerable(&self, question: Question) -> Option<WhyQuestion> {
+        let cluster = self.focus.clusters.start;
+        question.answer(self.state.runs.events_so_far(cluster))?;
+        Some(WhyQuestion { cluster, question })
+    }
+
+    fn find_causes(&self, asked: WhyQuestion) -> Option<(CausePath, WhySummary)> {
+        let event = asked.question.answer(self.state.runs.events_so_far(asked.cluster))?;
+        Some(trace_causes(self.state, asked, event))
+    }
+
+    /// `None` if the question is about an event that `cluster` has not had.
+    fn same_question_in(&self, cluster: usize, asked: WhyQuestion) -> Option<WhyQuestion> {
+        let mut question = asked.question;
+        if let Question::Event(_) = question {
+            let id = question.answer(self.state.runs.events_so_far(asked.cluster))?;
+            let event = ClusterEvent { cluster: asked.cluster, id };
+            question = Question::Event(event.counterpart_in(cluster, self.state.runs.on_screen())?);
+        }
+        Some(WhyQuestion { cluster, question })
+    }
+
+    /// The store's log lines about an address, if the question is about its lookup.
+    fn lookup_log(&self, asked: WhyQuestion) -> Option<Vec<LogEntry>> {
+        let Question::Resolve(from, to) = asked.question else { return None };
+        let event_count = self.state.runs.cluster_view(asked.cluster).event_count;
+        Some(connection_log(
+            self.state.runs.on_screen(),
+            asked.cluster,
+            event_count,
+            (from, to),
+            self.state.choices.lang,
+        ))
+    }
+
+    fn fault_to_advise_on(&self, asked: WhyQuestion, clusters: &[usize]) -> Option<AskedFault> {
+        let runs = self.state.runs;
+        let cluster = &run_to_advise_on(runs)?.clusters()[asked.cluster].cluster;
+        if runs.cluster_view(asked.cluster).is_recovering() {
+            return None;
+        }
+        Some(AskedFault {
+            asked,
+            clusters: clusters.to_vec(),
+            scope: broken_scope(asked.question, cluster)?,
+            session: runs.on_screen().serial,
+            action_count: runs.on_screen().actions().list.len(),
+            cursor: runs.playback.cursor,
+        })
+    }
+}
+
+/// The simulation at the shown moment. `None` while a replay or a step is changing it, because the
+/// advice would be out of date before it is found. The same goes for a recovery.
+fn run_to_advise_on(runs: &Runs) -> Option<&Run> {
+    let is_past = runs.playback.cursor.is_some();
+    let is_driven = runs.playback.clock.is_playing() && (is_past || !runs.run().is_idle());
+    if is_driven || runs.current.is_replaying() {
+        return None;
+    }
+    runs.run_at(runs.frame.at)
+}
+
+/// The chain of causes from `event`, which answers the question, and its summary.
+pub(crate) fn trace_causes(
+    state: State<'_>,
+    asked: WhyQuestion,
+    event: EventId,
+) -> (CausePath, WhySummary) {
+    let view = state.runs.cluster_view(asked.cluster);
+    let events = state.runs.events_so_far(asked.cluster);
+    let names = TableNames::from_view(view);
+    let behaviors = state.runs.on_screen().behaviors()[asked.cluster].behaviors;
+    let path = CausePath::new(events, event, &behaviors, &names, state.choices.lang);
+    let summary = WhySummary::new(asked.question, &path, events, view, state.choices.lang);
+    (path, summary)
+}

@@ -1,0 +1,188 @@
+//! Lays the focus's scene out as a `Picture`. A *panel* is one cluster's part of the picture.
+
+use figure::drawing::Drawing;
+use figure::staging::{self, ShownPanels};
+use scenario::Run;
+use sim::{RegionId, StoreId};
+use view::picture::{
+    Arrangement, ClickTarget, PanelInput, Picture, PictureFocus, RaftDetail, Size, recompose,
+};
+use view::scene::Scene;
+use view::{EntityRef, Lang};
+
+use crate::model::choices::screen::LayoutMode;
+use crate::model::choices::state::State;
+use crate::model::runs::names::cluster_suffix;
+use crate::model::shown::focus::{Focus, SceneStep};
+use crate::model::shown::narration::ShownNarration;
+use crate::model::shown::regions::ListedRegions;
+
+/// The picture's inputs that only the visitor changes. They take effect even during a movement.
+#[derive(PartialEq)]
+pub(super) struct PictureOptions {
+    /// The `serial` of the session on the screen.
+    pub(super) session: u32,
+    pub(super) scene: Scene,
+    pub(super) sides: ShownPanels,
+    pub(super) headline_step: Option<SceneStep>,
+    pub(super) clusters: Vec<usize>,
+    pub(super) focus: PictureFocus,
+    pub(super) size: Size,
+    pub(super) lang: Lang,
+    pub(super) request_count: usize,
+    pub(super) is_scrubbing: bool,
+    /// The control that a lesson's step asks the learner to use.
+    pub(super) pointed: Option<ClickTarget>,
+}
+
+/// The parts that a picture is composed from.
+pub(crate) struct Composer<'a> {
+    pub(crate) state: State<'a>,
+    pub(crate) focus: &'a Focus,
+    pub(crate) narration: &'a ShownNarration,
+    pub(crate) regions: &'a ListedRegions,
+}
+
+impl Composer<'_> {
+    /// Collects the options for a picture of this size.
+    pub(super) fn options(
+        &self,
+        size: Size,
+        replicas_to_fix: Vec<(RegionId, StoreId)>,
+    ) -> PictureOptions {
+        PictureOptions {
+            session: self.state.runs.on_screen().serial,
+            scene: self.focus.scene.clone(),
+            sides: self.focus.sides,
+            headline_step: self.focus.headline_step(),
+            clusters: self.focus.panels.clone(),
+            focus: PictureFocus { replicas_to_fix, ..self.picture_focus() },
+            size,
+            lang: self.state.choices.lang,
+            request_count: self.state.runs.on_screen().run().issued().len(),
+            is_scrubbing: self.state.runs.playback.is_scrubbing(),
+            pointed: self.state.lesson_click_target(),
+        }
+    }
+
+    /// Lays out the scene for these clusters, continuing the `previous` arrangement. `run` is the
+    /// simulation at the shown moment, if there is one. The Raft entries that are `in_flight` are
+    /// left out of the logs until they arrive.
+    pub(super) fn compose(
+        &self,
+        previous: Option<&Arrangement>,
+        clusters: &[usize],
+        focus: &PictureFocus,
+        size: Size,
+        run: Option<&Run>,
+        in_flight: &[Vec<(StoreId, u64)>],
+    ) -> Picture {
+        let scene = &self.focus.scene;
+        let details = self.raft_details(clusters, run, in_flight);
+
+        // A step that has ended gives each cluster its heading.
+        let session = self.state.runs.on_screen();
+        let scenario = session.run().scenario();
+        let releases = session.releases();
+        let ended_step = self
+            .focus
+            .headline_step()
+            .filter(|step| step.is_done && !self.state.is_scenario_altered());
+        let ended_step = ended_step.map(|step| step.step_in(session));
+        let panel_input = |(&cluster, detail)| {
+            let release = releases[cluster];
+            let spec = ended_step.and_then(|step| staging::spec_for_release(step, release));
+            let mut heading =
+                staging::panel_heading(scenario, spec, release, self.state.choices.lang);
+            heading.release += &cluster_suffix(&releases, cluster);
+            if !scene.compares_releases {
+                heading.role = self.state.choices.lang.text("cluster-own-commands").to_owned();
+            }
+            // A panel that stands for all clusters names no release.
+            let heading = (self.focus.sides != ShownPanels::Shared).then_some(heading);
+            PanelInput { cluster, view: self.state.runs.cluster_view(cluster), detail, heading }
+        };
+        let panels: Vec<_> = clusters.iter().zip(&details).map(panel_input).collect();
+        recompose(previous, &panels, scene, focus, size)
+    }
+
+    /// The Raft logs and messages for the panel of each of these `clusters`, without the entries
+    /// that are still `in_flight`. The recorded views lack them, so they are empty without a `run`.
+    fn raft_details(
+        &self,
+        clusters: &[usize],
+        run: Option<&Run>,
+        in_flight: &[Vec<(StoreId, u64)>],
+    ) -> Vec<RaftDetail> {
+        let scene = &self.focus.scene;
+        let mut details = vec![RaftDetail::default(); clusters.len()];
+        for (panel, (detail, cluster)) in details.iter_mut().zip(clusters).enumerate() {
+            if let Some(run) = run {
+                let simulated = &run.clusters()[*cluster].cluster;
+                *detail = RaftDetail::from_cluster(
+                    simulated,
+                    self.state.runs.cluster_view(*cluster),
+                    scene,
+                );
+            }
+            if let Some((region, in_flight)) = scene.region().zip(in_flight.get(panel)) {
+                detail.hide_entries_in_flight(region, in_flight);
+            }
+        }
+        details
+    }
+
+    /// The current scene in another size, for a file. It shows one cluster unless all fit.
+    pub(crate) fn still_drawing(&self, size: Size) -> Drawing {
+        let count = self.state.runs.frame.clusters.len();
+        let fits_all = self.focus.sides == ShownPanels::All && size.fits_panels(count);
+        let clusters =
+            if fits_all { (0..count).collect() } else { self.focus.panels[..1].to_vec() };
+        let no_entries_in_flight = &[];
+        let run = self.state.runs.run_at(self.state.runs.frame.at);
+        let picture = self.compose(
+            None,
+            &clusters,
+            &PictureFocus::default(),
+            size,
+            run,
+            no_entries_in_flight,
+        );
+        Drawing::with_still_messages(&picture, self.state.choices.lang)
+    }
+
+    /// The picture's focus: the parts that it highlights, filters and keeps unfolded.
+    fn picture_focus(&self) -> PictureFocus {
+        let is_lab = self.state.choices.mode == LayoutMode::Lab;
+        let mut marks = PictureFocus::default();
+        // Outside the lab, a selection matters only while its menu is open.
+        if is_lab || self.state.choices.overlays.menu.is_some() {
+            // An enlarged Region needs no outline to be recognized as the subject.
+            let enlarged = self.focus.scene.region().map(EntityRef::Region);
+            let subject = self.focus.subject.filter(|subject| Some(*subject) != enlarged);
+            marks.selected = self.state.choices.selected().or(subject);
+            marks.hovered = self.state.choices.hovered;
+        }
+        if is_lab {
+            marks.filtered_regions = self.regions.shown_regions.clone();
+            marks.filter_query = self.state.choices.filter.query();
+        }
+        if let Some(step) = self.focus.step {
+            marks.look =
+                staging::scene_from_looks(&step.step_in(self.state.runs.on_screen()).scenes);
+        }
+        marks.headline_region = self.headline_region();
+        PictureFocus { shows_all_regions: self.state.choices.viewing.shows_all_regions, ..marks }
+    }
+
+    /// The Region that the headline is about, if the headline names it. For a Region outside the
+    /// scene, the guide offers a link instead.
+    fn headline_region(&self) -> Option<RegionId> {
+        let asked = self.narration.why?.asked;
+        let region =
+            asked.question.subject(self.state.runs.events_so_far(asked.cluster))?.region()?;
+        let mut numbers = self.narration.headline.split(|c: char| !c.is_ascii_digit());
+        let is_named = numbers.any(|number| number.parse() == Ok(region.0));
+        (is_named && self.focus.link_to_subject(asked, self.state.runs).is_none()).then_some(region)
+    }
+}

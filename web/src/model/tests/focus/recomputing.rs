@@ -1,0 +1,139 @@
+//! Seeded plays in which no cache may ever be out of date. After each message and each animation
+//! frame, the whole screen is derived again from the same memory, and has to come out the same.
+
+use sim::prng::Prng;
+use view::scene::Layer;
+
+use super::random::{random_entity, random_move, replay, watch};
+use super::*;
+use crate::model::choices::drawer::{DrawerMsg, DrawerTab};
+use crate::model::choices::settings::LogFilter;
+use crate::model::choices::tour::TourMsg;
+use crate::model::choices::viewing::ViewMsg;
+use crate::model::tests::tour::front_page;
+
+const MOVES: usize = 24;
+/// While the clock runs, so many animation frames follow a move, and then a jump in time.
+const FRAMES_PER_MOVE: usize = 3;
+const LONGEST_JUMP_MS: u64 = 30_000;
+
+mod random {
+    use super::*;
+
+    #[test]
+    fn deriving_everything_anew_gives_what_the_caches_hold() {
+        let mut checks_while_playing = 0;
+        for seed in seeds::range(4, 16) {
+            checks_while_playing += play(seed);
+        }
+        assert!(checks_while_playing > 0);
+    }
+}
+
+/// Returns how often the screen was checked while the clock was running.
+fn play(seed: u64) -> usize {
+    let random = &mut Prng::new(seed);
+    let model = &mut match seed % 4 {
+        0 => front_page(),
+        1 => lab(library::PLAYGROUND),
+        _ => lab(random.one_of(&library::incident_ids().collect::<Vec<_>>())),
+    };
+    model.runs.playback.clock.speed_index = clock::AUTO_SPEED;
+    send(model, ScreenMsg::Resized(Size::new(1000, 520)).into());
+
+    let mut moves = format!("seed {seed}");
+    let mut checks_while_playing = 0;
+    for _ in 0..MOVES {
+        let is_choice = random.once_in(2);
+        let messages =
+            if is_choice { vec![random_choice(model, random)] } else { random_move(model, random) };
+        for msg in messages {
+            moves += &format!("; {msg:?}");
+            send(model, msg);
+            check_caches(model, &moves);
+            replay(model);
+            check_caches(model, &moves);
+        }
+
+        if model.runs.playback.clock.is_playing() {
+            for _ in 0..FRAMES_PER_MOVE {
+                send(model, Msg::Frame(100.0));
+                // One slice is enough, and spends little time on the search for advice.
+                model.work_slice();
+                model.end_frame();
+                checks_while_playing += usize::from(check_caches(model, &moves));
+            }
+        }
+        if model.runs.playback.clock.is_playing() && random.once_in(2) {
+            watch(model, random.between(0, LONGEST_JUMP_MS));
+            check_caches(model, &moves);
+        }
+    }
+    checks_while_playing
+}
+
+/// A message that changes what is shown, and is not among those of [`random_move`].
+fn random_choice(model: &Model, random: &mut Prng) -> Msg {
+    let suggestion = figure::action_bar::SUGGESTION_BUTTON.to_owned();
+    let filter = random.one_of(&["", "dead", "learner"]).to_owned();
+    match random.below(16) {
+        0 => Msg::SetPreference(Preference::Lang(random.one_of(&[Lang::En, Lang::Zh]))),
+        1 => Msg::SetPreference(Preference::LogFilter(LogFilter::All)),
+        2 => ScreenMsg::Resized(random.one_of(&[Size::new(1000, 520), Size::new(366, 500)])).into(),
+        3 => ScreenMsg::ToggleLab.into(),
+        4 => ViewMsg::ToggleLayer(random.one_of(&[Layer::Logs, Layer::Caches])).into(),
+        5 => ViewMsg::ShowCluster(random.below(model.runs.frame.clusters.len())).into(),
+        6 => Msg::SidePanel(SidePanelMsg::TogglePin),
+        7 => Msg::SidePanel(SidePanelMsg::ToggleTool(Tool::Time)),
+        8 => Msg::SidePanel(SidePanelMsg::Open(Tab::Story)),
+        9 => Msg::Drawer(DrawerMsg::Open(DrawerTab::Log)),
+        10 => Msg::Filter(FilterMsg::SetText(filter)),
+        11 => Msg::Branch(random.one_of(&[BranchMsg::Undo, BranchMsg::Redo])),
+        12 => Msg::Hover(Some(random_entity(model, random))),
+        13 => Msg::Guide(GuideMsg::Skip),
+        14 if model.runs.is_tour_scenario() => TourMsg::Leave.into(),
+        14 => Msg::Exercise(ExerciseMsg::Open),
+        _ => Msg::Guide(GuideMsg::ClickButton(suggestion, None)),
+    }
+}
+
+/// Derives the screen without its caches, and compares. Returns whether that was possible: while
+/// the simulation is ahead of the shown frame, the screen deliberately stays with that frame.
+fn check_caches(model: &mut Model, moves: &str) -> bool {
+    let runs = &model.runs;
+    let run = runs.on_screen().run();
+    if runs.playback.cursor.is_none() && (run.now() != runs.frame.at || run.is_mid_moment()) {
+        return false;
+    }
+
+    let all_parts = |model: &mut Model| {
+        let drawing = model.draw_scene(0.0, false).drawing;
+        let shown = &model.shown;
+        let texts = (shown.narration().clone(), shown.action_bar().clone(), shown.panel().clone());
+        let others = (shown.drawn_parts(), shown.regions().clone(), shown.track().clone());
+        (texts, others, drawing)
+    };
+    let (texts, others, drawing) = all_parts(model);
+    model.shown.forget_caches();
+    model.refresh();
+    let (fresh_texts, fresh_others, fresh_drawing) = all_parts(model);
+
+    assert_eq!(texts, fresh_texts, "{moves}");
+    // These parts are too large to print.
+    assert!(others == fresh_others, "the focus, the Regions or the track are stale: {moves}");
+    assert!(drawing == fresh_drawing, "the picture is stale: {moves}");
+    true
+}
+
+#[test]
+fn scratch() {
+    for id in library::incident_ids() {
+        let mut model = crate::model::tests::time::played_through(id);
+        send(&mut model, Msg::PlayAll);
+        while model.wants_frames() { frame(&mut model); }
+        let all_done = model.runs.run().issued().iter().all(|i| i.outcomes.iter().all(|o| *o == Some(scenario::ConsoleOutcome::Done)));
+        let c = model.runs.current.comparison();
+        let alike: Vec<_> = model.runs.current.timeline().frames().iter().filter(|f| c.have_parted_by(f.at) && crate::model::runs::comparison::are_alike(f)).map(|f| f.at.0).collect();
+        eprintln!("SCR {id} {all_done} {:?} {:?} {}", alike.first(), alike.last(), model.runs.run().now().0);
+    }
+}

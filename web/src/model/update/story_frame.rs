@@ -1,0 +1,91 @@
+//! Talks to the story page around this frame. `choices::story_frame` lists the lines.
+
+use scenario::RunInput;
+use view::picture::Size;
+
+use crate::model::Model;
+use crate::model::choices::screen::ScreenMsg;
+use crate::model::choices::share::{Address, AddressMsg};
+use crate::model::choices::story_frame::StoryFrame;
+use crate::model::messages::{Effect, GuideMsg, Msg, Update};
+
+impl Model {
+    /// Handles a line from the story page.
+    pub(crate) fn handle_story_line(&mut self, line: &str) -> Update {
+        let Some(frame) = &mut self.choices.screen.story_frame else { return Update::nothing() };
+        let (command, arguments) = line.split_once(' ').unwrap_or((line, ""));
+        let mut effects = Vec::new();
+        match command {
+            "size" => {
+                let numbers: Vec<u32> =
+                    arguments.split(' ').filter_map(|number| number.parse().ok()).collect();
+                if let [width, height, font, bar] = numbers[..] {
+                    frame.size = Some(Size { width, height, font });
+                    effects.push(Effect::SetBarHeight(bar));
+                }
+            }
+            "open" => {
+                // Start afresh: drop all that the reader has chosen or opened, but keep the size.
+                *frame = StoryFrame { size: frame.size, ..StoryFrame::default() };
+                let (query, fragment) = arguments.split_once('#').unwrap_or((arguments, ""));
+                let page = self.choices.share.page.clone();
+                let address = Address { page, query: query.into(), fragment: fragment.into() };
+                self.choices.viewing.overrides = Default::default();
+                self.choices.opening_count += 1;
+                self.choices.overlays.menu = None;
+                self.choices.panel.close_why();
+                return self.handle_address(AddressMsg::Open(address));
+            }
+            "play" => {
+                frame.has_answered = false;
+                if let Some(step) = self.runs.run().next_step() {
+                    self.runs.playback.cursor = None;
+                    // An embedded cluster saves nothing, so the step is performed at once.
+                    effects = self.perform_saved(RunInput::StartStep(step)).effects;
+                    self.play_freely();
+                }
+            }
+            "skip" => self.runs.pace.hurry(),
+            "live" => {
+                frame.is_live = true;
+                effects.push(Effect::Send(Msg::Guide(GuideMsg::Start)));
+                let click = |name: &str| {
+                    Effect::SendNextTurn(ScreenMsg::EarlyClick(name.to_owned()).into())
+                };
+                effects.extend(arguments.split_whitespace().map(click));
+            }
+            _ => return Update::nothing(),
+        }
+        Update { redraw: true, effects }
+    }
+
+    /// The line to post to the story page now, if any: `ready` once its last request is drawn, or
+    /// `say` when the narration has changed.
+    pub(crate) fn line_for_story(&mut self) -> Option<String> {
+        let frame = self.choices.screen.story_frame.as_ref()?;
+        let is_drawn = frame.size.is_some() && !self.wants_frames();
+        let shows_step = self.shown.focus().step.is_some();
+        let frame = self.choices.screen.story_frame.as_mut()?;
+        if !frame.has_answered && is_drawn {
+            frame.has_answered = true;
+            return Some("ready".to_owned());
+        }
+
+        // The story shows the step's own text. No `say` replaces it until the reader has acted and
+        // so has left the step.
+        let keeps_step_text = shows_step && frame.last_say_line.is_empty();
+        if !frame.is_live || keeps_step_text {
+            return None;
+        }
+        let line = format!(
+            "say\n{}\n{}",
+            self.shown.narration().headline,
+            self.shown.narration().sentence.replace('`', "")
+        );
+        if line == frame.last_say_line {
+            return None;
+        }
+        frame.last_say_line.clone_from(&line);
+        Some(line)
+    }
+}
