@@ -7,12 +7,13 @@ use figure::action_bar::{release_caption, zoom_switch};
 use scenario::ClusterTarget;
 use sim::Release;
 use text::text;
-use view::scene::Layer;
+use view::scene::{Layer, Layers, ZoomLevel};
 use view::{EntityRef, Lang};
-use yew::{Callback, Html, Properties, component, html};
+use yew::{Callback, Html, html};
 
 use super::heatmap::{self, Heatmap};
 use super::live_picture::{LivePicture, SceneFeed};
+use super::memo::memo;
 use super::monitoring::monitoring;
 use super::region_table::RegionTable;
 use super::{send_if_some, send_on_event};
@@ -79,35 +80,62 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
 
 /// The controls above the scene: which cluster is shown, the layers, and the zoom level.
 pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.choices.lang;
-    let cluster_button = |index: usize| {
+    let focus = model.shown.focus();
+    let is_pair = model.runs.frame.clusters.len() == 2;
+    let props = ViewProps {
+        switch: focus.has_cluster_switch.then(|| (model.state().cluster_names(), focus.panels[0])),
+        layers: focus.scene.layers,
+        wants_both: is_pair.then_some(model.choices.viewing.wants_both),
+        zoom: focus.scene.zoom,
+        lang: model.choices.lang,
+        send: send.clone(),
+    };
+    memo(draw_view_choices, props)
+}
+
+#[derive(PartialEq)]
+struct ViewProps {
+    /// If only one cluster fits: the names of all, and the index of the shown one.
+    switch: Option<(Vec<String>, usize)>,
+    layers: Layers,
+    /// Whether the visitor has asked for both clusters; `None` unless there are two.
+    wants_both: Option<bool>,
+    zoom: ZoomLevel,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
+fn draw_view_choices(props: &ViewProps) -> Html {
+    let ViewProps { ref switch, zoom, lang, ref send, .. } = *props;
+    let cluster_button = |index: usize, name: &str, is_shown: bool| {
         html! {
-            <button type="button" aria-pressed={model.shown.focus().panels.contains(&index).to_string()}
+            <button type="button" aria-pressed={is_shown.to_string()}
                 data-testid={format!("side-{index}")}
                 onclick={send_on_event(send, ViewMsg::ShowCluster(index).into())}>
-                { model.state().cluster_name(index) }
+                { name }
             </button>
         }
     };
     let on_zoom = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
     html! {
         <>
-            if model.shown.focus().has_cluster_switch {
+            if let Some((names, shown)) = switch {
                 <div class="view-switch" role="group" aria-label={lang.text("cluster")}>
-                    { for (0..model.runs.frame.clusters.len()).map(cluster_button) }
+                    { for names.iter().enumerate().map(|(index, name)| {
+                        cluster_button(index, name, index == *shown)
+                    }) }
                 </div>
             }
-            { layer_menu(model, send) }
-            { zoom_switch(model.shown.focus().scene.zoom, lang, Some(&on_zoom)) }
+            { layer_menu(props) }
+            { zoom_switch(zoom, lang, Some(&on_zoom)) }
         </>
     }
 }
 
 /// A collapsible list with a checkbox for each layer of the picture. When two clusters are
 /// compared, a further checkbox shows both at once.
-fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.choices.lang;
-    let viewing = &model.choices.viewing;
+fn layer_menu(props: &ViewProps) -> Html {
+    let ViewProps { layers, wants_both, lang, ref send, .. } = *props;
     let checkbox = |test_id: &'static str, label_key, is_on: bool, msg: ViewMsg| {
         html! {
             <label>
@@ -130,17 +158,15 @@ fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
             // Only a step puts the monitoring in the picture's place. The visitor has the drawer.
             Layer::Monitoring => return Html::default(),
         };
-        checkbox(key, key, model.shown.focus().scene.layers.has(layer), ViewMsg::ToggleLayer(layer))
+        checkbox(key, key, layers.has(layer), ViewMsg::ToggleLayer(layer))
     };
-    let both_checkbox =
-        checkbox("show-both", "layer-both", viewing.wants_both, ViewMsg::ToggleBoth);
     html! {
         <details class="layers">
             <summary data-testid="layers">{ lang.text("view-layers") }</summary>
             <div>
                 { for Layer::ALL.map(layer_checkbox) }
-                if model.runs.frame.clusters.len() == 2 {
-                    { both_checkbox }
+                if let Some(wants_both) = wants_both {
+                    { checkbox("show-both", "layer-both", wants_both, ViewMsg::ToggleBoth) }
                 }
             </div>
         </details>
@@ -157,7 +183,10 @@ pub(crate) fn release_pickers(model: &Model, send: &Callback<Msg>) -> Html {
         return Html::default();
     }
     let picker = |(index, chosen): (usize, Option<Release>)| {
-        html! { <ReleasePicker lang={model.choices.lang} {index} {chosen} send={send.clone()} /> }
+        memo(
+            release_picker,
+            ReleaseProps { lang: model.choices.lang, index, chosen, send: send.clone() },
+        )
     };
     let releases = model.runs.on_screen().releases();
     html! {
@@ -168,7 +197,7 @@ pub(crate) fn release_pickers(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
+#[derive(PartialEq)]
 struct ReleaseProps {
     lang: Lang,
     index: usize,
@@ -178,8 +207,7 @@ struct ReleaseProps {
 }
 
 /// The release's short name, under a transparent dropdown whose options name ranges of releases.
-#[component]
-fn ReleasePicker(props: &ReleaseProps) -> Html {
+fn release_picker(props: &ReleaseProps) -> Html {
     let ReleaseProps { lang, index, chosen, ref send } = *props;
     let onchange = send_if_some(send, move |event: yew::Event| {
         let release = Release::from_name(&effects::target_value(&event))?;

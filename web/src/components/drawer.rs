@@ -1,11 +1,12 @@
 //! The drawer below the picture: its tabs, the open one's content, and the console's prompt.
 
 use view::Lang;
-use yew::{Callback, Html, Properties, classes, component, html};
+use yew::{Callback, Html, classes, html};
 
 use super::console::console_panel;
 use super::deferred::{Deferred, unless_held};
 use super::log::log_panel;
+use super::memo::memo;
 use super::monitoring::monitoring;
 use super::send_on_event;
 use crate::model::Model;
@@ -16,6 +17,7 @@ pub(super) fn drawer(model: &Model, send: &Callback<Msg>) -> Html {
     if !model.state().has_drawer() {
         return Html::default();
     }
+    let lang = model.choices.lang;
     let drawer = model.choices.drawer;
     let is_open = drawer.tab.is_some();
     // The folded drawer shows the prompt, so it needs the Console tab only for earlier answers.
@@ -28,8 +30,8 @@ pub(super) fn drawer(model: &Model, send: &Callback<Msg>) -> Html {
     );
     html! {
         <div {class} id={DRAWER_ID} tabindex="-1" data-testid="drawer">
-            <h2 class="unseen">{ model.choices.lang.text("console-answer") }</h2>
-            <DrawerHead lang={model.choices.lang} {drawer} {has_console_tab} send={send.clone()} />
+            <h2 class="unseen">{ lang.text("console-answer") }</h2>
+            { memo(drawer_head, HeadProps { lang, drawer, has_console_tab, send: send.clone() }) }
             if drawer.tab == Some(DrawerTab::Log) {
                 <Deferred content={unless_held(model, || log_panel(model, send))} />
             }
@@ -43,7 +45,7 @@ pub(super) fn drawer(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
+#[derive(PartialEq)]
 struct HeadProps {
     lang: Lang,
     drawer: Drawer,
@@ -51,8 +53,7 @@ struct HeadProps {
     send: Callback<Msg>,
 }
 
-#[component]
-fn DrawerHead(props: &HeadProps) -> Html {
+fn drawer_head(props: &HeadProps) -> Html {
     let HeadProps { lang, drawer, has_console_tab, ref send } = *props;
     let tab_button = |tab: DrawerTab, label_key: &'static str, test_id: &'static str| {
         let is_open = drawer.tab == Some(tab);

@@ -1,13 +1,16 @@
 //! The ending of the tour: the three causes with their cures, and the release to install. Each
 //! cause is shown by one *act*, a scenario of the tour.
 
+use explore::Comparison;
 use figure::header::{SiteSection, language_folder};
 use figure::release_chart::{ReleaseChart, ReleaseClick};
-use scenario::Scenario;
+use scenario::{Scenario, library};
 use text::text;
+use view::Lang;
 use yew::{Callback, Html, classes, html};
 
 use super::difference_search::search_button;
+use super::memo::memo;
 use super::send_on_event;
 use crate::model::Model;
 use crate::model::choices::release_comparison::ComparisonMsg;
@@ -30,20 +33,14 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
         act_card(model, position, act, scenario, next_unseen == Some(act), send)
     };
 
-    // The chart shows how the first act ends in each release. A click plays it in that release.
-    let first_act = tour.part(0);
-    let choose = send.reform(|release| ComparisonMsg::ChooseForFirstAct(release).into());
-    let on_click = ReleaseClick::Button(choose);
-    let chart =
-        ReleaseChart { on_click, root: super::release_comparison::library_root(model), lang };
-    let questions =
-        model.choices.comparison.first_act().question_views(first_act, &first_act.releases, lang);
+    let library_root = super::release_comparison::library_root(model).map(str::to_owned);
+    let chart = ChartProps { library_root, lang, send: send.clone() };
     html! {
         <section class="tour-ending" id={ENDING_ID} tabindex="-1" aria-labelledby="ending-title">
             <h2 id="ending-title">{ title }</h2>
             <p>{ sentence }</p>
             <ol>{ for tour.acts().enumerate().map(card) }</ol>
-            { chart.html(&questions, lang.text("releases-of-first-cause")) }
+            { memo(first_act_chart, chart) }
             <div class="tour-links">
                 { search_button(model, if next_unseen.is_none() { "primary" } else { "" }, send) }
                 <button type="button" data-testid="without-slow-link"
@@ -64,6 +61,27 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
             </div>
         </section>
     }
+}
+
+#[derive(PartialEq)]
+struct ChartProps {
+    library_root: Option<String>,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
+/// The chart of how the first act ends in each release. A click plays it in that release.
+fn first_act_chart(props: &ChartProps) -> Html {
+    let ChartProps { ref library_root, lang, ref send } = *props;
+    let choose = send.reform(|release| ComparisonMsg::ChooseForFirstAct(release).into());
+    let on_click = ReleaseClick::Button(choose);
+    let chart = ReleaseChart { on_click, root: library_root.as_deref(), lang };
+
+    let first_act = library::tour_ids().next().and_then(library::load);
+    let first_act = first_act.expect("the tour is part of the program");
+    let questions =
+        Comparison::for_first_act().question_views(&first_act, &first_act.releases, lang);
+    chart.html(&questions, lang.text("releases-of-first-cause"))
 }
 
 /// The card of one act: its picture, its title, its causes, and a button that opens it. `position`

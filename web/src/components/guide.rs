@@ -1,71 +1,103 @@
 //! The narrator (a headline and a sentence), the action bar, and the
 //! commands of the last action.
 
-use figure::action_bar::action_bar;
+use std::rc::Rc;
+
+use figure::action_bar::{SuggestedButton, action_bar};
 use figure::terms;
 use sim::RegionId;
 use text::text;
 use view::Lang;
-use view::guide::TroubleElsewhere;
+use view::guide::{BarButton, TroubleElsewhere};
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, html};
 
+use super::memo::memo;
 use super::send_on_event;
 use super::steps::has_next_step_button;
 use crate::model::Model;
-use crate::model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
-use crate::model::choices::screen::LayoutMode;
 use crate::model::messages::{BranchMsg, GuideMsg, Msg};
 use crate::model::runs::landmark::Landmark;
+use crate::model::shown::narration::ShownNarration;
 
 pub(crate) fn headline(model: &Model) -> Html {
+    let focus = model.shown.focus();
     // The divergence is a named place of the run, and nobody takes it for the present.
-    let is_divergence = matches!(model.shown.focus().landmark, Some(Landmark::Divergence(_)));
-    let time = format_minutes(model.shown.focus().moment.0);
+    let is_divergence = matches!(focus.landmark, Some(Landmark::Divergence(_)));
+    let time = format_minutes(focus.moment.0);
+    let headline = model.shown.narration().headline.clone();
     html! {
         <h1 data-testid="headline">
-            if model.shown.focus().is_looking_back && !is_divergence {
-                <span class="caution">{ text!(model.choices.lang, "focus-past", time) }{ " " }</span>
+            if focus.is_looking_back && !is_divergence {
+                <span class="caution">
+                    { text!(model.choices.lang, "focus-past", time) }{ " " }
+                </span>
             }
-            { terms::headline(&model.shown.narration().headline) }
+            { memo(|Headline(text)| terms::headline(text), Headline(headline)) }
         </h1>
     }
 }
 
+#[derive(PartialEq)]
+struct Headline(String);
+
+pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
+    let props = SentenceProps {
+        narration: model.shown.narration().clone(),
+        undo_note: model.choices.undo_note.clone(),
+        earlier_run: model.choices.earlier_run,
+        has_tooltips: model.state().is_on_tour(),
+        lang: model.choices.lang,
+        send: send.clone(),
+    };
+    memo(draw_sentence, props)
+}
+
+#[derive(PartialEq)]
+struct SentenceProps {
+    narration: Rc<ShownNarration>,
+    undo_note: Option<String>,
+    earlier_run: Option<u32>,
+    has_tooltips: bool,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
 /// The narrator's sentence, between the notes on an undone action or an earlier run, and the line
 /// on trouble in another Region.
-pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
+fn draw_sentence(props: &SentenceProps) -> Html {
+    let SentenceProps { ref narration, lang, ref send, .. } = *props;
     html! {
         <p>
-            if let Some(note) = &model.choices.undo_note {
+            if let Some(note) = &props.undo_note {
                 <b data-testid="undone">{ terms::with_code(note) }</b>{ " " }
             }
-            if let Some(number) = model.choices.earlier_run {
-                <b>{ model.choices.lang.text("branch-earlier-kept") }</b>{ " " }
+            if let Some(number) = props.earlier_run {
+                <b>{ lang.text("branch-earlier-kept") }</b>{ " " }
                 <button type="button" class="screen-link" data-testid="earlier-run"
                     onclick={send_on_event(send, Msg::Branch(BranchMsg::Switch(number)))}>
-                    { model.choices.lang.text("branch-earlier-return") }
+                    { lang.text("branch-earlier-return") }
                 </button>
                 { " " }
             }
             <span data-testid="sentence">
-                if model.state().is_on_tour() {
-                    { terms::with_tooltips(&model.shown.narration().sentence, model.choices.lang) }
+                if props.has_tooltips {
+                    { terms::with_tooltips(&narration.sentence, lang) }
                 } else {
-                    { terms::with_code(&model.shown.narration().sentence) }
+                    { terms::with_code(&narration.sentence) }
                 }
             </span>
-            if let Some(TroubleElsewhere { text, region }) = &model.shown.narration().elsewhere {
+            if let Some(TroubleElsewhere { text, region }) = &narration.elsewhere {
                 { " " }
                 <span class="elsewhere" data-testid="elsewhere">
                     { text }{ " " }
-                    { region_link(*region, model.choices.lang, send) }
+                    { region_link(*region, lang, send) }
                 </span>
             }
-            if let Some(region) = model.shown.narration().subject_link {
-                { " " }<span class="elsewhere">{ region_link(region, model.choices.lang, send) }</span>
+            if let Some(region) = narration.subject_link {
+                { " " }<span class="elsewhere">{ region_link(region, lang, send) }</span>
             }
-            if let Some(note) = &model.shown.narration().altered_step_note {
+            if let Some(note) = &narration.altered_step_note {
                 { " " }<span class="caution">{ terms::with_code(note) }</span>
             }
         </p>
@@ -82,28 +114,30 @@ pub(super) fn region_link(region: RegionId, lang: Lang, send: &Callback<Msg>) ->
     }
 }
 
-/// The *Why?* button for the headline. Outside the lab, it is disabled without a question.
-pub(crate) fn narrator_why_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! {
-        <button type="button" class="screen-link" id={NARRATOR_WHY_ID}
-            disabled={model.shown.narration().why.is_none() && model.choices.mode != LayoutMode::Lab}
-            onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::AskNarrator))}>
-            { model.choices.lang.text("why") }
-        </button>
-    }
-}
-
 /// The action bar: the suggested action, and the other buttons unless they are collapsed.
 pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
-    let press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
-    let buttons = if model.state().has_folded_actions() {
-        None
-    } else {
-        Some(&model.shown.action_bar().buttons[..])
+    let state = model.state();
+    let props = ActionBarProps {
+        filled: if has_next_step_button(model) { None } else { model.shown.filled_button(state) },
+        others: (!state.has_folded_actions()).then(|| model.shown.action_bar().buttons.clone()),
+        lang: model.choices.lang,
+        send: send.clone(),
     };
-    let filled =
-        if has_next_step_button(model) { None } else { model.shown.filled_button(model.state()) };
-    action_bar(filled.as_ref(), buttons, model.choices.lang, Some(&press))
+    memo(draw_action_bar, props)
+}
+
+#[derive(PartialEq)]
+struct ActionBarProps {
+    filled: Option<SuggestedButton>,
+    /// `None` while one button stands for them.
+    others: Option<Vec<BarButton>>,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
+fn draw_action_bar(ActionBarProps { filled, others, lang, send }: &ActionBarProps) -> Html {
+    let press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
+    action_bar(filled.as_ref(), others.as_deref(), *lang, Some(&press))
 }
 
 /// The main command of the last action. It expands to all commands of the action.
@@ -115,7 +149,9 @@ pub(crate) fn last_commands(model: &Model) -> Html {
     html! {
         if let Some(main) = main {
             <details class="ran" data-testid="ran">
-                <summary title={model.choices.lang.text("bar-commands")}><code>{ main }</code></summary>
+                <summary title={model.choices.lang.text("bar-commands")}>
+                    <code>{ main }</code>
+                </summary>
                 <pre tabindex="0">{ lines.join("\n") }</pre>
             </details>
         }

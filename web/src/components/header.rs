@@ -2,8 +2,9 @@
 
 use figure::header::{SiteHeader, SiteSection};
 use view::Lang;
-use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
+use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
+use super::memo::memo;
 use super::{send_if_some, settings};
 use crate::effects::screen;
 use crate::model::Model;
@@ -21,10 +22,10 @@ pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
         LayoutMode::Playground | LayoutMode::Embed => SiteSection::Playground,
     };
     let root = model.choices.screen.site_root.clone().map(AttrValue::from);
-    html! { <Header {lang} {current} {is_playground} {root} send={send.clone()} /> }
+    memo(draw_header, Props { lang, current, is_playground, root, send: send.clone() })
 }
 
-#[derive(PartialEq, Properties)]
+#[derive(PartialEq)]
 struct Props {
     lang: Lang,
     current: SiteSection,
@@ -34,8 +35,7 @@ struct Props {
 }
 
 /// The header. Its links between playground and lab switch the mode in place, to keep the run.
-#[component]
-fn Header(props: &Props) -> Html {
+fn draw_header(props: &Props) -> Html {
     let Props { lang, current, is_playground, ref root, ref send } = *props;
     let onsection = send_if_some(send, move |(section, event): (SiteSection, MouseEvent)| {
         // The browser follows a link as usual if the mode cannot be switched in place: the target

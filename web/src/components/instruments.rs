@@ -3,12 +3,13 @@
 
 use view::Lang;
 use view::inspect::Tab;
-use yew::{Callback, Event, Html, Properties, classes, component, html};
+use yew::{Callback, Event, Html, classes, html};
 
 use super::deferred::{Deferred, unless_held};
 use super::exercise_status::exercise_status;
 use super::inspectors::inspector_content;
 use super::lab_tools::{open_tools, scenario_and_tools};
+use super::memo::memo;
 use super::steps::{opening_text, steps_tab};
 use super::why::why_panel;
 use super::{send_if_some, send_on_event};
@@ -31,6 +32,8 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let is_lab = model.choices.mode == LayoutMode::Lab;
     let open = if is_lab { model.state().open_tab() } else { PanelTab::Steps };
+    let has_steps = model.state().has_steps_tab();
+    let tabs = TabRowProps { open, has_steps, lang, send: send.clone() };
     html! {
         <aside class="instruments" aria-label={lang.text("instruments")} data-testid="instruments">
             <h2 class="unseen">{ lang.text("instruments") }</h2>
@@ -39,9 +42,7 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
             }
             <section class="side" id="side" aria-label={lang.text("inspect-inspectors")}
                 tabindex="-1" data-testid="side">
-                if is_lab {
-                    <TabRow {open} has_steps={model.state().has_steps_tab()} {lang} send={send.clone()} />
-                }
+                if is_lab { { memo(tab_row, tabs) } }
                 // Rendered three frames late, so that opening the page stays responsive.
                 <Deferred after=3 content={unless_held(model, || tab_sheet(model, open, send))} />
             </section>
@@ -80,7 +81,7 @@ fn tag_and_title_key(tab: PanelTab) -> (&'static str, &'static str) {
     }
 }
 
-#[derive(PartialEq, Properties)]
+#[derive(PartialEq)]
 struct TabRowProps {
     open: PanelTab,
     has_steps: bool,
@@ -89,8 +90,7 @@ struct TabRowProps {
 }
 
 /// A button for each of the first tabs, and a dropdown with all inspectors.
-#[component]
-fn TabRow(props: &TabRowProps) -> Html {
+fn tab_row(props: &TabRowProps) -> Html {
     let mut tabs = Vec::new();
     if props.has_steps {
         tabs.push(PanelTab::Steps);

@@ -4,13 +4,15 @@ use std::rc::Rc;
 
 use figure::issue_link;
 use scenario::{ClusterTarget, MAX_CLUSTERS, Text};
+use sim::sorted::SortedSet;
 use view::Lang;
-use yew::{Callback, Event, Html, Properties, classes, component, html};
+use yew::{Callback, Event, Html, classes, html};
 
 use super::behaviors::BehaviorPanel;
 use super::build::build_button;
 use super::cluster::joined_names;
 use super::filter::filter_bar;
+use super::memo::memo;
 use super::overlays::palette_button;
 use super::{send_from_dropdown, send_on_event};
 use crate::effects;
@@ -59,15 +61,42 @@ pub(super) fn open_tools(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The menu with the tools, Pin, Run in, the actions on the selection, and the way out of the lab.
 fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
+    let state = model.state();
+    let props = ToolMenuProps {
+        open_tools: model.choices.panel.open_tools.clone(),
+        is_pinned: model.choices.panel.pinned,
+        cluster_names: state.cluster_names(),
+        target: state.target_clusters(),
+        selection_name: state.selection_name(),
+        lang: model.choices.lang,
+        send: send.clone(),
+    };
+    memo(draw_tool_menu, props)
+}
+
+#[derive(PartialEq)]
+struct ToolMenuProps {
+    open_tools: SortedSet<Tool>,
+    is_pinned: bool,
+    cluster_names: Vec<String>,
+    /// The clusters that commands go to.
+    target: ClusterTarget,
+    selection_name: String,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
+/// The menu with the tools, Pin, Run in, the actions on the selection, and the way out of the lab.
+fn draw_tool_menu(props: &ToolMenuProps) -> Html {
+    let ToolMenuProps { lang, ref send, .. } = *props;
     let item = |tool: Tool, label_key: &'static str| {
         let onchange = send_from_dropdown(send, Msg::SidePanel(SidePanelMsg::ToggleTool(tool)));
         html! {
             <label>
-                <input type="checkbox" checked={model.choices.panel.shows(tool)} {onchange}
+                <input type="checkbox" checked={props.open_tools.contains(&tool)} {onchange}
                     data-testid={label_key} />
-                { model.choices.lang.text(label_key) }
+                { lang.text(label_key) }
             </label>
         }
     };
@@ -79,7 +108,7 @@ fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
     });
     html! {
         <details class="layers tool-menu">
-            <summary id="tools" data-testid="tools">{ model.choices.lang.text("lab-tools") }</summary>
+            <summary id="tools" data-testid="tools">{ lang.text("lab-tools") }</summary>
             <div>
                 { item(Tool::Build, "lab-tool-build") }
                 { item(Tool::Behaviors, "lab-tool-behaviors") }
@@ -87,18 +116,18 @@ fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
                 { item(Tool::Time, "lab-tool-time") }
                 <hr />
                 <label>
-                    <input type="checkbox" checked={model.choices.panel.pinned} data-testid="pin"
+                    <input type="checkbox" checked={props.is_pinned} data-testid="pin"
                         onchange={toggle_pin} />
-                    { model.choices.lang.text("inspect-pin") }
+                    { lang.text("inspect-pin") }
                 </label>
-                if model.runs.frame.clusters.len() > 1 { { target_picker(model, send) } }
+                if props.cluster_names.len() > 1 { { target_picker(props) } }
                 <hr />
                 <button type="button" data-testid="held-menu" aria-haspopup="menu"
                     onclick={send_from_dropdown(send, MenuMsg::OpenForSelection.into())}>
-                    { format!("{}: {}", model.choices.lang.text("actions"), model.state().selection_name()) }
+                    { format!("{}: {}", lang.text("actions"), props.selection_name) }
                 </button>
                 <button type="button" data-testid="toggle-lab" onclick={close_lab}>
-                    { model.choices.lang.text("lab-close") }
+                    { lang.text("lab-close") }
                 </button>
             </div>
         </details>
@@ -106,10 +135,8 @@ fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The dropdown that chooses where commands are sent: to all clusters, or to one of them.
-fn target_picker(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.choices.lang;
-    let cluster_names = model.state().cluster_names();
-    let chosen = model.state().target_clusters();
+fn target_picker(props: &ToolMenuProps) -> Html {
+    let ToolMenuProps { ref cluster_names, target: chosen, lang, ref send, .. } = *props;
     // An option's value is its cluster's index, or empty for all clusters.
     let onchange = send.reform(|event: Event| {
         let index = effects::target_value(&event).parse();
@@ -126,7 +153,7 @@ fn target_picker(model: &Model, send: &Callback<Msg>) -> Html {
         <label class="console-target">
             { lang.text("console-clusters") }
             <select data-testid="console-target" {onchange}>
-                { option(ClusterTarget::All, String::new(), &joined_names(&cluster_names, lang)) }
+                { option(ClusterTarget::All, String::new(), &joined_names(cluster_names, lang)) }
                 { for cluster_names.iter().enumerate().map(|(cluster, name)| {
                     option(ClusterTarget::One(cluster), cluster.to_string(), name)
                 }) }
@@ -141,13 +168,12 @@ fn scenario_picker(model: &Model, send: &Callback<Msg>) -> Html {
     let open_id = model.runs.on_screen().run().scenario().id.clone();
     let custom_title = model.state().custom_title().map(|title| title.get(lang).to_owned());
     let label = lang.text(if model.runs.has_steps() { "incident" } else { "cluster" });
-    html! {
-        <Scenarios {lang} {label} incidents={model.choices.incidents.clone()} {open_id} {custom_title}
-            send={send.clone()} />
-    }
+    let incidents = model.choices.incidents.clone();
+    let send = send.clone();
+    memo(scenario_dropdown, ScenariosProps { lang, label, incidents, open_id, custom_title, send })
 }
 
-#[derive(PartialEq, Properties)]
+#[derive(PartialEq)]
 struct ScenariosProps {
     lang: Lang,
     label: &'static str,
@@ -160,8 +186,7 @@ struct ScenariosProps {
 }
 
 /// A dropdown of the library's scenarios. A user's own scenario is an extra option at the top.
-#[component]
-fn Scenarios(props: &ScenariosProps) -> Html {
+fn scenario_dropdown(props: &ScenariosProps) -> Html {
     let ScenariosProps { lang, label, ref incidents, ref open_id, ref custom_title, ref send } =
         *props;
     let onchange = send.reform(|event: Event| Msg::OpenScenario(effects::target_value(&event)));

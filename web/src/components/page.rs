@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use figure::screen::{Screen, screen};
 use figure::staging::ShownPanels;
-use view::guide::AllowedActions;
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
 use super::cluster::{cluster_display, release_pickers, view_choices};
@@ -14,22 +13,21 @@ use super::drawer::drawer;
 use super::glossary::Glossary;
 use super::header::header;
 use super::instruments::{has_side_panel, instruments};
+use super::links::{compare_menu, link_row};
 use super::live_picture::SceneFeed;
 use super::notices::notices;
 use super::overlays::{key_hint, overlays};
 use super::release_comparison::release_comparison;
 use super::settings::SettingsSheet;
-use super::share::{share_button, share_dialog};
+use super::share::share_dialog;
 use super::steps::{has_next_step_button, next_step_button};
 use super::time_bar::time_bar;
-use super::{classroom, ending, guide, send_from_dropdown, send_if_some, send_on_event, tour};
+use super::{classroom, ending, guide, send_if_some, tour};
 use crate::effects;
 use crate::model::Model;
-use crate::model::choices::difference_search::SearchMsg;
 use crate::model::choices::menu::MenuMsg;
-use crate::model::choices::release_comparison::ComparisonMsg;
-use crate::model::choices::screen::{LayoutMode, ScreenMsg};
-use crate::model::messages::{BranchMsg, Msg, SeekTarget};
+use crate::model::choices::screen::LayoutMode;
+use crate::model::messages::Msg;
 
 /// Arranges the header, the course's panel, the clusters, the side panel and the overlays. CSS
 /// classes on the root tell the stylesheet which of them are present.
@@ -138,88 +136,6 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
         time: time_bar(model, send),
         tour_return: tour::return_link(model, send),
         releases: html! { <>{ release_pickers(model, send) }{ compare_menu(model, send) }</> },
-    }
-}
-
-/// The menu that goes to where this run's releases diverge, plays the run in all releases, or
-/// searches for another run in which two differ.
-fn compare_menu(model: &Model, send: &Callback<Msg>) -> Html {
-    if model.state().is_on_tour()
-        || !matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab)
-    {
-        return Html::default();
-    }
-    html! {
-        <details class="layers compare-menu">
-            <summary data-testid="compare">{ model.choices.lang.text("lab-compare") }</summary>
-            <div>
-                if model.runs.on_screen().divergence().is_some() {
-                    <button type="button" data-testid="first-difference"
-                        onclick={send_from_dropdown(send, Msg::Seek(SeekTarget::Divergence))}>
-                        { model.choices.lang.text("lab-first-difference") }
-                    </button>
-                }
-                <button type="button" data-testid="all-releases"
-                    onclick={send_from_dropdown(send, ComparisonMsg::Open.into())}>
-                    { model.choices.lang.text("releases-open") }
-                </button>
-                <button type="button" data-testid="find-difference"
-                    onclick={send_from_dropdown(send, SearchMsg::Begin.into())}>
-                    { model.choices.lang.text("hunt-open") }
-                </button>
-            </div>
-        </details>
-    }
-}
-
-/// The links beside the actions: *Why?*, Undo, Share, and a navigation link. That one opens
-/// the lab, or returns to the article (the story) around an embedded frame.
-fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.choices.lang;
-    // A lesson in a single HTML file has no site, and so no lab to open.
-    let has_site = model.choices.screen.site_root.is_some();
-    // The navigation link's text key and its message.
-    let navigation = match model.choices.mode {
-        _ if model.choices.screen.story_frame.is_some() => {
-            Some(("figure-live-return", ScreenMsg::Leave))
-        }
-        LayoutMode::Playground => Some(("header-lab", ScreenMsg::ToggleLab)),
-        LayoutMode::Course if has_site => Some(("header-lab", ScreenMsg::OpenInLab)),
-        // An author who restricts the actions of an embedded cluster offers no way to the lab.
-        LayoutMode::Embed
-            if has_site && model.choices.allowed_actions == AllowedActions::default() =>
-        {
-            Some(("header-lab", ScreenMsg::OpenInLab))
-        }
-        _ => None,
-    };
-    let navigate = |msg: ScreenMsg| {
-        send.reform(move |_| {
-            // This link disappears in the lab, so move the keyboard's focus first.
-            if msg == ScreenMsg::ToggleLab {
-                effects::focus("screen");
-            }
-            msg.clone().into()
-        })
-    };
-    html! {
-        <>
-            { guide::narrator_why_button(model, send) }
-            <button type="button" class="screen-link" data-testid="undo"
-                disabled={!model.state().can_undo()}
-                onclick={send_on_event(send, Msg::Branch(BranchMsg::Undo))}>
-                { lang.text("pace-undo") }
-            </button>
-            if matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab) {
-                { share_button(model, send) }
-            }
-            if let Some((key, msg)) = navigation {
-                <button type="button" class="screen-link" data-testid="toggle-lab"
-                    onclick={navigate(msg)}>
-                    { lang.text(key) }
-                </button>
-            }
-        </>
     }
 }
 

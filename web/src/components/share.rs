@@ -15,11 +15,11 @@ use crate::model::choices::share::{
 };
 use crate::model::messages::Msg;
 
-pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn share_button(lang: Lang, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="screen-link" data-testid="open-share" aria-haspopup="dialog"
             onclick={send_on_event(send, Msg::Share(ShareMsg::Show))}>
-            { model.choices.lang.text("share") }
+            { lang.text("share") }
         </button>
     }
 }

@@ -11,8 +11,9 @@ use view::Lang;
 use view::state::timeline::MarkerKind;
 use view::state::write_bars::{WriteBar, do_writes_succeed_at};
 use view::words::clock::Elapsed;
-use yew::{Callback, Html, Properties, classes, component, html};
+use yew::{Callback, Html, classes, html};
 
+use super::memo::memo;
 use super::send_if_some;
 use crate::effects;
 use crate::model::Model;
@@ -47,7 +48,7 @@ pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
     }
     html! {
         <div class="time-line">
-            <TrackView track={track.clone()} {lab_marks} {lang} />
+            { memo(draw_track, TrackProps { track: track.clone(), lab_marks, lang }) }
             <input type="range" min="0" max={track.length.max(1).to_string()} step="1"
                 value={timeline.position_of(moment).to_string()} {oninput} data-testid="scrubber"
                 class={classes!(do_writes_succeed.then_some("writes-succeed"))}
@@ -63,7 +64,7 @@ struct LabMarks {
     bookmarks: Vec<u64>,
 }
 
-#[derive(PartialEq, Properties)]
+#[derive(PartialEq)]
 struct TrackProps {
     track: Rc<TimelineTrack>,
     lab_marks: Option<LabMarks>,
@@ -71,15 +72,13 @@ struct TrackProps {
 }
 
 /// Each kind of mark has a list of its own, so that a new one replaces no element of another kind.
-#[component]
-fn TrackView(TrackProps { track, lab_marks, lang }: &TrackProps) -> Html {
-    let writes_row = |(row, (cluster, bars)): (usize, &(usize, Vec<WriteBar>))| {
-        html! { <Writes bars={bars.clone()} cluster={*cluster} {row} rows={track.rows.len()} /> }
-    };
+fn draw_track(TrackProps { track, lab_marks, lang }: &TrackProps) -> Html {
+    let rows = track.rows.iter().enumerate();
+    let rows = rows.map(|(row, (cluster, bars))| writes_row(*cluster, bars, row, track.rows.len()));
     let quiet_line = |(span, ms): &(Range<u64>, u64)| quiet_period_line(span, *ms, *lang);
     html! {
         <svg class="track" viewBox="0 0 1000 34" preserveAspectRatio="none" aria-hidden="true">
-            <>{ for track.rows.iter().enumerate().map(writes_row) }</>
+            <>{ for rows }</>
             <>{ for track.quiet_periods.iter().map(quiet_line) }</>
             if let Some(LabMarks { forks, bookmarks }) = lab_marks {
                 <>{ for forks.iter().copied().map(branch_fork) }</>
@@ -90,23 +89,14 @@ fn TrackView(TrackProps { track, lab_marks, lang }: &TrackProps) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct WritesProps {
-    bars: Vec<WriteBar>,
-    cluster: usize,
-    /// The index of this cluster's row among the `rows` that are shown.
-    row: usize,
-    rows: usize,
-}
-
 /// One cluster's row of bars: green while writes succeeded, red while they failed, and gray while
 /// there were none. A bar with both is half of each.
-#[component]
-fn Writes(WritesProps { bars, cluster, row, rows }: &WritesProps) -> Html {
+/// `row` is the index of this row among the `rows` that are shown.
+fn writes_row(cluster: usize, bars: &[WriteBar], row: usize, rows: usize) -> Html {
     const ALL_ROWS_HEIGHT: u64 = 36;
     const ROW_GAP: u64 = 2;
-    let height = ALL_ROWS_HEIGHT / *rows as u64 - ROW_GAP;
-    let top = *row as u64 * (height + ROW_GAP);
+    let height = ALL_ROWS_HEIGHT / rows as u64 - ROW_GAP;
+    let top = row as u64 * (height + ROW_GAP);
 
     // All bars of one color are one SVG path.
     let mut succeeded = String::new();

@@ -1,8 +1,5 @@
 //! The release comparison: how the visitor's run ends in every release. A worker simulates it again
-//! whenever the visitor has acted. The tour's ending shows a recorded comparison of its first act.
-//! An *act* is one incident of the front page's tour.
-
-use std::cell::OnceCell;
+//! whenever the visitor has acted. An *act* is one incident of the front page's tour.
 
 use explore::{Comparison, ComparisonProgress, ProvisionalComparison};
 use scenario::{RecordedInput, RunRecord};
@@ -71,7 +68,6 @@ pub(crate) struct ReleaseComparison {
     pub(crate) is_open: bool,
     /// The run that the worker was last given.
     pub(crate) compared_run: Option<ComparedRun>,
-    first_act: OnceCell<Comparison>,
 }
 
 /// The parts of a run whose change makes a new comparison necessary.
@@ -97,13 +93,6 @@ impl ComparedRun {
 pub(crate) fn length_in_intervals(record: &RunRecord) -> u64 {
     let Millis(length_ms) = record.until;
     length_ms / RECOMPARE_EVERY_MS
-}
-
-impl ReleaseComparison {
-    /// The recorded comparison of the tour's first act.
-    pub(crate) fn first_act(&self) -> &Comparison {
-        self.first_act.get_or_init(Comparison::for_first_act)
-    }
 }
 
 impl State<'_> {

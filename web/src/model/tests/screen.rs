@@ -2,7 +2,7 @@
 
 use sim::StoreId;
 use view::picture::{ClickTarget as Part, Picture, Size};
-use view::scene::{Layer, ZoomLevel};
+use view::scene::{Layer, Scene, ZoomLevel, differing_measure};
 
 use super::*;
 use crate::model::choices::viewing::ViewMsg;
@@ -97,6 +97,26 @@ fn a_change_moves_unless_motion_is_reduced() {
 
 #[test]
 fn clusters_stay_apart_after_a_difference_has_passed() {
+    let mut model = playground(LayoutMode::Lab);
+    let differs_in_measure = |model: &Model| {
+        let views: Vec<_> = model.runs.frame.clusters.iter().collect();
+        differing_measure(&views, &Scene::default()).is_some()
+    };
+    run_for(&mut model, "stop store 1,2,502", 25);
+    run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
+    assert!(differs_in_measure(&model));
+
+    // Both releases carry out each command, so only their difference can have parted them.
+    run_for(&mut model, "DROP TABLE shop.stock", 60);
+    let issued = model.runs.run().issued().iter();
+    let mut commands = issued.filter(|issued| matches!(issued.request, Request::Command(_)));
+    assert!(commands.all(|issued| issued.outcomes[0] == issued.outcomes[1]));
+    assert!(!differs_in_measure(&model));
+    assert_eq!(model.shown.focus().panels, [0, 1]);
+}
+
+#[test]
+fn clusters_stay_apart_after_a_command_for_one_of_them() {
     let mut model = playground(LayoutMode::Lab);
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     run_for(&mut model, "stop store 503", 1);

@@ -124,16 +124,3 @@ fn check_caches(model: &mut Model, moves: &str) -> bool {
     assert!(drawing == fresh_drawing, "the picture is stale: {moves}");
     true
 }
-
-#[test]
-fn scratch() {
-    for id in library::incident_ids() {
-        let mut model = crate::model::tests::time::played_through(id);
-        send(&mut model, Msg::PlayAll);
-        while model.wants_frames() { frame(&mut model); }
-        let all_done = model.runs.run().issued().iter().all(|i| i.outcomes.iter().all(|o| *o == Some(scenario::ConsoleOutcome::Done)));
-        let c = model.runs.current.comparison();
-        let alike: Vec<_> = model.runs.current.timeline().frames().iter().filter(|f| c.have_parted_by(f.at) && crate::model::runs::comparison::are_alike(f)).map(|f| f.at.0).collect();
-        eprintln!("SCR {id} {all_done} {:?} {:?} {}", alike.first(), alike.last(), model.runs.run().now().0);
-    }
-}
