@@ -1,8 +1,8 @@
 // Connects a story to the simulation, which runs in a frame that lies exactly over the step's scene.
 // The frame loads at the reader's first action, or at once in a single file, and stays hidden. It is
 // shown while it plays the change to the next step, and while the reader has taken over. figure.js sends
-// the event `step` to a story whenever it shows another step. web/src/model/story_frame.rs describes
-// the messages.
+// the event `step` to a story whenever it shows another step. web/src/model/choices/story_frame.rs
+// describes the messages.
 "use strict";
 addEventListener("DOMContentLoaded", () => {
   /** After this time the frame is shown even if it is not ready, because it says what went wrong. */
