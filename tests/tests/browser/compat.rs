@@ -77,7 +77,7 @@ fn the_storage_of_8ea83bac_opens_in_the_course_and_the_lab() -> Result<()> {
     let links = include_str!("../../compat/8ea83bac/links.txt");
     let (_, link) = links.lines().nth(1).and_then(|line| line.split_once('#')).context("a link")?;
     browser.visit(&format!("#{link}"))?;
-    wait_for_text(&browser, ".way-on", "0 of 1 goal")?;
+    wait_for_text(&browser, ".panel-foot", "0 of 1 goal")?;
     ensure_no_errors(&browser)
 }
 

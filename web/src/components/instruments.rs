@@ -48,7 +48,7 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
             </section>
             if is_lab { <Deferred content={unless_held(model, || open_tools(model, send))} /> }
             if model.state().has_exercise_in_panel() {
-                <div class="way-on">{ exercise_status(model, Html::default(), send) }</div>
+                <div class="panel-foot">{ exercise_status(model, Html::default(), send) }</div>
             }
         </aside>
     }

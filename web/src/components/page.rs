@@ -56,7 +56,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
     html! {
         <>
         <div {class} data-testid="live" {onpointerdown}>
-            // In the course, the way on is in the panel, which comes before the picture.
+            // In the course, that button is in the panel, which comes before the picture.
             if !is_embedded && !model.state().activity().is_course() { { skip_link(model) } }
             if !is_embedded { { header(model, send) } }
             { classroom::current_page(model, send) }

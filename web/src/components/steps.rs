@@ -95,7 +95,7 @@ pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     let is_over = model.runs.next_played_step().is_none() && run.next_step().is_none();
     if is_over
         && run.is_idle()
-        && let Some((label, msg)) = way_on_after_steps(model)
+        && let Some((label, msg)) = button_after_steps(model)
     {
         return html! {
             <button type="button" class="primary next-step" data-testid="next-step"
@@ -125,7 +125,7 @@ pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The label and the message of the filled button after the last step. It leads back to the tour,
 /// continues the visitor's own action, or opens the exercise.
-fn way_on_after_steps(model: &Model) -> Option<(String, Msg)> {
+fn button_after_steps(model: &Model) -> Option<(String, Msg)> {
     let lang = model.choices.lang;
     if model.state().saved_tour_run().is_some() {
         return Some((lang.text("tour-return").to_owned(), TourMsg::Return.into()));

@@ -1,5 +1,5 @@
 //! A lesson's panel: its head with the progress, the text of the current step or of the task, and
-//! at its foot the way on. The lesson's *stage* says which step is current, and whether it is
+//! at its foot the controls. The lesson's *stage* says which step is current, and whether it is
 //! about to play or has played.
 
 use text::text;
@@ -23,14 +23,14 @@ use crate::model::messages::{GuideMsg, Msg};
 struct StageParts {
     title: Html,
     text: Html,
-    way_on: Html,
+    foot: Html,
 }
 
 pub(super) fn lesson_panel(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let scenario = model.runs.run().scenario();
     let stage = model.state().lesson_stage().expect("a lesson is open");
-    let StageParts { title, text, way_on } = stage_parts(model, lesson, stage, send);
+    let StageParts { title, text, foot } = stage_parts(model, lesson, stage, send);
     html! {
         <aside class="lesson" aria-labelledby="course-title" data-testid="lesson">
             <div class="lesson-head">
@@ -49,8 +49,8 @@ pub(super) fn lesson_panel(model: &Model, lesson: &LessonState, send: &Callback<
                 { text }
                 { learner_line(model, send) }
             </div>
-            <div class="way-on">
-                { way_on }
+            <div class="panel-foot">
+                { foot }
                 { phone_controls(model, stage, send) }
                 if scenario.exercise.is_some() && stage != LessonStage::Task {
                     <button type="button" class="screen-link" data-testid="to-task"
@@ -81,14 +81,14 @@ fn stage_parts(
             StageParts {
                 title: html! { if !step.is_setup() { <h2>{ step_title(model, index) }</h2> } },
                 text: current_step(model, lesson, index, stage, send),
-                way_on: step_controls(model, lesson, index, stage, send),
+                foot: step_controls(model, lesson, index, stage, send),
             }
         }
         LessonStage::Task => task_parts(model, lesson, send),
         LessonStage::End => StageParts {
             title: html! { <p>{ lang.text("lesson-end") }</p> },
             text: lesson_card(model),
-            way_on: html! { <div class="act">{ next_lesson_link(model) }</div> },
+            foot: html! { <div class="act">{ next_lesson_link(model) }</div> },
         },
     }
 }
@@ -116,7 +116,7 @@ fn task_parts(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> Stag
         </>
     };
     let cause = cause_question(model, lesson, is_solved, send);
-    StageParts { title: exercise_title(model), text, way_on: exercise_status(model, cause, send) }
+    StageParts { title: exercise_title(model), text, foot: exercise_status(model, cause, send) }
 }
 
 /// The part of a task that asks for the incident's cause. While the learner has yet to name it, as
