@@ -2,9 +2,9 @@
 //! messages. Nothing here decides anything about TiKV; the texts come from `view`.
 //!
 //! Most are plain functions of the `Model` and of `send`, the callback that passes a `Msg` to the
-//! model. A part that is on the screen while time passes gets only its own properties, and is drawn
-//! through `memo`, so that Yew skips it while they are unchanged. A part with a state of its own is
-//! a Yew component. Start reading at `page`, which arranges the other parts.
+//! model. A part that time rarely changes gets only its own properties, and is drawn through
+//! `memo`, so that Yew skips it while they are unchanged. A part with a state of its own is a Yew
+//! component. Start reading at `page`, which arranges the other parts.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "these matches only decide what is drawn")]
 

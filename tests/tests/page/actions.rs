@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use commands::{CompletionNames, Query, Request, complete, parse, syntaxes};
+use commands::{CompletionNames, Request, complete, parse, syntaxes};
 use scenario::{ClusterTarget, ConsoleOutcome, Run, library};
 use sim::{Millis, StoreId};
 use tests::named_stores;

@@ -46,7 +46,6 @@ fn build_form(form_index: usize, form: &Form, model: &Model, send: &Callback<Msg
         Some((failed_form, message)) if *failed_form == form_index => message.clone(),
         _ => String::new(),
     };
-    let view = model.runs.cluster_view(0);
     html! {
         <form class="build" {onsubmit} data-testid={format!("build-{}", form.id)}>
             <h3>{ form.title(lang) }</h3>
@@ -79,6 +78,7 @@ fn form_field(
         Msg::Build(BuildMsg::SetField(form_index, field_index, effects::target_value(event)))
     };
 
+    let view = model.runs.cluster_view(0);
     let control = match field.kind {
         FormFieldKind::OneOf(_) | FormFieldKind::Region | FormFieldKind::Table => html! {
             <select data-testid={id} onchange={send.reform(move |event: Event| to_msg(&event))}>

@@ -97,8 +97,9 @@ pub(crate) struct Choices {
     /// The number of the run that the last action has left by starting a branch.
     pub(crate) earlier_run: Option<u32>,
 
-    /// The number of the visitor's inputs so far. The panel answers each one at once.
-    pub(crate) input_count: u32,
+    /// The number of the visitor's messages that have changed something. The panel follows each one
+    /// at once.
+    pub(crate) interaction_count: u32,
     /// How often the visitor has opened another scenario, or another step of a story. Nothing of
     /// the earlier picture has to stay in its place then.
     pub(crate) opening_count: u32,

@@ -1,5 +1,5 @@
 //! The page's messages: what the visitor or the browser asks for. `effects` has what the page asks
-//! of the browser in return. A part that has several messages defines them beside its state.
+//! of the browser in return. A part with a state of its own defines its messages beside that state.
 
 mod effects;
 pub(crate) mod keys;
@@ -44,7 +44,7 @@ pub(crate) enum Msg {
     /// An animation frame begins, this many milliseconds after the last.
     Frame(f64),
     TogglePlay,
-    /// Use the speed at this index of [`clock::SPEEDS`].
+    /// Use the speed at this index of `runs::clock::SPEEDS`.
     SetSpeed(usize),
     /// Speed quiet stretches up, or stop doing so.
     ToggleQuietSpeedUp,

@@ -1,4 +1,4 @@
-//! The first layer: the runs, and the time in them. It knows nothing of the screen.
+//! The first layer: the runs, and the time in them. It uses neither the choices nor `shown`.
 //!
 //! [`Runs`] holds all runs of the page. Only the current one is simulated, in a `Session`. The
 //! others are saved as their scenario and inputs, and are replayed to be shown again. Runs of the
@@ -26,11 +26,14 @@ pub(crate) mod search_worker;
 pub(crate) mod session;
 mod steps;
 pub(crate) mod storage;
+pub(crate) mod texts;
 pub(crate) mod workers;
 
 use std::rc::Rc;
 
-use scenario::{RecordedInput, RunInput, RunRecord, SavedRun, Scenario, Text, library, revision};
+use scenario::{
+    RecordedInput, Run, RunInput, RunRecord, SavedRun, Scenario, Text, library, revision,
+};
 use view::Lang;
 use view::guide::Verdict;
 use view::state::timeline::Frame;
@@ -174,12 +177,17 @@ impl Runs {
         }
     }
 
+    /// The current run at its newest moment. `on_screen().run()` can differ during a replay.
+    pub(crate) fn run(&self) -> &Run {
+        self.current.run()
+    }
+
     /// The run that the picture shows: the previous one while the current one is being replayed.
     pub(crate) fn on_screen(&self) -> &Session {
         self.previous.as_ref().unwrap_or(&self.current)
     }
 
-    /// The runs of this scenario, without the one on the screen.
+    /// The saved runs of the current scenario.
     pub(crate) fn branches(&self) -> impl DoubleEndedIterator<Item = &StoredRun> {
         self.saved.iter().filter(|run| Rc::ptr_eq(&run.scenario, &self.current.scenario))
     }

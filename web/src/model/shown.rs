@@ -4,13 +4,14 @@
 //! [`Shown::derive`] computes the parts in their order: the listed Regions, the focus, the
 //! narration, the action bar, the timeline's track and the panel. [`Shown::draw`] adds the picture
 //! for each animation frame. Each part is cached by comparing its inputs, so no handler has to say
-//! what it has changed. If a part reads something new, add that to its inputs:
-//! `tests/focus/recomputing.rs` fails otherwise.
+//! what it has changed. If a part reads something new, add that to its inputs, and add a message
+//! that changes it to `random_choice` in `tests/focus/recomputing.rs`.
 //!
 //! Start at `focus`, which decides the Region, the clusters and the moment for all other parts.
 
 mod action_bar;
 mod cache;
+mod events;
 pub(crate) mod filled_button;
 pub(crate) mod focus;
 mod inputs;

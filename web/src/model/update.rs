@@ -34,20 +34,16 @@ mod time;
 mod tour;
 mod viewing;
 
-use view::EntityRef;
-
 use crate::model::Model;
-use crate::model::choices::screen::LayoutMode;
 use crate::model::choices::settings::{Preference, RegionDisplay, StoredValue};
-use crate::model::choices::viewing::WhyTopic;
 use crate::model::messages::{Effect, LibraryMsg, Msg, SeekTarget, Update};
 
 impl Model {
     /// Handles a message, and returns what the browser has to do for it. After `Msg::Frame`, the
     /// screen is up to date only once [`Model::end_frame`] has been called.
     pub(crate) fn update(&mut self, msg: Msg) -> Update {
-        if let Msg::Frame(elapsed_ms) = msg {
-            return self.begin_frame(elapsed_ms);
+        if matches!(msg, Msg::Frame(_)) {
+            return self.route(msg);
         }
         // A message that needs the library's texts or scenarios waits until they are downloaded.
         if let Some(waiting) = &mut self.awaiting_library
@@ -73,7 +69,7 @@ impl Model {
             None => Update::nothing(),
         };
         if update.redraw && !is_from_worker {
-            self.choices.input_count += 1;
+            self.choices.interaction_count += 1;
         }
         update.redraw |= self.refresh() || has_caught_up;
         update
@@ -143,32 +139,6 @@ impl Model {
                 self.choices.notice = None;
                 Update::redraw()
             }
-        }
-    }
-
-    /// Selects an entity, or deselects it if it is selected already. `None` deselects, and also
-    /// closes the console's last answer and the *Why?* panel.
-    fn toggle_selection(&mut self, entity: Option<EntityRef>) -> Update {
-        let mut effects = Vec::new();
-        if entity.is_none() {
-            self.choices.console.last_answer_start = None;
-            effects.extend(self.choices.panel.close_why());
-        }
-        self.select(if self.choices.selected() == entity { None } else { entity });
-        Update { redraw: true, effects }
-    }
-
-    /// Sets the selection. The side panel follows with the entity's inspector.
-    pub(crate) fn select(&mut self, entity: Option<EntityRef>) {
-        self.choices.select(entity);
-        // Outside the lab, a selection only marks what the open menu belongs to.
-        if self.choices.mode == LayoutMode::Lab
-            && let Some(entity) = entity
-        {
-            self.bring_into_focus(entity);
-            self.choices.viewing.why_topic = WhyTopic::Selection;
-        } else {
-            self.choices.viewing.why_topic = WhyTopic::Headline;
         }
     }
 

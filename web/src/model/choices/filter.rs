@@ -1,5 +1,4 @@
-//! The lab's filter for Regions, and the range of them that the heatmap has zoomed into. A *chip*
-//! is a button that adds one word to the filter, and shows how many Regions match that word.
+//! The lab's filter for Regions, and the range of them that the heatmap has zoomed into.
 
 use view::ClusterView;
 use view::picture::filter::{self, Filter, FilterError};

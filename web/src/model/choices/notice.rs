@@ -1,4 +1,4 @@
-//! The notices above the picture, which stay until the visitor closes them or acts.
+//! The notices above the picture, and the warnings that runs cannot be saved or read.
 
 use scenario::{RunLimit, Text};
 use sim::Release;

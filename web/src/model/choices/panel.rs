@@ -1,8 +1,10 @@
 //! The visitor's choices in the lab's side panel: the open tab, the pin and the tools. The visitor
 //! chooses a tab, and a selection or a question covers it with another for as long as it lasts.
 //!
-//! A new tab is a variant of [`PanelTab`], or of `view::inspect::Tab` if it inspects the cluster.
-//! `shown::panel` derives its content, and `components/instruments.rs` draws it.
+//! A new inspector is a variant of `view::inspect::Tab`, and needs no change here. Any other tab is
+//! a variant of [`PanelTab`], with a [`SidePanelMsg`] that `update/panels.rs` handles.
+//! `shown::panel` derives its content, and `components/instruments.rs` draws it. There it needs one
+//! of the `TAB_BUTTONS`, because More lists only inspectors. Its title goes in `cluster.ftl`.
 
 use sim::RegionId;
 use sim::sorted::SortedSet;

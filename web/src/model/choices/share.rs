@@ -15,7 +15,7 @@ use super::screen::LayoutMode;
 use super::state::State;
 use crate::model::messages::{Effect, Update};
 use crate::model::runs::clock::PlayMode;
-use crate::model::runs::names::{file_error_text, text_for_key};
+use crate::model::runs::texts::{file_error_text, text_for_key};
 use crate::model::runs::{RunKind, Runs, journal};
 pub(crate) use export::ExportFormat;
 

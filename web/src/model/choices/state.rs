@@ -73,7 +73,7 @@ impl<'a> State<'a> {
             return false;
         }
         let session = self.runs.on_screen();
-        let mut actions = self.runs.on_screen().actions().list.iter();
+        let mut actions = session.actions().list.iter();
         let has_acted =
             actions.any(|action| action.step.is_none() && action.at <= self.runs.shown_at());
         has_acted || session.releases()[0] != Some(session.scenario.releases[0])

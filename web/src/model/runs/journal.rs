@@ -25,7 +25,7 @@ use scenario::{OpenedRun, SavedRun, Text, migration};
 use sim::Millis;
 
 use super::bookmarks::{Bookmark, Bookmarks};
-use super::names::{file_error_text, text_for_key};
+use super::texts::{file_error_text, text_for_key};
 use super::{RunKind, StoredRun};
 
 pub(crate) const FILE_NAME: &str = "regionscope-runs.txt";

@@ -48,10 +48,6 @@ impl Runs {
         })
     }
 
-    pub(crate) fn run(&self) -> &Run {
-        self.current.run()
-    }
-
     /// The moment at the cursor, or else that of the newest selected frame.
     pub(crate) fn shown_at(&self) -> Millis {
         self.playback.cursor.unwrap_or(self.frame.at)
@@ -78,10 +74,10 @@ impl Runs {
     }
 
     /// The simulation at the shown moment. An earlier moment has one only after a replay.
-    pub(crate) fn run_at(&self, moment: Millis) -> Option<&Run> {
+    pub(crate) fn run_at_shown_moment(&self) -> Option<&Run> {
         match self.playback.cursor {
             None => Some(self.on_screen().run()),
-            Some(_) => self.past_replay.ready_run().filter(|run| run.now() == moment),
+            Some(_) => self.past_replay.ready_run().filter(|run| run.now() == self.frame.at),
         }
     }
 

@@ -1,6 +1,6 @@
-//! The names of a run's clusters, and the texts that say why a run cannot be read.
+//! The names of a run's clusters.
 
-use scenario::{Run, Text};
+use scenario::Run;
 use sim::Release;
 use view::Lang;
 
@@ -30,14 +30,4 @@ pub(crate) fn cluster_suffix(releases: &[Option<Release>], cluster: usize) -> St
 /// The letter that names the cluster at `index`: A, B, C …
 pub(crate) fn cluster_letter(index: usize) -> String {
     char::from(b'A' + u8::try_from(index % 26).unwrap_or(0)).to_string()
-}
-
-/// The parser's error message, which is not translated.
-pub(crate) fn file_error_text(error: &scenario::FileError) -> Text {
-    Text::from_fn(|_| error.to_string())
-}
-
-/// The text of this key, in all languages.
-pub(crate) fn text_for_key(key: &'static str) -> Text {
-    Text::from_fn(|lang| lang.text(key).to_owned())
 }

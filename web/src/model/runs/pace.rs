@@ -25,8 +25,9 @@ const PRESENTATION_SPEED: f64 = 20.0;
 const PRESENTATION_DOUBLING_MS: f64 = 450.0;
 /// Such a step stands still this long at a highlight: for its movement, and for PD's remark.
 const PRESENTATION_HOLD_MS: f64 = 1_000.0;
+/// How long a write is shown in slow motion.
 const WRITE_MS: u64 = 6;
-/// How long time stands still for a message of that election: the flight of its dot.
+/// How long time stands still for a vote in the enlarged Region: the flight of its dot.
 const VOTE_MS: f64 = 950.0;
 /// How long the picture shows the log indexes that commit a write.
 const WRITE_SHOWN_MS: u64 = 5 * SECOND;

@@ -1,4 +1,4 @@
-//! [`Cached`]: the one way in which a part of the screen avoids being derived again.
+//! [`Cached`] keeps a part of the screen until its inputs change. The picture has its own cache.
 
 use std::rc::Rc;
 

@@ -32,7 +32,7 @@ impl Shown {
         Some(button)
     }
 
-    /// The action bar's filled button: the next step on the tour, or else the bar's suggestion.
+    /// The filled button regardless of a pause: the tour's next step, or else the bar's suggestion.
     pub(crate) fn suggested_button(&self, state: State<'_>) -> Option<SuggestedButton> {
         let lang = state.choices.lang;
         let steps = &state.runs.on_screen().run().scenario().steps;

@@ -2,8 +2,9 @@
 //! the picture, its large value, *Why?* and the inspectors all read [`Focus`], and none of them
 //! chooses a Region, a release or a time for itself.
 //!
-//! Start at [`Focus::derive`]. `scene` decides which Region the picture enlarges, and `inspected`
-//! which one the inspectors show.
+//! Start at [`Focus::derive`]. `scene` decides which Region the picture enlarges: the visitor's
+//! zoom comes first, then a visited event, the step, and the last zoom level. A selection or a
+//! question can set that zoom, in `update/viewing.rs`. `inspected` chooses for the inspectors.
 
 mod inspected;
 mod scene;
@@ -38,8 +39,8 @@ pub(crate) struct Focus {
     pub(crate) moment: Millis,
     /// Whether the run has gone on beyond `moment`.
     pub(crate) is_past: bool,
-    /// Whether the headline says so, and the filled button leads to the newest moment. Steps and
-    /// lessons have buttons of their own to go on with.
+    /// Whether the headline says that the moment is past, and the filled button leads to the newest
+    /// one. Steps and lessons have buttons of their own to go on with.
     pub(crate) is_looking_back: bool,
     /// The step or event that writes the headline. Without one, the narrator does.
     pub(crate) landmark: Option<Landmark>,
@@ -52,8 +53,8 @@ pub(crate) struct Focus {
     pub(crate) panels: Vec<usize>,
     /// Whether the clusters do not fit side by side, so that the visitor switches between them.
     pub(crate) has_cluster_switch: bool,
-    /// The Region that the step or the visitor has enlarged. If it has ceased to exist, `scene`
-    /// shows the whole cluster instead.
+    /// The Region to enlarge, after the visitor's choices. If it has ceased to exist, `scene` shows
+    /// the whole cluster instead.
     pub(crate) chosen_region: Option<RegionId>,
     /// The Region that would be enlarged without the visitor's choices.
     suggested_region: Option<RegionId>,
@@ -114,7 +115,7 @@ impl Focus {
         runs.cluster_view(self.clusters.start)
     }
 
-    /// A Region that a question is about, if the scene includes none of them.
+    /// The Region to enlarge in order to see a question's subject; `None` if the scene shows it.
     pub(super) fn link_to_subject(&self, asked: WhyQuestion, runs: &Runs) -> Option<RegionId> {
         let subject = asked.question.subject(runs.events_so_far(asked.cluster))?;
         self.scene.link_to(subject, runs.cluster_view(asked.cluster))

@@ -1,4 +1,4 @@
-//! The inputs of the focus, from which the other parts of the screen are derived in turn.
+//! The cache key of the focus. Deriving reads `State` itself, and this lists what it reads there.
 
 use std::rc::Rc;
 

@@ -32,7 +32,7 @@ pub(crate) struct ShownNarration {
     /// The warning that the visitor has changed the run in which a step plays.
     pub(crate) altered_step_note: Option<String>,
     pub(crate) why: Option<NarratorWhy>,
-    /// The headline that `why` explains. It is the narrator's, even if a step's title is shown.
+    /// The headline that `why` explains: the shown one on the tour, and otherwise the narrator's.
     pub(super) why_heading: String,
     /// Whether the narrator's headline begins with the name of a release.
     pub(super) names_release: bool,
@@ -57,7 +57,7 @@ pub(super) struct NarrationInputs {
     is_in_exercise: bool,
     is_recovery_pending: bool,
     skipped_wait: Option<Awaited>,
-    /// Each action replaces the writes that the pace tracks.
+    /// Stands for the pace's tracked writes, because each action changes both.
     news_count: u32,
 }
 
@@ -242,7 +242,7 @@ impl Narrator<'_> {
     /// Narrates the shown clusters. Returns the index of the cluster that the narration is about,
     /// and the narration.
     fn narration(&self) -> (usize, Narration) {
-        let shown_clusters = &self.focus.panels.clone();
+        let shown_clusters = &self.focus.panels;
         let names: Vec<String> =
             shown_clusters.iter().map(|cluster| self.state.cluster_name(*cluster)).collect();
         let mut narrated = Vec::new();

@@ -64,7 +64,7 @@ struct PanelSubject {
     /// The `serial` of the session on the screen.
     session: u32,
     is_replaying: bool,
-    input_count: u32,
+    interaction_count: u32,
     inspected: InspectorFocus,
     clusters: Range<usize>,
 }
@@ -84,7 +84,7 @@ impl PanelMemory {
         let subject = PanelSubject {
             session: runs.on_screen().serial,
             is_replaying: runs.current.is_replaying(),
-            input_count: choices.input_count,
+            interaction_count: choices.interaction_count,
             inspected: sources.focus.inspected,
             clusters: sources.focus.clusters.clone(),
         };

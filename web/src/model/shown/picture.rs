@@ -132,7 +132,7 @@ impl ShownPicture {
         if !runs.playback.clock.is_playing() || runs.current.is_replaying() {
             return false;
         }
-        let Some(run) = runs.run_at(runs.frame.at) else { return false };
+        let Some(run) = runs.run_at_shown_moment() else { return false };
         let Some((_, picture)) = &self.composed else { return false };
 
         self.traffic.resize_with(picture.panels.len(), Traffic::default);
@@ -169,13 +169,13 @@ impl ShownPicture {
         PictureInputs {
             frame: runs.frame.clone(),
             options: composer.options(size, replicas_to_fix),
-            has_detail: runs.run_at(runs.frame.at).is_some(),
+            has_detail: runs.run_at_shown_moment().is_some(),
             in_flight,
             narration: [narration.headline.clone(), narration.sentence.clone()],
         }
     }
 
-    /// Whether the last picture can stay: the visitor's options are the same, and either nothing
+    /// Whether the last picture can stay: its options are the same, and either nothing
     /// else has changed, or a movement that events have caused has to end first.
     fn can_stay(&self, new: &PictureInputs, may_move: bool) -> bool {
         let Some((old, _)) = &self.composed else { return false };
@@ -230,7 +230,7 @@ fn compose_in_place(
 ) -> Picture {
     let runs = composer.state.runs;
     let PictureOptions { clusters, focus, size, session, .. } = &inputs.options;
-    let run = runs.run_at(runs.frame.at);
+    let run = runs.run_at_shown_moment();
     let compose =
         |previous| composer.compose(previous, clusters, focus, *size, run, &inputs.in_flight);
     let mut picture = compose(kept.as_ref().map(|kept| &*kept.arrangement));

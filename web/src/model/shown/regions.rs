@@ -12,6 +12,7 @@ use view::state::timeline::Frame;
 
 use crate::model::runs::comparison::differing_regions;
 
+/// A *chip* is a button that adds its word to the filter, and shows how many Regions match it.
 const CHIPS: [&str; 7] =
     [filter::DIFFERS, "dead", "leaderless", "missing", "down", "pending", "learner"];
 

@@ -1,5 +1,5 @@
 //! The timeline's track: a row of bars for each cluster that show when writes succeeded and failed,
-//! the quiet periods, and the markers. It stays the same while the cursor is dragged over it.
+//! the quiet periods, and the markers. Moving the cursor changes it only if the focus changes.
 
 use std::ops::Range;
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! The strip, with the workers' own function in place of the workers.
+//! The release comparison, with the workers' own function in place of the workers.
 
 use std::sync::Mutex;
 

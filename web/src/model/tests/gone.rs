@@ -1,4 +1,4 @@
-//! What belongs to a world or a run that is no longer there.
+//! State that refers to a cluster or a run that is no longer there.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Menus, the palette, the console and the walk, by their messages.
+//! The menus, the palette and the console, by their messages.
 
 use sim::StoreId;
 use view::control::actions::Care;

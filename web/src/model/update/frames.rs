@@ -36,7 +36,7 @@ impl Model {
     /// passes slowly and the browser animates all that moves. `None` if it needs every frame.
     pub(crate) fn idle_delay_ms(&self) -> Option<f64> {
         let run = self.runs.run();
-        // A step, a wait or a clicked action is in progress, or the guide wants every view.
+        // A step, a wait or a clicked action is in progress, or the pace needs a view now.
         let is_acting =
             !run.is_idle() || self.choices.action.is_pending() || self.runs.pace.needs_view_now();
         // The newest moment is shown, its millisecond is fully simulated, and the cluster is small.

@@ -166,7 +166,7 @@ impl Model {
         let mut action = ActionInProgress::new(inputs, place);
         let mut update = self.schedule_inputs(action.take_batch());
         // Store the action only after scheduling. Scheduling may start a branch, and that resets
-        // `current_action`.
+        // `choices.action`.
         self.choices.action = action;
         update.effects.insert(0, self.choices.console.persist_history());
         update
@@ -320,7 +320,7 @@ impl Model {
         if is_hidden {
             entries.iter_mut().for_each(|entry| entry.why = None);
         }
-        self.update_guide_after_input(issued, &entries);
+        self.update_pace_after_input(issued, &entries);
         self.echo_lesson_steps();
 
         let Some(issued) = issued else { return };
@@ -333,9 +333,9 @@ impl Model {
         }
     }
 
-    /// Restarts the guide's pacing after an input, and reports a refusal at the click that caused
+    /// Restarts the pace after an input, and reports a refusal at the click that caused
     /// it. `issued` is the input's index among the run's requests, if it is a request.
-    pub(super) fn update_guide_after_input(
+    pub(super) fn update_pace_after_input(
         &mut self,
         issued: Option<usize>,
         answers: &[ConsoleEntry],

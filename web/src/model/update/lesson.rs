@@ -203,7 +203,7 @@ impl Model {
                 || step.learner_request() == Some(&issued.request);
             has_written |= written_region(&issued.request).is_some();
             let entries = answer_entries(self.runs.run(), index, self.choices.lang);
-            self.update_guide_after_input(Some(index), &entries);
+            self.update_pace_after_input(Some(index), &entries);
             if is_shown {
                 self.choices.console.show_answer(entries);
                 self.reveal_console();

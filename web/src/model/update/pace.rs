@@ -22,7 +22,7 @@ const SKIP_SPEED: f64 = 120.0;
 const DOUBLING_MS: f64 = 1_500.0;
 /// The speed while an exercise's goals only have to keep holding.
 const SETTLE_SPEED: f64 = 40.0;
-/// The speed during the first [`WRITE_MS`] of a write. A message takes one to three milliseconds.
+/// The speed of a write in slow motion. A message takes one to three milliseconds.
 const WRITE_SPEED: f64 = 0.0008;
 /// The speed while the election timers of the opened Region run.
 const ELECTION_SPEED: f64 = 2.0;
@@ -169,9 +169,9 @@ impl Model {
     /// Whether simulated time stops briefly at highlights. `is_presenting` means that a step of the
     /// tour or of a story is playing.
     fn pauses_at_highlights(&self, is_presenting: bool) -> bool {
-        // Skip, a hurried step and a `wait` that a learner has typed all fast-forward.
+        // Skip, a hurried step and a `wait` that a learner has typed all run without pauses.
         let pace = &self.runs.pace;
-        let is_fast_forwarding = pace.skip_to.is_some()
+        let is_skipping = pace.skip_to.is_some()
             || pace.is_hurried
             || self.is_lesson_hurried()
             || self.is_in_learners_wait();
@@ -179,7 +179,7 @@ impl Model {
         // A pause would reveal events of a hidden cluster, or distract from the tour's texts.
         let activity = self.state().activity();
         let is_between_tour_steps = matches!(activity, Activity::Tour) && !is_presenting;
-        !is_fast_forwarding && !activity.hides_cluster() && !is_between_tour_steps
+        !is_skipping && !activity.hides_cluster() && !is_between_tour_steps
     }
 
     /// Simulates to the next moment at which something is due, and ends the frame there if that is

@@ -11,6 +11,9 @@ use crate::model::choices::viewing::WhyTopic;
 use crate::model::messages::{Effect, Update};
 use crate::model::runs::advice::WhyQuestion;
 
+/// The ID of the picture's element.
+const PICTURE_ID: &str = "worlds";
+
 impl Model {
     /// Handles the side panel's tabs and buttons, and the questions of *Why?*.
     pub(crate) fn handle_side_panel(&mut self, msg: SidePanelMsg) -> Update {
@@ -19,7 +22,7 @@ impl Model {
             SidePanelMsg::Open(tab) => self.choices.panel.choose(PanelTab::Inspector(tab)),
             SidePanelMsg::OpenSteps => self.choices.panel.choose(PanelTab::Steps),
             SidePanelMsg::OpenWhy => {
-                self.reveal_why("worlds".into());
+                self.reveal_why(PICTURE_ID.into());
             }
             SidePanelMsg::ToggleTool(tool) => {
                 if !self.choices.panel.open_tools.remove(&tool) {
@@ -48,7 +51,7 @@ impl Model {
     }
 
     /// Shows the answer to *Why?*, which is a tab in the lab and a card elsewhere. Returns the
-    /// effect that gives it the focus.
+    /// effect that gives it the keyboard's focus.
     fn reveal_why(&mut self, opener: String) -> Effect {
         self.choices.panel.open_why(opener);
         Effect::Focus(
@@ -56,10 +59,9 @@ impl Model {
         )
     }
 
-    /// Opens *Why?* for a question that was asked in the picture, to which the focus will return.
+    /// Opens *Why?* for a question in the picture, to which the keyboard's focus will return.
     pub(crate) fn open_why(&mut self, asked: WhyQuestion) -> Update {
-        // "worlds" is the ID of the picture's element.
-        self.handle_side_panel(SidePanelMsg::AskWhy(asked, "worlds".into()))
+        self.handle_side_panel(SidePanelMsg::AskWhy(asked, PICTURE_ID.into()))
     }
 
     /// Takes up the question of a *Why?* button, and moves the focus to its subject.

@@ -1,5 +1,5 @@
-//! The last step of each message and of each animation frame: derives the screen, and starts the
-//! work that it needs.
+//! The last step of each message and of each animation frame. It updates the runs and the choices
+//! where they follow from other state, derives the screen, and starts the work that it needs.
 
 use view::EntityRef;
 
@@ -8,7 +8,7 @@ use crate::model::choices::state::State;
 use crate::model::runs::Runs;
 
 impl Model {
-    /// Brings the screen up to date with the runs and the choices. Returns whether it has changed.
+    /// Updates dependent state, and derives the screen. Returns whether the screen has changed.
     pub(crate) fn refresh(&mut self) -> bool {
         self.record_exercise_status();
         self.end_visit_if_left();

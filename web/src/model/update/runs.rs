@@ -8,7 +8,7 @@ use crate::model::Model;
 use crate::model::choices::action::ActionInProgress;
 use crate::model::choices::notice::Notice;
 use crate::model::choices::viewing::WhyTopic;
-use crate::model::messages::{Effect, Update};
+use crate::model::messages::Update;
 use crate::model::runs::Runs;
 use crate::model::runs::clock::PlayMode;
 use crate::model::runs::pace::Pace;
@@ -16,11 +16,6 @@ use crate::model::runs::past::PastReplay;
 use crate::model::runs::session::{AfterReplay, Session, compared_clusters};
 
 impl Model {
-    /// Returns the effect that saves all runs in browser storage.
-    pub(crate) fn persist_runs(&mut self) -> Effect {
-        Effect::PersistRuns(self.runs.journal(&[]))
-    }
-
     /// Lets `change` replace the current run, and resets the state that belonged to the old one.
     pub(crate) fn change_run(&mut self, change: impl FnOnce(&mut Runs)) {
         let old_scenario = self.runs.current.scenario.clone();

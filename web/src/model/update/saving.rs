@@ -1,5 +1,5 @@
-//! Restores the runs from browser storage, and handles the warnings when they cannot be saved or
-//! read. The *journal* is the stored text of all runs.
+//! Saves the runs in browser storage and restores them, and handles the warnings when that fails.
+//! The *journal* is the stored text of all runs.
 
 use course::drill::is_drill;
 
@@ -7,12 +7,17 @@ use crate::model::Model;
 use crate::model::choices::notice::{Notice, SavingMsg};
 use crate::model::messages::{Effect, Update};
 use crate::model::runs::journal::{self, UnreadableSection};
-use crate::model::runs::names::text_for_key;
 use crate::model::runs::session::AfterReplay;
 use crate::model::runs::storage::PreviousExit;
+use crate::model::runs::texts::text_for_key;
 use crate::model::runs::{RunKind, StoredRun, UNNUMBERED};
 
 impl Model {
+    /// Returns the effect that saves all runs in browser storage.
+    pub(crate) fn persist_runs(&mut self) -> Effect {
+        Effect::PersistRuns(self.runs.journal(&[]))
+    }
+
     /// Handles the result of a save, and the buttons of the warnings about unsaved or unreadable
     /// runs.
     pub(crate) fn handle_saving(&mut self, msg: SavingMsg) -> Update {

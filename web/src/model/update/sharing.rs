@@ -16,8 +16,8 @@ use crate::model::choices::share::{
 use crate::model::messages::{BranchMsg, Effect, Msg, Update};
 use crate::model::runs::RunKind;
 use crate::model::runs::clock::PlayMode;
-use crate::model::runs::names::text_for_key;
 use crate::model::runs::session::{AfterReplay, Session};
+use crate::model::runs::texts::text_for_key;
 
 /// The speed of a cure that is opened from an address, as an index: 4 times real time.
 const CURE_SPEED_INDEX: usize = 3;

@@ -5,7 +5,8 @@ use view::EntityRef;
 use view::scene::ZoomLevel;
 
 use crate::model::Model;
-use crate::model::choices::viewing::ViewMsg;
+use crate::model::choices::screen::LayoutMode;
+use crate::model::choices::viewing::{ViewMsg, WhyTopic};
 use crate::model::messages::Update;
 
 impl Model {
@@ -13,6 +14,32 @@ impl Model {
         let close_up = || self.shown.focus().region_to_enlarge(&self.runs.frame);
         self.choices.viewing.update(msg, &self.shown.focus().scene, close_up);
         Update::redraw()
+    }
+
+    /// Selects an entity, or deselects it if it is selected already. `None` deselects, and also
+    /// closes the console's last answer and the *Why?* panel.
+    pub(super) fn toggle_selection(&mut self, entity: Option<EntityRef>) -> Update {
+        let mut effects = Vec::new();
+        if entity.is_none() {
+            self.choices.console.last_answer_start = None;
+            effects.extend(self.choices.panel.close_why());
+        }
+        self.select(if self.choices.selected() == entity { None } else { entity });
+        Update { redraw: true, effects }
+    }
+
+    /// Sets the selection. In the lab, the picture and *Why?* also turn to the entity.
+    pub(crate) fn select(&mut self, entity: Option<EntityRef>) {
+        self.choices.select(entity);
+        // Outside the lab, a selection only marks what the open menu belongs to.
+        if self.choices.mode == LayoutMode::Lab
+            && let Some(entity) = entity
+        {
+            self.bring_into_focus(entity);
+            self.choices.viewing.why_topic = WhyTopic::Selection;
+        } else {
+            self.choices.viewing.why_topic = WhyTopic::Headline;
+        }
     }
 
     /// Selects an entity, and enlarges a Region of it if the picture shows something else.

@@ -14,7 +14,7 @@ use super::own_lessons::{OwnLessons, file_name, missing_item_error};
 use super::{Classroom, CoursePage};
 use crate::model::choices::file::FileText;
 use crate::model::messages::{Effect, Update};
-use crate::model::runs::names::text_for_key;
+use crate::model::runs::texts::text_for_key;
 
 /// The lesson that a new author starts from.
 pub(crate) const EXAMPLE: &str = include_str!("example.scn");

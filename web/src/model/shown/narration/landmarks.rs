@@ -15,8 +15,7 @@ use super::Narrator;
 use crate::model::runs::advice::WhyQuestion;
 use crate::model::runs::comparison::{DivergenceCause, SeparateCommand};
 use crate::model::runs::landmark::{ClusterEvent, Landmark};
-use crate::model::shown::panel::texts::with_refusals;
-use crate::model::shown::panel::why::trace_causes;
+use crate::model::shown::events::{trace_causes, with_refusals};
 
 pub(crate) struct LandmarkWords {
     pub(crate) headline: String,

@@ -4,10 +4,9 @@
 use std::mem::discriminant;
 use std::rc::Rc;
 
-use scenario::{ConsoleOutcome, Request, Run};
 use sim::ids::SECOND;
 use sim::sorted::StableSort;
-use sim::{Command, Event, EventId, EventKind, Millis, StoreId};
+use sim::{Event, EventId, EventKind, Millis, StoreId};
 use text::text;
 use tool_output::log::{self, Level, RepeatedLine};
 use view::Lang;
@@ -19,9 +18,9 @@ use view::words::phrases;
 use crate::model::choices::settings::LogFilter;
 use crate::model::runs::Runs;
 use crate::model::runs::advice::WhyQuestion;
-use crate::model::runs::names::cluster_name;
 use crate::model::runs::session::Session;
 use crate::model::shown::cache::Cached;
+use crate::model::shown::events::with_refusals;
 
 /// The number of rows in the list of events.
 const MAX_EVENT_ITEMS: usize = 14;
@@ -175,25 +174,6 @@ impl SharedEvent<'_> {
             similar: Vec::new(),
         }
     }
-}
-
-/// Adds to the `text` of a command's event which clusters refused the command. They have no event
-/// for it, and would seem never to have got it.
-pub(crate) fn with_refusals(text: String, event: &Event, run: &Run, lang: Lang) -> String {
-    let EventKind::Commanded(command) = &event.kind else { return text };
-    let request = Request::Command(Command::clone(command));
-    let issued =
-        run.issued().iter().find(|issued| issued.at == event.at && issued.request == request);
-    let mut refusing = Vec::new();
-    for (cluster, outcome) in issued.iter().flat_map(|issued| &issued.outcomes).enumerate() {
-        if let Some(ConsoleOutcome::Refused(_)) = outcome {
-            refusing.push(cluster_name(run, cluster, lang));
-        }
-    }
-    if refusing.is_empty() {
-        return text;
-    }
-    text!(lang, "focus-event-refused", event = text, releases = lang.list(&refusing))
 }
 
 /// The rows of the list of events, newest first.

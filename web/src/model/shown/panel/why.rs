@@ -4,10 +4,9 @@
 use std::rc::Rc;
 
 use scenario::Run;
-use sim::{EventId, RegionId};
+use sim::RegionId;
 use view::guide::Mechanism;
 use view::why::{CausePath, Question, WhySummary, broken_scope};
-use view::words::narration::TableNames;
 
 use super::texts::{LogEntry, connection_log};
 use crate::model::choices::activity::Activity;
@@ -16,6 +15,7 @@ use crate::model::choices::viewing::WhyTopic;
 use crate::model::runs::Runs;
 use crate::model::runs::advice::{AskedFault, WhyQuestion};
 use crate::model::runs::landmark::ClusterEvent;
+use crate::model::shown::events::trace_causes;
 use crate::model::shown::focus::Focus;
 use crate::model::shown::inputs::FocusInputs;
 use crate::model::shown::narration::{NarrationInputs, Narrator, NarratorWhy, ShownNarration};
@@ -192,6 +192,7 @@ impl Explainer<'_> {
     fn fault_to_advise_on(&self, asked: WhyQuestion, clusters: &[usize]) -> Option<AskedFault> {
         let runs = self.state.runs;
         let cluster = &run_to_advise_on(runs)?.clusters()[asked.cluster].cluster;
+        // During a recovery, the advice would be out of date before it is found.
         if runs.cluster_view(asked.cluster).is_recovering() {
             return None;
         }
@@ -207,27 +208,12 @@ impl Explainer<'_> {
 }
 
 /// The simulation at the shown moment. `None` while a replay or a step is changing it, because the
-/// advice would be out of date before it is found. The same goes for a recovery.
+/// advice would be out of date before it is found.
 fn run_to_advise_on(runs: &Runs) -> Option<&Run> {
     let is_past = runs.playback.cursor.is_some();
     let is_driven = runs.playback.clock.is_playing() && (is_past || !runs.run().is_idle());
     if is_driven || runs.current.is_replaying() {
         return None;
     }
-    runs.run_at(runs.frame.at)
-}
-
-/// The chain of causes from `event`, which answers the question, and its summary.
-pub(crate) fn trace_causes(
-    state: State<'_>,
-    asked: WhyQuestion,
-    event: EventId,
-) -> (CausePath, WhySummary) {
-    let view = state.runs.cluster_view(asked.cluster);
-    let events = state.runs.events_so_far(asked.cluster);
-    let names = TableNames::from_view(view);
-    let behaviors = state.runs.on_screen().behaviors()[asked.cluster].behaviors;
-    let path = CausePath::new(events, event, &behaviors, &names, state.choices.lang);
-    let summary = WhySummary::new(asked.question, &path, events, view, state.choices.lang);
-    (path, summary)
+    runs.run_at_shown_moment()
 }

@@ -17,7 +17,7 @@ use crate::model::shown::focus::{Focus, SceneStep};
 use crate::model::shown::narration::ShownNarration;
 use crate::model::shown::regions::ListedRegions;
 
-/// The picture's inputs that only the visitor changes. They take effect even during a movement.
+/// The picture's inputs whose change takes effect at once, even during a movement.
 #[derive(PartialEq)]
 pub(super) struct PictureOptions {
     /// The `serial` of the session on the screen.
@@ -139,7 +139,7 @@ impl Composer<'_> {
         let clusters =
             if fits_all { (0..count).collect() } else { self.focus.panels[..1].to_vec() };
         let no_entries_in_flight = &[];
-        let run = self.state.runs.run_at(self.state.runs.frame.at);
+        let run = self.state.runs.run_at_shown_moment();
         let picture = self.compose(
             None,
             &clusters,
@@ -172,11 +172,12 @@ impl Composer<'_> {
                 staging::scene_from_looks(&step.step_in(self.state.runs.on_screen()).scenes);
         }
         marks.headline_region = self.headline_region();
-        PictureFocus { shows_all_regions: self.state.choices.viewing.shows_all_regions, ..marks }
+        marks.shows_all_regions = self.state.choices.viewing.shows_all_regions;
+        marks
     }
 
     /// The Region that the headline is about, if the headline names it. For a Region outside the
-    /// scene, the guide offers a link instead.
+    /// scene, the narration offers a link instead.
     fn headline_region(&self) -> Option<RegionId> {
         let asked = self.narration.why?.asked;
         let region =

@@ -347,7 +347,7 @@ fn check_inspector(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
     if let Some(store) = focus.subject.and_then(EntityRef::store) {
         assert_eq!(focus.inspected.store, Some(store));
     }
-    let run = model.runs.run_at(model.runs.frame.at).expect("the replay has ended");
+    let run = model.runs.run_at_shown_moment().expect("the replay has ended");
     let fresh = focus.clusters.clone().filter_map(|index| {
         let cluster = &run.clusters()[index].cluster;
         Summary::new(
