@@ -127,6 +127,7 @@ fn show_app(mut opened: StartedPage) {
     }
     // The static picture has the room that the live one will get.
     opened.model.choices.screen.scene_box = screen::scene_size();
+    opened.model.refresh();
     // Lay the picture out once in advance, with no time passed and no motion.
     opened.model.draw_scene(0.0, false);
     next_turn(move || app::show(opened));

@@ -43,9 +43,12 @@ fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
     let clusters = content.clusters.clone();
     let cluster_names =
         model.state().cluster_names().get(clusters.clone()).unwrap_or_default().to_vec();
+    let is_of_other_moment = model.runs.playback.cursor.is_some()
+        && !content.clusters.is_empty()
+        && content.at != model.runs.frame.at;
     html! {
         <>
-            if model.runs.playback.cursor.is_some() && content.at != model.runs.frame.at {
+            if is_of_other_moment {
                 <p class="as-of">
                     { lang.text("inspect-as-of") }{ " · " }
                     { Elapsed(content.at).to_string() }

@@ -64,6 +64,7 @@ struct PanelSubject {
     /// The `serial` of the session on the screen.
     session: u32,
     is_replaying: bool,
+    is_replaying_past: bool,
     interaction_count: u32,
     inspected: InspectorFocus,
     clusters: Range<usize>,
@@ -84,6 +85,7 @@ impl PanelMemory {
         let subject = PanelSubject {
             session: runs.on_screen().serial,
             is_replaying: runs.current.is_replaying(),
+            is_replaying_past: runs.past_replay.is_under_way(),
             interaction_count: choices.interaction_count,
             inspected: sources.focus.inspected,
             clusters: sources.focus.clusters.clone(),

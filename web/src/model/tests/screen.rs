@@ -152,6 +152,24 @@ fn an_open_region_shows_the_logs_of_an_earlier_moment() {
 }
 
 #[test]
+fn playing_back_the_past_keeps_the_logs_and_the_inspector_at_the_shown_moment() {
+    let mut model = playground(LayoutMode::Lab);
+    touch_region(&mut model);
+    let start = model.runs.shown_at();
+    (0..5).for_each(|_| send(&mut model, TICK));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(start)));
+    replay(&mut model);
+
+    send(&mut model, Msg::SetSpeed(1));
+    send(&mut model, Msg::TogglePlay);
+    while model.runs.playback.cursor.is_some_and(|cursor| cursor < start.after(2_500)) {
+        frame(&mut model);
+        assert!(model.runs.run_at_shown_moment().is_some(), "{:?}", model.runs.shown_at());
+    }
+    assert!(model.shown.panel().inspector.at > start);
+}
+
+#[test]
 fn messages_move_only_while_time_passes_and_most_frames_redraw_nothing_else() {
     let mut model = playground(LayoutMode::Playground);
     let still = model.draw_scene(16.0, true);

@@ -100,6 +100,8 @@ impl Model {
         if let Some(cursor) = self.runs.playback.cursor {
             self.runs.playback.play_back(cursor, simulated_ms, &self.runs.current);
             self.select_frame();
+            // The Raft logs would flicker, unless this frame's work replays up to the new moment.
+            self.update_past_replay();
             return Update::redraw();
         }
         self.runs.playback.frame_goal = now.after(simulated_ms);

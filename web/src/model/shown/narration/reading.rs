@@ -31,7 +31,7 @@ pub(crate) struct Reading {
 /// The things that a narration is about. If one of them changes, the old words would be untrue.
 #[derive(Default, PartialEq)]
 struct Topic {
-    /// The `serial` of the current session.
+    /// The `serial` of the session on the screen.
     session: u32,
     request_count: usize,
     healths: Vec<Health>,
@@ -55,7 +55,7 @@ impl Reading {
         let runs = state.runs;
         let clusters = 0..runs.frame.clusters.len();
         let topic = Topic {
-            session: runs.current.serial,
+            session: runs.on_screen().serial,
             request_count,
             healths: clusters.map(|cluster| runs.verdict(cluster).health).collect(),
             sides: focus.sides,

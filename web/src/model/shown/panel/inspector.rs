@@ -35,13 +35,13 @@ pub(super) struct InspectorInputs {
     /// The `serial` of the session on the screen.
     session: u32,
     frame: Rc<Frame>,
-    /// The time of the inspected simulation, and its number of requests.
-    progress: (Millis, usize),
+    /// The moment of the replayed copy of the run, if that is inspected.
+    replayed_to: Option<Millis>,
+    request_count: usize,
 }
 
 impl InspectorInputs {
     pub(super) fn new(state: State<'_>, focus: &Focus, tab: Tab) -> InspectorInputs {
-        let run = inspected_run(state.runs);
         InspectorInputs {
             tab,
             inspected: focus.inspected,
@@ -49,7 +49,8 @@ impl InspectorInputs {
             lang: state.choices.lang,
             session: state.runs.on_screen().serial,
             frame: state.runs.frame.clone(),
-            progress: (run.now(), run.issued().len()),
+            replayed_to: state.runs.past_replay.ready_run().map(Run::now),
+            request_count: state.runs.run().issued().len(),
         }
     }
 }
@@ -57,7 +58,8 @@ impl InspectorInputs {
 impl InspectorContent {
     pub(super) fn derive(runs: &Runs, inputs: &InspectorInputs) -> InspectorContent {
         let InspectorInputs { tab, inspected, lang, .. } = *inputs;
-        let run = inspected_run(runs);
+        // At an earlier moment, the replayed copy of the run is inspected.
+        let run = runs.past_replay.ready_run().unwrap_or(runs.on_screen().run());
         let mut blocks = Vec::new();
         let mut summaries = Vec::new();
         for index in inputs.clusters.clone() {
@@ -73,9 +75,4 @@ impl InspectorContent {
             clusters: inputs.clusters.clone(),
         }
     }
-}
-
-/// At an earlier moment, the replayed copy of the run is inspected.
-fn inspected_run(runs: &Runs) -> &Run {
-    runs.past_replay.ready_run().unwrap_or(runs.on_screen().run())
 }

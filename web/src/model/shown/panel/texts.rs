@@ -7,7 +7,6 @@ use std::rc::Rc;
 use sim::ids::SECOND;
 use sim::sorted::StableSort;
 use sim::{Event, EventId, EventKind, Millis, StoreId};
-use text::text;
 use tool_output::log::{self, Level, RepeatedLine};
 use view::Lang;
 use view::state::timeline::{Frame, MarkerKind, TimelineMarker};
