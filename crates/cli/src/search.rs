@@ -208,9 +208,8 @@ fn load_real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>
         "a search needs a scenario, or all stores and all Regions of a cluster without keyspaces. \
          `regionscope diagnose` says what these files lack",
     )?;
-    // If the files suggest no release to simulate, 8.5.8 is assumed.
-    let release =
-        diagnosis::releases_to_simulate(&snapshot).first().copied().unwrap_or(Release::V8_5_8);
+    let suggested = diagnosis::releases_to_simulate(&snapshot);
+    let release = suggested.first().copied().unwrap_or_else(Release::latest);
     Ok((Scenario::from_setup("cluster", setup, Releases::one(release)), Some(commands)))
 }
 
