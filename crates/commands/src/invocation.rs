@@ -12,9 +12,8 @@ use crate::words::{Word, Words, is_name};
 use crate::{curl, shell, split_pasted, tables, tiup};
 
 /// The environment variables that may stand before a command. Others can redirect it, as `PD_ADDR`
-/// does for pd-ctl and `FORCE_PD_ENDPOINTS` for TiUP.
-const HARMLESS_VARIABLES: [&str; 6] =
-    ["HOME", "LANG", "LC_ALL", "PATH", "TIUP_HOME", "TIUP_MIRRORS"];
+/// does for pd-ctl. `HOME` and `TIUP_HOME` select another set of TiUP's topologies.
+const HARMLESS_VARIABLES: [&str; 4] = ["LANG", "LC_ALL", "PATH", "TIUP_MIRRORS"];
 
 /// One command for a real cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,10 +89,12 @@ fn parse_line(line: &str) -> Result<Invocation, ParseError> {
     {
         return parse_line(&joined);
     }
-    if let Some(offset) = shell::find_control_operator(line) {
+    if let Some(offset) = shell::find_operator(line) {
         let rest =
             Word { text: &line[offset..], line: 1, column: line[..offset].chars().count() + 1 };
-        return Err(rest.expected("expect-one-command"));
+        let ends_command = rest.text.starts_with([';', '&', '|']);
+        let key = if ends_command { "expect-one-command" } else { "expect-plain-argument" };
+        return Err(rest.expected(key));
     }
 
     words.unquote();
@@ -103,7 +104,7 @@ fn parse_line(line: &str) -> Result<Invocation, ParseError> {
 
 /// Consumes `sudo`, `env` and assignments of variables, and removes the directory of the program
 /// that follows them.
-fn skip_launchers(words: &mut Words<'_>) -> Result<(), ParseError> {
+pub(crate) fn skip_launchers(words: &mut Words<'_>) -> Result<(), ParseError> {
     while let Some(word) = words.peek() {
         if let Some((variable, _value)) = word.text.split_once('=')
             && is_name(variable)

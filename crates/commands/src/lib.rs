@@ -344,7 +344,7 @@ fn help_topic(words: &Words<'_>, matching: SubcommandMatching) -> Option<String>
 fn piped_into_pd_ctl(command: &str, program: &str) -> Option<String> {
     let mut echo = Words::new(1, command);
     let mut tool = Words::new(1, program);
-    tool.strip_path();
+    invocation::skip_launchers(&mut tool).ok()?;
     if !echo.skip("echo") || skip_pd_ctl(&mut tool) != Ok(true) {
         return None;
     }

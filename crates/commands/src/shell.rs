@@ -58,14 +58,17 @@ pub(crate) fn split_at(line: &str, mark: char) -> Option<(&str, &str)> {
     None
 }
 
-/// The offset of the first `;`, `&` or `|` that is neither quoted nor escaped. A shell ends the
-/// command there.
-pub(crate) fn find_control_operator(line: &str) -> Option<usize> {
+/// The offset of the first place where a shell does more than pass words to a program: it ends the
+/// command, redirects it, or substitutes the output of another.
+pub(crate) fn find_operator(line: &str) -> Option<usize> {
     let mut open_quote = None;
     let mut characters = line.char_indices();
     while let Some((offset, character)) = characters.next() {
         match (open_quote, character) {
-            (None, ';' | '&' | '|') => return Some(offset),
+            (None, ';' | '&' | '|' | '<' | '>') => return Some(offset),
+            // Double quotes do not prevent a substitution.
+            (None | Some('"'), '`') => return Some(offset),
+            (None | Some('"'), '$') if line[offset..].starts_with("$(") => return Some(offset),
             (None, '\'' | '"') => open_quote = Some(character),
             (Some(quote), _) if quote == character => open_quote = None,
             (None | Some('"'), '\\') => _ = characters.next(),

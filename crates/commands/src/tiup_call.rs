@@ -150,10 +150,10 @@ pub(crate) fn parse_upgrade(words: &mut Words<'_>) -> Result<TiupCall, ParseErro
     Ok(TiupCall { version: Version::parse(name.text), ..TiupCall::from_flags(verb, &flags)? })
 }
 
-/// Parses the arguments of `patch`: the cluster's name, the package, and flags. Those of `reload`
-/// are accepted too, although TiUP's `patch` lacks some of them.
+/// Parses the arguments of `patch`: the cluster's name, the package, and flags. It has fewer flags
+/// than `reload`, and no `--force`. TiUP: `command/patch.go`.
 fn parse_patch(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
-    let known = format!("{NODE_FLAGS} {ROLLING_FLAGS} --skip-restart --offline --overwrite");
+    let known = format!("{NODE_FLAGS} --transfer-timeout= --offline --overwrite");
     let flags = parse_with_cluster_name(words, &known, NAME_AND_ARGUMENT)?;
     if flags.positional.len() < NAME_AND_ARGUMENT {
         return Err(words.expected("expect-patch-package"));

@@ -3,8 +3,9 @@
 use cluster_files::Reader;
 use diagnosis::before::Safety::{self, Safe, Unknown, Unsafe};
 use scenario::{Condition, holds};
-use sim::TableId;
 use sim::health::Health;
+use sim::store::StoreStatus;
+use sim::{StoreId, TableId};
 use tests::console::type_line;
 use tests::exam::{self, truth};
 use tests::operator::{self, cluster};
@@ -96,7 +97,7 @@ fn usual_spellings_get_an_answer() {
         ("tiup cluster patch prod tikv.tar.gz -R tikv --overwrite", Safe, "one at a time"),
         ("tiup cluster upgrade prod v6.5.0", Unsafe, "refuses an older release"),
         ("tiup cluster upgrade prod v8.5.1", Unsafe, "refuses an older release"),
-        ("tiup cluster stop prod -N pd-9:2379", Unknown, "names no member of PD"),
+        ("tiup cluster stop prod -N pd-9:2379", Unknown, "not one of the members"),
         ("tiup cluster reload test -R tikv", Unknown, "from the cluster prod"),
         ("ssh root@tikv-1 sudo reboot", Safe, "TiKV 1"),
     ] {
@@ -186,7 +187,8 @@ fn the_address_of_pd_is_compared_with_its_members() {
         named
             .answers(&form.replace("HOST", "pd-2"), Safe, "finds a place")
             .answers(&form.replace("HOST", "127.0.0.1"), Safe, "finds a place")
-            .answers(&form.replace("HOST", "10.9.9.9"), Unknown, "the PD at 10.9.9.9:2379");
+            .answers(&form.replace("HOST", "10.9.9.9"), Unknown, "the PD at 10.9.9.9:2379")
+            .answers(&form.replace("HOST:2379", "localhost:12379"), Unknown, "localhost:12379");
     }
 }
 
@@ -474,4 +476,98 @@ fn a_statement_without_the_labels_of_its_table_removes_them() {
         let verdict = archives::gate(&report, &statement);
         assert!(verdict.safety == Safe && verdict.reasons[0].text.contains(words), "{verdict:#?}");
     }
+}
+
+#[test]
+fn a_command_without_a_name_is_not_safe_even_if_the_files_have_none() {
+    Situation::after(FIVE, "wait 1s")
+        .without("display.txt")
+        .answers("tiup cluster stop -N tikv-1:20160", Unknown, "names no cluster")
+        .answers("tiup cluster stop any -N tikv-1:20160", Safe, "keeps a majority");
+}
+
+#[test]
+fn every_named_node_has_to_be_in_the_files() {
+    let sound = Situation::after(FIVE, "wait 1s").with("nodes", &service_row("grafana", "c", "Up"));
+    for verb in ["patch prod a.tar.gz --offline", "reload prod --skip-restart", "start prod"] {
+        let command = |node| format!("tiup cluster {verb} -N {node}");
+        sound.answers(&command("other:20160"), Unknown, "matches other:20160");
+        sound.answers(&command("other:2379"), Unknown, "the PD at other:2379");
+        for node in ["tikv-1:20160", "pd-1:2379", "c:3379"] {
+            sound.answers(&command(node), Safe, "nothing");
+        }
+    }
+
+    // The second node may be another name of a member, without which PD would have no majority.
+    sound.answers("tiup cluster stop prod -N pd-1:2379,other:2379", Unknown, "PD at other:2379");
+    let no_node = "tiup cluster patch prod a.tar.gz --offline -N c:3379 -R tikv";
+    sound.answers(no_node, Unknown, "selects no node");
+}
+
+#[test]
+fn a_recovery_has_to_name_the_removed_stores_that_still_have_voters() {
+    let setup = "store 1,2,3,4 tikv\nregion 10 keys .. leader 3 voters 1 2 3";
+    let recover = |stores| format!("pd-ctl unsafe remove-failed-stores {stores}");
+    let destroy = "curl -X DELETE http://pd-1:2379/pd/api/v1/store/2?force";
+    let history = format!("stop store 1,2; wait 1m; {destroy}; wait 1m");
+    let lost = || Situation::after(setup, &history);
+
+    let mut destroyed = lost();
+    destroyed.answers(&recover("1"), Unsafe, "marked as destroyed: TiKV 2").answers(
+        &recover("1,2"),
+        Unknown,
+        "gives up data for good",
+    );
+    // PD takes the Region for healthy, and finishes without repairing it.
+    type_line(&mut destroyed.run, &recover("1"));
+    type_line(&mut destroyed.run, "wait 2m");
+    let stages = type_line(&mut destroyed.run, &recover("show")).to_lowercase();
+    assert!(stages.contains("finished") && !stages.contains("force leader"), "{stages}");
+
+    let with_store_2 = |status: Option<StoreStatus>| {
+        let mut input = operator::read(&lost().files);
+        let store = input.stores.get_mut(&StoreId(2)).expect("it is listed");
+        store.is_destroyed = false;
+        store.status = status;
+        input.stores.retain(|_, store| store.status.is_some());
+        archives::gate(&exam::report(&input), &recover("1"))
+    };
+    for (status, safety, words) in [
+        (Some(StoreStatus::Tombstone), Unsafe, "Tombstone or marked as destroyed: TiKV 2"),
+        (None, Unknown, "not in PD’s list: 2."),
+    ] {
+        let verdict = with_store_2(status);
+        let has_reason = verdict.reasons.iter().any(|reason| reason.text.contains(words));
+        assert!(verdict.safety == safety && has_reason, "{verdict:#?}");
+    }
+}
+
+#[test]
+fn a_store_that_may_have_the_last_copy_is_to_be_started_and_not_deleted() {
+    for wait in ["15m", "40m"] {
+        let lost = Situation::after(FIVE, &format!("stop store 2,3,4; wait {wait}"));
+        let input = operator::read(&lost.files);
+        let force = "tiup cluster scale-in prod -N tikv-2:20160 --force";
+        let verdict = archives::gate(&exam::report(&input), force);
+
+        let first = &verdict.reasons[0].text;
+        assert_eq!(verdict.safety, Unsafe);
+        assert!(first.contains("last copy") && first.contains("start TiKV 2"), "{verdict:#?}");
+        assert!(verdict.reasons.iter().all(|reason| !reason.text.contains("wait until")));
+    }
+}
+
+#[test]
+fn the_last_running_tikv_store_is_needed_even_without_a_list_of_regions() {
+    let three = "store 1,2,3 tikv\nstore 6 tiflash";
+    let last = "No TiKV store would be running without TiKV 3";
+    Situation::after(three, "stop store 1,2; wait 3m")
+        .without("region.json")
+        .answers("tiup cluster stop prod -N tikv-3:20160", Unsafe, last)
+        .answers("tiup cluster reload prod -N tikv-3:20160", Unsafe, last)
+        .answers("stop store 1,6", Unknown, "do not show all stores and all Regions");
+    Situation::after(three, "wait 1s")
+        .without("region.json")
+        .answers("stop store 1,2,3", Unsafe, "No TiKV store would be running")
+        .answers("tiup cluster reload prod -R tikv", Unknown, "do not show all stores");
 }

@@ -24,7 +24,7 @@ fn every_spelling_of_a_tiup_command_has_the_same_fields() {
         "[tidb@prod ~]$ tiup cluster",
         "sudo /opt/tiup/bin/tiup cluster",
         "sudo -H -u prod tiup cluster",
-        "TIUP_HOME=/opt/prod tiup cluster",
+        "LC_ALL=C PATH=/opt/prod tiup cluster",
         "/usr/bin/sudo -iu tidb env LANG=C tiup cluster",
         "tiup cluster:v1.16.5",
         "~/.tiup/components/cluster/v1.16.5/tiup-cluster",
@@ -64,6 +64,7 @@ fn the_address_of_pd_is_kept_in_every_spelling() {
         "sudo pd-ctl -u http://a:2379 store delete 4",
         "/opt/tiup ctl:v8.5.2 pd store delete 4 --pd='http://a:2379'",
         "echo 'store delete 4' | pd-ctl -uhttp://a:2379",
+        "echo 'store delete 4' | sudo -u tidb env LANG=C /opt/pd-ctl -u http://a:2379",
         "sudo pd-ctl -u http://a:2379 --cacert ca.pem store delete addr b:20160",
         "curl -s -X DELETE 'http://a:2379/pd/api/v1/store/4?force=true&x'",
     ] {
@@ -96,11 +97,32 @@ fn a_line_that_is_understood_only_in_part_is_refused() {
         "tiup cluster start prod --restore-leaders",
         "sudo --host other tiup cluster reload prod",
         "PD_ADDR=http://other:2379 pd-ctl store delete 4",
+        "echo 'store delete 4' | PD_ADDR=http://other:2379 pd-ctl",
+        "TIUP_HOME=/other tiup cluster reload prod -R tikv",
+        "sudo env HOME=/other tiup cluster reload prod -R tikv",
+        "tiup cluster patch prod a.tar.gz -R tikv --skip-restart",
+        "tiup cluster patch prod a.tar.gz -R tikv --force",
+        "tiup cluster patch prod a.tar.gz -R tikv --ignore-config-check",
         "kubectl delete pod p --context other",
         "ALTER TABLE a.b SET TIFLASH REPLICA 1 LOCATION LABELS 'zone'; DROP TABLE a.c",
         "ALTER TABLE a.b SET TIFLASH REPLICA 1 LOCATION LABELS 'zone', DROP COLUMN c",
     ] {
         let parsed = Invocation::parse(line);
         assert!(parsed.is_err(), "{line}: {parsed:?}");
+    }
+}
+
+#[test]
+fn redirections_and_substitutions_are_not_taken_for_names() {
+    for word in [">log", "2>log", "<yes", "$(x)", "`x`", "\"$(x)\"", "\"`x`\"", "prod>log"] {
+        let error = Invocation::parse(&format!("tiup cluster stop -N a:20160 {word}"));
+        let error = error.expect_err(word).to_string();
+        assert!(error.contains("redirections and substitutions"), "{word}: {error}");
+    }
+    assert!(Invocation::parse("echo 'store delete 4' | pd-ctl >log").is_err());
+
+    for package in ["'$(x)`y`.tar.gz'", "\"a>b.tar.gz\"", r"a\>b.tar.gz", "$HOME/a.tar.gz"] {
+        let patch = tiup_call(&format!("tiup cluster patch prod {package} -R tikv"));
+        assert_eq!(patch.cluster.as_deref(), Some("prod"), "{package}");
     }
 }

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use ::commands::Invocation;
+use ::commands::{Invocation, TiupCall};
 use cluster_snapshot::topology::url_address;
-use sim::tiup::host_and_port;
+use sim::tiup::{host_and_port, is_pd_node_id};
 use text::{short_list, text};
 
 use super::selection::is_on_host;
@@ -15,6 +15,7 @@ pub(super) fn check_addressee(check: &mut SafetyCheck<'_>) {
     let invocation = &check.intent.invocation;
     if let Invocation::Tiup(call) = invocation {
         check_cluster_name(check, call.cluster.as_deref());
+        check_pd_nodes(check, call);
     } else if let Invocation::DeletePod { pod, namespace: Some(namespace) } = invocation {
         check_namespace(check, pod, namespace);
     }
@@ -22,11 +23,12 @@ pub(super) fn check_addressee(check: &mut SafetyCheck<'_>) {
 }
 
 fn check_cluster_name(check: &mut SafetyCheck<'_>, named: Option<&str>) {
-    let Some(name) = &check.snapshot.cluster_name else { return };
-    let text = match named {
-        Some(other) if other == name => return,
-        Some(other) => text!(check.lang, "before-other-cluster", name, other),
-        None => text!(check.lang, "before-no-cluster-name", name),
+    let text = match (named, &check.snapshot.cluster_name) {
+        (None, _) => text!(check.lang, "before-no-cluster-name"),
+        (Some(other), Some(name)) if other != name => {
+            text!(check.lang, "before-other-cluster", name, other)
+        }
+        (Some(_), _) => return,
     };
     check.add_reason(Safety::Unknown, text);
 }
@@ -44,20 +46,35 @@ fn check_namespace(check: &mut SafetyCheck<'_>, pod: &str, namespace: &str) {
     }
 }
 
-/// Checks that the `urls` at which a command looks for PD are those of its members, if the files
-/// list any. A loopback address depends on where the command runs, as pd-ctl's default does.
+/// Checks that each node of `-N` with PD's port is one that TiUP or PD lists.
+fn check_pd_nodes(check: &mut SafetyCheck<'_>, call: &TiupCall) {
+    let (ids, _roles) = call.nodes.filters();
+    for id in ids {
+        if is_pd_node_id(id) && !check.snapshot.topology.nodes.contains_key(id) {
+            check_pd_address(check, id, |member| member == id);
+        }
+    }
+}
+
+/// Checks the `urls` at which a command looks for PD. The machine of a loopback address depends on
+/// where the command runs, so only its port can be compared.
 fn check_pd_urls(check: &mut SafetyCheck<'_>, urls: &[String]) {
+    for address in urls.iter().map(|url| url_address(url)) {
+        let (host, port) = host_and_port(address);
+        let is_loopback = matches!(host, "127.0.0.1" | "localhost" | "[::1]");
+        check_pd_address(check, address, |member| {
+            member == address || (is_loopback && host_and_port(member).1 == port)
+        });
+    }
+}
+
+/// Checks that one of PD's members `is_meant` by the `address`, if the files list any.
+fn check_pd_address(check: &mut SafetyCheck<'_>, address: &str, is_meant: impl Fn(&str) -> bool) {
     let SafetyCheck { snapshot, lang, .. } = *check;
     let members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
     let members: BTreeSet<&str> = members.map(String::as_str).collect();
-    if members.is_empty() {
-        return;
-    }
-    for address in urls.iter().map(|url| url_address(url)) {
-        let (host, _port) = host_and_port(address);
-        if !members.contains(address) && !matches!(host, "127.0.0.1" | "localhost" | "[::1]") {
-            let members = short_list(lang, &members.iter().collect::<Vec<_>>());
-            check.add_reason(Safety::Unknown, text!(lang, "before-other-pd", address, members));
-        }
+    if !members.is_empty() && !members.iter().copied().any(is_meant) {
+        let members = short_list(lang, &members.iter().collect::<Vec<_>>());
+        check.add_reason(Safety::Unknown, text!(lang, "before-other-pd", address, members));
     }
 }

@@ -261,7 +261,8 @@ impl SafetyCheck<'_> {
             CommandEffect::UnsafeRecovery(stores) => {
                 recovery::check_recovery(self, stores, report.plan_verdict())
             }
-            CommandEffect::CopyFiles(_) => {
+            CommandEffect::CopyFiles(nodes) => {
+                self.check_nodes_exist(nodes);
                 self.add_reason(Safety::Safe, text!(lang, "before-no-restart"))
             }
             CommandEffect::RemoveTombstones => {
@@ -381,6 +382,15 @@ impl SafetyCheck<'_> {
             topology::check_special_roles(self, &stores);
         }
         check_pd(self, nodes);
+    }
+
+    /// Checks that the files list the named `nodes`, for a command that takes none of them away.
+    fn check_nodes_exist(&mut self, nodes: &NodeSelection) {
+        let SafetyCheck { snapshot, lang, .. } = *self;
+        let (_stores, unmatched) = nodes.resolve_stores(snapshot);
+        for node in unmatched.iter().filter(|id| !snapshot.topology.nodes.contains_key(*id)) {
+            self.add_reason(Safety::Unknown, text!(lang, "before-no-such-node", node));
+        }
     }
 
     /// Says why a `node` that the command names has no store to check.

@@ -36,7 +36,7 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
     let members = &check.snapshot.pd_members;
     let away: Vec<_> = members.keys().filter(|id| nodes.has_pd_member(id)).collect();
     if away.is_empty() {
-        if nodes.includes_pd(check.snapshot) && !members.is_empty() {
+        if nodes.names_node_of(TiupRole::Pd, check.snapshot) && !members.is_empty() {
             let members = short_list(lang, &members.keys().collect::<Vec<_>>());
             check.add_reason(Safety::Unknown, text!(lang, "before-no-such-member", members));
         } else if may_include_unknown_member(check, nodes) {
@@ -67,7 +67,11 @@ fn may_include_unknown_member(check: &SafetyCheck<'_>, nodes: &NodeSelection) ->
     match nodes {
         // Without any list of PD's members, every host may run one.
         NodeSelection::Host(_) if knows_no_member => true,
-        NodeSelection::Host(_) => listed.iter().any(|id| nodes.has_pd_member(id)),
-        NodeSelection::Stores(_) | NodeSelection::Nodes(_) => nodes.includes_pd(check.snapshot),
+        NodeSelection::Nodes(_) if check.snapshot.pd_members.is_empty() => {
+            nodes.includes_pd(check.snapshot)
+        }
+        NodeSelection::Host(_) | NodeSelection::Nodes(_) | NodeSelection::Stores(_) => {
+            listed.iter().any(|id| nodes.has_pd_member(id))
+        }
     }
 }

@@ -1,8 +1,12 @@
 //! The safety checks for `unsafe remove-failed-stores`. It is never safe, because no file shows
 //! that a store's data is lost for good.
 
+use std::collections::BTreeSet;
+
 use sim::StoreId;
 use sim::health::StoreFacts;
+use sim::health::recovery::{RecoveryAction, RecoveryAssessment};
+use sim::region::PeerRole;
 use sim::release::TiflashReports;
 use sim::store::Engine;
 use text::{short_list, text};
@@ -23,6 +27,10 @@ pub(super) fn check_recovery(
         }
         MajorityVerdict::MajorityLost | MajorityVerdict::NotEnoughData => {
             check_omitted_stores(check, named);
+            let uses_auto_detect = named.is_empty();
+            if !uses_auto_detect {
+                check_omitted_voters(check, named);
+            }
             check.add_reason(Safety::Unknown, text!(check.lang, "before-gives-up"));
         }
     }
@@ -61,5 +69,34 @@ fn check_omitted_stores(check: &mut SafetyCheck<'_>, named: &[StoreId]) {
     if !silent.is_empty() {
         let text = text!(lang, "before-omits-silent", stores = check.describe_stores(&silent));
         check.add_reason_about(Safety::Unsafe, text, &silent, NO_REGIONS);
+    }
+}
+
+/// Checks for voters of lost Regions on stores that are out of the cluster already. PD does not
+/// wait for such a store, but counts its voters as alive unless it is `named`. PD: `isFailed`.
+fn check_omitted_voters(check: &mut SafetyCheck<'_>, named: &[StoreId]) {
+    let SafetyCheck { facts, lang, .. } = *check;
+    let destroyed = facts.stores.values().filter(|store| store.is_destroyed);
+    let failed = destroyed.map(|store| store.meta.id).chain(named.iter().copied()).collect();
+    let recovery = RecoveryAssessment::new(facts, &failed);
+
+    let regions = facts.regions.iter().zip(&recovery.actions);
+    let lost = regions.filter(|(_, action)| **action != RecoveryAction::None);
+    let peers = lost.flat_map(|(region_facts, _)| &region_facts.region.peers);
+    let mut omitted: BTreeSet<StoreId> =
+        peers.filter(|peer| peer.role != PeerRole::Learner).map(|peer| peer.store).collect();
+    omitted.retain(|store| !recovery.is_alive(*store) && !named.contains(store));
+
+    let (recorded, unlisted): (Vec<StoreId>, Vec<StoreId>) =
+        omitted.into_iter().partition(|store| recovery.named_stores.contains(store));
+    if !recorded.is_empty() {
+        let text = text!(lang, "before-omits-removed", stores = check.describe_stores(&recorded));
+        check.add_reason_about(Safety::Unsafe, text, &recorded, NO_REGIONS);
+    }
+    // A store without a record cannot be named. The command is then the right first half of a
+    // recovery, and `--auto-detect` is the second.
+    if !unlisted.is_empty() {
+        let text = text!(lang, "before-omits-unlisted", stores = short_list(lang, &unlisted));
+        check.add_reason_about(Safety::Unknown, text, &unlisted, NO_REGIONS);
     }
 }

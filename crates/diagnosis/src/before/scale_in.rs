@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use sim::disk::GIB;
 use sim::health::Facts;
+use sim::health::quorum::has_majority;
 use sim::health::{Code, LeaderState, RegionFacts, SpaceState, StoreFacts};
 use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
@@ -13,6 +14,7 @@ use text::{short_list, text};
 
 use super::{NO_REGIONS, Safety, SafetyCheck, capacity_by_group, has_healthy_majority, room, stop};
 use crate::facts::regions_on;
+use crate::findings::given_up::GivenUp;
 use crate::findings::placement::{PlacementBlockers, with_status};
 
 /// PD's default `max-store-down-time`.
@@ -151,6 +153,7 @@ fn check_tombstones(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
 /// stores.
 pub(super) fn check_data_deletion(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let facts = check.facts;
+    let deletes_last_copy = check_last_copies(check, stores);
 
     // Deleting a running store that has peers is unsafe. `check_stop` adds the Regions that would
     // suffer.
@@ -167,16 +170,50 @@ pub(super) fn check_data_deletion(check: &mut SafetyCheck<'_>, stores: &[StoreId
         return;
     }
 
-    // A silent store that is not Down yet may be alive, and only fail to reach PD.
+    // A silent store that is not Down yet may be alive, and only fail to reach PD. The advice to
+    // wait until it is Down would be wrong for a last copy.
     let maybe_alive: Vec<_> =
         stores.iter().copied().filter(|id| is_not_down_yet(check, id) && has_peers(id)).collect();
-    if !maybe_alive.is_empty() {
+    if !maybe_alive.is_empty() && !deletes_last_copy {
         let text =
             text!(check.lang, "before-forced-silent", stores = check.describe_stores(&maybe_alive));
         check.add_reason_about(Safety::Unknown, text, &maybe_alive, NO_REGIONS);
     }
 
     check.add_reason(Safety::Safe, text!(check.lang, "before-forced-deletes"));
+}
+
+/// Warns if silent `stores` have voters of Regions without a majority, and so may have the only
+/// copy of their latest writes. A given-up store must not start again. Returns whether it warned.
+fn check_last_copies(check: &mut SafetyCheck<'_>, stores: &[StoreId]) -> bool {
+    let SafetyCheck { facts, lang, .. } = *check;
+    let may_return = |peer: &&Peer| {
+        stores.contains(&peer.store)
+            && peer.role != PeerRole::Learner
+            && facts.stores.get(&peer.store).is_some_and(StoreFacts::is_silent)
+            && check.given_up.judge(peer.store) == GivenUp::No
+    };
+    let mut needed = BTreeSet::new();
+    let mut regions = BTreeSet::new();
+    for region in regions_on(facts, stores).map(|region_facts| region_facts.region) {
+        if !has_majority(region, |peer| facts.may_answer(peer)) {
+            for peer in region.peers.iter().filter(may_return) {
+                needed.insert(peer.store);
+                regions.insert(region.id);
+            }
+        }
+    }
+    if needed.is_empty() {
+        return false;
+    }
+
+    let needed: Vec<_> = needed.into_iter().collect();
+    let regions: Vec<_> = regions.into_iter().collect();
+    let text = text!(lang, "before-forced-last-copy", stores = check.describe_stores(&needed));
+    check.add_reason_about(Safety::Unsafe, text, &needed, &regions);
+    // The loss of data matters more than the reasons so far, so it comes first.
+    check.reasons.rotate_right(1);
+    true
 }
 
 /// Whether a store may be silent, but has not been so for long enough that PD calls it Down.

@@ -114,7 +114,7 @@ impl NodeSelection {
     }
 
     /// Whether `-N` selects a node that TiUP lists with this role.
-    fn names_node_of(&self, role: TiupRole, snapshot: &Snapshot) -> bool {
+    pub(super) fn names_node_of(&self, role: TiupRole, snapshot: &Snapshot) -> bool {
         let NodeSelection::Nodes(selector) = self else { return false };
         let (ids, _roles) = selector.filters();
         let mut listed = ids.iter().filter_map(|id| snapshot.topology.nodes.get_key_value(id));

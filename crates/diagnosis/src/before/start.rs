@@ -24,15 +24,11 @@ pub(super) enum StartMode {
 
 /// Checks a command that only starts nodes.
 pub(super) fn check_start(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
-    let SafetyCheck { snapshot, lang, .. } = *check;
-    let (_stores, unmatched) = nodes.resolve_stores(snapshot);
-    for node in unmatched.iter().filter(|id| !snapshot.topology.nodes.contains_key(*id)) {
-        check.add_reason(Safety::Unknown, text!(lang, "before-no-such-node", node));
-    }
+    check.check_nodes_exist(nodes);
     check_started_nodes(check, nodes, StartMode::AtOnce);
 
     // This reason is dropped from the verdict if there is a worse one.
-    check.add_reason(Safety::Safe, text!(lang, "before-starts"));
+    check.add_reason(Safety::Safe, text!(check.lang, "before-starts"));
 }
 
 /// Whether nothing speaks against starting the `nodes`. The check's own reasons stay as they are.

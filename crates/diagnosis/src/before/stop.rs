@@ -39,6 +39,7 @@ pub(super) fn check_stop(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     for (harm, regions) in harmed {
         report_harm(check, harm, stores, &regions);
     }
+    check_last_tikv(check, stores);
     check_unreported_regions(check, stores);
 
     // This reason is dropped from the verdict if there is a worse one.
@@ -61,6 +62,7 @@ pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, stores: &[Store
         report_harm(check, harm, &[store], &regions);
     }
     for store in stores {
+        check_last_tikv(check, &[*store]);
         topology::check_leader_transfer(check, *store);
     }
     check_unreported_regions(check, stores);
@@ -69,6 +71,22 @@ pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, stores: &[Store
     let text =
         text!(check.lang, "before-keeps-majority-each", stores = check.describe_stores(stores));
     check.add_reason_about(Safety::Safe, text, stores, NO_REGIONS);
+}
+
+/// Checks that some TiKV store runs without the stores `away`, which takes no list of Regions.
+/// With that list, the harm to each Region says more.
+fn check_last_tikv(check: &mut SafetyCheck<'_>, away: &[StoreId]) {
+    let SafetyCheck { facts, lang, .. } = *check;
+    if facts.knows_regions || !facts.knows_stores {
+        return;
+    }
+    let tikv = facts.stores.values().filter(|store| store.meta.engine == Engine::TiKv);
+    let running = tikv.filter(|store| store.is_running() != Some(false));
+    let running: Vec<_> = running.map(|store| store.meta.id).collect();
+    if !running.is_empty() && running.iter().all(|store| away.contains(store)) {
+        let text = text!(lang, "before-last-tikv", stores = check.describe_stores(&running));
+        check.add_reason_about(Safety::Unsafe, text, &running, NO_REGIONS);
+    }
 }
 
 /// Names the Regions on the `stores` that have not reported to PD's leader: PD shows no down or

@@ -56,7 +56,8 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, verb: &TiupVerb) {
     }
 }
 
-/// Checks that a patch selects nodes of only one role. TiUP: `manager/patch.go:instancesToPatch`.
+/// Checks that a patch selects nodes of exactly one role.
+/// TiUP: `manager/patch.go:instancesToPatch`.
 fn check_patched_roles(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     let SafetyCheck { snapshot, lang, .. } = *check;
     let listed = snapshot.topology.nodes.iter().filter(|(id, node)| nodes.has_node(id, node));
@@ -72,7 +73,9 @@ fn check_patched_roles(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
         roles.insert(TiupRole::Tidb.name());
     }
 
-    if roles.len() > 1 {
+    if roles.is_empty() {
+        check.add_reason(Safety::Unknown, text!(lang, "before-selects-nothing"));
+    } else if roles.len() > 1 {
         let roles = short_list(lang, &roles.into_iter().collect::<Vec<_>>());
         check.add_reason(Safety::Unsafe, text!(lang, "before-patches-several", roles));
     }
