@@ -39,6 +39,7 @@ diagnosis-keep-data = Keep the data of { $stores }: a Tombstone may have the las
 summary-maybe-dead = a store may have just died
 meaning-dead-or-cut-off = Connections to a store fail. Either the store has stopped, or the network to it is broken.
 meaning-no-leader-without-stores = PD knows no leader of these Regions. The files do not show which of their voters are alive.
+meaning-store-down-unreplaced = A store without heartbeats has stopped, hangs, or cannot reach PD. A setting keeps PD from replacing its replicas.
 meaning-few-replicas-without-stores = These Regions have fewer working voters than their placement rules ask for. The files do not show whether the other voters are alive.
 summary-tiflash-building = TiFlash replicas are being built
 summary-tiflash-incomplete = TiFlash replicas are not complete yet
@@ -47,6 +48,7 @@ summary-compute-peers = Regions have peers on a TiFlash compute node
 summary-stuck = a scale-in is stuck
 summary-harmless-lookups = stores keep looking up a removed store, which does no harm
 summary-hosts = every known node on { $hosts } is down
+summary-role-down = every { $role } node is down
 summary-zones = { $count ->
     [one] { $label } { $values } is down
    *[other] { $count } values of `{ $label }` are down ({ $values })
@@ -88,6 +90,7 @@ evidence-errors-in = { $count ->
    *[other] { $count } errors in { $file }
 }
 evidence-member-down = The member { $member } is down
+evidence-no-member-up = No member is shown as Up: { $members }. Some may be running, because TiUP shows every member as Down while PD has no leader
 evidence-unheard-stores = These stores have not reported to the current PD leader, so it is unknown whether they are running: { $stores }
 evidence-unheard-regions = Regions that have not reported, although most of their voters are on Up stores: { $count }
 evidence-started = { $store } started { $time } ago
@@ -113,6 +116,7 @@ log-snapshot-canceled = a snapshot of Region { $region } is canceled
 log-disk-full = TiKV finds its disk full
 log-no-space = a write failed because a disk is full
 log-refused-as-tombstone = the store is Tombstone. Keep its data until every Region has a leader. Then deploy a new store in its place
+log-refused-and-unneeded = the store is Tombstone, and cannot join again. Every Region has a leader without it
 log-duplicate-address = `duplicated store address`. Another store has this address
 log-cluster-id = the store has another cluster ID than PD. If PD has lost its data, restore the ID with `pd-recover`. Do not delete the store’s data
 log-pd-unreachable = the starting store cannot reach PD
@@ -171,6 +175,11 @@ cause-limit = `replica-schedule-limit` is 0, so PD adds and removes no replica
 cause-halted = `halt-scheduling` is set, so PD adds and removes no replica
 cause-unavailable = PD cannot change these Regions, because they have no leader, or no majority that can write: { $regions }
 cause-silent = These stores do not report to PD: { $stores }
+cause-recovery-waits = The recovery waits for { $count ->
+    [one] store
+   *[other] stores
+} { $stores }, which its command did not name
+cause-keep-given-up-stopped = Keep the stores that were given up stopped: { $stores }. Never start them again with their old data
 cause-may-serve = These files show only what PD knows. If the stores without heartbeats are running and merely cannot reach PD, the Regions may still serve clients that already know their leaders
 cause-no-rule = PD has no placement rule for the TiFlash replicas of these tables: { $tables }
 cause-behind-offline = PD adds a TiFlash learner only after it has moved the Region’s peer off an Offline store
@@ -209,15 +218,17 @@ cause-evicts-slow = The scheduler keeps the leaders off a slow store. Remove the
 cause-uneven = Each value of `{ $label }` gets at most one replica of a Region. The { $label } of these stores has fewer stores than others, so each store in it holds more replicas. Give each { $label } the same number of stores
 cause-store-limit = `pd-ctl store limit` shows how many replicas a minute PD may move off and onto each store. Higher limits shorten the scale-in, and add load
 cause-no-progress = Nothing has advanced between the two samples
-cause-lasts = The earlier sample shows it too, for the same stores and Regions. Do not wait for it any longer
+cause-lasts = The earlier sample already shows it, so waiting is unlikely to end it
 cause-was-full = The last heartbeat of { $stores } reported a full disk
+cause-writes-need-silent = Another voter’s disk is full, so writes fail until the silent stores are back or that disk has space
 cause-leaves-anyway = The stores are being scaled in, and PD copies their replicas from the other stores. They need not be started
 cause-harmless-lookups = No Region has a member on the removed store, so the lookups only fill the logs. A rolling restart ends them, and is not urgent
-cause-nodes-may-return = Until these nodes are removed, do not run `remove-tombstone` or `prune`: a start would then split the cluster in two. Keep a machine that TiUP cannot reach off the network until it is wiped
+cause-nodes-may-return = Until these nodes are removed, do not run `remove-tombstone` or `prune`. Without its Tombstone record, a node could rejoin with its old data and cause split brain. Keep a machine that TiUP cannot reach off the network until it is wiped
 cause-keep-given-up-data = Keep these nodes’ data until the files show a leader for every Region
 cause-maybe-evicted = An interrupted rolling restart can leave an evict-leader scheduler behind, and these files do not list the schedulers
 cause-withheld-without-stores = A cure that removes stores or Regions is withheld, because the files lack the complete list of stores
 cause-withheld-start = A cure is withheld, because it would start a store that was given up
+cause-withheld-without-subject = A cure is withheld, because the files do not name the stores, nodes or tables for one of its steps
 cause-rules-off = With `enable-placement-rules` off, PD does not repair a Region with a member on a store that it has no record of. It logs `lost the store`
 cause-learner-in-the-way = PD has added a learner on store { $store } to replace a voter, but that learner is down. PD neither promotes nor replaces it while its store is running
 cause-long-down-learners = Learners have been down for over an hour, although other peers on their stores work
@@ -243,6 +254,12 @@ cause-found-no-data = { $log } shows that { $store } was started, and found no d
 cause-rule-stops-balancing = PD does not balance the replicas of a Region that lacks one for a rule, so new stores can stay empty
 step-label-or-change-rule = If an existing store is meant for these replicas, give it the rule’s labels with `pd-ctl store label`. If the rule is no longer wanted, change or delete it: in SQL if it comes from a placement policy, and otherwise with `pd-ctl config placement-rules`
 step-read-node-logs = Check the machines of these nodes, and diagnose again with their logs: { $nodes }
+step-no-node-is-down = `tiup cluster display` shows no node as down. If the errors go on, diagnose again with the latest logs of PD and of the stores
+step-check-down-nodes = Check the machines and the logs of the nodes that `tiup cluster display` shows as down: { $nodes }
+step-start-nodes = { $count ->
+    [one] Start the node, unless it is stopped on purpose
+   *[other] Start the nodes, unless they are stopped on purpose
+}. If that fails, check the machine, and diagnose again with the node’s log
 step-save-pd-again = Wait 30 seconds, save the output of pd-ctl again, and diagnose it with these logs, including their times. Stop no other store meanwhile
 step-check-path-to-pd = On the store’s machine or in its Pod, check the PD addresses from the store’s log: whether they are right, resolve in DNS and accept a connection, and whether the TLS settings match
 step-find-stale-process = Find the process that the error comes from: it may have kept the store in a cache. If the store was removed only minutes ago, such errors are normal and should end soon. If it is newer than PD’s files, save those again

@@ -151,6 +151,7 @@ warn-no-record = PD has no record of these stores, and refuses a command that na
 warn-stores-in-doubt = No recovery is advised: the files do not show which stores are alive, or which of them vote, so the losses may be greater. Use the whole output of `pd-ctl store` and `pd-ctl region` instead
 warn-unlisted-leaders = No recovery is advised: these stores lead Regions, but are not in the list of stores: { $stores }. The list may be filtered. Add the whole output of `pd-ctl store` and `pd-ctl store check Tombstone`
 warn-may-return = If PD was restored with `pd-recover` and these stores still have their data, start them, and they register again: { $stores }. Do not start a store that an earlier recovery has removed
+warn-were-full = The last heartbeats of these stores reported a full disk: { $stores }. Make room before you start them
 warn-restart-after-return = TiKV 8.5.7 treats a store that PD has no record of as a Tombstone (tikv#19980). On that release, restart the other stores once the missing stores have registered
 warn-tombstones = Regions have members on stores that are Tombstone: { $stores }. These members are dead
 warn-silent-offline = These Offline stores count as failed, because they send no heartbeats or are marked as physically destroyed: { $stores }. Check that they are dead
@@ -296,7 +297,6 @@ plan-page-what-if = { $count ->
 }
 plan-page-next-step = Next step
 plan-page-see-steps = See the steps
-plan-page-add-output = Add the output of `{ $command }`
 plan-page-findings = Findings
 plan-page-recovery-plan = Recovery plan
 plan-page-see-recovery = If their data is lost for good, follow the recovery plan

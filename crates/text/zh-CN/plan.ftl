@@ -107,6 +107,7 @@ warn-no-record = PD 没有以下 store 的记录，会拒绝指定它们的命�
 warn-stores-in-doubt = 不提供恢复命令：无法从文件中确定哪些 store 存活、哪些参与投票，实际损失可能更大。请改用 `pd-ctl store` 和 `pd-ctl region` 的完整输出
 warn-unlisted-leaders = 不提供恢复命令：以下 store 上有 Region 的 leader，却不在 store 列表中：{ $stores }。列表可能经过了筛选。请添加 `pd-ctl store` 和 `pd-ctl store check Tombstone` 的完整输出
 warn-may-return = 如果 PD 是用 `pd-recover` 重建的，且以下 store 的数据仍在，请启动它们，它们会重新注册：{ $stores }。不要启动已被之前的恢复移除的 store
+warn-were-full = 以下 store 的最后一次心跳显示磁盘已满：{ $stores }。请先腾出空间，再启动它们
 warn-restart-after-return = TiKV 8.5.7 会把没有记录的 store 当作 Tombstone（tikv#19980）。在该版本上，缺失的 store 重新注册后，还需要重启其他 store
 warn-tombstones = 有 Region 的成员位于 Tombstone 状态的 store 上：{ $stores }。这些成员已失效
 warn-silent-offline = 以下 Offline store 已没有心跳，或已被标记为物理损毁，因此按故障 store 处理：{ $stores }。请确认它们确实已失效
@@ -214,7 +215,6 @@ plan-page-what-if = { $count ->
 }
 plan-page-next-step = 下一步
 plan-page-see-steps = 查看步骤
-plan-page-add-output = 添加以下命令的输出：`{ $command }`
 plan-page-findings = 发现的问题
 plan-page-recovery-plan = 恢复计划
 plan-page-see-recovery = 如果它们的数据已永久丢失，请按恢复计划操作

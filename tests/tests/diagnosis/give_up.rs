@@ -162,7 +162,7 @@ fn no_diagnosis_starts_the_stores_of_an_offline_repair() {
     let steps = cure_if_lost(&mut run, Code::NoMajority);
     let input = operator::read(&operator::files(&mut run));
     let report = exam::report(&input);
-    assert_eq!(report.recovery_steps, steps);
+    assert_eq!(report.recovery_steps(), steps);
     let plan: String = lines::plan(&report).iter().map(|line| format!("{line}\n")).collect();
     assert!(plan.contains("LOST FOR GOOD: tikv-ctl unsafe-recover\n"), "{plan}");
     assert!(!plan.contains("Simulated on"), "{plan}");
@@ -256,7 +256,7 @@ fn commands_have_the_address_of_pd_and_the_data_directory_if_those_are_usable() 
     let files = files_with_topology(&mut run);
     let steps_after_edit = |from: &str, to: &str| {
         let edited = files.iter().map(|(name, text)| (name.clone(), text.replace(from, to)));
-        exam::report(&operator::read(&edited.collect::<Vec<_>>())).recovery_steps
+        exam::report(&operator::read(&edited.collect::<Vec<_>>())).recovery_steps().to_vec()
     };
 
     for (from, to, expected) in [
@@ -272,7 +272,7 @@ fn commands_have_the_address_of_pd_and_the_data_directory_if_those_are_usable() 
     }
 
     let masked = operator::read(&files).masked();
-    assert_in_order(&exam::report(&masked).recovery_steps, &["DATA_DIR_OF_STORE_3"]);
+    assert_in_order(exam::report(&masked).recovery_steps(), &["DATA_DIR_OF_STORE_3"]);
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn sample(name: &str) -> Snapshot {
 fn given_up(report: &diagnosis::Report<'_>) -> BTreeSet<u64> {
     let cures = report.findings.iter().flat_map(|finding| &finding.cures);
     let mut stores: BTreeSet<_> = cures.flat_map(|cure| &cure.gives_up).map(|id| id.0).collect();
-    if report.recovery_steps.iter().any(|step| step.gives_up_stores()) {
+    if report.recovery_steps().iter().any(|step| step.gives_up_stores()) {
         stores.extend(report.plan.given_up().iter().map(|id| id.0));
     }
     stores

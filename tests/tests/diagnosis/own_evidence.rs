@@ -7,6 +7,8 @@ use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::waits::StepWait;
 use diagnosis::findings::{CureKind, Finding, Prognosis};
 use diagnosis::report::next_step::NextStep;
+use diagnosis::report::plan_report::advice;
+use sim::health::log::{LogMatch, LogMessage};
 use sim::health::{Code, Health};
 use sim::ids::MINUTE;
 use sim::placement::Rule;
@@ -36,6 +38,26 @@ fn next(situation: &Situation) -> (Finding, PlannedCommand) {
 
 fn stores(ids: &[u64]) -> Vec<StoreId> {
     ids.iter().copied().map(StoreId).collect()
+}
+
+/// A row of `tiup cluster display`.
+fn node_row(role: &str, host: &str, state: &str) -> String {
+    format!("{host}:4000  {role}  {host}  4000  linux/x86_64  {state}  -  /deploy\n")
+}
+
+/// The last line of a log, which has a `message` at a time.
+fn logged(message: LogMessage, time_ms: u64) -> LogMatch {
+    LogMatch {
+        message,
+        file: "node.log".to_owned(),
+        count: 1,
+        since_ms: Some(time_ms),
+        last_ms: Some(time_ms),
+        log_end_ms: Some(time_ms),
+        details: Vec::new(),
+        quote: None,
+        frequent_errors: Vec::new(),
+    }
 }
 
 /// The verdict and the findings if a sample from so many `minutes` before showed the same.
@@ -110,9 +132,113 @@ fn a_store_that_died_on_a_full_disk_gets_space_before_its_start() {
         assert_eq!(finding.cures[0].steps[1].task(), Some(&DeployTask::Start(stores(&[2]))));
     }
 
-    let outage = Situation::after(THREE, &format!("{DIES_FULL}; stop store 3; wait 1m"));
+    // No logs are deleted if the store's own data fills the disk.
+    let mut input = operator::read(&Situation::after(THREE, DIES_FULL).files);
+    let store = input.stores.get_mut(&StoreId(2)).expect("PD lists it");
+    let disk = store.space.as_mut().expect("PD keeps the figures");
+    disk.used_mib = disk.capacity_mib;
+    let findings = exam::report(&input).findings;
+    let first = &with_code(&findings, Code::StoreDown).cures[0].steps[0];
+    assert_eq!(*first, PlannedCommand::EnlargeDisk(stores(&[2])));
+}
+
+#[test]
+fn stores_with_disk_space_are_started_before_room_is_made_on_others() {
+    let mut outage = Situation::after(THREE, &format!("{DIES_FULL}; stop store 3; wait 1m"));
+    let start = DeployTask::Start(stores(&[3]));
+
     let (finding, step) = next(&outage);
-    assert_eq!((finding.code, step), (Code::NoMajority, PlannedCommand::FreeDisk(stores(&[2]))));
+
+    assert_eq!((finding.code, step.task()), (Code::NoMajority, Some(&start)));
+    let all = &outage.finding(Code::StoreDown).cures[0].steps;
+    assert_eq!((all[0].task(), &all[2]), (Some(&start), &PlannedCommand::FreeDisk(stores(&[2]))));
+
+    // The plan prefers that store too, and warns of the other.
+    let input = operator::read(&outage.files);
+    let report = exam::report(&input);
+    assert_eq!(advice::bring_back_cures(&report)[0].steps[0].task(), Some(&start));
+    assert!(advice::warnings(&report).iter().any(|warning| warning.contains("full disk: 2.")));
+
+    operator::follow(&mut outage.run, &finding.cures[0].steps).expect("the majority is back");
+
+    // If every start needs room, that comes first.
+    let both = "fill disk of 3 to 100%; fill disk of 2 to 100%; wait 1m; stop store 2,3; wait 1m";
+    let (finding, step) = next(&Situation::after(THREE, both));
+    assert_eq!((finding.code, step), (Code::NoMajority, PlannedCommand::FreeDisk(stores(&[2, 3]))));
+}
+
+#[test]
+fn the_fault_that_causes_the_loss_comes_first() {
+    let start = DeployTask::Start(stores(&[3]));
+    for disk in ["88%", "100%"] {
+        let lines = format!("stop store 3; fill disk of 1 to {disk}; wait 3m");
+        let mut situation = Situation::after(THREE, &lines);
+
+        let (finding, step) = next(&situation);
+
+        assert_eq!((finding.code, step.task()), (Code::StoreDown, Some(&start)), "{disk}");
+        operator::follow(&mut situation.run, &finding.cures[0].steps).expect("the store starts");
+        type_line(&mut situation.run, "wait 2m");
+        situation.files = operator::files(&mut situation.run);
+        assert_eq!(situation.without_logs().health(), Health::Degraded, "{disk}");
+    }
+
+    // With two full disks, a start would not end the refusals.
+    let lines = "stop store 3; fill disk of 1 to 100%; fill disk of 2 to 100%; wait 3m";
+    assert_eq!(next(&Situation::after(THREE, lines)).0.code, Code::DiskFull);
+
+    let stopped = Situation::after(THREE, "stop store 3; wait 1m");
+    let without_tidb = stopped.with("nodes.txt", &node_row("tidb", "sql-1", "Down"));
+    let (finding, step) = next(&without_tidb);
+    assert_eq!(finding.code, Code::NodeDown);
+    assert_eq!(step.command(), "tiup cluster start CLUSTER_NAME -N sql-1:4000");
+    let with_spare = without_tidb.with("more.txt", &node_row("tidb", "sql-2", "Up"));
+    assert_eq!(next(&with_spare).0.code, Code::StoreDown);
+}
+
+#[test]
+fn a_hanging_recovery_names_the_store_to_start_and_those_to_keep_stopped() {
+    let lines = "stop store 1,2,5; wait 3m; pd-ctl unsafe remove-failed-stores 1,2; wait 3m";
+    let hanging = Situation::after(FIVE, lines).with_display("");
+
+    let (finding, step) = next(&hanging);
+
+    assert_eq!(step.task(), Some(&DeployTask::Start(stores(&[5]))));
+    assert_eq!(finding.causes.len(), 2, "{:?}", finding.causes);
+    assert!(finding.causes[0].starts_with("The recovery waits for store 5,"));
+    assert!(finding.causes[1].contains("stopped: 1, 2."));
+
+    // Every fault lasts until the recovery ends, so a second sample calls none of them stuck.
+    let input = operator::read(&hanging.files);
+    assert_eq!(unchanged_for(10, &input).1, exam::report(&input).findings);
+}
+
+#[test]
+fn a_display_that_the_files_have_is_quoted_instead_of_asked_for() {
+    let refusal = "[2025/05/06 10:00:30.000 +08:00] [FATAL] [server.rs:1] \
+        [\"failed to start node: Grpc(RpcFailure(RpcStatus { code: 2-UNKNOWN, message: \
+        \\\"label configuration is incorrect, need to specify the key: zone\\\" }))\"]\n";
+    let refused = Situation::after(THREE, "wait 15s").without_logs().with("new.log", refusal);
+    let step =
+        |situation: &Situation| situation.finding(Code::StartRefused).cures[0].steps[0].clone();
+    assert_eq!(step(&refused).task(), Some(&DeployTask::Display));
+
+    let shown = refused.with_display("");
+    assert!(step(&shown).note(Lang::En).contains("shows no node as down"));
+
+    let down = shown.with("more.txt", &node_row("tikv", "new", "Down"));
+    assert!(step(&down).note(Lang::En).ends_with("shows as down: new:4000"));
+}
+
+#[test]
+fn a_report_claims_no_more_about_pd_than_the_files_show() {
+    let limited = "pd-ctl config set replica-schedule-limit 0; stop store 1; wait 1m";
+    let meaning = Situation::after(FOUR, limited).finding(Code::StoreDown).meaning;
+    assert!(meaning.ends_with("A setting keeps PD from replacing its replicas."), "{meaning}");
+
+    let leaderless = Situation::after(THREE, "stop pd 1,2; wait 1m").with_display("");
+    let evidence = leaderless.finding(Code::PdNoMajority).evidence;
+    assert!(evidence[0].contains("Some may be running"), "{evidence:?}");
 }
 
 #[test]
@@ -123,7 +249,16 @@ fn a_store_that_pd_drained_for_its_full_disk_is_not_taken_for_given_up() {
 
     let start = &drained.finding(Code::StoreDown).cures[0].steps[1];
 
-    assert_eq!(start.note(Lang::En), Lang::En.text("step-start-stores"));
+    assert_eq!(start.note(Lang::En), Lang::En.text("step-start-store"));
+}
+
+#[test]
+fn the_start_of_a_store_that_pd_does_not_list_has_a_caution() {
+    let input = operator::read(&Situation::after(THREE, "wait 1s").files);
+    let note = |id| DeployTask::Start(stores(&[id])).into_step(&input).note(Lang::En);
+
+    assert!(note(44).contains("Never start a store that was given up"));
+    assert!(!note(1).contains("given up"));
 }
 
 #[test]
@@ -153,17 +288,19 @@ fn disks_that_their_own_data_fills_get_new_stores_and_no_file_is_deleted() {
 #[test]
 fn the_network_is_tested_on_the_links_that_fail() {
     let cut = Situation::after(FOUR, "load all 2/min; wait 1m; cut 1 2; wait 15m");
-    let log_of = |store: u64| {
-        let names = cut.files.iter().map(|(name, _)| name);
-        names.filter(|name| name.ends_with(&format!("-{store}.log"))).cloned().collect::<String>()
-    };
-    let both_ends = "nc -zv -w 5 tikv-1 20160; nc -zv -w 5 tikv-2 20160";
 
-    let (finding, step) = next(&cut);
+    let (finding, _) = next(&cut);
 
-    assert_eq!((finding.code, step.command().as_str()), (Code::NetworkFault, both_ends));
-    let links = format!("from {} to store 2, from {} to store 1", log_of(1), log_of(2));
-    assert!(step.note(Lang::En).ends_with(&links), "{step:?}");
+    let steps = &finding.cures[0].steps;
+    assert_eq!((finding.code, steps.len()), (Code::NetworkFault, 2));
+    for (step, (from, to)) in steps.iter().zip([(1, 2), (2, 1)]) {
+        let note = step.note(Lang::En);
+        assert!(
+            note.contains(&format!("-{from}.log, test the connection to TiKV {to} ")),
+            "{note}"
+        );
+        assert_eq!(step.command(), format!("nc -zv -w 5 tikv-{to} 20160"));
+    }
 
     // Without logs, the leaders that report the down peers are the other ends.
     let (finding, step) = next(&cut.without_logs());
@@ -192,7 +329,29 @@ fn a_dead_store_that_is_being_scaled_in_is_waited_for() {
     let down = with_code(&findings, Code::StoreDown);
     assert_eq!((down.prognosis, down.cures[0].kind), (Prognosis::Stays, CureKind::Start));
 
+    // Without PD's rules and limit, nothing shows that it can do without the store.
+    let mut unknown = operator::read(&leaving.files);
+    unknown.config = Default::default();
+    let findings = exam::report(&unknown).findings;
+    let down = with_code(&findings, Code::StoreDown);
+    assert_eq!((down.prognosis, down.cures[0].kind), (Prognosis::Unknown, CureKind::Start));
+
     operator::follow(&mut leaving.run, &finding.cures[0].steps).expect("the scale-in ends");
+}
+
+#[test]
+fn a_dead_store_explains_only_the_timeouts_just_after_its_death() {
+    let lines = "stop store 4; wait 20m; pd-ctl store delete 4; wait 1s";
+    let input = operator::read(&Situation::after(FOUR, lines).without_logs().files);
+    let died_ms = input.stores[&StoreId(4)].last_heartbeat.expect("it has reported");
+    let first_cure = |minutes_later: u64| {
+        let mut input = input.clone();
+        let timeout = LogMessage::OperatorTimeout(input.regions[0].id);
+        input.log_matches.push(logged(timeout, died_ms + minutes_later * MINUTE));
+        with_code(&exam::report(&input).findings, Code::StoreDown).cures[0].kind
+    };
+
+    assert_eq!((first_cure(10), first_cure(19)), (CureKind::Wait, CureKind::Start));
 }
 
 #[test]
@@ -298,6 +457,30 @@ fn a_second_sample_settles_a_fault_that_has_no_progress_to_measure() {
     let after = |minutes| with_code(&unchanged_for(minutes, &input).1, Code::StoreSlow).prognosis;
 
     assert_eq!((after(2), after(10)), (Prognosis::Unknown, Prognosis::Stays));
+}
+
+#[test]
+fn a_fault_without_stores_has_lasted_only_if_it_is_the_same_and_goes_on() {
+    let sound = || Situation::after(THREE, "wait 1s").without_logs();
+    let prognosis = |code: Code, mut earlier: Snapshot, later: &Snapshot| {
+        earlier.now_ms = later.now_ms.map(|ms| ms - 10 * MINUTE);
+        let mut report = exam::report(later);
+        report.compare_with_earlier(&earlier);
+        with_code(&report.findings, code).prognosis
+    };
+
+    let down = |host| operator::read(&sound().with("nodes", &node_row("tidb", host, "Down")).files);
+    assert_eq!(prognosis(Code::NodeDown, down("a"), &down("a")), Prognosis::Stays);
+    assert_eq!(prognosis(Code::NodeDown, down("b"), &down("a")), Prognosis::Unknown);
+
+    let full = |minutes_ago: u64| {
+        let mut input = operator::read(&sound().files);
+        let now_ms = input.now_ms.expect("the stores report");
+        input.log_matches.push(logged(LogMessage::NoSpaceLeft, now_ms - minutes_ago * MINUTE));
+        input
+    };
+    assert_eq!(prognosis(Code::NoSpaceLeft, full(10), &full(0)), Prognosis::Stays);
+    assert_eq!(prognosis(Code::NoSpaceLeft, full(0), &full(0)), Prognosis::Unknown);
 }
 
 #[test]

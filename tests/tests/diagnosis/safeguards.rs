@@ -1,13 +1,16 @@
 //! The rules for all cures, and the choice of the next step.
 
+use std::fs;
+
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::waits::StepWait;
 use diagnosis::findings::{Cure, CureDraft, CureKind, CureRefusal};
+use diagnosis::report::plan_report::advice;
 use diagnosis::words::code_meaning;
 use sim::health::{Code, Health};
 use sim::{RegionId, Release, StoreId};
-use tests::{exam, operator};
+use tests::{exam, operator, project};
 use view::Lang;
 
 use super::give_up::{FOUR, after};
@@ -51,6 +54,27 @@ fn no_upgrade_is_advised_that_would_start_a_store_that_was_given_up() {
     assert!(!commands(&situation, Code::SnapshotCanceled).concat().contains("upgrade"));
     let causes = situation.finding(Code::SnapshotCanceled).causes;
     assert_eq!(causes, [Lang::En.text("cause-withheld-start")]);
+}
+
+#[test]
+fn a_recovery_that_is_withheld_says_why_and_no_cure_points_to_it() {
+    // The recovery needs an upgrade, which would start the given-up store 8.
+    let folder = project::root().join("tests/plans/repeat-failed-recovery");
+    let read = |name: &str| fs::read_to_string(folder.join(name)).expect("the case has this file");
+    let names = ["store.json", "region.json", "show.json"];
+    let mut files: Vec<_> = names.iter().map(|name| ((*name).to_owned(), read(name))).collect();
+    let demotion = DEMOTION.replace("store_id: 1", "store_id: 8");
+    files.push(("a.log".to_owned(), line("INFO", "a.rs", &demotion)));
+    let input = operator::read(&files);
+
+    let report = exam::report(&input);
+
+    let reason = Lang::En.text("cause-withheld-start").to_owned();
+    let finding = |code| report.findings.iter().find(|found| found.code == code).expect("it shows");
+    assert_eq!(report.recovery_steps(), []);
+    assert!(advice::warnings(&report).contains(&reason));
+    assert!(finding(Code::NoMajority).causes.contains(&reason));
+    assert_eq!(finding(Code::RecoveryFailed).cures, []);
 }
 
 #[test]
@@ -202,7 +226,7 @@ fn a_dead_tikv_store_comes_before_dead_learners() {
     let situation = Situation::after(setup, lines);
 
     assert!(!situation.finding(Code::DeadLearner).cures.is_empty());
-    assert!(next_line(&situation).contains("Start the stores"), "{}", situation.printed());
+    assert!(next_line(&situation).contains("Start the store."), "{}", situation.printed());
 }
 
 #[test]

@@ -179,10 +179,12 @@ impl DeployTask {
     fn caution(&self, snapshot: &Snapshot) -> Option<&'static str> {
         if let DeployTask::Start(stores) = self {
             let given_up = GivenUpStores::from_snapshot(snapshot);
+            let is_unlisted = |id| !snapshot.stores.is_empty() && !snapshot.stores.contains_key(id);
             return stores.iter().find_map(|store| match given_up.judge(*store) {
                 _ if given_up.seems_drained(*store) => None,
                 GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair) => Some("caution-maybe-given-up"),
                 GivenUp::Maybe(UnrecordedGiveUp::AutoDetect) => Some("caution-maybe-auto-detected"),
+                GivenUp::No if is_unlisted(store) => Some("caution-unlisted"),
                 GivenUp::Yes | GivenUp::No => None,
             });
         }
@@ -353,14 +355,16 @@ impl DeployStep {
     pub(super) fn note(&self, lang: Lang) -> String {
         let note = self.purpose(lang);
         let Some(key) = self.caution else { return note };
-        text!(lang, "step-with-caution", note, caution = lang.text(key))
+        crate::words::join_sentences(&note, lang.text(key), lang)
     }
 
     /// The step's purpose, translated. With TiDB Operator it also says how, with a link.
     fn purpose(&self, lang: Lang) -> String {
         let Some(operator) = &self.operator else {
             let key = match &self.task {
+                DeployTask::Start(stores) if stores.len() == 1 => "step-start-store",
                 DeployTask::Start(_) => "step-start-stores",
+                DeployTask::StartPd(members) if members.len() == 1 => "step-start-pd-member",
                 DeployTask::StartPd(_) => "step-start-pd",
                 DeployTask::Stop(_) => "step-stop-stores",
                 DeployTask::StopTiflash(_) => "step-stop-tiflash",

@@ -110,6 +110,12 @@ pub(crate) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[Strin
     stores.iter().map(node).chain(members).collect::<Vec<_>>().join(",")
 }
 
+/// The command that starts the nodes with these IDs of TiUP.
+pub(crate) fn start_nodes_command(snapshot: &Snapshot, ids: &[&String]) -> String {
+    let ids: Vec<&str> = ids.iter().map(|id| plain_or(id, "ADDRESS_OF_NODE")).collect();
+    format!("tiup cluster start {} -N {}", cluster_name(snapshot), ids.join(","))
+}
+
 /// The address at which a store answers other stores and tikv-ctl.
 fn debug_address(snapshot: &Snapshot, store: &StoreMeta) -> String {
     let given = snapshot.stores.get(&store.id).and_then(|store| store.peer_address.as_deref());

@@ -4,10 +4,13 @@ use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::placement::crowded_stores;
+use sim::health::quorum::has_majority;
 use sim::health::{Code, HealthFinding, LeaderState, SpaceState};
+use sim::region::Peer;
 use sim::store::Engine;
 use text::{short_list, text};
 
+use super::silent_stores::can_come_back;
 use super::{ExplainContext, Explanation, Prognosis};
 use crate::before::has_healthy_majority;
 use crate::cure::commands::{NEW_HOST, NewStore, PlannedCommand};
@@ -48,6 +51,31 @@ pub(super) fn explain_full_disk(
     explanation.cured_by([make_room]).cured_by_adding(snapshot, new_stores)
 }
 
+/// Explains writes that full disks refuse. They follow from silent stores if those would complete a
+/// majority with disk space in every Region: a start is quicker than making room.
+pub(super) fn explain_refused_writes(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let mut explanation = Explanation::new(Prognosis::WithOthers);
+    let Some(down) = context.diagnosis.finding(Code::StoreDown) else { return explanation };
+    let mut returning = down.stores.clone();
+    returning.retain(|id| can_come_back(snapshot, facts, *id));
+
+    let may_write = |peer: Peer| facts.may_answer(peer) && !was_full(snapshot, peer.store);
+    let will_write = |peer: Peer| {
+        may_write(peer) || (returning.contains(&peer.store) && !was_full(snapshot, peer.store))
+    };
+    let mut regions = context.regions_of(observation).map(|listed| listed.region);
+    let is_saved = |region| has_majority(region, will_write) && !has_majority(region, may_write);
+    if !observation.regions.is_empty() && regions.all(is_saved) {
+        explanation.follows_from = Some(Code::StoreDown);
+        explanation.causes.push(text!(lang, "cause-writes-need-silent"));
+    }
+    explanation
+}
+
 /// The step that ends the finding `DiskFull` or `LowSpace` on the disks of `stores`. It deletes
 /// other files, unless every store's own data is too much by itself.
 pub(super) fn make_room_step(
@@ -74,7 +102,7 @@ pub(super) fn make_room_step(
 }
 
 /// Whether a store's disk was full at its last heartbeat. PD keeps the figures of a silent store.
-pub(super) fn was_full(snapshot: &Snapshot, id: StoreId) -> bool {
+pub(crate) fn was_full(snapshot: &Snapshot, id: StoreId) -> bool {
     snapshot.stores.get(&id).is_some_and(|store| {
         store.space.is_some_and(|disk| space_state(snapshot, store, disk) == SpaceState::Full)
     })

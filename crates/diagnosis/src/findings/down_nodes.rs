@@ -3,15 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_snapshot::Snapshot;
-use cluster_snapshot::topology::TiupNode;
+use cluster_snapshot::topology::{DisplayScope, TSO_ROLE, TiupNode};
 use sim::health::{Code, Facts};
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
 use sim::tiup::{TiupRole, host_and_port};
 use sim::{StoreId, Version};
 use text::{Lang, short_list, text};
 
 use super::{ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::DeployTask;
+use crate::cure::shell;
 
 /// The down nodes, by their IDs, that the findings about stores and PD's members do not cover.
 pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String, &TiupNode)> {
@@ -49,7 +51,10 @@ pub(crate) fn disputed(snapshot: &Snapshot) -> Vec<&String> {
 }
 
 /// The nodes of the finding `NodeDown`, or else those of `OtherNodeDown`.
-fn nodes_of(snapshot: &Snapshot, code: Code) -> impl Iterator<Item = (&String, &TiupNode)> {
+pub(super) fn nodes_of(
+    snapshot: &Snapshot,
+    code: Code,
+) -> impl Iterator<Item = (&String, &TiupNode)> {
     unexplained(snapshot)
         .filter(move |(_, node)| node.component().is_some() == (code == Code::NodeDown))
 }
@@ -68,8 +73,43 @@ pub(super) fn evidence(
     })
 }
 
-/// Asks for the nodes' logs. No start is advised: a node that PD does not know may hold the data of
-/// a store that was given up.
+/// Whether TiUP lists nodes of a role, and all of them are down.
+pub(crate) fn is_role_down(snapshot: &Snapshot, role: &str) -> bool {
+    let nodes = || snapshot.topology.nodes.values().filter(|node| node.role_name == role);
+    nodes().next().is_some() && nodes().all(TiupNode::is_down)
+}
+
+/// A role that every client needs, and whose nodes are all down.
+pub(super) fn lost_role(snapshot: &Snapshot) -> Option<&'static str> {
+    let roles = [TSO_ROLE, TiupRole::Tidb.name(), "tiproxy"];
+    roles.into_iter().find(|role| is_role_down(snapshot, role))
+}
+
+/// Whether the files have TiUP's list of all nodes. Output that was saved without its command line
+/// does not show a filter such as `-R tikv`, so the nodes of TiKV and PD are looked for too.
+pub(super) fn lists_all_nodes(snapshot: &Snapshot) -> bool {
+    snapshot.topology.scope == Some(DisplayScope::All)
+        && snapshot.lists_all_nodes(Engine::TiKv)
+        && snapshot.topology.nodes.values().any(|node| node.role() == Some(TiupRole::Pd))
+}
+
+/// The step that shows which nodes are down. If the files have that answer, the step acts on it.
+pub(super) fn look_step(context: ExplainContext<'_>) -> PlannedCommand {
+    let ExplainContext { snapshot, lang, .. } = context;
+    if !lists_all_nodes(snapshot) {
+        return DeployTask::Display.into_step(snapshot);
+    }
+    let down = snapshot.topology.nodes.iter().filter(|(_, node)| node.is_down());
+    let down: Vec<_> = down.map(|(id, _)| id).collect();
+    PlannedCommand::by_hand(if down.is_empty() {
+        text!(lang, "step-no-node-is-down")
+    } else {
+        text!(lang, "step-check-down-nodes", nodes = short_list(lang, &down))
+    })
+}
+
+/// Advises starting the nodes that hold no data, and asks for the logs of the others: a node that
+/// PD does not know may hold the data of a store that was given up.
 pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
     let ExplainContext { snapshot, facts, lang, .. } = context;
     let nodes = || nodes_of(snapshot, Code::NodeDown);
@@ -92,9 +132,24 @@ pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
         }
     }
 
-    let ids: Vec<_> = nodes().map(|(id, _)| id).collect();
-    let note = text!(lang, "step-read-node-logs", nodes = short_list(lang, &ids));
-    explanation.cured_by([PlannedCommand::by_hand(note)])
+    let mut stateless = Vec::new();
+    let mut others = Vec::new();
+    for (id, node) in nodes() {
+        let is_stateless = matches!(node.role_name.as_str(), "tidb" | "tiproxy" | TSO_ROLE);
+        if is_stateless { stateless.push(id) } else { others.push(id) }
+    }
+
+    let mut steps = Vec::new();
+    if !stateless.is_empty() {
+        let note = text!(lang, "step-start-nodes", count = stateless.len());
+        let command = shell::start_nodes_command(snapshot, &stateless);
+        steps.push(PlannedCommand::ByHand { note, command });
+    }
+    if !others.is_empty() {
+        let note = text!(lang, "step-read-node-logs", nodes = short_list(lang, &others));
+        steps.push(PlannedCommand::by_hand(note));
+    }
+    explanation.cured_by(steps)
 }
 
 /// For the address of each node, whether it is down. Tombstones are left out, since PD does not

@@ -6,7 +6,7 @@ use crate::words::issue_text;
 use sim::StoreId;
 use sim::disk::GIB;
 use sim::health::log::{LogMatch, LogMessage};
-use sim::health::{Code, HealthFinding, HealthIssue};
+use sim::health::{Code, HealthFinding, HealthIssue, StoreRecordState};
 use sim::region::Peer;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
@@ -15,7 +15,7 @@ use sim::tidb::PROGRESS_FULL;
 use super::{
     ExplainContext, disks, down_nodes, given_up, key_gaps, pd_members, settings, unexplained_errors,
 };
-use crate::RecoveryProgress;
+use crate::{MajorityVerdict, RecoveryProgress};
 use cluster_snapshot::errors::KnownError;
 use cluster_snapshot::{LastError, Problem, Snapshot};
 
@@ -24,35 +24,103 @@ const MAX_EXAMPLES: usize = 3;
 /// How many stores or tables get a line each.
 const MAX_LISTED: usize = 10;
 
-/// The evidence for an observation of the health rules: the state of its stores, peers or settings,
-/// then the matching log lines.
+/// The evidence that tells most, in parts that the short report can merge or leave out.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct BriefEvidence {
+    pub(crate) of_stores: Vec<StoreEvidence>,
+    pub(crate) other: Vec<String>,
+}
+
+/// A sentence about one store.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct StoreEvidence {
+    pub(crate) id: StoreId,
+    pub(crate) sentence: String,
+    /// If the sentence is about the store's state: PD's record, and whether it died on a full disk.
+    pub(crate) state: Option<(StoreRecordState, bool)>,
+}
+
+/// The evidence for an observation of the health rules, in full and in brief: the state of its
+/// peers, settings or stores, then the matching log lines.
 pub(super) fn collect_evidence(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
-) -> Vec<String> {
-    let ExplainContext { snapshot, lang, .. } = context;
-    let states = || observation.stores.iter().filter_map(|store| store_state(context, *store));
-    let per_store = |describe: fn(&Snapshot, StoreId, Lang) -> Option<String>| {
-        let lines = observation.stores.iter().filter_map(|store| describe(snapshot, *store, lang));
-        first_lines(lines, MAX_LISTED, lang)
-    };
+) -> (Vec<String>, BriefEvidence) {
+    let lang = context.lang;
+    let of_stores = store_evidence(context, observation);
+    let general = general_lines(context, observation);
+    let stores =
+        first_lines(of_stores.iter().map(|store| store.sentence.clone()), MAX_LISTED, lang);
 
+    let full = [general.clone(), stores, log_lines(context, observation, |_| true)].concat();
+    // A quote takes several lines, and of these messages it repeats what their words say.
+    let adds_to_words = |message| {
+        use LogMessage::{AddressHeld, DuplicateAddress, RefusedAsTombstone};
+        !matches!(message, AddressHeld(_) | DuplicateAddress | RefusedAsTombstone)
+    };
+    let other = [general, log_lines(context, observation, adds_to_words)].concat();
+    (full, BriefEvidence { of_stores, other })
+}
+
+/// A sentence about each store of an observation, if its code is about single stores.
+#[expect(clippy::wildcard_enum_match_arm, reason = "it only presents")]
+fn store_evidence(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<StoreEvidence> {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let describe = |&id: &StoreId| {
+        let mut state = None;
+        let sentence = match observation.code {
+            Code::DiskFull | Code::LowSpace | Code::WritesRefused => disk_usage(snapshot, id, lang),
+            Code::StoreSlow => slow_score(snapshot, id, lang),
+            Code::StoreRestarted => store_uptime(snapshot, id, lang),
+            Code::UnevenStores | Code::EmptyRegions => replica_count(snapshot, id, lang),
+            Code::StoreWithoutLeaders => {
+                Some(text!(lang, "evidence-no-leaders", store = snapshot.describe_store(id, lang)))
+            }
+            Code::RecoveryHangs
+            | Code::RecoveryRunning
+            | Code::RecoveryFailed
+            | Code::DeadLearner
+            | Code::DownPeer
+            | Code::SnapshotCanceled
+            | Code::PendingPeer
+            | Code::StoreDown
+            | Code::StoreOffline
+            | Code::NoMajority
+            | Code::NoLeader
+            | Code::RegionRefused
+            | Code::StoreUnregistered
+            | Code::DeadPeer
+            | Code::OfflineAtRisk
+            | Code::NetworkFault
+            | Code::StoreBlacklisted
+            | Code::StartRefused
+            | Code::AddressUnusable
+            | Code::SharedMachine
+            | Code::GivenUpStoreRuns
+            | Code::RemovedStoreErrors
+            | Code::AddressLookup => {
+                state = Some((facts.store_record(id), disks::was_full(snapshot, id)));
+                store_state(context, id)
+            }
+            _ => None,
+        };
+        Some(StoreEvidence { id, sentence: sentence?, state })
+    };
+    observation.stores.iter().filter_map(describe).collect()
+}
+
+/// The evidence that is neither about a single store nor from a log.
+#[expect(clippy::wildcard_enum_match_arm, reason = "it only presents")]
+fn general_lines(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<String> {
+    let ExplainContext { snapshot, lang, .. } = context;
     let mut lines: Vec<String> = match observation.code {
         Code::RecoveryHangs | Code::RecoveryRunning | Code::RecoveryFailed => {
-            let stage =
-                RecoveryProgress::from_snapshot(snapshot).map(|progress| progress.stage_text(lang));
-            stage.into_iter().chain(first_lines(states(), MAX_LISTED, lang)).collect()
+            let progress = RecoveryProgress::from_snapshot(snapshot);
+            progress.iter().map(|progress| progress.stage_text(lang)).collect()
         }
-        Code::DiskFull | Code::LowSpace | Code::WritesRefused => per_store(disk_usage),
         Code::DeadLearner | Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => {
-            let stores = first_lines(states(), MAX_EXAMPLES, lang);
-            [first_lines(down_and_pending_peers(context, observation), MAX_EXAMPLES, lang), stores]
-                .concat()
+            first_lines(down_and_pending_peers(context, observation), MAX_EXAMPLES, lang)
         }
-        Code::UnexplainedErrors => {
-            return unexplained_errors::evidence(snapshot, observation, lang);
-        }
-        Code::StoreSlow => per_store(slow_score),
         Code::FewReplicas => {
             let voters = observation
                 .voters
@@ -66,26 +134,22 @@ pub(super) fn collect_evidence(
             .map(|limit| text!(lang, "evidence-setting", name = limit.name(), value = 0))
             .collect(),
         Code::PdNoMajority | Code::PdMemberDown => {
-            let line = |member| text!(lang, "evidence-member-down", member);
             let unstarted = snapshot.unstarted_pd_members.iter();
             let unstarted = unstarted.map(|id| text!(lang, "evidence-member-unstarted", id));
             let shared = snapshot.shared_pd_addresses.iter().map(|(address, ids)| {
                 let ids = short_list(lang, &ids.iter().collect::<Vec<_>>());
                 text!(lang, "evidence-shared-address", ids, address)
             });
-            let down = pd_members::down_members(snapshot).into_iter().map(line);
-            down.chain(unstarted).chain(shared).collect()
+            down_member_lines(snapshot, lang).into_iter().chain(unstarted).chain(shared).collect()
         }
         Code::PdLeaderNew => new_pd_leader_lines(snapshot, lang),
         Code::MixedReleases => vec![running_releases(snapshot, lang)],
-        Code::StoreRestarted => per_store(store_uptime),
         Code::RecoveryDamage => {
             let details = snapshot.recovery.last().into_iter().flat_map(|stage| &stage.details);
             first_lines(details.cloned(), MAX_EXAMPLES, lang)
         }
         Code::StoreDown | Code::StoreOffline => {
-            let nodes = tiup_node_lines(snapshot, observation.code, lang);
-            first_lines(states().chain(nodes), MAX_LISTED, lang)
+            first_lines(tiup_node_lines(snapshot, observation.code, lang), MAX_LISTED, lang)
         }
         Code::IsolationIgnored => {
             let value = snapshot.config.isolation_level.clone().unwrap_or_default();
@@ -99,49 +163,16 @@ pub(super) fn collect_evidence(
             names.map(|name| text!(lang, "evidence-no-scheduler", name)).collect()
         }
         Code::PdNoRegions => vec![text!(lang, "evidence-no-regions")],
-        Code::UnevenStores | Code::EmptyRegions => per_store(replica_count),
-        Code::StoreWithoutLeaders => per_store(|snapshot, id, lang| {
-            Some(text!(lang, "evidence-no-leaders", store = snapshot.describe_store(id, lang)))
-        }),
         Code::GivenUpNodeDeployed => {
             let nodes = given_up::deployed_nodes(snapshot, context.facts.recovery.as_ref());
             let nodes: Vec<_> = nodes.into_iter().map(|(node, _)| node).collect();
             vec![text!(lang, "evidence-still-deployed", nodes = short_list(lang, &nodes))]
         }
         Code::EvictLeader => vec![text!(lang, "evidence-scheduler")],
-        Code::NoMajority
-        | Code::NoLeader
-        | Code::RegionRefused
-        | Code::StoreUnregistered
-        | Code::DeadPeer
-        | Code::OfflineAtRisk
-        | Code::NetworkFault
-        | Code::StoreBlacklisted
-        | Code::StartRefused
-        | Code::AddressUnusable
-        | Code::SharedMachine
-        | Code::GivenUpStoreRuns
-        | Code::RemovedStoreErrors
-        | Code::AddressLookup => first_lines(states(), MAX_LISTED, lang),
         Code::RowsWithoutRegion => {
             first_lines(key_gaps::gap_lines(snapshot, lang).into_iter(), MAX_LISTED, lang)
         }
-        Code::PdUnavailable
-        | Code::TiflashMissing
-        | Code::RegionUnreported
-        | Code::RuleUnmet
-        | Code::StorePanic
-        | Code::FatalError
-        | Code::NoSpaceLeft
-        | Code::PdNotBootstrapped
-        | Code::TiflashBehind
-        | Code::ToolError
-        | Code::OutOfScope
-        | Code::OperatorRunning
-        | Code::OperatorTimeout
-        | Code::TombstoneKept
-        | Code::SurplusPeers
-        | Code::PastErrors => Vec::new(),
+        _ => Vec::new(),
     };
 
     if matches!(observation.code, Code::DeadLearner | Code::TiflashMissing) {
@@ -151,13 +182,32 @@ pub(super) fn collect_evidence(
             lang,
         ));
     }
-    let log_lines = observation
-        .log_matches
-        .iter()
-        .map(|index| describe_log_match(snapshot, &snapshot.log_matches[*index], lang));
+    lines
+}
+
+/// The evidence from logs. `is_quoted` tells which messages get the line that the log has.
+fn log_lines(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+    is_quoted: fn(LogMessage) -> bool,
+) -> Vec<String> {
+    let ExplainContext { snapshot, lang, .. } = context;
+    if observation.code == Code::UnexplainedErrors {
+        return unexplained_errors::evidence(snapshot, observation, lang);
+    }
+    let describe = |index: &usize| {
+        let log_match = &snapshot.log_matches[*index];
+        let summary = describe_log_match(context, log_match);
+        match &log_match.quote {
+            Some(quote) if is_quoted(log_match.message) => {
+                text!(lang, "evidence-quote", summary, quote)
+            }
+            Some(_) | None => summary,
+        }
+    };
     // The lines about removed stores have long quotes, which are much alike.
     let limit = if observation.code == Code::RemovedStoreErrors { 1 } else { MAX_LISTED };
-    lines.extend(first_lines(log_lines, limit, lang));
+    let mut lines = first_lines(observation.log_matches.iter().map(describe), limit, lang);
     if observation.code == Code::StoreDown {
         let errors = last_errors_of_silent_stores(snapshot);
         let errors = errors
@@ -165,6 +215,16 @@ pub(super) fn collect_evidence(
         lines.extend(first_lines(errors, MAX_EXAMPLES, lang));
     }
     lines
+}
+
+/// Names the members of PD that are down. A member answers TiUP only while PD has a leader, so if
+/// all look down, some may run.
+fn down_member_lines(snapshot: &Snapshot, lang: Lang) -> Vec<String> {
+    let down = pd_members::down_members(snapshot);
+    if down.len() > 1 && down.len() == snapshot.pd_members.len() {
+        return vec![text!(lang, "evidence-no-member-up", members = short_list(lang, &down))];
+    }
+    down.into_iter().map(|member| text!(lang, "evidence-member-down", member)).collect()
 }
 
 /// The last errors of the logs that a silent store may have written. A log does not name its store,
@@ -325,7 +385,8 @@ fn tiflash_progress_lines<'a>(
 }
 
 /// Says which message a log file contains, and how often.
-fn describe_log_match(snapshot: &Snapshot, log_match: &LogMatch, lang: Lang) -> String {
+fn describe_log_match(context: ExplainContext<'_>, log_match: &LogMatch) -> String {
+    let ExplainContext { snapshot, plan, lang, .. } = context;
     let details = short_list(lang, &log_match.details);
     let message = match log_match.message {
         LogMessage::StoreNotFound(store) => text!(lang, "log-store-not-found", store),
@@ -336,6 +397,13 @@ fn describe_log_match(snapshot: &Snapshot, log_match: &LogMatch, lang: Lang) -> 
         LogMessage::DestroyedPeer(region) => text!(lang, "log-destroyed-peer", region),
         LogMessage::SnapshotCanceled(region) => text!(lang, "log-snapshot-canceled", region),
         LogMessage::DiskFull => text!(lang, "log-disk-full"),
+        // Nothing needs the store's data any more, and a cure may delete it.
+        LogMessage::RefusedAsTombstone
+            if plan.without_leader.is_empty()
+                && plan.verdict(snapshot) == MajorityVerdict::NoMajorityLost =>
+        {
+            text!(lang, "log-refused-and-unneeded")
+        }
         LogMessage::RefusedAsTombstone => text!(lang, "log-refused-as-tombstone"),
         LogMessage::DuplicateAddress => text!(lang, "log-duplicate-address"),
         LogMessage::AddressHeld(store) => text!(lang, "log-address-held", store),
@@ -369,10 +437,5 @@ fn describe_log_match(snapshot: &Snapshot, log_match: &LogMatch, lang: Lang) -> 
             text!(lang, "log-tiflash-not-ready", table = snapshot.table_label(table, lang))
         }
     };
-    let summary =
-        text!(lang, "evidence-log", file = log_match.file, count = log_match.count, message);
-    match &log_match.quote {
-        Some(quote) => text!(lang, "evidence-quote", summary, quote),
-        None => summary,
-    }
+    text!(lang, "evidence-log", file = log_match.file, count = log_match.count, message)
 }

@@ -9,7 +9,7 @@
 pub(crate) mod balancing;
 pub(crate) mod bugs;
 mod compute_nodes;
-mod disks;
+pub(crate) mod disks;
 pub(crate) mod down_nodes;
 mod drafts;
 pub(crate) mod evidence;
@@ -40,6 +40,7 @@ use text::{Lang, short_list, text};
 
 use self::bugs::KnownBug;
 pub use self::drafts::{CureDraft, CureKind};
+use self::evidence::BriefEvidence;
 pub(crate) use self::ordering::order_by_cause;
 use self::outlook::Course;
 pub use self::safeguards::{Cure, CureRefusal};
@@ -56,7 +57,7 @@ use cluster_snapshot::Snapshot;
 pub struct Finding {
     pub code: Code,
     /// The words for [`Finding::summary`], if they are more specific than the code's name.
-    specific_summary: Option<String>,
+    pub(crate) specific_summary: Option<String>,
     /// Its general explanation, in a sentence or two.
     pub meaning: &'static str,
     /// The finding that this one is a consequence of.
@@ -71,6 +72,7 @@ pub struct Finding {
     pub table_ids: Vec<TableId>,
     /// The evidence from the files, in sentences.
     pub evidence: Vec<String>,
+    pub(crate) brief_evidence: BriefEvidence,
     /// Its causes in this cluster.
     pub causes: Vec<String>,
     /// Whether it ends by itself.
@@ -188,7 +190,7 @@ pub(crate) struct ExplainContext<'a> {
     pub(crate) facts: &'a Facts<'a>,
     pub(crate) diagnosis: &'a Diagnosis,
     pub(crate) plan: &'a FailurePlan,
-    /// The steps of the unsafe recovery that the plan is about.
+    /// The unchecked steps of the unsafe recovery that the plan is about.
     pub(crate) recovery_steps: &'a [PlannedCommand],
     /// The simulation of that recovery on the cluster's release, if there is one.
     pub(crate) forecast: Option<&'a Forecast>,
@@ -202,6 +204,8 @@ pub(crate) struct ExplainContext<'a> {
 struct Explanation {
     causes: Vec<String>,
     prognosis: Prognosis,
+    /// The finding that it follows from, if that takes more than the codes to tell.
+    follows_from: Option<Code>,
     drafts: Vec<CureDraft>,
     bug: Option<&'static KnownBug>,
 }
@@ -251,9 +255,9 @@ impl Explanation {
 impl<'a> ExplainContext<'a> {
     /// Explains all observations, with their evidence from the files. Causes come first.
     pub(crate) fn explain_all(self) -> Vec<Finding> {
-        let explain = |observation| Finding {
-            evidence: evidence::collect_evidence(self, observation),
-            ..self.explain_without_evidence(observation)
+        let explain = |observation| {
+            let (evidence, brief_evidence) = evidence::collect_evidence(self, observation);
+            Finding { evidence, brief_evidence, ..self.explain_without_evidence(observation) }
         };
         order_by_cause(self.diagnosis.findings.iter().map(explain).collect())
     }
@@ -264,7 +268,7 @@ impl<'a> ExplainContext<'a> {
             .unwrap_or_else(|| self.explanation(observation));
         explanation.prognosis = outlook::require_evidence(self, observation, explanation.prognosis);
         let explanation = outlook::follow_course(self, observation, explanation);
-        let Explanation { mut causes, mut prognosis, mut drafts, bug } = explanation;
+        let Explanation { mut causes, mut prognosis, follows_from, mut drafts, bug } = explanation;
 
         // While a recovery runs, give cures only for the findings about that recovery. It takes
         // minutes and can change any Region, so other cures would be out of date by its end.
@@ -289,9 +293,10 @@ impl<'a> ExplainContext<'a> {
         }
 
         // If a cure makes TiUP reach every machine, warn of Tombstones that are still in its
-        // topology: the command would fail if one of their machines is dead.
+        // topology: the command would fail if one of their machines is dead. While a recovery runs,
+        // no node may be removed yet, and the cures remove them in time.
         let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
-        if tasks.any(DeployTask::reaches_all_machines) {
+        if tasks.any(DeployTask::reaches_all_machines) && !self.facts.is_recovering() {
             causes.extend(tombstone_warning(self.snapshot, self.lang));
         }
 
@@ -301,13 +306,14 @@ impl<'a> ExplainContext<'a> {
             code: observation.code,
             specific_summary: self.specific_summary(observation),
             meaning: self.meaning(observation.code),
-            // `order_by_cause` sets this once all findings are known.
-            follows_from: None,
+            // `order_by_cause` sets the other links once all findings are known.
+            follows_from,
             stores: observation.stores.clone(),
             regions,
             tables: self.snapshot.table_labels(&observation.tables, self.lang),
             table_ids: observation.tables.clone(),
             evidence: Vec::new(),
+            brief_evidence: BriefEvidence::default(),
             causes,
             prognosis,
             cures,
@@ -324,6 +330,9 @@ impl<'a> ExplainContext<'a> {
         let HealthFinding { code, stores, .. } = observation;
         if *code == Code::StoreDown {
             silent_stores::lost_zones(self, stores).or_else(|| down_nodes::lost_hosts(self, stores))
+        } else if *code == Code::NodeDown {
+            let role = down_nodes::lost_role(self.snapshot)?;
+            Some(text!(self.lang, "summary-role-down", role))
         } else if *code == Code::PdMemberDown && pd_members::only_share_addresses(self.snapshot) {
             Some(text!(self.lang, "summary-shared-pd-address"))
         } else if *code == Code::DeadPeer && !compute_nodes::with_peers(self, stores).is_empty() {
@@ -342,6 +351,8 @@ impl<'a> ExplainContext<'a> {
         let ExplainContext { facts, lang, .. } = self;
         if code == Code::NetworkFault && !network::are_unreachable_stores_alive(facts) {
             lang.text("meaning-dead-or-cut-off")
+        } else if code == Code::StoreDown && settings::blocking_setting(facts, lang).is_some() {
+            lang.text("meaning-store-down-unreplaced")
         } else if code == Code::NoLeader && !facts.knows_stores {
             lang.text("meaning-no-leader-without-stores")
         } else if code == Code::FewReplicas && !facts.knows_stores {
@@ -377,12 +388,13 @@ impl<'a> ExplainContext<'a> {
             Code::StorePanic => silent_stores::explain_crash(self, observation),
             Code::PdNotBootstrapped => tool_errors::explain_not_bootstrapped(self, observation),
             Code::ToolError => tool_errors::explain_tool_errors(self, observation),
-            Code::WritesRefused => Explanation::new(Prognosis::WithOthers),
+            Code::WritesRefused => disks::explain_refused_writes(self, observation),
             Code::StoreUnregistered => {
                 refused_starts::explain_unregistered_store(self, observation)
             }
-            Code::PdUnavailable => Explanation::new(Prognosis::Stays)
-                .cured_by([DeployTask::Display.into_step(self.snapshot)]),
+            Code::PdUnavailable => {
+                Explanation::new(Prognosis::Stays).cured_by([down_nodes::look_step(self)])
+            }
             Code::PdNoMajority | Code::PdMemberDown => pd_members::explain_down_members(self),
             Code::StartRefused => refused_starts::explain_refused_start(self, observation),
             Code::RecoveryDamage => outages::explain_recovery_damage(self, observation),

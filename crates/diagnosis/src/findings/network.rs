@@ -1,7 +1,7 @@
 //! The advice for connections that fail. A test of the network names the links that the evidence
 //! shows to be broken: any other link may work, and would clear the network wrongly.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sim::StoreId;
 use sim::health::log::LogMessage;
@@ -25,8 +25,8 @@ pub(super) fn explain_network_fault(
 ) -> Explanation {
     let ExplainContext { snapshot, facts, lang, .. } = context;
     if are_unreachable_stores_alive(facts) {
-        let check = check_step(context, observation, &observation.stores);
-        return Explanation::new(Prognosis::Stays).cured_by([check]);
+        let checks = check_steps(context, observation, &observation.stores);
+        return Explanation::new(Prognosis::Stays).cured_by(checks);
     }
     let explanation = Explanation::new(Prognosis::Unknown);
     if facts.stores.is_empty() {
@@ -39,29 +39,37 @@ pub(super) fn explain_network_fault(
         .cured_by([PlannedCommand::by_hand(text!(lang, "step-save-pd-again"))])
 }
 
-/// The step that tests the connections to `stores`, from where the observation shows them to fail.
-pub(super) fn check_step(
+/// The steps that test the connections to `stores`, from where the observation shows them to fail.
+pub(super) fn check_steps(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
     stores: &[StoreId],
-) -> PlannedCommand {
+) -> Vec<PlannedCommand> {
     let ExplainContext { snapshot, lang, .. } = context;
     let connect = |id: &StoreId| shell::connect_command(snapshot, *id);
+    let check = |stores: &[StoreId], note: String| {
+        let command = stores.iter().map(connect).collect::<Vec<_>>().join("; ");
+        PlannedCommand::CheckNetwork { stores: stores.to_vec(), command, note }
+    };
 
     // A log does not name its store, but the operator knows which machine it is from.
-    let mut logged = BTreeSet::new();
+    let mut targets_by_log: BTreeMap<&str, Vec<StoreId>> = BTreeMap::new();
     for log_match in observation.log_matches.iter().map(|index| &snapshot.log_matches[*index]) {
         if let LogMessage::ConnectFailed(store) = log_match.message {
-            logged.insert((&log_match.file, store));
+            targets_by_log.entry(&log_match.file).or_default().push(store);
         }
     }
-    let leaders = leaders_of_lagging_peers(context, observation, stores);
+    if !targets_by_log.is_empty() {
+        let check_log = |(log, targets): (&str, Vec<StoreId>)| {
+            let stores = snapshot.describe_stores(&targets, lang);
+            check(&targets, text!(lang, "step-check-logged-links", log, stores))
+        };
+        return targets_by_log.into_iter().map(check_log).collect();
+    }
 
-    let note = if !logged.is_empty() {
-        let link = |(log, store)| text!(lang, "step-link-from-log", log, store);
-        let links: Vec<_> = logged.into_iter().map(link).collect();
-        text!(lang, "step-check-logged-links", links = short_list(lang, &links))
-    } else if let Some(leader) = leaders.iter().find(|id| !stores.contains(id)).or(leaders.first())
+    let leaders = leaders_of_lagging_peers(context, observation, stores);
+    let note = if let Some(leader) =
+        leaders.iter().find(|id| !stores.contains(id)).or(leaders.first())
     {
         let stores = short_list(lang, stores);
         let back = connect(leader);
@@ -69,8 +77,7 @@ pub(super) fn check_step(
     } else {
         text!(lang, "step-check-network", stores = short_list(lang, stores))
     };
-    let command = stores.iter().map(connect).collect::<Vec<_>>().join("; ");
-    PlannedCommand::CheckNetwork { stores: stores.to_vec(), command, note }
+    vec![check(stores, note)]
 }
 
 /// The stores whose leaders report a peer on one of the `stores` as down or pending.

@@ -62,9 +62,13 @@ pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
     let root = |finding: &Finding| finding.follows_from.unwrap_or(finding.code);
     let roots_and_codes: Vec<_> =
         findings.iter().map(|finding| (root(finding), finding.code)).collect();
-    let has_lost_zone = findings
-        .iter()
-        .any(|finding| finding.code == Code::StoreDown && finding.specific_summary.is_some());
+    // These two codes have a summary of their own if a whole role, zone or host is lost.
+    let is_lost_whole = |code: Code| {
+        findings.iter().any(|finding| finding.code == code && finding.specific_summary.is_some())
+    };
+    let has_lost_role = is_lost_whole(Code::NodeDown);
+    let has_lost_zone = is_lost_whole(Code::StoreDown);
+    let has_silent_store = findings.iter().any(|finding| finding.code == Code::StoreDown);
     findings.stable_sort_by_key(|finding| {
         let family = || {
             roots_and_codes
@@ -73,14 +77,17 @@ pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
                 .map(|(_, code)| *code)
         };
         let worst_severity = family().map(Code::severity).max();
-        // The loss of a whole zone or host goes before findings of the same severity, such as that
-        // of a member of PD there.
+        // Within a severity, the greater loss goes first: a role that all clients need, then a zone
+        // or a host, and only then, for example, a member of PD there.
+        let is_lost_role = root(finding) == Code::NodeDown && has_lost_role;
         let is_lost_zone = root(finding) == Code::StoreDown && has_lost_zone;
-        // Lower codes are more important.
-        let first_code = family().min();
-        let is_consequence = finding.follows_from.is_some();
-        // Families sort by severity, lost zone and importance; within one, the cause comes first.
-        (Reverse(worst_severity), !is_lost_zone, first_code, is_consequence, finding.code)
+        // Lower codes are more important. But unlike a silent store, low space has cost nothing.
+        let is_overtaken = root(finding) == Code::LowSpace && has_silent_store;
+        let first_code = if is_overtaken { Some(Code::StoreDown) } else { family().min() };
+        let family_rank =
+            (Reverse(worst_severity), !is_lost_role, !is_lost_zone, first_code, is_overtaken);
+        // Within a family, the cause comes first.
+        (family_rank, finding.follows_from.is_some(), finding.code)
     });
     findings
 }
@@ -90,7 +97,7 @@ fn link_to_causes(findings: &mut [Finding]) {
     for index in 0..findings.len() {
         let finding = &findings[index];
         // A finding that somebody has to act on is a cause in its own right.
-        if finding.prognosis == Prognosis::Stays {
+        if finding.prognosis == Prognosis::Stays || finding.follows_from.is_some() {
             continue;
         }
         // These findings follow only from a cause on one of their own stores. The exception is a

@@ -17,7 +17,7 @@ use sim::store::{Engine, StoreStatus};
 
 use super::given_up::GivenUpStores;
 use super::silent_stores::{AfterStart, StartPlan};
-use super::{CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, give_up};
+use super::{Cure, CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, give_up};
 use crate::cure::checks::StepCheck;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::DeployTask;
@@ -85,6 +85,14 @@ pub(super) fn start_for_majority(
         deployed.may_fail_partly = stores.len() > 1;
     }
     [start, StepWait::Majority(stores.to_vec(), shortages_to_end(context, stores)).into()]
+}
+
+/// Whether `some` of the stores give a majority to every Region that `all` of them would.
+pub(super) fn suffice(context: ExplainContext<'_>, some: &[StoreId], all: &[StoreId]) -> bool {
+    let is_ended = |shortage: &VoterShortage| {
+        shortage.dead.iter().filter(|store| some.contains(store)).count() >= shortage.missing
+    };
+    !some.is_empty() && shortages_to_end(context, all).iter().all(is_ended)
 }
 
 /// With more distinct shortages than this, the query would be unreadable.
@@ -375,9 +383,16 @@ fn next_recovery_steps(context: ExplainContext<'_>) -> Vec<PlannedCommand> {
 /// started, or the recovery is ended and run again with them.
 fn explain_wait_for_dead_stores(context: ExplainContext<'_>, dead: Vec<StoreId>) -> Explanation {
     let ExplainContext { snapshot, plan, lang, .. } = context;
-    let explanation = Explanation::new(Prognosis::Stays)
-        .because([text!(lang, "cause-silent", stores = short_list(lang, &dead))])
+    let stores = short_list(lang, &dead);
+    let mut explanation = Explanation::new(Prognosis::Stays)
+        .because([text!(lang, "cause-recovery-waits", stores, count = dead.len())])
         .because(plan.recovery.obstacles.iter().map(|reason| obstacle_text(reason, lang)));
+    // Beside the advice to start some stores, say which ones must not run.
+    let given_up = GivenUpStores::new(snapshot, context.facts.recovery.as_ref()).certain;
+    if !given_up.is_empty() {
+        let stores = short_list(lang, &given_up.into_iter().collect::<Vec<_>>());
+        explanation.causes.push(text!(lang, "cause-keep-given-up-stopped", stores));
+    }
     let after = AfterStart::Then(Box::new(PlannedCommand::await_recovery(snapshot)));
     StartPlan::new(context, &dead)
         .add_to(context, explanation, after)
@@ -390,9 +405,11 @@ fn explain_wait_for_dead_stores(context: ExplainContext<'_>, dead: Vec<StoreId>)
 pub(super) fn explain_failed_recovery(context: ExplainContext<'_>) -> Explanation {
     let has_lists = context.facts.knows_stores && context.facts.knows_regions;
     let prognosis = if has_lists { Prognosis::WithOthers } else { Prognosis::Stays };
+    let recovery = recovery_draft(context.snapshot, context.plan, context.recovery_steps.to_vec());
+    let is_offered = Cure::check(recovery, context.snapshot, context.facts).is_ok();
     let steps = match retry_step(context.snapshot, context.recovery_steps) {
-        Some(retry) => vec![retry],
-        None => context.save_missing_lists(),
+        Some(retry) if is_offered => vec![retry],
+        Some(_) | None => context.save_missing_lists(),
     };
     let mut explanation = Explanation::new(prognosis).cured_by(steps);
     if bugs::auto_detect_fails(context.snapshot) {

@@ -4,12 +4,13 @@
 
 use std::collections::BTreeSet;
 
+use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::health::{Code, Diagnosis, HealthFinding, RegionFacts, Severity};
 use sim::store::Engine;
 use text::{short_list, text};
 
-use super::{CureKind, ExplainContext, Explanation, Finding, Prognosis};
+use super::{CureKind, ExplainContext, Explanation, Finding, Prognosis, down_nodes};
 use crate::cure::commands::PlannedCommand;
 use crate::facts::regions_on;
 use crate::report::sample_diff::{ChangePace, SampleDiff};
@@ -96,14 +97,22 @@ impl Finding {
     }
 }
 
-/// The course of each of the `findings` that two samples settle.
+/// The course of each finding that two samples settle. `earlier` diagnoses the `earlier_files`.
 pub(crate) fn courses(
-    findings: &[Finding],
+    context: ExplainContext<'_>,
     diff: &SampleDiff,
+    earlier_files: &Snapshot,
     earlier: &Diagnosis,
 ) -> Vec<(Code, Course)> {
+    // A recovery halts scheduling, so every finding lasts until its end. Calling them stuck would
+    // invite aborting it.
+    if context.facts.is_recovering() {
+        return Vec::new();
+    }
+
+    let findings = context.explain_all();
     let mut courses = Vec::new();
-    for finding in findings {
+    for finding in &findings {
         if matches!(finding.prognosis, Prognosis::Stays | Prognosis::WithOthers) {
             continue;
         }
@@ -111,7 +120,10 @@ pub(crate) fn courses(
         let paces =
             if can_progress(finding.code) { diff.paces_of(finding, earlier) } else { Vec::new() };
         let is_stuck = if paces.is_empty() {
-            finding.awaits_second_sample() && diff.has_lasted(finding, earlier)
+            let before = earlier.finding(finding.code);
+            finding.awaits_second_sample()
+                && diff.is_conclusive()
+                && before.is_some_and(|before| has_lasted(context, finding, earlier_files, before))
         } else {
             paces.contains(&ChangePace::Stuck)
         };
@@ -129,6 +141,32 @@ pub(crate) fn courses(
         }
     }
     courses
+}
+
+/// Whether a finding is the same fault as the observation `before` in the `earlier` files, and has
+/// not shrunk.
+fn has_lasted(
+    context: ExplainContext<'_>,
+    finding: &Finding,
+    earlier: &Snapshot,
+    before: &HealthFinding,
+) -> bool {
+    if finding.code == Code::NodeDown {
+        let down: Vec<_> = down_nodes::nodes_of(context.snapshot, finding.code).collect();
+        return down_nodes::nodes_of(earlier, finding.code).all(|node| down.contains(&node));
+    }
+    if !before.stores.is_empty() || !before.regions.is_empty() {
+        return before.stores.iter().all(|store| finding.stores.contains(store))
+            && before.regions.iter().all(|region| finding.regions.binary_search(region).is_ok());
+    }
+
+    // Only logs show the fault. They keep their old lines, so it takes a new one.
+    let last_logged_ms = |snapshot: &Snapshot, observation: &HealthFinding| {
+        let indices = observation.log_matches.iter();
+        indices.filter_map(|index| snapshot.log_matches[*index].last_ms).max()
+    };
+    let now = context.diagnosis.finding(finding.code);
+    now.and_then(|now| last_logged_ms(context.snapshot, now)) > last_logged_ms(earlier, before)
 }
 
 /// Draws the conclusion from an observation's course. If it is stuck, waiting is no cure.

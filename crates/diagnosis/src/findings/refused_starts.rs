@@ -5,7 +5,7 @@ use sim::health::log::LogMessage;
 use sim::health::{Code, HealthFinding};
 use text::text;
 
-use super::{ExplainContext, Explanation, Prognosis, give_up};
+use super::{ExplainContext, Explanation, Prognosis, down_nodes, give_up};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 
@@ -29,8 +29,16 @@ pub(super) fn explain_refused_start(
             .because([text!(lang, "cause-pd-works")])
             .cured_by([PlannedCommand::by_hand(text!(lang, "step-check-path-to-pd"))]);
     }
+    // PD is right to refuse a store that was given up, and the cure for its node ends the attempts.
+    let is_tombstone =
+        |index: &usize| snapshot.log_matches[*index].message == LogMessage::RefusedAsTombstone;
+    if context.has_finding(Code::GivenUpNodeDeployed)
+        && observation.log_matches.iter().all(is_tombstone)
+    {
+        return Explanation::new(Prognosis::WithOthers);
+    }
     if !is_address_taken {
-        return explanation.cured_by([DeployTask::Display.into_step(snapshot)]);
+        return explanation.cured_by([down_nodes::look_step(context)]);
     }
 
     // If the store that holds the address reports to PD, it has its data: two processes advertise
@@ -45,7 +53,7 @@ pub(super) fn explain_refused_start(
         explanation.causes.push(text!(lang, "cause-address-in-use", store));
     }
     if !living.is_empty() && silent.is_empty() {
-        return explanation.cured_by([DeployTask::Display.into_step(snapshot)]);
+        return explanation.cured_by([down_nodes::look_step(context)]);
     }
     explanation = explanation
         .because([text!(lang, "cause-empty-directory")])
@@ -74,6 +82,10 @@ pub(super) fn explain_unregistered_store(
 ) -> Explanation {
     let is_running = |store: &StoreId| context.facts.is_running(*store) == Some(true);
     let running: Vec<_> = observation.stores.iter().copied().filter(is_running).collect();
-    let task = if running.is_empty() { DeployTask::Display } else { DeployTask::Restart(running) };
-    Explanation::new(Prognosis::Stays).cured_by([task.into_step(context.snapshot)])
+    let step = if running.is_empty() {
+        down_nodes::look_step(context)
+    } else {
+        DeployTask::Restart(running).into_step(context.snapshot)
+    };
+    Explanation::new(Prognosis::Stays).cured_by([step])
 }

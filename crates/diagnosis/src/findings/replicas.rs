@@ -42,7 +42,7 @@ pub(super) fn explain_dead_learner(
     let mut network_check = Vec::new();
     if !is_proven && !facts.knows_logs {
         explanation.causes.push(text!(lang, "cause-maybe-network"));
-        network_check.push(network::check_step(context, observation, &observation.stores));
+        network_check.extend(network::check_steps(context, observation, &observation.stores));
     }
 
     let is_dead =
@@ -360,11 +360,12 @@ pub(super) fn explain_dead_peer(
     // has no record of may in fact be running.
     let is_surely_dead =
         |store: &StoreId| facts.stores.contains_key(store) || !context.has_finding(Code::NoLeader);
-    kept_peers.retain(|(region, store)| {
+    let may_remove = |(region, store): &(RegionId, StoreId)| {
         observation.stores.contains(store)
             && !with_dead_learner.contains(region)
             && is_surely_dead(store)
-    });
+    };
+    kept_peers.retain(may_remove);
     if !kept_peers.is_empty() {
         return Explanation::new(Prognosis::Stays)
             .because([text!(lang, "cause-kept")])
@@ -381,7 +382,7 @@ pub(super) fn explain_dead_peer(
         for listed in context.regions_of(observation).filter(|listed| !listed.has_operator) {
             for Peer { store, .. } in &listed.region.peers {
                 let is_removed = facts.stores.get(store).is_none_or(StoreFacts::is_removed);
-                if is_removed && is_surely_dead(store) {
+                if is_removed && may_remove(&(listed.region.id, *store)) {
                     left_behind.push((listed.region.id, *store));
                 }
             }
@@ -438,7 +439,7 @@ pub(super) fn explain_down_peer(
             explanation.prognosis = Prognosis::Usually;
         }
     }
-    let mut steps = vec![network::check_step(context, observation, &observation.stores)];
+    let mut steps = network::check_steps(context, observation, &observation.stores);
     if stores().any(|store| store.meta.engine == Engine::TiFlash) {
         explanation.causes.push(text!(lang, "cause-down-learner"));
         let search = "grep 'tombstone peer' tiflash_tikv.log > destroyed.log";
@@ -529,7 +530,7 @@ fn explain_lagging_peers(context: ExplainContext<'_>, observation: &HealthFindin
     }
     explanation
         .because([text!(lang, "cause-voters-behind", stores = short_list(lang, &stores))])
-        .cured_by([network::check_step(context, observation, &stores)])
+        .cured_by(network::check_steps(context, observation, &stores))
 }
 
 /// Explains peers that are behind, or whose snapshots keep being canceled.

@@ -10,15 +10,14 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 
 use cluster_snapshot::Snapshot;
-use cluster_snapshot::topology::{DisplayScope, TiupNode};
+use cluster_snapshot::topology::TiupNode;
 use sim::StoreId;
 use sim::health::Facts;
-use sim::store::{Engine, StoreStatus};
-use sim::tiup::TiupRole;
+use sim::store::StoreStatus;
 use text::Lang;
 
-use super::CureDraft;
 use super::given_up::GivenUpStores;
+use super::{CureDraft, down_nodes};
 use crate::cure::checks::StepCheck;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
@@ -83,9 +82,10 @@ impl Cure {
 
 impl CureRefusal {
     /// Tells the operator why a cure is missing; `None` if nothing of use was withheld.
-    pub(super) fn text(self, lang: Lang) -> Option<&'static str> {
+    pub(crate) fn text(self, lang: Lang) -> Option<&'static str> {
         match self {
-            CureRefusal::NothingToDo | CureRefusal::NoSubject => None,
+            CureRefusal::NothingToDo => None,
+            CureRefusal::NoSubject => Some(lang.text("cause-withheld-without-subject")),
             CureRefusal::StoresUnknown => Some(lang.text("cause-withheld-without-stores")),
             CureRefusal::StartsGivenUpStore => Some(lang.text("cause-withheld-start")),
         }
@@ -98,12 +98,8 @@ fn is_answered(snapshot: &Snapshot, step: &PlannedCommand) -> bool {
     let Some(task @ (DeployTask::Display | DeployTask::CheckTopology)) = step.task() else {
         return false;
     };
-    let nodes = || snapshot.topology.nodes.values();
-    // Output that was saved without its command line does not show a filter such as `-R tikv`.
-    let lists_all = snapshot.topology.scope == Some(DisplayScope::All)
-        && snapshot.lists_all_nodes(Engine::TiKv)
-        && nodes().any(|node| node.role() == Some(TiupRole::Pd));
-    lists_all && (*task == DeployTask::Display || nodes().all(TiupNode::is_up))
+    down_nodes::lists_all_nodes(snapshot)
+        && (*task == DeployTask::Display || snapshot.topology.nodes.values().all(TiupNode::is_up))
 }
 
 /// Takes the `given_up` stores out of each step that starts stores or waits for them.

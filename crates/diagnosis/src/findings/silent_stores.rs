@@ -129,21 +129,36 @@ impl StartPlan {
 
     fn steps(&self, context: ExplainContext<'_>, after: AfterStart) -> Vec<PlannedCommand> {
         let snapshot = context.snapshot;
+        let mut others = [&self.to_await[..], &self.to_restart].concat();
+        let awaits_majority = others.is_empty() && matches!(after, AfterStart::AwaitMajority);
+        let mut with_space = self.to_start.clone();
+        with_space.retain(|id| !self.full.contains(id));
+
         let mut steps = Vec::new();
         if self.must_check_mount {
             steps.push(PlannedCommand::CheckMount);
         }
-        if !self.full.is_empty() {
-            steps.push(disks::make_room_step(snapshot, Code::DiskFull, self.full.clone()));
+        let make_room = disks::make_room_step(snapshot, Code::DiskFull, self.full.clone());
+        if awaits_majority {
+            // Making room takes time, so leave the full stores out if the others are enough.
+            if !self.must_check_mount && outages::suffice(context, &with_space, &self.to_start) {
+                return outages::start_for_majority(context, &with_space).into();
+            }
+            if !self.full.is_empty() {
+                steps.push(make_room);
+            }
+            if !self.to_start.is_empty() {
+                steps.extend(outages::start_for_majority(context, &self.to_start));
+            }
+            return steps;
         }
 
-        let mut others = [&self.to_await[..], &self.to_restart].concat();
-        if !self.to_start.is_empty() {
-            if others.is_empty() && matches!(after, AfterStart::AwaitMajority) {
-                steps.extend(outages::start_for_majority(context, &self.to_start));
-            } else {
-                steps.extend(PlannedCommand::start_stores(snapshot, &self.to_start));
-            }
+        if !with_space.is_empty() {
+            steps.extend(PlannedCommand::start_stores(snapshot, &with_space));
+        }
+        if !self.full.is_empty() {
+            steps.push(make_room);
+            steps.extend(PlannedCommand::start_stores(snapshot, &self.full));
         }
         if !self.to_restart.is_empty() {
             steps.push(DeployTask::Restart(self.to_restart.clone()).into_step(snapshot));

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use sim::health::log::LogMessage;
 use sim::health::placement::Hindrance;
 use sim::health::{Code, HealthFinding, LeaderState, RegionFacts, StoreRecordState};
+use sim::ids::MINUTE;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 use text::{short_list, text};
@@ -15,7 +16,9 @@ use super::given_up::GivenUpStores;
 use super::outlook::Course;
 use super::placement::PlacementBlockers;
 use super::silent_stores::{AfterStart, StartPlan};
-use super::{CureKind, ExplainContext, Explanation, Prognosis, bugs, give_up, replicas, settings};
+use super::{
+    CureKind, ExplainContext, Explanation, Prognosis, bugs, down_nodes, give_up, replicas, settings,
+};
 use crate::before;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::{DeployTask, is_kubernetes};
@@ -41,10 +44,7 @@ pub(super) fn explain_down_stores(
     }
     if !startable.is_empty() {
         if leave_unhindered(context, &observation.stores) {
-            let waits = observation.stores.iter().map(|store| StepWait::Tombstone(*store));
-            let cause = text!(context.lang, "cause-leaves-anyway");
-            explanation = explanation.because([cause]).cured_by_waiting(waits);
-            explanation.prognosis = Prognosis::WithOthers;
+            explanation = await_scale_in(context, &observation.stores, explanation);
         }
         let start = StartPlan::new(context, &startable);
         explanation = start.add_to(context, explanation, AfterStart::AwaitUp);
@@ -62,8 +62,24 @@ pub(super) fn explain_down_stores(
     )
 }
 
-/// Whether all of the `dead` stores are being scaled in, and PD can finish that without them: it
-/// copies their replicas from the leaders.
+/// Advises waiting for the scale-in of the `dead` stores, if the files show that PD can finish it.
+/// Without its rules and its limit, only progress between two samples does.
+fn await_scale_in(
+    context: ExplainContext<'_>,
+    dead: &[StoreId],
+    explanation: Explanation,
+) -> Explanation {
+    let advances = context.course(Code::StoreOffline) == Some(Course::Advances);
+    if !advances && replicas::repair_prognosis(context) != Prognosis::ByItself {
+        return Explanation { prognosis: Prognosis::Unknown, ..explanation };
+    }
+    Explanation { prognosis: Prognosis::WithOthers, ..explanation }
+        .because([text!(context.lang, "cause-leaves-anyway")])
+        .cured_by_waiting(dead.iter().map(|store| StepWait::Tombstone(*store)))
+}
+
+/// Whether all of the `dead` stores are being scaled in, and nothing in the files keeps PD from
+/// finishing that without them: it copies their replicas from the leaders.
 fn leave_unhindered(context: ExplainContext<'_>, dead: &[StoreId]) -> bool {
     let facts = context.facts;
     let Some(scale_in) = context.diagnosis.finding(Code::StoreOffline) else { return false };
@@ -134,9 +150,7 @@ pub(super) fn explain_offline_stores(
     if let Some(cause) = outdated_epoch_cause(context, regions()) {
         return Explanation::new(Prognosis::Unknown).because([cause]);
     }
-    // The operators that needed a store time out when it dies. The scale-in's own do not need it.
-    let has_dead_store = observation.stores.iter().any(|id| facts.is_running(*id) == Some(false));
-    if context.has_finding(Code::OperatorTimeout) && !has_dead_store {
+    if has_unexplained_timeouts(context, &observation.stores) {
         return Explanation::new(Prognosis::Unknown).because([text!(lang, "cause-moves-time-out")]);
     }
 
@@ -144,6 +158,24 @@ pub(super) fn explain_offline_stores(
     let waits = observation.stores.iter().map(|store| StepWait::Tombstone(*store));
     let pace = text!(lang, "cause-store-limit");
     Explanation::new(replicas::repair_prognosis(context)).because([pace]).cured_by_waiting(waits)
+}
+
+/// For how long after a store's last heartbeat the operators that needed it may time out. PD gives
+/// a step that copies a Region at least ten minutes. PD: `operator/step.go`, `SlowStepWaitTime`.
+const LAST_TIMEOUT_MS: u64 = 15 * MINUTE;
+
+/// Whether operators have timed out, other than just after the death of one of the `leaving`
+/// stores. The operators of its scale-in do not need a dead store.
+fn has_unexplained_timeouts(context: ExplainContext<'_>, leaving: &[StoreId]) -> bool {
+    let ExplainContext { snapshot, facts, diagnosis, .. } = context;
+    let Some(timeouts) = diagnosis.finding(Code::OperatorTimeout) else { return false };
+    let dead = leaving.iter().filter(|id| facts.is_running(**id) == Some(false));
+    let deaths: Vec<u64> = dead.filter_map(|id| snapshot.stores.get(id)?.last_heartbeat).collect();
+    let follows_death = |ms: u64| {
+        deaths.iter().any(|died| (*died..died.saturating_add(LAST_TIMEOUT_MS)).contains(&ms))
+    };
+    let mut times = timeouts.log_matches.iter().map(|index| snapshot.log_matches[*index].last_ms);
+    times.any(|ms| !ms.is_some_and(follows_death))
 }
 
 /// A sentence on the first of the `regions` of which a store keeps having an older epoch than its
@@ -245,7 +277,7 @@ pub(super) fn explain_address_lookups(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { facts, lang, .. } = context;
     if facts.has_no_regions {
         return Explanation::new(Prognosis::WithOthers);
     }
@@ -255,8 +287,7 @@ pub(super) fn explain_address_lookups(
         return explanation.with_bug(&bugs::DEAD_LEARNERS);
     }
     let Some(bug) = lookup_loop_bug(context, observation) else {
-        return Explanation::new(Prognosis::Unknown)
-            .cured_by([DeployTask::Display.into_step(snapshot)]);
+        return Explanation::new(Prognosis::Unknown).cured_by([down_nodes::look_step(context)]);
     };
 
     // While Regions have peers on the removed stores, the lookups would resume after a restart.

@@ -12,8 +12,9 @@ use sim::{StoreId, TableId};
 use crate::cure::commands::{NamedTable, PlannedCommand, ResetReason};
 use crate::cure::deploy::DeployTask;
 use crate::cure::waits::StepWait;
+use crate::findings::disks::was_full;
 use crate::findings::give_up::{self, required_upgrade};
-use crate::findings::{Cure, CureDraft, CureKind};
+use crate::findings::{Cure, CureDraft, CureKind, CureRefusal};
 use crate::recovery::simulation::Chance;
 use crate::recovery::tiflash::TiflashResets;
 use crate::{FailurePlan, Forecast, RecoveryProgress};
@@ -28,19 +29,20 @@ impl PlannedCommand {
         forecast: Option<&Forecast>,
     ) -> Vec<PlannedCommand> {
         let facts = crate::facts::from_snapshot(snapshot);
-        recovery_cure(snapshot, &facts, plan, forecast)
+        Cure::check(draft_plan(snapshot, &facts, plan, forecast), snapshot, &facts)
             .map_or(Vec::new(), |cure| cure.steps.clone())
     }
 }
 
 /// The plan's recovery on the forecast's release; if it is over, only the checks that remain.
-/// `None` if no Region needs a recovery, or an obstacle prevents it. The plan warns of those.
-pub(crate) fn recovery_cure(
+/// It has no steps if no Region needs a recovery, or an obstacle prevents it. The plan warns of
+/// those.
+pub(crate) fn draft_plan(
     snapshot: &Snapshot,
     facts: &Facts<'_>,
     plan: &FailurePlan,
     forecast: Option<&Forecast>,
-) -> Option<Cure> {
+) -> CureDraft {
     let progress = RecoveryProgress::from_snapshot(snapshot);
     // Files from before a finished recovery still show the Regions as lost.
     let is_over = progress
@@ -53,11 +55,12 @@ pub(crate) fn recovery_cure(
         let forecast = if plan.can_repair_offline { None } else { forecast };
         let is_possible = !plan.recovery.steps.is_empty() || plan.can_repair_offline;
         if !is_possible || forecast.is_some_and(|forecast| forecast.fails == Chance::Always) {
-            return None;
+            Vec::new()
+        } else {
+            give_up::recovery_steps(snapshot, facts, plan, forecast)
         }
-        give_up::recovery_steps(snapshot, facts, plan, forecast)
     };
-    Cure::check(recovery_draft(snapshot, plan, steps), snapshot, facts).ok()
+    recovery_draft(snapshot, plan, steps)
 }
 
 /// The `steps` of the plan's recovery as a draft.
@@ -168,12 +171,15 @@ pub fn bring_back_sets<'a>(snapshot: &Snapshot, plan: &'a FailurePlan) -> &'a [V
 
 /// The only step of each of the alternatives to a recovery.
 pub fn bring_back_steps(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<PlannedCommand> {
-    start_cures(snapshot, plan).iter().flat_map(|cure| cure.steps.clone()).collect()
+    start_cures(snapshot, plan).iter().flatten().flat_map(|cure| cure.steps.clone()).collect()
 }
 
 /// One cure for each smallest set of stores whose return saves every Region. It starts that set,
-/// together with the stores that the plan assumes to come back.
-pub(crate) fn start_cures(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<Cure> {
+/// together with the stores that the plan assumes to come back. The plan warns of full disks.
+pub(crate) fn start_cures(
+    snapshot: &Snapshot,
+    plan: &FailurePlan,
+) -> Vec<Result<Cure, CureRefusal>> {
     let mut sets = bring_back_sets(snapshot, plan).to_vec();
     // Even if no failed store has to return, the assumed ones still have to be started.
     if sets.is_empty() && !plan.assumed_to_return.is_empty() {
@@ -187,15 +193,17 @@ pub(crate) fn start_cures(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<Cure> 
         set.stable_sort();
     }
 
-    // Put first the set with the store that helps most by itself.
+    // Put first the sets that can start at once. Among them, prefer the one with the store that
+    // helps most by itself.
     let regained_by_store: BTreeMap<StoreId, usize> =
         plan.bring_back.regained_by_store.iter().copied().collect();
     let regained =
         |set: &Vec<StoreId>| set.iter().filter_map(|store| regained_by_store.get(store)).max();
-    sets.stable_sort_by_key(|set| std::cmp::Reverse(regained(set).copied()));
+    let needs_space = |set: &Vec<StoreId>| set.iter().any(|store| was_full(snapshot, *store));
+    sets.stable_sort_by_key(|set| (needs_space(set), std::cmp::Reverse(regained(set).copied())));
 
     let facts = crate::facts::from_snapshot(snapshot);
     let starts = sets.into_iter().map(|set| DeployTask::Start(set).into_step(snapshot));
     let drafts = starts.map(|start| CureDraft::new(CureKind::Start, vec![start]));
-    drafts.filter_map(|draft| Cure::check(draft, snapshot, &facts).ok()).collect()
+    drafts.map(|draft| Cure::check(draft, snapshot, &facts)).collect()
 }

@@ -9,7 +9,7 @@ use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::FailurePlan;
-use crate::findings::bugs;
+use crate::findings::{bugs, disks};
 use crate::recovery::bring_back::NoSetReason;
 use crate::recovery::plan::{PARTITION_NAMES_QUERY, TABLE_NAMES_QUERY};
 use cluster_snapshot::Snapshot;
@@ -30,6 +30,8 @@ pub enum PlanWarning {
     SilentOffline(Vec<StoreId>),
     /// These stores may be able to register again. See [`FailurePlan::may_return`].
     MayReturn(Vec<StoreId>),
+    /// The disks of these stores, which could be started instead of a recovery, were full.
+    WereFull(Vec<StoreId>),
     /// The running stores take a store without a record for a Tombstone (tikv#19980).
     RestartAfterReturn,
     /// These Regions may be unavailable despite their majority. See
@@ -74,6 +76,10 @@ impl PlanWarning {
         add_store_warnings(&mut warnings, snapshot, plan);
 
         // Warnings about bringing failed stores back instead of recovering.
+        let returnable = plan.bring_back.regained_by_store.iter().map(|(store, _)| *store);
+        let to_start = returnable.chain(plan.assumed_to_return.iter().copied());
+        let full: Vec<StoreId> = to_start.filter(|id| disks::was_full(snapshot, *id)).collect();
+        warn_if_any(&mut warnings, PlanWarning::WereFull, &full);
         match plan.bring_back.no_set_reason {
             Some(NoSetReason::StoresGoneForGood { regions }) => {
                 warnings.push(PlanWarning::BeyondReturn(regions))
@@ -133,6 +139,9 @@ impl PlanWarning {
             }
             PlanWarning::MayReturn(stores) => {
                 text!(lang, "warn-may-return", stores = short_list(lang, stores))
+            }
+            PlanWarning::WereFull(stores) => {
+                text!(lang, "warn-were-full", stores = short_list(lang, stores))
             }
             PlanWarning::WithWitness(regions) => {
                 text!(lang, "warn-with-witness", regions = short_list(lang, regions))

@@ -27,8 +27,8 @@ use self::sample_diff::SampleDiff;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::findings::evidence::running_releases;
 use crate::findings::given_up::GivenUpStores;
-use crate::findings::{CodeTraits, Cure, ExplainContext, Finding, outlook};
-use crate::recovery::steps::recovery_cure;
+use crate::findings::{CodeTraits, Cure, CureRefusal, ExplainContext, Finding, outlook};
+use crate::recovery::steps::{draft_plan, start_cures};
 use crate::{FailurePlan, Forecast, MajorityVerdict};
 use cluster_snapshot::{Problem, Snapshot};
 
@@ -67,10 +67,10 @@ pub struct Report<'a> {
     pub plan: FailurePlan,
     /// The recovery, simulated on each release. Empty unless a majority is lost.
     pub forecasts: Vec<Forecast>,
-    /// The steps of that recovery, or what remains of them after it.
-    pub recovery_steps: Vec<PlannedCommand>,
-    /// The cure that has those steps, if there are any.
-    pub(crate) recovery_cure: Option<Cure>,
+    /// The unchecked steps of that recovery, from which the findings draft their cures.
+    drafted_recovery: Vec<PlannedCommand>,
+    /// That recovery, or what remains of it afterwards.
+    pub(crate) recovery_cure: Result<Cure, CureRefusal>,
     /// The progress since an earlier sample: see [`Report::compare_with_earlier`].
     pub sample_diff: Option<SampleDiff>,
     /// The codes that do not count for [`Report::health_unless_muted`].
@@ -95,8 +95,9 @@ impl<'a> Report<'a> {
         let plan = FailurePlan::new(snapshot, options.failed.as_ref());
         let forecasts = simulate_on_releases(snapshot, &plan, options);
         let facts = crate::facts::from_snapshot(snapshot);
-        let recovery_cure = recovery_cure(snapshot, &facts, &plan, forecasts.first());
-        let recovery_steps = recovery_cure.as_ref().map_or(Vec::new(), |cure| cure.steps.clone());
+        let draft = draft_plan(snapshot, &facts, &plan, forecasts.first());
+        let drafted_recovery = draft.steps.clone();
+        let recovery_cure = Cure::check(draft, snapshot, &facts);
 
         let diagnosis = Diagnosis::from_facts(&facts);
         let context = ExplainContext {
@@ -104,7 +105,7 @@ impl<'a> Report<'a> {
             facts: &facts,
             diagnosis: &diagnosis,
             plan: &plan,
-            recovery_steps: &recovery_steps,
+            recovery_steps: &drafted_recovery,
             forecast: forecasts.first(),
             courses: &[],
             lang,
@@ -130,12 +131,12 @@ impl<'a> Report<'a> {
             losses: losses::describe_losses(context),
             findings,
             unchecked: unchecked.collect(),
-            problems: describe_problems(snapshot, options, &plan, is_bootstrapped),
+            problems: describe_problems(snapshot, options, &plan, &diagnosis),
             read_all_files: were_all_files_read(snapshot, options),
             is_old: false,
             plan,
             forecasts,
-            recovery_steps,
+            drafted_recovery,
             recovery_cure,
             sample_diff: None,
             muted: Vec::new(),
@@ -145,6 +146,19 @@ impl<'a> Report<'a> {
             report.health = report.health.max(Health::Unknown);
         }
         report
+    }
+
+    /// The steps of the unsafe recovery, or what remains of them after it.
+    pub fn recovery_steps(&self) -> &[PlannedCommand] {
+        self.recovery_cure.as_ref().map_or(&[], |cure| &cure.steps)
+    }
+
+    /// Says why the plan's recovery, or a start in its place, is not offered.
+    pub(crate) fn withheld_cures(&self) -> Vec<String> {
+        let starts = start_cures(self.snapshot, &self.plan);
+        let cures = starts.iter().chain([&self.recovery_cure]);
+        let reasons = cures.filter_map(|cure| cure.as_ref().err()?.text(self.lang));
+        reasons.collect::<BTreeSet<_>>().into_iter().map(str::to_owned).collect()
     }
 
     /// Whether the files can support "healthy" or "safe": none is unreadable, empty or cut off, and
@@ -182,8 +196,8 @@ impl<'a> Report<'a> {
 
         let diagnosis = Diagnosis::from_facts(&facts);
 
-        // Stop asking for the Regions again. The verdict stays, because only a recovery shows why
-        // the keys are missing, and so that no store serves them.
+        // Saving the Regions again would not help. The verdict stays unknown: without a finished
+        // recovery, the files do not show whether some store still serves these keys.
         if diff.do_gaps_last && !facts.has_lasting_gaps {
             facts.has_lasting_gaps = true;
             let gaps = snapshot.problems.iter().filter(|gap| matches!(gap, Problem::Gaps { .. }));
@@ -199,13 +213,13 @@ impl<'a> Report<'a> {
             facts: &facts,
             diagnosis: &diagnosis,
             plan: &self.plan,
-            recovery_steps: &self.recovery_steps,
+            recovery_steps: &self.drafted_recovery,
             forecast: self.forecasts.first(),
             courses: &[],
             lang,
         };
-        let earlier = Diagnosis::from_facts(&earlier_facts);
-        let courses = outlook::courses(&context.explain_all(), diff, &earlier);
+        let earlier_diagnosis = Diagnosis::from_facts(&earlier_facts);
+        let courses = outlook::courses(context, diff, earlier, &earlier_diagnosis);
         self.findings = ExplainContext { courses: &courses, ..context }.explain_all();
         self.health = self.health.max(diagnosis.health);
     }
@@ -288,25 +302,39 @@ impl<'a> Report<'a> {
     /// The verdict in one line, with what users have lost. Without a loss, it names a finding.
     pub fn headline(&self) -> String {
         let lang = self.lang;
-        // Name an outage if there is one, even if it follows from another finding. Otherwise name
-        // the first finding, which is the most important.
-        let is_outage = |finding: &&Finding| finding.code.severity() == Severity::Unavailable;
-        let leading = self.findings.iter().find(is_outage).or(self.findings.first());
-        let name = leading.map_or("", |finding| finding.summary(lang));
+        let name = self.headline_finding().map_or("", |finding| finding.summary(lang));
         let losses = self.losses.iter().cloned();
         let losses = losses.reduce(|first, next| text!(lang, "advice-and", first, next));
         let finding = losses.as_deref().unwrap_or(name);
         match self.health {
             Health::Healthy => text!(lang, "diagnosis-healthy"),
-            Health::Unknown
-                if self.findings.iter().any(|finding| finding.code == Code::PdLeaderNew) =>
-            {
-                text!(lang, "diagnosis-new-leader")
-            }
+            Health::Unknown if self.awaits_new_pd_leader() => text!(lang, "diagnosis-new-leader"),
             Health::Unknown => text!(lang, "diagnosis-unknown"),
             Health::Degraded => text!(lang, "diagnosis-degraded", finding),
             Health::Unavailable => text!(lang, "diagnosis-unavailable", finding),
         }
+    }
+
+    /// The finding that the first line names: an outage, even if it follows from another finding,
+    /// or else the most important one.
+    fn headline_finding(&self) -> Option<&Finding> {
+        if self.health < Health::Degraded || !self.losses.is_empty() {
+            return None;
+        }
+        let is_outage = |finding: &&Finding| finding.code.severity() == Severity::Unavailable;
+        self.findings.iter().find(is_outage).or(self.findings.first())
+    }
+
+    /// Whether there is no verdict until the cluster has reported to PD's new leader.
+    fn awaits_new_pd_leader(&self) -> bool {
+        self.health == Health::Unknown
+            && self.findings.iter().any(|finding| finding.code == Code::PdLeaderNew)
+    }
+
+    /// The commands whose output a verdict needs, and the files lack.
+    pub fn missing_commands(&self) -> Vec<&'static str> {
+        let missing = self.unchecked.iter().filter(|unchecked| unchecked.is_essential);
+        missing.map(|unchecked| unchecked.command()).collect()
     }
 
     /// The Tombstones that were not given up, and may have the last replicas of missing or lost
@@ -410,7 +438,7 @@ fn describe_problems(
     snapshot: &Snapshot,
     options: &ReportOptions,
     plan: &FailurePlan,
-    is_bootstrapped: bool,
+    diagnosis: &Diagnosis,
 ) -> Vec<String> {
     let mut problems = options.unread.clone();
     // That a release cannot be simulated matters only if a recovery is needed.
@@ -420,6 +448,11 @@ fn describe_problems(
         }
     }
     let has_lasting_gaps = crate::facts::has_lasting_gaps(snapshot);
+    // A PD that is not bootstrapped, or has no leader, cannot list stores and Regions.
+    let has_finding = |code| diagnosis.finding(code).is_some();
+    let is_pd_down = diagnosis.health == Health::Unavailable
+        && (has_finding(Code::PdNoMajority) || has_finding(Code::PdUnavailable));
+    let can_pd_list = !is_pd_down && !has_finding(Code::PdNotBootstrapped);
     for problem in &snapshot.problems {
         // A lasting gap is a fault of the cluster, and not of the files.
         if has_lasting_gaps && matches!(problem, Problem::Gaps { .. }) {
@@ -428,8 +461,7 @@ fn describe_problems(
         if *problem == Problem::NoRegions && crate::facts::has_no_regions(snapshot) {
             continue;
         }
-        // A PD that is not bootstrapped has no stores and no Regions, so none are missing.
-        if is_bootstrapped || !matches!(problem, Problem::NoStores | Problem::NoRegions) {
+        if can_pd_list || !matches!(problem, Problem::NoStores | Problem::NoRegions) {
             problems.push(problem.text(options.lang));
         }
     }

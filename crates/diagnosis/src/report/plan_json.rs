@@ -198,8 +198,9 @@ impl PlanJson<'_> {
         let lacking =
             report.findings.iter().filter(is_of_tiflash).flat_map(|finding| &finding.table_ids);
         let lacking: BTreeSet<u64> = lacking.map(|id| id.0).collect();
-        let steps = with_gates(&report.recovery_steps).into_iter();
+        let steps = with_gates(report.recovery_steps()).into_iter();
         let withheld = PlanWarning::blocking_recovery(plan);
+        let withheld = withheld.iter().map(|warning| warning.text(lang));
 
         PlanJson {
             format: FORMAT,
@@ -250,7 +251,7 @@ impl PlanJson<'_> {
             commands: steps
                 .map(|step| CommandJson { command: step.command(), note: step.note(lang) })
                 .collect(),
-            withheld: withheld.iter().map(|warning| warning.text(lang)).collect(),
+            withheld: withheld.chain(report.withheld_cures()).collect(),
             tolerance: plan
                 .tolerance(snapshot)
                 .into_iter()

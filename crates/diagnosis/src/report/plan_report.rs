@@ -91,7 +91,8 @@ impl From<String> for SectionLine {
 impl PlanReport {
     /// Writes the plan of a report as text.
     pub fn from_report(report: &Report<'_>) -> PlanReport {
-        let Report { snapshot, plan, recovery_steps: steps, .. } = report;
+        let Report { snapshot, plan, .. } = report;
+        let steps = report.recovery_steps();
         let lang = report.lang;
         let builder = SectionBuilder::new(report);
 
@@ -155,6 +156,7 @@ fn opening_sections(report: &Report<'_>) -> Vec<PlanSection> {
         problems.push(text!(lang, "plan-stores-may-be-dead"));
     }
     problems.extend(PlanWarning::all(snapshot, plan).iter().map(|warning| warning.text(lang)));
+    problems.extend(report.withheld_cures());
     if !problems.is_empty() {
         // Put the problems first if they may hide a failure: if they leave the verdict open, or the
         // report has some that the snapshot lacks, such as a file that could not be read.
@@ -190,7 +192,14 @@ pub fn input_summary(snapshot: &Snapshot, plan: &FailurePlan, lang: Lang) -> Vec
 /// How many failures the cluster can take, in a line for stores and one for each label.
 pub fn tolerance_summary(report: &Report<'_>) -> Vec<String> {
     let builder = SectionBuilder::new(report);
-    let worst = |level: &FailureLevel| builder.level_lines(level).swap_remove(0).text;
+    let worst = |level: &FailureLevel| {
+        // The plan counts only the stores that it lets fail. Below the count of all stores, that
+        // number would read as a mistake.
+        if level.label.is_none() && level.single_losses.is_empty() {
+            return text!(report.lang, "summary-any-store");
+        }
+        builder.level_lines(level).swap_remove(0).text
+    };
     report.plan.tolerance(report.snapshot).iter().map(worst).collect()
 }
 

@@ -155,14 +155,6 @@ impl SampleDiff {
         self.elapsed_ms >= HIBERNATED_REPORT_MS
     }
 
-    /// Whether a finding still has all stores and Regions that it had in the `earlier` diagnosis.
-    pub(crate) fn has_lasted(&self, finding: &Finding, earlier: &Diagnosis) -> bool {
-        let Some(before) = earlier.finding(finding.code) else { return false };
-        self.is_conclusive()
-            && before.stores.iter().all(|store| finding.stores.contains(store))
-            && before.regions.iter().all(|region| finding.regions.binary_search(region).is_ok())
-    }
-
     /// Adds the Offline stores that still have replicas, and the stores that are filling up to the
     /// average of their engine, or should be.
     fn add_scaling(&mut self, earlier: &Snapshot, later: &Snapshot, lang: Lang) {

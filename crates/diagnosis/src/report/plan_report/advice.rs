@@ -31,7 +31,7 @@ pub fn headline(report: &Report<'_>) -> Option<String> {
     }
     // After a failed recovery, the advice is how to run it again.
     if is_retry(snapshot, plan)
-        && let Some(retry) = retry_step(snapshot, &report.recovery_steps)
+        && let Some(retry) = retry_step(snapshot, report.recovery_steps())
     {
         return Some(retry.note(*lang));
     }
@@ -71,7 +71,8 @@ pub fn warnings(report: &Report<'_>) -> Vec<String> {
             || (has_lost_majority && !matches!(warning, PlanWarning::NotNamed(_)))
     };
     let warnings = PlanWarning::all(report.snapshot, &report.plan);
-    warnings.iter().filter(matters).map(|warning| warning.text(report.lang)).collect()
+    let warnings = warnings.iter().filter(matters).map(|warning| warning.text(report.lang));
+    warnings.chain(report.withheld_cures()).collect()
 }
 
 /// The recovery that PD shows, if it still runs, or began after the other files were saved.
@@ -97,12 +98,12 @@ pub fn bring_back_cures(report: &Report<'_>) -> Vec<Cure> {
     if is_only_what_if(report) {
         return Vec::new();
     }
-    start_cures(report.snapshot, &report.plan)
+    start_cures(report.snapshot, &report.plan).into_iter().flatten().collect()
 }
 
 /// The recovery as a cure, or the checks that remain after it.
 pub fn recovery_cure(report: &Report<'_>) -> Option<Cure> {
-    report.recovery_cure.clone()
+    report.recovery_cure.clone().ok()
 }
 
 /// The stores that were named as failed although PD shows them as Up.
