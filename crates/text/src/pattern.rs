@@ -12,21 +12,41 @@ pub(crate) fn format(pattern: &str, arguments: &Arguments<'_>) -> String {
     let mut out = String::with_capacity(pattern.len());
     let mut rest = pattern;
     while let Some(start) = rest.find('{') {
-        out.push_str(&rest[..start]);
+        let mut before = &rest[..start];
         let len = placeable_len(&rest[start..]);
         let placeable = rest[start..start + len].trim_matches(['{', '}']).trim();
         rest = &rest[start + len..];
-        match placeable.split_once("->") {
+        let value = match placeable.split_once("->") {
+            // The chosen variant may contain placeables of its own.
             Some((name, variants)) => {
-                let value = argument_value(name, arguments);
-                // The chosen variant may contain placeables of its own.
-                out.push_str(&format(select_variant(variants, &value), arguments));
+                format(select_variant(variants, &argument_value(name, arguments)), arguments)
             }
-            None => out.push_str(&argument_value(placeable, arguments)),
+            None => argument_value(placeable, arguments),
+        };
+
+        // Chinese patterns have spaces around a placeable, since most values are Latin letters or
+        // digits. Between two Chinese characters, a space is a mistake.
+        if let Some(words) = before.strip_suffix(' ')
+            && is_chinese_joint(words, &value)
+        {
+            before = words;
         }
+        if let Some(words) = rest.strip_prefix(' ')
+            && is_chinese_joint(&value, words)
+        {
+            rest = words;
+        }
+        out.push_str(before);
+        out.push_str(&value);
     }
     out.push_str(rest);
     out
+}
+
+/// Whether `first` ends with a Chinese character, and `next` begins with one.
+fn is_chinese_joint(first: &str, next: &str) -> bool {
+    let is_chinese = |c: char| ('\u{4e00}'..='\u{9fff}').contains(&c);
+    first.ends_with(is_chinese) && next.starts_with(is_chinese)
 }
 
 /// The length of the placeable at the start of `text`, including its closing brace.
@@ -80,6 +100,15 @@ mod tests {
         let text = format("Store { $store } left {$region}.", &[("store", &5), ("region", &"r1")]);
         assert_eq!(text, "Store 5 left r1.");
         assert_eq!(format("{ $unknown }", &[]), "$unknown");
+    }
+
+    #[test]
+    fn no_space_is_left_between_chinese_characters() {
+        let fill = |value: &str| format("以及 { $table } 的数据", &[("table", &value)]);
+        assert_eq!(fill("db.t"), "以及 db.t 的数据");
+        assert_eq!(fill("表 103"), "以及表 103 的数据");
+        assert_eq!(fill("2 张表"), "以及 2 张表的数据");
+        assert_eq!(format("{ $a } { $b }", &[("a", &"甲"), ("b", &"乙")]), "甲 乙");
     }
 
     #[test]
