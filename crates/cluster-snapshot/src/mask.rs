@@ -133,6 +133,7 @@ impl Snapshot {
 
     /// Replaces the file names in problems and log matches by `file 1`, `file 2`, ...
     fn mask_file_names(&mut self) {
+        self.log_paths.clear();
         let mut real_names: Vec<String> = Vec::new();
         let log_files = self.log_matches.iter_mut().map(|log_match| &mut log_match.file);
         for file in self.problems.iter_mut().flat_map(file_names_mut).chain(log_files) {

@@ -107,6 +107,8 @@ pub struct Snapshot {
     pub log_matches: Vec<LogMatch>,
     /// The last error in each log of a store, sorted. Masking removes them.
     pub last_errors: Vec<LastError>,
+    /// The files that have a log, also those without a match. Masked files do not keep them.
+    pub log_paths: BTreeSet<String>,
     /// How many files had log lines of TiKV, PD or TiDB.
     pub logs_read: usize,
     /// How many of those have no line of TiKV.

@@ -17,6 +17,7 @@ const ERROR_LOG_NAMES: [(&str, &str); 3] =
 
 /// The results of one log.
 pub(super) struct ScannedLog {
+    file: String,
     /// Its file, followed by its source if the file has several logs.
     path: String,
     is_log: bool,
@@ -33,6 +34,7 @@ pub(super) struct ScannedLog {
 impl ScannedLog {
     pub(super) fn new(file: &str, source: &str, mut scanner: LogScanner) -> ScannedLog {
         ScannedLog {
+            file: file.to_owned(),
             path: if source.is_empty() { file.to_owned() } else { format!("{file}/{source}") },
             is_log: scanner.is_log(),
             is_tikv_pd_or_tidb: scanner.has_database_line,
@@ -82,6 +84,9 @@ pub(super) fn add_logs(snapshot: &mut Snapshot, logs: &[ScannedLog]) {
             matches.extend(as_failed_connection(snapshot, address, errors));
         }
 
+        if log.is_log {
+            snapshot.log_paths.insert(log.file.clone());
+        }
         snapshot.logs_read += usize::from(log.is_tikv_pd_or_tidb);
         snapshot.pd_or_tidb_logs += usize::from(log.is_tikv_pd_or_tidb && !log.has_tikv_line);
         snapshot.other_logs_read += usize::from(log.is_log && !log.is_tikv_pd_or_tidb);

@@ -16,9 +16,10 @@ fn a_snapshot_is_read_again_as_it_was_written() {
         // What was left out is not missing from what is left.
         snapshot.problems.clear();
         again.problems.clear();
-        // The name of the cluster and the lines of logs are never written.
+        // The name of the cluster, the list of logs and their lines are never written.
         snapshot.cluster_name = None;
         snapshot.last_errors.clear();
+        snapshot.log_paths.clear();
         snapshot.log_matches.iter_mut().for_each(|log_match| log_match.quote = None);
         assert_eq!(again, snapshot);
     }
