@@ -36,10 +36,19 @@ pub(crate) fn few_names(names: &[String], lang: Lang) -> String {
 /// Adds the full stop that most texts lack. A text with an SQL query gets none, so that the query
 /// can be copied.
 pub fn sentence(text: &str, lang: Lang) -> String {
-    if text.ends_with(['.', '。', ':', '：', ';']) || text.contains("SELECT ") {
+    if text.contains("SELECT ") { text.to_owned() } else { with_full_stop(text, lang) }
+}
+
+fn with_full_stop(text: &str, lang: Lang) -> String {
+    if text.ends_with(['.', '。', ':', '：', ';']) {
         return text.to_owned();
     }
     text!(lang, "plan-page-sentence", text)
+}
+
+/// Continues a text with the `next` sentence.
+pub(crate) fn join_sentences(first: &str, next: &str, lang: Lang) -> String {
+    text!(lang, "summary-join", first = with_full_stop(first, lang), next)
 }
 
 /// Why no unsafe recovery is advised.

@@ -13,6 +13,10 @@ loss-tiflash = queries on TiFlash fail for { $tables }
 loss-maybe-tiflash = queries on TiFlash may fail for { $tables }
 loss-all-tiflash = all queries on TiFlash fail
 loss-slow-tiflash = queries on TiFlash wait, and may time out
+loss-maybe-majorities = { $count ->
+    [one] { $count } of { $total } TiKV stores is silent, so Regions may have lost their majority
+   *[other] { $count } of { $total } TiKV stores are silent, so Regions may have lost their majority
+}
 loss-some-regions = some Regions
 loss-share = { $total ->
     [one] the only Region
@@ -22,6 +26,7 @@ loss-at-least = { $count ->
     [one] at least one Region
    *[other] at least { $count } Regions
 }
+summary-any-store = If any one store fails, every Region keeps its majority
 summary-no-recovery = Do not run `unsafe remove-failed-stores`: it does not repair this fault
 
 ## A finding’s paragraph
@@ -43,11 +48,12 @@ summary-concerns = This concerns { $subjects }
 summary-regions-of = { $regions } of { $tables }
 summary-with = { $data }, on { $stores }
 summary-consequences = Because of that: { $findings }
-summary-alike = It is much the same for { $stores }
+summary-alike = Likewise for { $stores }
 summary-also-down = { $count ->
     [one] { $stores } does not report to PD either
    *[other] { $stores } do not report to PD either
 }
+summary-may-serve = The silent stores may still run and serve, if they merely cannot reach PD
 summary-unnamed-tables = Before a recovery, add the names of the tables, as `--full` describes
 summary-save-more = Save more output, and diagnose again
 summary-cure = { $purpose } (`{ $flag }`)
@@ -70,6 +76,7 @@ next-add-output = { $count ->
 }
 next-only-if = { $condition }, { $advice }
 next-gated-steps = `{ $flag }` prints its steps and their checks.
+next-also = Also: { $note }
 next-then = Then: { $note }
 next-all-steps = All steps: `{ $flag }`
 next-more-steps = That alone is not enough. Follow all steps: `{ $flag }`

@@ -13,9 +13,11 @@ loss-tiflash = { $tables } 的 TiFlash 查询会失败
 loss-maybe-tiflash = { $tables } 的 TiFlash 查询可能失败
 loss-all-tiflash = 所有 TiFlash 查询都会失败
 loss-slow-tiflash = TiFlash 查询需要等待，可能超时
+loss-maybe-majorities = { $count }/{ $total } 个 TiKV store 没有心跳，部分 Region 可能已失去多数派
 loss-some-regions = 部分 Region
 loss-share = { $count }/{ $total } 个 Region
 loss-at-least = 至少 { $count } 个 Region
+summary-any-store = 任意一个 store 发生故障，所有 Region 仍拥有多数派
 summary-no-recovery = 不要运行 `unsafe remove-failed-stores`：它无法修复这个故障
 
 ## 每个诊断项的段落
@@ -42,6 +44,7 @@ summary-also-down = { $count ->
     [one] { $stores } 也没有向 PD 上报心跳
    *[other] { $stores } 也都没有向 PD 上报心跳
 }
+summary-may-serve = 没有心跳的 store 可能只是连不上 PD，仍在运行并提供服务
 summary-unnamed-tables = 执行恢复之前，请按 `--full` 中的说明补充表名
 summary-save-more = 保存更多输出，再次诊断
 summary-cure = { $purpose }（`{ $flag }`）
@@ -64,6 +67,7 @@ next-add-output = { $count ->
 }
 next-only-if = { $condition }：{ $advice }
 next-gated-steps = `{ $flag }` 会输出处理步骤及其前置检查。
+next-also = 同时：{ $note }
 next-then = 然后：{ $note }
 next-all-steps = 全部步骤：`{ $flag }`
 next-more-steps = 只做这些还不够，请完成全部步骤：`{ $flag }`

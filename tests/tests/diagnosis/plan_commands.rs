@@ -425,7 +425,7 @@ fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
     type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     type_line(&mut run, "wait 13m");
     let [diagnosis, plan] = printed(&mut run);
-    let next = "Next, because unsafe recovery has failed: Upgrade to 7.5.8";
+    let next = "(1, 2), upgrade to 7.5.8, and run the recovery again. This cannot be undone";
     assert!(diagnosis.contains(next), "{diagnosis}");
     for text in [diagnosis, plan] {
         assert!(text.contains("Upgrade to 7.5.8, and run the recovery again"), "{text}");

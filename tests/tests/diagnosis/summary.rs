@@ -1,6 +1,8 @@
 //! The short report says what users have lost, the cause and the next step, and leaves out nothing
 //! that prevents harm. The full report begins with the same lines, and repeats nothing.
 
+use std::fs;
+
 use cluster_files::{Reader, Snapshot};
 use diagnosis::report::summary::summary;
 use diagnosis::{Report, ReportOptions};
@@ -24,6 +26,18 @@ fn short(situation: &Situation) -> String {
 
 fn reported(name: &str) -> Snapshot {
     archives::read(Reader::default(), &format!("reported/{name}"))
+}
+
+/// The files of a folder in `tests/plans`.
+fn plan_files(folder: &str) -> Snapshot {
+    let folder = format!("{}/plans/{folder}", env!("CARGO_MANIFEST_DIR"));
+    let mut files = Vec::new();
+    for entry in fs::read_dir(&folder).expect(&folder) {
+        let path = entry.expect(&folder).path();
+        files.push((path.display().to_string(), fs::read_to_string(&path).expect(&folder)));
+    }
+    files.sort();
+    operator::read(&files)
 }
 
 fn first_line(report: &str) -> &str {
@@ -83,10 +97,35 @@ fn the_first_line_says_when_no_node_of_a_needed_role_is_left() {
             "Degraded: SQL clients cannot connect to any listed TiDB server",
         ),
         ("tidb", ["Down", "Up"], "Degraded: TiUP lists a node that is not Up"),
+        (
+            "tiproxy",
+            ["Down", "Down"],
+            "Degraded: SQL clients cannot connect to any listed TiProxy server",
+        ),
         ("tso", ["Down", "Down"], "Degraded: no transaction can begin"),
     ] {
         assert_eq!(first_line(&with_nodes(role, &states)), expected);
     }
+}
+
+#[test]
+fn the_first_line_counts_the_silent_stores_if_the_regions_are_missing() {
+    let without_regions =
+        |commands| short(&Situation::after(THREE, commands).without("region.json"));
+    assert_eq!(
+        first_line(&without_regions("stop store 1,2; wait 1m")),
+        "Degraded: 2 of 3 TiKV stores are silent, so Regions may have lost their majority"
+    );
+    assert_eq!(
+        first_line(&without_regions("stop store 1; wait 1m")),
+        "Degraded: a store does not report to PD"
+    );
+}
+
+#[test]
+fn a_healthy_report_has_one_count_of_stores() {
+    let report = short(&Situation::after(FIVE, "wait 1s"));
+    assert!(report.contains("7 stores\nIf any one store fails, every Region"), "{report}");
 }
 
 #[test]
@@ -96,6 +135,7 @@ fn a_lost_majority_is_one_paragraph_with_one_command() {
     assert_eq!(report.matches("tiup cluster").count(), 1, "{report}");
     assert!(next(&report).starts_with("Next: Start store 1 or store 2, and nothing is lost"));
     assert!(next(&report).contains("`--cure no-majority:2`. This cannot be undone"), "{report}");
+    assert!(report.contains("merely cannot reach PD"), "{report}");
 }
 
 #[test]
@@ -116,14 +156,15 @@ fn a_consequence_keeps_its_remaining_work_and_a_lost_majority_the_other_dead_sto
 
     let three = short(&Situation::after(FIVE, "stop store 1,2,6; wait 1m"));
     assert!(three.contains("(tiflash-6:3930) does not report to PD either"), "{three}");
-    assert!(next(&three).contains("For [store-down]: Start the stores"), "{three}");
+    assert!(next(&three).contains("For [store-down]: Start the store"), "{three}");
 }
 
 #[test]
 fn the_next_step_for_a_cut_link_tests_that_link() {
     let report = short(&Situation::after(FOUR, "load all 2/min; wait 1m; cut 1 2; wait 15m"));
     let next = next(&report);
-    assert!(next.contains("tikv-1") && next.contains("tikv-2") && next.contains("nc "), "{report}");
+    assert!(next.contains("On the machine that wrote store-1.log"), "{report}");
+    assert!(next.contains("    nc -zv -w 5 tikv-2 20160\n"), "{report}");
     assert!(!next.contains("tikv-3") && !next.contains("tikv-4"), "{report}");
 }
 
@@ -169,6 +210,96 @@ fn given_up_nodes_that_are_still_deployed_are_the_next_step() {
     assert!(report.contains("tikv-1:20160") && report.contains("tikv-2:20160"), "{report}");
     assert!(next(&report).contains("remove the lost nodes"), "{report}");
     assert!(!report.contains("cluster scale-in"), "{report}");
+}
+
+#[test]
+fn a_store_that_may_have_been_given_up_gets_no_command_that_starts_it() {
+    let input = plan_files("no-record");
+    let report = print(&exam::report(&input));
+    assert!(next(&report).starts_with("Next: Do not recover yet"), "{report}");
+    assert!(report.contains("Do not start a store that an earlier recovery"), "{report}");
+    assert!(!report.contains("cluster start"), "{report}");
+}
+
+#[test]
+fn the_advice_to_repeat_a_recovery_has_its_cost_and_its_steps() {
+    let input = plan_files("repeat-failed-recovery");
+    let report = print(&exam::report(&input));
+    let next = next(&report);
+    assert!(next.contains("run the recovery again. This cannot be undone"), "{report}");
+    assert!(next.contains("`--cure no-majority:1` prints its steps"), "{report}");
+    assert_eq!(report.matches("cannot be undone").count(), 1, "{report}");
+}
+
+#[test]
+fn an_offer_to_free_a_disk_keeps_its_warning() {
+    let commands = "fill disk of 3 to 88%; stop store 1,2; wait 3m";
+    let report = short(&Situation::after(FIVE, commands).without_logs());
+    let offer = report.lines().find(|line| line.contains("--cure low-space:1")).expect(&report);
+    assert!(offer.contains("Do not delete any other file in the data directory"), "{report}");
+}
+
+#[test]
+fn a_second_start_has_a_sentence_of_its_own() {
+    let report = short(&Situation::after(FOUR, "stop pd 2; stop store 4; wait 3m").without_logs());
+    let (of_pd, of_store) = next(&report).split_once("Also: Start the store").expect(&report);
+    assert!(of_pd.contains("-N pd-2:2379") && !of_pd.contains("tikv-4"), "{report}");
+    assert!(of_store.contains("-N tikv-4:20160"), "{report}");
+    assert_eq!(report.matches("--cure store-down:1").count(), 1, "{report}");
+}
+
+#[test]
+fn a_lost_disk_is_described_once() {
+    let commands = "stop store 2; lose disk of 2; start store 2; wait 3m";
+    let report = short(&Situation::after(THREE, commands));
+    assert!(report.contains("[start-refused]") && !report.contains("[FATAL]"), "{report}");
+    for words in ["data disk is mounted", "no heartbeat", "Only if the data"] {
+        assert_eq!(report.matches(words).count(), 1, "{words}:\n{report}");
+    }
+}
+
+#[test]
+fn the_store_that_a_recovery_waits_for_is_described_once() {
+    let commands = "stop store 1,2,5; wait 3m; pd-ctl unsafe remove-failed-stores 1,2; wait 3m";
+    let report = short(&Situation::after(FIVE, commands).without_logs());
+    assert!(report.contains("\n[recovery-hangs] "), "{report}");
+    assert!(report.contains("is Tombstone. Likewise for TiKV 2"), "{report}");
+    assert_eq!(report.matches("has sent no heartbeat").count(), 1, "{report}");
+    assert!(!report.contains("do not report to PD"), "{report}");
+}
+
+#[test]
+fn the_data_of_a_refused_tombstone_is_to_be_kept_unless_all_regions_have_leaders() {
+    let commands = "stop store 4; wait 3m; pd-ctl unsafe remove-failed-stores 4; \
+        wait until recovery finished; wait 10m; start store 4; wait 1m";
+    let refused = Situation::after(FOUR, commands).with_display("");
+    let report = short(&refused);
+    assert!(next(&report).contains("remove the lost nodes"), "{report}");
+    assert!(report.contains("Every Region has a leader without it"), "{report}");
+    assert!(!report.contains("Keep its data"), "{report}");
+
+    let report = short(&refused.without("region.json"));
+    assert!(report.contains("Keep its data until every Region has a leader"), "{report}");
+}
+
+#[test]
+fn a_pd_without_a_majority_is_not_asked_for_its_lists() {
+    let down = Situation::after(THREE, "stop pd 1,2; wait 1m").with_display("");
+    let report = short(&down.without("store.json").without("region.json"));
+    assert!(report.contains("[pd-no-majority]") && !report.contains("Add the output"), "{report}");
+}
+
+#[test]
+fn a_log_keeps_its_folder_only_if_another_log_has_its_name() {
+    let line = |level| format!("[2025/05/06 10:00:01.000 +08:00] [{level}] [lib.rs:1] [\"x\"]\n");
+    let stopped = Situation::after(THREE, "stop store 1; wait 1m").without_logs();
+    let one = stopped.with("host-1/tikv.log", &line("FATAL"));
+    let report = short(&one);
+    assert!(report.contains(" tikv.log") && !report.contains("host-1/"), "{report}");
+    assert!(one.printed().contains("host-1/tikv.log"));
+
+    let report = short(&one.with("host-2/tikv.log", &line("INFO")));
+    assert!(report.contains("host-1/tikv.log"), "{report}");
 }
 
 #[test]

@@ -242,15 +242,15 @@ fn a_member_of_pd_is_down_in_the_snapshot_and_the_masked_file_of_89868bde() -> R
 fn the_masked_files_of_079480ee_have_the_findings_of_their_originals() -> Result<()> {
     let all = [
         "no-majority",
+        "node-down",
         "pd-member-down",
         "store-down",
         "few-replicas",
         "store-panic",
-        "node-down",
         "tool-error",
         "out-of-scope",
     ];
-    let in_display = ["pd-member-down", "store-down", "node-down"];
+    let in_display = ["node-down", "pd-member-down", "store-down"];
     for (input, expected, has_addresses) in [
         ("snapshot tools-output", &all[..], true),
         ("masked.txt", &all, false),
@@ -308,11 +308,11 @@ fn masked_files_since_dac5397d_hold_the_same_cluster_as_their_originals() -> Res
             "bf39e856",
             &[
                 "no-majority",
+                "node-down",
                 "store-down",
                 "few-replicas",
                 "fatal-error",
                 "no-space-left",
-                "node-down",
             ],
             &[],
         ),
@@ -355,10 +355,10 @@ fn the_masked_files_of_8ea83bac_have_the_findings_of_their_originals() -> Result
     let folder = fixtures("8ea83bac");
     let of_cluster = [
         "no-majority",
+        "node-down",
         "store-down",
         "few-replicas",
         "removed-store-errors",
-        "node-down",
         "unexplained-errors",
     ];
     let of_recovery =

@@ -27,7 +27,7 @@ impl ReportPage<'_> {
                     <h2>{ self.lang.text("plan-page-findings") }</h2>
                     { for findings.iter().map(|finding| self.finding(finding)) }
                     // The steps of a recovery are followed by these notes already.
-                    if has_cures && self.report.recovery_steps.is_empty() {
+                    if has_cures && self.report.recovery_steps().is_empty() {
                         { self.notes_on_steps() }
                     }
                 </section>
@@ -83,7 +83,7 @@ impl ReportPage<'_> {
     /// The finding's cure with this `index`. The unsafe recovery is only linked, since the recovery
     /// plan shows it.
     fn finding_cure(&self, finding: &Finding, cure: &Cure, index: usize) -> Html {
-        if cure.steps == self.report.recovery_steps && self.plan.regions.lost() > 0 {
+        if cure.steps == self.report.recovery_steps() && self.plan.regions.lost() > 0 {
             let text = self.lang.text("plan-page-see-recovery");
             return html! { <p class="aside"><a href="#recovery-plan">{ text }</a></p> };
         }

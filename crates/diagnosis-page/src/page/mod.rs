@@ -11,7 +11,6 @@ mod steps;
 
 use cluster_files::{Problem, Snapshot};
 use diagnosis::cure::commands::StepTool;
-use diagnosis::findings::Finding;
 use diagnosis::recovery::plan::TABLE_NAMES_QUERY;
 use diagnosis::report::next_step::NextStep;
 use diagnosis::report::plan_report::{self, PlanSection, SectionLine, advice};
@@ -133,7 +132,6 @@ impl<'a> ReportPage<'a> {
                 </>
             };
         }
-        let has_cure = |finding: &&Finding| !finding.cures.is_empty();
         html! {
             <>
                 <h1 class="verdict" data-verdict={health}><strong>{ verdict }</strong></h1>
@@ -141,7 +139,12 @@ impl<'a> ReportPage<'a> {
                     <p class="first-step">
                         <b>{ lang.text("plan-page-next-step") }</b>{ " " }
                         { sentence(&step.text(report), lang) }{ " " }
-                        if let Some(finding) = step.finding().filter(has_cure) {
+                        if step == NextStep::AddOutput {
+                            { for report.missing_commands().into_iter().map(|command| html! {
+                                <><code>{ command }</code>{ " " }</>
+                            }) }
+                        }
+                        if let Some((finding, _)) = step.cure(report) {
                             <a href={format!("#cure-{}", finding.code.name())}>
                                 { lang.text("plan-page-see-steps") }
                             </a>

@@ -15,7 +15,7 @@ impl ReportPage<'_> {
     pub(super) fn recovery_plan(&self) -> Html {
         let ReportPage { report, snapshot, plan, lang, .. } = *self;
         let mut lines = plan_report::forecast_summaries(snapshot, plan, &report.forecasts, lang);
-        if report.recovery_steps.iter().any(PlannedCommand::gives_up_stores) {
+        if report.recovery_steps().iter().any(PlannedCommand::gives_up_stores) {
             lines.push(lang.text("plan-page-cannot-tell").to_owned());
         }
         let before = PlanSection {
@@ -43,7 +43,7 @@ impl ReportPage<'_> {
         if let Some(afterwards) = plan_report::afterwards(report) {
             remarks.insert(0, afterwards);
         }
-        let has_checks = !report.recovery_steps.is_empty();
+        let has_checks = !report.recovery_steps().is_empty();
         html! {
             if !remarks.is_empty() || has_checks || !starts.is_empty() {
                 <section class="part">

@@ -58,7 +58,7 @@ impl ReportPage<'_> {
     /// version is known.
     pub(super) fn notes_on_steps(&self) -> Html {
         let cures = self.report.findings.iter().flat_map(|finding| &finding.cures);
-        let steps = cures.flat_map(|cure| &cure.steps).chain(&self.report.recovery_steps);
+        let steps = cures.flat_map(|cure| &cure.steps).chain(self.report.recovery_steps());
         let note = |note| html! { <p class="aside">{ sentence(note, self.lang) }</p> };
         let url = shell::pd_url(self.snapshot);
         html! {

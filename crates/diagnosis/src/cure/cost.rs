@@ -6,6 +6,7 @@ use text::{Lang, short_list, text};
 
 use super::commands::PlannedCommand;
 use crate::FailurePlan;
+use crate::words::join_sentences;
 
 /// The data that a recovery replaces by empty Regions, as its plan has found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -53,7 +54,8 @@ impl EmptiedData {
                 tables = table_list(&partial, lang)
             ));
         }
-        sentences.into_iter().reduce(|first, next| join(&first, &next, lang)).unwrap_or_default()
+        let text = sentences.into_iter().reduce(|first, next| join_sentences(&first, &next, lang));
+        text.unwrap_or_default()
     }
 }
 
@@ -71,7 +73,8 @@ pub fn describe_cost(steps: &[PlannedCommand], lang: Lang) -> Option<String> {
     if tables.is_empty() {
         return Some(cost);
     }
-    Some(join(&cost, &text!(lang, "loses-tiflash", tables = short_list(lang, &tables)), lang))
+    let tiflash = text!(lang, "loses-tiflash", tables = short_list(lang, &tables));
+    Some(join_sentences(&cost, &tiflash, lang))
 }
 
 fn emptied_data(step: &PlannedCommand) -> Option<&EmptiedData> {
@@ -85,8 +88,4 @@ fn table_list(tables: &[&EmptiedTable], lang: Lang) -> String {
         table.name.clone().unwrap_or_else(|| text!(lang, "report-table", id = table.id))
     };
     short_list(lang, &tables.iter().map(label).collect::<Vec<_>>())
-}
-
-fn join(first: &str, next: &str, lang: Lang) -> String {
-    text!(lang, "step-with-caution", note = first, caution = next)
 }

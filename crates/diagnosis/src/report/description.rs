@@ -2,22 +2,39 @@
 //! tells most, and the stores, Regions and tables that it concerns.
 
 use sim::StoreId;
-use sim::health::{Code, Severity};
+use sim::health::{Code, Severity, StoreRecordState};
 use sim::store::StoreStatus;
 use text::{Lang, rough_duration, text};
 use unicode_width::UnicodeWidthStr;
 
 use crate::Report;
 use crate::findings::Finding;
-use crate::words::{code_name, few_names};
+use crate::findings::evidence::StoreEvidence;
+use crate::words::few_names;
 
 /// The room for evidence other than the states of stores, in columns: three lines of a terminal.
 /// Its first sentence is printed however long it is.
 const EVIDENCE_WIDTH: usize = 230;
 
+/// The findings whose evidence is a sample of single peers, Regions, tables or counts, which the
+/// short report leaves out.
+const SAMPLED: [Code; 7] = [
+    Code::DeadLearner,
+    Code::DownPeer,
+    Code::PendingPeer,
+    Code::RecoveryDamage,
+    Code::SnapshotCanceled,
+    Code::TiflashMissing,
+    Code::UnevenStores,
+];
+
 /// Describes a finding in sentences without their full stops. They repeat nothing that the first
-/// line of the report says.
-pub(super) fn describe(finding: &Finding, report: &Report<'_>) -> Vec<String> {
+/// line of the report says, and none of the evidence that earlier paragraphs have `said`.
+pub(super) fn describe(
+    finding: &Finding,
+    report: &Report<'_>,
+    said: &[&StoreEvidence],
+) -> Vec<String> {
     let lang = report.lang;
     let silence = describe_silence(finding, report);
     if let (Code::NoMajority, Some(silence)) = (finding.code, &silence) {
@@ -25,35 +42,46 @@ pub(super) fn describe(finding: &Finding, report: &Report<'_>) -> Vec<String> {
         return [cause].into_iter().chain(describe_subjects(finding, &[], report)).collect();
     }
 
-    let (of_stores, other_evidence) = split_evidence(finding, report);
     let mut sentences = Vec::new();
     let name = finding.summary(lang);
-    let is_name_said = report.headline().contains(name)
-        || (silence.is_some() && name == code_name(Code::StoreDown, lang));
+    let is_name_said = report.headline_finding().is_some_and(|named| named.code == finding.code)
+        || (silence.is_some() && finding.specific_summary.is_none());
     if !is_name_said && finding.code.severity() == Severity::Note {
         sentences.push(text!(lang, "summary-note", name));
     } else if !is_name_said {
         sentences.push(capitalize(name, lang));
     }
 
-    match silence {
-        Some(silence) => sentences.push(silence),
-        None => sentences.extend(merge_alike(&of_stores, lang)),
+    let mut unnamed = finding.stores.clone();
+    if let Some(silence) = silence {
+        sentences.push(silence);
+        unnamed.clear();
+    } else {
+        let new: Vec<_> = store_evidence(finding).filter(|store| !said.contains(store)).collect();
+        unnamed.retain(|id| new.iter().all(|store| store.id != *id));
+        sentences.extend(merge_alike(&new, report));
     }
     // The last error in a log is only a hint at why a store is down.
-    if finding.code != Code::StoreDown || finding.causes.is_empty() {
-        sentences.extend(fit_evidence(&other_evidence, lang));
+    let has_better_cause = finding.code == Code::StoreDown && !finding.causes.is_empty();
+    if !has_better_cause && !SAMPLED.contains(&finding.code) {
+        sentences.extend(fit_evidence(&finding.brief_evidence.other, lang));
     }
 
-    let said = [&sentences[..], &finding.causes[..]].concat().join(" ");
-    let is_said = |id: &&StoreId| {
-        let address = report.snapshot.stores.get(id).map(|store| &store.meta.address);
-        of_stores.iter().any(|evidence| evidence.id == **id)
-            || address.is_some_and(|address| !address.is_empty() && said.contains(address))
-    };
-    let unnamed: Vec<StoreId> = finding.stores.iter().filter(|id| !is_said(id)).copied().collect();
+    // This finding's evidence is the list of its stores' nodes.
+    if finding.code == Code::GivenUpNodeDeployed {
+        unnamed.clear();
+    }
     sentences.extend(describe_subjects(finding, &unnamed, report));
     sentences
+}
+
+/// The evidence about single stores that is worth a place. That a store is Up is no news, and the
+/// log line about a failed lookup has the store's state already.
+pub(super) fn store_evidence(finding: &Finding) -> impl Iterator<Item = &StoreEvidence> {
+    finding.brief_evidence.of_stores.iter().filter(|store| {
+        let is_up = matches!(store.state, Some((StoreRecordState::Status(StoreStatus::Up), _)));
+        !is_up && finding.code != Code::AddressLookup && !SAMPLED.contains(&finding.code)
+    })
 }
 
 /// Says for how long the stores of an outage have been silent. `None` for other findings, and
@@ -84,87 +112,29 @@ pub(super) fn name_stores(ids: &[StoreId], report: &Report<'_>) -> String {
     few_names(&ids.iter().map(|id| snapshot.describe_store(*id, lang)).collect::<Vec<_>>(), lang)
 }
 
-/// A sentence of evidence about one of a finding's stores.
-struct StoreEvidence<'a> {
-    id: StoreId,
-    store: String,
-    sentence: &'a str,
-}
-
-impl StoreEvidence<'_> {
-    /// The sentence without its store and its numbers, which is equal for stores in a like state.
-    fn wording(&self) -> String {
-        let without_store = self.sentence.to_lowercase().replace(&self.store.to_lowercase(), "");
-        without_store.replace(|c: char| c.is_ascii_digit(), "")
-    }
-}
-
-/// Splits the evidence that is worth a place into that about single stores, and the rest.
-fn split_evidence<'a>(
-    finding: &'a Finding,
-    report: &Report<'_>,
-) -> (Vec<StoreEvidence<'a>>, Vec<&'a str>) {
-    let Report { snapshot, lang, .. } = *report;
-    let mut of_stores = Vec::new();
-    let mut rest = Vec::new();
-    // The evidence for these findings is a sample of single peers, Regions, tables or counts.
-    let samples = [
-        Code::DeadLearner,
-        Code::DownPeer,
-        Code::PendingPeer,
-        Code::RecoveryDamage,
-        Code::SnapshotCanceled,
-        Code::TiflashMissing,
-        Code::UnevenStores,
-    ];
-    if samples.contains(&finding.code) {
-        return (of_stores, rest);
-    }
-
-    for sentence in &finding.evidence {
-        // Take the last match: a sentence about store 10 contains "store 1" too.
-        let mut stores = finding.stores.iter().map(|id| (*id, snapshot.describe_store(*id, lang)));
-        let lowercase = sentence.to_lowercase();
-        let Some((id, store)) = stores.rfind(|(_, name)| lowercase.contains(&name.to_lowercase()))
-        else {
-            rest.push(sentence.as_str());
-            continue;
-        };
-        let says_up =
-            *sentence == text!(lang, "evidence-store", store, state = StoreStatus::Up.name());
-        let repeats = |other: &String| other != sentence && other.contains(sentence);
-        if !says_up && !finding.evidence.iter().any(repeats) {
-            of_stores.push(StoreEvidence { id, store, sentence });
-        }
-    }
-    (of_stores, rest)
-}
-
-/// Keeps the first of the sentences that say the same of several stores, and names the others.
-fn merge_alike(evidence: &[StoreEvidence<'_>], lang: Lang) -> Vec<String> {
+/// Keeps the first of the sentences about stores in the same state, and names the other stores.
+fn merge_alike(evidence: &[&StoreEvidence], report: &Report<'_>) -> Vec<String> {
     let mut sentences = Vec::new();
-    let mut wordings = Vec::new();
+    let mut states = Vec::new();
     for first in evidence {
-        let wording = first.wording();
-        if wordings.contains(&wording) {
+        if states.contains(&first.state) {
             continue;
         }
-        sentences.push(first.sentence.to_owned());
+        states.push(first.state);
+        sentences.push(first.sentence.clone());
 
-        let alike =
-            evidence.iter().filter(|other| other.id != first.id && other.wording() == wording);
-        let mut others: Vec<String> = alike.map(|other| other.store.clone()).collect();
-        others.dedup();
+        let alike = evidence.iter().filter(|other| other.state == first.state);
+        let others: Vec<StoreId> = alike.skip(1).map(|other| other.id).collect();
         if !others.is_empty() {
-            sentences.push(text!(lang, "summary-alike", stores = few_names(&others, lang)));
+            let stores = name_stores(&others, report);
+            sentences.push(text!(report.lang, "summary-alike", stores));
         }
-        wordings.push(wording);
     }
     sentences
 }
 
 /// As many sentences of evidence as there is room for.
-fn fit_evidence(evidence: &[&str], lang: Lang) -> Vec<String> {
+fn fit_evidence(evidence: &[String], lang: Lang) -> Vec<String> {
     let mut sentences = Vec::new();
     let mut width = 0;
     for sentence in evidence {
@@ -173,7 +143,7 @@ fn fit_evidence(evidence: &[&str], lang: Lang) -> Vec<String> {
             sentences.push(text!(lang, "summary-more-evidence"));
             break;
         }
-        sentences.push((*sentence).to_owned());
+        sentences.push(sentence.clone());
     }
     sentences
 }

@@ -13,11 +13,12 @@ use crate::Report;
 use crate::before::SafetyVerdict;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::cost::describe_cost;
-use crate::cure::deploy::DeployTask;
 use crate::cure::listing::{ListedCommand, general_notes};
 use crate::cure::waits::StepWait;
-use crate::findings::{Cure, Finding};
-use crate::report::next_step::{NextStep, is_preparation};
+use crate::findings::{Cure, CureKind, Finding};
+use crate::report::next_step::{
+    NextStep, cure_purpose, is_preparation, saves_output, starts_unknown_store, with_cost,
+};
 use crate::report::plan_report::{self, PlanReport, PlanSection, advice};
 use crate::words::sentence;
 
@@ -248,84 +249,90 @@ fn add_contents(lines: &mut Lines, report: &Report<'_>) {
 }
 
 /// Adds the most urgent thing to do after a `label`, with its command unless that cannot be undone.
-pub(super) fn add_next_step(
+pub(super) fn add_next_step<'a>(
     lines: &mut Lines,
-    report: &Report<'_>,
-    next: NextStep<'_>,
+    report: &'a Report<'_>,
+    next: NextStep<'a>,
     label: &str,
     indent: usize,
 ) {
     let lang = report.lang;
     let command_indent = indent + ITEM_INDENT;
-    let Some(finding) = next.finding() else {
-        let missing = report.unchecked.iter().filter(|unchecked| unchecked.is_essential);
-        let note = text!(lang, "next-add-output", count = missing.clone().count());
-        lines.add(indent, LineStyle::Prose, text!(lang, "next-labeled", label, note));
-        for unchecked in missing {
-            lines.add(command_indent, LineStyle::Command, unchecked.command());
-        }
-        return;
-    };
-
     let note = sentence(&next.text(report), lang);
     lines.add(indent, LineStyle::Prose, text!(lang, "next-labeled", label, note));
+
     match next {
-        NextStep::AddOutput(_) | NextStep::Wait(_) => {}
-        NextStep::Run(_) => add_first_commands(lines, report, finding, command_indent),
-        NextStep::Decide(_) => {
-            let pointer = text!(lang, "next-gated-steps", flag = cure_flag(finding, 0));
-            lines.add(BODY_INDENT, LineStyle::Prose, pointer);
+        NextStep::Wait(_) => {}
+        NextStep::AddOutput => {
+            for command in report.missing_commands() {
+                lines.add(command_indent, LineStyle::Command, command);
+            }
         }
+        NextStep::Run(finding) => add_first_commands(lines, report, finding, command_indent),
+        NextStep::Decide(_) => {
+            if let Some((finding, index)) = next.cure(report) {
+                let pointer = text!(lang, "next-gated-steps", flag = cure_flag(finding, index));
+                lines.add(BODY_INDENT, LineStyle::Prose, pointer);
+            }
+        }
+    }
+
+    if let Some((other, start)) = next.second_start(report) {
+        let cure = &other.cures[0];
+        let purpose = cure_purpose(cure, lang);
+        let offer = text!(lang, "summary-cure", purpose, flag = cure_flag(other, 0));
+        let note = sentence(&with_cost(&offer, cure, lang), lang);
+        lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "next-also", note));
+        add_command(lines, report, start, command_indent);
+    }
+}
+
+/// Adds a step's command, if it has one that may be shown unasked.
+fn add_command(lines: &mut Lines, report: &Report<'_>, step: &PlannedCommand, indent: usize) {
+    if step.tool() != StepTool::Manual && !starts_unknown_store(step, report) {
+        lines.add(indent, LineStyle::Command, step.command());
     }
 }
 
 /// Adds the command that begins a finding's first cure, and says where the other steps are.
 fn add_first_commands(lines: &mut Lines, report: &Report<'_>, finding: &Finding, indent: usize) {
     let lang = report.lang;
-    let steps = &finding.cures[0].steps;
-    let add_command = |lines: &mut Lines, step: &PlannedCommand| {
-        if step.tool() != StepTool::Manual {
-            lines.add(indent, LineStyle::Command, step.command());
-        }
-    };
-    let is_complete = |shown: usize| steps[shown..].iter().all(PlannedCommand::only_looks);
-    // Several files are saved in one go.
-    let saves = steps.iter().take_while(|step| matches!(step, PlannedCommand::SaveOutput(_)));
-    let mut shown = saves.count().max(1);
-    for step in &steps[..shown] {
-        add_command(lines, step);
-    }
+    let cure = &finding.cures[0];
+    let only_look = |steps: &[PlannedCommand]| steps.iter().all(PlannedCommand::only_looks);
 
-    // If both stores and members of PD are down, show the commands that start both.
-    let completes_start = |other: &&PlannedCommand| {
-        matches!(
-            (steps[0].task(), other.task()),
-            (Some(DeployTask::Start(_)), Some(DeployTask::StartPd(_)))
-                | (Some(DeployTask::StartPd(_)), Some(DeployTask::Start(_)))
-        )
-    };
-    let first_cures = report.first_cures();
-    if let Some(other) = first_cures.iter().map(|(_, cure)| &cure.steps[0]).find(completes_start) {
-        add_command(lines, other);
+    // Several files are saved in one go.
+    let save_count = cure.steps.iter().take_while(|step| saves_output(step)).count();
+    let (shown, mut rest) = cure.steps.split_at(save_count.max(1));
+    for step in shown {
+        add_command(lines, report, step, indent);
     }
 
     // A check or a topology file does not tell what the cure is about, so name the step after it.
-    // That step gets its command only if it is the last change: half a TiFlash reset does harm.
-    if is_preparation(&steps[0])
-        && let Some(index) = steps.iter().position(|step| !is_preparation(step))
+    if shown.iter().all(is_preparation)
+        && let Some(main) = rest.iter().find(|step| !is_preparation(step))
     {
-        let note = sentence(&steps[index].instruction(lang), lang);
+        // The whole note on a start would ask for the check of the disk again.
+        let note = if cure.kind == CureKind::Start {
+            with_cost(&cure_purpose(cure, lang), cure, lang)
+        } else {
+            main.instruction(lang)
+        };
+        let note = sentence(&note, lang);
         lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "next-then", note));
-        if index == 1 && is_complete(2) {
-            add_command(lines, &steps[1]);
-            shown = 2;
+
+        // That step gets its command only if it is the last change: half a TiFlash reset does harm.
+        if let Some(after) = rest.strip_prefix(std::slice::from_ref(main))
+            && only_look(after)
+        {
+            add_command(lines, report, main, indent);
+            rest = after;
         }
     }
 
     let flag = cure_flag(finding, 0);
-    if !is_complete(shown) {
+    if !only_look(rest) {
         lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "next-more-steps", flag));
-    } else if steps.len() > shown {
+    } else if !rest.is_empty() {
         lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "next-all-steps", flag));
     }
 }
@@ -424,7 +431,7 @@ fn add_plan_commands(
     if commands.iter().any(|command| command.is_commented_out) {
         lines.add(BODY_INDENT, LineStyle::Comment, lang.text("commands-wait"));
     }
-    for note in general_notes(report.recovery_steps.iter(), lang) {
+    for note in general_notes(report.recovery_steps().iter(), lang) {
         lines.add(BODY_INDENT, LineStyle::Comment, note);
     }
 
@@ -514,7 +521,8 @@ fn add_cures(
 ) {
     for (index, cure) in finding.cures.iter().enumerate() {
         let heading = cure.heading(index, lang);
-        let has_cure = |other: &&Finding| other.cures.iter().any(|known| acts_alike(known, cure));
+        let is_same = |known: &Cure| includes(known, cure) && includes(cure, known);
+        let has_cure = |other: &&Finding| other.cures.iter().any(is_same);
         if let Some(loss) = describe_cost(&cure.steps, lang)
             && printed == PrintedCures::Reversible
         {
@@ -532,17 +540,20 @@ fn add_cures(
     }
 }
 
-/// Whether two cures are equal, apart from how many of the stores that they start have to return.
-pub(super) fn acts_alike(first: &Cure, second: &Cure) -> bool {
+/// Whether the `whole` cure takes all steps of the `part`, at the same cost. The two may differ in
+/// how many of the stores that they start have to return.
+pub(super) fn includes(whole: &Cure, part: &Cure) -> bool {
     let awaits_stores = |step: &PlannedCommand| {
         matches!(step, PlannedCommand::Await(StepWait::Up(_) | StepWait::Majority(..)))
     };
-    let is_same = |(a, b): (&PlannedCommand, &PlannedCommand)| {
+    let is_same = |a: &PlannedCommand, b: &PlannedCommand| {
         a == b
             || (a.task().is_some() && a.task() == b.task())
             || (awaits_stores(a) && awaits_stores(b))
     };
-    first.steps.len() == second.steps.len() && first.steps.iter().zip(&second.steps).all(is_same)
+    let mut remaining = whole.steps.iter();
+    whole.loss() == part.loss()
+        && part.steps.iter().all(|step| remaining.any(|other| is_same(other, step)))
 }
 
 /// Adds the cure with this `index` among those of a finding.

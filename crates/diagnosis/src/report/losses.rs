@@ -3,8 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster_snapshot::Snapshot;
-use cluster_snapshot::topology::{TSO_ROLE, TiupNode};
+use cluster_snapshot::topology::TSO_ROLE;
 use sim::health::{Code, Health, RegionFacts};
 use sim::region::Peer;
 use sim::store::Engine;
@@ -13,6 +12,7 @@ use sim::{RegionId, TableId};
 use text::{short_list, text};
 
 use crate::findings::ExplainContext;
+use crate::findings::down_nodes::is_role_down;
 
 /// Each loss as a clause without a full stop, the gravest first.
 pub(super) fn describe_losses(context: ExplainContext<'_>) -> Vec<String> {
@@ -66,6 +66,9 @@ fn lost_regions(context: ExplainContext<'_>) -> Vec<String> {
     if let Some(regions) = share(&[Code::NoMajority, Code::RegionRefused]) {
         losses.push(text!(lang, "loss-reads-and-writes", regions));
     }
+    if losses.is_empty() {
+        losses.extend(majorities_in_doubt(context));
+    }
     if diagnosis.finding(Code::RowsWithoutRegion).is_some() {
         losses.push(text!(lang, "loss-rows"));
     }
@@ -79,10 +82,17 @@ fn lost_regions(context: ExplainContext<'_>) -> Vec<String> {
     losses
 }
 
-/// Whether TiUP lists nodes of a role, and all of them are down.
-fn is_role_down(snapshot: &Snapshot, role: &str) -> bool {
-    let nodes = || snapshot.topology.nodes.values().filter(|node| node.role_name == role);
-    nodes().next().is_some() && nodes().all(TiupNode::is_down)
+/// The loss that PD's list of Regions would show, if that is missing and enough TiKV stores are
+/// silent to cost a Region its majority.
+fn majorities_in_doubt(context: ExplainContext<'_>) -> Option<String> {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let in_service = facts.stores.values().filter(|store| !store.is_removed());
+    let tikv = in_service.filter(|store| store.meta.engine == Engine::TiKv);
+    let count = tikv.clone().filter(|store| store.is_silent()).count();
+    if facts.knows_regions || (count as u64) * 2 < snapshot.max_replicas() {
+        return None;
+    }
+    Some(text!(lang, "loss-maybe-majorities", count, total = tikv.count()))
 }
 
 /// The loss of queries on TiFlash. Such a query needs a learner in every Region of its table, and a

@@ -1,27 +1,27 @@
 //! The one thing that the operator should do next. The terminal and the page both show it.
 
-use sim::health::{Code, Health};
+use sim::health::Health;
 use text::{Lang, text};
 
-use super::UncheckedSubject;
 use super::plan_report::advice;
 use crate::Report;
-use crate::cure::commands::PlannedCommand;
+use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::cost::describe_cost;
 use crate::cure::deploy::DeployTask;
-use crate::findings::{Cure, Finding, Prognosis};
+use crate::findings::{Cure, CureKind, Finding, Prognosis};
+use crate::words::join_sentences;
 
 /// The most urgent thing to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NextStep<'a> {
     /// Add the output that a verdict needs.
-    AddOutput(UncheckedSubject),
+    AddOutput,
     /// Give the finding time to end.
     Wait(&'a Finding),
     /// Begin the finding's first cure, all of which can be undone.
     Run(&'a Finding),
-    /// Decide whether the finding's first cure applies. It cannot be undone, so none of its
-    /// commands is shown unasked.
+    /// Decide whether the finding's [cure](NextStep::cure) applies. It cannot be undone, so none
+    /// of its commands is shown unasked.
     Decide(&'a Finding),
 }
 
@@ -29,17 +29,16 @@ impl<'a> NextStep<'a> {
     /// Chooses the step; `None` if the report has nothing to advise.
     pub fn from_report(report: &'a Report<'_>) -> Option<NextStep<'a>> {
         // The first line already says to wait for PD's new leader, and more output would not help.
-        let is_pd_new = report.findings.iter().any(|finding| finding.code == Code::PdLeaderNew);
-        if report.health == Health::Unknown && is_pd_new {
+        if report.awaits_new_pd_leader() {
             return None;
         }
-        let missing = report.unchecked.iter().find(|unchecked| unchecked.is_essential);
-        let add_output = missing.copied().map(NextStep::AddOutput);
+        let add_output = (!report.missing_commands().is_empty()).then_some(NextStep::AddOutput);
 
         // Stores are given up only if no other cure is left.
         let cures = report.first_cures();
         let harmless = cures.iter().find(|(_, cure)| cure.gives_up.is_empty());
-        let cure = harmless.or(cures.first()).map(|(finding, _)| NextStep::from_cure(finding));
+        let most_urgent = harmless.or(cures.first());
+        let cure = most_urgent.map(|(finding, _)| NextStep::from_cure(finding, report));
 
         let findings = || report.findings.iter().filter(|finding| !report.is_muted(finding));
         let is_passing = |finding: &&Finding| {
@@ -50,21 +49,22 @@ impl<'a> NextStep<'a> {
 
         // A note can have work left too, such as the checks after a recovery.
         let remaining_work = findings().find(|finding| !finding.cures.is_empty());
-        let remaining_work = remaining_work.map(NextStep::from_cure);
+        let remaining_work = remaining_work.map(|finding| NextStep::from_cure(finding, report));
 
         if report.health == Health::Unknown {
             // The cure of a pasted error names the file that tells most about it.
-            let names_file = |step: &NextStep<'_>| {
-                matches!(step.first_step(), Some(PlannedCommand::SaveOutput(_)))
-            };
-            return cure.filter(names_file).or(add_output).or(cure);
+            let names_file = most_urgent.is_some_and(|(_, cure)| {
+                cure.loss().is_none() && cure.steps.iter().any(saves_output)
+            });
+            return if names_file { cure } else { add_output.or(cure) };
         }
         cure.or(add_output).or(wait).or(remaining_work)
     }
 
     /// The step that begins the first cure of a finding.
-    fn from_cure(finding: &'a Finding) -> NextStep<'a> {
-        let cure = &finding.cures[0];
+    fn from_cure(finding: &'a Finding, report: &'a Report<'_>) -> NextStep<'a> {
+        let (owner, index) = cure_with_steps(finding, report);
+        let cure = &owner.cures[index];
         if finding.is_cure_premature() {
             NextStep::Wait(finding)
         } else if cure.loss().is_some() || !cure.gives_up.is_empty() {
@@ -77,37 +77,52 @@ impl<'a> NextStep<'a> {
     /// The finding that the step is for.
     pub fn finding(self) -> Option<&'a Finding> {
         match self {
-            NextStep::AddOutput(_) => None,
+            NextStep::AddOutput => None,
             NextStep::Wait(finding) | NextStep::Run(finding) | NextStep::Decide(finding) => {
                 Some(finding)
             }
         }
     }
 
-    /// The step of a cure that may be shown with its command.
-    fn first_step(self) -> Option<&'a PlannedCommand> {
-        let NextStep::Run(finding) = self else { return None };
-        finding.cures[0].steps.first()
+    /// The cure that the step leads to, as its finding and its index among that finding's cures.
+    pub fn cure(self, report: &'a Report<'_>) -> Option<(&'a Finding, usize)> {
+        let finding = self.finding().filter(|finding| !finding.cures.is_empty())?;
+        Some(cure_with_steps(finding, report))
     }
 
-    /// The step in words, without the command of a cure.
+    /// If the step starts stores while members of PD are down too, or the reverse: the finding
+    /// whose first cure starts the others, and its step that does.
+    pub(super) fn second_start(
+        self,
+        report: &'a Report<'_>,
+    ) -> Option<(&'a Finding, &'a PlannedCommand)> {
+        let NextStep::Run(finding) = self else { return None };
+        let starts_pd = |step: &PlannedCommand| matches!(step.task(), Some(DeployTask::StartPd(_)));
+        let first = plain_start(&finding.cures[0])?;
+        let cures = report.first_cures().into_iter();
+        let mut starts = cures.filter_map(|(other, cure)| Some((other, plain_start(cure)?)));
+        starts.find(|(_, step)| starts_pd(step) != starts_pd(first))
+    }
+
+    /// The step in words, without commands.
     pub fn text(self, report: &Report<'_>) -> String {
         let lang = report.lang;
         match self {
-            NextStep::AddOutput(missing) => {
-                text!(lang, "plan-page-add-output", command = missing.command())
+            NextStep::AddOutput => {
+                text!(lang, "next-add-output", count = report.missing_commands().len())
             }
             NextStep::Wait(finding) if finding.prognosis == Prognosis::ByItself => {
                 text!(lang, "next-wait")
             }
             NextStep::Wait(finding) => finding.outlook(lang).to_owned(),
             NextStep::Run(finding) => {
-                let step = &finding.cures[0].steps[0];
-                start_advice(report, step).unwrap_or_else(|| step.instruction(lang))
+                let cure = &finding.cures[0];
+                start_advice(report, cure).unwrap_or_else(|| cure.steps[0].instruction(lang))
             }
             NextStep::Decide(finding) => {
-                let cure = &finding.cures[0];
-                let mut advice = cure_purpose(cure, lang);
+                let (owner, index) = cure_with_steps(finding, report);
+                let cure = &owner.cures[index];
+                let mut advice = cure_purpose(&finding.cures[0], lang);
                 if let Some(condition) = cure_condition(cure, lang) {
                     // The note on an irreversible step begins with an ordinary word.
                     if let (Lang::En, Some(first)) = (lang, advice.get_mut(..1)) {
@@ -121,17 +136,51 @@ impl<'a> NextStep<'a> {
     }
 }
 
-/// The sentence that says which stores to start so that nothing is lost, if the `step` starts all
+/// The first cure of a finding, as a finding and an index. If it only says to run a recovery again,
+/// this is the cure that has the recovery's steps and cost.
+fn cure_with_steps<'a>(finding: &'a Finding, report: &'a Report<'_>) -> (&'a Finding, usize) {
+    let repeats = |step: &PlannedCommand| matches!(step, PlannedCommand::RecoverAgain(_));
+    if !finding.cures[0].steps.iter().all(repeats) {
+        return (finding, 0);
+    }
+    let recovers = |cure: &Cure| cure.steps.iter().any(PlannedCommand::is_recovery);
+    let mut owners = std::iter::once(finding).chain(&report.findings);
+    let recovery = owners.find_map(|owner| Some((owner, owner.cures.iter().position(recovers)?)));
+    recovery.unwrap_or((finding, 0))
+}
+
+/// The step that starts stores or members of PD, if a cure does nothing else but wait for them.
+fn plain_start(cure: &Cure) -> Option<&PlannedCommand> {
+    let is_start = |step: &&PlannedCommand| {
+        matches!(step.task(), Some(DeployTask::Start(_) | DeployTask::StartPd(_)))
+    };
+    let does_more = cure.steps.iter().any(|step| !is_start(&step) && !step.is_wait());
+    if does_more { None } else { cure.steps.iter().find(is_start) }
+}
+
+/// Whether a step starts a store of which PD has no record. An earlier recovery may have given that
+/// store up, so the command is not shown unasked.
+pub(super) fn starts_unknown_store(step: &PlannedCommand, report: &Report<'_>) -> bool {
+    let Some(DeployTask::Start(stores)) = step.task() else { return false };
+    stores.iter().any(|store| report.plan.may_return.contains(store))
+}
+
+/// The sentence that says which stores to start so that nothing is lost, if the `cure` starts all
 /// stores that a lost majority may need. A step with a caution keeps its own words.
-fn start_advice(report: &Report<'_>, step: &PlannedCommand) -> Option<String> {
+fn start_advice(report: &Report<'_>, cure: &Cure) -> Option<String> {
+    // During a recovery, the advice on it describes only its stage.
+    if cure.kind != CureKind::Start || advice::ongoing_recovery(report).is_some() {
+        return None;
+    }
+    if cure.steps.iter().any(|step| starts_unknown_store(step, report)) {
+        return advice::headline(report);
+    }
+
+    let step = plain_start(cure)?;
     let Some(DeployTask::Start(stores)) = step.task() else { return None };
     let sets = &report.plan.bring_back.sets;
     let can_all_start = sets.iter().flatten().all(|store| stores.contains(store));
     if sets.is_empty() || !can_all_start || caution(step).is_some() {
-        return None;
-    }
-    // During a recovery, the advice on it describes only its stage.
-    if advice::ongoing_recovery(report).is_some() {
         return None;
     }
 
@@ -146,6 +195,10 @@ fn start_advice(report: &Report<'_>, step: &PlannedCommand) -> Option<String> {
 /// The text key of a step's warning.
 fn caution(step: &PlannedCommand) -> Option<&'static str> {
     if let PlannedCommand::Deploy(deployed) = step { deployed.caution } else { None }
+}
+
+pub(super) fn saves_output(step: &PlannedCommand) -> bool {
+    matches!(step, PlannedCommand::SaveOutput(_))
 }
 
 /// Whether a step only leads up to the one that a cure is about.
@@ -169,10 +222,16 @@ pub(super) fn cure_purpose(cure: &Cure, lang: Lang) -> String {
     let is_main = |step: &&PlannedCommand| step.loss() == cure.loss() && !is_preparation(step);
     let step = cure.steps.iter().find(is_main).unwrap_or(&cure.steps[0]);
     // The note on this step speaks of a command, which is not shown here.
-    if matches!(step, PlannedCommand::SaveOutput(_)) {
+    if saves_output(step) {
         return text!(lang, "summary-save-more");
     }
-    first_sentence(&step.note(lang)).to_owned()
+    // An operator frees a disk without asking for a command, and so needs all of the step's
+    // warnings at once.
+    let note = step.note(lang);
+    if step.tool() == StepTool::Manual && step.task().is_none() && step.loss().is_none() {
+        return note;
+    }
+    first_sentence(&note).to_owned()
 }
 
 /// The `opening` words on a cure, followed by what it loses for good, or else by its warning.
@@ -190,8 +249,4 @@ pub(super) fn with_cost(opening: &str, cure: &Cure, lang: Lang) -> String {
 fn first_sentence(text: &str) -> &str {
     let end = [". ", "。"].into_iter().filter_map(|stop| text.find(stop)).min();
     &text[..end.unwrap_or(text.len())]
-}
-
-fn join_sentences(first: &str, next: &str, lang: Lang) -> String {
-    text!(lang, "step-with-caution", note = first, caution = next)
 }

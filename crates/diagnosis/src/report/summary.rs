@@ -7,16 +7,17 @@
 use sim::health::{Code, Health, Severity};
 use text::{Lang, text};
 
-use super::description::{describe, name_stores};
+use super::description::{describe, name_stores, store_evidence};
 use super::lines::{
-    BODY_INDENT, Line, LineStyle, Lines, NO_INDENT, acts_alike, add_next_step, add_opening,
-    add_sample_diff, cure_flag,
+    BODY_INDENT, Line, LineStyle, Lines, NO_INDENT, add_next_step, add_opening, add_sample_diff,
+    cure_flag, includes,
 };
 use super::next_step::{NextStep, cure_condition, cure_purpose, with_cost};
 use crate::Report;
-use crate::findings::{Cure, CureKind, Finding, Prognosis};
+use crate::findings::evidence::StoreEvidence;
+use crate::findings::{Cure, Finding, Prognosis};
 use crate::recovery::warning::PlanWarning;
-use crate::words::sentence;
+use crate::words::{join_sentences, sentence};
 
 /// A finding with those that need no paragraph of their own, because they follow from it.
 struct Topic<'a> {
@@ -30,6 +31,7 @@ struct Summary<'a> {
     lang: Lang,
     next: Option<NextStep<'a>>,
     lines: Lines,
+    said_evidence: Vec<&'a StoreEvidence>,
     said_remarks: Vec<String>,
     offered_cures: Vec<&'a Cure>,
 }
@@ -43,11 +45,15 @@ pub fn summary(report: &Report<'_>) -> Vec<Line> {
         lang,
         next,
         lines: Lines::default(),
+        said_evidence: Vec::new(),
         said_remarks: Vec::new(),
         offered_cures: Vec::new(),
     };
-    if let Some(NextStep::Run(finding) | NextStep::Decide(finding)) = next {
-        summary.offered_cures.push(&finding.cures[0]);
+    if let Some(next @ (NextStep::Run(finding) | NextStep::Decide(finding))) = next {
+        let offered = &mut summary.offered_cures;
+        offered.push(&finding.cures[0]);
+        offered.extend(next.cure(report).map(|(owner, index)| &owner.cures[index]));
+        offered.extend(next.second_start(report).map(|(other, _)| &other.cures[0]));
     }
 
     let mut counts = Vec::new();
@@ -80,6 +86,7 @@ pub fn summary(report: &Report<'_>) -> Vec<Line> {
     if let Some(topic) = topics.iter().find(is_next) {
         summary.add_cures(topic);
     }
+    summary.shorten_log_paths();
 
     summary.lines.blank();
     summary.add_problems();
@@ -115,7 +122,8 @@ impl<'a> Topic<'a> {
     /// a note gets one only if it has work left or a warning.
     fn needs_paragraph(&self, report: &Report<'_>) -> bool {
         let Finding { code, cures, causes, .. } = self.finding;
-        if report.health == Health::Unavailable && self.findings().all(only_waits) {
+        let all_wait = self.findings().all(|finding| only_waits(finding, report));
+        if report.health == Health::Unavailable && all_wait {
             return false;
         }
         let is_routine = [Code::OperatorRunning, Code::PastErrors].contains(code);
@@ -127,12 +135,14 @@ impl<'a> Topic<'a> {
     }
 }
 
-/// Whether a finding is about replicas that PD repairs once another finding is cured. Its causes
-/// only name that finding again.
-fn only_waits(finding: &Finding) -> bool {
+/// Whether a finding is about replicas that PD repairs once another finding is cured, or a recovery
+/// has ended. Its causes only name that obstacle again.
+fn only_waits(finding: &Finding, report: &Report<'_>) -> bool {
     use Code::{DeadPeer, FewReplicas, RuleUnmet, StoreOffline, TiflashMissing};
+    let is_recovery =
+        |other: &Finding| matches!(other.code, Code::RecoveryHangs | Code::RecoveryRunning);
     [DeadPeer, FewReplicas, RuleUnmet, StoreOffline, TiflashMissing].contains(&finding.code)
-        && finding.prognosis == Prognosis::WithOthers
+        && (finding.prognosis == Prognosis::WithOthers || report.findings.iter().any(is_recovery))
         && finding.cures.is_empty()
 }
 
@@ -144,18 +154,19 @@ fn has_warning_in_meaning(code: Code) -> bool {
 
 impl<'a> Summary<'a> {
     /// Adds a topic's paragraph: what the files show, why that is so, and what follows from it.
-    fn add_paragraph(&mut self, topic: &Topic<'_>) {
+    fn add_paragraph(&mut self, topic: &Topic<'a>) {
         let Summary { report, lang, .. } = *self;
         let finding = topic.finding;
         let mut remarks = self.causes(topic);
 
-        let mut sentences = describe(finding, report);
+        let mut sentences = describe(finding, report, &self.said_evidence);
+        self.said_evidence.extend(store_evidence(finding));
         if sentences.is_empty() || self.needs_meaning(finding, !remarks.is_empty()) {
             sentences.push(finding.meaning.to_owned());
         }
-        let sentences = sentences.iter().map(|text| sentence(text, lang));
-        let opening = sentences.reduce(|first, next| text!(lang, "summary-join", first, next));
-        let opening = format!("{} {}", self.tag(finding), opening.unwrap_or_default());
+        let opening = sentences.into_iter().reduce(|text, next| join_sentences(&text, &next, lang));
+        let opening = sentence(&opening.unwrap_or_default(), lang);
+        let opening = format!("{} {opening}", self.tag(finding));
         self.lines.blank();
         self.lines.add(NO_INDENT, LineStyle::Prose, opening);
 
@@ -192,15 +203,17 @@ impl<'a> Summary<'a> {
             }
         }
 
-        let general = ["cause-may-serve", "cause-store-limit"].map(|key| lang.text(key));
         let unnamed_tables = PlanWarning::Unnamed(plan.unnamed_tables(snapshot)).text(*lang);
-        let consequences = topic.consequences.iter().filter(|other| !only_waits(other));
+        let consequences =
+            topic.consequences.iter().filter(|other| !only_waits(other, self.report));
         for cause in topic.finding.causes.iter().chain(consequences.flat_map(|other| &other.causes))
         {
             if *cause == unnamed_tables {
                 // The two queries in it would fill a quarter of the screen.
                 causes.push(text!(*lang, "summary-unnamed-tables"));
-            } else if !general.contains(&cause.as_str()) {
+            } else if cause == lang.text("cause-may-serve") {
+                causes.push(text!(*lang, "summary-may-serve"));
+            } else if cause != lang.text("cause-store-limit") {
                 causes.push(cause.clone());
             }
         }
@@ -233,7 +246,7 @@ impl<'a> Summary<'a> {
         let lang = self.lang;
         for finding in topic.findings() {
             for (index, cure) in finding.cures.iter().enumerate() {
-                if self.offered_cures.iter().any(|offered| is_same_offer(offered, cure)) {
+                if self.offered_cures.iter().any(|offered| includes(offered, cure)) {
                     continue;
                 }
                 self.offered_cures.push(cure);
@@ -257,11 +270,27 @@ impl<'a> Summary<'a> {
         }
     }
 
+    /// Calls each log by its base name in the lines so far, unless another log has that name too.
+    fn shorten_log_paths(&mut self) {
+        let paths = &self.report.snapshot.log_paths;
+        for path in paths {
+            let name = base_name(path);
+            // Replacing a path that is a part of another would garble the longer one.
+            let clashes = |other: &String| base_name(other) == name || other.contains(path);
+            if paths.iter().any(|other| other != path && clashes(other)) {
+                continue;
+            }
+            for line in self.lines.lines.iter_mut().filter(|line| line.style == LineStyle::Prose) {
+                line.text = line.text.replace(path, name);
+            }
+        }
+    }
+
     /// Adds the problems with the files, but for those that the first two lines have.
     fn add_problems(&mut self) {
         let Summary { report, lang, .. } = *self;
         let mut said = vec![lang.text("diagnosis-old")];
-        if report.headline() == lang.text("diagnosis-new-leader") {
+        if report.awaits_new_pd_leader() {
             said.push(lang.text("plan-new-leader"));
         }
         let problems = report.problems.iter().filter(|problem| !said.contains(&problem.as_str()));
@@ -314,11 +343,6 @@ impl<'a> Summary<'a> {
     }
 }
 
-/// Whether the operator would take two cures for one. Starts may differ in what they wait for.
-fn is_same_offer(first: &Cure, second: &Cure) -> bool {
-    let tasks = |cure: &Cure| -> Vec<_> {
-        cure.steps.iter().filter_map(|step| step.task().cloned()).collect()
-    };
-    let are_starts = first.kind == CureKind::Start && second.kind == CureKind::Start;
-    acts_alike(first, second) || (are_starts && tasks(first) == tasks(second))
+fn base_name(path: &str) -> &str {
+    path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
