@@ -126,8 +126,9 @@ fn check(snapshot: &Snapshot) {
     let written = written(snapshot);
     let mut again = read(&[("again", written.as_bytes())]);
     again.problems = snapshot.problems.clone();
-    // The name of the cluster and the lines of logs are never written.
+    // The name of the cluster, the list of logs and their lines are never written.
     again.cluster_name = snapshot.cluster_name.clone();
+    again.log_paths = snapshot.log_paths.clone();
     again.last_errors = snapshot.last_errors.clone();
     for (read, original) in again.log_matches.iter_mut().zip(&snapshot.log_matches) {
         read.quote = original.quote.clone();
