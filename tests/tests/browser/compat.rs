@@ -81,6 +81,19 @@ fn the_storage_of_8ea83bac_opens_in_the_course_and_the_lab() -> Result<()> {
     ensure_no_errors(&browser)
 }
 
+#[test]
+fn the_tab_of_dd354009_returns_to_its_exercise_with_its_hint() -> Result<()> {
+    let browser = Browser::blank()?;
+    fill_storage(&browser, include_str!("../../compat/dd354009/local-storage.json"))?;
+    let session = include_str!("../../compat/dd354009/session-storage.json");
+    browser.run("Object.assign(sessionStorage, JSON.parse(arguments[0]))", &[json!(session)])?;
+
+    browser.visit("")?;
+    wait_for_text(&browser, ".panel-foot", "0 of 1 goal")?;
+    wait_for_text(&browser, "body", "Hint 2/2")?;
+    ensure_no_errors(&browser)
+}
+
 /// The addresses in a code for HTML or Markdown, below the root of the site.
 fn addresses(code: &str) -> Vec<String> {
     let starts = code.split("https://example.org/").skip(1);

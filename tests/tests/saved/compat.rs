@@ -11,7 +11,7 @@ use course::class::{AcceptedLessons, Assessment, ResultsTable, Submission, find_
 use course::drill::DrillKey;
 use course::{Drill, Handout, Lesson};
 use expect_test::expect_file;
-use scenario::{OpenedRun, Run, RunInput, SavedRun, Scenario, migration};
+use scenario::{ExerciseStatus, OpenedRun, Run, RunInput, SavedRun, Scenario, migration};
 use serde_json::Value;
 use sim::Release;
 use sim::health::{Code, Diagnosis};
@@ -32,6 +32,8 @@ const V0_2_0: &str = "dac5397d";
 const V0_3_0: &str = "bf39e856";
 /// The commit of version 0.4.0.
 const V0_4_0: &str = "8ea83bac";
+/// The commit of version 0.6.0.
+const V0_6_0: &str = "dd354009";
 
 fn fixture(commit: &str, name: &str) -> String {
     fs::read_to_string(project::root().join("tests/compat").join(commit).join(name)).expect(name)
@@ -413,6 +415,9 @@ fn files_since_89868bde_hold_the_same_runs_as_their_links() -> Result<()> {
         (V0_4_0, "exercise-begun.scn", "links.txt", 1),
         (V0_4_0, "one-release.scn", "links.txt", 2),
         (V0_4_0, "hand-in.scn", "hand-in.txt", 0),
+        (V0_6_0, "exercise-closed.scn", "links.txt", 0),
+        (V0_6_0, "exercise-open.scn", "links.txt", 1),
+        (V0_6_0, "hand-in.scn", "hand-in.txt", 0),
     ] {
         let saved = SavedRun::from_file(file, &fixture(commit, file))?;
         let link = open_line(&fixture(commit, links), index);
@@ -709,18 +714,49 @@ fn the_story_of_8ea83bac_begins_with_a_setup_step() -> Result<()> {
 }
 
 #[test]
-fn the_answer_of_8ea83bac_keeps_its_result_as_link_and_file() {
-    let mut answers = find_submissions(&fixture(V0_4_0, "hand-in.txt"));
-    answers.push(Submission::from_file("hand-in.scn", &fixture(V0_4_0, "hand-in.scn")));
-    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
-    for answer in &answers {
-        table.add(answer);
+fn the_answers_since_8ea83bac_keep_their_results_as_link_and_file() {
+    for commit in [V0_4_0, V0_6_0] {
+        let mut answers = find_submissions(&fixture(commit, "hand-in.txt"));
+        answers.push(Submission::from_file("hand-in.scn", &fixture(commit, "hand-in.scn")));
+        let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
+        for answer in &answers {
+            table.add(answer);
+        }
+
+        assert_eq!(results(&table), [("learner-1", "Scale out", Assessment::Solved, 3); 2]);
+        let details: Vec<_> =
+            table.rows().iter().map(|row| (row.hints, row.duplicate_of)).collect();
+        assert_eq!(details, [(1, None), (1, Some(1))], "{commit}");
+        assert_eq!(open_line(&fixture(commit, "hand-in.txt"), 0).scenario.variant, 2850);
+    }
+}
+
+#[test]
+fn links_of_dd354009_say_whether_their_exercise_is_open() -> Result<()> {
+    let links = fixture(V0_6_0, "links.txt");
+    for (index, id, names, seconds, status) in [
+        (0, "pd-10350", ["8.5.8", "master"], 633, ExerciseStatus::Closed),
+        (1, "pd-9624", ["8.5.2", "8.5.5"], 1963, ExerciseStatus::Open),
+    ] {
+        let run = replay_line(&links, index)?;
+        assert_eq!((run.scenario().id.as_str(), releases(&run)), (id, names.to_vec()));
+        assert_eq!(scenario::revision::number_of(run.scenario()), Some(2), "{id}");
+        assert_eq!((run.now().0 / 1000, run.record().exercise), (seconds, Some(status)), "{id}");
     }
 
-    assert_eq!(results(&table), [("learner-1", "Scale out", Assessment::Solved, 3); 2]);
-    let details: Vec<_> = table.rows().iter().map(|row| (row.hints, row.duplicate_of)).collect();
-    assert_eq!(details, [(1, None), (1, Some(1))]);
-    assert_eq!(open_line(&fixture(V0_4_0, "hand-in.txt"), 0).scenario.variant, 2850);
+    let closed = replay_line(&links, 0)?;
+    let stores = closed.clusters().iter().filter_map(|side| side.cluster.store(sim::StoreId(5)));
+    assert_eq!(stores.map(|store| store.is_running()).collect::<Vec<_>>(), [false, false]);
+    Ok(())
+}
+
+#[test]
+fn the_story_of_dd354009_keeps_its_title_and_steps() -> Result<()> {
+    let story = Scenario::parse("story.scn", &fixture(V0_6_0, "story.scn"))?;
+
+    assert_eq!(story.title.en, "Night shift: <store 3> & \"café\"");
+    assert_eq!((story.steps.len(), story.setup_steps().len()), (2, 0));
+    Ok(())
 }
 
 mod slow {

@@ -385,6 +385,41 @@ fn the_masked_files_of_8ea83bac_have_the_findings_of_their_originals() -> Result
 }
 
 #[test]
+fn the_masked_file_of_dd354009_has_the_findings_of_its_original() -> Result<()> {
+    let folder = fixtures("dd354009");
+    let codes = [
+        "no-majority",
+        "node-down",
+        "store-down",
+        "few-replicas",
+        "removed-store-errors",
+        "unexplained-errors",
+    ];
+    for (input, has_addresses) in [("cluster", true), ("masked.txt", false)] {
+        let report = json_of(&folder, &format!("diagnose {input} --json"))?;
+        assert_eq!(finding_codes(&report), codes, "{input}");
+        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
+    }
+    Ok(())
+}
+
+#[test]
+fn only_the_second_cure_of_dd354009_has_an_unsafe_recovery() -> Result<()> {
+    let folder = fixtures("dd354009");
+    for (flags, has_recovery) in [
+        ("", false),
+        ("--full", false),
+        ("--cure no-majority", false),
+        ("--cure no-majority:2", true),
+    ] {
+        let report = String::from_utf8(call(&folder, &format!("diagnose cluster {flags}")).stdout)?;
+        assert_eq!(report.contains("unsafe remove-failed-stores 4,5"), has_recovery, "{report}");
+        assert!(flags.starts_with("--cure") || report.starts_with("Unavailable"), "{report}");
+    }
+    Ok(())
+}
+
+#[test]
 fn verify_gives_answers_their_recorded_results() -> Result<()> {
     // The columns up to the number of commands. The later ones have text for people, and links.
     let results = |table: &str| -> Vec<String> {
@@ -404,6 +439,8 @@ fn verify_gives_answers_their_recorded_results() -> Result<()> {
         ("bf39e856", all_of_learner, "verify-hand-in-all.csv", 2),
         ("bf39e856", "hand-in-drill.scn", "verify-drill.csv", 1),
         ("8ea83bac", "hand-in.txt hand-in.scn", "verify.csv", 2),
+        ("dd354009", "hand-in.txt hand-in.scn", "verify.csv", 2),
+        ("dd354009", "exercise-open.scn exercise-closed.scn", "verify-incidents.csv", 2),
     ] {
         let folder = fixtures(commit);
         let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
@@ -468,6 +505,11 @@ mod slow {
     #[test]
     fn command_lines_of_8ea83bac_keep_their_exit_statuses_and_json_fields() -> Result<()> {
         check_command_table("8ea83bac", 14)
+    }
+
+    #[test]
+    fn command_lines_of_dd354009_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+        check_command_table("dd354009", 17)
     }
 
     #[test]

@@ -390,6 +390,10 @@ fn storage_of_8ea83bac() -> MemoryArea {
     MemoryArea::from_json(fixture!("compat/8ea83bac/local-storage.json"))
 }
 
+fn storage_of_dd354009() -> MemoryArea {
+    MemoryArea::from_json(fixture!("compat/dd354009/local-storage.json"))
+}
+
 #[test]
 fn stored_runs_since_89868bde_open() {
     for (storage, expected) in [
@@ -417,6 +421,7 @@ fn stored_runs_since_89868bde_open() {
             ],
         ),
         (storage_of_8ea83bac(), &["pd-10350", "pd-9624", "playground", "scale-out"]),
+        (storage_of_dd354009(), &["pd-10350", "pd-9624", "scale-out"]),
     ] {
         let mut tab = Tab::new(&storage);
         assert_eq!(tab.model.choices.saving.unreadable, None);
@@ -586,17 +591,41 @@ fn the_stored_playground_of_8ea83bac_keeps_its_bookmark() {
 }
 
 #[test]
-fn the_learner_and_the_trainer_of_8ea83bac_keep_their_results() {
-    let mut tab = CourseTab::new(&storage_of_8ea83bac(), "");
-    let learners = &tab.model.choices.classroom.learners;
-    assert_eq!(learners.name(), "learner-1");
-    assert_eq!(learners.progress().lesson("scale-out").status, ProgressStatus::Solved);
-    assert_eq!(solved_lessons(&tab).into_iter().filter(|is_solved| *is_solved).count(), 1);
+fn the_learners_and_the_trainers_since_8ea83bac_keep_their_results() {
+    for (storage, session) in [
+        (storage_of_8ea83bac(), fixture!("compat/8ea83bac/session-storage.json")),
+        (storage_of_dd354009(), fixture!("compat/dd354009/session-storage.json")),
+    ] {
+        let mut tab = CourseTab::new(&storage, "");
+        let learners = &tab.model.choices.classroom.learners;
+        assert_eq!(learners.name(), "learner-1");
+        assert_eq!(learners.progress().lesson("scale-out").status, ProgressStatus::Solved);
+        assert_eq!(solved_lessons(&tab).into_iter().filter(|is_solved| *is_solved).count(), 1);
 
-    tab.session = MemoryArea::from_json(fixture!("compat/8ea83bac/session-storage.json"));
-    let csv = trainer_csv(&tab.at("?page=trainer"));
-    let expected = [r#""learner-1""#, r#""Scale out""#, r#""solved""#, "3", "1"];
-    assert_eq!(csv_results(&csv)[0], expected);
+        tab.session = MemoryArea::from_json(session);
+        let csv = trainer_csv(&tab.at("?page=trainer"));
+        let expected = [r#""learner-1""#, r#""Scale out""#, r#""solved""#, "3", "1"];
+        assert_eq!(csv_results(&csv)[0], expected);
+    }
+}
+
+#[test]
+fn runs_of_dd354009_open_inside_or_outside_their_exercise() {
+    let links: Vec<_> = fixture!("compat/dd354009/links.txt").lines().collect();
+    let mut tab = Tab::new(&MemoryArea::default());
+
+    for run in [links[0], fixture!("compat/dd354009/exercise-closed.scn")] {
+        tab.paste(run);
+        assert!(!tab.model.state().has_exercise_in_panel());
+        assert_eq!(tab.model.state().target_clusters(), ClusterTarget::All);
+    }
+
+    for run in [links[1], fixture!("compat/dd354009/exercise-open.scn")] {
+        tab.paste(run);
+        assert!(tab.model.state().has_exercise_in_panel());
+        assert_eq!(tab.model.state().attempt().expect("the exercise is open").goals_met, [false]);
+        assert_eq!(tab.model.state().target_clusters(), ClusterTarget::One(0));
+    }
 }
 
 #[test]
