@@ -328,9 +328,7 @@ fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
             let from =
                 options.from.unwrap_or(Millis(last_event_ms.saturating_sub(DEFAULT_SEQUENCE_MS)));
             ensure!(from <= until, "--from is after --at");
-            run.scenario()
-                .with_cluster_name(mermaid(events, from, until, &names, lang))
-                .into_bytes()
+            mermaid(events, from, until, &names, lang).into_bytes()
         }
         Format::Itf => itf(&title, views.iter()).into_bytes(),
         Format::Shiviz => shiviz(events, until, &names).into_bytes(),

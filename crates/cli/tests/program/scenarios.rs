@@ -147,6 +147,14 @@ fn a_sequence_diagram_is_not_empty_after_a_quiet_end() {
     assert!(text.contains("participant"), "{text}");
 }
 
+#[test]
+fn a_sequence_diagram_has_the_name_of_the_cluster_once() {
+    let file = "scenario x\nend 1m\nstore 1,2,3 tikv\nstep\n\
+        tiup cluster stop regionscope-test -N tikv-3:20160\nwait 30s\n";
+    let (_, text) = outcome(&mut regionscope(CAPS, "render - --format mermaid", file));
+    assert!(text.contains("tiup cluster stop regionscope-test -N"), "{text}");
+}
+
 mod slow {
     use super::*;
 
