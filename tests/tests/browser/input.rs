@@ -16,6 +16,23 @@ fn wrong_command_is_refused_in_the_tools_words_and_changes_nothing() -> Result<(
 }
 
 #[test]
+fn the_console_and_commands_in_prose_are_monospaced() -> Result<()> {
+    let browser = Browser::open()?;
+    browser.test_id("console-input")?.send_keys(&format!("tiup cluster display{ENTER}"))?;
+    wait_for_text(&browser, "[data-testid=console-output]", "Data Dir")?;
+
+    let widths = "const output = document.querySelector('[data-testid=console-output]');
+        const code = document.body.appendChild(document.createElement('code'));
+        return [output, ...output.querySelectorAll('*'), code].map(parent => ['iiiii', 'MMMMM']
+            .map(textContent => Object.assign(document.createElement('span'), { textContent }))
+            .map(span => parent.appendChild(span).getBoundingClientRect().width))
+            .filter(([narrow, wide]) => Math.abs(narrow - wide) > 0.5);";
+    let unequal = browser.execute(widths, &[])?;
+    ensure!(unequal == serde_json::json!([]), "five i and five M are {unequal} px wide");
+    Ok(())
+}
+
+#[test]
 fn keyboard_alone_plays_steps_and_asks() -> Result<()> {
     let browser = Browser::open()?;
     browser.focus("[data-testid=step-event]")?;
