@@ -117,12 +117,13 @@ pub fn SiteHeader(props: &SiteHeaderProps) -> Html {
             <button type="button" class="site-menu" popovertarget={id.clone()}>
                 { lang.text("header-menu") }
             </button>
-            <nav {id} popover="auto" aria-label={lang.text("header-site")}>
+            <nav id={id.clone()} popover="auto" aria-label={lang.text("header-site")}>
                 { for SiteSection::ALL.into_iter().filter_map(link) }
                 if let Some(href) = &props.translation {
                     <a {href} lang={other.tag()} hreflang={other.tag()}>{ other.native_name() }</a>
                 } else {
                     <button type="button" lang={other.tag()} data-testid="other-language"
+                        popovertarget={id} popovertargetaction="hide"
                         onclick={props.onlanguage.reform(move |_| other)}>
                         { other.native_name() }
                     </button>

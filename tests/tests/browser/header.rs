@@ -38,3 +38,18 @@ fn no_page_moves_the_name_or_the_navigation() -> Result<()> {
     }
     Ok(())
 }
+
+#[test]
+fn a_phones_menu_closes_when_it_has_switched_the_language() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.resize(390, 844)?;
+    browser.visit("../")?;
+    browser.test_id("live")?;
+
+    browser.find(".site-menu")?.click()?;
+    browser.test_id("other-language")?.click()?;
+
+    browser.find("html[lang^=zh]")?;
+    ensure!(browser.count(".site-header nav:popover-open")? == 0, "the menu covers the headline");
+    Ok(())
+}
