@@ -6,8 +6,8 @@
 use text::Lang;
 
 use crate::drawing::wrap;
-use crate::procedure::ProcedureLine;
 use crate::procedure::rows::{answer_rows, wrap_line};
+use crate::procedure::{ProcedureLine, ShownAnswer};
 use crate::{Moment, Story};
 
 /// The controls and the label above a step, the margins of its sentence and its procedure, and its
@@ -93,14 +93,15 @@ impl RunbookLayout {
         // A command's box has 12 px of vertical padding. Its sides and the Copy button take 78 px.
         let command = |typed: &str| 12 + ROW_HEIGHT * wrap_line(typed, self.characters(78.0)).len();
         let note = |text: &str| ROW_HEIGHT * self.row_count(text, 13.0, 20.0);
+        let answer_height = |answer: &Option<ShownAnswer>| match answer {
+            None => 0,
+            Some(answer) if answer.is_folded() => 4 + 24,
+            // One more pixel for each row covers the gaps between a table's wrapped columns.
+            Some(answer) => 4 + (ROW_HEIGHT + 1) * answer_rows(answer, self.characters(20.0)).len(),
+        };
         match line {
-            ProcedureLine::Command { typed, answer: None } => command(typed),
-            ProcedureLine::Command { typed, answer: Some(answer) } => {
-                // One more pixel for each row covers the gaps between a table's wrapped columns.
-                let rows = answer_rows(answer, self.characters(20.0)).len();
-                let answer_height = if answer.is_folded() { 24 } else { (ROW_HEIGHT + 1) * rows };
-                command(typed) + 4 + answer_height
-            }
+            ProcedureLine::Command { typed, answer } => command(typed) + answer_height(answer),
+            ProcedureLine::Simulated { sentence, answer } => note(sentence) + answer_height(answer),
             ProcedureLine::Manual(typed) => note(lang.text("story-not-simulated")) + command(typed),
             ProcedureLine::Wait(sentence) => 5 + ROW_HEIGHT * self.row_count(sentence, 14.0, 31.0),
             ProcedureLine::Instruction(sentence) => note(sentence),

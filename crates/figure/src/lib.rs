@@ -4,7 +4,8 @@
 //! Start at `story.rs`. [`Story::from_scenario`] plays a scenario and records a [`Moment`] (the
 //! state of the clusters, with its texts) after each step. `moment.rs` renders a moment as HTML,
 //! `slides.rs` as a slide, and both use `drawing` to turn its scene into shapes and SVG.
-//! `procedure` has the commands, waits and answers of a step.
+//! `procedure` has the commands, waits and answers of a step, and `phases` the lines that say what
+//! is running while it plays.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
 
@@ -17,6 +18,7 @@ pub mod header;
 mod issue;
 mod large_values;
 pub mod moment;
+pub mod phases;
 pub mod procedure;
 mod render;
 pub mod screen;

@@ -93,7 +93,23 @@ pub fn moment_section(
 ) -> Html {
     let title_id = format!("{id}-title");
     let lang = glossary.lang;
-    // The scene is rendered in every format, and the style sheet shows the one that fits.
+    html! {
+        <section class="moment" id={id.to_owned()} aria-labelledby={title_id.clone()}>
+            <h2 id={title_id}>{ moment.title.get(lang) }</h2>
+            <p class="say">{ glossary.link_text_with_code(&moment.sentence(lang)) }</p>
+            { scenes(moment, scene_size, interactive, lang) }
+            { procedure.unwrap_or_default() }
+        </section>
+    }
+}
+
+/// Renders a moment's scene in every format. The style sheet shows the one that fits.
+pub fn scenes(
+    moment: &Moment,
+    scene_size: impl Fn(SceneFormat) -> Size,
+    interactive: bool,
+    lang: Lang,
+) -> Html {
     let scene = |format: SceneFormat| {
         let size = scene_size(format);
         let Size { width, height, font } = size;
@@ -104,14 +120,7 @@ pub fn moment_section(
             </div>
         }
     };
-    html! {
-        <section class="moment" id={id.to_owned()} aria-labelledby={title_id.clone()}>
-            <h2 id={title_id}>{ moment.title.get(lang) }</h2>
-            <p class="say">{ glossary.link_text_with_code(&moment.sentence(lang)) }</p>
-            { for SceneFormat::ALL.map(scene) }
-            { procedure.unwrap_or_default() }
-        </section>
-    }
+    SceneFormat::ALL.map(scene).into_iter().collect()
 }
 
 /// Draws the first panel of a moment without its heading, as small as its text allows.

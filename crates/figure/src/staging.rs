@@ -24,6 +24,26 @@ pub enum ShownPanels {
     All,
 }
 
+impl ShownPanels {
+    /// The word by which a story's page names these panels to its simulation.
+    pub fn to_word(self) -> String {
+        match self {
+            ShownPanels::Shared => "shared".to_owned(),
+            ShownPanels::One(cluster) => cluster.to_string(),
+            ShownPanels::All => "all".to_owned(),
+        }
+    }
+
+    /// The reverse of [`ShownPanels::to_word`].
+    pub fn parse(word: &str) -> Option<ShownPanels> {
+        match word {
+            "shared" => Some(ShownPanels::Shared),
+            "all" => Some(ShownPanels::All),
+            _ => word.parse().ok().map(ShownPanels::One),
+        }
+    }
+}
+
 /// The scene spec that a step has for `release`, or else its spec for all releases.
 pub fn spec_for_release(step: &Step, release: Option<Release>) -> Option<&SceneSpec> {
     let specific =
@@ -61,9 +81,17 @@ pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
     })
 }
 
+/// The scene of a story's step. A step without a `look` line shows the whole cluster.
+pub fn story_scene(scenario: &Scenario, step: &Step, views: &[&ClusterView]) -> Scene {
+    scene_for_step(scenario, step).unwrap_or_else(|| Scene {
+        command_words: command_words(scenario),
+        ..Scene::for_free_play(views, ZoomLevel::Cluster)
+    })
+}
+
 /// The words in a story's real commands. A store's card shows its host if that is one of them.
 /// Empty for lessons and incidents, which have an exercise, because their texts name stores by ID.
-pub(crate) fn command_words(scenario: &Scenario) -> Vec<String> {
+fn command_words(scenario: &Scenario) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     if scenario.exercise.is_some() {
         return words;

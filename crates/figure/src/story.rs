@@ -16,7 +16,7 @@ use sim::{Cluster, Millis, RegionId, Release, StoreId};
 use text::Lang;
 use view::guide::{self, Verdict};
 use view::picture::{Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size, recompose};
-use view::scene::{Scene, ZoomLevel};
+use view::scene::Scene;
 use view::state::replicas::{ReplicaStatus, ReplicasByTable, StoreSummary};
 use view::why::{CausePath, Question};
 use view::words::narration::TableNames;
@@ -43,6 +43,8 @@ pub struct Story {
     pub releases: scenario::Releases,
     /// The number of setup steps, which are played before the first moment and are not published.
     pub setup_step_count: usize,
+    /// The state from which the first published step is played, in that step's scene.
+    pub start: Option<Moment>,
     /// The state after each published step.
     pub moments: Vec<Moment>,
     /// For each moment, the query or fragment that opens it in the lab.
@@ -175,6 +177,7 @@ impl Story {
                 .map(|step| TriedCure::from_step(scenario, step, moments.last()))
                 .collect(),
             setup_step_count,
+            start: moments.first().map(|first| first.at_story_start(scenario)),
             addresses,
             start_address,
             moments,
@@ -231,7 +234,7 @@ impl Story {
     pub fn lines_below_scene(&self, moment: &Moment, lang: Lang) -> Vec<ProcedureLine> {
         let lines = moment.procedure.lines(lang);
         if self.is_talk() {
-            lines.iter().filter(|line| !matches!(line, ProcedureLine::Wait(_))).cloned().collect()
+            lines.iter().filter(|line| line.is_typed()).cloned().collect()
         } else if self.is_runbook() {
             lines.to_vec()
         } else {
@@ -284,11 +287,7 @@ impl Moment {
         let views: Vec<&ClusterView> = views.iter().collect();
         let releases: Vec<Option<Release>> =
             run.clusters().iter().map(|simulated| simulated.release).collect();
-        // A step without a `look` line shows the whole cluster.
-        let scene = staging::scene_for_step(run.scenario(), step).unwrap_or_else(|| Scene {
-            command_words: staging::command_words(run.scenario()),
-            ..Scene::for_free_play(&views, ZoomLevel::Cluster)
-        });
+        let scene = staging::story_scene(run.scenario(), step, &views);
         let panel = |index: usize| {
             let spec = staging::spec_for_release(step, releases[index]);
             ReleasePanel::new(run, index, views[index], spec, &scene)
@@ -311,19 +310,44 @@ impl Moment {
             ShownPanels::All => {}
         }
 
-        let stores = views[0].matrix.stores.iter();
-        let named_stores: Vec<_> = stores.filter(|store| scene.uses_host(store)).collect();
         let title = if step.has_title() { &step.title } else { &run.scenario().title };
         Moment {
             at: run.now(),
             title: title.clone(),
             explanation: step.text.clone(),
-            procedure: Procedure::from_step(step, run.scenario(), answers, &named_stores),
+            procedure: Procedure::from_step(step, run.scenario(), answers, views[0], &scene),
             scene,
             panels,
             is_shared: shown_panels == ShownPanels::Shared,
             is_as_expected,
             earlier: None,
+        }
+    }
+
+    /// The scene and the panels of this moment, the story's first, before its step has begun.
+    fn at_story_start(&self, scenario: &Scenario) -> Moment {
+        let mut run = new_run(scenario, &scenario.releases);
+        for _ in scenario.setup_steps() {
+            run.start_next_step();
+            run.finish_script();
+        }
+
+        let scene = Scene { awaits_result: true, ..self.scene.clone() };
+        let panel = |at_end: &ReleasePanel| {
+            let index = at_end.cluster_index;
+            let view = Projector::default().project(&run.clusters()[index].cluster);
+            ReleasePanel::new(&run, index, &view, None, &scene)
+        };
+        let panels = self.panels.iter().map(panel).collect();
+        Moment { at: run.now(), scene, panels, ..self.clone() }
+    }
+
+    /// The clusters that have a panel.
+    pub fn shown_panels(&self) -> ShownPanels {
+        match &self.panels[..] {
+            _ if self.is_shared => ShownPanels::Shared,
+            [only] => ShownPanels::One(only.cluster_index),
+            _ => ShownPanels::All,
         }
     }
 

@@ -277,6 +277,7 @@ const begin = () => {
     };
     const showEnding = () => {
       story.classList.add("ended");
+      story.dispatchEvent(new CustomEvent("ending"));
       find(".step-count").textContent = `${at} / ${at}`;
       if (story.getBoundingClientRect().top < 0) bringIntoView(story);
       offerSearch();

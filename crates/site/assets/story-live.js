@@ -1,8 +1,12 @@
 // Connects a story to the simulation, which runs in a frame that lies exactly over the step's scene.
 // The frame loads at the reader's first action, or at once in a single file, and stays hidden. It is
 // shown while it plays the change to the next step, and while the reader has taken over. figure.js sends
-// the event `step` to a story whenever it shows another step. web/src/model/choices/story_frame.rs
+// the event `step` to a story whenever it shows another step, and `ending` for the slide after the last.
+// web/src/model/choices/story_frame.rs
 // describes the messages.
+//
+// A step that is to play is first *due*: the picture before it stays until the frame is ready. Then it
+// is *playing* in the frame. In both states the story has `data-playing`, and claims no result.
 "use strict";
 addEventListener("DOMContentLoaded", () => {
   /** After this time the frame is shown even if it is not ready, because it says what went wrong. */
@@ -11,10 +15,15 @@ addEventListener("DOMContentLoaded", () => {
   const NARROW_BAR_PX = 92;
   /** How long a step shows the state before it, if the reader has not just seen that state. */
   const LEAD_IN_MS = 1_000;
+  /** A step that cannot begin within this time shows its result instead, and stays there. */
+  const MAX_DUE_MS = 3_000;
+  /** The share of a step's dash that its phases fill. The rest fills when the step has ended. */
+  const PHASES_SHARE = 0.9;
   const story = document.querySelector("article.story");
   const bar = story?.querySelector(".detour");
   const controls = story?.querySelector(".steps");
-  if (!(story instanceof HTMLElement && bar instanceof HTMLElement && controls)) return;
+  const replayButton = story?.querySelector(".replay");
+  if (!(story instanceof HTMLElement && bar instanceof HTMLElement && controls && replayButton)) return;
   const [back, status] = bar.children;
   const steps = [...story.querySelectorAll(".step")];
   /** @type {{ lock(keys: string[]): Promise<void>, unlock(): void } | undefined} */
@@ -22,7 +31,8 @@ addEventListener("DOMContentLoaded", () => {
   // A single file has nothing to download. Its copies in frames and in the speaker's notes wait, and
   // unpack-lab.js has hidden a copy that is about to become the lab.
   const isSingleFile = document.getElementById("packed-lab") !== null;
-  const loadsAtOnce = isSingleFile && parent === window && !location.search.includes("notes") && !document.documentElement.hidden;
+  const isNotes = location.search.includes("notes");
+  const loadsAtOnce = isSingleFile && parent === window && !isNotes && !document.documentElement.hidden;
 
   /** @type {HTMLIFrameElement | null} */
   let frame = null;
@@ -32,6 +42,8 @@ addEventListener("DOMContentLoaded", () => {
   let isStepDue = false;
   /** @type {number | undefined} The timer that ends a step's lead-in. */
   let leadIn;
+  /** @type {number | undefined} The timer after which a due step gives up. */
+  let deadline;
   /** Whether the frame has drawn what it was last asked for. */
   let isReady = false;
   /** Whether the frame could not load the simulation, and says why. */
@@ -43,10 +55,12 @@ addEventListener("DOMContentLoaded", () => {
    */
   let live = null;
 
-  /** @param {boolean} ready The page is not at rest while its frame loads or replays. */
+  /** The page is not at rest while a step is due, or its frame loads or replays. */
+  const updateBusy = () => story.toggleAttribute("data-busy", isStepDue || (!isReady && !hasFailed));
+  /** @param {boolean} ready */
   const setReady = (ready) => {
     isReady = ready;
-    story.toggleAttribute("data-busy", !ready && !hasFailed);
+    updateBusy();
   };
 
   /** The number of the shown step, or 0 on the slide before the first. */
@@ -58,6 +72,11 @@ addEventListener("DOMContentLoaded", () => {
   };
   /** @type {(message: string | object) => void} */
   const tell = (message) => frame?.contentWindow?.postMessage(message, "*");
+
+  const isPlaying = () => "playing" in story.dataset;
+  // The speaker's notes give a step's sentence at once, while the stage plays it.
+  const canPlay = () => current() > 0 && !hasFailed && !isNotes && !story.matches(".ended") && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const updateReplayButton = () => (replayButton.ariaDisabled = canPlay() && !isPlaying() ? null : "true");
 
   /** Lays the frame over the scene and the bar below it, and tells it the format of that scene. */
   const align = () => {
@@ -74,29 +93,80 @@ addEventListener("DOMContentLoaded", () => {
     tell(`size ${scene.dataset.size} ${below}`);
   };
 
-  const endLeadIn = () => {
-    if (leadIn === undefined) return;
-    clearTimeout(leadIn);
-    leadIn = undefined;
-    tell("play");
+  /** Covers the shown step's picture, which is its result, with the picture before the step. */
+  const showEarlierPicture = () => {
+    const start = story.querySelector("template");
+    const earlierStep = current() === 1 ? start?.content : steps[current() - 2];
+    // Both have the same formats of the scene, in the same order.
+    const pictures = earlierStep?.querySelectorAll(".scene > .picture") ?? [];
+    story.querySelectorAll(".now .scene").forEach((scene, format) => {
+      const cover = Object.assign(document.createElement("div"), { className: "earlier", inert: true });
+      cover.append(pictures[format].cloneNode(true));
+      scene.append(cover);
+    });
+  };
+
+  /**
+   * Makes the shown step due. `prepare` plays it as soon as the frame stands at its start.
+   * @param {{ hasLeadIn: boolean, maxDueMs: number }} options
+   */
+  const makeStepDue = ({ hasLeadIn, maxDueMs }) => {
+    isStepDue = true;
+    story.dataset.playing = "";
+    story.style.setProperty("--played", "0%");
+    showEarlierPicture();
+    if (hasLeadIn) {
+      leadIn = setTimeout(() => {
+        leadIn = undefined;
+        prepare();
+      }, LEAD_IN_MS);
+    }
+    deadline = setTimeout(() => {
+      showResult();
+      prepare();
+    }, maxDueMs);
+    updateBusy();
+    updateReplayButton();
   };
 
   /** Plays the shown step. The simulation stands at its start. */
   const play = () => {
     isStepDue = false;
+    clearTimeout(deadline);
     simulated = current();
     setReady(false);
-    story.dataset.detour = "playing";
-    if (current() === 1 || "late" in story.dataset) leadIn = setTimeout(endLeadIn, LEAD_IN_MS);
-    else tell("play");
+    tell(`play ${steps[current() - 1].getAttribute("data-panels")}`);
   };
 
-  /** Ends the step that is playing, if any, and shows the static scene again. */
-  const skip = () => {
-    if (story.dataset.detour !== "playing") return;
-    endLeadIn();
-    tell("skip");
-    delete story.dataset.detour;
+  /** @type {(fields: string[]) => void} Shows the frame, and the line of the phase that has begun in it. */
+  const showPhase = ([number, count, line]) => {
+    // The reader may have skipped the step while this message was under way.
+    if (!isPlaying() || isStepDue) return;
+    if (story.dataset.detour !== "playing") story.dataset.detour = "playing";
+    story.querySelector(".now .say")?.setAttribute("data-running", line);
+    story.style.setProperty("--played", `${(100 * PHASES_SHARE * Number(number)) / Math.max(Number(count), 1)}%`);
+  };
+
+  /** Ends the step that is due or playing, if any, and shows its title, sentence and static scene. */
+  const showResult = () => {
+    if (isPlaying() && !isStepDue && !isReady) tell("skip");
+    isStepDue = false;
+    clearTimeout(deadline);
+    clearTimeout(leadIn);
+    leadIn = undefined;
+    delete story.dataset.playing;
+    if (story.dataset.detour === "playing") delete story.dataset.detour;
+    for (const cover of story.querySelectorAll(".earlier")) cover.remove();
+    story.querySelector("[data-running]")?.removeAttribute("data-running");
+    updateBusy();
+    updateReplayButton();
+  };
+
+  const replay = () => {
+    if (!canPlay() || isPlaying() || live) return;
+    // The reader has asked for this play, so the simulation may take longer to get to its start.
+    makeStepDue({ hasLeadIn: true, maxDueMs: PATIENCE_MS });
+    prepare();
   };
 
   /**
@@ -130,7 +200,7 @@ addEventListener("DOMContentLoaded", () => {
       simulated = goal;
       setReady(false);
       tell(`open ${url.search}${url.hash}`);
-    } else if (isReady && isStepDue) {
+    } else if (isReady && isStepDue && leadIn === undefined) {
       play();
     }
   };
@@ -154,7 +224,7 @@ addEventListener("DOMContentLoaded", () => {
     const opener = event.target instanceof Element && event.target.closest(selector);
     if (!(opener instanceof HTMLElement || opener instanceof SVGElement)) return;
     event.preventDefault();
-    isStepDue = false;
+    showResult();
     live ??= { opener, isByPointer: event instanceof MouseEvent && event.detail > 0, touched: new Set(), timer: setTimeout(reveal, PATIENCE_MS), words: [] };
     const world = opener.closest("[data-world]")?.getAttribute("data-world");
     if (opener.dataset.target) live.touched.add(`${opener.dataset.target}@${world}`);
@@ -164,7 +234,7 @@ addEventListener("DOMContentLoaded", () => {
     if (isReady || hasFailed) return reveal();
     bar.hidden = false;
     status.textContent = bar.dataset.loading ?? "";
-    if (story.dataset.detour !== "playing") story.dataset.detour = "loading";
+    story.dataset.detour = "loading";
   };
 
   const stop = () => {
@@ -195,13 +265,12 @@ addEventListener("DOMContentLoaded", () => {
 
   story.addEventListener("step", (event) => {
     const isNext = event instanceof CustomEvent && event.detail.isNext;
-    skip();
-    isStepDue = isNext && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-    // If the step cannot begin now, the reader first sees its result.
-    story.toggleAttribute("data-late", !isReady || simulated !== current() - 1);
+    showResult();
+    if (isNext && canPlay()) makeStepDue({ hasLeadIn: current() === 1, maxDueMs: MAX_DUE_MS });
     if (live) stop();
     else if (frame || isStepDue || loadsAtOnce) prepare();
   });
+  story.addEventListener("ending", updateReplayButton);
   story.addEventListener("click", (event) => {
     start(event, ".now [data-target], .to-live");
     if (event.target instanceof Element && event.target.closest(".steps")) prepare();
@@ -210,6 +279,7 @@ addEventListener("DOMContentLoaded", () => {
     if (["Enter", " "].includes(event.key)) start(event, ".now [data-target]");
   });
   back.addEventListener("click", stop);
+  replayButton.addEventListener("click", replay);
   const resized = new ResizeObserver(align);
   for (const scene of story.querySelectorAll(".scene")) resized.observe(scene);
   story.querySelector(".moments")?.addEventListener("scroll", align);
@@ -221,15 +291,19 @@ addEventListener("DOMContentLoaded", () => {
   const complete = (event) => {
     event.preventDefault();
     event.stopPropagation();
-    skip();
+    showResult();
+    prepare();
   };
 
   // The key that returns must not also turn the page, so this listener captures it.
   addEventListener("keydown", (event) => {
     if (!live && ["ArrowRight", "PageDown"].includes(event.key)) {
-      if (story.dataset.detour === "playing") return complete(event);
+      if (isPlaying()) return complete(event);
       setTimeout(prepare);
     }
+    const isTyping = event.target instanceof Element && event.target.matches("input, textarea, select");
+    const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
+    if (event.key.toLowerCase() === "r" && !isTyping && !hasModifier && !story.matches(".black")) replay();
     if (!live || !["Escape", "PageUp", "PageDown"].includes(event.key)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -239,19 +313,24 @@ addEventListener("DOMContentLoaded", () => {
     if (!frame || typeof data !== "string" || source !== frame.contentWindow) {
       if (data?.theme) tell({ theme: data.theme, background: data.background });
     } else if (data === "loaded") {
+      // A frame that has failed offers to load again.
+      hasFailed = false;
       tell({ background: document.documentElement.style.getPropertyValue("--paper") });
       align();
     } else if (data === "ready") {
       setReady(true);
-      if (story.dataset.detour === "playing") delete story.dataset.detour;
+      if (!isStepDue) showResult();
       prepare();
       if (isReady) reveal();
     } else if (data === "failed") {
       hasFailed = true;
       setReady(false);
+      showResult();
       if (live) reveal();
     } else if (data === "back") {
       stop();
+    } else if (data.startsWith("now\n")) {
+      showPhase(data.split("\n").slice(1));
     } else if (data.startsWith("say\n")) {
       narrate(data.split("\n").slice(1));
     }

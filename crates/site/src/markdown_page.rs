@@ -7,7 +7,7 @@ mod escape;
 
 use figure::header::language_folder;
 use figure::moment::SceneFormat;
-use figure::procedure::{Procedure, ProcedureLine, answer_rows};
+use figure::procedure::{Procedure, ProcedureLine, ShownAnswer, answer_rows};
 use figure::{Moment, Story, drawing};
 use text::{Lang, text};
 use view::guide::Health;
@@ -50,10 +50,17 @@ pub fn markdown_files(story: &Story) -> Files {
 fn opening_blocks(story: &Story, lang: Lang) -> Vec<String> {
     let releases: Vec<String> =
         story.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
+    // The author may have named one of the later patch releases, which the page never mentions.
+    let mut origin = vec![text!(lang, "story-page-simulated", releases = lang.list(&releases))];
+    for release in story.releases {
+        if let Some(last) = release.last_equivalent_patch() {
+            origin.push(text!(lang, "story-page-stands-for", release = release.name(), last));
+        }
+    }
     vec![
         format!("# {}", inline_text(story.title.get(lang))),
         inline_text(story.opening.get(lang)),
-        inline_text(&text!(lang, "story-page-simulated", releases = lang.list(&releases))),
+        inline_text(&origin.join(" ")),
         format!("[{}]({})", inline_text(lang.text("story-page-live")), story_path(&story.id)),
     ]
 }
@@ -130,11 +137,11 @@ fn procedure_blocks(procedure: &Procedure, lang: Lang) -> Vec<String> {
         match line {
             ProcedureLine::Command { typed, answer } => {
                 blocks.push(code_block(typed));
-                if let Some(answer) = answer {
-                    blocks.push(inline_text(lang.text("story-page-answer")));
-                    // A code block scrolls, so its lines stay whole however long they are.
-                    blocks.push(code_block(&answer_rows(answer, usize::MAX).join("\n")));
-                }
+                blocks.extend(answer_blocks(answer.as_ref(), lang));
+            }
+            ProcedureLine::Simulated { sentence, answer } => {
+                blocks.push(inline_text(sentence));
+                blocks.extend(answer_blocks(answer.as_ref(), lang));
             }
             ProcedureLine::Manual(typed) => {
                 blocks.push(inline_text(lang.text("story-not-simulated")));
@@ -145,4 +152,11 @@ fn procedure_blocks(procedure: &Procedure, lang: Lang) -> Vec<String> {
         }
     }
     blocks
+}
+
+fn answer_blocks(answer: Option<&ShownAnswer>, lang: Lang) -> Vec<String> {
+    let Some(answer) = answer else { return Vec::new() };
+    // A code block scrolls, so its lines stay whole however long they are.
+    let output = code_block(&answer_rows(answer, usize::MAX).join("\n"));
+    vec![inline_text(lang.text("story-page-answer")), output]
 }

@@ -70,6 +70,7 @@ story-host-of-store = { $host } (store { $store })
 story-simulated = Simulated cluster
 story-printed-frame = This is only a part of the story. All steps are at:
 story-page-simulated = The pictures and answers on this page come from a simulated cluster ({ $releases }).
+story-page-stands-for = The patch releases from { $release } to { $last } are simulated alike.
 story-page-live = Open the interactive simulation
 story-page-picture = The simulated cluster after step { $step }: { $summary }
 story-page-verdict = After this step, the cluster is { $verdict }.

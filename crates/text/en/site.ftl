@@ -103,3 +103,49 @@ term-follower = A voter that is not the leader. It copies the leader’s log, an
 term-address-cache = The addresses of other stores that a store has received from PD. An entry is valid for 60 s; after that, a new connection needs a new lookup.
 name-address-cache = address cache
 name-blacklist = blacklist
+
+# The line that says what is running while a step of a story plays.
+running-line = Now: { $clause }.
+running-refused = { $clause } (refused)
+running-refused-in = { $clause } (refused in { $releases })
+running-stop = { $count ->
+    [one] { $stores } stops
+   *[other] { $stores } stop
+}
+running-start = { $count ->
+    [one] { $stores } starts
+   *[other] { $stores } start
+}
+running-restart = { $count ->
+    [one] { $stores } restarts
+   *[other] { $stores } restart
+}
+running-join = { $count ->
+    [one] { $stores } joins the cluster
+   *[other] { $stores } join the cluster
+}
+running-lose-disk = { $count ->
+    [one] { $stores } loses its disk
+   *[other] { $stores } lose their disks
+}
+running-recover = unsafe recovery runs, and gives up { $stores }
+running-recover-detected = unsafe recovery runs, and gives up the stores that have failed
+running-pd-new-cluster = one member of PD starts alone, as a new cluster
+running-pd-recover = `pd-recover` repairs PD, for its next start
+running-writes = clients write to { $tables }
+running-writes-end = clients stop writing to { $tables }
+running-all-tables = all tables
+running-tiflash = the TiFlash replica count is set to { $count } for { $tables }
+running-tiup = TiUP runs `{ $action }` on { $stores }
+running-wait-seconds = { $count ->
+    [one] waiting a second
+   *[other] waiting { $count } seconds
+}
+running-wait-minutes = { $count ->
+    [one] waiting a minute
+   *[other] waiting { $count } minutes
+}
+running-wait = waiting
+figure-replay = Replay
+figure-replay-key = Replay (R)
+story-in-simulation = In the simulation: { $clause }

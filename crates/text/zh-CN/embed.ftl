@@ -70,6 +70,7 @@ story-host-of-store = { $host }（store { $store }）
 story-simulated = 模拟集群
 story-printed-frame = 此处仅为部分内容，完整步骤见：
 story-page-simulated = 本页的图片和命令输出均来自模拟集群（{ $releases }）。
+story-page-stands-for = 从 { $release } 到 { $last } 的补丁版本，模拟完全相同。
 story-page-live = 打开交互式模拟
 story-page-picture = 第 { $step } 步之后的模拟集群：{ $summary }
 story-page-verdict = 这一步之后，集群的状态为{ $verdict }。

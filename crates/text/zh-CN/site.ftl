@@ -91,3 +91,38 @@ term-follower = 不是 leader 的 voter。它复制 leader 的日志，并可在
 term-address-cache = store 从 PD 获得的其他 store 的地址。每条记录有效 60 秒，过期后建立新连接需要重新进行地址解析。
 name-address-cache = 地址缓存
 name-blacklist = 黑名单
+
+# The line that says what is running while a step of a story plays.
+running-line = 当前：{ $clause }。
+running-refused = { $clause }（被拒绝）
+running-refused-in = { $clause }（在 { $releases } 中被拒绝）
+running-stop = { $count ->
+   *[other] { $stores } 停止
+}
+running-start = { $count ->
+   *[other] { $stores } 启动
+}
+running-restart = { $count ->
+   *[other] { $stores } 重启
+}
+running-join = { $count ->
+   *[other] { $stores } 加入集群
+}
+running-lose-disk = { $count ->
+   *[other] { $stores } 的磁盘丢失
+}
+running-recover = 执行 unsafe recovery，放弃 { $stores }
+running-recover-detected = 执行 unsafe recovery，放弃 PD 判定为故障的 store
+running-pd-new-cluster = PD 的一个成员单独启动，成为新集群
+running-pd-recover = `pd-recover` 修复 PD，下次启动时生效
+running-writes = 客户端写入 { $tables }
+running-writes-end = 客户端停止写入 { $tables }
+running-all-tables = 所有表
+running-tiflash = 把 { $tables } 的 TiFlash 副本数设为 { $count }
+running-tiup = TiUP 对 { $stores } 执行 `{ $action }`
+running-wait-seconds = 等待 { $count } 秒
+running-wait-minutes = 等待 { $count } 分钟
+running-wait = 等待
+figure-replay = 重播
+figure-replay-key = 重播 (R)
+story-in-simulation = 在模拟中：{ $clause }

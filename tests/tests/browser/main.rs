@@ -31,6 +31,7 @@ mod own_course;
 mod picture;
 mod plan;
 mod playground;
+mod playing;
 mod runbook;
 mod saved_runs;
 mod share;

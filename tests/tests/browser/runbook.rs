@@ -76,9 +76,12 @@ fn each_step_fits_the_frame_that_the_script_makes() -> Result<()> {
         ensure!(printed == format!("{}incidents/replace-tiflash.html", site.address()));
 
         let while_playing = "document.querySelectorAll('.steps li a')[2].click();
-            document.querySelector('.story').dataset.detour = 'playing';
-            return getComputedStyle(document.querySelector('.now .say')).opacity";
-        ensure!(browser.execute(while_playing, &[])? == "1", "the warning waits for the step");
+            document.querySelector('.story').dataset.playing = '';
+            return getComputedStyle(document.querySelector('.now .say')).visibility";
+        ensure!(
+            browser.execute(while_playing, &[])? == "visible",
+            "the warning waits for the step"
+        );
         Ok(())
     })
 }

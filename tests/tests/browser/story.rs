@@ -10,7 +10,7 @@ use tests::keys::{ENTER, ESCAPE, HOME, PAGE_DOWN, PAGE_UP};
 use tests::{browser::Browser, project};
 use view::Lang;
 
-use crate::{access::Axe, layout::SMALLEST_TEXT};
+use crate::{access::Axe, layout::SMALLEST_TEXT, playing::HOLD_DEADLINE};
 
 /// The main story, seen from the lab.
 const STORY: &str = "../incidents/tikv-18440.html";
@@ -369,6 +369,7 @@ fn next_plays_the_change_and_going_live_keeps_the_scene_and_its_size() -> Result
     browser.press(ESCAPE)?;
 
     press(&browser, ".back")?;
+    browser.execute(HOLD_DEADLINE, &[])?;
     let watch = "const story = document.querySelector('.story');
         new MutationObserver(() => window.hasPlayed ||= story.dataset.detour === 'playing')
             .observe(story, { attributeFilter: ['data-detour'] })";
@@ -394,10 +395,10 @@ fn a_playing_step_keeps_its_title_and_page_down_first_completes_it() -> Result<(
             const key = { key: 'PageDown', bubbles: true, cancelable: true };
             document.body.dispatchEvent(new KeyboardEvent('keydown', key));
             const title = story.querySelector('.now h2');
-            return [title.id, getComputedStyle(title).opacity, story.dataset.detour ?? ''];
+            return [title.id, getComputedStyle(title).opacity, 'playing' in story.dataset];
         });";
     let states = browser.execute(press_twice, &[])?;
-    let expected = json!([["step-5-title", "1", "playing"], ["step-5-title", "1", ""]]);
+    let expected = json!([["step-5-title", "1", true], ["step-5-title", "1", false]]);
     ensure!(states == expected, "{states}");
     browser.wait_for_rest()
 }

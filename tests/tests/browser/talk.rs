@@ -13,6 +13,8 @@ use view::Lang;
 
 use crate::story::NO_SIMULATION;
 
+use crate::playing::HOLD_DEADLINE;
+
 /// Only the second step has a command, and only the third a sentence of several lines.
 const TALK: &str = "scenario copies
 title en Three copies
@@ -93,6 +95,7 @@ fn a_single_file_fills_its_window_and_plays_its_first_step_by_keys_alone() -> Re
         browser.within(".detour-frame", || browser.find(&switch).map(drop))
     };
     is_store_running(true)?;
+    browser.execute(HOLD_DEADLINE, &[])?;
     browser.execute(WATCH_PLAYS, &[])?;
     browser.press(PAGE_DOWN)?;
     ensure_played(&browser, &[2])?;
@@ -112,6 +115,7 @@ fn a_step_plays_once_the_simulation_is_ready_unless_the_reader_has_gone_on() -> 
     browser.visit("../embed/tikv-18440.html?step=1")?;
     browser.find(".live .now #step-1")?;
     ensure!(browser.count(".detour-frame")? == 0, "the simulation loads before the reader acts");
+    browser.execute(HOLD_DEADLINE, &[])?;
     browser.execute(WATCH_PLAYS, &[])?;
 
     browser.run(CLICK_NEXT, &[json!(2)])?;

@@ -16,6 +16,7 @@ mod judgement;
 mod labels;
 mod message_labels;
 mod playground;
+mod playing;
 mod precheck;
 mod runbook;
 mod setup_steps;

@@ -96,7 +96,7 @@ fn slides_and_svg_files_show_the_lines_of_the_file() {
     let story = story();
     let moments = || story.moments.iter();
     let slides: Vec<_> = moments().map(|moment| slides::slides(&story, moment, Lang::En)).collect();
-    assert_eq!(slides.iter().map(Vec::len).collect::<Vec<_>>(), [1, 1, 3, 1, 1]);
+    assert_eq!(slides.iter().map(Vec::len).collect::<Vec<_>>(), [2, 1, 3, 1, 1]);
     assert_shows_the_file("slides", &slides.iter().map(|parts| parts.concat()).collect::<Vec<_>>());
 
     let files: Vec<_> =

@@ -423,6 +423,7 @@ mod refused;
 mod screen;
 mod sharing;
 mod stored;
+mod story_play;
 mod suspended;
 mod tab;
 mod time;

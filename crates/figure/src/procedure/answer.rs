@@ -31,9 +31,14 @@ pub struct AnswerBlock {
 
 impl ShownAnswer {
     fn parse(output: &str) -> ShownAnswer {
-        let lines: Vec<&str> = output.lines().filter(|line| !is_blank_or_border(line)).collect();
+        let lines: Vec<&str> =
+            output.lines().filter(|line| !line.trim().is_empty() && !is_border(line)).collect();
+        // The SQL client and TiUP draw a border below a table's heading. Other programs, such as
+        // `df`, may leave a single space between two columns, so their lines stay whole.
+        let has_table = output.lines().any(is_border);
+        let cells = |line| if has_table { table_cells(line) } else { vec![line] };
         let chunks = lines.chunk_by(|upper, lower| cells(upper).len() == cells(lower).len());
-        ShownAnswer { blocks: chunks.map(AnswerBlock::from_lines).collect() }
+        ShownAnswer { blocks: chunks.map(|lines| AnswerBlock::from_lines(lines, cells)).collect() }
     }
 
     pub fn line_count(&self) -> usize {
@@ -48,7 +53,7 @@ impl ShownAnswer {
 
 impl AnswerBlock {
     /// The block of lines that have the same number of cells. A single line is no table.
-    fn from_lines(lines: &[&str]) -> AnswerBlock {
+    fn from_lines<'a>(lines: &[&'a str], cells: impl Fn(&'a str) -> Vec<&'a str>) -> AnswerBlock {
         if let [line] = lines {
             return AnswerBlock { columns: vec![vec![(*line).to_owned()]] };
         }
@@ -62,13 +67,12 @@ impl AnswerBlock {
     }
 }
 
-fn is_blank_or_border(line: &str) -> bool {
-    let is_border = line.contains("--") && line.chars().all(|c| matches!(c, '+' | '-' | ' '));
-    is_border || line.trim().is_empty()
+fn is_border(line: &str) -> bool {
+    line.contains("--") && line.chars().all(|c| matches!(c, '+' | '-' | ' '))
 }
 
 /// The cells of a table's row, as the SQL client or TiUP prints it. Any other line is one cell.
-fn cells(line: &str) -> Vec<&str> {
+fn table_cells(line: &str) -> Vec<&str> {
     if let Some(inner) = line.strip_prefix('|').and_then(|rest| rest.strip_suffix('|')) {
         return inner.split(" | ").map(str::trim).collect();
     }
@@ -103,7 +107,7 @@ impl RecordedAnswers {
     }
 }
 
-/// The output of a real query or of a failed real command. `None` for any other request, and for
+/// The output of a real query or of a failed command. `None` for any other request, and for
 /// a query with `--jq` if `jq` is `None`.
 fn shown_output(
     issued: &IssuedRequest,
@@ -112,7 +116,7 @@ fn shown_output(
     lang: Lang,
 ) -> Option<String> {
     let request = &issued.request;
-    if !request.is_real() {
+    if !request.is_real() && !matches!(request, Request::Command(_)) {
         return None;
     }
     let answer = Answer::from_outcome(cluster, request, issued.outcomes[0].as_ref()?, lang)?;
@@ -142,5 +146,14 @@ mod tests {
         let tiup = "ID  Data Dir\n--  --------\na   /data";
         assert_eq!(columns(tiup), [[["ID", "a"], ["Data Dir", "/data"]]]);
         assert_eq!(columns("{\n  \"a\":  1\n}"), [[["{", "  \"a\":  1", "}"]]]);
+    }
+
+    #[test]
+    fn a_listing_without_a_border_keeps_its_alignment() {
+        let df = [
+            "Filesystem      Size  Used Avail Use% Mounted on",
+            "/dev/nvme0n1    500G  1.2G  499G   1% /data",
+        ];
+        assert_eq!(columns(&df.join("\n")), [[df]]);
     }
 }

@@ -11,7 +11,9 @@ mod waits;
 use scenario::{Query, Request, Scenario, Step, StepLine, Wait, is_real};
 use sim::Command;
 use text::{Lang, text};
-use view::state::cluster_view::StoreView;
+use view::ClusterView;
+use view::guide::running_clause;
+use view::scene::Scene;
 
 pub(crate) use answer::RecordedAnswers;
 pub use answer::{AnswerBlock, JqFilter, ShownAnswer};
@@ -35,30 +37,49 @@ pub enum ProcedureLine {
     Wait(String),
     /// An action that has no real command, such as pausing the clients.
     Instruction(String),
+    /// A command that only the simulation has, such as `stop store 4`, as a sentence. Nobody can
+    /// copy it. It has an answer if it was refused.
+    Simulated { sentence: String, answer: Option<ShownAnswer> },
+}
+
+impl ProcedureLine {
+    /// Whether it is a command to type.
+    pub fn is_typed(&self) -> bool {
+        matches!(self, ProcedureLine::Command { .. } | ProcedureLine::Manual(_))
+    }
 }
 
 impl Procedure {
-    /// The real commands of a step as its author wrote them, and its waits. The lines that inject
-    /// the failure are left out, because nobody should copy them. A wait for one of `named_stores`
-    /// also names that store's host.
+    /// The real commands of a step as its author wrote them, its waits, and the simulator's own
+    /// commands in words. `view` and `scene` are those of the step's end, and name the stores.
     pub(crate) fn from_step(
         step: &Step,
         scenario: &Scenario,
         answers: &RecordedAnswers,
-        named_stores: &[&StoreView],
+        view: &ClusterView,
+        scene: &Scene,
     ) -> Procedure {
         let warm_up = warm_up_lines(scenario);
+        let stores = view.matrix.stores.iter();
+        let named_by_host: Vec<_> = stores.filter(|store| scene.uses_host(store)).collect();
         Procedure::from_lines(step, |line, lang| {
-            let StepLine { request, line_number, .. } = line;
-            if let Request::Wait(wait) = request {
-                if warm_up.contains(line_number) {
-                    return None;
-                }
-                let sentence = waits::instruction(wait, lang);
-                return Some(ProcedureLine::Wait(waits::with_host(sentence, named_stores, lang)));
+            if warm_up.contains(&line.line_number) {
+                return None;
             }
-            let typed = real_command(line, scenario)?;
-            Some(ProcedureLine::Command { typed, answer: answers.get(*line_number, lang) })
+            let answer = answers.get(line.line_number, lang);
+            match (&line.request, real_command(line, scenario)) {
+                (Request::Wait(wait), _) => {
+                    let sentence = waits::instruction(wait, lang);
+                    Some(ProcedureLine::Wait(waits::with_host(sentence, &named_by_host, lang)))
+                }
+                (_, Some(typed)) => Some(ProcedureLine::Command { typed, answer }),
+                (Request::Command(command), None) => {
+                    let clause = running_clause(&[command], view, lang).replace('`', "");
+                    let sentence = text!(lang, "story-in-simulation", clause);
+                    Some(ProcedureLine::Simulated { sentence, answer })
+                }
+                (Request::Query(_), None) => None,
+            }
         })
     }
 
@@ -94,16 +115,15 @@ impl Procedure {
 
     /// Whether there is anything to type.
     pub fn has_commands(&self) -> bool {
-        let is_command = |line: &ProcedureLine| {
-            matches!(line, ProcedureLine::Command { .. } | ProcedureLine::Manual(_))
-        };
-        self.en.iter().any(is_command)
+        self.en.iter().any(ProcedureLine::is_typed)
     }
 
     /// Removes the answers, which hold for one release only.
     pub(crate) fn remove_answers(&mut self) {
         for line in self.en.iter_mut().chain(&mut self.zh) {
-            if let ProcedureLine::Command { answer, .. } = line {
+            if let ProcedureLine::Command { answer, .. } | ProcedureLine::Simulated { answer, .. } =
+                line
+            {
                 *answer = None;
             }
         }

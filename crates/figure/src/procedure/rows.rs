@@ -34,13 +34,16 @@ pub(crate) fn line_rows(line: &ProcedureLine, width: usize, lang: Lang) -> Vec<T
     let rows_of = |kind: RowKind, text: &str| -> Vec<TextRow> {
         wrap_line(text, width).into_iter().map(|text| TextRow { kind, text }).collect()
     };
+    let rows_of_answer = |answer: &Option<ShownAnswer>| match answer {
+        Some(answer) => folded_answer_rows(answer, width, lang),
+        None => Vec::new(),
+    };
     match line {
         ProcedureLine::Command { typed, answer } => {
-            let mut rows = rows_of(RowKind::Command, typed);
-            if let Some(answer) = answer {
-                rows.extend(folded_answer_rows(answer, width, lang));
-            }
-            rows
+            [rows_of(RowKind::Command, typed), rows_of_answer(answer)].concat()
+        }
+        ProcedureLine::Simulated { sentence, answer } => {
+            [rows_of(RowKind::Note, sentence), rows_of_answer(answer)].concat()
         }
         ProcedureLine::Manual(typed) => {
             let note = rows_of(RowKind::Note, lang.text("story-not-simulated"));

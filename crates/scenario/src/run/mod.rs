@@ -51,6 +51,8 @@ pub struct Run {
     unfinished_steps: VecDeque<(usize, usize)>,
     /// The number of lines that have left the queue.
     dequeued_lines: usize,
+    /// See [`Run::pause_script_before`].
+    pause_before_line: Option<usize>,
     /// By step: see [`Run::right_choices`].
     right_choices: SortedMap<usize, Vec<usize>>,
     /// `None` until the exercise begins.
@@ -225,6 +227,7 @@ impl Run {
             started_steps: SortedSet::new(),
             unfinished_steps: VecDeque::new(),
             dequeued_lines: 0,
+            pause_before_line: None,
             right_choices: SortedMap::new(),
             judge: None,
             named_cause: None,
@@ -385,6 +388,23 @@ impl Run {
     /// Whether the script is done: no wait is active and no line is queued.
     pub fn is_idle(&self) -> bool {
         self.active_wait.is_none() && self.queue.is_empty()
+    }
+
+    /// Lets the script go on, but only up to the line with this number in the scenario's file, so
+    /// that a page can show the effect of the lines before it. `None` ends the pause.
+    ///
+    /// The pause is not recorded. So no time may pass while [`Run::is_script_paused`], or a replay
+    /// would execute the line earlier.
+    pub fn pause_script_before(&mut self, line_number: Option<usize>) {
+        self.finish_partial_moment();
+        self.pause_before_line = line_number;
+        self.execute_due_lines();
+    }
+
+    /// Whether the script's next line is due, and only [`Run::pause_script_before`] holds it back.
+    pub fn is_script_paused(&self) -> bool {
+        let Some((RequestOrigin::Step { line, .. }, _)) = self.queue.front() else { return false };
+        self.active_wait.is_none() && self.pause_before_line == Some(*line)
     }
 
     pub fn is_step_started(&self, step: usize) -> bool {
@@ -723,6 +743,9 @@ impl Run {
             }
 
             self.finish_steps();
+            if self.is_script_paused() {
+                break;
+            }
             let Some((origin, request)) = self.queue.pop_front() else {
                 break;
             };

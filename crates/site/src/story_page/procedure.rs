@@ -20,6 +20,12 @@ pub(super) fn list(lines: &[ProcedureLine], lang: Lang) -> Html {
                 { command_box(typed, lang) }
             </div>
         },
+        ProcedureLine::Simulated { sentence, answer } => html! {
+            <div>
+                <p class="instruction">{ sentence }</p>
+                if let Some(answer) = answer { { answer_box(answer, lang) } }
+            </div>
+        },
         ProcedureLine::Wait(sentence) => html! { <p class="wait">{ sentence }</p> },
         ProcedureLine::Instruction(sentence) => html! { <p class="instruction">{ sentence }</p> },
     };

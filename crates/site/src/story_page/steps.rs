@@ -4,6 +4,7 @@
 //! runbook and a talk show the commands of each step.
 
 use explore::Comparison;
+use figure::moment::SceneFormat;
 use figure::story::Moment;
 use figure::{FrameHeights, Story, moment};
 use scenario::{SavedRun, Text};
@@ -53,6 +54,7 @@ pub(super) fn steps(
         story.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
     let issue = figure::issue_link(&story.id).map(|(name, _)| name);
     let FrameHeights { wide, narrow } = FrameHeights::from_story(story);
+    let scene_size = |format: SceneFormat| format.size_in_story(story, lang);
     let class = classes!(
         "story",
         story.is_comparison().then_some("opening"),
@@ -82,12 +84,19 @@ pub(super) fn steps(
             { controls(story, lang) }
             <div class="moments">
                 { for moments.iter().zip(1..).map(|(moment, step)| html! {
-                    <div class={classes!("step", (step == 1).then_some("now"))}>
+                    <div class={classes!("step", (step == 1).then_some("now"))}
+                        data-panels={story.moments[step - 1].shown_panels().to_word()}>
                         { moment.clone() }
                         { step_links(story, step - 1, place) }
                     </div>
                 }) }
             </div>
+            // The first step has no step before it whose picture could stay until it plays.
+            if let Some(start) = &story.start {
+                <template>
+                    { moment::scenes(start, scene_size, false, lang) }
+                </template>
+            }
             if !story.is_comparison() {
                 <div class="title-slide">
                     <p class="headline">{ title }</p>
@@ -136,8 +145,8 @@ fn search_link(story: &Story, place: PageContext<'_>) -> Option<String> {
     Some(place.lab_link(&run))
 }
 
-/// The navigation of the slide show: next, back, a link per step, and full screen. The filled
-/// button comes first, as on the tour, so that its place does not depend on the number of steps.
+/// The navigation of the slide show: next, back, replay, a link per step, and full screen. The
+/// filled button comes first, as on the tour, so that its place is the same in every story.
 fn controls(story: &Story, lang: Lang) -> Html {
     let count = story.moments.len();
     html! {
@@ -148,6 +157,14 @@ fn controls(story: &Story, lang: Lang) -> Html {
                 { lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" }) }
             </button>
             <button type="button" class="back" disabled=true>{ lang.text("figure-back") }</button>
+            <button type="button" class="replay" aria-disabled="true" aria-keyshortcuts="R"
+                title={lang.text("figure-replay-key")}>
+                <svg viewBox="0 0 24 24" width="18" height="18" aria-hidden="true">
+                    <path d="M4 3v6h6M4.5 9a8.5 8.5 0 1 1-.5 5" fill="none"
+                        stroke="currentColor" stroke-width="2.5" />
+                </svg>
+                <span>{ lang.text("figure-replay") }</span>
+            </button>
             <ol>
                 { for (1..=count).zip(story.step_numbers()).map(|(step, number)| html! {
                     <li><a href={format!("#step-{number}")}

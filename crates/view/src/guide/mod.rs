@@ -34,6 +34,7 @@ pub use cures::CureCache;
 pub use experiment::{Experiment, ExperimentKind};
 pub use names::zone_or_store_names;
 pub use narrator::{LastAction, Mechanism, NarratedCluster, Narration, TroubleElsewhere};
+pub use narrator::{are_of_one_kind, running_clause};
 pub use quick_action::{
     QuickAction, continues_action, restore_links, toggle_stores, written_region,
 };

@@ -102,6 +102,7 @@ pub fn compose_from_files(
             .map(|(index, tables)| table_block(index, tables, cards))
             .collect(),
         hidden_regions: None,
+        shown_messages: super::ShownMessages::for_scene(&scene),
         messages: Vec::new(),
     };
     Picture {

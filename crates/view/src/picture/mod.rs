@@ -59,7 +59,7 @@ pub use region_detail::{PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
 pub use replica_state::{RegionHealth, ReplicaState, region_health};
 pub use rows::{HiddenRegions, Row, RowMember, TableBlock};
 pub use target::ClickTarget;
-pub use traffic::{Dot, DotMotion, DotRoute, Traffic};
+pub use traffic::{Dot, DotMotion, DotRoute, ShownMessages, Traffic};
 
 /// How many of a replica's newest log entries may be hidden until their messages' dots arrive.
 const MAX_HIDDEN_ENTRIES: u64 = 2;
@@ -120,6 +120,8 @@ pub struct Panel {
     pub blocks: Vec<TableBlock>,
     /// The count of the Regions that have no row.
     pub hidden_regions: Option<HiddenRegions>,
+    /// The kinds of messages that get a dot.
+    pub shown_messages: ShownMessages,
     /// The last messages, for a picture that does not move.
     pub messages: Vec<Dot>,
 }
@@ -383,6 +385,7 @@ fn compose_fitting(
             blocks: plan.blocks.iter().map(|block| source.block(block)).collect(),
             hidden_regions: if scene.is_tour { None } else { source.count_hidden(&plan.hidden) },
             region_detail,
+            shown_messages: ShownMessages::for_scene(&scene),
             messages: Vec::new(),
         };
         panel.messages = traffic::still_dots(&detail.messages, detail.at, &panel, scene.layers);
@@ -417,7 +420,7 @@ fn shows_all_details_in(height: f64, scene: &Scene, rows: &RowArrangement) -> bo
 /// The value by which each cluster is compared with the others; empty for a single cluster. It is
 /// the measure that the scene names, or else one in which the clusters differ, or else the verdict.
 fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
-    if views.len() <= 1 || !scene.has_value {
+    if views.len() <= 1 || !scene.has_value || scene.awaits_result {
         return Vec::new();
     }
     let measure = scene.measure.or_else(|| differing_measure(views, scene));

@@ -13,7 +13,7 @@ use sim::{Cluster, Millis, StoreId};
 
 use super::columns::running_store_column;
 use super::{Panel, PdActivity, ReplicaState, Row};
-use crate::scene::{Layer, Layers};
+use crate::scene::{Layer, Layers, Scene, SceneSubject};
 use crate::state::links::LinkFault;
 
 /// The minimum wall time of a flight. A dot with a label takes longer, so that it can be read.
@@ -131,6 +131,27 @@ struct SlowDotPace {
     /// The wall time until it arrives; `None` while the simulation is paused.
     left_ms: Option<f64>,
     changes: u32,
+}
+
+/// The kinds of messages that a panel draws, if it has the layer of messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ShownMessages {
+    between_stores: bool,
+    with_pd: bool,
+}
+
+impl ShownMessages {
+    /// While a step plays, a message about anything but its subject would draw the eye away: votes
+    /// in a step about PD's records, or address lookups in a step about a Region's replicas.
+    pub(super) fn for_scene(scene: &Scene) -> ShownMessages {
+        if !scene.awaits_result {
+            return ShownMessages { between_stores: true, with_pd: true };
+        }
+        ShownMessages {
+            between_stores: matches!(scene.subject, SceneSubject::Tables(_)),
+            with_pd: scene.layers.has(Layer::Caches),
+        }
+    }
 }
 
 impl Traffic {
@@ -479,8 +500,10 @@ fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotR
 
     let column = |store| running_store_column(&panel.columns, store);
     let (from, to) = match (message.from, message.to) {
+        (Node::Store(_), Node::Store(_)) if !panel.shown_messages.between_stores => return None,
         (Node::Store(from), Node::Store(to)) => (from, to),
         // All remaining arms are messages to or from PD, which get no dot while PD is down.
+        _ if !panel.shown_messages.with_pd => return None,
         _ if panel.pd_activity.is_some_and(PdActivity::is_outage) => return None,
         (Node::Store(from), Node::Pd) => return column(from).map(DotRoute::ToPd),
         (Node::Pd, Node::Store(to)) => return column(to).map(DotRoute::FromPd),

@@ -43,6 +43,9 @@ pub struct Scene {
     pub measure: Option<ContrastMeasure>,
     /// Whether compared clusters show a large value at all.
     pub has_value: bool,
+    /// Whether its step is still playing. It then has neutral panels without a large value, and
+    /// only the messages that belong to its subject.
+    pub awaits_result: bool,
     /// Whether the clusters got the same commands, so that a difference is one of their releases.
     pub compares_releases: bool,
     /// Whether a step or an event chose the scene. It then hides more that is not its subject.
@@ -88,6 +91,7 @@ impl Scene {
             layers,
             measure: None,
             has_value: true,
+            awaits_result: false,
             compares_releases: true,
             is_authored: false,
             is_tour: false,

@@ -230,10 +230,11 @@ fn differing_dead_learners(views: &[&ClusterView], scene: &Scene) -> Option<Vec<
 }
 
 /// The colour of a panel whose value has this grade. The panel is red if its value is bad, or if
-/// writes in the scene fail. It is green only if the whole application works.
+/// writes in the scene fail. It is green only if the whole application works, and amber at best if
+/// a table has lost its rows.
 pub(crate) fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Grade {
     // A colour would blame the release for what the visitor did to its cluster.
-    if !scene.compares_releases {
+    if !scene.compares_releases || scene.awaits_result {
         return Grade::Neutral;
     }
 

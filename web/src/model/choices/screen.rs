@@ -3,6 +3,7 @@
 //! inspectors and other tools. An *embed* is the app in a frame of another page, and a *story* is
 //! such a page with steps.
 
+use figure::staging::ShownPanels;
 use scenario::library::PLAYGROUND;
 use sim::RegionId;
 use view::picture::{ClickTarget, Size};
@@ -88,6 +89,11 @@ impl Screen {
     /// Whether the story page around this frame plays its steps, and the reader has not taken over.
     pub(crate) fn is_driven_by_story(&self) -> bool {
         self.story_frame.as_ref().is_some_and(|frame| !frame.is_live)
+    }
+
+    /// The panels of the story's step that is playing, if one is.
+    pub(crate) fn playing_panels(&self) -> Option<ShownPanels> {
+        Some(self.story_frame.as_ref()?.play.as_ref()?.panels)
     }
 }
 

@@ -5,13 +5,17 @@
 //! |---|---|
 //! | `size WIDTH HEIGHT FONT BAR` | Draw in the story's format, above a bar of this height |
 //! | `open ADDRESS` | Go to the end of a step |
-//! | `play` | Play the next step, and stop at its end |
+//! | `play PANELS` | Play the next step in the panels that it has at its end, and stop there |
 //! | `skip` | End that step at once |
 //! | `live [TARGET@CLUSTER …]` | The reader takes over, and has touched these parts already |
 //!
 //! The app answers `loaded` once it listens, and `ready` when it has drawn what was asked for.
+//! While a step plays, it sends `now` with the number of the phase that begins, the count of all
+//! phases, and the phase's line.
 //! While the reader has taken over, it sends `say` with the narrator's lines, and `back` to return.
 
+use figure::phases::StepPhase;
+use figure::staging::ShownPanels;
 use view::picture::Size;
 
 /// The state of the conversation with the story page.
@@ -25,4 +29,19 @@ pub(crate) struct StoryFrame {
     pub(crate) has_answered: bool,
     /// The `say` line that was sent last.
     pub(crate) last_say_line: String,
+    /// The step that is playing.
+    pub(crate) play: Option<StepPlay>,
+}
+
+/// How far a step of the story has played.
+#[derive(Debug)]
+pub(crate) struct StepPlay {
+    pub(crate) panels: ShownPanels,
+    pub(crate) phases: Vec<StepPhase>,
+    /// The number of phases that have begun. The script pauses before the next one.
+    pub(crate) begun_count: usize,
+    /// How much longer the shown line is being read. Simulated time stands still meanwhile.
+    pub(crate) reading_ms: f64,
+    /// The `now` line that the story has not got yet.
+    pub(crate) unsent_line: Option<String>,
 }

@@ -254,9 +254,9 @@ impl Session {
         playing == PlayMode::UntilStepEnd && self.run.is_idle()
     }
 
-    /// Whether `goal` is ahead, and no limit has stopped the clock.
+    /// Whether `goal` is ahead, and neither a limit nor a paused script stops the clock.
     pub(crate) fn can_advance_to(&self, goal: Millis) -> bool {
-        self.run.now() < goal && self.run.limit().is_none()
+        self.run.now() < goal && self.run.limit().is_none() && !self.run.is_script_paused()
     }
 
     /// Simulates one slice, up to `goal` at most, and captures each notable event. Returns `false`
@@ -299,6 +299,12 @@ impl Session {
         let issued = self.run.perform(input);
         self.capture();
         issued
+    }
+
+    /// See [`Run::pause_script_before`].
+    pub(crate) fn pause_script_before(&mut self, line_number: Option<usize>) {
+        self.run.pause_script_before(line_number);
+        self.capture();
     }
 
     pub(crate) fn set_exercise_status(&mut self, status: Option<ExerciseStatus>) {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use figure::staging::ShownPanels;
 use sim::{Millis, RegionId};
 use view::EntityRef;
 use view::picture::Size;
@@ -38,6 +39,7 @@ pub(super) struct FocusInputs {
     scene_size: Option<Size>,
     is_course: bool,
     is_driven_by_story: bool,
+    playing_panels: Option<ShownPanels>,
     lesson_stage: Option<LessonStage>,
     is_on_tour: bool,
     shows_exercise: bool,
@@ -64,6 +66,7 @@ impl FocusInputs {
             scene_size: choices.screen.scene_size(),
             is_course: state.activity().is_course(),
             is_driven_by_story: choices.screen.is_driven_by_story(),
+            playing_panels: choices.screen.playing_panels(),
             lesson_stage: state.lesson_stage(),
             is_on_tour: state.is_on_tour(),
             shows_exercise: state.shows_exercise(),

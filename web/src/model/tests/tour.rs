@@ -1,4 +1,4 @@
-//! The tour as a visitor clicks through it, leaves it and returns, and as a story plays it.
+//! The tour as a visitor clicks through it, leaves it and returns.
 
 use view::picture::Size;
 use view::scene::{Amount, Grade, ZoomLevel};
@@ -7,7 +7,6 @@ use super::guide::watch;
 use super::*;
 use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::share::LinkDestination;
-use crate::model::choices::story_frame::StoryFrame;
 use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
 use crate::model::choices::viewing::ViewMsg;
 use crate::model::messages::GuideMsg;
@@ -319,30 +318,4 @@ fn other_releases_end_the_words_of_the_tour() {
     send(&mut model, Msg::SetRelease(0, Release::V8_5_8));
     replay(&mut model);
     assert_eq!(model.shown.next_on_tour(model.state()), None, "its contrast would be untrue");
-}
-
-#[test]
-fn a_story_is_told_when_its_step_has_been_played() {
-    let mut model = front_page();
-    (model.choices.mode, model.choices.screen.story_frame) =
-        (LayoutMode::Embed, Some(StoryFrame::default()));
-    let tell = |model: &mut Model, line: &str| {
-        send(model, ScreenMsg::FromStory(line.to_owned()).into());
-    };
-    let story =
-        figure::Story::from_scenario(&library::load("pd-10350").expect("it is in the library"));
-    let [open_start, open_first] = [&story.start_address, &story.addresses[0]]
-        .map(|address| format!("open {}", address.trim_start_matches('?')));
-    tell(&mut model, "size 660 360 13 40");
-    for (line, steps_done) in [(&*open_first, 1), ("play", 2), (&open_start, 0), ("play", 1)] {
-        tell(&mut model, line);
-        // The start of this story has nothing to replay, so it is ready at once.
-        if line != open_start {
-            assert!(model.wants_frames(), "{line}");
-            assert_eq!(model.line_for_story(), None);
-            watch(&mut model, |model| !model.wants_frames());
-        }
-        assert_eq!(model.line_for_story().as_deref(), Some("ready"));
-        assert_eq!(model.runs.run().next_step(), Some(steps_done), "{line}");
-    }
 }

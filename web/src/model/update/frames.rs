@@ -78,15 +78,23 @@ impl Model {
             return Update::nothing();
         }
 
+        let played_ms = elapsed_ms.min(MAX_FRAME_MS);
+        self.advance_step_play(played_ms);
+        if self.is_reading_phase() {
+            self.runs.pace.advance_timers(played_ms, now);
+            self.runs.playback.frame_goal = now;
+            return Update::nothing();
+        }
+
         // Lessons and stories stand still between their steps, unless recorded time is played back.
         let shows_newest = self.runs.playback.cursor.is_none();
         let has_story_step_ended =
             matches!(self.state().activity(), Activity::Story) && self.runs.run().is_idle();
         if shows_newest && (self.state().is_between_lesson_steps() || has_story_step_ended) {
+            self.end_story_step();
             return self.pause();
         }
 
-        let played_ms = elapsed_ms.min(MAX_FRAME_MS);
         self.runs.playback.played_ms += played_ms;
         self.runs.pace.advance_timers(played_ms, now);
         // If a clicked action has more commands due, they are issued before more time passes.
@@ -182,9 +190,12 @@ impl Model {
             self.runs.current.capture();
         }
 
-        // End the frame here if a write is to be shown in slow motion, or a step is over.
+        // End the frame here if a write is to be shown in slow motion, a phase of a story's step
+        // has begun, or a step is over.
         let has_written = self.echo_lesson_steps();
-        if has_written || self.state().is_between_lesson_steps() || has_step_ended {
+        self.advance_step_play(0.0);
+        let is_reading = self.is_reading_phase();
+        if has_written || is_reading || self.state().is_between_lesson_steps() || has_step_ended {
             self.runs.playback.frame_goal = self.runs.run().now();
             return self.work_on_advice();
         }

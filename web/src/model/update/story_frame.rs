@@ -1,13 +1,19 @@
 //! Talks to the story page around this frame. `choices::story_frame` lists the lines.
 
+use figure::phases::StepPhase;
+use figure::staging::ShownPanels;
 use scenario::RunInput;
+use view::Projector;
 use view::picture::Size;
 
 use crate::model::Model;
 use crate::model::choices::screen::ScreenMsg;
 use crate::model::choices::share::{Address, AddressMsg};
-use crate::model::choices::story_frame::StoryFrame;
+use crate::model::choices::story_frame::{StepPlay, StoryFrame};
 use crate::model::messages::{Effect, GuideMsg, Msg, Update};
+
+/// How long the line of a step's phase stays at least.
+const PHASE_READING_MS: f64 = 1_500.0;
 
 impl Model {
     /// Handles a line from the story page.
@@ -38,14 +44,16 @@ impl Model {
             }
             "play" => {
                 frame.has_answered = false;
-                if let Some(step) = self.runs.run().next_step() {
-                    self.runs.playback.cursor = None;
-                    // An embedded cluster saves nothing, so the step is performed at once.
-                    effects = self.perform_saved(RunInput::StartStep(step)).effects;
-                    self.play_freely();
-                }
+                effects = self.play_story_step(ShownPanels::parse(arguments).unwrap_or_default());
             }
-            "skip" => self.runs.pace.hurry(),
+            "skip" => {
+                if let Some(play) = &mut frame.play {
+                    play.begun_count = play.phases.len();
+                    play.reading_ms = 0.0;
+                    self.runs.current.pause_script_before(None);
+                }
+                self.runs.pace.hurry();
+            }
             "live" => {
                 frame.is_live = true;
                 effects.push(Effect::Send(Msg::Guide(GuideMsg::Start)));
@@ -59,9 +67,80 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// The line to post to the story page now, if any: `ready` once its last request is drawn, or
-    /// `say` when the narration has changed.
+    /// Begins the story's next step, in the `panels` that the story shows at its end.
+    fn play_story_step(&mut self, panels: ShownPanels) -> Vec<Effect> {
+        let Some(step) = self.runs.run().next_step() else { return Vec::new() };
+        let scenario = self.runs.run().scenario();
+        let phases = StepPhase::all_in(&scenario.steps[step]);
+        // The story never shows the frame's picture of the setup, so nothing of that may stay.
+        if step == scenario.setup_steps().len() {
+            self.choices.opening_count += 1;
+        }
+
+        self.runs.playback.cursor = None;
+        self.runs.current.pause_script_before(phases.first().map(|phase| phase.line_number));
+        if let Some(frame) = &mut self.choices.screen.story_frame {
+            // The story shows this frame when it gets `now`, also for a step without any phase.
+            let unsent_line = Some(now_line(0, phases.len(), ""));
+            frame.play =
+                Some(StepPlay { panels, phases, begun_count: 0, reading_ms: 0.0, unsent_line });
+        }
+        // An embedded cluster saves nothing, so the step is performed at once.
+        let effects = self.perform_saved(RunInput::StartStep(step)).effects;
+        self.play_freely();
+        self.advance_step_play(0.0);
+        effects
+    }
+
+    /// Whether the line of the playing step's phase has not stood long enough to be read.
+    pub(super) fn is_reading_phase(&self) -> bool {
+        let frame = self.choices.screen.story_frame.as_ref();
+        frame.and_then(|frame| frame.play.as_ref()).is_some_and(|play| play.reading_ms > 0.0)
+    }
+
+    /// Lets `elapsed_ms` pass for the line of the playing step. Once that is read and the script
+    /// has reached the next phase, executes that phase's commands, and shows them with its line.
+    pub(super) fn advance_step_play(&mut self, elapsed_ms: f64) {
+        let frame = self.choices.screen.story_frame.as_mut();
+        let Some(play) = frame.and_then(|frame| frame.play.as_mut()) else { return };
+        play.reading_ms -= elapsed_ms;
+        if play.reading_ms > 0.0 || !self.runs.run().is_script_paused() {
+            return;
+        }
+
+        let phase = &play.phases[play.begun_count];
+        play.begun_count += 1;
+        let next_phase = play.phases.get(play.begun_count);
+        self.runs.current.pause_script_before(next_phase.map(|next| next.line_number));
+
+        // The frame on the screen does not have the stores that the phase has just added.
+        let run = self.runs.run();
+        let view = Projector::default().project(&run.clusters()[0].cluster);
+        let line = phase.line(run, &view, self.choices.lang);
+        play.unsent_line = Some(now_line(play.begun_count, play.phases.len(), &line));
+        play.reading_ms = PHASE_READING_MS;
+
+        // After this hold, the step's speed begins low again.
+        self.runs.pace.hold_ms = PHASE_READING_MS;
+        self.show_newest_view();
+        self.has_undrawn_work = true;
+    }
+
+    /// Lets the picture show the result of the story's step, which has ended.
+    pub(super) fn end_story_step(&mut self) {
+        if let Some(frame) = &mut self.choices.screen.story_frame {
+            frame.play = None;
+        }
+    }
+
+    /// The line to post to the story page now, if any: `now` when a phase has begun, `ready` once
+    /// the story's last request is drawn, or `say` when the narration has changed.
     pub(crate) fn line_for_story(&mut self) -> Option<String> {
+        let frame = self.choices.screen.story_frame.as_mut()?;
+        if let Some(line) = frame.play.as_mut().and_then(|play| play.unsent_line.take()) {
+            return Some(line);
+        }
+
         let frame = self.choices.screen.story_frame.as_ref()?;
         let is_drawn = frame.size.is_some() && !self.wants_frames();
         let shows_step = self.shown.focus().step.is_some();
@@ -88,4 +167,8 @@ impl Model {
         frame.last_say_line.clone_from(&line);
         Some(line)
     }
+}
+
+fn now_line(phase_number: usize, phase_count: usize, text: &str) -> String {
+    format!("now\n{phase_number}\n{phase_count}\n{text}")
 }

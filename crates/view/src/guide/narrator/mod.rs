@@ -20,6 +20,7 @@ use super::write::WriteProgress;
 use crate::why::Question;
 use crate::{ClusterView, Lang};
 pub use elsewhere::TroubleElsewhere;
+pub use episode::running::{are_of_one_kind, running_clause};
 pub use mechanism::Mechanism;
 
 /// The narrator's input for one of the clusters on screen.

@@ -71,6 +71,14 @@ pub(super) fn choose_scene(
         follow_event(runs, event)
     } else if let Some(step) = step_with_look {
         (follow_step(state, step), step.sides_in(runs.on_screen()))
+    } else if let Some(step) = step
+        && choices.screen.story_frame.is_some()
+    {
+        // The story's own picture of a step without a `look`, which this frame lies over.
+        let session = runs.on_screen();
+        let views: Vec<&ClusterView> = runs.frame.clusters.iter().collect();
+        let scene = staging::story_scene(session.run().scenario(), step.step_in(session), &views);
+        (scene, step.sides_in(session))
     } else {
         let scene = match last_look {
             Some(look) if keeps_look => look,
@@ -92,7 +100,9 @@ pub(super) fn choose_scene(
     }
     let mut scene = overrides.apply_to(scene);
 
-    let sides = adjust_sides(state, suggested_sides);
+    let playing_panels = choices.screen.playing_panels();
+    scene.awaits_result = playing_panels.is_some();
+    let sides = adjust_sides(state, playing_panels.unwrap_or(suggested_sides));
     // The tour repairs one release as a part of its comparison.
     scene.compares_releases = separated_at(runs).is_none() || state.is_on_tour();
     let is_value_authored = (step_with_look.is_some() || keeps_look) && scene.measure.is_some();
@@ -144,7 +154,7 @@ fn adjust_sides(state: State<'_>, suggested: ShownPanels) -> ShownPanels {
         ShownPanels::Shared if are_alike(&state.runs.frame) => return ShownPanels::Shared,
         // One picture cannot stand for clusters that look different.
         ShownPanels::Shared => viewing.single_cluster.min(cluster_count - 1),
-        ShownPanels::One(cluster) => cluster,
+        ShownPanels::One(cluster) => cluster.min(cluster_count - 1),
     };
     let asks_about_other =
         matches!(viewing.why_topic, WhyTopic::Asked(asked) if asked.cluster != alone);

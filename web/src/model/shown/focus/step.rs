@@ -55,7 +55,9 @@ pub(super) fn choose_step(state: State<'_>) -> Option<SceneStep> {
     // A lesson knows its step and whether it is done. The `None` arms are outside of lessons.
     let step = match state.lesson_stage() {
         Some(LessonStage::Before(step) | LessonStage::Playing(step)) => {
-            return Some(SceneStep { step, is_done: false });
+            // A setup step has no picture of its own, and already shows that of the first step.
+            let first_step = state.runs.on_screen().run().scenario().setup_steps().len();
+            return Some(SceneStep { step: step.max(first_step), is_done: false });
         }
         Some(LessonStage::After(step)) => return Some(SceneStep { step, is_done: true }),
         Some(LessonStage::Loading | LessonStage::Task | LessonStage::End) => return None,

@@ -22,6 +22,8 @@ use crate::model::shown::regions::ListedRegions;
 pub(super) struct PictureOptions {
     /// The `serial` of the session on the screen.
     pub(super) session: u32,
+    /// See `Choices::opening_count`.
+    pub(super) opening_count: u32,
     pub(super) scene: Scene,
     pub(super) sides: ShownPanels,
     pub(super) headline_step: Option<SceneStep>,
@@ -52,6 +54,7 @@ impl Composer<'_> {
     ) -> PictureOptions {
         PictureOptions {
             session: self.state.runs.on_screen().serial,
+            opening_count: self.state.choices.opening_count,
             scene: self.focus.scene.clone(),
             sides: self.focus.sides,
             headline_step: self.focus.headline_step(),
@@ -84,10 +87,9 @@ impl Composer<'_> {
         let session = self.state.runs.on_screen();
         let scenario = session.run().scenario();
         let releases = session.releases();
-        let ended_step = self
-            .focus
-            .headline_step()
-            .filter(|step| step.is_done && !self.state.is_scenario_altered());
+        let ended_step = self.focus.headline_step().filter(|step| {
+            step.is_done && !scene.awaits_result && !self.state.is_scenario_altered()
+        });
         let ended_step = ended_step.map(|step| step.step_in(session));
         let panel_input = |(&cluster, detail)| {
             let release = releases[cluster];

@@ -118,7 +118,11 @@ impl Action {
 
     /// The action that ends with `last`. Where an action repeats a command for several targets,
     /// these are collected from all its `commands`.
-    fn from_last_command(last: &Command, commands: &[&Command], view: &ClusterView) -> Action {
+    pub(super) fn from_last_command(
+        last: &Command,
+        commands: &[&Command],
+        view: &ClusterView,
+    ) -> Action {
         match last {
             Command::StartStores(stores) | Command::Machine(MachineCommand::Resume(stores)) => {
                 Action::Start(stores.clone())
@@ -347,7 +351,7 @@ fn store_on_all_healed_links(commands: &[&Command]) -> Option<StoreId> {
 }
 
 /// The stores with these node IDs of TiUP.
-fn stores_at(nodes: &[String], view: &ClusterView) -> Vec<StoreId> {
+pub(super) fn stores_at(nodes: &[String], view: &ClusterView) -> Vec<StoreId> {
     let stores = view.matrix.stores.iter();
     let named = stores.filter(|store| nodes.contains(&node_id(store.engine, &store.address)));
     named.map(|store| store.id).collect()

@@ -25,6 +25,7 @@ mod quiet_commands;
 mod recovery;
 mod regions;
 mod replicas;
+pub(super) mod running;
 mod scaling;
 mod settings;
 mod tiflash;

@@ -1,0 +1,175 @@
+//! A step of a story, as the frame over the story's scene plays it.
+
+use figure::Story;
+use view::picture::{DotRoute, FaultBadge, Picture, Traffic};
+use view::scene::Grade;
+
+use super::tour::front_page;
+use super::*;
+use crate::model::choices::classroom::CoursePage;
+use crate::model::choices::classroom::lesson::LessonStage;
+use crate::model::choices::share::{Address, AddressMsg};
+use crate::model::choices::story_frame::StoryFrame;
+
+const FRAME_MS: f64 = 50.0;
+
+/// A line of the playing step, with all that was drawn while it stood.
+struct ShownLine {
+    text: String,
+    pictures: Vec<Picture>,
+}
+
+fn tell(model: &mut Model, line: &str) {
+    send(model, ScreenMsg::FromStory(line.to_owned()).into());
+}
+
+/// Lets frames pass until the story is told `ready`, and returns the lines that it got before.
+fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
+    let mut lines: Vec<ShownLine> = Vec::new();
+    for _ in 0..10_000 {
+        model.draw_scene(FRAME_MS, true);
+        match model.line_for_story() {
+            Some(line) if line == "ready" => return lines,
+            Some(line) => {
+                let text = line.rsplit('\n').next().unwrap_or_default().to_owned();
+                lines.push(ShownLine { text, pictures: Vec::new() });
+            }
+            None => {}
+        }
+        if let Some(line) = lines.last_mut()
+            && model.choices.screen.playing_panels().is_some()
+        {
+            line.pictures.extend(model.shown.picture().picture().cloned());
+        }
+        send(model, Msg::Frame(FRAME_MS));
+        while model.work_slice() {}
+        model.end_frame();
+    }
+    panic!("the story is never told that its frame is ready");
+}
+
+/// A frame that stands at the start of a story's step, and has just been told to play it.
+fn playing(id: &str, step: usize) -> (Model, Story) {
+    let story = Story::from_scenario(&library::load(id).expect("it is in the library"));
+    let mut model = front_page();
+    model.choices.mode = LayoutMode::Embed;
+    model.choices.screen.story_frame = Some(StoryFrame::default());
+    let start = if step == 0 { &story.start_address } else { &story.addresses[step - 1] };
+    tell(&mut model, "size 660 360 13 40");
+    tell(&mut model, &format!("open {}", start.trim_start_matches('?')));
+    assert!(lines_until_ready(&mut model).is_empty());
+
+    tell(&mut model, &format!("play {}", story.moments[step].shown_panels().to_word()));
+    (model, story)
+}
+
+#[test]
+fn each_line_of_a_step_is_true_of_the_picture_and_stays_long_enough_to_be_read() {
+    let (mut model, _) = playing("pd-5044", 1);
+
+    let lines = lines_until_ready(&mut model);
+
+    let texts: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
+    let expected = [
+        "Now: TiKV 1, 2 and 3 stop.",
+        "Now: TiKV 1, 2 and 3 lose their disks.",
+        "Now: TiKV 5 joins the cluster.",
+    ];
+    assert_eq!(texts, expected);
+    for line in &lines {
+        assert!(line.pictures.len() as f64 * FRAME_MS >= 1_400.0, "{}", line.text);
+    }
+    // Each line's command has happened in its pictures, and the next line's has not.
+    let state = |picture: &Picture| {
+        let columns = &picture.panels[0].columns;
+        (columns[0].is_running, columns[0].badges.contains(&FaultBadge::DiskLost), columns.len())
+    };
+    let expected = [(false, false, 4), (false, true, 4), (false, true, 5)];
+    for (line, expected) in lines.iter().zip(expected) {
+        assert!(line.pictures.iter().all(|picture| state(picture) == expected), "{}", line.text);
+    }
+}
+
+#[test]
+fn the_pauses_between_the_lines_leave_the_run_as_it_is() {
+    let (mut model, story) = playing("pd-5044", 1);
+
+    lines_until_ready(&mut model);
+
+    let played = model.runs.run().clusters()[0].cluster.fingerprint();
+    assert_eq!(played, story.moments[1].panels[0].view.fingerprint);
+}
+
+#[test]
+fn a_step_has_its_look_and_panels_from_the_start_and_its_values_only_at_the_end() {
+    for step in [0, 2] {
+        let (mut model, story) = playing("pd-10350", step);
+        let at_rest = &story.moments[step];
+
+        let lines = lines_until_ready(&mut model);
+
+        let pictures: Vec<&Picture> = lines.iter().flat_map(|line| &line.pictures).collect();
+        assert!(!pictures.is_empty());
+        for picture in pictures {
+            assert_eq!(picture.scene.zoom, at_rest.scene.zoom);
+            assert_eq!(picture.panels.len(), at_rest.panels.len());
+            for panel in &picture.panels {
+                assert_eq!(panel.measurement, None);
+                assert!(matches!(panel.tint, None | Some(Grade::Neutral)), "{:?}", panel.tint);
+            }
+        }
+        let result = model.shown.picture().picture().expect("it is drawn");
+        assert_eq!(result.panels[0].measurement.is_some(), at_rest.panels.len() > 1);
+    }
+}
+
+#[test]
+fn a_skipped_step_ends_without_further_lines() {
+    let (mut model, _) = playing("pd-5044", 1);
+    assert!(model.line_for_story().is_some_and(|line| line.starts_with("now\n1\n3\n")));
+
+    tell(&mut model, "skip");
+
+    assert!(lines_until_ready(&mut model).is_empty());
+    assert_eq!(model.runs.run().next_step(), Some(2));
+}
+
+#[test]
+fn no_votes_fly_while_a_step_about_pds_records_plays() {
+    let (mut model, _) = playing("live-store-tombstone", 1);
+    let mut traffic = Traffic::default();
+
+    while model.choices.screen.playing_panels().is_some() {
+        send(&mut model, Msg::Frame(FRAME_MS));
+        while model.work_slice() {}
+        model.draw_scene(FRAME_MS, true);
+        let picture = model.shown.picture().picture().expect("it is drawn");
+        let (panel, layers) = (&picture.panels[0], picture.scene.layers);
+        traffic.advance(&model.runs.run().clusters()[0].cluster, FRAME_MS, panel, layers);
+        let routes: Vec<DotRoute> =
+            traffic.dots(panel, layers).iter().map(|dot| dot.route).collect();
+        assert_eq!(routes, []);
+        model.end_frame();
+    }
+}
+
+#[test]
+fn a_lesson_has_the_look_of_its_first_step_while_it_is_set_up() {
+    let mut model = page();
+    (model.choices.mode, model.choices.classroom.page) =
+        (LayoutMode::Course, Some(CoursePage::Overview));
+    let query = "?lesson=cluster-parts".to_owned();
+    let address = Address { page: "https://h/course/".into(), query, fragment: String::new() };
+    send(&mut model, Msg::Address(AddressMsg::Open(address)));
+    classroom::until(&mut model, |model| {
+        model.state().lesson_stage() == Some(LessonStage::Playing(0))
+    });
+    let during_setup = model.shown.focus().scene.clone();
+
+    classroom::until(&mut model, |model| {
+        model.state().lesson_stage() != Some(LessonStage::Playing(0))
+    });
+
+    assert!(during_setup.is_authored);
+    assert_eq!(model.shown.focus().scene, during_setup);
+}
