@@ -53,6 +53,7 @@ verdict-stopped-members = { $count ->
 }
 verdict-store = store { $store } is stopped
 verdict-unheard = PD has not heard from store { $store } lately
+verdict-offline-stuck = store { $store } stays Offline, because no other store can take its replicas
 verdict-offline = store { $store } is being scaled in (Offline)
 verdict-unregistered = PD has no record of store { $store }
 verdict-cut = a network link is cut

@@ -88,19 +88,32 @@ picture-pre-vote = Pre-vote?
 picture-granted = Granted
 picture-vote-refused = Vote refused
 picture-snapshot = Snapshot
+picture-snapshot-canceled = ✕ Snapshot canceled
+picture-snapshot-canceled-times = { $count ->
+    [one] ✕ Snapshot canceled
+   *[other] ✕ Snapshot canceled, { $count } times
+}
+picture-blacklists = blacklists { $stores }
+picture-has-blacklisted = has blacklisted { $stores }
+picture-old-rows-lost = all old rows lost
+picture-is-blacklisted = is blacklisted
+picture-rows-lost = rows lost
 picture-transfer = Take over
 
 ## PD
 
 picture-pd-is = the scheduler,
 picture-pd-lists = lists the members
+picture-pd-lists-members-of = lists the members of Region { $region }
+picture-pd-lists-addresses = lists the addresses
+picture-pd-lists-verb = lists
+picture-pd-stores = the stores
 picture-pd-knows = knows each
 picture-pd-addresses = store's address
 picture-list-members = Members of Region { $region }
 picture-list-members-short = Members
 picture-list-stores = Stores that it knows
 picture-list-stores-short = Stores
-picture-in-store-list = Store list:
 picture-in-member-list = Member list: { $remark }
 picture-pd-silent = Does not answer
 picture-pd-wrong-id = Wrong cluster ID
@@ -115,6 +128,10 @@ picture-tidb-is = your app connects here
 picture-tidb-is-short = runs SQL
 picture-pd-recovery = Recovery: { $stage }
 picture-pd-recovery-failed = Unsafe recovery failed
+picture-pd-awaits-report = Recovery waits for a report from store { $store }
+picture-pd-awaits-report-short = Recovery waits for store { $store }
+picture-pd-found-nothing = “Recovery finished: I found nothing to repair”
+picture-pd-found-nothing-short = “Recovery found nothing to repair”
 picture-pd-listed = “Still listed, so I add no new one”
 picture-pd-listed-short = “Still listed”
 picture-pd-added = “Old one unlisted, so I added one”
@@ -151,6 +168,7 @@ picture-no-record-of = No record of { $stores }
 picture-state-of = { $stores }: { $state }
 picture-stores-of = { $zone }'s stores
 picture-stores = { $count } stores
+picture-stores-unit = stores
 picture-all-up = All stores are Up
 picture-still-thinks = PD still thinks: { $belief }
 picture-still-thinks-short = PD thinks: { $belief }

@@ -29,6 +29,7 @@ verdict-dead-members = 副本列表中仍有 { $count } 个残留副本
 verdict-stopped-members = { $count } 个副本位于已停止的 store 上
 verdict-store = store { $store } 已停止
 verdict-unheard = PD 最近没有收到 store { $store } 的心跳
+verdict-offline-stuck = store { $store } 卡在 Offline，没有 store 能接收它的副本
 verdict-offline = store { $store } 正在缩容（Offline）
 verdict-unregistered = PD 没有 store { $store } 的记录
 verdict-cut = 有网络链路中断

@@ -36,12 +36,10 @@ fn a_picture_of_any_format_gives_the_reason_for_its_verdict() {
     });
 
     let [wide, medium, low, narrow] = texts;
-    for roomy in [wide, medium] {
+    for roomy in [wide, medium, low] {
         assert!(roomy.contains("store 1 cannot look up store 4"), "{roomy}");
     }
-    for tight in [low, narrow] {
-        assert!(tight.contains("lookups fail"), "{tight}");
-    }
+    assert!(narrow.contains("lookups fail"), "{narrow}");
 }
 
 #[test]

@@ -6,6 +6,7 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::sorted::StableSort;
+use sim::store::StoreStatus;
 use text::text;
 use tool_output::log::Level;
 use view::picture::{
@@ -13,6 +14,7 @@ use view::picture::{
     ShownLookup, Span,
 };
 use view::scene::{ContrastMeasure, SceneSubject};
+use view::state::cluster_view::StatusInPd;
 
 use super::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
 use super::labels;
@@ -66,10 +68,12 @@ fn cache_heading(pen: &Pen<'_>) -> [&'static str; 2] {
 
 /// Draws "stopped" or "removed" in place of the cache of a store that does not run.
 fn draw_stopped_label(pen: &mut Pen<'_>, column: &Column, card: Span) {
-    let key = if labels::can_return(column) { "picture-stopped" } else { "picture-removed" };
+    // A store that PD has no record of may still register, as after `pd-recover`.
+    let is_removed = column.pd_status == Some(StatusInPd::Known(StoreStatus::Tombstone));
+    let key = if is_removed { "picture-removed" } else { "picture-stopped" };
     let name = ("gone", card_id(column), 0);
     let position = (card.middle(), pen.layout.caches.middle());
-    let max_width = card.width - 0.2 * pen.em;
+    let max_width = card.width - 0.5 * pen.em;
     pen.draw_first_fitting(
         name,
         &[pen.lang.text(key)],

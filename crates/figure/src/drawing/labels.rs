@@ -123,9 +123,14 @@ pub(super) fn signed_verdict(verdict: &Verdict, words: &str) -> String {
     format!("{} {words}", grade_sign(verdict.health.into()))
 }
 
-/// The wordings for the number of Regions that have no row.
-pub(super) fn hidden_regions(hidden: HiddenRegions, lang: Lang) -> [String; 3] {
+/// The wordings for the number of a panel's Regions that have no row. They are "more" only if some
+/// Region has one.
+pub(super) fn hidden_regions(hidden: HiddenRegions, panel: &Panel, lang: Lang) -> [String; 3] {
     let count = hidden.regions;
+    if panel.rows().next().is_none() {
+        let all = text!(lang, "picture-verdict-regions", count);
+        return [all.clone(), all.clone(), all];
+    }
     [
         text!(lang, "picture-rest", count),
         text!(lang, "picture-rest-short", count),
@@ -155,6 +160,13 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
                 Color::Warn,
                 vec![text!(lang, "picture-pd-recovery", stage), stage.to_owned()],
             );
+        }
+        PdActivity::AwaitsReport(store) => {
+            let long = text!(lang, "picture-pd-awaits-report", store);
+            return (Color::Warn, vec![long, text!(lang, "picture-pd-awaits-report-short", store)]);
+        }
+        PdActivity::RecoveryFoundNothing => {
+            (Color::Broken, &["picture-pd-found-nothing", "picture-pd-found-nothing-short"])
         }
         PdActivity::RecoveryFailed => (Color::Broken, &["picture-pd-recovery-failed"]),
         PdActivity::ChangeHeld { unknown: Some(store), dead: Some(dead) } => {
@@ -558,8 +570,8 @@ pub(super) struct StatusLine {
 }
 
 /// The status lines of a block (the rows of one or several tables): writes, then TiFlash, then lost
-/// writes if `shows_losses`. A block that comes from a real cluster's files has a caption instead,
-/// and its only line is the fault that the caption names.
+/// rows, or else lost writes if `shows_losses`. A block that comes from a real cluster's files has
+/// a caption instead, and its only line is the fault that the caption names.
 pub(super) fn table_status(block: &TableBlock, shows_losses: bool, lang: Lang) -> Vec<StatusLine> {
     if let Some(caption) = &block.caption {
         let status = |(grade, wordings)| StatusLine { grade, wordings };
@@ -587,7 +599,10 @@ pub(super) fn table_status(block: &TableBlock, shows_losses: bool, lang: Lang) -
         tiflash.wordings.push(format!("{}TiFlash", grade_sign(tiflash.grade)));
         lines.push(tiflash);
     }
-    if shows_losses && block.lost_writes > 0 {
+    if block.has_lost_rows {
+        let wordings = texts(&["picture-rows-lost"], lang);
+        lines.push(StatusLine { grade: Grade::AtRisk, wordings });
+    } else if shows_losses && block.lost_writes > 0 {
         lines.push(StatusLine {
             grade: Grade::AtRisk,
             wordings: lost_writes(block.lost_writes, lang),

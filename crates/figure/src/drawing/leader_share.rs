@@ -2,11 +2,11 @@
 //! of the leaders, so the sectors of a row add up to one leader's filled circle.
 
 use text::text;
-use view::picture::{ReplicaState, Row, RowMember};
+use view::picture::{Column, ReplicaState, Row, RowMember, Span};
 
 use super::item::{Color, Glyph, Paint, Point};
 use super::pen::{Font, Pen};
-use super::replica_symbols;
+use super::{pd_records, replica_symbols};
 
 /// A share of the symbol's outer radius. The sector stays clear of the outline, unlike the half
 /// circle of a replica in a joint state.
@@ -38,8 +38,8 @@ fn sector(row: &Row, member: &RowMember) -> Glyph {
     Glyph::Sector(member.leader_count as f64 / row.regions.len() as f64)
 }
 
-/// Draws a legend for the panel's first sector above the tables' names. It is left out in a
-/// contrast, and where PD's remark or a lookup could overlap it.
+/// Draws a legend for the panel's first sector above the first cards. In the gutter, it would read
+/// as a part of the verdict. It is left out in a contrast, and where PD's lines could cross it.
 pub(super) fn draw_legend(pen: &mut Pen<'_>) {
     let Pen { em, layout, panel, lang, .. } = *pen;
     if panel.pd_activity.is_some() || panel.lookup.is_some() || pen.is_contrast() {
@@ -49,9 +49,22 @@ pub(super) fn draw_legend(pen: &mut Pen<'_>) {
         panel.rows().flat_map(|row| row.members.iter().map(move |member| (row, member)));
     let Some((row, member)) = members.find(|(_, member)| leads_some(member)) else { return };
 
-    let radius = 0.65 * em;
-    let y = layout.pd_gap.middle();
-    let center = (layout.gutter.left + 0.5 * em, y);
+    let text =
+        text!(lang, "picture-leads-share", count = member.leader_count, all = row.regions.len());
+    let font = Font::small(Color::Soft).align_left();
+    let left = layout.gutter.right() + 0.3 * em;
+    let right = left + 1.3 * em + pen.text_width(&text, font);
+    let has_line_from_pd = |(_, column, card): (usize, &Column, Span)| {
+        pd_records::is_highlighted(pen, column) && card.left < right
+    };
+    if right > layout.content.right() || pen.cards().any(has_line_from_pd) {
+        return;
+    }
+
+    let radius = 0.55 * em;
+    // The zones' backgrounds reach into the bottom of the gap.
+    let y = layout.pd_gap.middle() - 0.1 * em;
+    let center = (left + 0.5 * em, y);
     // No Region has this ID, so the symbol's keys are its own.
     replica_symbols::draw(pen, u64::MAX, member, center, radius, 1.0);
     let paint = Paint::fill(Color::Kv);
@@ -63,8 +76,5 @@ pub(super) fn draw_legend(pen: &mut Pen<'_>) {
         paint,
     );
 
-    let text =
-        text!(lang, "picture-leads-share", count = member.leader_count, all = row.regions.len());
-    let font = Font::small(Color::Soft).align_left();
-    pen.draw_text(("share-legend", 0, 1), &text, (layout.gutter.left + 1.3 * em, y), font);
+    pen.draw_text(("share-legend", 0, 1), &text, (left + 1.3 * em, y), font);
 }

@@ -132,6 +132,12 @@ fn single_panel_release<'a>(pen: &Pen<'a>) -> Option<&'a str> {
     if pen.is_contrast() { None } else { Some(&pen.panel.heading.as_ref()?.release) }
 }
 
+/// The Regions without a row. A panel that draws none mentions them only if some are in trouble.
+fn mentioned_hidden_regions(pen: &Pen<'_>) -> Option<HiddenRegions> {
+    let has_rows = pen.panel.rows().next().is_some();
+    pen.panel.hidden_regions.filter(|hidden| has_rows || hidden.broken + hidden.at_risk > 0)
+}
+
 /// Draws the notes at the bottom of the gutter.
 fn draw_gutter(pen: &mut Pen<'_>) {
     let Pen { em, layout, .. } = *pen;
@@ -140,7 +146,7 @@ fn draw_gutter(pen: &mut Pen<'_>) {
 
     // From the bottom up: the worst problem of the hidden Regions, their number, and the release.
     let mut y = layout.names.through(layout.zones).bottom() - 0.7 * em;
-    if let Some(hidden) = pen.panel.hidden_regions {
+    if let Some(hidden) = mentioned_hidden_regions(pen) {
         y = draw_hidden_regions_in_gutter(pen, hidden, y, max_width);
     }
     if let Some(release) = single_panel_release(pen) {
@@ -172,7 +178,7 @@ fn draw_hidden_regions_in_gutter(
     }
 
     let font = Font::small(Color::Soft).align_left();
-    let wordings = labels::hidden_regions(hidden, lang);
+    let wordings = labels::hidden_regions(hidden, pen.panel, lang);
     pen.draw_first_fitting(("rest", 0, 0), &wordings, (left, y), font, max_width);
 
     let band = Band { top: y - 0.7 * em, height: bottom - y + 0.7 * em };
@@ -192,13 +198,13 @@ fn draw_footer(pen: &mut Pen<'_>) {
     }
 
     // The hidden Regions' worst problem is rightmost. Their number takes the width that remains.
-    let Some(hidden) = pen.panel.hidden_regions else { return };
+    let Some(hidden) = mentioned_hidden_regions(pen) else { return };
     let mut right = layout.content.right();
     if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
         let font = Font::small(grade.into()).align_right();
         // The verdict's reason on the left may leave room only for the problem's sign. Without the
         // number of hidden Regions, "7 broken" would seem to be about the whole cluster.
-        let [.., shortest_count] = labels::hidden_regions(hidden, lang);
+        let [.., shortest_count] = labels::hidden_regions(hidden, pen.panel, lang);
         let count_width = pen.text_width(&shortest_count, font) + 0.5 * em;
         let is_crowded = left + count_width + pen.text_width(&problem, font) > right;
         let problem = if is_crowded { labels::grade_sign(grade).to_string() } else { problem };
@@ -208,7 +214,7 @@ fn draw_footer(pen: &mut Pen<'_>) {
     let font = Font::small(Color::Soft).align_right();
     pen.draw_first_fitting(
         ("rest", 0, 0),
-        &labels::hidden_regions(hidden, lang),
+        &labels::hidden_regions(hidden, pen.panel, lang),
         (right, y),
         font,
         right - left,

@@ -1,4 +1,4 @@
-//! Draws PD's *bar* above the store cards: its name, its list of a Region's members, and
+//! Draws PD's *bar* above the store cards: its list of a Region's members, and
 //! a *remark*, the one line that says what PD is doing.
 //!
 //! A *contrast* shows clusters side by side, and the *gutter* is the margin left of the cards. One
@@ -15,10 +15,7 @@ use super::item::{Area, Color, ControlRole, Depth, ExitAnimation, Paint, Point, 
 use super::pen::{BOX_ROUNDING, Font, Pen};
 use super::replica_symbols::engine_color;
 use super::stores::card_id;
-use super::{labels, pd_lists, pd_records, region_detail};
-
-/// The width of the name `PD` within the bar, in ems.
-const NAME_WIDTH: f64 = 2.3;
+use super::{labels, pd_caption, pd_lists, pd_records, region_detail};
 
 /// Draws PD's bar, with the contents that the scene calls for. It is dark if PD does not answer.
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -42,7 +39,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let label = labels::describe_pd(pen.panel, lang);
     pen.add_control(ControlRole::Button, ClickTarget::Entity(EntityRef::Pd), label, bar);
 
-    let available = draw_name(pen, bar.span, is_unavailable);
+    let available = pd_caption::draw(pen, bar.span, is_unavailable);
     if let Some(outage) = outage {
         let center = (available.middle(), layout.pd.middle());
         let font = Font::small(Color::OnDark).bold();
@@ -58,73 +55,16 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         None if scene.subject == SceneSubject::Lookups => {
             pd_records::draw_addresses(pen, available)
         }
-        None => {
-            let available = draw_store_list_name(pen, available);
-            pd_records::draw_states(pen, available);
-        }
+        None => pd_records::draw_states(pen, available),
     }
     draw_remark(pen);
 }
 
-/// Draws "PD" and, where there is room, a caption such as "the scheduler, lists the members".
-/// Returns the part of `bar` that remains free.
-fn draw_name(pen: &mut Pen<'_>, bar: Span, is_unavailable: bool) -> Span {
-    let Pen { em, layout, lang, .. } = *pen;
-    let font = Font::normal(Color::Ink).bold();
-    let caption_font = Font::small(Color::Soft).align_left();
-    let left = layout.content.left;
-    let after_name = left + 1.6 * em;
-    let y = layout.pd.middle();
-    let is_about_lookups = pen.picture.scene.subject == SceneSubject::Lookups;
-    let [first_half, second_half] = if is_about_lookups {
-        [text!(lang, "picture-pd-knows"), text!(lang, "picture-pd-addresses")]
-    } else {
-        [text!(lang, "picture-pd-is"), text!(lang, "picture-pd-lists")]
-    };
-
-    if !pen.is_contrast() && layout.head.height > 0.0 {
-        // One line above the bar.
-        let y = layout.head.top + 0.55 * em;
-        let caption = format!("{first_half} {second_half}");
-        pen.draw_text(("pd", 0, 1), "PD", (left, y), font.align_left());
-        pen.draw_text(("pd", 0, 2), &caption, (after_name, y), caption_font);
-    } else if bar.left == left {
-        // No gutter is free, so the name goes inside the bar.
-        let font = if is_unavailable { Font::normal(Color::OnDark).bold() } else { font };
-        pen.draw_text(("pd", 0, 1), "PD", (left + 0.55 * em, y), font.align_left());
-        return Span { left: left + NAME_WIDTH * em, width: bar.width - NAME_WIDTH * em };
-    } else if pen.panel.region_detail.is_some() || is_about_lookups {
-        // Two lines in the gutter.
-        pen.draw_text(("pd", 0, 1), "PD", (left, y - 0.55 * em), font.align_left());
-        pen.draw_text(("pd", 0, 2), &first_half, (after_name, y - 0.52 * em), caption_font);
-        pen.draw_text(("pd", 0, 3), &second_half, (left, y + 0.6 * em), caption_font);
-    } else {
-        // Just the name, left of the bar.
-        pen.draw_text(("pd", 0, 1), "PD", (bar.left - 0.5 * em, y), font.align_right());
-    }
-    bar
-}
-
-/// Whether PD's remark is about its list of members, while its bar shows its list of stores. Each
-/// then needs its name, or "No record" and "Still listed" would seem to contradict each other.
+/// Whether PD's remark is about its list of members, while its bar shows its list of stores. The
+/// remark then names its list, or "No record" and "Still listed" would seem contradictory.
 fn mixes_lists(panel: &Panel) -> bool {
     let is_about_members = matches!(panel.pd_activity, Some(PdActivity::LearnerInTheWay(_)));
     is_about_members && panel.region_detail.is_none() && panel.lookup.is_none()
-}
-
-/// Names the list of stores if any panel [mixes the lists](mixes_lists). Returns the part of `bar`
-/// that remains free.
-fn draw_store_list_name(pen: &mut Pen<'_>, bar: Span) -> Span {
-    if !pen.picture.panels.iter().any(mixes_lists) {
-        return bar;
-    }
-    let name = pen.lang.text("picture-in-store-list");
-    let font = Font::small(Color::Soft).align_left();
-    let padding = 0.5 * pen.em;
-    pen.draw_text(("list-name", 1, 0), name, (bar.left + padding, pen.layout.pd.middle()), font);
-
-    let used = padding + pen.text_width(name, font);
-    Span { left: bar.left + used, width: bar.width - used }
 }
 
 /// Places boxes in a row, each as near to its preferred place as it can be without overlap.
@@ -203,15 +143,12 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     }
 }
 
-/// Draws the number of a card's members that have no entry of their own: "×3" if its stores run,
-/// and a gray "+3" if they are stopped.
+/// Draws the number of a card's members that have no entry of their own: "×3", as in the card's
+/// symbol. Those of a lost zone, which has no symbol, are a gray "+3".
 fn draw_member_count(pen: &mut Pen<'_>, column_index: usize, count: usize, center: Point) {
     let column = &pen.panel.columns[column_index];
-    let (text, color) = if column.is_running {
-        (format!("×{count}"), Color::Kv)
-    } else {
-        (format!("+{count}"), Color::Soft)
-    };
+    let text = if column.is_lost_zone { format!("+{count}") } else { format!("×{count}") };
+    let color = if column.is_running { Color::Kv } else { Color::Soft };
     pen.draw_text(("quiet", card_id(column), 0), &text, center, Font::small(color));
 }
 
@@ -419,6 +356,7 @@ fn draw_remark(pen: &mut Pen<'_>) {
     let subject_column = match activity {
         PdActivity::LearnerInTheWay(store)
         | PdActivity::LearnerAdded(store)
+        | PdActivity::AwaitsReport(store)
         | PdActivity::Operator(_, Some(store))
         | PdActivity::ChangeHeld { unknown: Some(store), .. } => {
             pen.panel.columns.iter().position(|column| column.stores.contains(&store))
@@ -432,7 +370,7 @@ fn draw_remark(pen: &mut Pen<'_>) {
     let width = pen.text_width(&text, font) + 1.4 * em;
     let has_pointer_line = subject_column.is_some()
         && pen.panel.region_detail.is_some()
-        && !matches!(activity, PdActivity::Operator(..));
+        && !matches!(activity, PdActivity::Operator(..) | PdActivity::AwaitsReport(_));
     let has_room_on_left = x - width >= left;
     if has_pointer_line && has_room_on_left {
         x -= width / 2.0;

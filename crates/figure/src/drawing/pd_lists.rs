@@ -3,6 +3,7 @@
 //! Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
+use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
 use text::text;
 use view::picture::{PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span};
@@ -12,6 +13,32 @@ use super::item::{Area, Color, Depth, ExitAnimation, Paint, Stroke};
 use super::pd::place_without_overlap;
 use super::pen::{Font, Pen};
 use super::replica_symbols::engine_color;
+
+/// The upper box of a pair: one member, or several alike whose stores share a card.
+struct Member<'a> {
+    entry: &'a PdEntry,
+    /// The store's ID, or the number of members, as in "×3".
+    label: String,
+}
+
+impl<'a> Member<'a> {
+    fn from_alike(entries: &[&'a PdEntry]) -> Member<'a> {
+        let entry = entries[0];
+        let label = match entries.len() {
+            1 => entry.store.to_string(),
+            count => format!("×{count}"),
+        };
+        Member { entry, label }
+    }
+
+    /// The text of its box. A question mark says that PD's list lacks it.
+    fn text(&self) -> String {
+        match self.entry.status {
+            PdEntryStatus::Unlisted => format!("{}?", self.label),
+            _ => self.label.clone(),
+        }
+    }
+}
 
 /// Draws the names of the two lists and their entries into `available`, a part of PD's bar.
 pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
@@ -24,14 +51,18 @@ pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let names = Span { left: available.left, width: names_width };
     draw_names(pen, detail, names, row_ys);
 
-    // Only entries that are in PD's list now are shown. To save room, the voters of a lost zone (a
-    // zone of stopped stores) are left out: the zone's learner already shows the stores' state.
+    // To save room, the voters of a lost zone (a zone of stopped stores) are left out: the zone's
+    // learner already shows the stores' state. So is an entry that PD has removed.
     let is_shown = |listed: &&PdEntry| {
         let is_lost_voter =
             pen.panel.columns[listed.column].is_lost_zone && listed.engine == Engine::TiKv;
-        !is_lost_voter && matches!(listed.status, PdEntryStatus::Correct | PdEntryStatus::Stale)
+        !is_lost_voter && listed.status != PdEntryStatus::StruckOut
     };
-    let members: Vec<_> = detail.pd_entries.iter().filter(is_shown).collect();
+    let shown: Vec<&PdEntry> = detail.pd_entries.iter().filter(is_shown).collect();
+    let group_key =
+        |listed: &PdEntry| (listed.column, listed.engine, listed.status, listed.store_status);
+    let members: Vec<Member<'_>> =
+        shown.chunk_by(|a, b| group_key(a) == group_key(b)).map(Member::from_alike).collect();
 
     // A tall bar with enough width per member gets larger text and boxes.
     let entries = Span { left: names.right(), width: available.width - names.width };
@@ -41,17 +72,17 @@ pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let (records, spans) = lay_out_pairs(pen, &members, entries, font, min_width);
 
     let height = (0.3 * bar.height).max(1.3 * em);
-    for ((listed, record), span) in members.into_iter().zip(records).zip(spans) {
+    for ((member, record), span) in members.iter().zip(records).zip(spans) {
         let areas = row_ys.map(|y| Area::centered_at((span.middle(), y), span.width, height));
-        draw_pair(pen, listed, &record, areas, font);
+        draw_pair(pen, member, &record, areas, font);
     }
 }
 
-/// Returns the text of each member's store record, and the span of each pair. From left to right,
-/// records get their long wording while there is width to spare.
+/// Returns the text of each member's store record, and the span of each pair. Records get
+/// their long wording while there is width to spare.
 fn lay_out_pairs(
     pen: &Pen<'_>,
-    members: &[&PdEntry],
+    members: &[Member<'_>],
     available: Span,
     font: Font,
     min_width: f64,
@@ -60,20 +91,23 @@ fn lay_out_pairs(
     let box_width = |text: &str| pen.text_width(text, font) + 0.7 * pen.em;
 
     // Each pair needs at least the width of its store's ID. The rest is spare.
-    let id_widths: Vec<_> =
-        members.iter().map(|listed| box_width(&listed.store.to_string())).collect();
+    let id_widths: Vec<_> = members.iter().map(|member| box_width(&member.text())).collect();
     let mut spare =
         available.width - id_widths.iter().sum::<f64>() - gap * (1 + members.len()) as f64;
 
-    let mut records = Vec::new();
-    let mut preferred = Vec::new();
-    for (listed, id_width) in members.iter().zip(id_widths) {
-        let [long, short] = record_wordings(listed, pen);
+    // Records of the scene's own stores get their long wording first.
+    let mut order: Vec<usize> = (0..members.len()).collect();
+    order.stable_sort_by_key(|index| pen.panel.columns[members[*index].entry.column].is_dimmed);
+    let mut records = vec![String::new(); members.len()];
+    let mut preferred = vec![(0.0, 0.0); members.len()];
+    for index in order {
+        let (member, id_width) = (&members[index], id_widths[index]);
+        let [long, short] = record_wordings(member, pen);
         let record = if box_width(&long) - id_width <= spare { long } else { short };
         let width = box_width(&record).max(id_width).max(min_width);
         spare -= width - id_width;
-        preferred.push((pen.column_x(listed.column), width));
-        records.push(record);
+        preferred[index] = (pen.column_x(member.entry.column), width);
+        records[index] = record;
     }
     (records, place_without_overlap(&preferred, available, gap))
 }
@@ -101,9 +135,9 @@ fn draw_names(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span, row_ys:
 }
 
 /// The long and the short text for the record of a member's store.
-fn record_wordings(listed: &PdEntry, pen: &Pen<'_>) -> [String; 2] {
-    match listed.store_status {
-        StatusInPd::Known(StoreStatus::Up) => [listed.store.to_string(), listed.store.to_string()],
+fn record_wordings(member: &Member<'_>, pen: &Pen<'_>) -> [String; 2] {
+    match member.entry.store_status {
+        StatusInPd::Known(StoreStatus::Up) => [member.label.clone(), member.label.clone()],
         StatusInPd::Known(status) => [status.name().to_owned(), "!".to_owned()],
         StatusInPd::Unknown => [pen.lang.text("picture-no-record").to_owned(), "?".to_owned()],
     }
@@ -118,17 +152,21 @@ struct PairStyle {
 }
 
 /// Chooses a pair's look. A member whose replica is gone, or a missing record, is red and dashed.
-/// The record of a store that is not Up is gray.
-fn pair_style(listed: &PdEntry) -> PairStyle {
+/// The record of a store that is not Up is gray, and red if a Tombstone still runs with a replica.
+fn pair_style(listed: &PdEntry, is_running: bool) -> PairStyle {
     let color = engine_color(listed.engine);
     let normal_style = (Paint::fill(color.tint()), color);
     let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
     let member = match listed.status {
         PdEntryStatus::Stale => (Paint::tinted(Color::Broken, Stroke::Dashed), Color::Broken),
+        PdEntryStatus::Unlisted => (Paint::outline(Color::Warn, Stroke::Dashed), Color::Warn),
         _ => normal_style,
     };
     let (record, connector) = match listed.store_status {
         StatusInPd::Known(StoreStatus::Up) => (normal_style, thin_line),
+        StatusInPd::Known(StoreStatus::Tombstone) if is_running => {
+            ((Paint::tinted(Color::Broken, Stroke::Thin), Color::Broken), thin_line)
+        }
         StatusInPd::Known(_) => ((thin_line, Color::Soft), thin_line),
         StatusInPd::Unknown => (
             (Paint::outline(Color::Broken, Stroke::Dashed), Color::Broken),
@@ -141,15 +179,18 @@ fn pair_style(listed: &PdEntry) -> PairStyle {
 /// Draws a member's box above the box of its store's record, and joins them to the store's card.
 fn draw_pair(
     pen: &mut Pen<'_>,
-    listed: &PdEntry,
+    member: &Member<'_>,
     record: &str,
     [upper, lower]: [Area; 2],
     font: Font,
 ) {
-    let PairStyle { member: member_style, record: record_style, connector } = pair_style(listed);
+    let listed = member.entry;
+    let is_running = pen.panel.columns[listed.column].is_running;
+    let PairStyle { member: member_style, record: record_style, connector } =
+        pair_style(listed, is_running);
 
     let store = listed.store.0;
-    let id = store.to_string();
+    let id = member.text();
     let boxes = [("listed", upper, &*id, member_style), ("record", lower, record, record_style)];
     for (part, area, text, (paint, color)) in boxes {
         let font = Font::normal(color).sized(font.ems).bold();
@@ -166,7 +207,7 @@ fn draw_pair(
         connector,
     );
     // A second line leads down to the card, but only if PD has a record and the store runs.
-    if pen.panel.columns[listed.column].is_running && listed.store_status != StatusInPd::Unknown {
+    if is_running && listed.store_status != StatusInPd::Unknown {
         let card_top = (pen.column_x(listed.column), pen.layout.body.top);
         let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
         pen.draw_line(("list-joint", store, 1), (x, lower.band.bottom()), card_top, thin_line);

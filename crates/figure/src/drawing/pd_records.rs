@@ -6,9 +6,11 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::store::StoreStatus;
+use text::text;
 use view::picture::{Column, Presence, Span};
 use view::scene::SceneSubject;
 use view::state::cluster_view::StatusInPd;
+use view::words::faults::status_name;
 
 use super::item::{Area, Color, Depth, Paint, Stroke};
 use super::labels;
@@ -17,7 +19,21 @@ use super::pen::{Font, Pen, equal_ranges};
 use super::replica_symbols::engine_color;
 use super::stores::card_id;
 
-/// Draws an entry for each card, which is struck out if PD has no address for its stores.
+/// The wordings of a card's entry in PD's list of addresses. That of a single store without an
+/// address says why, because PD's answer to a lookup depends on it.
+fn address_wordings(pen: &Pen<'_>, column: &Column) -> Vec<String> {
+    let mut wordings = labels::store_ids(column, pen.lang);
+    if let ([store], Some(status)) = (&column.stores[..], column.pd_status)
+        && !labels::can_return(column)
+    {
+        let state = status_name(status, pen.lang);
+        wordings.insert(0, text!(pen.lang, "picture-state-of", stores = store, state));
+    }
+    wordings
+}
+
+/// Draws an entry for each card. If PD has no address for its stores, the entry says why, or else
+/// it is struck out.
 pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
     let em = pen.em;
     let slot_width = available.width / pen.panel.columns.len() as f64;
@@ -27,8 +43,9 @@ pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
     // Each entry would like to be above its card, and is at most as wide as an equal slot.
     let mut preferred = Vec::new();
     for (_, column, card) in pen.cards() {
-        let wordings = labels::store_ids(column, pen.lang);
-        let min_width = pen.text_width(&wordings[0], font.bold()) + 0.9 * em;
+        let wordings = address_wordings(pen, column);
+        let fitting = pen.first_fitting(&wordings, font.bold(), slot_width - 0.6 * em);
+        let min_width = pen.text_width(fitting.unwrap_or(&wordings[0]), font.bold()) + 0.9 * em;
         let width = (0.7 * card.width).min(4.0 * em).max(min_width).min(slot_width - 0.2 * em);
         preferred.push((card.middle(), width));
     }
@@ -46,6 +63,8 @@ pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
         let (paint, color) = if has_address {
             let color = column.engine.map_or(Color::Kv, engine_color);
             (Paint::fill(color.tint()), color)
+        } else if column.pd_status == Some(StatusInPd::Unknown) && column.stores.len() == 1 {
+            (Paint::outline(Color::Broken, Stroke::Dashed), Color::Broken)
         } else {
             (Paint::outline(Color::Dim, Stroke::Thin), Color::Soft)
         };
@@ -53,11 +72,11 @@ pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
         let card_id = card_id(column);
         let area = Area::centered_at((span.middle(), y), span.width, height);
         let font = Font::normal(color).sized(font.ems).bold();
-        let text =
-            pen.fitting_or_ellipsized(&labels::store_ids(column, pen.lang), font, span.width);
+        let text = pen.fitting_or_ellipsized(&address_wordings(pen, column), font, span.width);
+        let shows_only_ids = labels::store_ids(column, pen.lang).contains(&text);
         pen.draw_rect(("listed", card_id, 0), Depth::Mark, area, 0.4, paint);
         pen.draw_text(("listed", card_id, 1), &text, area.center(), font);
-        if !has_address {
+        if !has_address && shows_only_ids {
             strike_out(pen, card_id, area.center(), pen.text_width(&text, font));
         }
     }
@@ -97,7 +116,7 @@ pub(super) fn draw_states(pen: &mut Pen<'_>, available: Span) {
 }
 
 /// Whether the scene is about the states of stores, and this column's in particular.
-fn is_highlighted(pen: &Pen<'_>, column: &Column) -> bool {
+pub(super) fn is_highlighted(pen: &Pen<'_>, column: &Column) -> bool {
     pen.picture.scene.subject == SceneSubject::States && !column.is_dimmed
 }
 

@@ -7,6 +7,7 @@
 //! Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
+use sim::store::Engine;
 use text::text;
 use view::EntityRef;
 use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, ReplicaState, RowMember};
@@ -19,7 +20,7 @@ use super::item::{
 use super::log_summary::{LogOffset, LogSummary};
 use super::pen::{Font, Pen, straight_curve};
 use super::still_log::StillLog;
-use super::{application, labels, log_window, replica_symbols};
+use super::{application, labels, log_window, mechanisms, replica_symbols};
 
 /// The height of a line of a note, in ems.
 const NOTE_LINE_HEIGHT: f64 = 1.1;
@@ -107,7 +108,8 @@ fn note_line_count(pen: &Pen<'_>, card_width: f64) -> f64 {
     }
 }
 
-/// Whether a replica in any panel has a note about its state: its term, or a log ahead or behind.
+/// Whether a replica in any panel has a note about its state: its term, a log ahead or behind, or
+/// a cause of trouble.
 fn has_remarks(pen: &Pen<'_>) -> bool {
     let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
     pen.picture.panels.iter().any(|panel| {
@@ -117,6 +119,7 @@ fn has_remarks(pen: &Pen<'_>) -> bool {
             shows_terms
                 || logs.log_offset(member).is_some()
                 || member.participation.is_out_of_reach()
+                || mechanisms::note(detail, member, pen.lang).is_some()
         })
     })
 }
@@ -146,6 +149,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         }
         let still_log = StillLog::new(detail, member, &logs, &window);
         draw_replica(pen, detail, member, body, &logs, still_log);
+        draw_replica_count(pen, members, body);
         if has_log_stack(member, body) {
             if let Some(still_log) = still_log {
                 still_log.draw(pen, detail, member, body);
@@ -156,6 +160,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         }
         draw_leader_link(pen, detail, member, body);
     }
+    mechanisms::draw(pen, detail, body);
     draw_lost_writes(pen, detail, body);
     draw_block_legend(pen, detail, body, indexes.len() as u64);
 }
@@ -214,6 +219,28 @@ fn draw_replica(
     if !draw_slow_link_note(pen, detail, member, log_offset, body.notes) {
         draw_note(pen, detail, member, log_offset, body.notes, max_width);
     }
+}
+
+/// Writes into the one symbol of a shared card how many `members` it stands for: "×3" if they are
+/// all in its state, and otherwise "+2" for the others.
+fn draw_replica_count(pen: &mut Pen<'_>, members: &[RowMember], body: ReplicaLayout) {
+    let [first, others @ ..] = members else { return };
+    if others.is_empty() {
+        return;
+    }
+    let count = if others.iter().all(|other| other.state == first.state) {
+        format!("×{}", members.len())
+    } else {
+        format!("+{}", others.len())
+    };
+
+    let is_tiflash_learner =
+        first.state == ReplicaState::Learner && first.engine == Engine::TiFlash;
+    let is_symbol_filled = first.state == ReplicaState::Leader || is_tiflash_learner;
+    let color =
+        if is_symbol_filled { Color::Card } else { pen.color_on_card(first.column, Color::Ink) };
+    let center = (pen.column_x(first.column), body.symbol_y);
+    pen.draw_text(("replica-count", first.store.0, 0), &count, center, Font::small(color).bold());
 }
 
 /// Names a replica's slow link in place of the explanation of its role, because the lane above the
@@ -297,7 +324,10 @@ fn draw_note(
     max_width: f64,
 ) {
     let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
-    let note = labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang);
+    let note = match mechanisms::note(detail, member, pen.lang) {
+        Some(warning) if !shows_terms => Some((true, warning)),
+        Some(_) | None => labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang),
+    };
     let Some((is_warning, wordings)) = note else { return };
 
     // A contrast omits the explanations of roles. So does a leader that takes no writes, because
@@ -414,7 +444,7 @@ fn draw_block_label(
     let (_, pitch) = stack_size(pen, body);
     let area = block_area(pen, member, body, indexes.len() as u64 - 1, pitch);
     let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
-    let has_room = area.band.height >= 0.85 * pen.em && !shows_indexes;
+    let has_room = area.band.height >= 1.05 * pen.em && !shows_indexes;
     if !has_room || pen.is_contrast() {
         return;
     }
@@ -434,7 +464,13 @@ fn draw_block_label(
 
     let name = ("block-label", member.store.0, 0);
     let font = Font::small(Color::Soft);
-    pen.draw_first_fitting(name, &[pen.lang.text(key)], area.center(), font, area.span.width);
+    pen.draw_first_fitting(
+        name,
+        &[pen.lang.text(key)],
+        area.center(),
+        font,
+        area.span.width - 0.3 * pen.em,
+    );
 }
 
 /// The learner in whose card the Region's lost writes are drawn: the one that unsafe recovery has
@@ -534,7 +570,7 @@ pub(super) fn replica_path(
 }
 
 /// Draws the arc from the leader to a member that it can reach. The arc is dotted if the link has
-/// a fault or the member does not answer.
+/// a fault, the member does not answer, or its snapshots are canceled.
 fn draw_leader_link(
     pen: &mut Pen<'_>,
     detail: &RegionDetail,
@@ -553,12 +589,15 @@ fn draw_leader_link(
         return;
     }
 
+    let lacks_snapshot = detail.canceled_snapshots.iter().any(|(store, _)| *store == member.store);
     let paint = match member.link_fault {
         Some(LinkFault::Cut | LinkFault::DropsAll(_)) => return,
         Some(LinkFault::Slow(_) | LinkFault::Unreliable) => {
             Paint::outline(Color::Warn, Stroke::Dotted)
         }
-        None if member.state.is_unresponsive() => Paint::outline(Color::Broken, Stroke::Dotted),
+        None if member.state.is_unresponsive() || lacks_snapshot => {
+            Paint::outline(Color::Broken, Stroke::Dotted)
+        }
         None => Paint::outline(Color::Kv, Stroke::Thin),
     };
     let curve = Shape::Curve(replica_path(pen.layout, body, pen.em, leader.column, member.column));

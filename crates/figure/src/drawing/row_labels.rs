@@ -32,16 +32,30 @@ pub(super) struct RowLabels {
     pub(super) width: f64,
     /// Whether there is room for "5 Regions", in two lines, instead of "×5".
     has_units: bool,
+    /// Whether some row has a count. A Region's ID could then be taken for one, and is marked.
+    has_counts: bool,
+}
+
+/// Whether a row's label is a number of Regions, and not the ID of one.
+fn is_counted(row: &Row) -> bool {
+    row.regions.len() + row.hidden_in_row > 1
+}
+
+/// A row's label in one line: "×5", or an ID such as "180". Among counts, that is "#180".
+fn short_label(row: &Row, has_counts: bool) -> String {
+    let number = labels::row_number(row);
+    if has_counts && !is_counted(row) { format!("#{number}") } else { number }
 }
 
 impl RowLabels {
     pub(super) fn new(pen: &Pen<'_>, row_height: f64) -> RowLabels {
         let Pen { em, layout, panel, lang, .. } = *pen;
         let text_width = |text: &str| pen.text_width(text, Font::small(Color::Soft).bold());
-        let widths = panel.rows().map(|row| text_width(&labels::row_number(row)));
+        let has_counts = panel.rows().any(is_counted);
+        let widths = panel.rows().map(|row| text_width(&short_label(row, has_counts)));
         let width = widths.fold(0.0, f64::max) + ROW_LABEL_MARGIN * em;
         if pen.picture.is_from_files || layout.gutter.width - width < MIN_TABLE_WIDTH * em {
-            return RowLabels { width: 0.0, has_units: false };
+            return RowLabels { width: 0.0, has_units: false, has_counts };
         }
 
         let width_with_units =
@@ -51,14 +65,14 @@ impl RowLabels {
             |block| text_width(&labels::table_name(block, lang)) < table_width - 0.25 * em;
         let has_units = row_height >= 2.0 * WRAPPED_LINE_HEIGHT * em
             && table_width >= ROOMY_TABLE_WIDTH * em
-            && panel.rows().any(|row| row.regions.len() + row.hidden_in_row > 1)
+            && has_counts
             && panel.blocks.iter().all(keeps_name);
-        RowLabels { width: if has_units { width_with_units } else { width }, has_units }
+        RowLabels { width: if has_units { width_with_units } else { width }, has_units, has_counts }
     }
 
     /// Draws a row's label. Its tooltip says it in full, and a click on it opens the close view.
     pub(super) fn draw(self, pen: &mut Pen<'_>, row: &Row, band: Band) {
-        let RowLabels { width, has_units } = self;
+        let RowLabels { width, has_units, has_counts } = self;
         if width == 0.0 {
             return;
         }
@@ -68,7 +82,7 @@ impl RowLabels {
         let font = Font::small(color).align_right();
         let x = right - 0.4 * pen.em;
         let y = band.middle();
-        if has_units && row.regions.len() + row.hidden_in_row > 1 {
+        if has_units && is_counted(row) {
             let offset = WRAPPED_LINE_HEIGHT * pen.em / 2.0;
             let count = if row.hidden_in_row > 0 {
                 labels::row_number(row)
@@ -79,7 +93,7 @@ impl RowLabels {
             pen.draw_text(("row", region.0, 0), &count, (x, y - offset), font.bold());
             pen.draw_text(("row", region.0, 1), unit, (x, y + offset), font);
         } else {
-            pen.draw_text(("row", region.0, 0), &labels::row_number(row), (x, y), font.bold());
+            pen.draw_text(("row", region.0, 0), &short_label(row, has_counts), (x, y), font.bold());
         }
 
         let area = Area::new(Span { left: right - width, width }, band);

@@ -363,12 +363,9 @@ fn draw_index_note(pen: &mut Pen<'_>, row: &Row, band: Band) {
     let region = row.regions[0].0;
     let free_y = label_y_off_the_line(pen, row, column, band);
     let center = (card.middle(), free_y.unwrap_or(band.middle()));
-    if free_y.is_none() {
-        // A background hides the row's line behind the text.
-        let area = Area::centered_at(center, pen.text_width(text, font) + 0.3 * pen.em, pen.em);
-        let paint = Paint::fill(Color::Card);
-        pen.draw_rect(("index-ground", region, 0), Depth::Mark, area, 0.0, paint);
-    }
+    // A background hides the lines behind the text: the row's own, or an arch of its neighbor.
+    let area = Area::centered_at(center, pen.text_width(text, font) + 0.3 * pen.em, pen.em);
+    pen.draw_rect(("index-ground", region, 0), Depth::Mark, area, 0.0, Paint::fill(Color::Card));
     pen.draw_text(("index-note", region, 0), text, center, font);
 }
 

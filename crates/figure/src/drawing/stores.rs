@@ -158,7 +158,7 @@ fn draw_faint_place(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stoppe
     ];
     let mut y = layout.names.bottom() - 1.75 * em;
     for (item, wordings) in lines {
-        pen.draw_first_fitting(item, &wordings, (card.middle(), y), font, card.width - 0.1 * em);
+        pen.draw_first_fitting(item, &wordings, (card.middle(), y), font, card.width - 0.4 * em);
         y += 1.05 * em;
     }
     add_store_button(pen, column, Area::new(card, layout.names));
@@ -184,6 +184,14 @@ fn draw_lost_zone(pen: &mut Pen<'_>, column: &Column, card: Span) {
             (x, y + 0.6 * em),
             font,
         );
+        // The tour has shown the zone's stores one by one, and needs no count of them.
+        if !pen.picture.scene.is_tour && layout.body.through(layout.caches).height >= 5.0 * em {
+            let count = column.stores.len();
+            let wordings = [text!(pen.lang, "picture-stores", count), format!("×{count}")];
+            let item = ("zone-size", card_id(column), 0);
+            let font = Font::small(Color::OnDark);
+            pen.draw_first_fitting(item, &wordings, (x, y + 1.8 * em), font, card.width - 0.6 * em);
+        }
         draw_switch(pen, column, (x, switch_y), card);
     } else if layout.name_layout != NameLayout::Beside {
         // Narrow cards have the name above the switch.
@@ -272,32 +280,30 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
     let number = pen.ellipsized(&column.id_label(), small, max_width);
 
     let name_width = if pen.layout.name_layout == NameLayout::Stacked {
-        // The lower line is the store's ID on every card. Above it is the host, or else the engine.
-        let mut wordings = Vec::new();
-        if let Some(host) = &column.host {
-            // For store 4 on `tikv-4`, show `tikv-` above `4`.
-            let prefix = host.strip_suffix(&number).filter(|prefix| prefix.ends_with('-'));
-            wordings.push(prefix.unwrap_or(host));
-        }
-        wordings.push(column.engine.map_or("", |engine| engine.name()));
-        let above = (x, y - 1.1 * em);
-        // A host may take the card's whole width. So may the engine of several stores, because
-        // "×4" alone names nothing.
-        let is_needed = column.host.is_some() || number.starts_with('×');
-        let upper_width = if is_needed { card.width } else { max_width };
+        let [upper, lower] = stacked_name(pen, column, number, card.width);
         let upper_item = ("engine", card_id(column), 0);
-        pen.draw_first_fitting(upper_item, &wordings, above, Font::small(color), upper_width);
-        pen.draw_text(name_item, &number, (x, y), small);
-        pen.text_width(&number, small)
-    } else if pen.draw_first_fitting(name_item, &[column.name()], (x, y), normal, max_width) {
+        pen.draw_first_fitting(
+            upper_item,
+            &[upper],
+            (x, y - 1.1 * em),
+            Font::small(color),
+            card.width,
+        );
+        pen.draw_text(name_item, &lower, (x, y), small);
+        pen.text_width(&lower, small)
+    } else if column.engine.is_some()
+        && pen.draw_first_fitting(name_item, &[column.name()], (x, y), normal, max_width)
+    {
         pen.text_width(&column.name(), normal)
     } else {
-        // The name is too wide at normal size: set it small, or show only the host or the number.
-        let mut wordings = vec![column.name()];
-        wordings.extend(column.host.clone());
-        // "×4" alone names nothing, so the engine is the better half of such a name.
+        // The name is too wide at normal size: set it small, or shorten it.
+        let mut wordings = vec![column.name(), column.engine_and_id()];
+        // "×4" alone names nothing.
         if number.starts_with('×') {
-            wordings.extend(column.engine.map(|engine| engine.name().to_owned()));
+            wordings = vec![text!(pen.lang, "picture-stores", count = column.stores.len())];
+            if column.engine.is_some() {
+                wordings.insert(0, column.name());
+            }
         }
         wordings.push(number);
         match pen.first_fitting(&wordings, small, max_width.max(1.5 * em)) {
@@ -316,6 +322,30 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
     let name_band = Band { top: band.top, height: y + 0.55 * em - band.top };
     add_store_button(pen, column, Area::new(card, name_band));
     draw_switch(pen, column, (x, switch_y), card);
+}
+
+/// The two lines of a name in a card of this width. The upper one has the host, or else the engine.
+/// The lower one has the `number`, and the engine if the upper one does not tell it.
+fn stacked_name(pen: &Pen<'_>, column: &Column, number: String, width: f64) -> [String; 2] {
+    let fits = |text: &str, font: Font| pen.text_width(text, font) <= width;
+    let font = Font::small(Color::Ink);
+    let engine = column.engine.map_or(pen.lang.text("picture-stores-unit"), |engine| engine.name());
+
+    if let Some(host) = &column.host {
+        // For store 4 on `tikv-4`, show `tikv-` above `4`.
+        let prefix = host.strip_suffix(&number).filter(|prefix| prefix.ends_with('-'));
+        let upper = prefix.unwrap_or(host).to_owned();
+        if column.host_names_engine() && fits(&upper, font) {
+            return [upper, number];
+        }
+        let lower_wordings = [column.engine_and_id(), engine.to_owned()];
+        if let Some(lower) = pen.first_fitting(&lower_wordings, font.bold(), width)
+            && fits(host, font)
+        {
+            return [host.clone(), lower.to_owned()];
+        }
+    }
+    [engine.to_owned(), number]
 }
 
 /// The room that the arrow after a store's name takes, in ems.

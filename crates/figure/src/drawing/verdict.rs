@@ -31,11 +31,16 @@ pub(super) fn draw_in_gutter(pen: &mut Pen<'_>) {
         return;
     }
     let left = layout.gutter.left;
-    let y = layout.pd.middle() + 0.55 * em;
+    // The subject's line is level with PD's caption.
+    let y = layout.pd_caption.middle() + LINE_HEIGHT * em;
     let font = Font::small(Grade::from(verdict.health).into()).align_left();
 
     // The reason stands below the verdict. If that place is taken, it replaces the subject above.
     let mut reasons = verdict.reasons(lang);
+    if unavailable_region_count(pen).is_some() && reasons.len() > 1 {
+        // The subject counts the Regions already, and the full reason would count them again.
+        reasons.remove(0);
+    }
     let lines = reasons.iter().find_map(|reason| lines_below(pen, reason, font, y));
     let subject = match reasons.pop() {
         Some(shortest) if lines.is_none() => shortest,

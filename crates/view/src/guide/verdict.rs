@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use sim::event::BlockedReason;
 use sim::event::RoutineWork;
 pub use sim::health::Health;
 use sim::health::{Code, Severity};
@@ -128,6 +129,8 @@ pub(super) enum LeadingFinding {
         count: usize,
     },
     Offline(StoreId),
+    /// A store that stays Offline, because PD has found no other store for its replicas.
+    OfflineStuck(StoreId),
     /// A stopped store that has no replica.
     OutOfService(StoreId),
     /// A running store that PD does not count as Up.
@@ -256,6 +259,7 @@ impl Verdict {
             LeadingFinding::OutOfService(store) => text!(lang, "verdict-store", store),
             LeadingFinding::Unheard(store) => text!(lang, "verdict-unheard", store),
             LeadingFinding::Offline(store) => text!(lang, "verdict-offline", store),
+            LeadingFinding::OfflineStuck(store) => text!(lang, "verdict-offline-stuck", store),
             LeadingFinding::Unregistered(store) => text!(lang, "verdict-unregistered", store),
             LeadingFinding::Cut => text!(lang, "verdict-cut"),
             LeadingFinding::Behind { count } => text!(lang, "verdict-behind", count),
@@ -421,7 +425,19 @@ fn with_details(view: &ClusterView, finding: &FindingSummary) -> Option<LeadingF
         Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => {
             LeadingFinding::Behind { count }
         }
-        Code::OfflineAtRisk | Code::StoreOffline => LeadingFinding::Offline(store?),
+        Code::OfflineAtRisk | Code::StoreOffline => {
+            let store = store?;
+            let is_stuck = view.pd.blocked_repairs.iter().any(|repair| {
+                repair.peer.store == store
+                    && repair.reason == BlockedReason::NoStoreToReplace
+                    && !repair.has_new_store
+            });
+            if is_stuck {
+                LeadingFinding::OfflineStuck(store)
+            } else {
+                LeadingFinding::Offline(store)
+            }
+        }
         Code::NetworkFault => LeadingFinding::Cut,
         Code::StoreBlacklisted => {
             let lookup = view.matrix.harmful_blacklistings().next()?;

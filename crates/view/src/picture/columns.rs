@@ -103,17 +103,32 @@ impl Column {
 
     /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several. If the picture names
     /// stores by their hosts, this is the host: `tikv-5`. The store's ID follows unless the host
-    /// ends with it: `tikv-6 (2001)`.
+    /// ends with it: `tikv-6 (2001)`. A host that does not tell the engine follows the usual name:
+    /// `TiKV 6 (10.0.1.6)`.
     pub fn name(&self) -> String {
-        if let Some(host) = &self.host {
-            let id = self.id_label();
-            let has_id = host.ends_with(&format!("-{id}"));
-            return if has_id { host.clone() } else { format!("{host} ({id})") };
+        let id = self.id_label();
+        match &self.host {
+            None => self.engine_and_id(),
+            Some(host) if !self.host_names_engine() => {
+                format!("{} ({host})", self.engine_and_id())
+            }
+            Some(host) if host.ends_with(&format!("-{id}")) => host.clone(),
+            Some(host) => format!("{host} ({id})"),
         }
+    }
+
+    /// The name without a host: `TiKV 5`.
+    pub fn engine_and_id(&self) -> String {
         match self.engine {
             Some(engine) => format!("{} {}", engine.name(), self.id_label()),
             None => self.id_label(),
         }
+    }
+
+    /// Whether it has a host whose name contains its engine, as `tikv-5` does.
+    pub fn host_names_engine(&self) -> bool {
+        let Some((host, engine)) = self.host.as_ref().zip(self.engine) else { return false };
+        host.to_ascii_lowercase().contains(&engine.name().to_ascii_lowercase())
     }
 
     /// The IDs of its stores if they are short. Otherwise their count, which is easily misread as
@@ -253,7 +268,7 @@ impl<'a> PanelStores<'a> {
             partition: common_value(indexes.iter().map(|&index| self.faults[index].partition))
                 .unwrap_or(0),
             pd_belief: indexes.iter().find_map(|&index| self.pd_beliefs[index]),
-            is_report_overdue: is_report_overdue(view, &card.stores),
+            is_report_overdue: overdue_reports(view).any(|store| card.stores.contains(&store)),
             cache: CacheEntry::for_stores(view, &card.stores),
             replicas: indexes.iter().map(|&index| self.counts[index].members).sum(),
             leaders: indexes.iter().map(|&index| self.counts[index].leaders).sum(),
@@ -296,12 +311,14 @@ impl<'a> PanelStores<'a> {
     }
 }
 
-/// Whether unsafe recovery has waited unusually long for the report of one of `stores`.
-fn is_report_overdue(view: &ClusterView, stores: &[StoreId]) -> bool {
+/// The stores for whose reports unsafe recovery has waited unusually long.
+pub(super) fn overdue_reports(view: &ClusterView) -> impl Iterator<Item = StoreId> {
     let recovery = &view.pd.recovery;
     let is_late = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
-    let mut reports = recovery.stores.iter().filter(|report| stores.contains(&report.store));
-    is_late && reports.any(|report| report.progress != PlanProgress::Reported)
+    let reports = recovery.stores.iter();
+    reports
+        .filter(move |report| is_late && report.progress != PlanProgress::Reported)
+        .map(|report| report.store)
 }
 
 /// The value that all items have, if they agree.

@@ -244,11 +244,12 @@ pub struct PanelLayout {
     pub zone_padding: f64,
     /// The arrangement of the stores' names.
     pub name_layout: NameLayout,
-    /// The release and the compared value, if panels stand side by side. A single panel without a
-    /// gutter explains PD here.
+    /// The release and the compared value, if panels stand side by side.
     pub head: Band,
     /// TiDB and PD's members.
     pub components: Band,
+    /// The line that says what PD's bar lists, unless the gutter or the bar itself says so.
+    pub pd_caption: Band,
     /// PD's bar.
     pub pd: Band,
     /// The space between PD and the stores, for arcs and PD's remarks.
@@ -311,16 +312,26 @@ impl PanelLayout {
 
         // The heights of the bands above the replicas, in ems.
         let has_components = scene.layers.has(Layer::Components);
-        let has_one_pd_list =
-            is_about_lookups || scene.region().is_some() && !scene.shows_both_pd_lists();
-        let head = if grid.is_side_by_side() {
-            by_height(3.4, 4.9)
-        } else {
-            if_needed(has_one_pd_list && gutter.width == 0.0 && !is_low && !has_components, 1.35)
-        };
+        let head = if_needed(grid.is_side_by_side(), by_height(3.4, 4.9));
         let components = if_needed(has_components, by_height(2.1, 3.1));
-        let pd =
-            if scene.shows_both_pd_lists() { by_height(3.5, 6.0) } else { by_height(1.9, 2.5) };
+
+        // A wide panel of its own has the verdict in its gutter, and any other in its footer.
+        let has_footer =
+            if grid.is_side_by_side() { !is_about_lookups } else { gutter.width < 8.0 * em };
+        let has_verdict_in_gutter = scene.region().is_none() && !is_about_lookups && !has_footer;
+        let has_caption_line =
+            !scene.shows_both_pd_lists() && (gutter.width == 0.0 || has_verdict_in_gutter);
+        let pd_caption = if_needed(has_caption_line, 1.1);
+        // The caption begins within the head, whose last line is free on the left.
+        let caption_overlap =
+            if_needed(has_caption_line && head > 0.0 && !has_components, by_height(0.3, 1.0));
+        let pd = if scene.shows_both_pd_lists() {
+            by_height(3.5, 6.0)
+        } else if has_caption_line {
+            by_height(1.7, if has_verdict_in_gutter { 1.8 } else { 2.1 })
+        } else {
+            by_height(1.9, 2.5)
+        };
         let pd_gap = if is_about_lookups && !is_low {
             if grid.is_side_by_side() { 4.2 } else { 5.0 }
         } else if scene.shows_both_pd_lists() {
@@ -329,6 +340,9 @@ impl PanelLayout {
             by_height(3.1, 4.4)
         } else if scene.region().is_some() && !grid.is_side_by_side() {
             by_height(2.0, 3.9)
+        } else if has_verdict_in_gutter {
+            // The bar and this gap make room for the caption, so that the rows keep their height.
+            by_height(1.5, 1.7)
         } else {
             by_height(1.5, 2.1)
         };
@@ -345,12 +359,10 @@ impl PanelLayout {
             if_needed(scene.layers.has(Layer::Counts), 2.0 * PanelLayout::LINE_HEIGHT + 0.3);
         let zones = if_needed(has_zones, by_height(1.3, 1.65));
         let log = if_needed(is_about_lookups, by_height(1.5, 2.2));
-        let has_footer =
-            if grid.is_side_by_side() { !is_about_lookups } else { gutter.width < 8.0 * em };
         let footer = if_needed(has_footer && !is_tight, 1.35);
 
         // The replicas and the address caches share the remaining height.
-        let above = head + components + pd + pd_gap;
+        let above = head + components + pd_caption - caption_overlap + pd + pd_gap;
         let below = disks + counts + badges + names + zones + log + footer;
         let free = height - above - below;
         let caches = if is_about_lookups {
@@ -363,7 +375,9 @@ impl PanelLayout {
         // Stack the bands from the top, in pixels.
         let head = Band { top: padding, height: head * em };
         let components = head.next_below(components * em);
-        let pd = components.next_below(pd * em);
+        let pd_caption =
+            Band { top: components.bottom() - caption_overlap * em, height: pd_caption * em };
+        let pd = pd_caption.next_below(pd * em);
         let pd_gap = pd.next_below(pd_gap * em);
         let body = pd_gap.next_below((free - caches).max(0.0) * em);
         let caches = body.next_below(caches * em);
@@ -382,6 +396,7 @@ impl PanelLayout {
             name_layout,
             head,
             components,
+            pd_caption,
             pd,
             pd_gap,
             body,
@@ -468,10 +483,8 @@ fn name_layout(columns: &[Column], cards: &[Span], em: f64, is_low: bool) -> Nam
         if !column.is_lost_zone {
             spare = spare.min(card.width / em - 0.5 * column.name().len() as f64);
         }
-        // A host has no shorter form, so it gets two lines even in a low panel.
-        if let Some(host) = &column.host
-            && card.width / em < 0.45 * host.len() as f64
-        {
+        // A name with a host has no shorter form, so it gets two lines even in a low panel.
+        if column.host.is_some() && card.width / em < 0.45 * column.name().len() as f64 {
             return NameLayout::Stacked;
         }
     }

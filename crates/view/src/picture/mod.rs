@@ -357,8 +357,9 @@ fn compose_fitting(
         };
         let source =
             rows::RowSource { view, detail, panel_index: index, columns: &columns[index], focus };
-        let region_detail =
-            scene.region().and_then(|region| RegionDetail::new(&source, region, &views));
+        let region =
+            scene.region().map(|region| region_detail::region_in_panel(region, view, &views));
+        let region_detail = region.and_then(|region| RegionDetail::new(&source, region, &views));
         let measurement = measurements.get(index).copied();
         let tint = match measurement {
             Some(value) => Some(value.panel_grade),

@@ -5,10 +5,11 @@ use sim::StoreId;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::store::Engine;
 
+use super::columns::overdue_reports;
 use super::{RegionDetail, ReplicaState};
 use crate::ClusterView;
 use crate::scene::{ContrastMeasure, Scene, SceneSubject};
-use crate::state::cluster_view::{BlockedRepair, RegionRow, RepairsOff, StatusInPd};
+use crate::state::cluster_view::{BlockedRepair, RegionRow, RepairsOff, StatusInPd, StoreView};
 
 /// PD's work, or the reason why it cannot do it. Of several, the first in this order is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,6 +19,10 @@ pub enum PdActivity {
     /// It has started with empty disks, and refuses the stores for their cluster ID.
     WrongClusterId,
     Recovery(RecoveryStage),
+    /// Unsafe recovery has waited unusually long for this store's report.
+    AwaitsReport(StoreId),
+    /// Unsafe recovery has finished without making a plan, and a shown Region has no majority.
+    RecoveryFoundNothing,
     /// Unsafe recovery has failed, and Regions are not repaired yet.
     RecoveryFailed,
     /// It holds a change of TiFlash replicas back until the table is healthy. The health check may
@@ -60,7 +65,11 @@ impl PdActivity {
             return Some(PdActivity::Unavailable);
         }
         if view.is_recovering() {
-            return Some(PdActivity::Recovery(pd.recovery.stage));
+            // In the whole cluster, PD's bar marks the store whose report is missing.
+            return Some(match overdue_reports(view).next() {
+                Some(store) if close_up.is_some() => PdActivity::AwaitsReport(store),
+                Some(_) | None => PdActivity::Recovery(pd.recovery.stage),
+            });
         }
 
         // Count only operators that can proceed: that takes a Region's leader and a majority.
@@ -80,6 +89,18 @@ impl PdActivity {
             || (view.totals.dead_peers > 0 && operators.is_empty());
         if pd.recovery.stage == RecoveryStage::Failed && is_unrepaired {
             return Some(PdActivity::RecoveryFailed);
+        }
+        // Stores that have failed only after the recovery are no failure of it.
+        let has_given_up_voter = |row: &RegionRow| {
+            row.voters().any(|voter| view.matrix.store(voter.store).is_none_or(StoreView::is_gone))
+        };
+        let is_left_broken = |row: &RegionRow| {
+            scene.is_about(row) && !view.matrix.can_elect(row) && has_given_up_voter(row)
+        };
+        if *pd.recovery.stages == [RecoveryStage::CollectReport, RecoveryStage::Finished]
+            && view.matrix.rows.iter().any(|row| is_left_broken(row))
+        {
+            return Some(PdActivity::RecoveryFoundNothing);
         }
 
         if view.tables.iter().any(|table| table.held_replica_count.is_some()) {

@@ -47,6 +47,12 @@ pub struct RegionDetail {
     pub lost_writes: u64,
     /// The indexes of the log entries that its latest recovery has lost.
     pub lost_entries: Option<RangeInclusive<u64>>,
+    /// Whether its keys were created empty, in place of a table's data.
+    pub has_lost_rows: bool,
+    /// The members that still wait for a snapshot, each with the number of its canceled ones.
+    pub canceled_snapshots: Vec<(StoreId, u64)>,
+    /// Each running member that has blacklisted another running member, with that other one.
+    pub blacklists: Vec<(StoreId, StoreId)>,
 }
 
 /// An entry of PD's list.
@@ -149,8 +155,26 @@ impl RegionDetail {
             replaced_on = source.detail.destroyed_on.filter(is_rebuilt);
         }
 
+        let is_running_member = |id: StoreId| {
+            matrix.has_member(region, id)
+                && matrix.store(id).is_some_and(|store| !store.is_stopped())
+        };
+        let blacklists = matrix
+            .harmful_blacklistings()
+            .map(|lookup| (lookup.from, lookup.to))
+            .filter(|(from, to)| is_running_member(*from) && is_running_member(*to));
+        let canceled_snapshots = source
+            .view
+            .canceled_snapshots
+            .iter()
+            .filter(|((canceled_in, to), _)| *canceled_in == region && is_running_member(*to))
+            .map(|((_, to), count)| (*to, *count));
+
         let logs = source.detail.logs.get(&region).map_or(&[][..], Vec::as_slice);
         Some(RegionDetail {
+            has_lost_rows: row.table.is_some() && source.view.is_emptied(row),
+            canceled_snapshots: canceled_snapshots.collect(),
+            blacklists: blacklists.collect(),
             row: source.row(&[row]),
             table: source.table_status(&SortedSet::from_iter([row.table_id])),
             pd_entries: entries,
@@ -170,6 +194,28 @@ impl RegionDetail {
             lost_entries: source.view.lost_entries.get(&region).cloned(),
         })
     }
+}
+
+/// The Region that a cluster's panel enlarges if the scene asks for `wanted`: that one, or the
+/// empty Region that has taken over its keys. `views` are the clusters of all panels.
+pub(super) fn region_in_panel(
+    wanted: RegionId,
+    view: &ClusterView,
+    views: &[&ClusterView],
+) -> RegionId {
+    if view.matrix.row(wanted).is_some() {
+        return wanted;
+    }
+    let Some(elsewhere) = views.iter().find_map(|other| other.matrix.row(wanted)) else {
+        return wanted;
+    };
+    let first_key = &elsewhere.configuration.start;
+    let successor = view
+        .matrix
+        .rows
+        .iter()
+        .find(|row| view.is_emptied(row) && row.configuration.contains(first_key));
+    successor.map_or(wanted, |row| row.region)
 }
 
 /// The store on which unsafe recovery has last destroyed a replica of the Region.

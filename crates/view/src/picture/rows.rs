@@ -46,6 +46,8 @@ pub struct TableBlock {
     /// Whether a Region has TiFlash learners, none of which answers. The progress can stay at 100%.
     pub is_tiflash_unresponsive: bool,
     pub lost_writes: u64,
+    /// Whether a Region of its tables was created empty.
+    pub has_lost_rows: bool,
     /// For a real cluster, the text that replaces all of the above.
     pub caption: Option<Caption>,
     pub rows: Vec<Row>,
@@ -144,9 +146,10 @@ impl RowSource<'_> {
         let (view, matrix) = (self.view, &self.view.matrix);
         let tables = || view.tables.iter().filter(|table| ids.contains(&Some(table.id)));
         let regions = || matrix.rows.iter().filter(|row| ids.contains(&row.table_id));
-        let with_losses = view.affected_tables.iter().filter(|affected| {
-            affected.lost_writes > 0 && tables().any(|table| *table.name == affected.name)
-        });
+        let affected = || {
+            let all = view.affected_tables.iter();
+            all.filter(|affected| tables().any(|table| *table.name == affected.name))
+        };
         let tiflash_tables = tables().filter(|table| table.wants_tiflash());
         let only_table = match tables().collect::<Vec<_>>()[..] {
             [table] => Some(table),
@@ -170,7 +173,8 @@ impl RowSource<'_> {
                 // The lowest progress, from basis points to percent.
                 .map(|table| (table.progress_bp / 100, table.is_tiflash_ready()))
                 .min(),
-            lost_writes: with_losses.map(|affected| affected.lost_writes).sum(),
+            lost_writes: affected().map(|affected| affected.lost_writes).sum(),
+            has_lost_rows: affected().any(|affected| affected.empty_regions > 0),
             caption: None,
             rows: Vec::new(),
         }

@@ -519,6 +519,12 @@ fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotR
         return None;
     }
 
+    // The leader keeps canceling this member's snapshots, so none of them is seen to arrive.
+    let mut canceled = panel.region_detail.iter().flat_map(|detail| &detail.canceled_snapshots);
+    if message.content == TrafficContent::Snapshot && canceled.any(|(store, _)| *store == to) {
+        return None;
+    }
+
     // A message between the leader and a member is lost if their link is cut.
     let is_cut_from_leader = |store| {
         row.members

@@ -248,6 +248,8 @@ pub(crate) fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Gr
 
     if value == Grade::Broken || !can_write_in_scene {
         Grade::Broken
+    } else if view.affected_tables.iter().any(|table| table.empty_regions > 0) {
+        Grade::AtRisk
     } else if value == Grade::Good
         && can_write_everywhere
         && view.can_query_all(rows()) != Some(false)

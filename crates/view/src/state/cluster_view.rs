@@ -45,6 +45,11 @@ pub struct ClusterView {
     pub affected_tables: Rc<[AffectedTable]>,
     /// The indexes of the committed log entries that each Region lost in its latest recovery.
     pub lost_entries: Rc<SortedMap<RegionId, RangeInclusive<u64>>>,
+    /// The Regions that were created empty because no replica had their rows any more, as they were
+    /// then. They may have split since.
+    pub emptied_ranges: Rc<Vec<Arc<Region>>>,
+    /// For a Region and a store, the snapshots that were canceled since one last arrived there.
+    pub canceled_snapshots: Rc<SortedMap<(RegionId, StoreId), u64>>,
     /// The uncommitted writes that were last discarded in each Region.
     pub discarded_writes: Rc<SortedMap<RegionId, DiscardedWrites>>,
     /// The result of the health rules.
@@ -140,6 +145,15 @@ pub struct StoreView {
 }
 
 impl ClusterView {
+    /// Whether all keys of a Region lie in one that was created empty.
+    pub fn is_emptied(&self, row: &RegionRow) -> bool {
+        let Region { start, end, .. } = &*row.configuration;
+        // An empty end key stands for the end of all keys.
+        let ends_within =
+            |range: &Region| range.end.is_empty() || (!end.is_empty() && *end <= range.end);
+        self.emptied_ranges.iter().any(|range| range.contains(start) && ends_within(range))
+    }
+
     /// Whether unsafe recovery is under way.
     pub fn is_recovering(&self) -> bool {
         use RecoveryStage::{Failed, Finished, Idle};

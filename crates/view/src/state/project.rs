@@ -12,9 +12,11 @@ pub(crate) mod testing;
 mod tests;
 
 use sim::ids::SECOND;
+use sim::region::Region;
 use sim::sorted::{SortedMap, SortedSet};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::health::Diagnosis;
@@ -70,6 +72,8 @@ impl Projector {
                 &AffectedTable::all(cluster),
             ),
             lost_entries: self.counts.lost_entries.clone(),
+            emptied_ranges: self.counts.emptied_ranges.clone(),
+            canceled_snapshots: self.counts.canceled_snapshots.clone(),
             discarded_writes: reuse_if_equal(
                 previous.as_ref().map(|view| &view.discarded_writes),
                 cluster.client_stats().discarded_writes().clone(),
@@ -163,6 +167,10 @@ struct EventCounts {
     blocked_at: SortedMap<RegionId, Millis>,
     /// The entries that each Region lost in its latest recovery. The views share this map.
     lost_entries: Rc<SortedMap<RegionId, RangeInclusive<u64>>>,
+    /// See `ClusterView::emptied_ranges`. The views share this list.
+    emptied_ranges: Rc<Vec<Arc<Region>>>,
+    /// See `ClusterView::canceled_snapshots`. The views share this map.
+    canceled_snapshots: Rc<SortedMap<(RegionId, StoreId), u64>>,
     /// The tables that have had a TiFlash replica.
     tiflash_tables: SortedSet<TableId>,
     /// The stages of the latest unsafe recovery, and when the last of them began.
@@ -219,6 +227,16 @@ impl EventCounts {
             self.blocked_at.insert(region, event.at);
         } else if let EventKind::EntriesLost { region, from, to } = event.kind {
             Rc::make_mut(&mut self.lost_entries).insert(region, from..=to);
+        } else if let EventKind::EmptyRegionCreated(region) = &event.kind {
+            Rc::make_mut(&mut self.emptied_ranges).push(region.clone());
+        } else if let EventKind::SnapshotCanceled { region, to, .. } = event.kind {
+            *Rc::make_mut(&mut self.canceled_snapshots).entry((region, to)).or_default() += 1;
+        } else if let EventKind::SnapshotApplied { region, store, .. }
+        | EventKind::PeerDestroyed { region, store, .. } = event.kind
+        {
+            if self.canceled_snapshots.contains_key(&(region, store)) {
+                Rc::make_mut(&mut self.canceled_snapshots).remove(&(region, store));
+            }
         } else if let EventKind::ReplicaRuleSet { table, count: 1.. } = event.kind {
             self.tiflash_tables.insert(table);
         } else if let EventKind::RecoveryStage { stage, .. } = &event.kind {

@@ -127,7 +127,7 @@ impl Mechanism {
             F::TiflashMissing { .. } => Mechanism::TiflashReplica,
             F::FewReplicas { .. } | F::DeadMembers { .. } => Mechanism::ReplicaCount,
             F::StoppedMembers { .. } | F::OutOfService(_) => Mechanism::Replacement,
-            F::Offline(_) => Mechanism::ScaleIn,
+            F::Offline(_) | F::OfflineStuck(_) => Mechanism::ScaleIn,
             F::Behind { .. } => Mechanism::CatchUp,
             F::FailingLookups { .. } => Mechanism::AddressLookup,
             F::Blacklisted { .. } => Mechanism::Blacklist,

@@ -270,7 +270,7 @@ fn explain_finding(
         LeadingFinding::FewReplicas { .. }
         | LeadingFinding::DeadMembers { .. }
         | LeadingFinding::StoppedMembers { .. } => explain_lost_members(view, lang),
-        LeadingFinding::Offline(store) => {
+        LeadingFinding::Offline(store) | LeadingFinding::OfflineStuck(store) => {
             with_question(text!(lang, "now-offline", store = name(store)), Question::Record(*store))
         }
         LeadingFinding::Unregistered(store) => with_question(
