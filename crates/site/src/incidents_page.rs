@@ -126,7 +126,7 @@ mod tests {
             ("pd-5044", "Writes fail"),
             ("tikv-12644", "Unsafe recovery failed"),
             ("tikv-17875", "Not found"),
-            ("tikv-18197", "force a leader"),
+            ("tikv-18197", "Recovery waits"),
             ("live-store-tombstone", "Tombstone"),
         ] {
             let story =

@@ -177,7 +177,8 @@ mod slow {
         let [.., lookups, ending] = &story.moments[..] else { panic!("it has nine steps") };
 
         for (moment, words) in [
-            (ending, "Store list: No record"),
+            (ending, "PD lists the stores"),
+            (ending, "No record"),
             (ending, "Member list: “Still listed"),
             (ending, "stock ✓ Writes ✕ TiFlash"),
             (ending, "stock ✓ Writes ✓ TiFlash"),
@@ -185,6 +186,7 @@ mod slow {
         ] {
             assert!(texts(moment).contains(words), "no “{words}” in {}", texts(moment));
         }
-        assert!(!texts(lookups).contains('×'), "{}", texts(lookups));
+        // The only count with this sign is that of the lost zone's stores.
+        assert!(!texts(lookups).replace("lost ×4", "").contains('×'), "{}", texts(lookups));
     }
 }

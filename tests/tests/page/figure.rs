@@ -218,7 +218,9 @@ mod slow {
             let mut symbols = Vec::new();
             for item in &drawing.items {
                 match &item.shape {
-                    Shape::Text(text) if text.content == "Snapshot" => labels.push(text.position),
+                    Shape::Text(text) if text.content.contains("Snapshot") => {
+                        labels.push(text.position)
+                    }
                     Shape::Glyph(_, center, radius) if *radius > 0.7 * drawing.em => {
                         symbols.push((*center, *radius));
                     }
@@ -236,7 +238,10 @@ mod slow {
 
     #[test]
     fn blacklisted_entries_are_counted_and_an_old_answer_is_in_the_past() {
-        let drawing = story("tikv-19980").moments[2].drawing(SceneFormat::Wide.size(), Lang::En);
+        let mut moment = story("tikv-19980").moments.swap_remove(2);
+        moment.scene.subject = SceneSubject::Lookups;
+        moment.scene.stores = [1, 2, 3].map(sim::StoreId).into();
+        let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
         let texts: Vec<&str> = drawing.texts().collect();
         assert!(texts.windows(2).any(|pair| pair == ["9", "blacklisted"]), "{texts:?}");
         assert!(texts.contains(&"Was not found: blacklisted"), "{texts:?}");

@@ -22,6 +22,7 @@ mod runbook;
 mod setup_steps;
 pub(crate) mod site;
 mod still_logs;
+mod story_pictures;
 mod tour;
 mod verdicts;
 mod why;

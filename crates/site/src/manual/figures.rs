@@ -17,7 +17,7 @@ use crate::pages::PageContext;
 pub const SCENES: [(&str, &str, usize); 4] = [
     ("cause.svg", "tour-replica", 1),
     ("contrast.svg", "tour-replica", 3),
-    ("cluster.svg", "tikv-18458", 1),
+    ("cluster.svg", "regions-and-replicas", 0),
     ("lookups.svg", "tour-lookups", 1),
 ];
 
