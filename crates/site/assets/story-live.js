@@ -56,7 +56,7 @@ addEventListener("DOMContentLoaded", () => {
   let live = null;
 
   /** The page is not at rest while a step is due, or its frame loads or replays. */
-  const updateBusy = () => story.toggleAttribute("data-busy", isStepDue || (!isReady && !hasFailed));
+  const updateBusy = () => story.toggleAttribute("data-busy", isStepDue || (frame !== null && !isReady && !hasFailed));
   /** @param {boolean} ready */
   const setReady = (ready) => {
     isReady = ready;

@@ -13,7 +13,8 @@ pub(crate) const HOLD_DEADLINE: &str = "const setTimer = window.setTimeout;
         return 0;
     };";
 
-/// Defines `sample()`, which describes the shown step, and takes a sample at each new line.
+/// Defines `sample()`, which describes the shown step, and takes a sample at each new line and
+/// each new picture below it.
 const SAMPLE_LINES: &str = "const story = document.querySelector('.story');
     window.sample = () => {
         const [title, say] = ['h2', '.say'].map(part => story.querySelector(`.now ${part}`));
@@ -30,8 +31,13 @@ const SAMPLE_LINES: &str = "const story = document.querySelector('.story');
         };
     };
     window.samples = [];
-    new MutationObserver(() => story.querySelector('[data-running]') && samples.push(sample()))
-        .observe(story, { subtree: true, attributeFilter: ['data-running'] });";
+    const observer = new MutationObserver(() => {
+        if (!story.querySelector('[data-running]')) return;
+        samples.push(sample());
+        const frame = story.querySelector('.detour-frame').contentDocument;
+        observer.observe(frame, { subtree: true, attributeFilter: ['aria-label'] });
+    });
+    observer.observe(story, { subtree: true, attributeFilter: ['data-running'] });";
 
 /// The story of pd-5044 at its third step. The fourth shows two releases, after a wait.
 fn before_the_last_step() -> Result<Browser> {
@@ -55,10 +61,11 @@ fn a_playing_step_names_what_runs_in_both_releases_and_then_gives_its_result() -
 
     browser.find(".steps .go")?.click()?;
 
-    let playing = browser.execute("return samples.at(-1)", &[])?;
+    let first_with_both = "return samples.find(sample => sample.picture.includes('TiKV 6.1.0'))";
+    let playing = browser.execute(first_with_both, &[])?;
     ensure!(playing["isGray"] == true && playing["canReplay"] == false, "{playing}");
     ensure!(has(&playing, "words", "Now: waiting 2 minutes."), "{playing}");
-    for (text, is_shown) in [("before 6.1.0", true), ("TiKV 6.1.0", true), ("unavailable", false)] {
+    for (text, is_shown) in [("before 6.1.0", true), ("unavailable", false)] {
         ensure!(has(&playing, "picture", text) == is_shown, "{text}: {playing}");
     }
     let at_rest = browser.execute("return sample()", &[])?;
