@@ -132,6 +132,7 @@ running-recover = unsafe recovery runs, and gives up { $stores }
 running-recover-detected = unsafe recovery runs, and gives up the stores that have failed
 running-pd-new-cluster = one member of PD starts alone, as a new cluster
 running-pd-recover = `pd-recover` repairs PD, for its next start
+running-max-replicas = PD's `max-replicas` is set to { $count }
 running-writes = clients write to { $tables }
 running-writes-end = clients stop writing to { $tables }
 running-all-tables = all tables

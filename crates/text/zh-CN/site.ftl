@@ -115,6 +115,7 @@ running-recover = 执行 unsafe recovery，放弃 { $stores }
 running-recover-detected = 执行 unsafe recovery，放弃 PD 判定为故障的 store
 running-pd-new-cluster = PD 的一个成员单独启动，成为新集群
 running-pd-recover = `pd-recover` 修复 PD，下次启动时生效
+running-max-replicas = 把 PD 的 `max-replicas` 设为 { $count }
 running-writes = 客户端写入 { $tables }
 running-writes-end = 客户端停止写入 { $tables }
 running-all-tables = 所有表

@@ -453,8 +453,9 @@ pub fn adapt_scene(scene: &Scene, views: &[&ClusterView]) -> Scene {
         let stale = rows().find(|row| row.cells.iter().any(|cell| cell.is_stale_in_pd()));
         scene.zoom = stale.map_or(ZoomLevel::Cluster, |row| ZoomLevel::Region(row.region));
     }
-    // An author may have left PD's members out, but trouble with them is shown anyway.
-    if scene.is_authored && views.iter().any(|view| view.pd.is_troubled()) {
+    // An author may have left PD's members out, but trouble with them is shown anyway. While a
+    // step plays, their row would come and go, and push the cards about.
+    if scene.is_authored && !scene.awaits_result && views.iter().any(|view| view.pd.is_troubled()) {
         scene.layers = scene.layers.with(Layer::Components, true);
     }
     // Lookups are drawn between the address caches of the whole cluster.
