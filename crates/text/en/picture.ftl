@@ -163,6 +163,7 @@ picture-stage-force = force a leader
 picture-stage-demote = demote the failed voters
 picture-stage-create = create empty Regions
 picture-stage-exit = end the forced leadership
+picture-not-listed = not listed
 picture-no-record = No record
 picture-no-record-of = No record of { $stores }
 picture-state-of = { $stores }: { $state }

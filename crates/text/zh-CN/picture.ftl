@@ -157,6 +157,7 @@ picture-stage-force = 强制指定 Leader
 picture-stage-demote = 降级故障的 Voter
 picture-stage-create = 创建空 Region
 picture-stage-exit = 退出 Force Leader 状态
+picture-not-listed = 未记录
 picture-no-record = 无记录
 picture-no-record-of = 没有 { $stores } 的记录
 picture-state-of = { $stores }：{ $state }

@@ -156,7 +156,7 @@ mod slow {
     fn two_lists_show_a_member_that_pd_has_forgotten_above_its_tombstone() {
         let moment = &play_story("live-store-tombstone").moments[2];
         for format in SceneFormat::ALL {
-            assert_drawn(moment, format, &["6? Tombstone"]);
+            assert_drawn(moment, format, &["not listed Tombstone"]);
         }
     }
 

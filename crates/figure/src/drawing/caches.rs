@@ -235,7 +235,9 @@ pub(super) fn lookup_paths(pen: &Pen<'_>, lookup: &ShownLookup) -> [[Point; 3]; 
 /// Draws a lookup's request and response as two labeled arrows.
 fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let response_color = if lookup.answer.is_ok() { Color::Whole } else { Color::Broken };
-    let colors = [Color::Kv, response_color];
+    // The arrows of a store that asks no more are gray: they show its last lookup.
+    let colors =
+        if lookup.final_state.is_some() { [Color::Soft; 2] } else { [Color::Kv, response_color] };
     let paths = lookup_paths(pen, lookup);
     for (index, (path, color)) in paths.into_iter().zip(colors).enumerate() {
         draw_arrow(pen, index as u64, path, color);

@@ -248,7 +248,12 @@ fn entry_text(pen: &Pen<'_>, listed: &PdEntry, font: Font, max_width: f64) -> St
         return text.to_owned();
     }
     let store = listed.store;
-    if listed.status == PdEntryStatus::Unlisted { format!("{store}?") } else { store.to_string() }
+    if listed.status != PdEntryStatus::Unlisted {
+        return store.to_string();
+    }
+    let unlisted = [pen.lang.text("picture-not-listed")];
+    let fitting = pen.first_fitting(&unlisted, font, max_width - 0.5 * pen.em);
+    fitting.map_or_else(|| format!("{store}?"), str::to_owned)
 }
 
 /// Draws one entry of PD's list: a box with the store's ID. Its style shows whether the replica

@@ -5,7 +5,7 @@
 
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
-use text::text;
+use text::{Lang, text};
 use view::picture::{PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span};
 use view::state::cluster_view::StatusInPd;
 
@@ -31,11 +31,13 @@ impl<'a> Member<'a> {
         Member { entry, label }
     }
 
-    /// The text of its box. A question mark says that PD's list lacks it.
-    fn text(&self) -> String {
+    /// The long and the short text of its box, which say so if PD's list lacks it.
+    fn wordings(&self, lang: Lang) -> [String; 2] {
         match self.entry.status {
-            PdEntryStatus::Unlisted => format!("{}?", self.label),
-            _ => self.label.clone(),
+            PdEntryStatus::Unlisted => {
+                [text!(lang, "picture-not-listed"), format!("{}?", self.label)]
+            }
+            _ => [self.label.clone(), self.label.clone()],
         }
     }
 }
@@ -69,47 +71,57 @@ pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let is_large = bar.height > 5.0 * em && entries.width > 5.5 * em * members.len() as f64;
     let font = if is_large { Font::normal(Color::Ink) } else { Font::small(Color::Ink) }.bold();
     let min_width = if is_large { 4.0 * em } else { 0.0 };
-    let (records, spans) = lay_out_pairs(pen, &members, entries, font, min_width);
+    let (texts, spans) = lay_out_pairs(pen, &members, entries, font, min_width);
 
     let height = (0.3 * bar.height).max(1.3 * em);
-    for ((member, record), span) in members.iter().zip(records).zip(spans) {
+    for ((member, texts), span) in members.iter().zip(texts).zip(spans) {
         let areas = row_ys.map(|y| Area::centered_at((span.middle(), y), span.width, height));
-        draw_pair(pen, member, &record, areas, font);
+        draw_pair(pen, member.entry, &texts, areas, font);
     }
 }
 
-/// Returns the text of each member's store record, and the span of each pair. Records get
-/// their long wording while there is width to spare.
+/// Returns the texts of each pair's member and record, and the pair's span. Pairs get their long
+/// wordings while there is width to spare.
 fn lay_out_pairs(
     pen: &Pen<'_>,
     members: &[Member<'_>],
     available: Span,
     font: Font,
     min_width: f64,
-) -> (Vec<String>, Vec<Span>) {
+) -> (Vec<[String; 2]>, Vec<Span>) {
     let gap = 0.4 * pen.em;
     let box_width = |text: &str| pen.text_width(text, font) + 0.7 * pen.em;
 
-    // Each pair needs at least the width of its store's ID. The rest is spare.
-    let id_widths: Vec<_> = members.iter().map(|member| box_width(&member.text())).collect();
-    let mut spare =
-        available.width - id_widths.iter().sum::<f64>() - gap * (1 + members.len()) as f64;
+    // Each pair needs at least the width of its short wordings. The rest is spare.
+    let pair_width = |texts: &[String; 2]| box_width(&texts[0]).max(box_width(&texts[1]));
+    let mut short_pairs = Vec::new();
+    let mut long_pairs = Vec::new();
+    for member in members {
+        let [long_member, short_member] = member.wordings(pen.lang);
+        let [long_record, short_record] = record_wordings(member, pen);
+        short_pairs.push([short_member, short_record]);
+        long_pairs.push([long_member, long_record]);
+    }
+    let needed: f64 = short_pairs.iter().map(|texts| pair_width(texts).max(min_width) + gap).sum();
+    let mut spare = available.width - gap - needed;
 
-    // Records of the scene's own stores get their long wording first.
+    // The scene's own stores get their long wordings first.
     let mut order: Vec<usize> = (0..members.len()).collect();
     order.stable_sort_by_key(|index| pen.panel.columns[members[*index].entry.column].is_dimmed);
-    let mut records = vec![String::new(); members.len()];
-    let mut preferred = vec![(0.0, 0.0); members.len()];
+    let mut pairs = short_pairs;
     for index in order {
-        let (member, id_width) = (&members[index], id_widths[index]);
-        let [long, short] = record_wordings(member, pen);
-        let record = if box_width(&long) - id_width <= spare { long } else { short };
-        let width = box_width(&record).max(id_width).max(min_width);
-        spare -= width - id_width;
-        preferred[index] = (pen.column_x(member.entry.column), width);
-        records[index] = record;
+        let extra = pair_width(&long_pairs[index]) - pair_width(&pairs[index]).max(min_width);
+        if extra <= spare {
+            spare -= extra.max(0.0);
+            pairs[index] = long_pairs[index].clone();
+        }
     }
-    (records, place_without_overlap(&preferred, available, gap))
+
+    let place = |(member, texts): (&Member<'_>, &[String; 2])| {
+        (pen.column_x(member.entry.column), pair_width(texts).max(min_width))
+    };
+    let preferred: Vec<(f64, f64)> = members.iter().zip(&pairs).map(place).collect();
+    (pairs, place_without_overlap(&preferred, available, gap))
 }
 
 /// Draws each list's name, centered on its row: the long name if it fits when wrapped.
@@ -179,19 +191,17 @@ fn pair_style(listed: &PdEntry, is_running: bool) -> PairStyle {
 /// Draws a member's box above the box of its store's record, and joins them to the store's card.
 fn draw_pair(
     pen: &mut Pen<'_>,
-    member: &Member<'_>,
-    record: &str,
+    listed: &PdEntry,
+    [member, record]: &[String; 2],
     [upper, lower]: [Area; 2],
     font: Font,
 ) {
-    let listed = member.entry;
     let is_running = pen.panel.columns[listed.column].is_running;
     let PairStyle { member: member_style, record: record_style, connector } =
         pair_style(listed, is_running);
 
     let store = listed.store.0;
-    let id = member.text();
-    let boxes = [("listed", upper, &*id, member_style), ("record", lower, record, record_style)];
+    let boxes = [("listed", upper, member, member_style), ("record", lower, record, record_style)];
     for (part, area, text, (paint, color)) in boxes {
         let font = Font::normal(color).sized(font.ems).bold();
         pen.draw_rect((part, store, 0), Depth::Mark, area, 0.4, paint).exit =

@@ -13,7 +13,7 @@ use tool_output::log::{LOOKUP_ERROR, LOOKUP_WARNING, Level};
 use super::Column;
 use super::columns::running_store_column;
 use crate::ClusterView;
-use crate::scene::{Scene, SceneSubject};
+use crate::scene::{Layer, Scene, SceneSubject};
 use crate::state::cluster_view::{
     ConnectionState, FailedLookups, LookupState, ResolverTarget, StatusInPd, StoreView,
 };
@@ -186,7 +186,8 @@ impl ShownLookup {
         if let Some(failed) = most_relevant_failure(view, columns, scene) {
             return ShownLookup::from_failure(failed, view, columns, scene);
         }
-        if scene.subject == SceneSubject::Lookups {
+        // A lookup that has worked is only a sample of the messages.
+        if scene.subject == SceneSubject::Lookups && scene.layers.has(Layer::Messages) {
             return ShownLookup::recent_success(view, columns, scene);
         }
         None
