@@ -62,3 +62,17 @@ fn the_lesson_on_full_disks_is_lost_with_its_backup() {
         assert_eq!(run.attempt(0).map(|attempt| attempt.is_lost()), Some(is_lost), "{lines}");
     }
 }
+
+#[test]
+fn evicting_a_healthy_store_in_the_lesson_on_alerts_gets_a_hint() {
+    // In the first variant, store 1 has the slow disk.
+    for (store, is_told) in [(3, true), (1, false)] {
+        let scenario = library::load("first-five-minutes").expect("it is listed");
+        let line = format!("pd-ctl scheduler add evict-leader-scheduler {store}");
+
+        let attempt = super::answer(scenario, &line).attempt(0).expect("the task has begun");
+
+        let mut hints = attempt.conditional_hints.iter();
+        assert_eq!(hints.any(|hint| hint.en.contains("has a sound disk")), is_told, "{line}");
+    }
+}

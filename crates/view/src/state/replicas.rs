@@ -202,9 +202,9 @@ impl ReplicasByTable {
     /// The number of Regions that have reached a goal, and the number that the goal applies to.
     /// `None` if the goal is not about the Regions of tables.
     pub fn progress(&self, goal: &Goal) -> Option<(usize, usize)> {
-        // `AllLed` wants a leader for every Region, including those outside tables. They are not
-        // listed here, so the count would be wrong.
-        if matches!(goal, Goal::AllLed) {
+        // These goals are about every Region, including those outside tables. They are not listed
+        // here, so the count would be wrong.
+        if matches!(goal, Goal::AllLed | Goal::DeadPeers { .. }) {
             return None;
         }
         let needs_tiflash = matches!(goal, Goal::Available(_));

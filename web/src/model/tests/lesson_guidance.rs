@@ -4,6 +4,8 @@ use figure::drawing::Shape;
 use scenario::story::InputMode;
 use view::guide::{toggle_stores, top_actions};
 use view::picture::{ClickTarget, Size};
+use view::scene::Layer;
+use view::state::replicas::ReplicasByTable;
 
 use super::classroom::{last_answer, lesson, opened, solve, tick_all, until};
 use super::*;
@@ -183,4 +185,17 @@ fn a_step_about_the_charts_folds_the_console_unless_it_asks_for_a_command() {
         }
     }
     assert!(fold_count > 0);
+}
+
+#[test]
+fn a_task_keeps_the_counts_that_its_steps_have_shown() {
+    assert!(at_task("rolling-restart").shown.focus().scene.layers.has(Layer::Counts));
+}
+
+#[test]
+fn a_goal_about_all_regions_is_not_counted_in_those_of_the_tables() {
+    let model = at_task("convergence");
+    let replicas = ReplicasByTable::from_view(model.runs.cluster_view(0));
+
+    assert_eq!(replicas.progress(&scenario::Condition::DeadPeers { at_least: 1 }), None);
 }
