@@ -65,6 +65,17 @@ fn a_replica_that_receives_nothing_keeps_its_blocks_and_says_how_far_behind_it_i
 }
 
 #[test]
+fn a_replica_that_is_behind_has_fewer_blocks_than_a_follower_beside_a_stranded_leader() {
+    let play = Play::after("drop 100% MsgAppend 1 5; wait 30s; cut 1 2,5,502,503; wait 5s");
+    let solid_count = |store| {
+        let blocks = blocks(&play, store);
+        blocks.iter().filter(|block| block.colors().any(|color| color == Color::KvTint)).count()
+    };
+
+    assert!(solid_count(5) < solid_count(2), "{} and {}", solid_count(5), solid_count(2));
+}
+
+#[test]
 fn the_uncommitted_writes_of_a_deposed_leader_stay_until_they_are_replaced() {
     let last_term = |play: &Play| {
         let peer = play.cluster().store(StoreId(1))?.peer(STOCK)?;

@@ -152,7 +152,8 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         draw_replica_count(pen, members, body);
         if has_log_stack(member, body) {
             if let Some(still_log) = still_log {
-                still_log.draw(pen, detail, member, body);
+                let common_height = base.map(|_| indexes.len());
+                still_log.draw(pen, detail, member, body, common_height);
             } else {
                 draw_log_stack(pen, detail, member, body, &logs, &indexes);
                 draw_block_label(pen, detail, member, body, &logs, &indexes);

@@ -100,16 +100,24 @@ impl StillLog {
     }
 
     /// Draws the last committed entries, and above them the first uncommitted ones and their
-    /// number, or else the first missing ones.
+    /// number, or else the first missing ones. `common_height` is the height of the followers'
+    /// stacks, if a stranded leader has lowered them.
     pub(super) fn draw(
         self,
         pen: &mut Pen<'_>,
         detail: &RegionDetail,
         member: &RowMember,
         body: ReplicaLayout,
+        common_height: Option<usize>,
     ) {
         let log = self.log;
-        let Stack { indexes, missing, has_label } = self.stack(pen, body);
+        let Stack { mut indexes, missing, has_label } = self.stack(pen, body);
+        // A replica that is behind must not seem to have more than those that are up to date.
+        if let Some(height) = common_height
+            && missing > 0
+        {
+            indexes.truncate(height.saturating_sub(1));
+        }
         let (_, pitch) = stack_size(pen, body);
         let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
         let last_kept = log.last_index - log.own_uncommitted;
