@@ -74,6 +74,8 @@ fn failures_and_elections_move_no_card_and_no_row() {
             let (mut play, mut live) = (Play::after(""), LivePicture::new(size));
             let before = live.panel(&play);
             play.enter(line);
+            let replicas = play.view.matrix.rows.iter().flat_map(|row| row.replicas());
+            assert!(replicas.filter(|replica| !replica.is_working()).count() > 0, "{line}");
             for _ in 0..20 {
                 play.wait(2 * SECOND);
                 let after = live.panel(&play);
@@ -83,6 +85,26 @@ fn failures_and_elections_move_no_card_and_no_row() {
             }
         }
     }
+}
+
+#[test]
+fn rows_that_fit_at_the_smallest_text_survive_a_lower_picture() {
+    let play = Play::after("");
+    let both = [&play.view, &play.view];
+    let mut saved_heights = 0;
+    for height in (ABOVE_DRAWER.height..LAB.height).step_by(6) {
+        let lower = Size::new(LAB.width, height);
+        let mut live = LivePicture::new(LAB);
+        let before = rows(&live.panel(&play));
+        live.size = lower;
+
+        let continued = rows(&live.show(&both).panels[0]);
+
+        let fresh = rows(&LivePicture::new(lower).show(&both).panels[0]);
+        saved_heights += usize::from(continued == before && fresh != before);
+        assert_eq!(rows(&live.show(&both).panels[0]), continued, "the next picture at {height}");
+    }
+    assert!(saved_heights > 0, "the rows are regrouped wherever a new picture groups them");
 }
 
 #[test]

@@ -273,7 +273,21 @@ pub fn recompose(
     size: Size,
 ) -> Picture {
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
-    compose_fitting(previous, inputs, adapt_scene(scene, &views), focus, size)
+    let compose = |previous: Option<&_>| {
+        compose_fitting(previous, inputs, adapt_scene(scene, &views), focus, size)
+    };
+    let picture = compose(previous);
+
+    // Before the rows are regrouped for lack of height, the text shrinks.
+    if let (Some(previous), Some(new)) = (previous, &picture.arrangement)
+        && new.rows.is_replacement
+    {
+        let smaller = compose(Some(&previous.with_smallest_text(&new.cards, &picture.scene)));
+        if smaller.arrangement.as_ref().is_some_and(|smaller| !smaller.rows.is_replacement) {
+            return smaller;
+        }
+    }
+    picture
 }
 
 /// Lays out a scene that `adapt_scene` has already adapted. If the replicas get too little height,
@@ -288,14 +302,18 @@ fn compose_fitting(
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
 
     // Arrange the cards first. Their number decides the size of the text, and that later decides
-    // how many Regions get a row. With new cards, nothing else of the old arrangement is kept.
+    // how many Regions get a row.
     let stores: Vec<PanelStores> =
         views.iter().map(|view| PanelStores::new(view, &scene)).collect();
     let sharing = CardSharing::new(&stores, &scene, focus);
     let (cards, kept) = match previous.and_then(|previous| previous.cards.continued(&sharing, size))
     {
         Some(cards) => (cards, previous),
-        None => (CardArrangement::new(&sharing, size), None),
+        None => {
+            let cards = CardArrangement::new(&sharing, size);
+            let kept = previous.filter(|previous| previous.has_rows_for(&cards));
+            (cards, kept)
+        }
     };
     let grid = cards.grid.clone();
     let columns: Vec<PanelColumns> =

@@ -52,6 +52,8 @@ pub(in crate::picture) struct CardArrangement {
     level: SharingLevel,
     /// Whether cards show hosts instead of IDs.
     names_hosts: bool,
+    /// Whether the text is as small as possible, so that the rows still fit.
+    has_smallest_text: bool,
 }
 
 impl CardArrangement {
@@ -101,8 +103,24 @@ impl CardArrangement {
         add_new_stores(&mut list, sharing, names_hosts);
 
         let has_grown = list.len() > self.list.len() || names_hosts != self.names_hosts;
-        let cards = CardArrangement::from_list(list, sharing, size, self.level, names_hosts);
+        let mut cards = CardArrangement::from_list(list, sharing, size, self.level, names_hosts);
+        if self.has_smallest_text {
+            cards = cards.with_smallest_text(scene);
+        }
         (!has_grown || cards.fits(scene)).then_some(cards)
+    }
+
+    /// Whether these are the `earlier` cards in as many panels, and the picture has not grown.
+    pub(super) fn is_only_lower_than(&self, earlier: &CardArrangement) -> bool {
+        self.list == earlier.list
+            && self.grid.corners.len() == earlier.grid.corners.len()
+            && self.size.height <= earlier.size.height
+    }
+
+    pub(super) fn with_smallest_text(&self, scene: &Scene) -> CardArrangement {
+        let grid = Grid::new(self.size, self.grid.corners.len(), f64::INFINITY);
+        let gutter_width = grid.gutter_width(scene);
+        CardArrangement { grid, gutter_width, has_smallest_text: true, ..self.clone() }
     }
 
     fn from_list(
@@ -127,6 +145,7 @@ impl CardArrangement {
             cache_owners: cache_owners(sharing.scene),
             level,
             names_hosts,
+            has_smallest_text: false,
         }
     }
 

@@ -12,6 +12,9 @@
 //!   begin to differ. So it does when a hidden Region is selected, or the headline names it.
 //! - Otherwise it **stays**.
 //!
+//! Even a new arrangement keeps the rows, if they still fit at the smallest text. So opening the
+//! console, or showing a second release, regroups no Regions.
+//!
 //! Where room is short, saying everything matters more than these rules. A narrow panel cannot
 //! spare the gutter beside a close-up, so its cards are also arranged anew when the distance
 //! changes. And rows move closer together when a layer opens, or when a full picture gets its first
@@ -23,6 +26,7 @@ mod cards;
 mod rows;
 mod sharing;
 
+use crate::scene::Scene;
 pub(super) use cards::{Card, CardArrangement};
 pub(super) use rows::{PlannedBlock, RowArrangement};
 pub(super) use sharing::CardSharing;
@@ -35,4 +39,17 @@ pub struct Arrangement {
     pub(super) rows: RowArrangement,
     /// Whether the cards have room for a fault's badge, even while they have none.
     pub(super) has_badge_room: bool,
+}
+
+impl Arrangement {
+    /// Whether these rows may go on beside newly arranged `cards`. A row of one Region always may.
+    /// A row of several stands for certain cards, and a higher picture may have room for more rows.
+    pub(super) fn has_rows_for(&self, cards: &CardArrangement) -> bool {
+        self.rows.has_row_per_region() || cards.is_only_lower_than(&self.cards)
+    }
+
+    /// These rows, with the `cards` of a new picture at the smallest text.
+    pub(super) fn with_smallest_text(&self, cards: &CardArrangement, scene: &Scene) -> Arrangement {
+        Arrangement { cards: cards.with_smallest_text(scene), ..self.clone() }
+    }
 }

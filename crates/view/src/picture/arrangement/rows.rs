@@ -54,6 +54,8 @@ pub(in crate::picture) struct RowArrangement {
     look: Option<Scene>,
     /// The height that the rows last had.
     height: f64,
+    /// Whether these rows have just taken the place of others that no longer fitted.
+    pub(in crate::picture) is_replacement: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,7 +122,7 @@ impl RowArrangement {
         height: f64,
     ) -> (RowArrangement, RowPlan<'a>) {
         if let Some(previous) = previous {
-            let mut rows = RowArrangement { height, ..previous.clone() };
+            let mut rows = RowArrangement { height, is_replacement: false, ..previous.clone() };
             let plan = rows.fill(grouper);
             let still_fits = if rows.row_count() > previous.row_count() {
                 blocks_fit(&rows.blocks, rows.mode.min_heights(), height)
@@ -142,7 +144,9 @@ impl RowArrangement {
             (RowMode::Placements, Vec::new())
         };
         let look = focus.look.clone();
-        let mut rows = RowArrangement { blocks, mode, includes_all, choices, look, height };
+        let is_replacement = previous.is_some();
+        let mut rows =
+            RowArrangement { blocks, mode, includes_all, choices, look, height, is_replacement };
         let plan = rows.fill(grouper);
         (rows, plan)
     }
@@ -151,6 +155,10 @@ impl RowArrangement {
     pub(in crate::picture) fn fits_in_full(&self, height: f64) -> bool {
         let min = MinHeights { block: 3.0 * PanelLayout::LINE_HEIGHT, ..FOR_REGIONS };
         blocks_fit(&self.blocks, min, height)
+    }
+
+    pub(super) fn has_row_per_region(&self) -> bool {
+        self.mode == RowMode::Regions
     }
 
     fn row_count(&self) -> usize {
