@@ -30,6 +30,7 @@ use crate::model::choices::palette::PaletteMsg;
 use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::screen::{LayoutMode, ScreenMsg};
 use crate::model::choices::share::{AddressMsg, ShareMsg};
+use crate::model::choices::tab_view::TabView;
 use crate::model::messages::keys::key_msg;
 use crate::model::messages::{Effect, LibraryMsg, Msg, Update};
 use crate::model::runs::clock::MAX_FRAME_MS;
@@ -68,6 +69,8 @@ pub(crate) struct App {
     model: Model,
     /// `None` in an embedded cluster, which leaves the reader's storage alone.
     storage: Option<RunStorage<BrowserArea>>,
+    /// The view that `sessionStorage` has for a reload.
+    saved_view: TabView,
     /// Hands each frame of the picture to its component.
     feed: Rc<SceneFeed>,
     /// Whether the first run has been drawn.
@@ -134,6 +137,7 @@ impl Component for App {
         let mut app = App {
             model,
             storage,
+            saved_view: TabView::default(),
             frame: None,
             idle_timeout: None,
             busy: None,
@@ -185,6 +189,7 @@ impl Component for App {
         };
 
         let redraw = self.perform_effects(ctx, update);
+        self.persist_view();
         if redraw {
             // A redraw may replace the focused element of the picture: `rendered` restores it.
             self.focused_part = effects::SavedFocus::in_picture().or(self.focused_part.take());
@@ -298,6 +303,17 @@ impl App {
         // The page works well enough to save its runs, so restart the count of consecutive crashes.
         crash::reset_crash_count();
         self.send.emit(Msg::Saving(SavingMsg::Stored(is_stored)));
+    }
+
+    /// Saves what the tab shows, if that has changed.
+    fn persist_view(&mut self) {
+        if self.storage.is_some()
+            && let Some(view) = TabView::from_state(self.model.state())
+            && view != self.saved_view
+        {
+            view.save(&storage::session());
+            self.saved_view = view;
+        }
     }
 
     /// Carries out an effect on the course's storage, which an embedded lesson leaves alone. While

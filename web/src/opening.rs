@@ -25,6 +25,7 @@ use crate::model::choices::screen::{LayoutMode, ScreenMsg};
 use crate::model::choices::settings::{Preference, RegionDisplay, StoredValue, Theme};
 use crate::model::choices::share::{Address, AddressMsg, ShareMsg};
 use crate::model::choices::story_frame::StoryFrame;
+use crate::model::choices::tab_view::TabView;
 use crate::model::messages::{Effect, Msg};
 use crate::model::runs::clock::MAX_FRAME_MS;
 use crate::model::runs::journal;
@@ -229,13 +230,17 @@ fn open_with_storage(mut model: Model) -> StartedPage {
     }
 
     // The playground must match its static picture. So it does not continue the tab's last run,
-    // but only offers it, as it does with the run of a closed tab. The course does the same.
+    // but only offers it, as it does with the run of a closed tab. The course does the same, and so
+    // does the lab with a lesson that the learner has left.
+    let view = TabView::load(&storage::session());
     let is_new_playground = model.choices.mode == LayoutMode::Playground && !is_reload;
-    let only_offers = previous_exit == PreviousExit::Left && (is_new_playground || is_course);
+    let only_offers =
+        previous_exit == PreviousExit::Left && (is_new_playground || is_course || view.is_lesson);
     let restore_as = if only_offers { PreviousExit::TabClosed } else { previous_exit };
-    // A continued run gets its hints back, so they are read first.
-    model.choices.classroom.stored.help =
-        storage::load_preference(StoredValue::ExerciseHelp.name()).unwrap_or_default();
+    // A continued run gets its hints back, so they are read first. The tab's own come before those
+    // of the last exercise in any tab.
+    let last_help = storage::load_preference(StoredValue::ExerciseHelp.name()).unwrap_or_default();
+    model.choices.classroom.stored.help = view.help_with(&last_help);
     let model = model.with_restored_runs(&runs, restore_as);
     let mut opened = StartedPage { model, effects: Vec::new(), storage: Some(storage) };
     opened.restore_preferences();
@@ -244,6 +249,9 @@ fn open_with_storage(mut model: Model) -> StartedPage {
         PreviousExit::Crashed(_) => AddressMsg::AfterCrash(address),
         PreviousExit::Left | PreviousExit::TabClosed => AddressMsg::Open(address),
     }));
+    if previous_exit == PreviousExit::Left && (is_reload || is_course) {
+        opened.effects.extend(opened.model.restore_view(&view));
+    }
     // Another page of the site may have left a cluster file in storage for this page to open.
     if let Some(text) = storage::take_passed_file() {
         opened.send(Msg::Share(ShareMsg::FileChosen("my-cluster.scn".into(), Ok(text))));

@@ -6,7 +6,7 @@ use scenario::{ClusterTarget, Run, SavedRun};
 use serde_json::json;
 use tests::browser::Browser;
 use tests::keys::{ENTER, TAB};
-use tests::page::{click_in_menu, ensure_no_errors, enter, part, text_of, wait_for_text};
+use tests::page::{click_in_menu, ensure_no_errors, enter, part, reload, text_of, wait_for_text};
 use view::Lang;
 
 use crate::{access::Axe, own_course::choose_option};
@@ -252,6 +252,31 @@ fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
     )?;
     browser.click_at(&id("finish-drill"))?;
     ensure_in_sight(&browser, &[&id("debrief"), ".go-on"])
+}
+
+#[test]
+fn a_reload_keeps_the_debrief_of_a_drill() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../course/?ticket=5")?;
+    browser.test_id("finish-drill")?.click()?;
+    let verdict = text_of(&browser, &id("debrief"))?;
+
+    reload(&browser)?;
+
+    wait_for_text(&browser, &id("debrief"), &verdict)?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn the_lab_only_offers_a_lesson_that_was_left() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../course/?lesson=cluster-parts")?;
+    browser.test_id("to-task")?.click()?;
+    browser.test_id("exercise")?;
+
+    browser.visit("")?;
+
+    wait_for_text(&browser, &id("headline"), Lang::En.text("guide-intro"))
 }
 
 #[test]

@@ -9,7 +9,7 @@ use yew::{Callback, Event, Html, InputEvent, html};
 
 use super::classroom::link_field;
 use super::cluster::target_names;
-use super::exercise_status::{is_solved_and_settled, watched_step};
+use super::exercise_status::watched_step;
 use super::steps::cure_list;
 use super::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
@@ -41,7 +41,7 @@ pub(super) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
     let (Some(exercise), Some(attempt)) = (&scenario.exercise, model.state().attempt()) else {
         return Html::default();
     };
-    let is_solved = is_solved_and_settled(model, &attempt);
+    let is_solved = model.state().is_solved_and_settled(&attempt);
     let is_untouched = attempt.command_count == 0 && !attempt.is_solution_played;
     // A solved lesson shows the text of its solution, which explains why the repair works. A
     // learner who never opened the solution would otherwise miss that explanation.

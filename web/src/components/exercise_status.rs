@@ -28,7 +28,7 @@ pub(super) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) 
         return html! { <p class="mute">{ lang.text(key) }</p> };
     };
 
-    let is_solved = is_solved_and_settled(model, &attempt);
+    let is_solved = model.state().is_solved_and_settled(&attempt);
     let is_solution_kept = !is_solved && model.state().was_task_solved();
     // In a drill, the goals would give the cause away.
     let shows_goals = !model.state().activity().is_drill_like_task();
@@ -65,14 +65,6 @@ pub(super) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) 
             </div>
         </>
     }
-}
-
-/// Whether the judge passes the run, the learner has named the right cause if a drill asks for it,
-/// and no Region is still electing a leader.
-pub(super) fn is_solved_and_settled(model: &Model, attempt: &Attempt) -> bool {
-    attempt.is_solved()
-        && course::diagnosis_failure(model.runs.on_screen().run()).is_none()
-        && !model.runs.verdict(0).is_electing()
 }
 
 /// An item of the exercise's checklist. Screen readers get the text `status_key` for the symbol.
@@ -178,7 +170,7 @@ fn attempt_outcome(model: &Model, attempt: &Attempt) -> Html {
         let verdict = model.choices.lang.text("oncall-repaired-only");
         return html! { <strong class="bad">{ verdict }</strong> };
     }
-    if is_solved_and_settled(model, attempt) && !attempt.is_solution_played {
+    if model.state().is_solved_and_settled(attempt) && !attempt.is_solution_played {
         return solved_outcome(model, attempt);
     }
     guidance(model, attempt)
@@ -201,7 +193,9 @@ fn cure_outcome(model: &Model, attempt: &Attempt, step_index: usize, step: &Step
                 if step.has_title() { <b>{ step.title.get(lang) }</b>{ ". " } }
                 { with_inline_code(step.text.get(lang)) }
             </p>
-            if is_solved_and_settled(model, attempt) { <p>{ lang.text("lesson-played") }</p> }
+            if model.state().is_solved_and_settled(attempt) {
+                <p>{ lang.text("lesson-played") }</p>
+            }
         </>
     }
 }
@@ -239,7 +233,7 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
         && model.runs.pace.awaited.is_none_or(Awaited::is_long);
     // The first state that applies is shown.
     let states = [
-        (is_solved_and_settled(model, attempt), "lesson-played"),
+        (model.state().is_solved_and_settled(attempt), "lesson-played"),
         (attempt.is_met(), "lesson-holding"),
         (attempt.is_lost() && model.state().activity().hides_cluster(), "lesson-lost-for-good"),
         (attempt.is_lost() && model.state().was_task_solved(), "lesson-experiment-failed"),

@@ -28,6 +28,7 @@ pub(crate) mod share;
 pub(crate) mod sheet;
 pub(crate) mod state;
 pub(crate) mod story_frame;
+pub(crate) mod tab_view;
 pub(crate) mod tour;
 pub(crate) mod viewing;
 

@@ -420,6 +420,7 @@ mod limits;
 mod overlays;
 mod panels;
 mod refused;
+mod reload;
 mod screen;
 mod sharing;
 mod stored;

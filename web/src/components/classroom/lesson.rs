@@ -12,7 +12,7 @@ use super::lesson_step::{current_step, step_controls, step_title};
 use super::progress::learner_line;
 use super::{can_link_to_site, problems};
 use crate::components::exercise::{exercise_task, exercise_title, hand_in_controls, solutions};
-use crate::components::exercise_status::{exercise_status, is_solved_and_settled};
+use crate::components::exercise_status::exercise_status;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
@@ -97,8 +97,10 @@ fn stage_parts(
 /// the task.
 fn task_parts(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> StageParts {
     let shown_checklist = lesson.checklist.filter(|checklist| checklist.has_held_back);
-    let is_solved =
-        model.state().attempt().is_some_and(|attempt| is_solved_and_settled(model, &attempt));
+    let is_solved = model
+        .state()
+        .attempt()
+        .is_some_and(|attempt| model.state().is_solved_and_settled(&attempt));
     let hand_in_key =
         if model.state().was_task_solved() { "handin-attempt" } else { "handin-unsolved" };
     let text = html! {

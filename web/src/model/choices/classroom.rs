@@ -89,7 +89,7 @@ pub(crate) const TAB_LEARNER_KEY: &str = "regionscope.tab-learner";
 /// The values that the pages read from the browser when they open.
 #[derive(Default)]
 pub(crate) struct StoredCourseState {
-    /// The help that was taken in the last exercise: see `ExerciseState::persist_help`.
+    /// A line for each exercise in which help was taken: see `ExerciseState::serialize_help`.
     pub(crate) help: String,
     /// The value of [`TAB_LEARNER_KEY`].
     pub(crate) tab_learner: Option<String>,

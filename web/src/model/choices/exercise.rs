@@ -10,9 +10,7 @@ use view::state::replicas::ReplicasByTable;
 
 use super::classroom::lesson::LessonStage;
 use super::screen::LayoutMode;
-use super::settings::StoredValue;
 use super::state::State;
-use crate::model::messages::Effect;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ExerciseMsg {
@@ -36,6 +34,8 @@ pub(crate) struct ExerciseState {
     pub(crate) answer_link: Option<Result<String, Text>>,
     /// Whether the clock stops as soon as the exercise is solved.
     pub(crate) pauses_when_solved: bool,
+    /// Whether the learner's progress has the success that the page shows.
+    pub(crate) is_success_recorded: bool,
 }
 
 /// The moment at which the visitor's turn begins, or `None` while the story is still playing. A run
@@ -45,20 +45,36 @@ pub(crate) fn turn_start(run: &Run) -> Option<Millis> {
     if is_turn { run.exercise_start() } else { None }
 }
 
-impl ExerciseState {
-    /// Returns the effect that stores which help was taken, so that a reload does not undo it.
-    pub(crate) fn persist_help(&self, scenario: &Scenario) -> Effect {
-        Effect::PersistValue(StoredValue::ExerciseHelp, self.serialize_help(scenario))
-    }
+/// The earlier moment to which opening the exercise goes back. `None` if it begins at the present.
+pub(crate) fn moment_to_go_back_to(run: &Run) -> Option<Millis> {
+    // An exercise in prevention begins before the story's failure.
+    let is_start_passed = turn_start(run) < run.story_end();
+    // A store that was stopped in free play must not count as the learner's harm.
+    let has_played_freely = (0..run.clusters().len())
+        .filter_map(|cluster| run.attempt(cluster))
+        .any(|attempt| attempt.command_count > 0);
+    if is_start_passed || has_played_freely { turn_start(run) } else { None }
+}
 
+impl ExerciseState {
+    /// The help that was taken, as one line: the scenario's prefix, the number of hints, and
+    /// whether the solution was seen.
     pub(crate) fn serialize_help(&self, scenario: &Scenario) -> String {
         format!("{}{} {}", help_prefix(scenario), self.hints_shown, self.saw_solution)
     }
 
-    /// Restores the help that was taken from its `stored` text, if that is about this scenario. The
-    /// text is the scenario's prefix, the number of hints, and whether the solution was seen.
+    /// The `stored` lines of help, with this exercise's line brought up to date.
+    pub(crate) fn add_help_to(&self, stored: &str, scenario: &Scenario) -> String {
+        let prefix = help_prefix(scenario);
+        let mut lines = vec![self.serialize_help(scenario)];
+        lines.extend(stored.lines().filter(|line| !line.starts_with(&prefix)).map(str::to_owned));
+        lines.join("\n")
+    }
+
+    /// Restores the help that was taken from the first of the `stored` lines about this scenario.
     pub(crate) fn restore_help(&mut self, stored: &str, scenario: &Scenario) {
-        let help = stored.strip_prefix(&help_prefix(scenario));
+        let prefix = help_prefix(scenario);
+        let help = stored.lines().find_map(|line| line.strip_prefix(&prefix));
         if let Some((hints, saw_solution)) = help.and_then(|help| help.split_once(' ')) {
             self.hints_shown = hints.parse().unwrap_or_default();
             self.saw_solution = saw_solution == "true";
@@ -177,6 +193,14 @@ impl State<'_> {
 
     pub(crate) fn is_solved(self) -> bool {
         self.attempt().is_some_and(|attempt| attempt.is_solved())
+    }
+
+    /// Whether the page calls the `attempt` solved: the judge passes it, the learner has named the
+    /// right cause if a drill asks for it, and no Region is still electing a leader.
+    pub(crate) fn is_solved_and_settled(self, attempt: &Attempt) -> bool {
+        attempt.is_solved()
+            && course::diagnosis_failure(self.runs.on_screen().run()).is_none()
+            && !self.runs.is_electing()
     }
 
     /// Whether the exercise can be handed in. In the course, the learner must have given a name

@@ -77,6 +77,8 @@ pub(crate) struct Screen {
     /// The state of a frame that lies over a story's scene.
     pub(crate) story_frame: Option<StoryFrame>,
     pub(crate) is_out_of_sight: bool,
+    /// Keeps the front page from starting its clock by itself.
+    pub(crate) was_paused_before_reload: bool,
 }
 
 impl Screen {

@@ -220,6 +220,13 @@ impl Session {
         }
     }
 
+    /// Has the running replay end with `moment` on the screen.
+    pub(crate) fn show_after_replay(&mut self, moment: Option<Millis>) {
+        if let RunState::Replaying(replay, on_ready) = &mut self.state {
+            on_ready.show_at = moment.filter(|moment| *moment < replay.until());
+        }
+    }
+
     /// Replays one more slice. Returns `None` until the replay has ended, and then what to do next.
     pub(crate) fn replay_slice(&mut self) -> Option<AfterReplay> {
         let RunState::Replaying(replay, on_ready) = &mut self.state else {

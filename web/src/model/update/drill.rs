@@ -2,7 +2,6 @@
 //! *debrief* then judges the attempt, reviews each command, and replays the run in the picture.
 //! *Help* is hints and the sight of the solution; a drill that is passed with help counts for less.
 
-use course::drill::DrillReview;
 use course::{Drill, ProgressStatus};
 use scenario::{Run, RunInput, SavedRun};
 use sim::Millis;
@@ -11,7 +10,7 @@ use sim::ids::SECOND;
 use crate::model::Model;
 use crate::model::choices::action::InputSubmission;
 use crate::model::choices::classroom::CoursePage;
-use crate::model::choices::classroom::drill::{DrillMsg, DrillState};
+use crate::model::choices::classroom::drill::{DrillEnd, DrillMsg, DrillState};
 use crate::model::choices::classroom::lesson::STAGE_ID;
 use crate::model::messages::{Effect, SeekTarget, Update};
 
@@ -78,6 +77,7 @@ impl Model {
         let start = SavedRun::at_exercise_start(state.drill.scenario.clone());
         let mut effects = vec![Effect::Focus(STAGE_ID.into())];
         let had_debrief = state.debrief.take().is_some();
+        state.end = None;
         if had_debrief || self.runs.run().is_repair_begun() {
             self.choices.exercise.saw_solution = true;
             effects.extend(self.choices.classroom.record_status(ProgressStatus::Shown, &self.runs));
@@ -86,10 +86,7 @@ impl Model {
         self.start_run(start);
         self.choices.console.clear();
         self.play_freely();
-        effects.extend([
-            self.persist_runs(),
-            self.choices.exercise.persist_help(&self.runs.current.scenario),
-        ]);
+        effects.extend([self.persist_runs(), self.save_help()]);
         Update { redraw: true, effects }
     }
 
@@ -107,11 +104,9 @@ impl Model {
         // Bring the run's recorded state up to date, and judge it.
         self.runs.current.capture();
         let run = self.runs.current.run();
-        let Some(debrief) = state.drill.debrief(run) else { return Update::nothing() };
-        let is_passed = debrief.is_passed();
-        let review = DrillReview::new(run);
-        let first_command_at = review.commands().first().map(|command| command.at);
-        state.debrief = Some((debrief, review));
+        let Some(is_passed) = state.open_debrief(run) else { return Update::nothing() };
+        let first_command_at =
+            state.debrief.as_ref().and_then(|(_, review)| Some(review.commands().first()?.at));
 
         let mut effects = self.record_drill_result(is_passed, status_if_passed);
         // Start the review of the commands. It runs in slices, in later turns of the event loop.
@@ -122,6 +117,19 @@ impl Model {
             effects.extend(self.replay_from(moment).effects);
         }
         Update { redraw: true, effects }
+    }
+
+    /// Opens the debrief again after a reload. The run is judged at the point where the learner
+    /// finished it, because a failed repair may have taken effect since.
+    pub(super) fn reopen_debrief(&mut self, end: DrillEnd) -> Vec<Effect> {
+        let Some(CoursePage::Drill(state)) = &mut self.choices.classroom.page else {
+            return Vec::new();
+        };
+        let mut record = self.runs.current.record().truncated(end.at);
+        record.inputs.truncate(end.input_count);
+        let Ok(run) = Run::replay(state.drill.scenario.clone(), &record) else { return Vec::new() };
+        state.open_debrief(&run);
+        vec![Effect::SendNextTurn(DrillMsg::Review.into())]
     }
 
     /// Records a finished drill in the learner's progress, and moves the focus to its debrief. The
@@ -135,7 +143,7 @@ impl Model {
         let status = if is_passed { status_if_passed } else { ProgressStatus::Shown };
         let mut effects = self.choices.classroom.record_status(status, &self.runs);
         effects.push(Effect::Focus(STAGE_ID.into()));
-        effects.push(self.choices.exercise.persist_help(&self.runs.current.scenario));
+        effects.push(self.save_help());
         effects
     }
 

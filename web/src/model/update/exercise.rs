@@ -6,7 +6,7 @@ use sim::Millis;
 
 use crate::model::Model;
 use crate::model::choices::action::InputSubmission;
-use crate::model::choices::exercise::{ExerciseMsg, turn_start};
+use crate::model::choices::exercise::{ExerciseMsg, moment_to_go_back_to, turn_start};
 use crate::model::messages::{Effect, SeekTarget, Update};
 use crate::model::runs::clock::PlayMode;
 use crate::model::runs::session::AfterReplay;
@@ -49,15 +49,8 @@ impl Model {
 
     /// Opens the exercise of an incident, in the state that its author has prepared.
     fn open_exercise(&mut self) -> Vec<Effect> {
-        let run = self.runs.run();
-        // An exercise in prevention begins before the story's failure.
-        let is_start_passed = turn_start(run) < run.story_end();
-        // A store that was stopped in free play must not count as the learner's harm.
-        let mut attempts = (0..run.clusters().len()).filter_map(|cluster| run.attempt(cluster));
-        let has_played_freely = attempts.any(|attempt| attempt.command_count > 0);
-
         let mut effects;
-        if is_start_passed || has_played_freely {
+        if moment_to_go_back_to(self.runs.run()).is_some() {
             let earlier = self.runs.current.record().into_owned();
             effects = self.handle_exercise(ExerciseMsg::BackToStart).effects;
             self.offer_earlier_run(&earlier);

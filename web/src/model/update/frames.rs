@@ -303,7 +303,7 @@ impl Model {
         Update { redraw, effects: Vec::new() }
     }
 
-    /// Pauses and records the success if the exercise has just been solved. Steps and elections
+    /// Pauses if the exercise has just been solved. Steps and elections
     /// that are in progress finish first.
     fn pause_if_solved(&mut self) -> Option<Update> {
         let may_pause =
@@ -319,7 +319,7 @@ impl Model {
         }
         self.choices.exercise.pauses_when_solved = false;
         let mut update = self.pause();
-        update.effects.extend(self.record_solved());
+        update.effects.extend(self.announce_solved());
         Some(update)
     }
 

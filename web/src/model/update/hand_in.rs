@@ -7,18 +7,19 @@ use crate::model::Model;
 use crate::model::choices::classroom::ClassroomMsg;
 use crate::model::choices::classroom::lesson::STAGE_ID;
 use crate::model::choices::exercise::name_for_file;
+use crate::model::choices::settings::StoredValue;
 use crate::model::choices::share::file_name;
 use crate::model::messages::Effect;
 
 impl Model {
-    /// Returns the effect that stores the help taken in the current exercise.
+    /// Notes the help taken in the current exercise for this tab, and returns the effect that
+    /// stores it for a new tab that continues the run.
     pub(crate) fn save_help(&mut self) -> Effect {
         let scenario = &self.runs.current.scenario;
-        // The course counts hints for each learner, and the next one must not inherit them.
-        if !self.state().activity().is_course() {
-            self.choices.classroom.stored.help = self.choices.exercise.serialize_help(scenario);
-        }
-        self.choices.exercise.persist_help(scenario)
+        let help = &mut self.choices.classroom.stored.help;
+        *help = self.choices.exercise.add_help_to(help, scenario);
+        let line = self.choices.exercise.serialize_help(scenario);
+        Effect::PersistValue(StoredValue::ExerciseHelp, line)
     }
 
     /// Shows the saved run with this number, with the help that was taken in its exercise.
@@ -29,23 +30,39 @@ impl Model {
             .restore_help(&self.choices.classroom.stored.help, &self.runs.current.scenario);
     }
 
-    /// Records a solved exercise. A lesson saves the progress, and the lab puts the answer's link
-    /// into the address bar.
-    pub(crate) fn record_solved(&mut self) -> Vec<Effect> {
-        let Some(attempt) = self.state().attempt() else { return Vec::new() };
-        if let Some(lesson) = self.choices.classroom.lesson_mut() {
-            lesson.was_solved |= !attempt.is_solution_played;
-            // Move the focus to the lesson's panel, which now offers the next lesson.
-            let mut effects = vec![Effect::Focus(STAGE_ID.into())];
-            let status = if attempt.is_solution_played {
-                ProgressStatus::Played
-            } else {
-                self.choices.classroom.status_if_solved(&self.choices.exercise)
-            };
-            effects.extend(self.choices.classroom.record_status(status, &self.runs));
-            return effects;
+    /// Records a lesson's task in the learner's progress as soon as the page calls it solved. The
+    /// page then offers the next lesson, even while a `wait` is still running.
+    pub(super) fn record_solved_task(&mut self) -> Vec<Effect> {
+        let state = self.state();
+        let Some(attempt) = state.attempt().filter(|attempt| state.is_solved_and_settled(attempt))
+        else {
+            self.choices.exercise.is_success_recorded = false;
+            return Vec::new();
+        };
+        if std::mem::replace(&mut self.choices.exercise.is_success_recorded, true) {
+            return Vec::new();
         }
-        // A drill's result is recorded in its debrief.
+
+        let classroom = &mut self.choices.classroom;
+        let status = if attempt.is_solution_played {
+            ProgressStatus::Played
+        } else {
+            classroom.lesson_mut().expect("only a lesson has a task").was_solved = true;
+            classroom.status_if_solved(&self.choices.exercise)
+        };
+        let mut effects = classroom.record_status(status, &self.runs);
+        // The stored run is the proof, which the learner hands in later.
+        effects.push(self.persist_runs());
+        effects
+    }
+
+    /// Leads on from a solved exercise. A lesson moves the focus to its panel, which offers the
+    /// next lesson. The lab puts the answer's link into the address bar.
+    pub(crate) fn announce_solved(&mut self) -> Vec<Effect> {
+        if self.choices.classroom.lesson().is_some() {
+            return vec![Effect::Focus(STAGE_ID.into())];
+        }
+        // A drill's result comes with its debrief.
         if self.state().activity().is_course() {
             return Vec::new();
         }

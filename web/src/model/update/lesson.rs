@@ -95,7 +95,7 @@ impl Model {
     }
 
     /// Keeps the open lesson in step with its run: begins the task when it is due, reveals a hidden
-    /// picture, and reacts to a new stage.
+    /// picture, reacts to a new stage, and records a solved task.
     pub(crate) fn sync_lesson(&mut self) -> Vec<Effect> {
         let Some(lesson) = self.choices.classroom.lesson() else { return Vec::new() };
         let mut stage = lesson.stage_in(&self.runs.current);
@@ -112,7 +112,9 @@ impl Model {
             lesson.is_revealed = true;
             self.has_undrawn_work = true;
         }
-        self.enter_stage(stage)
+        let mut effects = self.enter_stage(stage);
+        effects.extend(self.record_solved_task());
+        effects
     }
 
     /// Reacts to the lesson's `stage` if it has just been reached: moves the focus to it, plays a

@@ -5,7 +5,9 @@ use course::drill::is_drill;
 
 use crate::model::Model;
 use crate::model::choices::notice::{Notice, SavingMsg};
+use crate::model::choices::tab_view::TabView;
 use crate::model::messages::{Effect, Update};
+use crate::model::runs::clock::PlayMode;
 use crate::model::runs::journal::{self, UnreadableSection};
 use crate::model::runs::session::AfterReplay;
 use crate::model::runs::storage::PreviousExit;
@@ -80,6 +82,21 @@ impl Model {
         self.resume_run(&first, ended);
         self.refresh();
         self
+    }
+
+    /// Returns to what a reloaded tab was showing, if `view` is about the run that it has opened.
+    pub(crate) fn restore_view(&mut self, view: &TabView) -> Vec<Effect> {
+        if !view.is_of(&self.runs.current) {
+            return Vec::new();
+        }
+        self.runs.current.show_after_replay(view.cursor);
+        if view.is_paused {
+            self.runs.playback.clock.mode = PlayMode::Paused;
+            self.choices.screen.was_paused_before_reload = true;
+        }
+        let effects = view.debrief.map(|end| self.reopen_debrief(end)).unwrap_or_default();
+        self.refresh();
+        effects
     }
 
     /// Continues or offers the stored run that was shown last, depending on how the page has

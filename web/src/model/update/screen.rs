@@ -83,8 +83,9 @@ impl Model {
 
         // The clock starts by itself only in an embed, or in a playground that is still untouched.
         let session = &self.runs.current;
-        let is_fresh =
-            self.state().is_playground() && !is_begun(&session.scenario, &session.record());
+        let is_fresh = self.state().is_playground()
+            && !is_begun(&session.scenario, &session.record())
+            && !self.choices.screen.was_paused_before_reload;
         let is_paused_at_newest =
             self.runs.playback.cursor.is_none() && !self.runs.playback.clock.is_playing();
         if is_paused_at_newest && (is_fresh || is_embedded) && !self.state().activity().is_course()

@@ -104,19 +104,24 @@ impl Model {
             }
             SeekTarget::Step(unit, direction) => self.reach_next_moment(unit, direction),
         };
-        if seek != SeekTarget::Newest {
+        let stops_clock = seek != SeekTarget::Newest && self.runs.playback.clock.is_playing();
+        if stops_clock {
             self.runs.playback.clock.mode = PlayMode::Paused;
         }
         let now = self.runs.run().now();
         self.runs.playback.move_cursor(destination, now);
         self.select_frame();
 
-        // A step forward from the newest moment has extended the run.
+        // A reload has to find the shown moment in the stored run, which lags behind a running
+        // clock. A step forward from the newest moment has extended the run, too.
         let mut effects = Vec::new();
-        if now > old_now {
+        if stops_clock || now > old_now {
             effects.push(self.persist_runs());
+        }
+        if now > old_now {
+            effects.extend(self.sync_lesson());
             if self.state().is_solved() {
-                effects.extend(self.record_solved());
+                effects.extend(self.announce_solved());
             }
         }
         Update { redraw: true, effects }

@@ -30,6 +30,16 @@ pub(crate) struct DrillState {
     pub(crate) causes: Vec<(&'static str, Text)>,
     /// The judgement and the review of the learner's commands, once the drill is finished.
     pub(crate) debrief: Option<(Debrief, DrillReview)>,
+    /// The point of the run that the debrief judges. The clock may run on after it.
+    pub(crate) end: Option<DrillEnd>,
+}
+
+/// The point at which the learner has finished a drill.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct DrillEnd {
+    pub(crate) at: Millis,
+    /// The number of the run's inputs by then.
+    pub(crate) input_count: usize,
 }
 
 impl DrillState {
@@ -40,7 +50,18 @@ impl DrillState {
             symptoms: DrillSymptoms::from_run(start),
             causes: course::drill::causes(),
             debrief: None,
+            end: None,
         }
+    }
+
+    /// Judges `run` as it is now, and opens the debrief. Returns whether the drill is passed, or
+    /// `None` if it has not begun.
+    pub(crate) fn open_debrief(&mut self, run: &Run) -> Option<bool> {
+        let debrief = self.drill.debrief(run)?;
+        let is_passed = debrief.is_passed();
+        self.debrief = Some((debrief, DrillReview::new(run)));
+        self.end = Some(DrillEnd { at: run.now(), input_count: run.record().inputs.len() });
+        Some(is_passed)
     }
 }
 

@@ -122,6 +122,7 @@ impl Classroom {
                 // owner yet.
                 self.claim_attempts(runs);
                 self.learners.reset();
+                self.stored.help.clear();
                 after_answer
             }
             // Cancelled, or the answer to a question that is no longer open.
@@ -172,7 +173,9 @@ impl Classroom {
     fn select_learner(&mut self, name: &str, runs: &Runs, exercise: &mut ExerciseState) {
         if !self.learners.is_named(name) {
             self.claim_attempts(runs);
+            // The next learner must not inherit the hints.
             *exercise = ExerciseState::default();
+            self.stored.help.clear();
         }
         self.learners.select(name);
         self.name_input = self.learners.name().to_owned();

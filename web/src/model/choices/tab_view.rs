@@ -1,0 +1,121 @@
+//! What a tab remembers across a reload, apart from its run: the shown moment, whether the clock
+//! stands, an open debrief, and the help that was taken in each exercise.
+//!
+//! `sessionStorage` has it as one line for each fact. A line that cannot be read is skipped.
+//!
+//! ```text
+//! run drill-partition 5 3
+//! look at 19000
+//! paused
+//! debrief at 412000 after 3
+//! help drill-partition 5 2 true
+//! ```
+
+use std::fmt;
+
+use sim::Millis;
+
+use super::classroom::drill::DrillEnd;
+use super::state::State;
+use crate::model::runs::session::Session;
+use crate::model::runs::storage::StorageArea;
+
+const TAB_VIEW_KEY: &str = "regionscope.tab-view.1";
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct TabView {
+    /// Identifies the run that the next three fields are about: see [`run_label`].
+    run: String,
+    /// The shown moment; `None` for the newest.
+    pub(crate) cursor: Option<Millis>,
+    pub(crate) is_paused: bool,
+    pub(crate) debrief: Option<DrillEnd>,
+    /// Whether the tab showed a lesson of the course.
+    pub(crate) is_lesson: bool,
+    /// A line for each exercise of this tab: see `ExerciseState::serialize_help`.
+    help: String,
+}
+
+impl TabView {
+    /// What the page shows now. `None` during a replay, which has not reached that yet.
+    pub(crate) fn from_state(State { runs, choices }: State<'_>) -> Option<TabView> {
+        if runs.current.is_replaying() {
+            return None;
+        }
+        Some(TabView {
+            run: run_label(&runs.current),
+            cursor: runs.playback.cursor,
+            is_paused: !runs.playback.clock.is_playing(),
+            debrief: choices.classroom.drill().and_then(|drill| drill.end),
+            is_lesson: choices.classroom.lesson().is_some(),
+            help: choices.classroom.stored.help.clone(),
+        })
+    }
+
+    pub(crate) fn load(tab_area: &impl StorageArea) -> TabView {
+        let mut view = TabView::default();
+        for line in tab_area.get(TAB_VIEW_KEY).unwrap_or_default().lines() {
+            view.read_line(line);
+        }
+        view
+    }
+
+    pub(crate) fn save(&self, tab_area: &impl StorageArea) {
+        tab_area.set(TAB_VIEW_KEY, &self.to_string());
+    }
+
+    /// Whether the view was saved for the run of `session`.
+    pub(crate) fn is_of(&self, session: &Session) -> bool {
+        self.run == run_label(session)
+    }
+
+    /// The tab's lines of help, followed by `line` unless that is among them.
+    pub(crate) fn help_with(&self, line: &str) -> String {
+        if self.help.lines().any(|own| own == line) {
+            return self.help.clone();
+        }
+        format!("{}{line}", self.help)
+    }
+
+    fn read_line(&mut self, line: &str) -> Option<()> {
+        let words: Vec<&str> = line.split(' ').collect();
+        match words[..] {
+            ["run", ..] => self.run = words[1..].join(" "),
+            ["look", "at", ms] => self.cursor = Some(Millis(ms.parse().ok()?)),
+            ["paused"] => self.is_paused = true,
+            ["debrief", "at", ms, "after", inputs] => {
+                let at = Millis(ms.parse().ok()?);
+                self.debrief = Some(DrillEnd { at, input_count: inputs.parse().ok()? });
+            }
+            ["lesson"] => self.is_lesson = true,
+            ["help", ..] => self.help += &(words[1..].join(" ") + "\n"),
+            _ => return None,
+        }
+        Some(())
+    }
+}
+
+impl fmt::Display for TabView {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "run {}", self.run)?;
+        if let Some(Millis(ms)) = self.cursor {
+            writeln!(f, "look at {ms}")?;
+        }
+        if self.is_paused {
+            writeln!(f, "paused")?;
+        }
+        if let Some(DrillEnd { at: Millis(ms), input_count }) = self.debrief {
+            writeln!(f, "debrief at {ms} after {input_count}")?;
+        }
+        if self.is_lesson {
+            writeln!(f, "lesson")?;
+        }
+        self.help.lines().try_for_each(|line| writeln!(f, "help {line}"))
+    }
+}
+
+/// The scenario, its variant, and the number of the run's inputs.
+fn run_label(session: &Session) -> String {
+    let scenario = &session.scenario;
+    format!("{} {} {}", scenario.id, scenario.variant, session.record().inputs.len())
+}

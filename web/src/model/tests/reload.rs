@@ -1,0 +1,128 @@
+//! What the learner was shown is what is stored, and what a reload shows again.
+
+use course::ProgressStatus;
+
+use super::classroom::{lesson, opened, until, visit};
+use super::tab::MemoryArea;
+use super::*;
+use crate::model::choices::classroom::drill::DrillMsg;
+use crate::model::choices::classroom::lesson::LessonMsg;
+use crate::model::choices::classroom::progress::ProgressMsg;
+use crate::model::choices::tab_view::TabView;
+
+/// The view of `model`, after it has been written to a tab's storage and read again.
+fn stored_view(model: &Model) -> TabView {
+    let area = MemoryArea::default();
+    TabView::from_state(model.state()).expect("no replay is under way").save(&area);
+    TabView::load(&area)
+}
+
+/// Loads the course's page with this `query` in the tab of `model`.
+fn load_course(model: &mut Model, query: &str) -> Model {
+    let view = stored_view(model);
+    let mut loaded =
+        opened("", "").with_restored_runs(&model.runs.journal(&[]), PreviousExit::TabClosed);
+    loaded.choices.classroom.stored.help = view.help_with("another-exercise 0 1 false");
+    let address =
+        Address { page: "https://h/course/".into(), query: query.into(), ..Address::default() };
+    send(&mut loaded, Msg::Address(AddressMsg::Open(address)));
+    loaded.restore_view(&view);
+    replay(&mut loaded);
+    loaded
+}
+
+#[test]
+fn a_lesson_is_recorded_as_solved_while_its_last_wait_still_runs() {
+    let mut model = opened("?lesson=cluster-parts", "");
+    lesson(&mut model, LessonMsg::ToTask);
+    let scenario = model.runs.run().scenario().clone();
+    let solution = &scenario.steps[scenario.solution_step().expect("it has a solution")];
+    for line in solution.lines.iter().filter(|line| matches!(line.request, Request::Command(_))) {
+        type_line(&mut model, &line.request.to_string());
+    }
+
+    type_line(&mut model, "wait 30m");
+    until(&mut model, |model| {
+        model.state().attempt().is_some_and(|attempt| model.state().is_solved_and_settled(&attempt))
+    });
+
+    assert!(!model.runs.run().is_idle(), "the wait has not ended");
+    assert_eq!(model.choices.classroom.recorded_status(), ProgressStatus::Solved);
+}
+
+#[test]
+fn a_reload_returns_to_the_shown_moment() {
+    let mut model = page();
+    send(&mut model, Msg::PlayStep(None));
+    for _ in 0..60 {
+        frame(&mut model);
+    }
+    let moment = Millis(model.runs.run().now().0 - 1);
+
+    let effects = model.update(Msg::Seek(SeekTarget::Moment(moment))).effects;
+
+    let [Effect::PersistRuns(journal)] = &effects[..] else { panic!("no save: {effects:?}") };
+    let mut reloaded = page().with_restored_runs(journal, PreviousExit::Left);
+    reloaded.restore_view(&stored_view(&model));
+    replay(&mut reloaded);
+    assert_eq!(reloaded.runs.playback.cursor, Some(moment));
+}
+
+#[test]
+fn a_reload_keeps_a_paused_clock_paused_but_another_drill_runs() {
+    let mut model = opened("?ticket=5", "");
+    assert!(load_course(&mut model, "?ticket=5").runs.playback.clock.is_playing());
+
+    send(&mut model, Msg::TogglePlay);
+
+    assert!(!load_course(&mut model, "?ticket=5").runs.playback.clock.is_playing());
+    assert!(load_course(&mut model, "?ticket=12").runs.playback.clock.is_playing());
+}
+
+#[test]
+fn a_reload_keeps_the_debrief_as_it_was_judged() {
+    let debrief = |model: &Model| {
+        let (debrief, _) = model.choices.classroom.drill()?.debrief.as_ref()?;
+        Some(format!("{debrief:?}"))
+    };
+    let mut model = opened("?ticket=5", "");
+    send(&mut model, DrillMsg::Finish.into());
+    for _ in 0..5 {
+        send(&mut model, TICK);
+    }
+
+    let mut reloaded = load_course(&mut model, "?ticket=5");
+
+    assert!(debrief(&model).is_some());
+    assert_eq!(debrief(&reloaded), debrief(&model));
+    send(&mut reloaded, DrillMsg::Restart.into());
+    replay(&mut reloaded);
+    assert_eq!(debrief(&load_course(&mut reloaded, "?ticket=5")), None);
+}
+
+#[test]
+fn each_exercise_of_a_tab_keeps_its_hints_for_its_learner() {
+    let mut model = opened("?ticket=5", "");
+    for _ in 0..2 {
+        send(&mut model, Msg::Exercise(ExerciseMsg::Hint));
+    }
+    visit(&mut model, "?ticket=12", "");
+    send(&mut model, Msg::Exercise(ExerciseMsg::Hint));
+
+    for (query, hints) in [("?ticket=5", 2), ("?ticket=12", 1)] {
+        assert_eq!(load_course(&mut model, query).choices.exercise.hints_shown, hints, "{query}");
+    }
+
+    send(&mut model, ProgressMsg::Select("Next".into()).into());
+    replay(&mut model);
+    assert_eq!(load_course(&mut model, "?ticket=12").choices.exercise.hints_shown, 0);
+}
+
+#[test]
+fn a_damaged_line_of_the_view_costs_only_itself() {
+    let area = MemoryArea::from_json(r#"{"regionscope.tab-view.1": "look at never\npaused\n"}"#);
+
+    let view = TabView::load(&area);
+
+    assert_eq!((view.cursor, view.is_paused), (None, true));
+}
