@@ -6,10 +6,13 @@ use view::scene::Layer;
 
 use super::random::{random_entity, random_move, replay, watch};
 use super::*;
+use crate::model::choices::classroom::drill::DrillMsg;
+use crate::model::choices::classroom::lesson::LessonMsg;
 use crate::model::choices::drawer::{DrawerMsg, DrawerTab};
 use crate::model::choices::settings::LogFilter;
 use crate::model::choices::tour::TourMsg;
 use crate::model::choices::viewing::ViewMsg;
+use crate::model::tests::classroom::opened;
 use crate::model::tests::tour::front_page;
 
 const MOVES: usize = 24;
@@ -23,21 +26,38 @@ mod random {
     #[test]
     fn deriving_everything_anew_gives_what_the_caches_hold() {
         let mut checks_while_playing = 0;
-        for seed in seeds::range(4, 16) {
+        for seed in seeds::range(7, 21) {
             checks_while_playing += play(seed);
         }
         assert!(checks_while_playing > 0);
     }
 }
 
+/// The front page, the lab, a lesson, a drill or an embed.
+fn open_page(seed: u64, random: &mut Prng) -> Model {
+    let incident = random.one_of(&library::incident_ids().collect::<Vec<_>>());
+    match seed % 7 {
+        0 => front_page(),
+        1 => lab(library::PLAYGROUND),
+        2 => lab(incident),
+        3 => played_through(incident),
+        4 => opened(&format!("?lesson={}", random.one_of(library::LESSONS)), ""),
+        5 => opened(&format!("?ticket={}", random.between(1, 100)), ""),
+        _ => {
+            let mut embed = lab(library::PLAYGROUND);
+            embed.choices.mode = LayoutMode::Embed;
+            let address = Address { query: format!("?incident={incident}"), ..Address::default() };
+            send(&mut embed, Msg::Address(AddressMsg::Open(address)));
+            replay(&mut embed);
+            embed
+        }
+    }
+}
+
 /// Returns how often the screen was checked while the clock was running.
 fn play(seed: u64) -> usize {
     let random = &mut Prng::new(seed);
-    let model = &mut match seed % 4 {
-        0 => front_page(),
-        1 => lab(library::PLAYGROUND),
-        _ => lab(random.one_of(&library::incident_ids().collect::<Vec<_>>())),
-    };
+    let model = &mut open_page(seed, random);
     model.runs.playback.clock.speed_index = clock::AUTO_SPEED;
     send(model, ScreenMsg::Resized(Size::new(1000, 520)).into());
 
@@ -76,6 +96,17 @@ fn play(seed: u64) -> usize {
 fn random_choice(model: &Model, random: &mut Prng) -> Msg {
     let suggestion = figure::action_bar::SUGGESTION_BUTTON.to_owned();
     let filter = random.one_of(&["", "dead", "learner"]).to_owned();
+    if model.state().activity().is_course() && random.once_in(2) {
+        return random.one_of(&[
+            LessonMsg::Continue.into(),
+            LessonMsg::Predict(0).into(),
+            LessonMsg::ToTask.into(),
+            LessonMsg::RevealPicture.into(),
+            DrillMsg::Finish.into(),
+            Msg::Exercise(ExerciseMsg::Hint),
+            Msg::Exercise(ExerciseMsg::BackToStart),
+        ]);
+    }
     match random.below(16) {
         0 => Msg::SetPreference(Preference::Lang(random.one_of(&[Lang::En, Lang::Zh]))),
         1 => Msg::SetPreference(Preference::LogFilter(LogFilter::All)),
