@@ -230,6 +230,7 @@ impl Poster {
             action: None,
             view_before_action: None,
             allows_advice: scenario.exercise.is_none(),
+            has_met_goals: false,
         };
         let sentence = Narration::new(&[narrated], lang).sentence;
         if scenario.warm_up_end().is_none() {

@@ -114,6 +114,73 @@ done-tiup-failed = TiUP's `{ $action }` has failed
 done-policies = the placement policies have changed
 done-database-created = database { $name } was created
 done-command = the command has run
+
+## What was done, in words that claim no result
+
+asked-start = you started { $stores }
+asked-reload = you had TiUP restart { $stores }
+asked-scale-in = you asked to scale in { $stores }
+asked-recovery = you ran unsafe recovery
+asked-merge = you asked to merge Region { $source } into Region { $target }
+asked-replica = you asked for a new replica of Region { $region }
+asked-tiup = you ran TiUP's `{ $action }`
+
+## The headline where the releases react differently
+
+compared-differ = the releases react differently
+compared-repaired = the incident is repaired in { $release }
+compared-still = { $done }, and only { $release } still { $works }
+compared-only = { $done }, and only { $release } { $works }
+compared-as-before = { $done }. As before, only { $release } { $works }
+compared-better = { $count ->
+    [one] { $done }, and { $release } is better off
+   *[other] { $done }, and { $release } are better off
+}
+compared-takes-writes = { $count ->
+    [one] takes writes
+   *[other] take writes
+}
+compared-takes-all-writes = { $count ->
+    [one] takes all writes
+   *[other] take all writes
+}
+compared-serves-analytics = { $count ->
+    [one] serves analytics
+   *[other] serve analytics
+}
+compared-serves-all-analytics = { $count ->
+    [one] serves all analytics
+   *[other] serve all analytics
+}
+
+## The short clause of one release, below such a headline
+
+compared-label = { $release }:
+compared-proposed = the proposed fix
+compared-clause = { $clause }.
+compared-fewer-voters = writes go on, with { $working } of { $total } voters
+compared-analytics-fail = writes go on, but analytics fail
+compared-degraded = writes go on, but the cluster is degraded ({ $reason })
+compared-region-works = Region { $region } takes writes, but other Regions do not
+compared-writes-fail = writes fail ({ $reason })
+compared-no-majority = { $count ->
+    [one] Region { $region } has no majority
+   *[other] { $count } Regions have no majority
+}
+compared-blacklisted = { $regions }, and { $from } has blacklisted { $to }
+compared-full-disks = too few voters have disk space, so writes fail
+compared-entries-dropped = log entries are dropped, so nothing commits
+compared-lacks-snapshot = { $store } still lacks its snapshot, so it cannot confirm a write
+compared-electing = { $count ->
+    [one] Region { $region } is electing a leader
+   *[other] { $count } Regions are electing leaders
+}
+compared-unreported = { $count ->
+    [one] your app waits for Region { $region } to report to PD
+   *[other] your app waits for { $count } Regions to report to PD
+}
+
+## Sentences for actions without stages of their own
 episode-unharmed = Each Region has a leader and all its replicas.
 episode-clients-write = Each write goes to the leader of its Region, which copies it to the other replicas.
 episode-clients-read = Each Region's leader answers the reads. A read adds no block to any log.
@@ -221,6 +288,7 @@ episode-election-takes-time = A majority is connected. An election starts when a
 episode-leader-is-not-enough = A new leader will not be enough: a write needs a majority with room, and the disk of { $store } is full.
 episode-leader-not-applying = { $store } leads, but applies nothing, so no write completes. It still sends heartbeats, so nobody replaces it.
 episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes stop
+episode-voter-needs-snapshot = The majority now needs { $store }. It is so far behind that it can confirm no write until it has got a snapshot.
 episode-recovery-goes-on = { $done }, and the recovery goes on
 episode-pd-silent = { $done }: your app can neither read nor write
 episode-pd-no-majority = With { $running } of its { $total } members, PD has no majority and no leader. Writes and most reads need a timestamp from that leader.
@@ -258,6 +326,9 @@ episode-analytics-fail = { $done }: analytics on { $tables } fail
 episode-analytics-still-fail = { $done }. Analytics still fail
 episode-no-tiflash = Analytics read from TiFlash, where no copy of these rows works. Writes go on: they need only the voters, on TiKV.
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
+episode-not-rebuilt-yet = { $store } is Down, and its replicas have yet to be rebuilt
+episode-pd-queues = PD has not begun that yet. It runs one operator at a time in each Region, and limits how fast each store changes.
+episode-hibernated-leaders = { $sentence } An idle Region hibernates, so its old leader notices nothing.
 episode-skipping = Fast-forwarding to the moment at which PD stops waiting for { $store }, and marks it Down…
 episode-rebuild-steps = A new replica starts empty. The Region's leader sends it a snapshot of the data, and then its log.
 episode-cannot-rebuild = { $store } is Down, and no store can take its replicas
@@ -337,6 +408,7 @@ episode-joined-empty = { $count ->
 }
 episode-gets-replicas-when = PD gives a store replicas when a Region lacks one, or when other stores hold much more data.
 episode-gets-learners-when = PD gives a TiFlash store replicas when a table asks for more, or when other TiFlash stores hold much more.
+episode-needed-but-unused = PD has not begun to add the missing replicas there.
 episode-moving-to = PD is moving replicas to { $stores }
 episode-adding-on = PD is adding the missing replicas on { $stores }
 episode-scale-in-finished = { $store } is empty now, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
@@ -353,6 +425,10 @@ episode-holds = { $replicas ->
     [one] PD has put one replica on { $stores }
    *[other] PD has put { $replicas } replicas on { $stores }
 }
+episode-holds-so-far = { $replicas ->
+    [one] PD has put one replica on { $stores } so far
+   *[other] PD has put { $replicas } replicas on { $stores } so far
+}
 episode-holds-others = { $replicas ->
     [one] { $stores } got a replica of another Region
    *[other] { $stores } got { $replicas } replicas of other Regions
@@ -368,6 +444,10 @@ episode-rebuilt-from-survivors = PD marks a leaving store as "Offline". This one
 episode-moving-off = { $count ->
     [one] PD is moving the last replica off { $stores }
    *[other] PD is moving { $count } replicas off { $stores }
+}
+episode-not-moved-yet = { $count ->
+    [one] one replica has yet to leave { $stores }
+   *[other] { $count } replicas have yet to leave { $stores }
 }
 episode-about-to-leave = { $count ->
     [one] { $stores } is empty, and is about to leave
@@ -481,7 +561,9 @@ episode-tiflash-building = { $count ->
     [one] PD is building the TiFlash replica of { $tables }
    *[other] PD is building { $count } TiFlash replicas of { $tables }
 }
-episode-learner-per-region = It adds a learner on TiFlash to each Region with rows of the table. A Region of indexes gets none.
+episode-tiflash-not-built-yet = a TiFlash replica of { $tables } is still missing
+episode-tiflash-not-removed-yet = PD still lists an extra TiFlash replica of { $tables }
+episode-learner-per-region = PD adds a learner on TiFlash to each Region with rows of the table. A Region of indexes gets none.
 episode-tiflash-copied = TiFlash has copied { $tables }, and is almost ready
 episode-progress-lags = Analytics start once TiDB, the SQL server, has noticed that. It asks for the progress only from time to time.
 episode-tiflash-unconfirmed = TiFlash has copied { $tables }, but it cannot be used yet
@@ -566,6 +648,7 @@ episode-removing-dead = { $count ->
    *[other] PD is removing { $count } dead learners
 }
 episode-makes-room = Once a dead learner is off the list, PD sees that a replica is missing, and adds a new one.
+episode-one-dead-left = a dead learner is removed, but { $store } has another
 
 ## Trouble in another Region than the enlarged one
 
@@ -583,6 +666,16 @@ elsewhere-no-writes = { $count ->
 }
 elsewhere-dead-learner = Region { $region } lists a dead learner.
 elsewhere-show = Show Region { $region }
+
+## The large value after an action has made writes or queries fail
+
+service-work = Work
+service-fail = Fail
+service-all = All
+service-unresponsive = Fails
+service-waiting = Waits
+service-writes = writes to Region { $region }
+service-queries = queries on TiFlash
 
 ## The two sentences that begin the answer to Why?
 

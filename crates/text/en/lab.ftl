@@ -86,6 +86,7 @@ exercise-stopped = Store { $store } is stopped
 exercise-lost-writes = Acknowledged writes are lost
 exercise-hint = Hint
 exercise-open = Repair it yourself
+exercise-goes-back = “Repair it yourself” goes back to { $time }. This run is kept.
 exercise-tally = { $count ->
     [one] { $met } of { $count } goal
    *[other] { $met } of { $count } goals
@@ -209,7 +210,7 @@ branches-none = To create a branch, go back in time and run another command. The
 branch-shown = current
 branch-show = Show
 branch-earlier-kept = Your earlier run is kept.
-branch-earlier-return = Go back to it
+branch-earlier-return = Go back to it.
 remove = Remove
 branch-compared = Compared with the end of the current branch
 branch-without-commands = no further commands

@@ -106,6 +106,58 @@ done-tiup-failed = TiUP 的 `{ $action }` 执行失败
 done-policies = 放置策略已变更
 done-database-created = 已创建数据库 { $name }
 done-command = 命令已执行
+
+## What was done, in words that claim no result
+
+asked-start = 你启动了 { $stores }
+asked-reload = 你让 TiUP 重启 { $stores }
+asked-scale-in = 你要求缩容 { $stores }
+asked-recovery = 你执行了 unsafe recovery
+asked-merge = 你要求把 Region { $source } 合并到 Region { $target }
+asked-replica = 你要求为 Region { $region } 添加新副本
+asked-tiup = 你执行了 TiUP 的 `{ $action }`
+
+## The headline where the releases react differently
+
+compared-differ = 各版本的反应不同
+compared-repaired = { $release } 中的故障已修复
+compared-still = { $done }，只有 { $release } 仍然{ $works }
+compared-only = { $done }，只有 { $release } { $works }
+compared-as-before = { $done }。和之前一样，只有 { $release } { $works }
+compared-better = { $done }，{ $release } 的结果更好
+compared-takes-writes = 可以写入
+compared-takes-all-writes = 可以处理全部写入
+compared-serves-analytics = 可以执行分析查询
+compared-serves-all-analytics = 可以执行全部分析查询
+
+## The short clause of one release, below such a headline
+
+compared-label = { $release }：
+compared-proposed = 建议的修复
+compared-clause = { $clause }。
+compared-fewer-voters = { $total } 个 Voter 还剩 { $working } 个，写入继续
+compared-analytics-fail = 写入继续，但分析查询失败
+compared-degraded = 写入继续，但集群处于降级状态（{ $reason }）
+compared-region-works = Region { $region } 可以写入，但其他 Region 不能
+compared-writes-fail = 写入失败（{ $reason }）
+compared-no-majority = { $count ->
+    [one] Region { $region } 没有多数派
+   *[other] { $count } 个 Region 没有多数派
+}
+compared-blacklisted = { $regions }，{ $from } 已将 { $to } 加入黑名单
+compared-full-disks = 有磁盘空间的 Voter 太少，写入失败
+compared-entries-dropped = 日志条目被丢弃，写入无法提交
+compared-lacks-snapshot = { $store } 还没有收到快照，无法确认写入
+compared-electing = { $count ->
+    [one] Region { $region } 正在选举 Leader
+   *[other] { $count } 个 Region 正在选举 Leader
+}
+compared-unreported = { $count ->
+    [one] 应用在等待 Region { $region } 向 PD 上报
+   *[other] 应用在等待 { $count } 个 Region 向 PD 上报
+}
+
+## Sentences for actions without stages of their own
 episode-unharmed = 每个 Region 都有 Leader，副本也齐全。
 episode-clients-write = 每次写入都发往所在 Region 的 Leader，再由它复制给其他副本。
 episode-clients-read = 读取由各 Region 的 Leader 处理，不会在日志中增加方块。
@@ -193,6 +245,7 @@ episode-election-takes-time = 能互相通信的 Voter 已经足够。但 Voter 
 episode-leader-is-not-enough = 选出新的 Leader 还不够：写入需要多数 Voter 都有空间，而 { $store } 的磁盘已满。
 episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因此写入无法完成。它仍在发送心跳，所以不会被替换。
 episode-leads-but-stalled = { $store } 成为 Leader，却不应用日志，写入中断
+episode-voter-needs-snapshot = 现在多数派离不开 { $store }。它落后太多，收到快照之前无法确认任何写入。
 episode-recovery-goes-on = { $done }，恢复仍在进行
 episode-pd-silent = { $done }：应用无法读写
 episode-pd-no-majority = PD 的 { $total } 个成员只剩 { $running } 个，不构成多数派，选不出 Leader。而写入和大多数读取都需要 Leader 分配的时间戳。
@@ -230,6 +283,9 @@ episode-analytics-fail = { $done }：{ $tables } 的分析查询失败
 episode-analytics-still-fail = { $done }，分析查询仍然失败
 episode-no-tiflash = 分析查询从 TiFlash 读取，而这些数据在那里已没有可用的副本。写入只需要 TiKV 上的 Voter，所以不受影响。
 episode-rebuilding = { $store } 已变为 Down，PD 正在重建它的副本
+episode-not-rebuilt-yet = { $store } 已变为 Down，它的副本还有待重建
+episode-pd-queues = PD 还没有开始处理。它在每个 Region 上一次只执行一个 operator，并限制每个 store 的变更速度。
+episode-hibernated-leaders = { $sentence }空闲的 Region 处于休眠状态，所以它原来的 Leader 毫无察觉。
 episode-skipping = 正在快进，直到 PD 不再等待 { $store }、把它标记为 Down……
 episode-rebuild-steps = 新副本起初是空的。Region 的 Leader 先向它发送数据快照，再发送日志。
 episode-cannot-rebuild = { $store } 已变为 Down，但没有 store 能接收它的副本
@@ -297,6 +353,7 @@ episode-joined-empty = { $count ->
 }
 episode-gets-replicas-when = 当某个 Region 缺少副本，或其他 store 的数据多出很多时，PD 才会给它分配副本。
 episode-gets-learners-when = 当某张表需要更多副本，或其他 TiFlash store 的数据多出很多时，PD 才会给它分配副本。
+episode-needed-but-unused = PD 还没有开始在那里添加缺少的副本。
 episode-moving-to = PD 正在向 { $stores } 迁移副本
 episode-adding-on = PD 正在 { $stores } 上补齐缺少的副本
 episode-scale-in-finished = { $store } 已经清空，缩容完成。PD 把永久下线的 store 标记为 Tombstone。
@@ -307,6 +364,7 @@ episode-takes-from-lost = 新增的空间用来接收原先在 { $store } 上的
 episode-takes-from-leaving = 新增的空间用来接收 { $store } 的副本。它正在缩容（Offline），清空之前仍会提供服务。
 episode-other-regions-first = 目前已放置 { $count } 个副本，其中还没有图中的 Region { $region }。
 episode-holds = PD 已在 { $stores } 上放置 { $replicas } 个副本
+episode-holds-so-far = PD 目前已在 { $stores } 上放置了 { $replicas } 个副本
 episode-holds-others = { $stores } 得到了其他 Region 的 { $replicas } 个副本
 episode-has-moved = PD 已把 { $replicas } 个副本迁到 { $stores }
 episode-all-replicas = 每个 Region 的副本齐全，集群状态正常。
@@ -314,6 +372,7 @@ episode-copied-from-leaders = 新副本从 Region 的 Leader 获得数据，此�
 episode-leaves-when-empty = PD 把正在下线的 store 称为 Offline。在 PD 把它的副本全部迁走之前，它仍会提供服务。
 episode-rebuilt-from-survivors = PD 把正在下线的 store 称为 Offline。这个 store 已无法提供服务，所以它的副本要从其他 store 上的副本重建。
 episode-moving-off = PD 正在从 { $stores } 迁出 { $count } 个副本
+episode-not-moved-yet = { $stores } 上还有 { $count } 个副本有待迁出
 episode-about-to-leave = { $count ->
    *[other] { $stores } 已清空，即将离开集群
 }
@@ -402,6 +461,8 @@ episode-tiflash-few-stores = { $stores ->
    *[other] { $stores } 个 TiFlash store 放不下 { $tables } 的 { $count } 个副本
 }
 episode-tiflash-building = PD 正在为 { $tables } 创建 { $count } 个 TiFlash 副本
+episode-tiflash-not-built-yet = { $tables } 仍然缺少 TiFlash 副本
+episode-tiflash-not-removed-yet = PD 仍然列有 { $tables } 多余的 TiFlash 副本
 episode-learner-per-region = PD 为表中每个存放数据行的 Region 在 TiFlash 上添加 Learner。只存放索引的 Region 不需要。
 episode-tiflash-copied = TiFlash 已复制完 { $tables }，即将就绪
 episode-progress-lags = TiDB（SQL 层）定期查询进度，得知复制完成后，分析查询才会使用该副本。
@@ -466,6 +527,7 @@ episode-surplus-removed = PD 让每个 Region 保持所要求的副本数，多�
 episode-replica-gone = Region { $region } 在 { $store } 上已经没有副本。
 episode-removing-dead = PD 正在移除 { $count } 个残留的 Learner
 episode-makes-room = 残留的 Learner 移出列表后，PD 就会发现缺少副本，并补一个新的。
+episode-one-dead-left = 已移除一个残留的 Learner，但 { $store } 上还有一个
 
 ## Trouble in another Region than the enlarged one
 
@@ -483,6 +545,16 @@ elsewhere-no-writes = { $count ->
 }
 elsewhere-dead-learner = Region { $region } 有残留的 Learner。
 elsewhere-show = 查看 Region { $region }
+
+## The large value after an action has made writes or queries fail
+
+service-work = 正常
+service-fail = 失败
+service-all = 全部
+service-unresponsive = 不可用
+service-waiting = 等待中
+service-writes = Region { $region } 的写入
+service-queries = TiFlash 上的查询
 
 ## The two sentences that begin the answer to Why?
 

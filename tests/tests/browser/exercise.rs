@@ -96,9 +96,9 @@ fn an_incident_ends_in_free_play_and_its_exercise_survives_a_reload() -> Result<
     wait_for_text(&browser, filled, "Start TiKV 4")?;
     ensure!(browser.count("[data-testid=exercise-outcome]")? == 0, "the exercise has begun");
     browser.click_at(filled)?;
-    wait_for_text(&browser, filled, "Repair it yourself")?;
+    wait_for_text(&browser, "[data-testid=exercise-goes-back]", "goes back to 10:30")?;
 
-    browser.click_at(filled)?;
+    browser.test_id("open-exercise")?.click()?;
     browser.test_id("earlier-run")?;
     browser.test_id("exercise-hint")?.click()?;
     browser.wait_until("a hint", || Ok(browser.count(".turn ol li")? == 1))?;

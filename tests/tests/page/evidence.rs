@@ -60,7 +60,7 @@ fn a_panel_is_green_only_if_its_value_is_good_and_its_application_works() {
         ("stop store 1,2", Lost, Good, Broken),
         ("stop pd", Unavailable, Broken, Broken),
         ("stop store 502,503", Unavailable, Good, Neutral),
-        ("stop store 502,503", Tiflash, Neutral, Neutral),
+        ("stop store 502,503", Tiflash, Broken, Broken),
     ] {
         let found = measure(lines, measured);
         assert_eq!((found.grade, found.panel_grade), (value, panel), "{lines}: {measured:?}");

@@ -200,6 +200,7 @@ impl Visit {
             open_region,
             action,
             allows_advice: true,
+            has_met_goals: false,
             view_before_action: self.views_before_action.get(world),
         };
         let narration = Narration::new(&[cluster], Lang::En);

@@ -84,7 +84,7 @@ fn draw_sentence(props: &SentenceProps) -> Html {
                 if props.has_tooltips {
                     { terms::with_tooltips(&narration.sentence, lang) }
                 } else {
-                    { terms::with_code(&narration.sentence) }
+                    { sentence_with_labels(narration) }
                 }
             </span>
             if let Some(TroubleElsewhere { text, region }) = &narration.elsewhere {
@@ -102,6 +102,20 @@ fn draw_sentence(props: &SentenceProps) -> Html {
             }
         </p>
     }
+}
+
+/// The sentence, with the name of each release in bold before its clause.
+fn sentence_with_labels(narration: &ShownNarration) -> Html {
+    let sentence = &narration.sentence;
+    let mut parts = Vec::new();
+    let mut start = 0;
+    for label in &narration.release_labels {
+        parts.push(terms::with_code(&sentence[start..label.start]));
+        parts.push(html! { <b>{ &sentence[label.clone()] }</b> });
+        start = label.end;
+    }
+    parts.push(terms::with_code(&sentence[start..]));
+    parts.into_iter().collect()
 }
 
 /// The link that moves the focus to a Region.

@@ -3,13 +3,15 @@
 
 use figure::action_bar::SUGGESTION_BUTTON;
 use scenario::Step;
+use text::text;
+use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
 use super::exercise::{exercise_task, exercise_title, solutions};
 use super::just_happened::divergence_row;
 use super::{send_on_event, with_inline_code};
 use crate::model::Model;
-use crate::model::choices::exercise::{ExerciseMsg, turn_start};
+use crate::model::choices::exercise::{ExerciseMsg, moment_to_go_back_to, turn_start};
 use crate::model::choices::screen::LayoutMode;
 use crate::model::choices::tour::TourMsg;
 use crate::model::messages::{GuideMsg, Msg};
@@ -50,6 +52,11 @@ pub(super) fn steps_tab(model: &Model, send: &Callback<Msg>) -> Html {
                     }
                     if model.runs.has_steps() { { play_all_button(model, send) } }
                 </div>
+                if has_exercise && let Some(start) = moment_to_go_back_to(model.runs.run()) {
+                    <p class="mute" data-testid="exercise-goes-back">
+                        { text!(lang, "exercise-goes-back", time = format_minutes(start.0)) }
+                    </p>
+                }
             }
         </div>
     }
@@ -239,7 +246,9 @@ fn step_button(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -
     let lang = model.choices.lang;
     let run = model.runs.on_screen().run();
     let is_done = run.is_step_done(index);
-    let is_current = model.runs.explained_step() == Some(index);
+    // Once the visitor has acted, a step's title may no longer describe the cluster.
+    let is_current =
+        model.runs.explained_step() == Some(index) && model.runs.step_before_actions().is_none();
     let class = classes!(
         "step",
         is_done.then_some("done"),

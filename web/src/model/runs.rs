@@ -22,6 +22,7 @@ pub(crate) mod names;
 pub(crate) mod pace;
 pub(crate) mod past;
 pub(crate) mod playback;
+mod repair;
 pub(crate) mod search_worker;
 pub(crate) mod session;
 mod steps;

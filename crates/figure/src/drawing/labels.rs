@@ -66,11 +66,20 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
 
 /// The text of the large value by which panels are compared, and the label below it.
 pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String) {
+    let work_or_fail =
+        |do_work: bool| lang.text(if do_work { "service-work" } else { "service-fail" }).to_owned();
     // `count` is the number that the label needs: for its plural form, or as a store's ID. It is 0
     // where the label needs none.
     let (amount, count) = match value.amount {
         Amount::Nothing => ("–".to_owned(), 0),
         Amount::Count(count) => (count.to_string(), count),
+        Amount::All => (text!(lang, "service-all"), 0),
+        Amount::Writes(region, do_work) => {
+            return (work_or_fail(do_work), text!(lang, "service-writes", region));
+        }
+        Amount::Queries(do_work) => return (work_or_fail(do_work), text!(lang, "service-queries")),
+        Amount::Unresponsive => (text!(lang, "service-unresponsive"), 0),
+        Amount::Waiting => (text!(lang, "service-waiting"), 0),
         Amount::DeadLearners(count) => {
             return (count.to_string(), text!(lang, "measure-dead-learners", count));
         }

@@ -33,7 +33,10 @@ pub use context_menu::{store_group_actions, top_actions};
 pub use cures::CureCache;
 pub use experiment::{Experiment, ExperimentKind};
 pub use names::zone_or_store_names;
-pub use narrator::{LastAction, Mechanism, NarratedCluster, Narration, TroubleElsewhere};
+pub use narrator::{
+    Advantage, HeadlineKind, LastAction, Mechanism, NarratedCluster, Narration, Progress, Stage,
+    TroubleElsewhere, Writes,
+};
 pub use narrator::{are_of_one_kind, running_clause};
 pub use quick_action::{
     QuickAction, continues_action, restore_links, toggle_stores, written_region,
@@ -41,5 +44,6 @@ pub use quick_action::{
 pub use repairs::Repairs;
 pub use situation::{FailingRegions, Outage, OutageCause, Situation, WaitReason};
 pub use suggestion::Suggestion;
+pub(crate) use verdict::are_replicas_coming;
 pub use verdict::{Health, Verdict, health_text, short_reason};
 pub use write::{TrackedWrite, WriteProgress};

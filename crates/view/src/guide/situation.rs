@@ -50,6 +50,8 @@ pub enum OutageCause {
     StalledLeader(StoreId),
     /// Its leader hears a majority, but its log entries do not arrive there.
     EntriesDropped,
+    /// Its majority needs the voter on this store, which confirms nothing before its snapshot.
+    MissingSnapshot(StoreId),
     /// It has a majority, which has yet to elect a leader.
     Election,
     /// A finding for which the narrator has no story of its own.
@@ -79,21 +81,37 @@ impl Situation {
             Some(row) => vec![row],
             None => view.matrix.rows.iter().map(|row| &**row).collect(),
         };
-        let outage = if !view.pd.gives_timestamps {
-            Some(Outage::NoTimestamps)
-        } else if let Some(failing) = FailingRegions::among(&rows, view) {
-            Some(Outage::Regions(failing))
-        } else if subject.is_none() {
+        let mut outage = Outage::among(&rows, view);
+        if outage.is_none() && subject.is_none() {
             let mut codes = view.findings.faults.iter().map(|finding| finding.code);
-            codes.find(|code| code.severity() == Severity::Unavailable).map(Outage::Other)
-        } else {
-            None
-        };
+            outage = codes.find(|code| code.severity() == Severity::Unavailable).map(Outage::Other);
+        }
         Situation {
             outage,
             can_query: view.can_query_all(rows.into_iter()),
             waits_for: wait_reason(view, outage),
             repairs: Repairs::from_view(view),
+        }
+    }
+}
+
+impl Outage {
+    /// The most important reason why writes to some of the `rows` fail.
+    pub(crate) fn among(rows: &[&RegionRow], view: &ClusterView) -> Option<Outage> {
+        if !view.pd.gives_timestamps {
+            return Some(Outage::NoTimestamps);
+        }
+        FailingRegions::among(rows, view).map(Outage::Regions)
+    }
+
+    /// Whether it lasts longer than an election, or than the reports after a recovery.
+    pub fn is_lasting(self, view: &ClusterView) -> bool {
+        match self {
+            Outage::NoTimestamps => !is_pd_electing(view),
+            Outage::Regions(FailingRegions { cause, .. }) => {
+                !matches!(cause, OutageCause::Election | OutageCause::Unreported)
+            }
+            Outage::Other(_) => true,
         }
     }
 }
@@ -110,9 +128,15 @@ impl FailingRegions {
 }
 
 impl OutageCause {
-    /// `None` if the health rules find nothing that stops the Region's writes.
+    /// `None` if nothing is known that stops the Region's writes.
     pub(super) fn from_row(row: &RegionRow, view: &ClusterView) -> Option<OutageCause> {
-        Some(match *view.matrix.outages.get(&row.region)? {
+        let Some(&code) = view.matrix.outages.get(&row.region) else {
+            if !view.awaiting_first_write.contains(&row.region) {
+                return None;
+            }
+            return row.voter_awaiting_snapshot().map(OutageCause::MissingSnapshot);
+        };
+        Some(match code {
             Code::NoMajority | Code::NoLeader if row.is_blocked_by_dropped_entries() => {
                 OutageCause::EntriesDropped
             }
@@ -128,15 +152,18 @@ impl OutageCause {
     }
 }
 
+/// Whether a PD that gives no timestamps only lacks its leader.
+fn is_pd_electing(view: &ClusterView) -> bool {
+    view.pd.has_majority && !view.pd.has_wrong_cluster_id()
+}
+
 fn wait_reason(view: &ClusterView, outage: Option<Outage>) -> Option<WaitReason> {
     // PD drives a recovery, so none goes on while PD does not answer.
     if view.is_recovering() && view.pd.is_serving {
         return Some(WaitReason::Recovery);
     }
     match outage {
-        Some(Outage::NoTimestamps) if view.pd.has_majority && !view.pd.has_wrong_cluster_id() => {
-            Some(WaitReason::PdElection)
-        }
+        Some(Outage::NoTimestamps) if is_pd_electing(view) => Some(WaitReason::PdElection),
         Some(Outage::Regions(FailingRegions { cause: OutageCause::Election, .. })) => {
             Some(WaitReason::Election)
         }

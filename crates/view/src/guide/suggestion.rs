@@ -94,29 +94,36 @@ impl Suggestion {
         action.map_or(Suggestion::StartOver, Suggestion::Do)
     }
 
-    /// Suggests to start the stores that ran `before` the visitor's actions, and are stopped `now`.
-    /// Both lists have a view for each cluster. `None` if there is no such store.
-    pub fn to_start_stores_again(
+    /// Suggests to take back what has failed since `before`, when the visitor began to act: to
+    /// start the stores that ran then, or else to restore the links. Both lists have a view for
+    /// each cluster. `None` if nothing of that kind has failed, or if PD has to come first.
+    pub fn to_take_failure_back(
         before: &[ClusterView],
         now: &[ClusterView],
         allowed: AllowedActions,
         lang: Lang,
     ) -> Option<Suggestion> {
-        let mut stores_by_cluster = Vec::new();
-        for (before, now) in before.iter().zip(now) {
-            let was_running = |id| before.matrix.store(id).is_some_and(|store| !store.is_stopped());
-            stores_by_cluster.push(matching_stores(now, |store| {
-                store.can_start_with_data() && was_running(store.id)
-            }));
+        if now.iter().any(|view| !view.pd.has_majority) {
+            return None;
         }
+        let take_back = |(before, now): (&ClusterView, &ClusterView)| {
+            let was_running = |id| before.matrix.store(id).is_some_and(|store| !store.is_stopped());
+            let stopped =
+                matching_stores(now, |store| store.can_start_with_data() && was_running(store.id));
+            match stopped {
+                Some(stores) => Some(quick_action::start_stores(now, stores, lang)),
+                None if before.matrix.faulty_links == now.matrix.faulty_links => None,
+                None => quick_action::reconnect(now, lang),
+            }
+        };
+        let actions: Vec<Option<QuickAction>> = before.iter().zip(now).map(take_back).collect();
 
-        let cluster_index = stores_by_cluster.iter().position(Option::is_some)?;
-        let stores = &stores_by_cluster[cluster_index];
-        let mut action = quick_action::start_stores(&now[cluster_index], stores.clone()?, lang);
-        if stores_by_cluster.iter().any(|others| others != stores) {
+        let cluster_index = actions.iter().position(Option::is_some)?;
+        let mut action = actions[cluster_index].clone()?;
+        if actions.iter().any(|other| *other != actions[cluster_index]) {
             action.only_cluster = Some(cluster_index);
         }
-        if allowed.contains(action.kind) { Some(Suggestion::Do(action)) } else { None }
+        allowed.contains(action.kind).then_some(Suggestion::Do(action))
     }
 
     /// Lets healthy clusters go through the `experiments` that are not tried yet, before they start

@@ -382,7 +382,12 @@ fn with_details(view: &ClusterView, finding: &FindingSummary) -> Option<LeadingF
 
     Some(match finding.code {
         Code::RecoveryHangs | Code::RecoveryRunning => LeadingFinding::Recovering,
-        Code::NoMajority => LeadingFinding::NoMajority { count, region: finding.first_region? },
+        Code::NoMajority => {
+            // The picture also has the Regions that PD has forgotten, and the finding lacks them.
+            let drawn = view.matrix.outages.values().filter(|code| **code == Code::NoMajority);
+            let count = count.max(drawn.count());
+            LeadingFinding::NoMajority { count, region: finding.first_region? }
+        }
         Code::WritesRefused => LeadingFinding::NoSpace { count },
         Code::NoLeader => LeadingFinding::NoLeader { count, region: finding.first_region? },
         Code::RowsWithoutRegion => LeadingFinding::RowsWithoutRegion,
@@ -482,7 +487,7 @@ fn tiflash_shortage<'a>(
 
 /// Whether all of a table's missing TiFlash replicas are on their way: each Region that lacks one
 /// already has enough learners on running TiFlash stores, healthy or being set up by an operator.
-pub(super) fn are_replicas_coming(view: &ClusterView, table: &TableView) -> bool {
+pub(crate) fn are_replicas_coming(view: &ClusterView, table: &TableView) -> bool {
     let has_enough_learners = |row: &Rc<RegionRow>| {
         let has_operator = view.pd.operators.iter().any(|operator| operator.region == row.region);
         let learners = view.matrix.members(row).filter(|(cell, store)| {

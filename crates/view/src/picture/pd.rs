@@ -72,17 +72,11 @@ impl PdActivity {
             });
         }
 
-        // Count only operators that can proceed: that takes a Region's leader and a majority.
         let is_shown = |region| view.matrix.row(region).is_some_and(|row| scene.is_about(row));
-        let can_commit = |region| {
-            view.matrix
-                .row(region)
-                .is_some_and(|row| row.leader.is_some() && view.matrix.can_elect(row))
-        };
         let operators: Vec<_> = pd
             .operators
             .iter()
-            .filter(|operator| is_shown(operator.region) && can_commit(operator.region))
+            .filter(|operator| is_shown(operator.region) && view.matrix.can_proceed(operator))
             .collect();
         // A failed recovery is reported while Regions lack a leader, or nothing removes dead peers.
         let is_unrepaired = view.totals.leaderless_regions > 0

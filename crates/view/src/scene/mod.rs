@@ -5,6 +5,7 @@
 //! [`Scene::for_free_play`] derives it from the clusters. The user's [`SceneOverrides`] apply to
 //! both. `value.rs` chooses the number by which clusters are compared side by side.
 
+mod failed_service;
 mod faults;
 mod value;
 mod value_subject;
@@ -18,6 +19,7 @@ use crate::picture::{RegionHealth, region_health};
 use crate::state::cluster_view::{RegionRow, StoreView, differing_rows};
 use crate::why::event_subject;
 use crate::{ClusterView, EntityRef};
+pub use failed_service::FailedService;
 pub use faults::FAULT_LAYERS;
 pub(crate) use value::panel_grade;
 pub use value::{
@@ -41,6 +43,8 @@ pub struct Scene {
     pub layers: Layers,
     /// The measure shown above each compared cluster. By default, the first in which they differ.
     pub measure: Option<ContrastMeasure>,
+    /// The service that the visitor has made fail. The large value then says whether it works.
+    pub failed_service: Option<FailedService>,
     /// Whether compared clusters show a large value at all.
     pub has_value: bool,
     /// Whether its step is still playing. It then has neutral panels without a large value, and
@@ -90,6 +94,7 @@ impl Scene {
             zoom,
             layers,
             measure: None,
+            failed_service: None,
             has_value: true,
             awaits_result: false,
             compares_releases: true,

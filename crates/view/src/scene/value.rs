@@ -8,8 +8,8 @@ use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 
-use super::{ContrastMeasure, Scene, SceneSubject};
-use crate::guide::Verdict;
+use super::{ContrastMeasure, FailedService, Scene, SceneSubject};
+use crate::guide::{Outage, Verdict, are_replicas_coming};
 use crate::state::cluster_view::{
     FailedLookups, LookupState, RegionRow, StatusInPd, StoreView, TableView,
 };
@@ -35,6 +35,16 @@ pub enum Amount {
     /// The cluster has nothing to measure, such as no table with a TiFlash replica.
     Nothing,
     Count(u64),
+    /// Every Region, in each of the clusters.
+    All,
+    /// Whether writes to this Region work.
+    Writes(RegionId, bool),
+    /// Whether queries on TiFlash work.
+    Queries(bool),
+    /// A TiFlash replica that TiDB still reports as complete, although it does not answer.
+    Unresponsive,
+    /// A complete TiFlash replica whose queries wait for a Region's leader, or for PD.
+    Waiting,
     /// The dead members on TiFlash stores, where the clusters differ in those.
     DeadLearners(u64),
     /// A share, from 0 to 100.
@@ -162,6 +172,9 @@ impl Measurement {
         {
             values = learners;
         }
+        if measure == ContrastMeasure::Unavailable {
+            make_counts_comparable(&mut values, views);
+        }
 
         let mut measurements = Vec::new();
         for (view, &(amount, mut grade)) in views.iter().zip(&values) {
@@ -202,11 +215,41 @@ impl Measurement {
             (Amount::Count(_), Amount::Count(_)) => {
                 self.grade.max(Grade::Neutral) != other.grade.max(Grade::Neutral)
             }
+            (Amount::OutOf(..), _) if self.measure == ContrastMeasure::Unavailable => {
+                self.grade.max(Grade::Neutral) != other.grade.max(Grade::Neutral)
+            }
+            // Both replicas are complete, and one cluster is still electing a leader.
+            (Amount::Waiting, Amount::Percent(100)) | (Amount::Percent(100), Amount::Waiting) => {
+                false
+            }
             // Both have accepted the change. The TiFlash progress tells how far each has come.
             (Amount::Hanging, Amount::Held(false)) | (Amount::Held(false), Amount::Hanging) => {
                 false
             }
             _ => self.amount != other.amount,
+        }
+    }
+}
+
+/// Rewrites the counts of unavailable Regions if the clusters have different numbers of Regions.
+/// "12" beside "15" would make the second look worse, although each is wholly down.
+fn make_counts_comparable(values: &mut [(Amount, Grade)], views: &[&ClusterView]) {
+    let mut shares = Vec::new();
+    for (&(amount, _), view) in values.iter().zip(views) {
+        let Amount::Count(count) = amount else { return };
+        shares.push((count, view.matrix.rows.len() as u64));
+    }
+    if shares.iter().filter(|(count, _)| *count > 0).count() < 2 {
+        return;
+    }
+
+    let are_all_down = shares.iter().all(|(count, total)| count == total);
+    let have_same_total = shares.iter().all(|(_, total)| *total == shares[0].1);
+    for ((amount, _), (count, total)) in values.iter_mut().zip(shares) {
+        if are_all_down {
+            *amount = Amount::All;
+        } else if !have_same_total {
+            *amount = Amount::OutOf(count, total);
         }
     }
 }
@@ -298,9 +341,7 @@ fn measure_cluster(
                 (Amount::Stage(stage), Grade::good_if(stage == RecoveryStage::Finished))
             }
         }
-        ContrastMeasure::Unavailable => {
-            fault_count(rows().filter(|row| !view.can_write(row)).count())
-        }
+        ContrastMeasure::Unavailable => measure_writes(view, scene),
         ContrastMeasure::Change => {
             let is_held =
                 tiflash_tables(view, scene).any(|table| table.held_replica_count.is_some());
@@ -315,19 +356,7 @@ fn measure_cluster(
                 (Amount::Held(false), Grade::good_if(is_served))
             }
         }
-        ContrastMeasure::Tiflash => {
-            let percent = tiflash_tables(view, scene).map(|table| table.progress_bp / 100).min();
-            let in_scene = rows().map(|row| &**row).filter(|row| scene.is_about(row));
-            let grade = match percent {
-                None => Grade::Neutral,
-                // TiDB's figure stays at 100% for a while after the learners have failed.
-                Some(100..) if view.can_query_all(in_scene) == Some(false) => Grade::Neutral,
-                Some(100..) => Grade::Good,
-                Some(0) => Grade::Broken,
-                Some(_) => Grade::AtRisk,
-            };
-            (percent.map_or(Amount::Nothing, Amount::Percent), grade)
-        }
+        ContrastMeasure::Tiflash => measure_tiflash(view, scene),
         ContrastMeasure::Stopped => {
             let stopped =
                 matrix.stores.iter().filter(|store| store.is_stopped() && !store.is_gone());
@@ -357,18 +386,69 @@ fn measure_cluster(
                 lowest.map_or((0, 0), |voters| (voters.working as u64, voters.total as u64));
             let wanted =
                 if working < total { total.max(matrix.max_replicas) } else { matrix.max_replicas };
-            let grade = if working < wanted {
-                Grade::Broken
-            } else if view.can_write_everywhere() {
-                Grade::Good
-            } else {
-                Grade::Neutral
-            };
+            let grade = if working < wanted { Grade::Broken } else { good_if_writes_work(view) };
             (Amount::OutOf(working.min(wanted), wanted), grade)
         }
-        ContrastMeasure::Verdict => {
-            (Amount::Health(view.findings.health), view.findings.health.into())
-        }
+        ContrastMeasure::Verdict => match view.findings.health {
+            Health::Healthy => (Amount::Health(Health::Healthy), good_if_writes_work(view)),
+            health => (Amount::Health(health), health.into()),
+        },
+    }
+}
+
+/// The grade of a value that promises working writes. That is good news only once they succeed.
+fn good_if_writes_work(view: &ClusterView) -> Grade {
+    if view.can_write_everywhere() && view.awaiting_first_write.is_empty() {
+        Grade::Good
+    } else {
+        Grade::Neutral
+    }
+}
+
+/// Counts the unavailable Regions, or says whether writes to the enlarged one work.
+fn measure_writes(view: &ClusterView, scene: &Scene) -> (Amount, Grade) {
+    if scene.failed_service == Some(FailedService::WritesToRegion)
+        && let Some(region) = scene.region()
+    {
+        let Some(row) = view.matrix.row(region) else { return (Amount::Nothing, Grade::Neutral) };
+        let do_work = view.do_writes_work(row);
+        return (Amount::Writes(region, do_work), Grade::good_if(do_work));
+    }
+    let count = view.matrix.rows.iter().filter(|row| is_unavailable(row, view)).count();
+    // The end of an outage is good news only once a write has confirmed it.
+    let is_unconfirmed = count == 0 && !view.awaiting_first_write.is_empty();
+    let grade = if is_unconfirmed { Grade::Neutral } else { Grade::good_if(count == 0) };
+    (Amount::Count(count as u64), grade)
+}
+
+/// Whether there is a reason why writes to a Region fail.
+pub(super) fn is_unavailable(row: &RegionRow, view: &ClusterView) -> bool {
+    !view.can_write(row) || Outage::among(&[row], view).is_some()
+}
+
+/// Measures the progress of the scene's TiFlash replicas, or says whether queries on them work.
+fn measure_tiflash(view: &ClusterView, scene: &Scene) -> (Amount, Grade) {
+    let rows = || view.matrix.rows.iter().map(|row| &**row).filter(|row| scene.is_about(row));
+    let can_query = view.can_query_all(rows());
+    if scene.failed_service == Some(FailedService::Queries)
+        && let Some(do_work) = can_query
+    {
+        return (Amount::Queries(do_work), Grade::good_if(do_work));
+    }
+
+    let tables = || tiflash_tables(view, scene);
+    let Some(percent) = tables().map(|table| table.progress_bp / 100).min() else {
+        return (Amount::Nothing, Grade::Neutral);
+    };
+    let is_unresponsive = rows().any(|row| view.matrix.is_tiflash_unresponsive(row));
+    let is_being_built = !is_unresponsive && tables().all(|table| are_replicas_coming(view, table));
+    match percent {
+        100.. if can_query != Some(false) => (Amount::Percent(percent), Grade::Good),
+        // TiDB's figure stays at 100% for a while after the learners have failed.
+        100.. if is_unresponsive => (Amount::Unresponsive, Grade::Broken),
+        100.. => (Amount::Waiting, Grade::Neutral),
+        0 if !is_being_built => (Amount::Percent(percent), Grade::Broken),
+        _ => (Amount::Percent(percent), Grade::AtRisk),
     }
 }
 

@@ -3,8 +3,8 @@
 
 use sim::RegionId;
 
-use super::value::tiflash_tables;
-use super::{ContrastMeasure, Scene};
+use super::value::{is_unavailable, tiflash_tables};
+use super::{ContrastMeasure, FailedService, Scene};
 use crate::ClusterView;
 use crate::state::cluster_view::{RegionRow, TableView};
 
@@ -29,6 +29,14 @@ impl ValueSubject {
     pub fn new(measure: ContrastMeasure, views: &[&ClusterView], scene: &Scene) -> ValueSubject {
         let is_counted: fn(&ClusterView, &RegionRow) -> bool = match measure {
             _ if scene.is_tour => return ValueSubject::default(),
+            // The labels of these values say themselves what they are about.
+            _ if matches!(
+                scene.failed_service,
+                Some(FailedService::WritesToRegion | FailedService::Queries)
+            ) =>
+            {
+                return ValueSubject::default();
+            }
             ContrastMeasure::Tiflash | ContrastMeasure::Change => {
                 return ValueSubject::from_tables(
                     &least_complete_tables(views, scene),
@@ -40,7 +48,7 @@ impl ValueSubject {
             ContrastMeasure::Dead => {
                 return ValueSubject { name: scene.region().map(SubjectName::Region), link: None };
             }
-            ContrastMeasure::Unavailable => |view, row| !view.can_write(row),
+            ContrastMeasure::Unavailable => |view, row| is_unavailable(row, view),
             ContrastMeasure::Routes => |_, row| row.cells.iter().any(|cell| cell.is_stale_in_pd()),
             ContrastMeasure::Voters => {
                 |view, row| (row.voter_count().working as u64) < view.matrix.max_replicas

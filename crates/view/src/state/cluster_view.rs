@@ -300,6 +300,8 @@ pub struct Cell {
     pub condition: PeerCondition,
     /// The member's health now. It is better than `condition` while PD is out of date.
     pub live_condition: PeerCondition,
+    /// Whether the member is reported as behind, and its log ends before its leader's begins.
+    pub needs_snapshot: bool,
     /// Whether the member takes part in the Region. `Gone` in a cell without a member.
     pub participation: Participation,
     /// Whether the member hears its leader, while a fault drops all log entries between the two.
@@ -538,6 +540,8 @@ pub struct OperatorView {
     /// The store on which it adds a replica, or else the one from which it removes one. If it only
     /// transfers the leadership, the store that is to lead.
     pub store: Option<StoreId>,
+    /// The store from which it removes a replica.
+    pub source: Option<StoreId>,
     /// Its steps in PD's words.
     pub steps: Rc<[String]>,
     pub since: Millis,

@@ -144,6 +144,23 @@ impl RegionRow {
         self.has_majority(Replica::is_working) && !self.has_majority(Replica::gets_entries)
     }
 
+    /// A voter that needs a snapshot, if the other working voters are no majority without it. It
+    /// votes in an election, but confirms no write until the snapshot has arrived.
+    pub fn voter_awaiting_snapshot(&self) -> Option<StoreId> {
+        let cells = self.occupied_cells.iter().map(|index| &self.cells[*index]);
+        let awaiting: Vec<StoreId> = cells
+            .filter(|cell| cell.needs_snapshot)
+            .filter_map(Cell::replica)
+            .filter(|replica| replica.is_voter && replica.is_working())
+            .map(|replica| replica.store)
+            .collect();
+        let first = *awaiting.first()?;
+
+        let can_confirm = |voter: Replica| voter.is_working() && !awaiting.contains(&voter.store);
+        let is_needed = self.has_majority(Replica::is_working) && !self.has_majority(can_confirm);
+        is_needed.then_some(first)
+    }
+
     /// Whether the working voters would still be a majority if the member on `store` were removed.
     pub fn has_majority_after_removal(&self, store: StoreId) -> bool {
         let mut smaller = (*self.configuration).clone();

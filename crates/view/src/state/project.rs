@@ -19,7 +19,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use sim::event::{RecoveryStage, ResolveVerdict};
-use sim::health::Diagnosis;
+use sim::health::{Code, Diagnosis};
 use sim::{Cluster, Command, Event, EventKind, Millis, RegionId, StoreId, TableId};
 use tool_output::log;
 
@@ -138,7 +138,14 @@ fn diagnose(
 
     let facts = cluster.facts();
     let diagnosis = Diagnosis::from_facts(&facts);
-    let outages = cluster.outages_in(&diagnosis);
+    let mut outages = cluster.outages_in(&diagnosis);
+    // The rules know nothing of a Region that PD has forgotten, and of which no replica runs.
+    for row in matrix.rows.iter() {
+        if row.leader.is_none() && row.replicas().all(|replica| !replica.participation.is_running())
+        {
+            outages.insert(row.region, Code::NoMajority);
+        }
+    }
     // Replace the outages only if they differ, because `make_mut` copies a matrix that is shared.
     if *matrix.outages != outages {
         Rc::make_mut(&mut matrix).outages = Rc::new(outages);

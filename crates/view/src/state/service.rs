@@ -6,7 +6,7 @@ use sim::health::{Code, Health};
 use sim::store::Engine;
 
 use crate::state::cluster_view::{
-    Cell, ClusterView, PeerCondition, PeerOnDisk, RegionRow, ReplicaMatrix, StoreView,
+    Cell, ClusterView, OperatorView, PeerCondition, PeerOnDisk, RegionRow, ReplicaMatrix, StoreView,
 };
 use crate::state::flags::StoreFault;
 
@@ -70,6 +70,17 @@ impl ReplicaMatrix {
     /// Whether every Region has a majority of its voters.
     pub fn has_majorities(&self) -> bool {
         self.rows.iter().all(|row| self.can_elect(row))
+    }
+
+    /// Whether an operator can get any further. That takes its Region's leader and a majority, and
+    /// a running store for the replica that it adds.
+    pub fn can_proceed(&self, operator: &OperatorView) -> bool {
+        let can_commit = self
+            .row(operator.region)
+            .is_some_and(|row| row.leader.is_some() && self.can_elect(row));
+        let is_only_removal = operator.store == operator.source;
+        let target = operator.store.and_then(|id| self.store(id));
+        can_commit && (is_only_removal || !target.is_some_and(StoreView::is_stopped))
     }
 
     /// The store of a Region's leader, if that store applies no entries.

@@ -2,6 +2,7 @@
 //! incidents, where an older fault is present, so the last action is seldom the whole explanation.
 
 mod oracle;
+mod releases;
 
 use scenario::{ClusterTarget, Request, Run, library, parse};
 use sim::ids::SECOND;
@@ -74,17 +75,27 @@ impl Play {
     }
 
     fn narrate(&self, open_region: Option<RegionId>) -> Narration {
-        let cluster = NarratedCluster {
+        let verdict = Verdict::from_view(&self.view);
+        Narration::new(&[self.narrated("it", &verdict, open_region)], Lang::En)
+    }
+
+    fn narrated<'a>(
+        &'a self,
+        release: &'a str,
+        verdict: &'a Verdict,
+        open_region: Option<RegionId>,
+    ) -> NarratedCluster<'a> {
+        NarratedCluster {
             view: &self.view,
-            verdict: &Verdict::from_view(&self.view),
+            verdict,
             events: self.cluster().events(),
-            release: "it",
+            release,
             open_region,
             action: self.action_start().map(|index| LastAction::Issued(EventId(index as u64))),
             view_before_action: self.view_before_action.as_ref(),
             allows_advice: true,
-        };
-        Narration::new(&[cluster], Lang::En)
+            has_met_goals: false,
+        }
     }
 
     fn chain(&self, question: Question) -> CausePath {
@@ -190,6 +201,19 @@ fn a_reset_of_the_tiflash_replicas_is_told_with_its_missing_wait() {
 }
 
 #[test]
+fn a_stranded_leader_that_has_not_stepped_down_is_explained_by_its_hibernation() {
+    let mut play = Play::at_end_of(library::PLAYGROUND, 0);
+
+    play.enter("cut 1 2,5,502,503,pd", 40);
+
+    // Clients write to Region 60, so its leader was awake.
+    for (shown, is_explained) in [(None, true), (STOCK, false)] {
+        let sentence = play.narrate(shown).sentence;
+        assert_eq!(sentence.contains("hibernates"), is_explained, "{sentence}");
+    }
+}
+
+#[test]
 fn no_recovery_is_said_to_go_on_while_pd_is_stopped() {
     let mut play = Play::at_end_of("pd-6107", 0);
     assert!(play.view.is_recovering());
@@ -239,11 +263,11 @@ mod random {
     const ACTIONS: usize = 5;
     /// The waits between the looks at one action, which meet its first stage, an election, and its
     /// outcome.
-    const WAITS_MS: [u64; 5] = [100, 1_500, 3 * SECOND, 15 * SECOND, 25 * SECOND];
+    pub(super) const WAITS_MS: [u64; 5] = [100, 1_500, 3 * SECOND, 15 * SECOND, 25 * SECOND];
 
     /// The requests of an action from a random menu. Half of the time that is the menu of a stopped
     /// store, if there is one, so that the plays also repair.
-    fn random_action(view: &ClusterView, random: &mut Prng) -> Vec<Request> {
+    pub(super) fn random_action(view: &ClusterView, random: &mut Prng) -> Vec<Request> {
         let mut stores: Vec<_> = view.matrix.stores.iter().collect();
         if random.once_in(2) && stores.iter().any(|store| store.can_start_with_data()) {
             stores.retain(|store| store.can_start_with_data());

@@ -138,6 +138,7 @@ impl Session {
             open_region: None,
             action: None,
             allows_advice: true,
+            has_met_goals: false,
             view_before_action: None,
         };
         view::guide::Narration::new(&[narrated], lang);

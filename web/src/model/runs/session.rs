@@ -27,6 +27,7 @@ use super::bookmarks::Bookmarks;
 use super::clock::PlayMode;
 use super::comparison::{ClusterComparison, DivergencePlace};
 use super::playback::StepUnit;
+use super::repair::RepairHistory;
 
 /// The most simulated time in one slice.
 const SLICE_MS: u64 = 500;
@@ -94,6 +95,7 @@ pub(crate) struct Session {
     scanned_requests: usize,
     actions: ActionHistory,
     comparison: ClusterComparison,
+    repair: RepairHistory,
 }
 
 /// Whether a run has caught up with its record.
@@ -154,6 +156,7 @@ impl Session {
             scanned_requests: 0,
             actions: ActionHistory::default(),
             comparison: ClusterComparison::default(),
+            repair: RepairHistory::default(),
         }
     }
 
@@ -380,6 +383,7 @@ impl Session {
         self.mark_commands();
         self.actions.update(&self.run);
         self.compare_clusters();
+        self.repair.observe(&self.run);
     }
 
     /// How the timeline draws the time up to now. It compresses quiet stretches. The playground and
@@ -563,6 +567,10 @@ impl Session {
 
     pub(crate) fn actions(&self) -> &ActionHistory {
         &self.actions
+    }
+
+    pub(crate) fn repair(&self) -> &RepairHistory {
+        &self.repair
     }
 
     pub(crate) fn comparison(&self) -> &ClusterComparison {

@@ -54,43 +54,76 @@ pub(super) fn build_action_bar(
     update_cures(state, cures);
     let views: Vec<_> = state.runs.frame.clusters.iter().collect();
     let mut bar = ActionBar::new(&views, state.choices.allowed_actions);
-    if !has_suggestions(state) {
-        bar.suggestion = suggestion_after_story(state);
-        return bar;
+    if has_suggestions(state) {
+        bar.suggestion = suggestion(state, focus, inputs, cures);
     }
-
-    let is_busy = inputs.is_busy || views.iter().any(|view| view.is_recovering());
-    // A clicked action that still has commands to issue is watched to its end first.
-    let suggestion = if inputs.is_action_pending {
-        Suggestion::Watch
-    } else {
-        let refused = state.runs.refused_requests();
-        // The simulated clusters are at the newest moment, and say nothing about an earlier one.
-        let live = if state.runs.is_live() { state.runs.run().clusters() } else { &[] };
-        let clusters: Vec<_> = live.iter().map(|simulated| &simulated.cluster).collect();
-        Suggestion::new(
-            &views,
-            &clusters,
-            cures,
-            state.choices.allowed_actions,
-            is_busy,
-            &refused,
-            state.choices.lang,
-        )
-        .or_experiment(&views, || experiments(state, focus, focus.panels[0]))
-    };
-    // Before the first action there is nothing to start over from.
-    let is_pointless = suggestion == Suggestion::StartOver && state.runs.last_action().is_none();
-    bar.suggestion = (!is_pointless).then_some(suggestion);
     bar
 }
 
-/// Whether the action bar suggests an action. A scenario with steps offers its next step
-/// instead, and a suggestion would give an exercise away.
+fn suggestion(
+    state: State<'_>,
+    focus: &Focus,
+    inputs: &ActionBarInputs,
+    cures: &[CureCache],
+) -> Option<Suggestion> {
+    let State { runs, choices } = state;
+    // A clicked action that still has commands to issue is watched to its end first.
+    if inputs.is_action_pending {
+        return Some(Suggestion::Watch);
+    }
+
+    // With "Run in" after a story, only the chosen cluster counts. Commands go there by themselves.
+    let targeted = match inputs.target {
+        ClusterTarget::One(cluster) if runs.has_steps() => cluster..cluster + 1,
+        ClusterTarget::One(_) | ClusterTarget::All => 0..runs.frame.clusters.len(),
+    };
+    let now = runs.frame.clusters.get(targeted.clone())?;
+
+    // The visitor's own failure comes before the one that the story has left.
+    if runs.has_steps()
+        && let Some((_, before)) = runs.step_before_actions()
+        && let Some(suggestion) = Suggestion::to_take_failure_back(
+            &before.clusters[targeted.clone()],
+            now,
+            choices.allowed_actions,
+            choices.lang,
+        )
+    {
+        return Some(suggestion);
+    }
+
+    // The simulated clusters are at the newest moment, and say nothing about an earlier one.
+    let live = if runs.is_live() { &runs.run().clusters()[targeted.clone()] } else { &[] };
+    let clusters: Vec<_> = live.iter().map(|simulated| &simulated.cluster).collect();
+    let views: Vec<_> = now.iter().collect();
+    let suggestion = Suggestion::new(
+        &views,
+        &clusters,
+        cures.get(targeted).unwrap_or_default(),
+        choices.allowed_actions,
+        inputs.is_busy || views.iter().any(|view| view.is_recovering()),
+        &runs.refused_requests(),
+        choices.lang,
+    )
+    .or_experiment(&views, || experiments(state, focus, focus.panels[0]));
+
+    // Before the first action there is nothing to start over from.
+    let is_pointless = suggestion == Suggestion::StartOver && runs.last_action().is_none();
+    (!is_pointless).then_some(suggestion)
+}
+
+/// Whether the action bar suggests an action. A story offers its next step instead, and at its end
+/// the exercise, until the visitor acts. In an exercise, a suggestion would give the answer away.
 fn has_suggestions(state: State<'_>) -> bool {
-    !state.runs.has_steps()
-        && state.runs.run().scenario().exercise.is_none()
-        && state.activity().allows_suggestions()
+    let runs = state.runs;
+    let is_free_play = if runs.has_steps() {
+        runs.run().story_end().is_some()
+            && runs.step_before_actions().is_some()
+            && !state.shows_exercise()
+    } else {
+        runs.run().scenario().exercise.is_none()
+    };
+    is_free_play && state.activity().allows_suggestions()
 }
 
 /// Updates the cures from which the suggestion is chosen. The diagnosis needs the simulated cluster
@@ -105,28 +138,6 @@ fn update_cures(state: State<'_>, cures: &mut Vec<CureCache>) {
     for (cures, (simulated, view)) in cures.iter_mut().zip(clusters) {
         cures.update(&simulated.cluster, view);
     }
-}
-
-/// After a story, suggests to start the stores that the visitor has stopped since. A repair of
-/// the story's own fault is left to the exercise.
-fn suggestion_after_story(state: State<'_>) -> Option<Suggestion> {
-    let is_free_play = state.activity().allows_suggestions() && !state.shows_exercise();
-    if !is_free_play || !state.runs.has_steps() || state.runs.run().story_end().is_none() {
-        return None;
-    }
-    let (_, before) = state.runs.step_before_actions()?;
-
-    // With "Run in", only the chosen cluster counts, and the commands go there by themselves.
-    let targeted = match state.target_clusters() {
-        ClusterTarget::All => 0..state.runs.frame.clusters.len(),
-        ClusterTarget::One(cluster) => cluster..cluster + 1,
-    };
-    Suggestion::to_start_stores_again(
-        before.clusters.get(targeted.clone())?,
-        state.runs.frame.clusters.get(targeted)?,
-        state.choices.allowed_actions,
-        state.choices.lang,
-    )
 }
 
 /// The experiments for a cluster. Which of them are tried is read from the run's inputs up to

@@ -6,9 +6,11 @@
 mod landmarks;
 mod reading;
 
+use std::ops::Range;
+
 use figure::staging;
 use scenario::ConsoleOutcome;
-use sim::{Millis, RegionId};
+use sim::{Millis, RegionId, Release};
 use text::text;
 use view::Lang;
 use view::guide::{
@@ -20,13 +22,18 @@ use super::focus::{Focus, SceneStep};
 use super::inputs::FocusInputs;
 use crate::model::choices::state::State;
 use crate::model::runs::advice::WhyQuestion;
+use crate::model::runs::names::cluster_suffix;
 pub(super) use reading::Reading;
 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct ShownNarration {
     pub(crate) headline: String,
     pub(crate) sentence: String,
+    /// The places in `sentence` that name the releases of the words after them.
+    pub(crate) release_labels: Vec<Range<usize>>,
     pub(crate) elsewhere: Option<TroubleElsewhere>,
+    /// The Region that the narrator's headline is about, which the picture must not hide.
+    pub(crate) headline_region: Option<RegionId>,
     /// A Region that the headline is about, if the picture shows another one.
     pub(crate) subject_link: Option<RegionId>,
     /// The warning that the visitor has changed the run in which a step plays.
@@ -34,8 +41,8 @@ pub(crate) struct ShownNarration {
     pub(crate) why: Option<NarratorWhy>,
     /// The headline that `why` explains: the shown one on the tour, and otherwise the narrator's.
     pub(super) why_heading: String,
-    /// Whether the narrator's headline begins with the name of a release.
-    pub(super) names_release: bool,
+    /// Whether the narrator's headline tells a stage that all shown clusters share.
+    pub(super) is_shared: bool,
     /// Whether the headline tells a stage that passes by itself.
     pub(super) is_under_way: bool,
 }
@@ -86,7 +93,9 @@ impl Narrator<'_> {
     pub(super) fn narrate(&self) -> ShownNarration {
         let lang = self.state.choices.lang;
         let (cluster, narration) = self.narration();
-        let Narration { mut headline, mut sentence, mechanism, question, .. } = narration;
+        let Narration { mechanism, question, .. } = narration;
+        let mut headline = narration.headline.clone();
+        let mut sentence = narration.sentence.clone();
 
         // Half an hour can take a slow machine seconds, in which the cluster looks the same.
         if let Some(Awaited::Down(due, store)) = self.state.runs.pace.skipped_wait()
@@ -127,7 +136,7 @@ impl Narrator<'_> {
         let is_course = self.state.activity().is_course();
         let asked = question.map(|question| WhyQuestion { cluster, question });
         let may_point_away = self.focus.landmark.is_none() && !is_course;
-        let elsewhere = if may_point_away { narration.elsewhere } else { None };
+        let elsewhere = if may_point_away { narration.elsewhere.clone() } else { None };
         // One link is enough, and trouble matters more.
         let mut subject_link = None;
         if may_point_away && elsewhere.is_none() {
@@ -136,15 +145,27 @@ impl Narrator<'_> {
         }
         let mechanism = if is_course { None } else { mechanism };
 
+        // A step's or an event's words have neither the narrator's labels nor its Region.
+        let mut release_labels = Vec::new();
+        if sentence == narration.sentence {
+            release_labels.clone_from(&narration.release_labels);
+        }
+        let mut headline_region = None;
+        if self.focus.landmark.is_none() {
+            headline_region = narration.stages[narration.cluster_index].region;
+        }
+
         ShownNarration {
             headline,
             sentence,
+            release_labels,
             elsewhere,
+            headline_region,
             subject_link,
             altered_step_note: self.altered_step_note(),
             why: asked.map(|asked| NarratorWhy { asked, mechanism }),
             why_heading,
-            names_release: narration.names_release,
+            is_shared: narration.is_shared(),
             is_under_way: narration.is_under_way,
         }
     }
@@ -244,7 +265,7 @@ impl Narrator<'_> {
     fn narration(&self) -> (usize, Narration) {
         let shown_clusters = &self.focus.panels;
         let names: Vec<String> =
-            shown_clusters.iter().map(|cluster| self.state.cluster_name(*cluster)).collect();
+            shown_clusters.iter().map(|cluster| self.release_name(*cluster)).collect();
         let mut narrated = Vec::new();
         for (&cluster, name) in shown_clusters.iter().zip(&names) {
             narrated.push(self.narrated_cluster(cluster, name));
@@ -253,6 +274,15 @@ impl Narrator<'_> {
         // The narration numbers only the shown clusters, so its index has to be mapped back.
         let narration = Narration::new(&narrated, self.state.choices.lang);
         (shown_clusters[narration.cluster_index], narration)
+    }
+
+    /// What a sentence calls a cluster. The name "proposed" alone could not be its subject.
+    fn release_name(&self, cluster: usize) -> String {
+        let releases = self.state.runs.on_screen().releases();
+        if releases[cluster] != Some(Release::Proposed) {
+            return self.state.cluster_name(cluster);
+        }
+        text!(self.state.choices.lang, "compared-proposed") + &cluster_suffix(&releases, cluster)
     }
 
     /// Whether the headline about `cluster`, and the mechanism behind it, also hold for `other`.
@@ -282,7 +312,18 @@ impl Narrator<'_> {
             action: self.narrated_action(cluster),
             view_before_action: frame_before_action.map(|frame| &frame.clusters[cluster]),
             allows_advice: !self.state.activity().is_course() && !self.state.is_in_exercise(),
+            has_met_goals: cluster == 0 && self.has_action_repaired_incident(),
         }
+    }
+
+    /// Whether the release with the bug was first repaired after the visitor's last action, and
+    /// still is. A later action gets its own episode.
+    fn has_action_repaired_incident(&self) -> bool {
+        let runs = self.state.runs;
+        let Some(repaired_at) = runs.on_screen().repair().repaired_at(runs.frame.at) else {
+            return false;
+        };
+        runs.last_action().is_some_and(|action| action.at <= repaired_at)
     }
 
     /// The note that says what Undo takes back. `None` if the narrator has no words for it.

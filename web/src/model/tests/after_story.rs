@@ -6,7 +6,7 @@ use figure::drawing::ControlRole;
 use scenario::{ExerciseStatus, SavedRun};
 use sim::StoreId;
 use view::picture::{ClickTarget, Size};
-use view::scene::{Layer, Scene};
+use view::scene::{FailedService, Layer, Scene};
 
 use super::guide::watch;
 use super::tab::{MemoryArea, Tab};
@@ -46,25 +46,88 @@ fn let_time_pass(model: &mut Model, duration_ms: u64) {
     watch(model, |model| model.runs.frame.at >= end);
 }
 
+fn filled_label(model: &Model) -> Option<String> {
+    Some(model.shown.filled_button(model.state())?.label)
+}
+
+fn click_filled_button(model: &mut Model) {
+    send(model, Msg::Guide(GuideMsg::ClickButton(SUGGESTION_BUTTON.into(), None)));
+}
+
 #[test]
-fn the_filled_button_starts_a_stopped_store_again_and_then_gives_way_to_the_exercise() {
+fn the_filled_button_takes_a_failure_back_and_never_returns_to_the_exercise() {
+    for (failure, label) in [
+        ("stop store 4", "Start TiKV 4"),
+        ("cut 4 1,5", "Restore the cut links"),
+        ("stop pd", "Start PD"),
+    ] {
+        let mut model = played_through(INCIDENT);
+        // Without a suggestion, the button opens the exercise.
+        assert!(model.state().can_open_exercise() && filled_label(&model).is_none());
+
+        type_line(&mut model, failure);
+        assert_eq!(filled_label(&model).as_deref(), Some(label));
+
+        click_filled_button(&mut model);
+        let taken_back = model.runs.run().issued().last().expect("it was clicked");
+        assert!(taken_back.outcomes.iter().all(Option::is_some), "{failure}");
+        assert!(filled_label(&model).is_some_and(|next| next != label), "{failure}");
+        assert!(model.state().can_open_exercise(), "the panel still offers it");
+    }
+}
+
+#[test]
+fn a_failure_of_writes_is_the_large_value_until_they_work_again() {
     let mut model = played_through(INCIDENT);
-    assert!(
-        model.state().can_open_exercise() && model.shown.filled_button(model.state()).is_none()
-    );
+    let incidents_value = model.shown.focus().scene.measure;
+    let failed_service = |model: &Model| model.shown.focus().scene.failed_service;
 
-    click_switch(&mut model, &[StoreId(4)], 1);
-    assert_eq!(stopped(&model, 4), [true, true]);
-    assert_eq!(
-        model.shown.filled_button(model.state()).expect("it continues the action").label,
-        "Start TiKV 4"
-    );
+    type_line(&mut model, "stop store 1");
+    assert_eq!(failed_service(&model), None, "an election is no lasting failure");
+    type_line(&mut model, "stop store 5");
+    assert_eq!(failed_service(&model), Some(FailedService::Writes));
 
-    send(&mut model, Msg::Guide(GuideMsg::ClickButton(SUGGESTION_BUTTON.into(), None)));
-    assert_eq!(stopped(&model, 4), [false, false]);
-    assert!(
-        model.state().can_open_exercise() && model.shown.filled_button(model.state()).is_none()
-    );
+    type_line(&mut model, "start store 1,5");
+    model.runs.playback.clock.speed_index = clock::AUTO_SPEED;
+    watch(&mut model, |model| failed_service(model).is_none());
+    assert!(model.runs.frame.clusters.iter().all(|view| view.can_write_everywhere()));
+    assert_eq!(model.shown.focus().scene.measure, incidents_value);
+}
+
+#[test]
+fn a_repair_is_recognized_without_the_exercise_and_only_once() {
+    let is_told = |model: &Model| model.shown.narration().headline.contains("is repaired");
+    let mut model = played_through("cache-masks-the-change");
+    model.runs.playback.clock.speed_index = clock::AUTO_SPEED;
+
+    // That ends the store's lookups too, but leaves it stopped.
+    type_line(&mut model, "stop store 1,2,3");
+    let_time_pass(&mut model, 5_000);
+    assert_eq!(model.runs.current.repair().repaired_at(model.runs.frame.at), None);
+
+    type_line(&mut model, "start store 1,2,3");
+    watch(&mut model, is_told);
+    assert_eq!(model.shown.narration().headline, "The incident is repaired in 8.5.2.");
+    assert_eq!(model.runs.run().record().exercise, Some(ExerciseStatus::Closed));
+
+    send(&mut model, TICK);
+    type_line(&mut model, "delay 1 2 5ms");
+    assert!(!is_told(&model), "the next action has its own episode");
+}
+
+#[test]
+fn a_step_shows_both_releases_once_they_have_diverged_in_a_changed_run() {
+    let mut model = page();
+    send(&mut model, Msg::OpenScenario("pd-5044".into()));
+    model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+    for line in ["", "", "stop store 5"] {
+        type_line(&mut model, line);
+        send(&mut model, Msg::PlayStep(None));
+        watch(&mut model, |model| !model.wants_frames());
+    }
+
+    assert!(model.runs.current.divergence().is_some());
+    assert_eq!(model.shown.focus().panels, [0, 1]);
 }
 
 #[test]
@@ -128,10 +191,7 @@ fn commands_for_one_release_stay_there_and_do_not_reach_the_exercise() {
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(0))));
     send(&mut model, Msg::Guide(GuideMsg::ClickButton(SUGGESTION_BUTTON.into(), None)));
     assert_eq!(stopped(&model, 4), [false, true]);
-    assert!(
-        model.shown.filled_button(model.state()).is_none(),
-        "it offers to start the other release's store"
-    );
+    assert_ne!(filled_label(&model).as_deref(), Some("Start TiKV 4"), "that is the other's store");
 
     let mut model = played_through(INCIDENT);
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
@@ -291,7 +351,12 @@ mod slow {
                 check_click(&mut model, stores, *cluster, &place);
 
                 assert!(!model.state().shows_exercise(), "{place}");
-                let shown = Scene { compares_releases: true, ..model.shown.focus().scene.clone() };
+                let mut shown =
+                    Scene { compares_releases: true, ..model.shown.focus().scene.clone() };
+                // Only a failure of writes or queries replaces the large value.
+                if shown.failed_service.take().is_some() {
+                    shown.measure = scene.measure;
+                }
                 assert_eq!(shown, scene, "{place}");
                 assert_eq!(model.shown.focus().panels, [0, 1], "{place}");
             }
@@ -311,6 +376,9 @@ mod slow {
         type_line(&mut model, "fill disk of 6");
         let_time_pass(&mut model, 30_000);
         let layers = scene.layers.with(Layer::Disks, true);
-        assert_eq!(model.shown.focus().scene, Scene { layers, ..scene });
+        // The full disk also stops the writes, so they become the large value.
+        let failed = FailedService::Writes;
+        let (failed_service, measure) = (Some(failed), Some(failed.measure()));
+        assert_eq!(model.shown.focus().scene, Scene { layers, failed_service, measure, ..scene });
     }
 }

@@ -74,8 +74,10 @@ fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
     for stage in ["as Tombstone", "destroys them", "forces the survivor", "take the vote"] {
         assert!(seen.iter().filter(|it| it.contains(stage)).count() >= 20, "{stage}");
     }
-    let headline = "In 8.5.2, the TiFlash replica of table stock never comes back.";
-    assert_eq!(model.shown.narration().headline, headline);
+    let narration = model.shown.narration();
+    assert!(narration.headline.contains("only 8.5.8 serves"), "{narration:?}");
+    let clause = "8.5.2: The TiFlash replica of table stock never comes back. 8.5.8: ";
+    assert!(narration.sentence.starts_with(clause), "{narration:?}");
 }
 
 #[test]

@@ -121,7 +121,9 @@ fn a_repair_in_free_play_keeps_the_large_value_and_so_does_its_link() {
         while model.work_slice() {}
         model.end_frame();
         let values = large_values(&mut model);
-        assert!(values == [BROKEN, WHOLE] || values == [WHOLE, WHOLE], "{values:?}");
+        let being_built = (Amount::Percent(0), Grade::AtRisk);
+        assert!([BROKEN, being_built, WHOLE].contains(&values[0]), "{values:?}");
+        assert_eq!(values[1], WHOLE);
     }
     assert_eq!(large_values(&mut model), [WHOLE, WHOLE]);
     assert!(!drawn_texts(&mut model).contains("No store can"));

@@ -31,12 +31,11 @@ pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statem
         sentence.mechanism.or(Mechanism::for_finding(&verdict.leading))
     };
     Statement {
-        clause,
-        sentence: sentence.text,
         advice: sentence.advice,
         mechanism,
         question: sentence.why,
         urgency,
+        ..Statement::unexplained(clause, sentence.text)
     }
 }
 
@@ -50,15 +49,11 @@ pub(super) fn first_write_pending(cluster: &NarratedCluster<'_>, lang: Lang) -> 
         Some(_) => return None,
         None => (*waiting.first()?, waiting.len()),
     };
-    Some(Statement {
-        clause: text!(lang, "state-first-write", region, count),
-        sentence: text!(lang, "now-first-write"),
-        advice: None,
-        mechanism: Some(Mechanism::Retries),
-        // The outage may have been PD's or a disk's, so no election is known to explain the wait.
-        question: None,
-        urgency: Urgency::Electing,
-    })
+    let clause = text!(lang, "state-first-write", region, count);
+    // The outage may have been PD's or a disk's, so no election is known to explain the wait.
+    let statement =
+        Statement::under_way(clause, text!(lang, "now-first-write"), Mechanism::Retries);
+    Some(statement.with_urgency(Urgency::Electing))
 }
 
 /// Says that the enlarged Region has ceased to exist, which makes the picture zoom out. `None` if
@@ -84,18 +79,10 @@ pub(super) fn vanished_region(cluster: &NarratedCluster<'_>, lang: Lang) -> Opti
     if events[index..].iter().any(|event| matches!(event.kind, EventKind::Commanded(_))) {
         return None;
     }
-    Some(Statement {
-        clause,
-        sentence: text!(lang, "now-vanished"),
-        advice: None,
-        mechanism: Some(if is_merged {
-            Mechanism::SplitAndMerge
-        } else {
-            Mechanism::UnsafeRecovery
-        }),
-        question: Some(Question::Event(EventId(index as u64))),
-        urgency: Urgency::Degraded,
-    })
+    let mechanism = if is_merged { Mechanism::SplitAndMerge } else { Mechanism::UnsafeRecovery };
+    let statement = Statement::outcome(clause, text!(lang, "now-vanished"), mechanism);
+    let question = Question::Event(EventId(index as u64));
+    Some(statement.with_question(question).with_urgency(Urgency::Degraded))
 }
 
 /// The cluster's condition if its leading finding (the one that the screen reports) is an outage, a

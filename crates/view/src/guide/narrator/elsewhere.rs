@@ -4,6 +4,9 @@
 use sim::RegionId;
 use text::text;
 
+use super::Account;
+use super::comparison::{HeadlineKind, indexes_where};
+use super::wording::release_label;
 use crate::guide::situation::{FailingRegions, OutageCause};
 use crate::guide::verdict::dead_learners;
 use crate::{ClusterView, Lang};
@@ -17,9 +20,30 @@ pub struct TroubleElsewhere {
 }
 
 impl TroubleElsewhere {
+    /// The trouble of the first cluster that has some, under the names of the releases that share
+    /// it. `None` below a clause for each release, which leaves no room for it.
+    pub(super) fn in_any_cluster(
+        accounts: &[Account<'_>],
+        headline: &HeadlineKind,
+        lang: Lang,
+    ) -> Option<TroubleElsewhere> {
+        if !matches!(headline, HeadlineKind::Stage(_)) {
+            return None;
+        }
+        let find = |account: &Account<'_>| {
+            TroubleElsewhere::find(account.cluster.view, account.cluster.open_region, lang)
+        };
+        let mut trouble = accounts.iter().find_map(find)?;
+        let alike = indexes_where(accounts, |account| find(account).as_ref() == Some(&trouble));
+        if alike.len() < accounts.len() {
+            trouble.text.insert_str(0, &release_label(&alike, accounts, lang));
+        }
+        Some(trouble)
+    }
+
     /// The worst trouble of another Region than `open_region`, if it is worse than that of
     /// `open_region` itself. `None` if the picture shows all Regions.
-    pub(super) fn find(
+    fn find(
         view: &ClusterView,
         open_region: Option<RegionId>,
         lang: Lang,

@@ -8,7 +8,7 @@ use super::Mechanism;
 use super::sentence::NarratorSentence;
 use crate::guide::names::{listed_stores, store_name};
 use crate::guide::repairs::Repairs;
-use crate::state::cluster_view::RegionRow;
+use crate::state::cluster_view::{FailedLookups, RegionRow};
 use crate::state::participation::Participation;
 use crate::why::Question;
 use crate::{ClusterView, Lang};
@@ -36,9 +36,12 @@ pub(super) fn explain_no_majority(
     NarratorSentence { text, advice, why: why.or(Some(Question::Leader(region))), mechanism: None }
 }
 
-/// Names a voter that has blacklisted another one. `None` if none has, or if the running voters
-/// would be no majority even without that.
-fn explain_blacklist(view: &ClusterView, row: &RegionRow, lang: Lang) -> Option<NarratorSentence> {
+/// The lookup by which a voter has blacklisted another one. `None` if none has, or if the running
+/// voters would be no majority even without that.
+pub(super) fn blacklisting_among_voters(
+    view: &ClusterView,
+    row: &RegionRow,
+) -> Option<FailedLookups> {
     if !row.has_majority(|voter| voter.participation.is_running()) {
         return None;
     }
@@ -46,9 +49,11 @@ fn explain_blacklist(view: &ClusterView, row: &RegionRow, lang: Lang) -> Option<
         row.voters().any(|voter| voter.store == store && voter.participation.is_running())
     };
     let mut lookups = view.matrix.harmful_blacklistings();
-    let lookup =
-        lookups.find(|lookup| is_running_voter(lookup.from) && is_running_voter(lookup.to))?;
+    lookups.find(|lookup| is_running_voter(lookup.from) && is_running_voter(lookup.to)).copied()
+}
 
+fn explain_blacklist(view: &ClusterView, row: &RegionRow, lang: Lang) -> Option<NarratorSentence> {
+    let lookup = blacklisting_among_voters(view, row)?;
     let [from, to] = [lookup.from, lookup.to].map(|store| store_name(view, store, lang));
     Some(NarratorSentence {
         text: text!(lang, "now-voter-blacklisted", from, to),

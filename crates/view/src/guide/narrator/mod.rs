@@ -2,15 +2,25 @@
 //!
 //! After an action of the user, the narrator tells that action's *episode*: what was done, what the
 //! cluster does about it, and how it ended (`episode`). Without an action, it states the cluster's
-//! worst finding (`condition` and `sentence`). Both are derived from a view and its events, so an
-//! earlier moment or a shared run gets the same words. Start reading at [`Narration::new`].
+//! worst finding (`condition` and `sentence`). It does so for each cluster on screen, which gives a
+//! `Statement` and a [`Stage`]. `comparison` then decides what the headline says about all of them,
+//! and `wording` words that.
+//!
+//! All is derived from views and their events, so an earlier moment or a shared run gets the same
+//! words. Start reading at [`Narration::new`].
 
+mod comparison;
 mod condition;
 mod elsewhere;
 mod episode;
 mod lost_majority;
 mod mechanism;
 mod sentence;
+mod stage;
+mod statement;
+mod wording;
+
+use std::ops::Range;
 
 use sim::{Event, EventId, RegionId};
 use text::text;
@@ -19,9 +29,13 @@ use super::verdict::Verdict;
 use super::write::WriteProgress;
 use crate::why::Question;
 use crate::{ClusterView, Lang};
+pub use comparison::{Advantage, HeadlineKind};
 pub use elsewhere::TroubleElsewhere;
+use episode::ActionSummary;
 pub use episode::running::{are_of_one_kind, running_clause};
 pub use mechanism::Mechanism;
+pub use stage::{Progress, Stage, Writes};
+use statement::{Statement, Urgency};
 
 /// The narrator's input for one of the clusters on screen.
 #[derive(Clone, Copy, Debug)]
@@ -40,6 +54,8 @@ pub struct NarratedCluster<'a> {
     pub view_before_action: Option<&'a ClusterView>,
     /// Whether the narrator may say what to do. During a task, the learner has to find that out.
     pub allows_advice: bool,
+    /// Whether the goals of the incident's exercise have come to be met since the last action.
+    pub has_met_goals: bool,
 }
 
 /// The user's last action in one cluster.
@@ -53,113 +69,88 @@ pub enum LastAction {
     PendingRecovery,
 }
 
-/// The narrator's words for one moment.
+/// The narrator's words for one moment, and the data that they express.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Narration {
     pub headline: String,
-    /// One or two sentences on how the headline comes about.
+    /// One or two sentences on how the headline comes about, or a short one for each release.
     pub sentence: String,
+    /// The places in `sentence` that name the releases of the words after them.
+    pub release_labels: Vec<Range<usize>>,
     /// Trouble in another Region than the enlarged one.
     pub elsewhere: Option<TroubleElsewhere>,
-    /// The index of the cluster that the words describe.
+    pub kind: HeadlineKind,
+    /// The stage of each cluster.
+    pub stages: Vec<Stage>,
+    /// The index of the cluster that is worst off. *Why?* is about that one.
     pub cluster_index: usize,
     /// The mechanism with which the answer to *Why?* begins. `None` if no cause is known.
     pub mechanism: Option<Mechanism>,
-    /// Whether the headline names its cluster's release, because it is untrue of another cluster.
-    pub names_release: bool,
     /// The question whose chain of causes follows in that answer. Some event answers it.
     pub question: Option<Question>,
-    /// Whether a cluster is still working towards the outcome of the last action.
+    /// Whether that cluster is still working towards the outcome of the last action.
     pub is_under_way: bool,
 }
 
-/// The narrator's words about one cluster, before it is compared with the others.
-struct Statement {
-    /// The headline, without a capital letter or a full stop.
-    clause: String,
-    sentence: String,
-    /// The advice to the user, which follows the sentence.
-    advice: Option<String>,
-    mechanism: Option<Mechanism>,
-    question: Option<Question>,
-    urgency: Urgency,
-}
-
-/// How urgent a statement is, with the most urgent first. Of the statements about compared
-/// clusters, the narrator shows the most urgent.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Urgency {
-    Hopeless,
-    Recovering,
-    NoMajority,
-    Electing,
-    Outage,
-    /// Writes work, but something does not, and stays so until the user acts.
-    Stuck,
-    Lookups,
-    DeadLearners,
-    /// The cluster is working towards the outcome of an action.
-    UnderWay,
-    Degraded,
-    Healthy,
-}
-
-impl Urgency {
-    /// Whether the state passes by itself.
-    fn is_transient(self) -> bool {
-        matches!(self, Urgency::Recovering | Urgency::Electing | Urgency::UnderWay)
-    }
+/// All that the narrator has found out about one cluster.
+struct Account<'a> {
+    cluster: &'a NarratedCluster<'a>,
+    /// `None` if the cluster has carried out no command of the last action.
+    action: Option<ActionSummary>,
+    statement: Statement,
+    stage: Stage,
 }
 
 impl Narration {
-    /// Describes the cluster that is worst off among those on screen. If the last action has gone
-    /// to some clusters only, it describes one of those.
+    /// Follows the last action in each of the clusters on screen, and words the result.
     pub fn new(clusters: &[NarratedCluster<'_>], lang: Lang) -> Narration {
-        let statements: Vec<Statement> =
-            clusters.iter().map(|cluster| statement(cluster, lang)).collect();
+        let accounts: Vec<Account> =
+            clusters.iter().map(|cluster| Account::new(cluster, lang)).collect();
         let cluster_index = (0..clusters.len())
-            .min_by_key(|&index| (clusters[index].action.is_none(), statements[index].urgency))
+            .min_by_key(|&index| {
+                (clusters[index].action.is_none(), accounts[index].statement.urgency)
+            })
             .expect("the screen shows a cluster");
-        let cluster = &clusters[cluster_index];
-        let chosen = &statements[cluster_index];
+        let Account { cluster, statement, stage, .. } = &accounts[cluster_index];
 
-        // The headline names the release if the clusters differ. In a passing state it does not:
-        // which cluster finishes first is chance, and says nothing about the release. But it does
-        // if the action has gone to some clusters only.
-        let is_same_everywhere = statements.iter().all(|other| other.clause == chosen.clause);
-        let is_action_shared =
-            clusters.iter().all(|other| other.action.is_some() == cluster.action.is_some());
-        let is_only_timing = is_action_shared && chosen.urgency.is_transient();
-        let names_release = !is_same_everywhere && !is_only_timing;
-        let headline = if names_release {
-            text!(lang, "headline-in", release = cluster.release, clause = chosen.clause)
-        } else {
-            text!(lang, "headline", clause = capitalized(&chosen.clause, cluster.view, lang))
-        };
+        let kind = HeadlineKind::decide(&accounts, cluster_index);
+        let (headline, sentence) = wording::words(&kind, &accounts, cluster_index, lang);
 
         // After an action, *Why?* can at least show the action's command.
         let events = &cluster.events[..cluster.view.event_count];
         let command = cluster.action.and_then(LastAction::first_event).map(Question::Event);
-        let mut questions = chosen.question.into_iter().chain(command);
+        let mut questions = statement.question.into_iter().chain(command);
         let question = questions.find(|question| question.answer(events).is_some());
-
-        let sentence = match &chosen.advice {
-            Some(advice) if cluster.allows_advice => {
-                text!(lang, "advice-after", sentence = chosen.sentence, advice)
-            }
-            Some(_) | None => chosen.sentence.clone(),
-        };
 
         Narration {
             headline,
-            sentence: with_lost_writes(&sentence, clusters, cluster, lang),
-            elsewhere: TroubleElsewhere::find(cluster.view, cluster.open_region, lang),
+            sentence: with_lost_writes(&sentence.text, clusters, cluster, lang),
+            release_labels: sentence.release_labels,
+            elsewhere: TroubleElsewhere::in_any_cluster(&accounts, &kind, lang),
+            kind,
+            stages: accounts.iter().map(|account| account.stage.clone()).collect(),
             cluster_index,
-            mechanism: chosen.mechanism,
-            names_release,
+            mechanism: statement.mechanism,
             question,
-            is_under_way: cluster.action.is_some() && chosen.urgency.is_transient(),
+            is_under_way: cluster.action.is_some() && stage.progress == Progress::UnderWay,
         }
+    }
+
+    /// Whether the headline tells a stage that all clusters share.
+    pub fn is_shared(&self) -> bool {
+        matches!(&self.kind, HeadlineKind::Stage(alike) if alike.len() == self.stages.len())
+    }
+}
+
+impl<'a> Account<'a> {
+    /// Tells the present stage of the last action's episode, or else the cluster's worst finding.
+    fn new(cluster: &'a NarratedCluster<'a>, lang: Lang) -> Account<'a> {
+        let statement = condition::vanished_region(cluster, lang)
+            .or_else(|| episode::stage(cluster, lang))
+            .unwrap_or_else(|| condition::worst_finding(cluster, lang));
+        let action = episode::summary(cluster, lang);
+        let stage = Stage::new(cluster, &statement, action.as_ref().and_then(|done| done.region));
+        Account { cluster, action, statement, stage }
     }
 }
 
@@ -177,13 +168,6 @@ impl LastAction {
             LastAction::PendingRecovery => None,
         }
     }
-}
-
-/// The present stage of the last action's episode, or else the cluster's worst finding.
-fn statement(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
-    condition::vanished_region(cluster, lang)
-        .or_else(|| episode::stage(cluster, lang))
-        .unwrap_or_else(|| condition::worst_finding(cluster, lang))
 }
 
 /// Adds the lost writes to the `sentence` about the `chosen` cluster. An episode mentions them only

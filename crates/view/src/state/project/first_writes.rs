@@ -1,12 +1,14 @@
 //! Follows each Region that clients write to from an outage until a write succeeds again. The end
 //! of an outage is only good news if a write confirms it: after an unsafe recovery, a Region has a
 //! leader for a few seconds before PD forgets its route, and no client gets through in between.
+//! A Region whose majority needs a voter that lacks its snapshot waits in the same way, although
+//! the health rules see no outage there.
 
 use sim::clients::{RequestKind, RequestOutcome};
 use sim::sorted::{SortedMap, SortedSet};
 use sim::{Cluster, RegionId};
 
-use crate::state::cluster_view::ReplicaMatrix;
+use crate::state::cluster_view::{RegionRow, ReplicaMatrix};
 use crate::state::write_counts::written_tables;
 
 #[derive(Clone, Debug, Default)]
@@ -24,7 +26,12 @@ impl FirstWrites {
     ) -> SortedSet<RegionId> {
         let mut waiting = SortedSet::new();
         let has_timestamps = cluster.pd().gives_timestamps();
-        if has_timestamps && matrix.outages.is_empty() && self.answered_in_outage.is_empty() {
+        let is_held_up = |row: &RegionRow| row.voter_awaiting_snapshot().is_some();
+        let has_outage = !has_timestamps || !matrix.outages.is_empty();
+        if !has_outage
+            && self.answered_in_outage.is_empty()
+            && !matrix.rows.iter().any(|row| is_held_up(row))
+        {
             return waiting;
         }
 
@@ -40,7 +47,7 @@ impl FirstWrites {
                 stats.total_of_region(region, RequestKind::Write, RequestOutcome::Answered);
             if !has_timestamps || matrix.outages.contains_key(&region) {
                 self.answered_in_outage.insert(region, answered);
-            } else if earlier.get(&region) == Some(&answered) {
+            } else if is_held_up(row) || earlier.get(&region) == Some(&answered) {
                 self.answered_in_outage.insert(region, answered);
                 waiting.insert(region);
             }

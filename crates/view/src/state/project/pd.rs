@@ -27,6 +27,10 @@ pub(super) fn pd_view(
             region: operator.region,
             name: operator.name,
             store: changed_store(&operator.steps),
+            source: operator.steps.iter().find_map(|step| {
+                let OpStep::RemovePeer(peer) = step else { return None };
+                Some(peer.store)
+            }),
             steps: operator.steps.iter().map(ToString::to_string).collect(),
             since: operator.created_at,
         })

@@ -8,6 +8,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use sim::disk::{DiskSpace, DiskUsage};
+use sim::event::RecoveryStage;
 use sim::fault::Fault;
 use sim::pd::region_tree::RegionInfo;
 use sim::pd::store_load::is_low_space;
@@ -216,7 +217,8 @@ impl RowCache {
         }
 
         // Collect the current state of all Regions, and the other inputs of their rows.
-        let surveys = survey_regions(cluster);
+        let forgotten = forgotten_regions(cluster, stores);
+        let surveys = survey_regions(cluster, &forgotten);
         let lacking_tiflash =
             cluster.tidb().tables().flat_map(|table| table.missing_regions.iter().copied());
         let mut builder = RowBuilder {
@@ -340,8 +342,26 @@ struct RegionSurvey<'a> {
     digest: u64,
 }
 
+/// The Regions that PD has forgotten in an unsafe recovery, and that only a stopped store can bring
+/// back. Without their rows, stopping that store would seem to leave fewer Regions unavailable.
+fn forgotten_regions(cluster: &Cluster, stores: &[StoreView]) -> Vec<Arc<Region>> {
+    let startable: Vec<StoreId> =
+        stores.iter().filter(|store| store.can_start_with_data()).map(|store| store.id).collect();
+    if startable.is_empty() || cluster.pd().recovery().stage() != RecoveryStage::Finished {
+        return Vec::new();
+    }
+    let can_come_back = |region: &Arc<Region>| {
+        cluster.newest_region(region.id).is_none()
+            && region.peers.iter().any(|peer| startable.contains(&peer.store))
+    };
+    cluster.leaderless().filter(can_come_back).collect()
+}
+
 /// Collects the state of every Region, in one pass over the running peers.
-fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
+fn survey_regions<'a>(
+    cluster: &'a Cluster,
+    forgotten: &'a [Arc<Region>],
+) -> SortedMap<RegionId, RegionSurvey<'a>> {
     let mut surveys: SortedMap<RegionId, RegionSurvey<'_>> = SortedMap::new();
     for peer in cluster.stores().flat_map(Store::peers) {
         let survey =
@@ -363,6 +383,10 @@ fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
         if region.peers.iter().all(has_no_running_peer) {
             surveys.entry(region.id).or_insert_with(|| RegionSurvey::new(region));
         }
+    }
+
+    for region in forgotten {
+        surveys.entry(region.id).or_insert_with(|| RegionSurvey::new(region));
     }
 
     // Rows show tombstones, so a new tombstone must change the digest.
@@ -462,6 +486,7 @@ impl RowBuilder<'_> {
             for peer in down_peers.chain(&info.pending_peers) {
                 let condition = self.condition_since_report(survey, *peer);
                 add_to_digest(&mut digest, [condition.map_or(0, |known| known as u64 + 1)]);
+                add_to_digest(&mut digest, [u64::from(self.needs_snapshot(survey, *peer))]);
             }
         }
         // A member without a peer is not dead while an operator or a split is about to create one.
@@ -490,6 +515,13 @@ impl RowBuilder<'_> {
             member,
             repaired_at,
         )
+    }
+
+    /// Whether a member's log ends before the first entry that its leader still has.
+    fn needs_snapshot(&self, survey: &RegionSurvey<'_>, member: Peer) -> bool {
+        let peer = self.cluster.store(member.store).and_then(|store| store.peer(survey.newest.id));
+        peer.zip(survey.leader)
+            .is_some_and(|(peer, leader)| peer.last_index() + 1 < leader.first_index())
     }
 
     /// Builds a Region's row. `sort_rows` sets its `index_in_table` later.
@@ -563,6 +595,8 @@ impl RowBuilder<'_> {
             cell.condition = recorded_condition(self.cluster, newest, member, in_pd);
             cell.live_condition =
                 live_condition(cell.condition, || self.condition_since_report(survey, member));
+            cell.needs_snapshot = cell.live_condition == PeerCondition::Pending
+                && self.needs_snapshot(survey, member);
             cell.participation = Participation::from_store(&cell, &self.store_views[store_index]);
         }
         cell

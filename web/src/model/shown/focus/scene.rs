@@ -8,8 +8,8 @@ use sim::{Millis, RegionId};
 use view::EntityRef;
 use view::picture::adapt_scene;
 use view::scene::{
-    ContrastMeasure, FAULT_LAYERS, Layer, Scene, SceneSubject, ZoomLevel, contrast_measure,
-    diverging_measure, worst_region,
+    ContrastMeasure, FAULT_LAYERS, FailedService, Layer, Scene, SceneSubject, ZoomLevel,
+    contrast_measure, diverging_measure, worst_region,
 };
 use view::state::cluster_view::ClusterView;
 use view::state::timeline::Frame;
@@ -29,6 +29,8 @@ pub(crate) struct SceneMemory {
     zoom: Option<ZoomLevel>,
     /// The measure by which the clusters differed when they were last at rest.
     settled_measure: Option<ContrastMeasure>,
+    /// The service whose failure has taken the place of an incident's large value.
+    failed_service: Option<FailedService>,
 }
 
 /// The fields of [`Focus`] that describe the picture.
@@ -70,7 +72,7 @@ pub(super) fn choose_scene(
     let (mut scene, suggested_sides) = if let Some(event) = runs.visited_event() {
         follow_event(runs, event)
     } else if let Some(step) = step_with_look {
-        (follow_step(state, step), step.sides_in(runs.on_screen()))
+        (follow_step(state, step), sides_of_step(state, step))
     } else if let Some(step) = step
         && choices.screen.story_frame.is_some()
     {
@@ -110,7 +112,30 @@ pub(super) fn choose_scene(
         scene.measure = choose_measure(runs, &scene, memory);
         scene.has_value = scene.measure.is_some();
     }
+
+    // The value of an exercise stays, because the learner's task is to bring it to its good end.
+    let may_replace_value = keeps_look && sides == ShownPanels::All && !state.shows_exercise();
+    let failed_service =
+        if may_replace_value { failed_service(runs, &scene, memory.failed_service) } else { None };
+    memory.failed_service = failed_service;
+    if let Some(service) = failed_service {
+        scene.failed_service = Some(service);
+        scene.measure = Some(service.measure());
+        scene.has_value = true;
+    }
     SceneChoice { scene, sides, chosen_region, suggested_region }
+}
+
+/// The service that the visitor's actions since the last step have made fail, if there is one.
+fn failed_service(
+    runs: &Runs,
+    scene: &Scene,
+    shown: Option<FailedService>,
+) -> Option<FailedService> {
+    let (_, before) = runs.step_before_actions()?;
+    let before: Vec<&ClusterView> = before.clusters.iter().collect();
+    let now: Vec<&ClusterView> = runs.frame.clusters.iter().collect();
+    FailedService::find(&before, &now, scene, shown)
 }
 
 /// The time of the first command that only one cluster got, if the shown moment has reached it.
@@ -194,7 +219,7 @@ fn follow_step(state: State<'_>, scene_step: SceneStep) -> Scene {
 }
 
 /// The scene of the last step, if the visitor has acted since. An action changes only the cluster,
-/// so the picture keeps its subject, its layers and its kind of large value. Only a fault that has
+/// so the picture keeps its subject, its layers and its measure. Only a fault that has
 /// begun since then opens a layer.
 fn last_step_scene(state: State<'_>) -> Option<Scene> {
     let runs = state.runs;
@@ -236,6 +261,10 @@ fn follow_free_play(
     if is_in_course && leaves_out_lookups(state.runs.on_screen().run().scenario()) {
         scene.layers = scene.layers.with(Layer::Caches, false);
     }
+    // The task needs the counts of leaders and replicas that the steps have taught to watch.
+    if is_in_course && adds_layer(state.runs.on_screen().run().scenario(), Layer::Counts) {
+        scene.layers = scene.layers.with(Layer::Counts, true);
+    }
     // An action ends the tour's scene, but opens no layer for a fault that the tour has caused.
     if let Some(look) = tour_look {
         let shown = adapt_scene(&look, &views).layers;
@@ -244,6 +273,18 @@ fn follow_free_play(
         }
     }
     scene
+}
+
+/// A step may show one release alone, where its author knows that the others add nothing. That is
+/// no longer known if the releases have diverged in a run that the visitor has changed.
+fn sides_of_step(state: State<'_>, step: SceneStep) -> ShownPanels {
+    let session = state.runs.on_screen();
+    let has_diverged =
+        session.divergence().is_some_and(|place| place.began_at <= state.runs.shown_at());
+    if has_diverged && state.is_scenario_altered() && !state.runs.is_tour_scenario() {
+        return ShownPanels::All;
+    }
+    step.sides_in(session)
 }
 
 /// Clusters that have once been shown side by side stay so.
@@ -259,6 +300,11 @@ fn sides_in_free_play(runs: &Runs) -> ShownPanels {
 
 fn has_region(frame: &Frame, region: RegionId) -> bool {
     frame.clusters.iter().any(|view| view.matrix.row(region).is_some())
+}
+
+fn adds_layer(scenario: &Scenario, layer: Layer) -> bool {
+    let mut scenes = scenario.steps.iter().flat_map(|step| &step.scenes);
+    scenes.any(|scene| scene.added_layers.has(layer))
 }
 
 /// Whether a lesson's author has chosen its scenes, and none of them shows address lookups.

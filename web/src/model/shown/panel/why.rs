@@ -86,7 +86,7 @@ impl Explainer<'_> {
                 let (_, other_summary) = self.find_causes(other).unzip();
                 // The narrator's headline can be about one cluster, although the causes are alike.
                 let is_headline_shared = mechanism.is_none()
-                    || (!self.narration.names_release
+                    || (self.narration.is_shared
                         && narrator.is_headline_shared(asked.cluster, cluster));
                 if other_summary == summary && is_headline_shared {
                     clusters.push(cluster);

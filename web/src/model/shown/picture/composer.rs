@@ -178,14 +178,11 @@ impl Composer<'_> {
         marks
     }
 
-    /// The Region that the headline is about, if the headline names it. For a Region outside the
-    /// scene, the narration offers a link instead.
+    /// The Region that the headline is about. For a Region outside the scene, the narration offers
+    /// a link instead.
     fn headline_region(&self) -> Option<RegionId> {
-        let asked = self.narration.why?.asked;
-        let region =
-            asked.question.subject(self.state.runs.events_so_far(asked.cluster))?.region()?;
-        let mut numbers = self.narration.headline.split(|c: char| !c.is_ascii_digit());
-        let is_named = numbers.any(|number| number.parse() == Ok(region.0));
-        (is_named && self.focus.link_to_subject(asked, self.state.runs).is_none()).then_some(region)
+        let region = self.narration.headline_region?;
+        let view = self.focus.first_view(self.state.runs);
+        self.focus.scene.link_to(EntityRef::Region(region), view).is_none().then_some(region)
     }
 }

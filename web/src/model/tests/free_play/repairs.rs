@@ -16,8 +16,9 @@ fn a_store_without_its_disk_is_not_said_to_go_on_serving() {
 #[test]
 fn dead_learners_are_counted_and_the_last_voter_is_not_given_up() {
     let mut visitor = after(&["Fail something > Fail zone dc1", "switch 502", "Unsafe recovery"]);
-    let headline = "In 8.5.2, writes work again, but 2 dead learners stay listed.";
-    assert_eq!(visitor.model.shown.narration().headline, headline);
+    let sentence = &visitor.model.shown.narration().sentence;
+    let clause = "8.5.2: Writes work again, but 2 dead learners stay listed. 8.5.8: ";
+    assert!(sentence.starts_with(clause), "{sentence}");
 
     visitor.act("switch 5");
     let narration = visitor.model.shown.narration();
@@ -83,4 +84,16 @@ fn a_leader_whose_entries_are_all_dropped_takes_no_writes_until_its_links_are_re
 
     visitor.act("suggestion");
     assert!(visitor.model.runs.cluster_view(0).can_write_everywhere(), "{}", visitor.transcript);
+}
+
+#[test]
+fn dead_learners_that_are_removed_one_by_one_are_not_said_to_stay_for_good() {
+    let mut visitor = after(&["switch 1", "switch 2", "Unsafe recovery"]);
+    visitor.transcript.clear();
+
+    visitor.act("suggestion");
+
+    let transcript = visitor.transcript;
+    assert!(transcript.contains("but TiFlash 503 has another"), "{transcript}");
+    assert!(!transcript.contains("never comes back"), "{transcript}");
 }

@@ -2,18 +2,23 @@
 //! leaders take over, and much later PD replaces the replicas.
 
 use sim::event::OperatorName;
+use sim::ids::SECOND;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
+use super::pd_work::WorkClauses;
 use super::replicas::{affected_rows, has_member_on, has_spare_store, is_being_changed};
 use super::{Episode, Mechanism, Statement, analytics};
 use crate::guide::narrator::capitalized;
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
-use crate::state::participation::VoterCount;
+use crate::state::participation::{Participation, VoterCount};
 use crate::why::Question;
+
+/// A leader that is awake steps down within two election timeouts after it has lost its majority.
+const STEP_DOWN_MS: u64 = 25 * SECOND;
 
 /// The stage for the absent `stores`. `None` if they have come back without an action of the user.
 pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
@@ -40,6 +45,7 @@ fn unaffected_stage(episode: &Episode<'_>) -> Statement {
         None => text!(lang, "episode-was-empty", done = action_clause),
     };
     Statement::outcome(clause, text!(lang, "episode-others-unaffected"), Mechanism::Spread)
+        .repeating_action()
 }
 
 /// The outcome in which PD has rebuilt the subject's replicas on other stores. `None` if it has
@@ -90,12 +96,12 @@ pub(super) fn down_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statement
         .iter()
         .any(|row| is_being_changed(row.region, view) || has_spare_store(row, down.engine, view));
     let stage = if can_rebuild {
+        let clauses = WorkClauses {
+            working: text!(lang, "episode-rebuilding", store),
+            waiting: text!(lang, "episode-not-rebuilt-yet", store),
+        };
         let sentence = text!(lang, "episode-rebuild-steps");
-        episode.awaiting_pd(
-            text!(lang, "episode-rebuilding", store),
-            sentence,
-            Mechanism::Replacement,
-        )
+        episode.pd_work_stage(&affected, &[down.id], clauses, sentence, Mechanism::Replacement)
     } else {
         let sentence = text!(lang, "episode-needs-own-store", engine = down.engine.name());
         Statement::stuck(
@@ -161,7 +167,9 @@ fn analytics_stage(
     if episode.stores(stores).iter().any(|store| store.engine == Engine::TiKv) {
         return None;
     }
-    analytics::failed_stage(episode).or_else(|| analytics::served_stage(episode, affected))
+    let stage =
+        analytics::failed_stage(episode).or_else(|| analytics::served_stage(episode, affected));
+    stage.map(Statement::repeating_action)
 }
 
 /// The outcome in which the leaders stay, and have fewer followers.
@@ -194,5 +202,28 @@ fn fewer_voters_stage(
         }
         _ => text!(lang, "episode-majority-left"),
     };
-    Some(Statement::outcome(clause, sentence, Mechanism::Majority))
+    Some(Statement::outcome(clause, sentence, Mechanism::Majority).repeating_action())
+}
+
+/// Explains why some leaders without a majority have not stepped down, long after the failure.
+/// Only a leader that is awake checks its quorum.
+pub(super) fn with_hibernated_leaders(episode: &Episode<'_>, stage: Statement) -> Statement {
+    let Episode { view, lang, .. } = *episode;
+    let is_failure = matches!(episode.action, Action::Stop(_) | Action::Isolate(..));
+    if !is_failure || episode.elapsed_ms() < STEP_DOWN_MS || view.is_recovering() {
+        return stage;
+    }
+
+    let has_stranded_leader = |row: &RegionRow| {
+        view.matrix.members(row).any(|(cell, _)| match cell.participation {
+            Participation::CutOff => cell.thinks_it_leads,
+            Participation::Working => cell.thinks_it_leads && !view.matrix.can_elect(row),
+            Participation::Paused | Participation::Stopped | Participation::Gone => false,
+        })
+    };
+    if !episode.subject_rows().iter().any(|row| has_stranded_leader(row)) {
+        return stage;
+    }
+    let sentence = text!(lang, "episode-hibernated-leaders", sentence = stage.sentence);
+    Statement { sentence, ..stage }
 }

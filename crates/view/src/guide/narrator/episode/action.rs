@@ -209,6 +209,35 @@ impl Action {
         })
     }
 
+    /// The Region that the action is for, if it is for one.
+    pub(super) fn region(&self) -> Option<RegionId> {
+        match self {
+            Action::Write(region)
+            | Action::Split(region)
+            | Action::Merge { target: region, .. }
+            | Action::TransferLeader(region, _)
+            | Action::ChangeMembers(region) => Some(*region),
+            Action::RemoveReplicas(replicas) if replicas.len() == 1 => Some(replicas[0].0),
+            _ => None,
+        }
+    }
+
+    /// Like [`Action::clause`], but claims no result. "Recovery has finished" may be true of only
+    /// one release, and "you ran unsafe recovery" is true of all.
+    pub(super) fn clause_without_result(&self, view: &ClusterView, lang: Lang) -> String {
+        let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
+        match self {
+            Action::Start(ids) => text!(lang, "asked-start", stores = names(ids)),
+            Action::Reload(ids) => text!(lang, "asked-reload", stores = names(ids)),
+            Action::ScaleIn(ids) => text!(lang, "asked-scale-in", stores = names(ids)),
+            Action::Recover => text!(lang, "asked-recovery"),
+            Action::Merge { source, target } => text!(lang, "asked-merge", source, target),
+            Action::ChangeMembers(region) => text!(lang, "asked-replica", region),
+            Action::Tiup { verb, .. } => text!(lang, "asked-tiup", action = verb),
+            _ => self.clause(view, lang),
+        }
+    }
+
     /// Says what was done, as a clause without a full stop.
     pub(super) fn clause(&self, view: &ClusterView, lang: Lang) -> String {
         let name = |id: &StoreId| store_name(view, *id, lang);

@@ -25,22 +25,21 @@ pub(super) fn with_cleared_blacklist(episode: &Episode<'_>, stage: Statement) ->
     let stores = episode.store_names(&ids);
     let count = ids.len();
 
-    let explained = Statement {
-        clause: text!(lang, "episode-blacklist-cleared", stores, count),
-        sentence: text!(
-            lang,
-            "episode-had-blacklisted",
-            store = episode.store_name(first.store),
-            targets = episode.store_names(&first.targets)
-        ),
-        advice: None,
-        mechanism: Some(Mechanism::Blacklist),
-        question: Some(Question::Resolve(first.store, first.targets[0])),
-        urgency: stage.urgency,
-    };
+    let clause = text!(lang, "episode-blacklist-cleared", stores, count);
+    let sentence = text!(
+        lang,
+        "episode-had-blacklisted",
+        store = episode.store_name(first.store),
+        targets = episode.store_names(&first.targets)
+    );
+    let explained = Statement::outcome(clause, sentence, Mechanism::Blacklist)
+        .with_question(Question::Resolve(first.store, first.targets[0]))
+        .with_urgency(stage.urgency);
     match stage.urgency {
         Urgency::Healthy | Urgency::Degraded => explained,
-        Urgency::Electing | Urgency::UnderWay => Statement { clause: stage.clause, ..explained },
+        Urgency::Electing | Urgency::UnderWay => {
+            Statement { clause: stage.clause, repeats_action: stage.repeats_action, ..explained }
+        }
         // What is still broken matters more, so it keeps the headline and the answer to *Why?*.
         _ => {
             let sentence =

@@ -37,6 +37,7 @@ impl OutageBlame {
             (OutageCause::NoMajority, _) => {
                 disabled_voters.next().is_some() || episode.finished_removal(row.region).is_some()
             }
+            (OutageCause::MissingSnapshot(_), _) => disabled_voters.next().is_some(),
             (OutageCause::FullDisks, Action::FillDisk { .. }) => true,
             (OutageCause::FullDisks, _) => {
                 disabled_voters.any(|voter| !matrix.is_disk_full(voter.store))

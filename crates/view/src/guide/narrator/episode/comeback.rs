@@ -43,7 +43,10 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
             Some(row) => text!(lang, "episode-region-not-there", region = row.region),
             None => text!(lang, "episode-back-empty"),
         };
-        return Some(Statement::outcome(action_clause.clone(), sentence, Mechanism::Spread));
+        return Some(
+            Statement::outcome(action_clause.clone(), sentence, Mechanism::Spread)
+                .repeating_action(),
+        );
     }
 
     let members = || {

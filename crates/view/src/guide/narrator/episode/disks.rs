@@ -31,7 +31,7 @@ pub(super) fn filled_stage(episode: &Episode<'_>, id: StoreId) -> Option<Stateme
         SpaceState::Enough => return None,
     };
     let clause = text!(lang, "episode-but-writes-go-on", done = episode.action_clause);
-    Some(Statement::outcome(clause, sentence, Mechanism::DiskSpace))
+    Some(Statement::outcome(clause, sentence, Mechanism::DiskSpace).repeating_action())
 }
 
 /// The stage in which the full store still leads the enlarged Region. It hands over at the next
@@ -75,5 +75,5 @@ pub(super) fn freed_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statemen
         text!(lang, "episode-takes-writes-again")
     };
     let clause = text!(lang, "episode-and-writes-work", done = episode.action_clause);
-    Statement::outcome(clause, sentence, Mechanism::DiskSpace)
+    Statement::outcome(clause, sentence, Mechanism::DiskSpace).repeating_action()
 }

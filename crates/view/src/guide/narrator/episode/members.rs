@@ -12,6 +12,7 @@ use super::replicas::{
 };
 use super::{Episode, Mechanism, Statement, tiflash};
 use crate::guide::situation::WaitReason;
+use crate::guide::verdict::dead_learners;
 use crate::state::cluster_view::RegionRow;
 use crate::why::Question;
 
@@ -155,6 +156,16 @@ fn repair_stage(episode: &Episode<'_>, learners: &[(RegionId, StoreId)]) -> Opti
         let sentence = text!(lang, "episode-makes-room");
         let removing = Statement::under_way(clause, sentence, Mechanism::DeadLearner);
         return abandoned_stage(episode, *region).or(Some(removing));
+    }
+
+    // A Region has one operator at a time, so its dead learners are removed one after another.
+    let is_in_same_region =
+        |(row, _): &(&RegionRow, StoreId)| learners.iter().any(|(region, _)| *region == row.region);
+    if let Some((row, store)) = dead_learners(view).find(is_in_same_region) {
+        let clause = text!(lang, "episode-one-dead-left", store = episode.store_name(store));
+        let stage =
+            Statement::stuck(clause, text!(lang, "episode-makes-room"), Mechanism::DeadLearner);
+        return Some(stage.with_question(Question::Member(row.region, store)));
     }
     let tables: Vec<TableId> =
         learners.iter().filter_map(|(region, _)| view.matrix.row(*region)?.table_id).collect();

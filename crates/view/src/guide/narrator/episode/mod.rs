@@ -20,6 +20,7 @@ mod other_commands;
 mod outage;
 mod pd;
 mod pd_outage;
+mod pd_work;
 mod plain;
 mod quiet_commands;
 mod recovery;
@@ -27,7 +28,6 @@ mod regions;
 mod replicas;
 pub(super) mod running;
 mod scaling;
-mod settings;
 mod tiflash;
 
 use std::rc::Rc;
@@ -42,7 +42,6 @@ use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
 use crate::guide::names::{listed_stores, store_name};
 use crate::guide::situation::{OutageCause, Situation};
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
-use crate::why::Question;
 use crate::{ClusterView, Lang};
 use action::Action;
 
@@ -63,6 +62,22 @@ pub(super) fn stage(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Stateme
 pub(super) fn action_clause(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<String> {
     let action = Action::from_events(events_since_action(cluster)?, cluster.view)?;
     Some(action.clause(cluster.view, lang))
+}
+
+/// The last action as the narrator of several clusters needs it. `None` without an action.
+pub(super) fn summary(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<ActionSummary> {
+    let episode = Episode::new(cluster, lang)?;
+    Some(ActionSummary {
+        clause: episode.action.clause_without_result(episode.view, lang),
+        region: episode.action.region(),
+    })
+}
+
+pub(super) struct ActionSummary {
+    /// What was done, in words that hold however the cluster has reacted.
+    pub(super) clause: String,
+    /// The one Region that the action was for.
+    pub(super) region: Option<RegionId>,
 }
 
 /// Whether the last action is an unsafe recovery whose command is still to come at the time of the
@@ -203,6 +218,7 @@ impl<'a> Episode<'a> {
         };
         let stage = stage.unwrap_or_else(|| plain::stage(self));
         let stage = comeback::with_discarded_writes(self, stage);
+        let stage = absence::with_hibernated_leaders(self, stage);
         Some(blacklist::with_cleared_blacklist(self, stage))
     }
 
@@ -269,63 +285,5 @@ impl<'a> Episode<'a> {
 
     fn store_names(&self, ids: &[StoreId]) -> String {
         listed_stores(self.view, ids, self.lang)
-    }
-}
-
-impl Statement {
-    /// A stage that passes by itself.
-    fn under_way(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
-        Statement {
-            clause,
-            sentence,
-            advice: None,
-            mechanism: Some(mechanism),
-            question: None,
-            urgency: Urgency::UnderWay,
-        }
-    }
-
-    /// The outcome of an action that has done its job, or has done no harm.
-    fn outcome(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
-        Statement {
-            clause,
-            sentence,
-            advice: None,
-            mechanism: Some(mechanism),
-            question: None,
-            urgency: Urgency::Healthy,
-        }
-    }
-
-    /// An outcome that is not the wanted one, and stays until the user acts.
-    fn stuck(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
-        Statement {
-            clause,
-            sentence,
-            advice: None,
-            mechanism: Some(mechanism),
-            question: None,
-            urgency: Urgency::Stuck,
-        }
-    }
-
-    /// An outcome that only says what has changed, because the run shows no cause for it.
-    fn unexplained(clause: String, sentence: String) -> Statement {
-        Statement {
-            clause,
-            sentence,
-            advice: None,
-            mechanism: None,
-            question: None,
-            urgency: Urgency::Healthy,
-        }
-    }
-
-    fn with_question(self, question: Question) -> Statement {
-        Statement { question: Some(question), ..self }
-    }
-
-    fn with_urgency(self, urgency: Urgency) -> Statement {
-        Statement { urgency, ..self }
     }
 }

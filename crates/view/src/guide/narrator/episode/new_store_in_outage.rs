@@ -57,6 +57,7 @@ fn obstacle(episode: &Episode<'_>, failing: FailingRegions) -> Option<(String, M
             })
         }
         OutageCause::StalledLeader(_)
+        | OutageCause::MissingSnapshot(_)
         | OutageCause::Election
         | OutageCause::Other(_)
         | OutageCause::Unreported => None,

@@ -27,19 +27,18 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
     let Episode { lang, ref action_clause, ref situation, .. } = *episode;
     if situation.waits_for == Some(WaitReason::Recovery) {
         let running = recovery::running_stage(episode);
-        return Some(Statement {
-            clause: text!(lang, "episode-recovery-goes-on", done = action_clause),
-            ..running
-        });
+        let clause = text!(lang, "episode-recovery-goes-on", done = action_clause);
+        return Some(Statement { clause, ..running }.repeating_action());
     }
     let Some(outage) = situation.outage else { return first_write_pending(episode.cluster, lang) };
-    Some(match outage {
+    let stage = match outage {
         Outage::NoTimestamps => pd_outage::stage(episode),
         Outage::Regions(failing) => {
             new_store_in_outage::explain(episode, failing, regions_stage(episode, failing))
         }
         Outage::Other(code) => plain_stage(episode, code_meaning(code, episode.lang)),
-    })
+    };
+    Some(stage.repeating_action())
 }
 
 fn regions_stage(episode: &Episode<'_>, failing: FailingRegions) -> Statement {
@@ -51,6 +50,11 @@ fn regions_stage(episode: &Episode<'_>, failing: FailingRegions) -> Statement {
         OutageCause::EntriesDropped => {
             let stage = plain_stage(episode, episode.lang.text("now-entries-dropped"));
             Statement { mechanism: Some(Mechanism::Majority), ..stage }
+        }
+        OutageCause::MissingSnapshot(voter) => {
+            let store = episode.store_name(voter);
+            let sentence = text!(episode.lang, "episode-voter-needs-snapshot", store);
+            Statement { mechanism: Some(Mechanism::Majority), ..plain_stage(episode, &sentence) }
         }
         OutageCause::Election => election_stage(episode, failing, blame),
         OutageCause::Unreported => unreported_stage(episode, failing),
@@ -187,12 +191,10 @@ fn no_majority_stage(
         sentence.text = text!(lang, "episode-some-lost-majority", count, sentence = sentence.text);
     }
     Statement {
-        clause,
-        sentence: sentence.text,
         advice: sentence.advice,
-        mechanism: Some(mechanism),
         question: sentence.why,
         urgency: Urgency::NoMajority,
+        ..Statement::stuck(clause, sentence.text, mechanism)
     }
 }
 

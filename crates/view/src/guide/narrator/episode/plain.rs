@@ -21,7 +21,7 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
     if may_keep_writes_from_tiflash(&episode.action)
         && let Some(stage) = analytics::failed_stage(episode)
     {
-        return stage;
+        return stage.repeating_action();
     }
     let condition = condition::worst_finding(episode.cluster, episode.lang);
     let (sentence, mechanism) = match explain_effect(episode) {
@@ -33,7 +33,15 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
     let clause = finished_split_clause(episode).unwrap_or_else(|| episode.action_clause.clone());
     // The advice on the condition makes sense only after the sentence on it.
     let advice = if sentence == condition.sentence { condition.advice } else { None };
-    Statement { clause, sentence, advice, mechanism, urgency, question: condition.question }
+    Statement {
+        advice,
+        mechanism,
+        urgency,
+        question: condition.question,
+        // The clause of a TiUP command also says how far it has come.
+        repeats_action: !matches!(episode.action, Action::Tiup { .. }),
+        ..Statement::unexplained(clause, sentence)
+    }
 }
 
 /// Says that a table has split, if the action has asked for that and it has happened.

@@ -54,12 +54,10 @@ pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
         (describe_recovery_stage(view, lang), Mechanism::UnsafeRecovery)
     };
     Statement {
-        clause: text!(lang, "verdict-recovering"),
-        sentence,
         advice: running_recovery_advice(view, lang),
-        mechanism: Some(mechanism),
         question: Some(Question::Recovery),
         urgency: Urgency::Recovering,
+        ..Statement::under_way(text!(lang, "verdict-recovering"), sentence, mechanism)
     }
 }
 

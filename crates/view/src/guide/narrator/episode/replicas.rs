@@ -46,14 +46,14 @@ pub(super) fn has_spare_store(row: &RegionRow, engine: Engine, view: &ClusterVie
 
 /// Whether PD has an operator for a Region that does more than transfer its leader.
 pub(super) fn is_being_changed(region: RegionId, view: &ClusterView) -> bool {
+    let mut operators = view.pd.operators.iter();
+    operators.any(|operator| operator.region == region && moves_replicas(operator.name))
+}
+
+/// Whether an operator does more than transfer a leader.
+pub(super) fn moves_replicas(name: OperatorName) -> bool {
     use OperatorName::{AdminTransferLeader, BalanceLeader, EvictLeader, FixLeaderRole};
-    view.pd.operators.iter().any(|operator| {
-        operator.region == region
-            && !matches!(
-                operator.name,
-                AdminTransferLeader | BalanceLeader | EvictLeader | FixLeaderRole
-            )
-    })
+    !matches!(name, AdminTransferLeader | BalanceLeader | EvictLeader | FixLeaderRole)
 }
 
 /// How many replicas on stores of this engine a Region of the table `table_id` should have.

@@ -2,23 +2,19 @@
 
 use sim::StoreId;
 use sim::event::OperatorName;
-use sim::ids::SECOND;
 use sim::store::{Engine, StoreStatus};
 use text::text;
 
+use super::pd_work::{FIRST_MOVE_MS, WorkClauses, held_back_stage};
 use super::replicas::{
-    has_data, has_member_on, has_spare_store, is_being_changed, member_stores, wanted_replicas,
+    has_member_on, has_spare_store, is_being_changed, member_stores, wanted_replicas,
 };
-use super::settings::held_back_stage;
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
 use crate::guide::situation::WaitReason;
 use crate::guide::verdict::Health;
 use crate::state::cluster_view::{RegionRow, RepairsOff, StatusInPd, StoreView};
 use crate::why::Question;
-
-/// If PD has begun no move to a new store by this time, the store is expected to stay empty.
-const FIRST_MOVE_MS: u64 = 15 * SECOND;
 
 /// The stage for the new `stores`. It is about all Regions, because any of them may move there.
 pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
@@ -33,16 +29,16 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
 
     let members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
     let replicas: Vec<_> = members.filter(|(_, store)| stores.contains(&store.id)).collect();
-    let is_receiving = replicas.iter().any(|(cell, _)| !has_data(cell))
-        || view.matrix.rows.iter().any(|row| {
-            let is_moving_there =
-                has_member_on(row, stores, view) && is_being_changed(row.region, view);
-            let is_needed = needs_replica(row, engine, view, StoreView::is_being_emptied);
-            is_moving_there || (is_needed && has_spare_store(row, engine, view))
-        });
+    let rows: Vec<&RegionRow> = view.matrix.rows.iter().map(|row| &**row).collect();
+    let changed_stores = episode.stores_being_changed(&rows, stores);
+    let is_receiving = !changed_stores.is_empty();
+    let is_needed = rows.iter().any(|row| {
+        needs_replica(row, engine, view, StoreView::is_being_emptied)
+            && has_spare_store(row, engine, view)
+    });
 
     // Under a limit of 0, a new store may still get replicas from balancing.
-    let is_overdue = is_receiving && episode.elapsed_ms() >= FIRST_MOVE_MS;
+    let is_overdue = (is_receiving || is_needed) && episode.elapsed_ms() >= FIRST_MOVE_MS;
     if let Some(WaitReason::Setting(setting)) = episode.situation.waits_for
         && (setting == RepairsOff::Halted || is_overdue)
     {
@@ -52,6 +48,7 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
     let stage = if replicas.is_empty() && (episode.has_just_begun() || !is_receiving) {
         let clause = text!(lang, "episode-joined-empty", stores = names, count);
         let sentence = explain_source(episode, engine).unwrap_or_else(|| match engine {
+            _ if is_overdue => text!(lang, "episode-needed-but-unused"),
             Engine::TiKv => text!(lang, "episode-gets-replicas-when"),
             Engine::TiFlash => text!(lang, "episode-gets-learners-when"),
         });
@@ -63,10 +60,10 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
     } else if is_receiving {
         let is_elsewhere = !replicas.is_empty()
             && episode.open_row.is_some_and(|row| !has_member_on(row, stores, view));
-        let clause = if is_elsewhere {
-            text!(lang, "episode-moving-others-to", stores = names)
-        } else if has_lacked_replicas(episode, engine) && !is_balancing(view) {
+        let clause = if has_lacked_replicas(episode, engine) && !is_balancing(view) {
             text!(lang, "episode-adding-on", stores = names)
+        } else if is_elsewhere {
+            text!(lang, "episode-moving-others-to", stores = names)
         } else {
             text!(lang, "episode-moving-to", stores = names)
         };
@@ -77,6 +74,11 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
             }
             _ => text!(lang, "episode-rebuild-steps"),
         });
+        Statement { changed_stores, ..Statement::under_way(clause, sentence, Mechanism::Balance) }
+    } else if is_needed {
+        let clause = text!(lang, "episode-holds-so-far", stores = names, replicas = replicas.len());
+        let sentence =
+            explain_source(episode, engine).unwrap_or_else(|| text!(lang, "episode-rebuild-steps"));
         Statement::under_way(clause, sentence, Mechanism::Balance)
     } else {
         // A replica that has only moved from a running store repairs nothing.
@@ -182,7 +184,7 @@ pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Optio
         |store: &&StoreView| store.pd_status == StatusInPd::Known(StoreStatus::Offline);
 
     let rows = view.matrix.rows.iter().filter(|row| has_member_on(row, stores, view));
-    let remaining: Vec<_> = rows.collect();
+    let remaining: Vec<&RegionRow> = rows.map(|row| &**row).collect();
     let can_move = remaining
         .iter()
         .any(|row| is_being_changed(row.region, view) || has_spare_store(row, engine, view));
@@ -211,8 +213,12 @@ pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Optio
     } else if is_beginning {
         episode.awaiting_pd(episode.action_clause.clone(), sentence, Mechanism::ScaleIn)
     } else if can_move {
-        let clause = text!(lang, "episode-moving-off", stores = names, count = remaining.len());
-        episode.awaiting_pd(clause, sentence, Mechanism::ScaleIn)
+        let count = remaining.len();
+        let clauses = WorkClauses {
+            working: text!(lang, "episode-moving-off", stores = names, count),
+            waiting: text!(lang, "episode-not-moved-yet", stores = names, count),
+        };
+        episode.pd_work_stage(&remaining, stores, clauses, sentence, Mechanism::ScaleIn)
     } else {
         let clause = text!(lang, "episode-nowhere-to-put", stores = names);
         let sentence = if is_serving {

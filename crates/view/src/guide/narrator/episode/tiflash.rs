@@ -8,6 +8,7 @@ use sim::{EventKind, RegionId, StoreId, TableId};
 use text::text;
 
 use super::action::Action;
+use super::pd_work::WorkClauses;
 use super::replicas::{has_data, is_being_changed, member_stores};
 use super::{Episode, Mechanism, Statement};
 use crate::guide::quick_action::usable_store_count;
@@ -134,11 +135,25 @@ fn removing_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<
             Mechanism::TiflashReplica,
         ));
     }
-    Some(episode.awaiting_pd(
-        text!(lang, "episode-tiflash-removing", tables = changed.names, count = surplus),
-        text!(lang, "episode-tiflash-surplus", count = changed.count),
-        Mechanism::TiflashReplica,
-    ))
+    let tables = &changed.names;
+    let clauses = WorkClauses {
+        working: text!(lang, "episode-tiflash-removing", tables, count = surplus),
+        waiting: text!(lang, "episode-tiflash-not-removed-yet", tables),
+    };
+    let sentence = text!(lang, "episode-tiflash-surplus", count = changed.count);
+    Some(work_stage(episode, changed, clauses, sentence))
+}
+
+/// The stage in which PD has to add or remove learners of the tables.
+fn work_stage(
+    episode: &Episode<'_>,
+    changed: &ChangedTables<'_>,
+    clauses: WorkClauses,
+    sentence: String,
+) -> Statement {
+    let stores = episode.view.matrix.stores.iter().filter(|store| store.engine == Engine::TiFlash);
+    let stores: Vec<StoreId> = stores.map(|store| store.id).collect();
+    episode.pd_work_stage(&changed.rows, &stores, clauses, sentence, Mechanism::TiflashReplica)
 }
 
 /// Says why PD keeps a surplus learner of the tables: its Region is not healthy. `None` if PD keeps
@@ -227,11 +242,11 @@ fn building_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<
             Mechanism::Replacement,
         )
     } else {
-        episode.awaiting_pd(
-            text!(lang, "episode-tiflash-building", tables, count),
-            text!(lang, "episode-learner-per-region"),
-            Mechanism::TiflashReplica,
-        )
+        let clauses = WorkClauses {
+            working: text!(lang, "episode-tiflash-building", tables, count),
+            waiting: text!(lang, "episode-tiflash-not-built-yet", tables),
+        };
+        work_stage(episode, changed, clauses, text!(lang, "episode-learner-per-region"))
     })
 }
 
