@@ -73,9 +73,19 @@ pub(super) fn words(
 
     let sentence = match kind {
         HeadlineKind::Stage(_) => below_shared_headline(accounts, worst, lang),
-        _ => per_release(&short_sentences(accounts, reaction_clause, lang), accounts, lang),
+        _ => reactions(kind, accounts, lang),
     };
     (headline, sentence)
+}
+
+/// A short sentence on each cluster's reaction. If these agree, although the headline says that one
+/// cluster is better off, the state of the writes shows the difference.
+fn reactions(kind: &HeadlineKind, accounts: &[Account<'_>], lang: Lang) -> Sentence {
+    let reactions = per_release(&short_sentences(accounts, reaction_clause, lang), accounts, lang);
+    if reactions.release_labels.is_empty() && matches!(kind, HeadlineKind::BetterOff(..)) {
+        return per_release(&short_sentences(accounts, writes_clause, lang), accounts, lang);
+    }
+    reactions
 }
 
 /// The sentence below a headline that is true of all clusters, which may still differ in its cause.
@@ -205,12 +215,17 @@ fn reaction_clause(account: &Account<'_>, lang: Lang) -> String {
     }
 }
 
-/// Says whether a cluster's writes work, and what keeps them from working or else is wrong.
+/// Says that a recovery is running, or else how the writes fare.
 fn state_clause(account: &Account<'_>, lang: Lang) -> String {
     let view = account.cluster.view;
     if view.is_recovering() && view.pd.is_serving {
         return text!(lang, "verdict-recovering");
     }
+    writes_clause(account, lang)
+}
+
+/// Says whether a cluster's writes work, and what keeps them from working or else is wrong.
+fn writes_clause(account: &Account<'_>, lang: Lang) -> String {
     match account.stage.writes {
         Writes::Work => working_clause(account, lang),
         Writes::Unconfirmed { first, count } => {
