@@ -92,6 +92,6 @@ mod tests {
     #[test]
     fn versions_are_ordered_by_their_numbers() {
         let versions = ["6.5.9", "6.5.10", "6.6.0", "26.3.0"].map(Version::parse);
-        assert!(versions[0].is_some() && versions.is_sorted());
+        assert!(versions[0].is_some() && versions.is_sorted_by(|lower, higher| lower < higher));
     }
 }
