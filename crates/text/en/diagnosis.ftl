@@ -267,7 +267,8 @@ step-find-force-leader = Search the logs of { $stores } for `enter force leader 
 step-register-stores = Compare `pd-ctl store` with the deployment. Start or restart each store that PD lacks, so that it registers, but none that was given up. Diagnose again two minutes later
 step-reset-policy = First reset the placement policy, with `ALTER TABLE … PLACEMENT POLICY=DEFAULT` or `ALTER RANGE global PLACEMENT POLICY=DEFAULT`. Then scale the compute nodes in, wait until PD has removed their peers, and deploy them again ({ $link })
 step-check-shared-address = Compare the `peer_urls` of the members that share a client URL. If one is gone for good, delete that member by its ID. Otherwise give each its own `advertise-client-urls`
-step-find-keys = List the Regions of each store, and search the resulting files for a Region that has the missing keys
+step-find-keys = List the Regions of each store, and search the resulting files for a Region that has the missing keys. An empty file means that the command has failed
+step-find-keys-destroyed = The lists include destroyed replicas, whose `raft_local_state` is null. Those have no data
 step-repair-keys = If a store has such a Region, keep its data: it may have the only copy of these rows, and needs an offline repair. The lists cover only the running TiKV stores. Stopped stores, TiFlash and the disks of given-up stores may still have the rows. Only if none of those has them either, create an empty Region for the keys. Both repairs are done with tikv-ctl ({ $link })
 step-read-store-logs = Read the logs of these stores, whose peers stay pending or down: { $stores }. Look for snapshots that fail or are never applied
 step-read-operators = Check whether PD has operators for these Regions. If so, PD’s log shows why they do not finish. If not, check `pd-ctl store limit` and the schedule limits

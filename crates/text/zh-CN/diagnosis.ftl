@@ -246,7 +246,8 @@ step-find-force-leader = 在以下 store 的日志中搜索 `enter force leader 
 step-register-stores = 对照部署检查 `pd-ctl store` 的输出。启动或重启 PD 中缺少的 store，让它们完成注册，但不要启动已被放弃的 store。两分钟后重新诊断
 step-reset-policy = 先用 `ALTER TABLE … PLACEMENT POLICY=DEFAULT` 或 `ALTER RANGE global PLACEMENT POLICY=DEFAULT` 重置放置策略。然后缩容计算节点，等 PD 移除其上的 peer 后再重新部署（{ $link }）
 step-check-shared-address = 比较共用同一 client URL 的各成员的 `peer_urls`。如果其中某个已永久丢失，请按 ID 删除该成员；否则请为每个成员设置各自的 `advertise-client-urls`
-step-find-keys = 列出每个 store 上的 Region，并在这些文件中查找包含缺失 key 的 Region
+step-find-keys = 列出每个 store 上的 Region，并在这些文件中查找包含缺失 key 的 Region。文件为空说明命令执行失败
+step-find-keys-destroyed = 列表中也包含已销毁的副本，其 `raft_local_state` 为 null，这些副本没有数据
 step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它可能是这些行仅存的副本，需要离线修复。这些文件只涵盖正在运行的 TiKV store：已停止的 store、TiFlash 以及已放弃的 store 的磁盘上仍可能有这些行。只有这些地方也都没有时，才为这些 key 创建空 Region。两种修复都用 tikv-ctl 完成（{ $link }）
 step-read-store-logs = 查看这些 store 的日志，其上的 peer 一直处于 pending 或 down 状态：{ $stores }。重点查找失败或始终未应用的快照
 step-read-operators = 查看 PD 是否有针对这些 Region 的 operator。如果有，PD 的日志会说明它们为何无法完成；如果没有，请检查 `pd-ctl store limit` 和各项调度限制

@@ -287,7 +287,7 @@ fn a_short_dump_is_asked_for_again_without_the_limit() {
     let case = Case::new("short-dump");
     let plan = case.plan(".", 1);
     plan.says("only 16 of its 41 Regions").says("--skip-tombstone --limit 0 > 3.json");
-    case.edit("store.json", "8.5.2", "6.1.7").plan(".", 1).says("--skip-tombstone > 3.json");
+    case.edit("store.json", "8.5.2", "6.1.7").plan(".", 1).says("region --all-regions > 3.json");
 }
 
 #[test]

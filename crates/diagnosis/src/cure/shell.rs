@@ -137,13 +137,27 @@ pub(crate) fn find_region_command(
     format!("tikv-ctl --host {host} raft region -r {region} --skip-tombstone")
 }
 
-/// The command that saves the log positions of a running store. From 6.5 on, tikv-ctl stops after
-/// 16 Regions by default; earlier releases have no `--limit`. TiKV: `cmd.rs:RaftCmd::Region`.
+/// The command that saves the Regions and log positions of a running store. From 6.5 on, tikv-ctl
+/// stops after 16 Regions unless it has `--limit`.
 pub(crate) fn dump_logs_command(snapshot: &Snapshot, store: &StoreMeta) -> String {
-    let (id, host) = (store.id, debug_address(snapshot, store));
-    let is_old = snapshot.is_older_than(Version::TIKV_CTL_REGION_LIMIT);
-    let limit = if is_old == Some(true) { "" } else { " --limit 0" };
-    format!("tikv-ctl --host {host} raft region --all-regions --skip-tombstone{limit} > {id}.json")
+    let flags = if !dumps_regions_as_json(snapshot) {
+        ""
+    } else if dumps_destroyed_replicas(snapshot) {
+        " --all-regions"
+    } else {
+        " --all-regions --skip-tombstone --limit 0"
+    };
+    format!("tikv-ctl --host {} raft region{flags} > {}.json", debug_address(snapshot, store), store.id)
+}
+
+/// Whether a dump has to include destroyed replicas. Before 6.5, `--skip-tombstone` makes tikv-ctl
+/// return at the first of them, without an error and before it has printed anything.
+pub(crate) fn dumps_destroyed_replicas(snapshot: &Snapshot) -> bool {
+    snapshot.is_older_than(Version::TIKV_CTL_REGION_LIMIT) == Some(true)
+}
+
+fn dumps_regions_as_json(snapshot: &Snapshot) -> bool {
+    snapshot.version().and_then(Version::parse).is_none_or(Version::dumps_regions_as_json)
 }
 
 /// The cluster's version, if it is safe to put into a shell command.
@@ -155,6 +169,10 @@ pub fn version(snapshot: &Snapshot) -> Option<&str> {
 /// missing or incomplete. TiFlash answers too, at the address for its peers. tidb-engine-ext:
 /// `proxy_server/src/run.rs:create_debug`.
 pub fn log_command(snapshot: &Snapshot) -> Option<String> {
+    // Only a dump in JSON can be read.
+    if !dumps_regions_as_json(snapshot) {
+        return None;
+    }
     let has_logs = |id: StoreId| snapshot.log_positions.keys().any(|(_, store)| *store == id);
     let is_up = |store: &&Store| store.status == Some(StoreStatus::Up);
     let running = snapshot.stores.values().filter(is_up).filter(|store| !store.is_compute);

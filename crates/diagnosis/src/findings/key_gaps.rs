@@ -11,6 +11,7 @@ use super::{ExplainContext, Explanation, Prognosis};
 use crate::RecoveryProgress;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::shell;
+use crate::words::join_sentences;
 
 /// The offline repairs of a single Region, `unsafe-recover` and `recreate-region`.
 const TIKV_CTL_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/tikv-control";
@@ -29,10 +30,14 @@ pub(super) fn explain_gaps(context: ExplainContext<'_>) -> Explanation {
         return Explanation::new(Prognosis::WithOthers);
     }
 
+    let mut note = text!(lang, "step-find-keys");
+    if shell::dumps_destroyed_replicas(snapshot) {
+        note = join_sentences(&note, lang.text("step-find-keys-destroyed"), lang);
+    }
     let mut steps = Vec::new();
     for store in context.running_stores(Engine::TiKv) {
         steps.push(PlannedCommand::ByHand {
-            note: text!(lang, "step-find-keys"),
+            note: note.clone(),
             command: shell::dump_logs_command(snapshot, &snapshot.stores[&store].meta),
         });
     }

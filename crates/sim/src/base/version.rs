@@ -20,7 +20,8 @@ impl Version {
     pub const TIKV_CTL_DATA_DIR: Version = Version::first_of_line(5, 1);
     /// `pd-ctl unsafe remove-failed-stores` makes an offline repair unnecessary.
     pub const ONLINE_RECOVERY: Version = Version::first_of_line(6, 1);
-    /// `tikv-ctl raft region` has `--limit`. TiKV: `cmd.rs:RaftCmd::Region`.
+    /// `tikv-ctl raft region` has `--limit`, and its `--skip-tombstone` no longer ends the whole
+    /// dump. TiKV: `cmd.rs:RaftCmd::Region`, `executor.rs:dump_region_info`.
     pub const TIKV_CTL_REGION_LIMIT: Version = Version::first_of_line(6, 5);
     /// PD balances empty Regions in a cluster of up to 100 Regions, instead of 50.
     /// PD: `InitClusterRegionThreshold`.
@@ -61,6 +62,12 @@ impl Version {
         (self.major, self.minor)
     }
 
+    /// Whether `tikv-ctl raft region` has `--all-regions`, and prints JSON. Both came with 5.3.0,
+    /// and with 5.0.4 in its line. TiKV: `dump_region_info` in tikv-ctl.
+    pub fn dumps_regions_as_json(self) -> bool {
+        self.line() >= (5, 3) || (self.line() == (5, 0) && self.patch >= 4)
+    }
+
     /// The line as it is written: `8.5`.
     pub fn line_name(self) -> String {
         format!("{}.{}", self.major, self.minor)
@@ -92,6 +99,6 @@ mod tests {
     #[test]
     fn versions_are_ordered_by_their_numbers() {
         let versions = ["6.5.9", "6.5.10", "6.6.0", "26.3.0"].map(Version::parse);
-        assert!(versions[0].is_some() && versions.is_sorted_by(|lower, higher| lower < higher));
+        assert!(versions[0].is_some() && versions.is_sorted_by(|older, newer| older < newer));
     }
 }
