@@ -6,6 +6,7 @@ use sim::file::FileReader;
 use sim::placement::RuleChange;
 use sim::{PdCommand, RegionId, StoreId};
 
+use crate::arguments::RealCommand;
 use crate::error::{ParseError, Problem};
 use crate::files;
 use crate::flags::{Flags, plain_name};
@@ -40,10 +41,6 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 pub(crate) const API: &str = "http://127.0.0.1:2379/pd/api/v1";
 /// The state of DR Auto-Sync, for which pd-ctl has no command.
 pub(crate) const STATUS_URL: &str = "http://pd:2379/pd/api/v1/replication_mode/status";
-
-const FLAGS: &str = "--request|-X= --data|-d|--data-raw|--data-binary|--json= --header|-H= \
-                     --cacert= --cert|-E= --key= --max-time|-m= --silent|-s --show-error|-S \
-                     --location|-L --verbose|-v --insecure|-k --include|-i --fail|-f";
 
 /// Requests, and pd-ctl's command for each. `*` is a part of the path, `$name` a field of the
 /// body, and `$name?` one that may be absent.
@@ -109,7 +106,7 @@ pub(crate) fn parse_call(
     method: Option<&str>,
     words: &mut Words<'_>,
 ) -> Result<(String, Request), ParseError> {
-    let flags = Flags::parse(words, FLAGS)?;
+    let flags = Flags::parse(words, &RealCommand::Curl.flags())?;
     flags.expect_at_most(1)?;
     let url = flags.positional.first().ok_or_else(|| words.expected("expect-curl"))?.word();
 
@@ -279,7 +276,7 @@ impl ApiCall<'_> {
         match objects.into_iter().find(|name| self.target.starts_with(name)) {
             Some(name @ ("store" | "region")) => self.not_modelled(&format!("pd-ctl {name}")),
             Some(name) => self.not_modelled(&format!("pd-ctl {name} show")),
-            None => self.not_modelled("tiup cluster display"),
+            None => self.not_modelled("help"),
         }
     }
 

@@ -24,9 +24,17 @@ impl Argument {
 
 /// The arguments of a command, sorted into flags and positional arguments.
 pub(crate) struct Flags {
-    /// Each flag by its first name. A switch has the value `true` unless it is given another.
-    given: Vec<(String, Argument)>,
+    given: Vec<GivenFlag>,
     pub(crate) positional: Vec<Argument>,
+}
+
+struct GivenFlag {
+    /// Its first name, by which it is looked up.
+    name: String,
+    /// The name that was typed.
+    alias: String,
+    /// A switch has the value `true` unless it is given another.
+    value: Argument,
 }
 
 impl Flags {
@@ -66,20 +74,35 @@ impl Flags {
                 argument.with_text("true")
             };
             let main_name = spec.split(['|', '=']).next().unwrap_or_default();
-            flags.given.push((main_name.to_owned(), value));
+            flags.given.push(GivenFlag {
+                name: main_name.to_owned(),
+                alias: name.to_owned(),
+                value,
+            });
         }
         Ok(flags)
     }
 
-    /// The value that a flag was given last.
-    pub(crate) fn value(&self, name: &str) -> Option<Word<'_>> {
-        self.given.iter().rfind(|(flag, _)| flag == name).map(|(_, value)| value.word())
+    /// Each flag by the name that was typed, with its value.
+    pub(crate) fn all(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.given.iter().map(|flag| (flag.alias.as_str(), flag.value.text.as_str()))
     }
 
-    /// The items of a flag that takes a list, and may be repeated.
+    /// The value that a flag was given last.
+    pub(crate) fn value(&self, name: &str) -> Option<Word<'_>> {
+        self.given.iter().rfind(|flag| flag.name == name).map(|flag| flag.value.word())
+    }
+
+    /// How often a flag was given.
+    pub(crate) fn count(&self, name: &str) -> usize {
+        self.given.iter().filter(|flag| flag.name == name).count()
+    }
+
+    /// The items of a flag that takes a list, and may be repeated. As in Go's `StringSlice`, an
+    /// empty value adds no item, so `-N ''` selects all nodes.
     pub(crate) fn list(&self, name: &str) -> Vec<Word<'_>> {
-        let values =
-            self.given.iter().filter(|(flag, _)| flag == name).map(|(_, value)| value.word());
+        let flags = self.given.iter().filter(|flag| flag.name == name);
+        let values = flags.map(|flag| flag.value.word()).filter(|value| !value.text.is_empty());
         values
             .flat_map(|word| word.text.split(',').map(move |text| Word { text, ..word }))
             .collect()

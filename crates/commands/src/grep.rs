@@ -87,8 +87,7 @@ impl Grep {
 fn pattern_argument(flags: &Flags) -> Option<&str> {
     match (flags.value("-e"), flags.positional.as_slice()) {
         (Some(pattern), []) => {
-            // `list` has the comma-separated parts of every `-e`, and `value` only the last one.
-            let is_only_pattern = pattern.text.split(',').count() == flags.list("-e").len();
+            let is_only_pattern = flags.count("-e") == 1;
             is_only_pattern.then_some(pattern.text)
         }
         (None, [pattern]) => Some(pattern.text.as_str()),

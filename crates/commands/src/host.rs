@@ -186,7 +186,7 @@ fn parse_ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
 
 /// Parses `tiup cluster exec NAME --command '…'`, which runs a shell command on the selected nodes.
 fn parse_tiup_exec(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let known = format!("{} --command= --sudo", tiup::NODE_FLAGS);
+    let known = format!("{} --command= --sudo", tiup::selection_flags());
     let flags = tiup::parse_with_cluster_name(words, &known, tiup::NAME_ONLY)?;
     let example = "tiup cluster exec prod -N tikv-1 --command 'df -h'".to_owned();
     let missing = || words.expected(Expected::OneOf(vec!["--command".to_owned()], example));

@@ -4,16 +4,13 @@
 //! [`Invocation`] keeps that, and also covers a few commands that the simulation cannot carry out.
 //! Every word is either understood or an error: a part of a line is never taken for all of it.
 
+use crate::arguments::{GivenArgument, RealCommand, ValueType};
 use crate::error::{ParseError, Problem};
 use crate::flags::Flags;
 use crate::request::Request;
 use crate::tiup_call::TiupCall;
 use crate::words::{Word, Words, is_name};
 use crate::{curl, shell, split_pasted, tables, tiup};
-
-/// The environment variables that may stand before a command. Others can redirect it, as `PD_ADDR`
-/// does for pd-ctl. `HOME` and `TIUP_HOME` select another set of TiUP's topologies.
-const HARMLESS_VARIABLES: [&str; 4] = ["LANG", "LC_ALL", "PATH", "TIUP_MIRRORS"];
 
 /// One command for a real cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,13 +47,25 @@ impl Invocation {
     /// # Errors
     /// If any part of the text is not understood, or if it has more than one command.
     pub fn parse(text: &str) -> Result<Invocation, ParseError> {
+        Invocation::parse_with_arguments(text).map(|(invocation, _arguments)| invocation)
+    }
+
+    /// The same, with the flags and operands whose values the parser has not checked.
+    ///
+    /// # Errors
+    /// As [`Invocation::parse`].
+    pub fn parse_with_arguments(
+        text: &str,
+    ) -> Result<(Invocation, Vec<GivenArgument>), ParseError> {
         let mut commands = split_pasted(text.lines()).filter(|command| command != ";");
         let line = commands.next().unwrap_or_default();
         if let Some(second) = commands.next() {
             return Err(Words::new(2, &second).expected("expect-one-command"));
         }
         Words::check_line(1, &line)?;
-        parse_line(&line)
+
+        let mut arguments = Vec::new();
+        Ok((parse_line(&line, &mut arguments)?, arguments))
     }
 
     /// The URLs at which the command looks for PD: those of pd-ctl's `-u`, or that of curl.
@@ -74,7 +83,7 @@ impl Invocation {
     }
 }
 
-fn parse_line(line: &str) -> Result<Invocation, ParseError> {
+fn parse_line(line: &str, arguments: &mut Vec<GivenArgument>) -> Result<Invocation, ParseError> {
     let mut words = Words::new(1, line);
     if words.is_empty() {
         return Err(words.error_at_end(Problem::Empty));
@@ -87,7 +96,7 @@ fn parse_line(line: &str) -> Result<Invocation, ParseError> {
     if let Some((command, program)) = shell::split_at(line, '|')
         && let Some(joined) = crate::piped_into_pd_ctl(command, program)
     {
-        return parse_line(&joined);
+        return parse_line(&joined, arguments);
     }
     if let Some(offset) = shell::find_operator(line) {
         let rest =
@@ -99,7 +108,7 @@ fn parse_line(line: &str) -> Result<Invocation, ParseError> {
 
     words.unquote();
     skip_launchers(&mut words)?;
-    parse_program(line, &mut words)
+    parse_program(line, &mut words, arguments)
 }
 
 /// Consumes `sudo`, `env` and assignments of variables, and removes the directory of the program
@@ -109,7 +118,7 @@ pub(crate) fn skip_launchers(words: &mut Words<'_>) -> Result<(), ParseError> {
         if let Some((variable, _value)) = word.text.split_once('=')
             && is_name(variable)
         {
-            if !HARMLESS_VARIABLES.contains(&variable) {
+            if RealCommand::Environment.argument(variable).is_none() {
                 return Err(word.expected("expect-program"));
             }
             words.next();
@@ -130,61 +139,103 @@ pub(crate) fn skip_launchers(words: &mut Words<'_>) -> Result<(), ParseError> {
 fn skip_sudo_flags(words: &mut Words<'_>) -> Result<(), ParseError> {
     while let Some(flag) = words.peek().filter(|word| word.text.starts_with('-')) {
         words.next();
-        match flag.text {
-            "-E" | "-H" | "-i" | "-n" | "--" => {}
-            "-u" | "-Eu" | "-Hu" | "-iu" | "--user" => _ = words.next_word("expect-flag-value")?,
-            user if user.starts_with("--user=") => {}
-            unknown => return Err(flag.error(Problem::UnknownFlag(unknown.to_owned()))),
+        let name = if flag.text.strip_prefix("--user=").is_some_and(|user| !user.is_empty()) {
+            "--user"
+        } else {
+            flag.text
+        };
+        let unknown = || flag.error(Problem::UnknownFlag(flag.text.to_owned()));
+        let spec = RealCommand::Sudo.argument(name).ok_or_else(unknown)?;
+        if spec.value_type != ValueType::Switch && name == flag.text {
+            let user = words.next_word("expect-flag-value")?;
+            if matches!(user.text, "" | "''" | "\"\"") {
+                return Err(user.expected("expect-flag-value"));
+            }
         }
     }
     Ok(())
 }
 
-/// Parses the `words` of `line` from the program's name on.
-fn parse_program(line: &str, words: &mut Words<'_>) -> Result<Invocation, ParseError> {
-    if let Some(call) = parse_tiup_cluster(words.clone())? {
+/// Parses the `words` of `line` from the program's name on, and adds its `arguments`.
+fn parse_program(
+    line: &str,
+    words: &mut Words<'_>,
+    arguments: &mut Vec<GivenArgument>,
+) -> Result<Invocation, ParseError> {
+    if let Some(call) = parse_tiup_cluster(words.clone(), arguments)? {
         return Ok(Invocation::Tiup(call));
     }
     if let Some(invocation) = parse_host_command(words) {
         return Ok(invocation);
     }
     if words.skip("kubectl") {
+        arguments.extend(RealCommand::Kubectl.given_arguments(words.clone(), &[])?);
         return parse_kubectl(words);
     }
     if words.skip("curl") {
+        arguments.extend(RealCommand::Curl.given_arguments(words.clone(), &[])?);
         let (pd_url, request) = curl::parse_call(None, words)?;
         return Ok(Invocation::Console { request, pd_urls: vec![pd_url] });
     }
 
+    if let ["tiup", component, "pd", ..] = texts(words)[..]
+        && let Some(version) = component.strip_prefix("ctl")
+    {
+        arguments.push(RealCommand::PdCtl.given("ctl:VERSION", version.trim_start_matches(':')));
+    }
     // pd-ctl's own prompt takes its commands without the program's name.
     let is_at_prompt = words.peek().is_some_and(|word| matches!(word.text, "store" | "unsafe"));
     let is_for_pd_ctl = crate::skip_pd_ctl_name(words)? || is_at_prompt;
+    let pd_ctl_words = words.clone();
     let pd_urls = if is_for_pd_ctl { crate::parse_pd_ctl_flags(words)? } else { Vec::new() };
-    if let ["store", "delete", "addr", address] = texts(words)[..] {
-        return Ok(Invocation::DeleteStoreAt { address: address.to_owned(), pd_urls });
+    let invocation = if let ["store", "delete", "addr", address] = texts(words)[..] {
+        Invocation::DeleteStoreAt { address: address.to_owned(), pd_urls }
+    } else {
+        let request = crate::parse_by_grammar(line, words, is_for_pd_ctl)?;
+        Invocation::Console { request, pd_urls }
+    };
+    if is_for_pd_ctl {
+        arguments.extend(RealCommand::PdCtl.given_arguments(pd_ctl_words, &[])?);
     }
-    let request = crate::parse_by_grammar(line, words, is_for_pd_ctl)?;
-    Ok(Invocation::Console { request, pd_urls })
+    Ok(invocation)
 }
 
-/// Parses `tiup cluster`, `tiup cluster:VERSION` or `tiup-cluster`. `None` for another program, and
-/// for a subcommand that is no [`TiupCall`].
-fn parse_tiup_cluster(mut words: Words<'_>) -> Result<Option<TiupCall>, ParseError> {
-    let is_cluster = |word: Word<'_>| word.text == "cluster" || word.text.starts_with("cluster:");
-    let is_tiup_cluster =
-        words.skip("tiup-cluster") || (words.skip("tiup") && words.next().is_some_and(is_cluster));
-    if !is_tiup_cluster {
-        return Ok(None);
+/// Parses `tiup cluster`, `tiup cluster:VERSION` or `tiup-cluster`, and adds its `arguments`.
+/// `None` for another program, and for a subcommand that is no [`TiupCall`].
+fn parse_tiup_cluster(
+    mut words: Words<'_>,
+    arguments: &mut Vec<GivenArgument>,
+) -> Result<Option<TiupCall>, ParseError> {
+    let (program_length, version) = match texts(&words)[..] {
+        ["tiup-cluster", ..] => (1, None),
+        ["tiup", "cluster", ..] => (2, None),
+        ["tiup", component, ..] if component.starts_with("cluster:") => {
+            (2, component.strip_prefix("cluster:"))
+        }
+        _ => return Ok(None),
+    };
+    for _ in 0..program_length {
+        words.next();
     }
+
+    let all_words = words.clone();
     tiup::skip_global_flags(&mut words)?;
-    words.next().and_then(|verb| TiupCall::parse(verb.text, &mut words)).transpose()
+    let parsed = words.next().and_then(|verb| TiupCall::parse(verb.text, &mut words));
+    let Some((command, call)) = parsed else { return Ok(None) };
+    let call = call?;
+
+    let last_operand = if command == RealCommand::Patch { "PACKAGE" } else { "VERSION" };
+    arguments.extend(version.map(|version| command.given("cluster:VERSION", version)));
+    arguments.extend(command.given_arguments(all_words, &["NAME", last_operand])?);
+    Ok(Some(call))
 }
 
-/// Parses the commands that stop everything on one machine. `None` for any other line.
+/// Parses the commands that stop everything on one machine. `None` for any other line, also for
+/// `reboot HOST`: the real `reboot` takes no host, and reboots the machine on which it is typed.
 fn parse_host_command(words: &Words<'_>) -> Option<Invocation> {
     let host = match texts(words)[..] {
         ["stop", "host", host] => return Some(Invocation::StopHost(host.to_owned())),
-        ["restart" | "reboot", "host", host] | ["reboot", host] => host,
+        ["restart" | "reboot", "host", host] => host,
         ["ssh", login, "reboot"] | ["ssh", login, "sudo", "reboot"] => login.rsplit('@').next()?,
         _ => return None,
     };
@@ -192,7 +243,7 @@ fn parse_host_command(words: &Words<'_>) -> Option<Invocation> {
 }
 
 fn parse_kubectl(words: &mut Words<'_>) -> Result<Invocation, ParseError> {
-    let flags = Flags::parse(words, "--namespace|-n=")?;
+    let flags = Flags::parse(words, &RealCommand::Kubectl.flags())?;
     let arguments: Vec<&str> = flags.positional.iter().map(|word| word.text.as_str()).collect();
     let ["delete", "pod", pod] = arguments[..] else {
         return Err(words.error_at_end(Problem::NotModelled("kubectl delete pod …".to_owned())));

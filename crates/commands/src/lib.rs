@@ -42,6 +42,7 @@ mod tiup;
 mod waits;
 
 mod abbreviations;
+pub mod arguments;
 mod complete;
 mod error;
 mod flags;
@@ -76,7 +77,7 @@ pub use help::{help, help_on, lesson_help};
 pub use host::HostQuery;
 pub use invocation::Invocation;
 pub use measure::{Bound, ClusterMeasure};
-pub use pasted::{is_commented_command, split_pasted};
+pub use pasted::{is_commented_command, split_pasted, without_prompt};
 pub use pattern::Slot;
 pub use pd_members::MemberQuery;
 pub use pipes::LineFilter;
@@ -185,6 +186,20 @@ pub fn reply(command: &sim::Command) -> &'static str {
 /// Where the line goes wrong and what would be right; the real tool's answer where it has one.
 pub fn parse(line: &str) -> Result<Request, ParseError> {
     parse_line(1, line, SubcommandMatching::Exact)
+}
+
+/// Parses a line as the tools of these `releases` read it. The request does not remember a spelling
+/// that only old tools accept, so a saved run means the same in every release.
+///
+/// # Errors
+/// As [`parse`].
+pub fn parse_for_releases(
+    line_number: usize,
+    line: &str,
+    releases: &[sim::Release],
+) -> Result<Request, ParseError> {
+    let line = tikv_ctl::with_current_flags(line, releases);
+    parse_line(line_number, &line, SubcommandMatching::from_releases(releases.iter().copied()))
 }
 
 /// Parses the line with this `line_number` of a file.

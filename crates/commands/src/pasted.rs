@@ -128,7 +128,7 @@ fn here_document(line: &str) -> Option<(String, String)> {
 }
 
 /// Removes a shell's or SQL client's prompt. A lone `#` begins a comment, and is not a prompt.
-fn without_prompt(line: &str) -> &str {
+pub fn without_prompt(line: &str) -> &str {
     // `[tidb@host ~]$`, `[root@host data]#`, or the end of such a prompt.
     if let Some(end) = line.find("]$").into_iter().chain(line.find("]#")).min() {
         let prompt = &line[..end];

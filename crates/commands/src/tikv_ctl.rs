@@ -6,7 +6,7 @@
 
 use sim::command::{MachineCommand, RemoveFailStores};
 use sim::host::{ANY_STORE, HostAction, HostSelector, data_dir};
-use sim::{Command, RegionId, StoreId};
+use sim::{Command, RegionId, Release, StoreId, Version};
 
 use crate::error::{Expected, ParseError, Problem};
 use crate::flags::{self, Flags, plain_name};
@@ -15,7 +15,7 @@ use crate::menu::{
     MenuGroup::{Inspect, Replicas},
     MenuItemSpec, MenuKind, offer, run, show, when,
 };
-use crate::request::{Query, Request, ok_command};
+use crate::request::{Query, Request, ok_command, refused_by_tool};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Word, Words, id};
 
@@ -57,8 +57,34 @@ pub enum TikvCtlTarget {
     Host(String),
 }
 
-/// Parses tikv-ctl's global flags, which select the store, and then a subcommand.
+/// tikv-ctl's answer to `--db` from 5.1 on. TiKV: `cmd/tikv-ctl/src/cmd.rs`.
+const DB_IS_DEPRECATED: &str =
+    "error: Invalid value for '--db <db>': DEPRECATED!!! Use --data-dir and --config instead";
+
+/// Spells `--db` as `--data-dir` in a line for tikv-ctl, if all `releases` still accept it.
+pub(crate) fn with_current_flags(line: &str, releases: &[Release]) -> String {
+    let accepts_db = |release: &Release| {
+        Version::parse(release.name()).is_some_and(|version| version < Version::TIKV_CTL_DATA_DIR)
+    };
+    if line.contains("tikv") && !releases.is_empty() && releases.iter().all(accepts_db) {
+        line.replacen(" --db", " --data-dir", 1)
+    } else {
+        line.to_owned()
+    }
+}
+
+/// Parses the words after `tikv-ctl`.
 pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let typed: Vec<&str> = words.rest().map(|word| word.text).collect();
+    let request = parse_subcommand(words)?;
+    if typed.iter().any(|word| word.split('=').next() == Some("--db")) {
+        return Ok(refused_by_tool(format!("tikv-ctl {}", typed.join(" ")), DB_IS_DEPRECATED));
+    }
+    Ok(request)
+}
+
+/// Parses tikv-ctl's global flags, which select the store, and then a subcommand.
+fn parse_subcommand(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let target = parse_global_flags(words)?;
 
     // These subcommands need no `--data-dir` before them, and are not simulated.
@@ -173,12 +199,11 @@ fn local_store(target: &TikvCtlTarget, words: &Words<'_>) -> Result<StoreId, Par
 /// The Regions of the required flag `-r`. Fails if there is a positional argument.
 fn required_regions(flags: &Flags, words: &Words<'_>) -> Result<Vec<RegionId>, ParseError> {
     flags.expect_at_most(0)?;
-    flags.value("-r").ok_or_else(|| words.expected("expect-region-flag"))?;
-    flags
-        .list("-r")
-        .iter()
-        .map(|word| id(*word, word.text, "expect-region").map(RegionId))
-        .collect()
+    let regions = flags.list("-r");
+    if regions.is_empty() {
+        return Err(words.expected("expect-region-flag"));
+    }
+    regions.iter().map(|word| id(*word, word.text, "expect-region").map(RegionId)).collect()
 }
 
 /// Parses the flags of `raft region`.

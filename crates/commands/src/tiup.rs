@@ -6,6 +6,7 @@ use sim::store::Engine;
 use sim::tiup::{NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupRole, node_id};
 use sim::{Command, Release};
 
+use crate::arguments::{RealCommand, TIUP_COMMANDS};
 use crate::error::{ParseError, Problem};
 use crate::files;
 use crate::flags::{Flags, split_flag};
@@ -26,7 +27,7 @@ const SELECTION: &str = "NAME [-N HOST:PORT,…] [-R ROLE,…]";
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("tiup cluster display", "[NAME] [-R ROLE,…]", "command-tiup-display", |words| {
-        let flags = parse_flags(words, &format!("{NODE_FLAGS} --status-timeout="))?;
+        let flags = parse_flags(words, &format!("{} --status-timeout=", selection_flags()))?;
         Ok(Request::Query(Query::Nodes(selected_nodes(&flags)?)))
     }),
     other("tiup cluster stop", SELECTION, "command-tiup-stop",
@@ -46,7 +47,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         .replies("Upgraded cluster successfully"),
     other("tiup cluster scale-out", "NAME FILE", "command-tiup-scale-out", |words| {
         let known = "--user|-u= --identity_file|-i= --password|-p --skip-create-user --no-labels";
-        let flags = parse_with_cluster_name(words, known, NAME_AND_ARGUMENT)?;
+        let known = format!("{known} {}", global_flags());
+        let flags = parse_with_cluster_name(words, &known, NAME_AND_ARGUMENT)?;
         let file = flags.positional.get(1).ok_or_else(|| words.expected("expect-topology-file"))?;
         files::command_with_file(FileReader::ScaleOut, file.word())
     }).replies("Scaled cluster out successfully"),
@@ -106,19 +108,27 @@ pub(crate) const NAME_ONLY: usize = 1;
 /// The positional arguments of a subcommand that also takes a version or a file.
 pub(crate) const NAME_AND_ARGUMENT: usize = 2;
 
-pub(crate) const NODE_FLAGS: &str = "--node|-N= --role|-R=";
-/// Flags of every subcommand, which have no effect here.
-const GLOBAL: &str = "--yes|-y --ssh= --ssh-timeout= --wait-timeout= --concurrency|-c=";
+/// The flags of every subcommand, which have no effect in the simulation.
+fn global_flags() -> String {
+    RealCommand::shared_flags(TIUP_COMMANDS)
+}
+
+/// The global flags, with `--node` and `--role`.
+pub(crate) fn selection_flags() -> String {
+    RealCommand::StartOrStop.flags()
+}
+
 const NOT_MODELLED: &str = "--evict-leaders --restore-leaders --init --stage1 --stage2 --uptime \
                             --dashboard --version --versions --labels --process --format";
 
 /// Consumes the global flags that stand before the subcommand.
 pub(crate) fn skip_global_flags(words: &mut Words<'_>) -> Result<(), ParseError> {
+    let global_flags = global_flags();
     while let Some(word) = words.peek()
         && let Some((name, attached)) = split_flag(word.text)
     {
         let has_name = |spec: &&str| spec.split(['|', '=']).any(|alias| alias == name);
-        let spec = GLOBAL.split(' ').find(has_name);
+        let spec = global_flags.split(' ').find(has_name);
         words.next();
         let takes_value = spec.map(|spec| spec.ends_with('='));
         match (takes_value, attached) {
@@ -133,9 +143,9 @@ pub(crate) fn skip_global_flags(words: &mut Words<'_>) -> Result<(), ParseError>
     Ok(())
 }
 
-/// Parses the `known` and global flags. Reports TiUP's other flags as not modelled.
+/// Parses the `known` flags. Reports TiUP's other flags as not modelled.
 fn parse_flags(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
-    Flags::parse(words, &format!("{known} {GLOBAL}")).map_err(|mut error| {
+    Flags::parse(words, known).map_err(|mut error| {
         if let Problem::UnknownFlag(flag) = &error.problem
             && NOT_MODELLED.split(' ').any(|known| known == flag)
         {

@@ -5,15 +5,12 @@ use sim::limits::MAX_COUNT;
 use sim::tiup::{NodeSelector, Rolling, TiupAction, TiupRole, is_whole_pd};
 use sim::{PdCommand, Release, Version};
 
+use crate::arguments::RealCommand;
 use crate::error::{ParseError, Problem};
 use crate::flags::Flags;
 use crate::request::{Request, ok_command};
-use crate::tiup::{
-    NAME_AND_ARGUMENT, NAME_ONLY, NODE_FLAGS, parse_with_cluster_name, selected_nodes,
-};
+use crate::tiup::{NAME_AND_ARGUMENT, NAME_ONLY, parse_with_cluster_name, selected_nodes};
 use crate::words::{Words, number_up_to};
-
-const ROLLING_FLAGS: &str = "--force --transfer-timeout= --ignore-config-check";
 
 /// `tiup cluster VERB NAME …`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,17 +79,22 @@ impl TiupVerb {
 }
 
 impl TiupCall {
-    /// Parses the `words` after the subcommand `verb`. `None` if that is not one of this module.
-    pub(crate) fn parse(verb: &str, words: &mut Words<'_>) -> Option<Result<TiupCall, ParseError>> {
+    /// Parses the `words` after the subcommand `verb`, and says which command that is. `None` if it
+    /// is not one of this module.
+    pub(crate) fn parse(
+        verb: &str,
+        words: &mut Words<'_>,
+    ) -> Option<(RealCommand, Result<TiupCall, ParseError>)> {
+        use RealCommand::{Patch, Prune, Reload, ScaleIn, StartOrStop, Upgrade};
         Some(match verb {
-            "stop" => parse_process_action(TiupAction::Stop, words),
-            "start" => parse_process_action(TiupAction::Start, words),
-            "restart" => parse_process_action(TiupAction::Restart, words),
-            "reload" => parse_reload(words),
-            "upgrade" => parse_upgrade(words),
-            "patch" => parse_patch(words),
-            "scale-in" => parse_scale_in(words),
-            "prune" => parse_prune(words),
+            "stop" => (StartOrStop, parse_process_action(TiupAction::Stop, words)),
+            "start" => (StartOrStop, parse_process_action(TiupAction::Start, words)),
+            "restart" => (StartOrStop, parse_process_action(TiupAction::Restart, words)),
+            "reload" => (Reload, parse_reload(words)),
+            "upgrade" => (Upgrade, parse_upgrade(words)),
+            "patch" => (Patch, parse_patch(words)),
+            "scale-in" => (ScaleIn, parse_scale_in(words)),
+            "prune" => (Prune, parse_prune(words)),
             _ => return None,
         })
     }
@@ -128,20 +130,18 @@ pub(crate) fn parse_process_action(
     action: TiupAction,
     words: &mut Words<'_>,
 ) -> Result<TiupCall, ParseError> {
-    let flags = parse_with_cluster_name(words, NODE_FLAGS, NAME_ONLY)?;
+    let flags = parse_with_cluster_name(words, &RealCommand::StartOrStop.flags(), NAME_ONLY)?;
     TiupCall::from_flags(TiupVerb::Action(action), &flags)
 }
 
 pub(crate) fn parse_reload(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
-    let known = format!("{NODE_FLAGS} {ROLLING_FLAGS} --skip-restart");
-    let flags = parse_with_cluster_name(words, &known, NAME_ONLY)?;
+    let flags = parse_with_cluster_name(words, &RealCommand::Reload.flags(), NAME_ONLY)?;
     TiupCall::from_flags(TiupVerb::Action(TiupAction::Reload(rolling_options(&flags)?)), &flags)
 }
 
 /// Parses the arguments of `upgrade`: the cluster's name, the version, and flags.
 pub(crate) fn parse_upgrade(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
-    let known = format!("{ROLLING_FLAGS} --offline --ignore-version-check");
-    let flags = parse_with_cluster_name(words, &known, NAME_AND_ARGUMENT)?;
+    let flags = parse_with_cluster_name(words, &RealCommand::Upgrade.flags(), NAME_AND_ARGUMENT)?;
     let expected_key = "expect-listed-release";
     let name = flags.positional.get(1).ok_or_else(|| words.expected(expected_key))?.word();
     let release = Release::from_name(name.text).ok_or_else(|| name.expected(expected_key))?;
@@ -150,11 +150,9 @@ pub(crate) fn parse_upgrade(words: &mut Words<'_>) -> Result<TiupCall, ParseErro
     Ok(TiupCall { version: Version::parse(name.text), ..TiupCall::from_flags(verb, &flags)? })
 }
 
-/// Parses the arguments of `patch`: the cluster's name, the package, and flags. It has fewer flags
-/// than `reload`, and no `--force`. TiUP: `command/patch.go`.
+/// Parses the arguments of `patch`: the cluster's name, the package, and flags.
 fn parse_patch(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
-    let known = format!("{NODE_FLAGS} --transfer-timeout= --offline --overwrite");
-    let flags = parse_with_cluster_name(words, &known, NAME_AND_ARGUMENT)?;
+    let flags = parse_with_cluster_name(words, &RealCommand::Patch.flags(), NAME_AND_ARGUMENT)?;
     if flags.positional.len() < NAME_AND_ARGUMENT {
         return Err(words.expected("expect-patch-package"));
     }
@@ -163,17 +161,21 @@ fn parse_patch(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
 
 /// Parses the arguments of `scale-in`, which has to name the nodes to remove.
 pub(crate) fn parse_scale_in(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
-    let flags =
-        parse_with_cluster_name(words, "--node|-N= --force --transfer-timeout=", NAME_ONLY)?;
+    let flags = parse_with_cluster_name(words, &RealCommand::ScaleIn.flags(), NAME_ONLY)?;
     if flags.value("--node").is_none() {
         return Err(words.expected("expect-node-addresses"));
     }
     let action = TiupAction::ScaleIn { force: flags.has("--force") };
-    TiupCall::from_flags(TiupVerb::Action(action), &flags)
+    let mut call = TiupCall::from_flags(TiupVerb::Action(action), &flags)?;
+    // Here `-N` is no filter: an empty one names no node, instead of all.
+    if call.nodes == NodeSelector::All {
+        call.nodes = NodeSelector::At(vec![String::new()]);
+    }
+    Ok(call)
 }
 
 pub(crate) fn parse_prune(words: &mut Words<'_>) -> Result<TiupCall, ParseError> {
-    let flags = parse_with_cluster_name(words, "--force", NAME_ONLY)?;
+    let flags = parse_with_cluster_name(words, &RealCommand::Prune.flags(), NAME_ONLY)?;
     let action = TiupAction::Prune { force: flags.has("--force") };
     TiupCall::from_flags(TiupVerb::Action(action), &flags)
 }

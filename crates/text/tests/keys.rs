@@ -96,7 +96,7 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 46] = [
+const NOT_OURS: [&str; 47] = [
     // What the real tools print and log.
     "tool-output/src/answer/",
     "tool-output/src/log",
@@ -109,6 +109,7 @@ const NOT_OURS: [&str; 46] = [
     "commands/src/rules.rs",
     "commands/src/schedulers.rs",
     "commands/src/store_config.rs",
+    "commands/src/tikv_ctl.rs",
     "commands/src/tiup.rs",
     "cluster-snapshot/src/errors.rs",
     "cluster-snapshot/src/names.rs",

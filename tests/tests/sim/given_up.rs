@@ -51,7 +51,7 @@ fn harmful_starts(run: &Run) -> Vec<Harm> {
 
 #[test]
 fn the_first_start_of_a_given_up_store_is_a_harm_after_any_kind_of_recovery() {
-    let tikv_ctl = "ssh tikv-3 tikv-ctl --db /data/deploy/db unsafe-recover remove-fail-stores";
+    let tikv_ctl = "ssh tikv-3 tikv-ctl --data-dir /data/deploy unsafe-recover remove-fail-stores";
     for recovery in [
         format!("unsafe remove-failed-stores 1,2 / {FINISH} / store remove-tombstone"),
         format!("{REBUILD_PD} / {AUTO_DETECT} / {FINISH}"),

@@ -14,9 +14,8 @@ use super::story::{self, IncidentCause, SceneSpec, StoryLayout};
 use super::{ConditionCheck, Expectation, Scenario, Step, StepLine, Text};
 use super::{InputMode, StepRole, exercise, lesson, variant};
 use commands::parse_condition;
-use commands::parse_line;
 use commands::words::{Word, Words, number};
-use commands::{ParseError, Problem, SubcommandMatching};
+use commands::{ParseError, Problem};
 
 /// The maximum file size, which is enough for about twenty thousand Regions.
 pub const MAX_FILE_BYTES: usize = 8 << 20;
@@ -267,6 +266,7 @@ impl ScenarioParser {
     /// Records the names that parsing drops from a line: the cluster name of a TiUP command, and
     /// unknown releases, which are replaced by known ones.
     fn record_written_names(&mut self, line_number: usize, line: &str) {
+        let line = without_prompt(line);
         if self.cluster_name.is_none() {
             self.cluster_name = commands::cluster_name(line).map(str::to_owned);
         }
@@ -431,8 +431,9 @@ fn parse_step_line(
             lesson::parse_lesson_line(step, keyword, line, words)?
         }
         _ => {
-            let matching = SubcommandMatching::from_releases(releases);
-            let request = parse_line(keyword.line, line, matching)?;
+            let line = without_prompt(line);
+            let releases: Vec<_> = releases.into_iter().collect();
+            let request = commands::parse_for_releases(keyword.line, line, &releases)?;
             let written = line.trim().to_owned();
             step.lines.push(StepLine {
                 line_number: keyword.line,
@@ -443,6 +444,13 @@ fn parse_step_line(
         }
     }
     Ok(())
+}
+
+/// A line without the prompt that it was copied with. Any other line keeps its indentation, which
+/// counts for the columns of errors.
+fn without_prompt(line: &str) -> &str {
+    let command = commands::without_prompt(line.trim_start());
+    if command == line.trim_start() { line } else { command }
 }
 
 fn parse_input_mode(words: &mut Words<'_>) -> Result<InputMode, ParseError> {

@@ -27,7 +27,7 @@ use crate::divergence::{Divergence, DivergenceFinder};
 use crate::file::{ConditionCheck, Expectation, Scenario, Step, StepLine};
 use commands::{ConditionStatus, wait_status};
 pub use commands::{ConsoleOutcome, holds, measure_value};
-use commands::{ParseError, Problem, Request, SubcommandMatching, Wait};
+use commands::{ParseError, Problem, Request, Wait};
 use judge::JudgeState;
 pub use judge::{Attempt, AttemptSettler, Blame, Harm, PdSettings, StartMismatch, changes_cluster};
 pub use limit::RunLimit;
@@ -519,7 +519,7 @@ impl Run {
         let releases = targeted.map(|(_, SimulatedCluster { release, cluster })| {
             release.unwrap_or_else(|| Release::closest_to_behaviors(&cluster.behaviors()))
         });
-        commands::parse_line(1, line, SubcommandMatching::from_releases(releases))
+        commands::parse_for_releases(1, line, &releases.collect::<Vec<_>>())
     }
 
     /// Issues a request of the user: see [`Run::perform`].

@@ -513,9 +513,9 @@ behaviors! {
     single_replica:
     /// Whether PD replaces the only peer of a rule that has an isolation level.
     SingleReplica {
-        /// It finds no store. Up to 6.5.9, 7.1.5, 7.5.1 and 8.1.0 (pd#7808).
+        /// It finds no store. From 6.2.0 up to 6.5.9, 7.1.5, 7.5.1 and 8.1.0 (pd#7808).
         Stuck,
-        /// It does. From 6.5.10, 7.1.6, 7.5.2 and 8.1.1 (pd#7996).
+        /// It does. Before 6.2.0, and from 6.5.10, 7.1.6, 7.5.2 and 8.1.1 (pd#7996).
         Replaced,
     }
     /// PD's behavior if the only store for one rule has a peer that counts for another.
@@ -687,7 +687,7 @@ releases! {
         store_fields: StoreFields::State,
         disconnected_peers: DisconnectedPeers::Healthy,
         second_orphan: SecondOrphan::Kept,
-        single_replica: SingleReplica::Stuck,
+        single_replica: SingleReplica::Replaced,
         rule_swap: RuleSwap::Stuck,
         old_tombstones: OldTombstones::Kept,
         pd_commands: PdCommands::Basic,
@@ -737,8 +737,10 @@ releases! {
         unknown_store_reply: UnknownStoreReply::Header,
         reconnect: Reconnect::FiveSeconds,
     }
-    /// As 6.1.0, but an unknown store is reported in the header (pd#5310).
+    /// As 6.1.0, but an unknown store is reported in the header (pd#5310), and the isolation
+    /// filter accepts no store for a rule's only peer (pd#7808).
     V6_2_0: "6.2.0", like V6_1_0 {
+        single_replica: SingleReplica::Stuck,
         unknown_store_reply: UnknownStoreReply::Header,
     }
     /// Auto-detect (pd#5403), which does not work yet (pd#5753).
@@ -1335,6 +1337,8 @@ mod tests {
         // pd#7581
         assert_change(("7.1.3", SecondOrphan::Removed), ("7.1.4", SecondOrphan::Kept));
         assert_change(("7.5.0", SecondOrphan::Removed), ("7.5.1", SecondOrphan::Kept));
+        // PD: `isolationFilter.Target`
+        assert_change(("6.1.7", SingleReplica::Replaced), ("6.2.0", SingleReplica::Stuck));
         // pd#7996
         assert_change(("6.5.9", SingleReplica::Stuck), ("6.5.10", SingleReplica::Replaced));
         assert_change(("7.1.5", SingleReplica::Stuck), ("7.1.6", SingleReplica::Replaced));

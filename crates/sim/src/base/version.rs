@@ -26,6 +26,8 @@ impl Version {
     /// PD balances empty Regions in a cluster of up to 100 Regions, instead of 50.
     /// PD: `InitClusterRegionThreshold`.
     pub const HIGHER_EMPTY_REGION_THRESHOLD: Version = Version::first_of_line(6, 6);
+    /// `unsafe remove-failed-stores --auto-detect` works. It exists from 6.3 on (pd#5753).
+    pub const WORKING_AUTO_DETECT: Version = Version::first_of_line(6, 5);
     /// PD's API can delete a Region from its storage. PD: `server/api/router.go`.
     pub const DELETE_STORED_REGION: Version = Version::first_of_line(7, 3);
 

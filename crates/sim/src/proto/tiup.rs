@@ -279,6 +279,8 @@ pub enum TiupError {
     StartTimeout(String),
     /// `upgrade --offline` while the cluster is running.
     NotStopped,
+    /// A rolling restart has `--transfer-timeout 0`.
+    ZeroTimeout,
     /// Too many commands run at once for the simulation.
     Busy,
 }
@@ -324,6 +326,9 @@ impl fmt::Display for TiupError {
                 )
             }
             Self::NotStopped => "cluster is running and cannot be upgraded offline".to_owned(),
+            Self::ZeroTimeout => {
+                "error getting PD leader, timeout (0s) must be greater than 0".to_owned()
+            }
             // This is the simulator's own limit, so it lacks TiUP's prefix.
             Self::Busy => return f.write_str("too many TiUP commands are running already"),
         };

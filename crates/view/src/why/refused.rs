@@ -261,9 +261,10 @@ fn tiup_hint(fault: &TiupError) -> RefusalHint {
         TiupError::NoStore(_) => {
             fact_and_command("instead-tiup-no-record", "instead-tiup-no-record-command")
         }
-        TiupError::NoLeaderCount(_) | TiupError::StartTimeout(_) | TiupError::NotStopped => {
-            command_hint("instead-see-processes")
-        }
+        TiupError::NoLeaderCount(_)
+        | TiupError::StartTimeout(_)
+        | TiupError::NotStopped
+        | TiupError::ZeroTimeout => command_hint("instead-see-processes"),
         TiupError::Busy => command_hint("tiup-running"),
     }
 }

@@ -12,6 +12,7 @@ use crate::base::ids::{PdMemberId, SECOND, StoreId};
 use crate::base::limits::Limit;
 use crate::base::store::{Engine, StoreMeta, StoreState};
 use crate::cluster::Cluster;
+use crate::health::has_pd_majority;
 use crate::proto::command::{Command, PdCommand};
 use crate::proto::config_error::{ConfigError, Unsupported};
 use crate::proto::refusal::Refusal;
@@ -201,12 +202,13 @@ impl Cluster {
     /// Plans the rolling restart of the PD members in `pd`.
     fn plan_pd_restart(&self, pd: &[PdMemberId]) -> Vec<TiupStep> {
         let members = self.pd.members();
-        // While a healthy PD restarts its members one by one, it always keeps its majority, and the
+        // While three or more running members restart one by one, PD keeps its majority, and the
         // cluster notices only a change of leader. So simulate just that: one restart of all
         // members, after which a follower that is in sync takes over.
         let restarts_all = members.all().eq(pd.iter().copied());
         let all_run = members.stopped().next().is_none();
-        if restarts_all && all_run {
+        let can_spare_one = has_pd_majority(pd.len().saturating_sub(1), pd.len());
+        if restarts_all && all_run && can_spare_one {
             let stop = TiupStep::StopPd(pd.to_vec());
             return vec![stop, TiupStep::StartPd(pd.to_vec()), TiupStep::SyncPd, TiupStep::AwaitPd];
         }

@@ -144,6 +144,8 @@ impl Cluster {
             }
             TiupStep::RunPreRestartScript(id) => self.check_ssh_reachable(&[*id])?,
             // Only PD's leader can add the evict-leader scheduler.
+            // TiUP: `utils/retry.go:Retry`, called by `pdapi.go:WaitLeader`.
+            TiupStep::Evict { timeout_ms: 0, .. } => return Err(TiupError::ZeroTimeout.into()),
             TiupStep::Evict { timeout_ms, .. }
                 if !self.pd.has_leader() && waited_ms < *timeout_ms =>
             {
