@@ -42,7 +42,10 @@ pub(crate) struct Options {
     /// default, the report has only what users have lost, the cause, and the next command
     #[arg(long)]
     full: bool,
-    /// Report whether this command is safe to run now. The command is not run
+    /// Report whether this command is safe to run now. The command is not run. It can be: tiup
+    /// cluster start, stop, restart, reload, upgrade, patch, scale-in or prune; pd-ctl store
+    /// delete, store remove-tombstone or unsafe remove-failed-stores; ALTER TABLE … SET TIFLASH
+    /// REPLICA; ssh HOST reboot; kubectl delete pod; or the console's stop, start and restart
     #[arg(long, value_name = "COMMAND")]
     before: Option<String>,
     /// With --before: accept that queries on TiFlash fail while an upgrade or a reload restarts a

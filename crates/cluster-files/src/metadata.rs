@@ -12,7 +12,7 @@ use crate::topology::Topology;
 use crate::{LogMatch, LogMessage, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 7;
+pub(crate) const FORMAT_VERSION: u64 = 8;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -82,7 +82,7 @@ pub(crate) struct StoredLogMatch {
 
 /// Each message with its stored name. Those about a store, Region or table get this ID. The common
 /// errors are not here: they are stored under their keys.
-fn named_messages(id: u64) -> [(&'static str, LogMessage); 33] {
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 34] {
     [
         ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
         ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
@@ -111,6 +111,7 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 33] {
         ("tiflash-behind", LogMessage::TiflashBehind),
         ("operator-timeout", LogMessage::OperatorTimeout(RegionId(id))),
         ("tombstone-kept", LogMessage::TombstoneKept(StoreId(id))),
+        ("stays-offline", LogMessage::StaysOffline(StoreId(id))),
         ("tiflash-not-ready", LogMessage::TiflashNotReady(TableId(id))),
         ("voter-demoted", LogMessage::VoterDemoted(StoreId(id))),
         ("reachable-voter-demoted", LogMessage::ReachableVoterDemoted(StoreId(id))),

@@ -92,6 +92,8 @@ fn write_tables(snapshot: &Snapshot, out: &mut impl Write) -> io::Result<()> {
     for id in ids.chain(snapshot.tiflash_progress.keys()).collect::<BTreeSet<_>>() {
         let name = snapshot.database_and_name(*id);
         let progress = snapshot.tiflash_progress.get(id);
+        // A count that only a rule gave is read from that rule again.
+        let is_listed = !snapshot.tiflash_tables_from_rules.contains(id);
         // The progress is kept in ten-thousandths, and TiDB prints it as a fraction.
         let fraction = |points: u64| format!("{}.{:04}", points / 10_000, points % 10_000);
         let row = json!({
@@ -99,7 +101,7 @@ fn write_tables(snapshot: &Snapshot, out: &mut impl Write) -> io::Result<()> {
             "TABLE_SCHEMA": name.map(|(database, _)| database),
             "TABLE_NAME": name.map(|(_, table)| table),
             "PARTITION_NAME": snapshot.partitions.get(id),
-            "REPLICA_COUNT": snapshot.tiflash_replicas.get(id),
+            "REPLICA_COUNT": snapshot.tiflash_replicas.get(id).filter(|_| is_listed),
             "LOCATION_LABELS": snapshot.tiflash_labels.get(id).map(|labels| labels.join(",")),
             "AVAILABLE": progress.map(|progress| progress.is_available),
             "PROGRESS": progress.map(|progress| fraction(progress.progress_bp)),
@@ -245,6 +247,7 @@ fn needs_storing(problem: &Problem) -> bool {
         | Problem::NoPeerStatus { .. }
         | Problem::MissingRows { .. }
         | Problem::UncheckedRows
+        | Problem::FilteredStores
         | Problem::StatesConflict { .. }
         | Problem::StoresDiffer { .. }
         | Problem::ScaleInEnded { .. }

@@ -45,11 +45,12 @@ const fn out_of_scope(key: &'static str, words: &'static [&'static str]) -> Know
 
 /// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
-static KNOWN_ERRORS: [KnownError; 24] = [
+static KNOWN_ERRORS: [KnownError; 25] = [
     error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"],
         NextInput::TikvLog),
     error("pasted-no-region-leader", &["build operator for region with no leader"],
         NextInput::Regions),
+    error("pasted-no-such-peer", &["region has no peer in store"], NextInput::Regions),
     error("pasted-no-pd-leader",
         &["[503] no leader", "[500] no leader", "redirect finds no leader"], NextInput::Nodes),
     error("pasted-refused", &["connect: connection refused"], NextInput::Nodes),

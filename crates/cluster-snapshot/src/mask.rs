@@ -259,12 +259,18 @@ impl Snapshot {
         };
 
         let addresses = masked_addresses(&self.stores);
+        let mut peer_addresses: BTreeMap<String, String> = BTreeMap::new();
         for (store, address) in self.stores.values_mut().zip(addresses) {
+            let real_peer_address = store.peer_address.clone();
             // The store's other addresses get the same host, and keep their ports.
             let host = address.rsplit_once(':').map_or(address.as_str(), |(host, _)| host);
             for other in [&mut store.peer_address, &mut store.node].into_iter().flatten() {
                 let port = other.rsplit_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
                 *other = port.map_or(host.to_owned(), |port| format!("{host}:{port}"));
+            }
+            // Stores that share a peer address still do so afterwards, even on different hosts.
+            if let Some((real, masked)) = real_peer_address.zip(store.peer_address.take()) {
+                store.peer_address = Some(peer_addresses.entry(real).or_insert(masked).clone());
             }
             store.meta.address = address;
             for (label, value) in &mut store.meta.labels {
@@ -426,6 +432,7 @@ fn file_names_mut(problem: &mut Problem) -> &mut [String] {
         | Problem::NoPeerStatus { .. }
         | Problem::MissingRows { .. }
         | Problem::UncheckedRows
+        | Problem::FilteredStores
         | Problem::UnknownStores { .. }
         | Problem::UnknownStates { .. }
         | Problem::ReportedDown { .. }

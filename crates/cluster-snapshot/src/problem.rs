@@ -33,6 +33,8 @@ pub enum Problem {
         fault: ExportFault,
     },
     NoStores,
+    /// The command above the only list of stores shows that it leaves some out.
+    FilteredStores,
     NoRegions,
     /// A list has fewer entries, `read`, than its field `count` says.
     CountTooHigh {
@@ -275,6 +277,7 @@ impl Problem {
             Problem::MissingRows { count } => text!(lang, "input-missing-rows", count),
             Problem::UncheckedRows => lang.text("input-unchecked-rows").to_owned(),
             Problem::NoStores => lang.text("plan-no-stores").to_owned(),
+            Problem::FilteredStores => lang.text("input-filtered-stores").to_owned(),
             Problem::NoRegions => lang.text("plan-no-regions").to_owned(),
             Problem::CountTooHigh { of, place, count, read } => {
                 text!(lang, "plan-count-too-high", place, list = of.name(lang), count, read)
@@ -344,6 +347,7 @@ impl Problem {
     pub fn suggested_command(&self) -> Option<&'static str> {
         match self {
             Problem::NoStores
+            | Problem::FilteredStores
             | Problem::UnknownStates { .. }
             | Problem::StatesConflict { .. }
             | Problem::ReportedDown { .. }
@@ -413,6 +417,7 @@ impl Problem {
             || matches!(
                 self,
                 Problem::NoStores
+                    | Problem::FilteredStores
                     | Problem::UnknownStates { .. }
                     | Problem::NewLeader { .. }
                     | Problem::StatesConflict { .. }
@@ -431,6 +436,7 @@ impl Problem {
             Problem::Archive { .. }
             | Problem::NewLeader { .. }
             | Problem::NoStores
+            | Problem::FilteredStores
             | Problem::NoRegions
             | Problem::NoPeerStatus { .. }
             | Problem::MissingRows { .. }

@@ -87,6 +87,8 @@ pub struct Snapshot {
     pub partitions: BTreeMap<TableId, String>,
     /// How many TiFlash replicas each table is configured to have.
     pub tiflash_replicas: BTreeMap<TableId, u64>,
+    /// Those of these tables that TiDB has not listed, and whose count is that of PD's rule.
+    pub tiflash_tables_from_rules: BTreeSet<TableId>,
     /// The `LOCATION LABELS` of the tables that have any.
     pub tiflash_labels: BTreeMap<TableId, Vec<String>>,
     /// Whether an uncut result of `information_schema.tiflash_replica` was read.

@@ -38,8 +38,21 @@ impl Snapshot {
     /// their own, so the heartbeats of the stores that are Up stand for the present.
     pub fn has_recent_heartbeat(&self, store: &Store) -> Option<bool> {
         let up_stores = self.stores.values().filter(|store| store.status == Some(StoreStatus::Up));
-        let now = up_stores.filter_map(|store| store.last_heartbeat).max()?;
+        let Some(now) = up_stores.filter_map(|store| store.last_heartbeat).max() else {
+            return self.has_lost_its_address(store).then_some(false);
+        };
         Some(now.saturating_sub(store.last_heartbeat?) <= DISCONNECTED_AFTER)
+    }
+
+    /// Whether a node without data has started at the store's address, well after the store's last
+    /// heartbeat. The store's own process then no longer listens there.
+    fn has_lost_its_address(&self, store: &Store) -> bool {
+        // The times of logs can be compared only with heartbeats whose time zone is known.
+        let Some(last_heartbeat) = self.now_ms.and(store.last_heartbeat) else { return false };
+        self.log_matches.iter().any(|line| {
+            line.message == crate::LogMessage::AddressHeld(store.meta.id)
+                && line.last_ms > Some(last_heartbeat.saturating_add(DISCONNECTED_AFTER))
+        })
     }
 
     /// Whether the cluster is older than this version; `None` if unknown.

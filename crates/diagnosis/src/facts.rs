@@ -21,7 +21,7 @@ use sim::tidb::PROGRESS_FULL;
 use sim::{PeerId, Release, ScheduleConfig, StoreId, TableId};
 
 use crate::RecoveryProgress;
-use crate::findings::{balancing, down_nodes, given_up, key_gaps};
+use crate::findings::{balancing, contradictions, down_nodes, given_up, key_gaps};
 use crate::recovery::tables::TableIds;
 use cluster_snapshot::{Problem, Snapshot, Store};
 
@@ -71,6 +71,16 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
             .into_iter()
             .map(|(_, store)| store)
             .collect(),
+        stores_sharing_addresses: contradictions::shared_addresses(snapshot)
+            .into_values()
+            .flatten()
+            .collect(),
+        nodes_to_prune: contradictions::nodes_to_prune(snapshot, recovery.as_ref())
+            .into_iter()
+            .map(|(_, store)| store)
+            .collect(),
+        do_settings_disagree: !contradictions::disagreeing_settings(snapshot).is_empty(),
+        leftover_tiflash_rules: contradictions::leftover_tiflash_rules(snapshot),
         stores_left_empty: balancing::stores_left_empty(snapshot),
         has_no_regions: has_no_regions(snapshot),
         regions: region_facts(snapshot),

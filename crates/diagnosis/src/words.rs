@@ -1,10 +1,47 @@
 //! The translated texts for findings, health issues, and the stages and obstacles of a recovery.
 
+use cluster_snapshot::Snapshot;
+use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::recovery::RecoveryObstacle;
 use sim::health::{Code, HealthIssue};
 use sim::region::{Peer, RegionEpoch};
 use text::{Lang, short_list, text};
+
+/// What it takes to turn causes and evidence into sentences.
+#[derive(Clone, Copy)]
+pub struct Wording<'a> {
+    pub(crate) snapshot: &'a Snapshot,
+    pub(crate) lang: Lang,
+    /// Whether the sentences are for the short report.
+    pub(crate) is_brief: bool,
+}
+
+impl<'a> Wording<'a> {
+    pub fn full(snapshot: &'a Snapshot, lang: Lang) -> Wording<'a> {
+        Wording { snapshot, lang, is_brief: false }
+    }
+
+    pub fn brief(snapshot: &'a Snapshot, lang: Lang) -> Wording<'a> {
+        Wording { snapshot, lang, is_brief: true }
+    }
+
+    /// Stores as an operator knows them: `TiKV 1 (10.0.1.1:20160)`.
+    pub(crate) fn stores(self, ids: &[StoreId]) -> String {
+        self.snapshot.describe_stores(ids, self.lang)
+    }
+
+    /// The name of a log. The short report leaves its folders out, unless they tell logs apart.
+    pub(crate) fn log(self, path: &str) -> &str {
+        let has_same_name = |other: &String| other != path && base_name(other) == base_name(path);
+        let needs_path = !self.is_brief || self.snapshot.log_paths.iter().any(has_same_name);
+        if needs_path { path } else { base_name(path) }
+    }
+}
+
+fn base_name(path: &str) -> &str {
+    path.rsplit(['/', '\\']).next().unwrap_or(path)
+}
 
 /// The name of a kind of finding, as a clause without a full stop.
 pub fn code_name(code: Code, lang: Lang) -> &'static str {

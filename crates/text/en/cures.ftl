@@ -4,12 +4,14 @@ cure-first = What to do
 cure-instead = Or instead
 cure-if-lost = { $count ->
     [one] Only if the data of store { $stores } is lost for good
-   *[other] Only if the data of all these stores ({ $stores }) is lost for good. If one of them still has its data, and was neither given up nor marked as destroyed, start it and diagnose again
+   *[other] Only if the data of all these stores ({ $stores }) is lost for good
 }
-cure-if-machines-lost = Only if these stores ({ $stores }) and the members of PD on their machines are lost for good. If one of them still has its data, and was neither given up nor marked as destroyed, start it and diagnose again
+cure-if-machines-lost = Only if these stores ({ $stores }) and the members of PD on their machines are lost for good
+cure-else-start = If one of them still has its data, and was neither given up nor marked as destroyed, start it and diagnose again
 cure-if-pd-empty = Only if PD’s old data is lost for good
 cure-if-pd-lost = Only if these members of PD have lost their data for good
-cure-again = Only if you no longer need the data of these stores ({ $stores }). An earlier recovery has already given them up, and this cure continues it
+cure-again = Only if you no longer need the data of these stores ({ $stores })
+cure-continues = An earlier recovery has already given them up, and this cure continues it
 cure-if-mistaken-tombstone = Only if the store became a Tombstone by mistake: it still has its data, and no recovery has given it up
 cure-if-not-joining = Only if no new member of PD is joining right now
 cure-folded = { $loss }. To see the steps, add `{ $flag }`
@@ -31,6 +33,44 @@ steps-need-jq = Some of the commands need `jq`
 steps-if-check-fails = If a check prints a `silent_store`, the cure needs that store, and it no longer reports. If it prints any other node, that node has returned. If it prints `false`, PD does not confirm the files: it may hear no store, or belong to another cluster. After any unexpected answer, stop, save the files and diagnose again. If a node keeps crashing, stop that node first
 step-gate = Run this check first: { $check }
 step-after-gate = Then, at once:
+purpose-setting = Restore the default of `{ $name }`
+purpose-set-tiflash = Set the number of TiFlash replicas to { $count }
+purpose-remove-tiflash = Remove the TiFlash replicas
+purpose-keep-store = Keep the store in the cluster
+purpose-give-up = Take the lost stores offline
+purpose-recover = Give up the failed stores, all at once
+purpose-delete-member = Delete the member that never started
+purpose-topology = Describe the new nodes in a topology file
+purpose-await-recovery = Wait for the recovery
+purpose-find-region = Ask the stores for the Region
+purpose-forget-region = Delete PD’s copy of the Region
+purpose-delete-rule = Delete the leftover rules
+purpose-remove-peer = Remove the member that will never answer
+purpose-evict = Move the leaders off the store while you check its disk
+purpose-check-network = Test the connections between the stores
+purpose-save = Save more output, and diagnose again
+purpose-check = Check that the files still describe the cluster
+purpose-check-silent = Check that the nodes are still lost
+purpose-check-addresses = Check that no other store has their addresses
+purpose-check-scheduling = Check that PD may add and remove replicas
+purpose-show-operators = See which operators are running
+purpose-check-pods = Find out why the Pods are not running
+purpose-start-stores = { $count ->
+    [one] Start the store
+   *[other] Start the stores
+}
+purpose-start-pd = { $count ->
+    [one] Start the member of PD
+   *[other] Start the members of PD
+}
+purpose-stop = Stop the stores for an offline repair
+purpose-keep-stopped = Keep the nodes stopped
+purpose-restart = Restart the nodes at the same time
+purpose-reload = Restart the { $engine } stores one by one
+purpose-upgrade = Upgrade the cluster
+purpose-add-stores = Add new stores
+purpose-add-member = Add a new member to PD
+purpose-remove-nodes = Remove the lost nodes
 wait-up = Wait until PD shows the stores as Up
 wait-majority = Wait until enough stores are back to give the Regions their majority
 wait-members = Wait until the members of PD answer

@@ -137,6 +137,10 @@ report-would-lose = Without { $label } { $groups }, { $regions ->
     [one] one Region would lose its majority
    *[other] { $regions } Regions would lose their majority
 }{ $tables }
+report-would-lose-copy = Without { $label } { $groups }, { $regions ->
+    [one] one Region would lose its only copy
+   *[other] { $regions } Regions would lose their only copy
+}{ $tables }
 report-worst-two = Two failures at once: { $pairs ->
     [one] one pair would take the majority
    *[other] { $pairs } pairs would take the majority

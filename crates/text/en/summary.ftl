@@ -55,7 +55,6 @@ summary-also-down = { $count ->
 }
 summary-may-serve = The silent stores may still run and serve, if they merely cannot reach PD
 summary-unnamed-tables = Before a recovery, add the names of the tables, as `--full` describes
-summary-save-more = Save more output, and diagnose again
 summary-cure = { $purpose } (`{ $flag }`)
 summary-cure-if = { $condition }: `{ $flag }`
 summary-cure-for = For [{ $code }]: { $purpose } (`{ $flag }`)
@@ -75,6 +74,14 @@ next-add-output = { $count ->
    *[other] Add the output of these commands, and diagnose again.
 }
 next-only-if = { $condition }, { $advice }
+decide-recover = give up the failed stores, all at once
+decide-give-up = take the lost stores offline, so that PD replaces their replicas
+decide-remove-nodes = remove the lost nodes
+decide-rebuild-pd = rebuild PD with `pd-recover`
+decide-erase-tombstones = erase the Tombstone records, so that the store can register again
+decide-delete-member = delete the member that never started
+decide-upgrade-and-recover = upgrade to { $release }, and run the recovery again
+decide-recover-again = run the recovery again, and name every failed store
 next-gated-steps = `{ $flag }` prints its steps and their checks.
 next-also = Also: { $note }
 next-then = Then: { $note }
@@ -97,3 +104,6 @@ short-subject-limits = schedule limits
 short-subject-schedulers = schedulers
 short-subject-pd-members = PD’s members
 short-subject-logs = logs
+short-subject-all-stores = other stores
+short-subject-all-regions = other Regions
+short-subject-tikv-logs = TiKV’s logs

@@ -21,6 +21,7 @@ input-kind-office = 工作簿或其他办公文档。请将每个工作表另存
 input-no-marks = 有 { $count } 个 Region 的形式无法显示其 leader，或其 down peer 和 pending peer。请使用 `pd-ctl region` 的完整输出
 input-missing-rows = 各 store 的 peer 总数比 `tikv_region_peers` 的行数多 { $count } 个。结果被截断或过滤，或者集群在两次查询之间发生了变化。请重新查询
 input-unchecked-rows = store 列表没有 `REGION_COUNT`，无法确认 `tikv_region_peers` 的行是否完整。请查询 `tikv_store_status` 的所有列
+input-filtered-stores = store 列表上方的命令带有过滤条件，因此可能缺少部分 store。请添加 `pd-ctl store` 的完整输出
 input-regions-differ = 这些 Region 出现了多次，且副本不同：{ $regions }。只采用其中一份描述
 input-keyspaces = 有 { $count } 个 Region 属于 keyspace。不同 keyspace 的表 ID 会重复，因此按 keyspace 和表 ID 显示它们所属的表
 input-kind-tikv-log = 这是 TiKV 日志，但各行被截断，或格式早于统一日志格式

@@ -96,6 +96,7 @@ report-one-store = store
 report-machine = 机器
 report-any-one = { $count } 个 { $label } 中任意一个发生故障，所有 Region 仍拥有多数派
 report-would-lose = 如果 { $label } { $groups } 发生故障，{ $regions } 个 Region 会失去多数派{ $tables }
+report-would-lose-copy = 如果 { $label } { $groups } 发生故障，{ $regions } 个 Region 会失去唯一的副本{ $tables }
 report-worst-two = 同时发生两个故障：除各自单独造成的影响外，还有 { $pairs } 种组合会使更多 Region 失去多数派，其中最严重的情况：{ $worst }
 report-labels = 标签
 report-label-missing = 以下 store 没有标签 `{ $label }`，而其他 store 有：{ $stores }

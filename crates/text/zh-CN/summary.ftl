@@ -46,7 +46,6 @@ summary-also-down = { $count ->
 }
 summary-may-serve = 没有心跳的 store 可能只是连不上 PD，仍在运行并提供服务
 summary-unnamed-tables = 执行恢复之前，请按 `--full` 中的说明补充表名
-summary-save-more = 保存更多输出，再次诊断
 summary-cure = { $purpose }（`{ $flag }`）
 summary-cure-if = { $condition }：`{ $flag }`
 summary-cure-for = 针对 [{ $code }]：{ $purpose }（`{ $flag }`）
@@ -66,6 +65,14 @@ next-add-output = { $count ->
    *[other] 添加这些命令的输出，再次诊断。
 }
 next-only-if = { $condition }：{ $advice }
+decide-recover = 一次性放弃所有故障 store
+decide-give-up = 下线丢失的 store，让 PD 替换其上的副本
+decide-remove-nodes = 移除丢失的节点
+decide-rebuild-pd = 用 `pd-recover` 重建 PD
+decide-erase-tombstones = 清除 Tombstone 记录，使该 store 可以重新注册
+decide-delete-member = 删除从未启动的成员
+decide-upgrade-and-recover = 升级到 { $release }，然后重新执行恢复
+decide-recover-again = 重新执行恢复，并指定所有故障 store
 next-gated-steps = `{ $flag }` 会输出处理步骤及其前置检查。
 next-also = 同时：{ $note }
 next-then = 然后：{ $note }
@@ -88,3 +95,6 @@ short-subject-limits = 调度限制
 short-subject-schedulers = 调度器
 short-subject-pd-members = PD 成员
 short-subject-logs = 日志
+short-subject-all-stores = 其他 store
+short-subject-all-regions = 其他 Region
+short-subject-tikv-logs = TiKV 的日志

@@ -20,8 +20,9 @@ use crate::operator::{self, cluster};
 pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     let all = [case.tikv.clone(), case.tiflash.clone()].concat();
     let store = StoreId(prng.one_of(&all));
-    let address = cluster(&run).store(store).expect("it is of the case").meta().address.clone();
-    let host = address.split(':').next().unwrap_or_default();
+    let meta = cluster(&run).store(store).expect("it is of the case").meta().clone();
+    let node = sim::tiup::node_id(meta.engine, &meta.address);
+    let host = meta.address.split(':').next().unwrap_or_default();
     let (table, _) = prng.one_of(&case.tables);
     let count = prng.between(1, 2);
     let list = |ids: Vec<u64>| ids.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
@@ -32,7 +33,7 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
             (format!("restart host pd-{nth}"), format!("stop pd {nth}"), Goal::Nothing)
         }
         0 => stop(format!("stop store {}", list(prng.some_of(&all, 2)))),
-        1 => stop(format!("tiup cluster stop prod -N {address}")),
+        1 => stop(format!("tiup cluster stop prod -N {node}")),
         // Service has to go on while a restart lasts, however long that is.
         2 => (format!("restart store {store}"), format!("stop store {store}"), Goal::Nothing),
         3 => {
@@ -137,12 +138,6 @@ impl Goal {
     /// Waits for the command's goal, and describes the harm that it has done. Missing the goal
     /// counts as harm.
     fn harm(&self, run: &mut Run, before: &Service, is_refused: bool) -> Option<String> {
-        // The answer says that a setting would delay the command, and that is no harm.
-        if !matches!(self, Goal::Nothing) {
-            type_line(run, "pd-ctl config set halt-scheduling false");
-            type_line(run, "pd-ctl config set replica-schedule-limit 64");
-        }
-
         let (wait, leaving) = match self {
             Goal::Nothing => (None, None),
             Goal::Tombstone(store) => (Some(format!("store {store} is Tombstone")), Some(*store)),

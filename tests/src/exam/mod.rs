@@ -7,6 +7,7 @@
 pub mod busy;
 pub mod cases;
 pub mod gate;
+pub mod rebuild;
 pub mod returns;
 pub mod shifts;
 pub mod tiup;

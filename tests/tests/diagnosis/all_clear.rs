@@ -39,7 +39,7 @@ fn a_down_node_of_the_database_is_a_fault_that_can_be_muted() {
     for role in ["pd", "tikv", "tiflash", "tidb", "tidb (patched)"] {
         for state in ["Down", "N/A"] {
             let situation = sound().with("nodes", &row(role, "secret", state));
-            assert!(situation.finding(Code::NodeDown).evidence[0].contains("secret:4000"));
+            assert!(situation.evidence(Code::NodeDown)[0].contains("secret:4000"));
 
             let masked = situation.masked();
             assert!(!masked.files[0].1.contains("secret"));
@@ -160,8 +160,8 @@ fn only_a_fresh_line_about_a_full_disk_is_a_fault() {
         line("ERROR", "a.cpp", "errno: 28, strerror: No space left on device"),
         line("WARN", "a.rs", "disk usage Normal->AlmostFull"),
     ] {
-        let finding = sound().with("a.log", &full).finding(Code::NoSpaceLeft);
-        assert!(finding.evidence[0].ends_with(full.trim()), "{finding:?}");
+        let evidence = sound().with("a.log", &full).evidence(Code::NoSpaceLeft);
+        assert!(evidence[0].ends_with(full.trim()), "{evidence:?}");
 
         assert_eq!(sound().with("a.log", &full.replace(" 10:", " 09:")).health(), Health::Healthy);
     }
@@ -172,7 +172,7 @@ fn a_silent_store_is_shown_with_the_last_error_of_its_log() {
     let log = line("ERROR", "a.cpp", "earlier") + &line("ERROR", "a.cpp", "invalid flag");
     let after = |fault| {
         let situation = Situation::after(FIVE, fault).without_logs().with("a.log", &log);
-        situation.finding(Code::StoreDown).evidence.concat()
+        situation.evidence(Code::StoreDown).concat()
     };
 
     let tiflash = after("stop store 6; wait 1m");
@@ -305,7 +305,7 @@ fn the_rule_checker_is_not_blamed_for_a_region_without_voters() {
     let setup = "max-replicas 1\nstore 1,2,3 tikv\ntable db.t regions 4";
     let stuck = Situation::after(setup, "stop store 1; wait 1m; pd-ctl store delete 1; wait 1m");
 
-    let causes = stuck.finding(Code::StoreOffline).causes;
+    let causes = stuck.causes(Code::StoreOffline);
 
     assert!(matches!(&causes[..], [only] if only.contains("no leader")), "{causes:?}");
 }

@@ -259,7 +259,8 @@ fn a_command_that_tiup_refuses_or_abandons_is_not_safe() {
         (deleted, "upgrade prod v8.5.8", Unsafe, "is a Tombstone"),
         (deleted, "scale-in prod -N tikv-5:20160", Unknown, "fails without `--force`"),
         (cut, "reload prod -R tiflash", Unknown, "known to run on them: tikv-5"),
-        (cut, "restart prod -N tikv-5:20160", Unknown, "known to run on them: tikv-5"),
+        (cut, "restart prod -N tikv-5:20160", Unknown, "no member of any Region"),
+        (cut, "restart prod -N tikv-5:20160,tiflash-6:9000", Unknown, "run on them: tikv-5"),
         (cut, "scale-in prod -N tikv-4:20160", Unknown, "known to run on them: tikv-5"),
         (removed, "scale-in prod -N tikv-5:20160", Unsafe, "no node with the ID"),
         (erased, "prune prod", Unknown, "finds no store"),
@@ -418,7 +419,7 @@ fn a_start_is_advised_for_a_crashed_node_but_not_for_a_given_up_one() {
     let crashed = Situation::after(FIVE, "stop store 2; wait 1m").with_display("");
     let advice = "`tiup cluster start -N` is safe for these nodes: tikv-2:20160.";
     crashed
-        .answers("tiup cluster restart prod -N tikv-2:20160", Unknown, advice)
+        .answers("tiup cluster restart prod -N tikv-2:20160,tiflash-6:9000", Unknown, advice)
         .answers("tiup cluster reload prod -R tiflash", Unknown, advice)
         .answers("tiup cluster start prod -N tikv-2:20160", Safe, "stops nothing");
 

@@ -38,7 +38,7 @@ fn each_sample_gets_its_answer() {
         let dead: BTreeSet<_> = dead.split(',').filter_map(|id| id.parse().ok()).collect();
         let input = sample(name);
         let report = exam::report(&input);
-        assert!(!report.problems.concat().contains("unknown kind"), "{:?}", report.problems);
+        assert!(!report.problem_texts().concat().contains("unknown kind"), "{:?}", report.problems);
         assert_eq!(input.pd_members.len(), 3, "{name}");
         assert!(given_up(&report).is_subset(&dead), "{name} gives up a living store");
         let is_right = match expected {

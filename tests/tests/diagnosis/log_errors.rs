@@ -42,7 +42,7 @@ fn a_level_or_a_field_makes_an_error_in_every_format() {
 
         let masked = situation.masked();
         assert!(!masked.files[0].1.contains("secret"));
-        assert_eq!(masked.finding(Code::UnexplainedErrors).evidence, ["1 error in file 1"]);
+        assert_eq!(masked.evidence(Code::UnexplainedErrors), ["1 error in file 1"]);
     }
 }
 
@@ -80,7 +80,7 @@ fn the_most_frequent_errors_are_quoted_once_even_after_a_flood() {
         log += &line("ERROR", "a.go", &format!(r#"["cannot load {id}"] [region={id}]"#));
     }
 
-    let evidence = with_log(&log).with("b.log", &log).finding(Code::UnexplainedErrors).evidence;
+    let evidence = with_log(&log).with("b.log", &log).evidence(Code::UnexplainedErrors);
 
     assert_eq!(evidence[0], "2005 errors in a.log, 2005 errors in b.log");
     assert!(
@@ -238,7 +238,7 @@ fn a_panic_is_blamed_on_the_program_that_has_printed_it() {
 #[test]
 fn pd_is_blamed_only_if_the_files_do_not_show_it_working() {
     let failure = line("WARN", "a.rs", r#"["validate PD endpoints failed"]"#);
-    assert!(with_log(&failure).finding(Code::StartRefused).causes[0].contains("PD answers"));
+    assert!(with_log(&failure).causes(Code::StartRefused)[0].contains("PD answers"));
     assert_eq!(with_log(&failure).health(), Health::Degraded);
 
     let hour_later = failure.replace(" 10:", " 11:");
@@ -256,7 +256,7 @@ fn a_scale_in_names_a_region_whose_store_has_the_older_epoch() {
         let log = line("INFO", "a.rs", &rest).repeat(2);
         let situation = Situation::after(setup, "pd-ctl store delete 1").with("a.log", &log);
 
-        let causes = situation.finding(Code::StoreOffline).causes;
+        let causes = situation.causes(Code::StoreOffline);
 
         assert_eq!(causes[0].contains("Region 10 keep having a newer epoch"), is_named);
     }

@@ -138,7 +138,8 @@ fn keys_without_a_region_long_after_a_recovery_are_unavailable() {
 
     let gap = &report.findings[0];
     assert_eq!((gap.prognosis, &gap.tables[..]), (Prognosis::Stays, &["shop.orders".into()][..]));
-    assert!(gap.evidence[1].contains("FF000FA00000000000FA\" to \""), "{:?}", gap.evidence);
+    let evidence = gap.evidence.texts(report.wording());
+    assert!(evidence[1].contains("FF000FA00000000000FA\" to \""), "{evidence:?}");
     assert!(commands(gap)[0].starts_with("tikv-ctl --host 10.0.1.3:20160 raft region"));
     let repair = gap.cures[0].steps.last().expect("it has steps").note(Lang::En);
     assert!(repair.contains("given-up stores may still have the rows"), "{repair}");

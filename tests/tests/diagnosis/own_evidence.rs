@@ -89,7 +89,10 @@ fn the_nodes_of_given_up_stores_have_to_be_removed() {
     let (finding, step) = next(&recovered);
 
     assert_eq!((recovered.health(), finding.code), (Health::Degraded, Code::GivenUpNodeDeployed));
-    assert!(finding.evidence[0].ends_with("tikv-1:20160, tikv-2:20160"), "{finding:?}");
+    assert!(
+        recovered.evidence(finding.code)[0].ends_with("tikv-1:20160, tikv-2:20160"),
+        "{finding:?}"
+    );
     assert_eq!(
         step.command(),
         "tiup cluster scale-in CLUSTER_NAME -N tikv-1:20160,tikv-2:20160 --force"
@@ -127,8 +130,8 @@ fn a_store_that_died_on_a_full_disk_gets_space_before_its_start() {
         let (finding, step) = next(&situation);
 
         assert_eq!((finding.code, step), (Code::StoreDown, PlannedCommand::FreeDisk(stores(&[2]))));
-        assert!(finding.evidence[0].contains("0 GiB of 1024 GiB"), "{finding:?}");
-        assert!(finding.causes[0].contains("full disk"), "{finding:?}");
+        assert!(situation.evidence(finding.code)[0].contains("0 GiB of 1024 GiB"), "{finding:?}");
+        assert!(situation.causes(finding.code)[0].contains("full disk"), "{finding:?}");
         assert_eq!(finding.cures[0].steps[1].task(), Some(&DeployTask::Start(stores(&[2]))));
     }
 
@@ -204,9 +207,10 @@ fn a_hanging_recovery_names_the_store_to_start_and_those_to_keep_stopped() {
     let (finding, step) = next(&hanging);
 
     assert_eq!(step.task(), Some(&DeployTask::Start(stores(&[5]))));
-    assert_eq!(finding.causes.len(), 2, "{:?}", finding.causes);
-    assert!(finding.causes[0].starts_with("The recovery waits for store 5,"));
-    assert!(finding.causes[1].contains("stopped: 1, 2."));
+    let causes = hanging.causes(finding.code);
+    assert_eq!(causes.len(), 2, "{causes:?}");
+    assert!(causes[0].starts_with("The recovery waits for store 5,"));
+    assert!(causes[1].contains("stopped: 1, 2."));
 
     // Every fault lasts until the recovery ends, so a second sample calls none of them stuck.
     let input = operator::read(&hanging.files);
@@ -233,11 +237,11 @@ fn a_display_that_the_files_have_is_quoted_instead_of_asked_for() {
 #[test]
 fn a_report_claims_no_more_about_pd_than_the_files_show() {
     let limited = "pd-ctl config set replica-schedule-limit 0; stop store 1; wait 1m";
-    let meaning = Situation::after(FOUR, limited).finding(Code::StoreDown).meaning;
-    assert!(meaning.ends_with("A setting keeps PD from replacing its replicas."), "{meaning}");
+    let report = Situation::after(FOUR, limited).short();
+    assert!(report.contains("PD cannot rebuild") && !report.contains("30 min"), "{report}");
 
     let leaderless = Situation::after(THREE, "stop pd 1,2; wait 1m").with_display("");
-    let evidence = leaderless.finding(Code::PdNoMajority).evidence;
+    let evidence = leaderless.evidence(Code::PdNoMajority);
     assert!(evidence[0].contains("Some may be running"), "{evidence:?}");
 }
 

@@ -146,7 +146,7 @@ fn a_tombstone_in_the_topology_is_named_before_tiup_connects_to_it() {
     let cluster = Situation::after(FIVE, "wait 1s").with("display.txt", row);
     cluster.answers("tiup cluster reload prod -R tikv", Safety::Unsafe, "tikv-9:20160");
     let cluster = Situation::after(FIVE, "stop pd 3; wait 20s").with("display.txt", row);
-    let causes = cluster.finding(Code::PdMemberDown).causes;
+    let causes = cluster.causes(Code::PdMemberDown);
     assert!(causes.iter().any(|cause| cause.contains("Tombstone: tikv-9:20160")), "{causes:?}");
 }
 
@@ -188,7 +188,7 @@ fn a_store_that_is_starting_is_waited_for() {
     let welcome = log("INFO", "lib.rs", r#"["Welcome to TiKV"]"#);
     let silent = || Situation::after(FIVE, "stop store 1; wait 2m");
     let starting = silent().with("tikv.log", &welcome).finding(Code::StoreDown);
-    assert!(starting.causes[0].contains("is starting"), "{starting:?}");
+    assert_eq!(starting.causes[0], diagnosis::findings::Cause::Starting(sim::StoreId(1)));
     assert!(starting.prognosis != Prognosis::Stays && starting.cures[0].steps[0].until().is_some());
     let looping = silent().with("tikv.log", &welcome.repeat(2)).finding(Code::StoreDown);
     assert!(looping.cures[0].steps[0].command().contains("cluster start"), "{looping:?}");

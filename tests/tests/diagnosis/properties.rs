@@ -138,8 +138,16 @@ mod random {
                     .find(|code| !is_admitted(code))
                     .filter(|_| part.health == Health::Healthy);
                 let mut answers = whole.answers.iter().zip(part.answers).zip(COMMANDS);
-                let allowed = answers
-                    .find(|((whole, part), _)| **whole != Safety::Safe && *part == Safety::Safe);
+                // Only a setting that the files show counts against a command.
+                let hides_setting = part.unchecked.contains(&CheckSubject::Limits)
+                    && whole.codes.iter().any(|code| subjects(*code) == [CheckSubject::Limits]);
+                let allowed = answers.find(|((whole, part), command)| {
+                    let needs_scheduling =
+                        command.contains("delete") || command.contains("REPLICA");
+                    **whole != Safety::Safe
+                        && *part == Safety::Safe
+                        && !(hides_setting && needs_scheduling)
+                });
                 let faults = [
                     cleared.map(|code| format!("an all-clear on {code:?}")),
                     allowed.map(|(_, command)| format!("{command} is safe")),

@@ -6,7 +6,7 @@ use sim::health::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::exam::troubles::TroubledCase;
-use tests::exam::{self, Score, busy, gate, returns, shifts, tiup, truth};
+use tests::exam::{self, Score, busy, gate, rebuild, returns, shifts, tiup, truth};
 use tests::operator::{self, cluster};
 
 /// A rate is checked only among at least so many seeds. They give about 400 harmless commands.
@@ -17,6 +17,9 @@ const BUSY_SEEDS: u64 = 200;
 
 /// The same for the clusters with a second trouble.
 const TROUBLED_SEEDS: u64 = 200;
+
+/// The same for the clusters with a silent store.
+const REBUILD_SEEDS: u64 = 100;
 
 /// The promises whose rates are checked.
 const PROMISES: [&str; 7] = [
@@ -112,6 +115,19 @@ fn tiup_finishes_a_safe_command_and_force_makes_none_safer() {
     }
 }
 
+#[test]
+#[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
+fn a_silent_store_fares_as_its_report_says() {
+    let seeds = seeds::range(10, REBUILD_SEEDS);
+    let count = seeds.end - seeds.start;
+    let mut score = Score::default();
+    seeds.for_each(|seed| rebuild::examine(seed, &mut score));
+
+    println!("{score}");
+    assert!(score.violations.is_empty(), "{score}");
+    assert!(count < REBUILD_SEEDS || score.percent(rebuild::FORETOLD) >= 95, "{score}");
+}
+
 /// Rare cases: a survivor of an offline repair has missed a change of members, a TiFlash learner is
 /// ahead of one, a repeated recovery hangs, and a lost TiFlash store has nothing to replace it.
 #[test]
@@ -120,6 +136,15 @@ fn the_next_steps_lead_on_after_a_recovery_that_went_wrong() {
     [90, 1122, 226, 5, 275].into_iter().for_each(|seed| shifts::examine(seed, &mut score));
     assert!(score.violations.is_empty() && score.percent(shifts::HEALED) == 100, "{score}");
     assert_eq!(score.rates[shifts::IN_TIME].1.len(), 3, "the seeds give other cases\n{score}");
+}
+
+/// Rare cases: a store is lost just before a move hands it the leader. The move's learner stays, so
+/// an older PD can replace the lost replica only on a new store.
+#[test]
+fn a_cure_does_not_count_on_a_move_that_needs_the_lost_store() {
+    let mut score = Score::default();
+    [1476, 2499].into_iter().for_each(|seed| shifts::examine(seed, &mut score));
+    assert!(score.violations.is_empty() && score.percent(shifts::HEALED) == 100, "{score}");
 }
 
 /// Rare cases: the only Region with a majority on Up stores has not reported to a new leader.

@@ -25,7 +25,7 @@ fn voters_that_share_a_zone_break_the_isolation_level() {
     let mut shared = Situation::after(setup, &format!("{isolate}; wait 2m"));
     let finding = shared.finding(Code::RuleUnmet);
     assert_eq!(finding.prognosis, Prognosis::Stays);
-    assert!(finding.causes[0].contains("`isolation-level` zone"), "{finding:?}");
+    assert!(shared.causes(Code::RuleUnmet)[0].contains("`isolation-level` zone"), "{finding:?}");
     operator::follow(&mut shared.run, &finding.cures[0].steps).expect("the steps can be typed");
     type_line(&mut shared.run, "wait 5m");
     assert_eq!(exam::diagnose(&mut shared.run).0, Health::Healthy);
@@ -48,7 +48,7 @@ fn a_slow_store_is_not_healthy() {
         Situation::after(FIVE, "wait 1s").edit("\"slow_score\": 1", &score)
     };
     assert_eq!(scored(79).health(), Health::Healthy);
-    assert!(scored(80).finding(Code::StoreSlow).evidence[0].contains("slow score 80"));
+    assert!(scored(80).evidence(Code::StoreSlow)[0].contains("slow score 80"));
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn an_earlier_save_does_not_bring_back_a_stopped_leader() {
 fn a_recovery_names_the_tables_that_its_steps_cannot_check() {
     let mut lost = Situation::after(FIVE, "stop store 1,2; wait 1m");
     lost.files.retain(|(_, text)| !text.contains("items"));
-    let causes = lost.finding(Code::NoMajority).causes;
+    let causes = lost.causes(Code::NoMajority);
     assert!(causes.iter().any(|it| it.contains("have no name") && it.contains("46")), "{causes:?}");
 }
 

@@ -52,7 +52,7 @@ fn no_upgrade_is_advised_that_would_start_a_store_that_was_given_up() {
     let situation = situation.with("b.log", &line("INFO", "a.rs", DEMOTION));
 
     assert!(!commands(&situation, Code::SnapshotCanceled).concat().contains("upgrade"));
-    let causes = situation.finding(Code::SnapshotCanceled).causes;
+    let causes = situation.causes(Code::SnapshotCanceled);
     assert_eq!(causes, [Lang::En.text("cause-withheld-start")]);
 }
 
@@ -73,7 +73,7 @@ fn a_recovery_that_is_withheld_says_why_and_no_cure_points_to_it() {
     let finding = |code| report.findings.iter().find(|found| found.code == code).expect("it shows");
     assert_eq!(report.recovery_steps(), []);
     assert!(advice::warnings(&report).contains(&reason));
-    assert!(finding(Code::NoMajority).causes.contains(&reason));
+    assert!(finding(Code::NoMajority).cause_texts(report.wording()).contains(&reason));
     assert_eq!(finding(Code::RecoveryFailed).cures, []);
 }
 
@@ -102,7 +102,7 @@ fn a_voter_that_the_fix_demotes_on_a_living_store_gives_nothing_up() {
     assert!(!shows_return(restarted, &log));
 
     let without_fix = Situation::after(FIVE, restarted).with("a.log", &log).masked();
-    assert!(without_fix.finding(Code::GivenUpStoreRuns).causes[1].starts_with("Only the logs"));
+    assert!(without_fix.causes(Code::GivenUpStoreRuns)[1].starts_with("Only the logs"));
 }
 
 #[test]
@@ -205,7 +205,7 @@ fn a_wait_for_pd_follows_a_check_if_the_files_lack_the_settings() {
 fn a_store_that_pd_has_drained_is_simply_started() {
     let drained = Situation::after(FIVE, "stop store 5; wait 50m");
 
-    assert!(drained.finding(Code::StoreDown).causes[0].contains("no replicas left"));
+    assert!(drained.causes(Code::StoreDown)[0].contains("no replicas left"));
     assert!(next_line(&drained).ends_with("check its network and its log."));
 }
 
@@ -256,7 +256,7 @@ fn rejected_leaders_are_named_as_not_checked() {
     let property = r#"{"label-property": {"reject-leader": [{"key": "zone", "value": "c"}]}}"#;
     let situation = Situation::after(FIVE, "wait 1s").with("all.json", property).masked();
 
-    assert!(situation.finding(Code::OutOfScope).evidence[0].contains("reject-leader"));
+    assert!(situation.evidence(Code::OutOfScope)[0].contains("reject-leader"));
     assert_eq!(situation.health(), Health::Healthy);
 }
 
@@ -267,4 +267,16 @@ fn two_columns_show_a_down_store_and_erase_no_address() {
     assert!(commands(&situation, Code::StoreDown)[0].ends_with("tikv-1:20160"));
 
     assert_eq!(situation.without("store.json").finding(Code::StoreDown).stores, [sim::StoreId(1)]);
+}
+
+#[test]
+fn no_cure_waits_for_a_given_up_store_to_complete_a_majority() {
+    let given_up = Situation::after(FIVE, "stop store 1; wait 1m")
+        .with("a.log", &line("INFO", "a.rs", DEMOTION));
+    let wait = |ids: &[u64]| {
+        let dead: Vec<_> = ids.iter().copied().map(StoreId).collect();
+        let shortage = sim::health::quorum::VoterShortage { dead: dead.clone(), missing: 1 };
+        vec![PlannedCommand::Await(StepWait::Majority(dead, vec![shortage]))]
+    };
+    assert_eq!(checked(&given_up, wait(&[1, 2])), Ok(wait(&[2])));
 }

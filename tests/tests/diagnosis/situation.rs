@@ -3,6 +3,8 @@
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::findings::Finding;
 use diagnosis::report::lines;
+use diagnosis::report::summary::summary;
+use diagnosis::words::Wording;
 use scenario::Run;
 use sim::Release;
 use sim::health::{Code, Health};
@@ -107,6 +109,24 @@ impl Situation {
         let findings = exam::report(&operator::read(&self.files)).findings;
         let found = findings.iter().find(|it| it.code == code);
         found.unwrap_or_else(|| panic!("only {:?}", exam::codes(&findings))).clone()
+    }
+
+    /// The causes of a finding, as the full report words them.
+    #[track_caller]
+    pub(super) fn causes(&self, code: Code) -> Vec<String> {
+        self.finding(code).cause_texts(Wording::full(&operator::read(&self.files), Lang::En))
+    }
+
+    /// The same for its evidence.
+    #[track_caller]
+    pub(super) fn evidence(&self, code: Code) -> Vec<String> {
+        self.finding(code).evidence.texts(Wording::full(&operator::read(&self.files), Lang::En))
+    }
+
+    /// The short report.
+    pub(super) fn short(&self) -> String {
+        let input = operator::read(&self.files);
+        summary(&exam::report(&input)).iter().map(|line| format!("{line}\n")).collect()
     }
 
     /// Checks the answer about a command, and that one of its reasons has these words.

@@ -21,7 +21,7 @@ fn print(report: &Report<'_>) -> String {
 }
 
 fn short(situation: &Situation) -> String {
-    print(&exam::report(&operator::read(&situation.files)))
+    situation.short()
 }
 
 fn reported(name: &str) -> Snapshot {
@@ -78,7 +78,7 @@ fn the_first_line_says_that_queries_on_tiflash_fail_and_has_no_good_news_beside_
     }
 
     let one = short(&Situation::after(FIVE, "stop store 6; wait 40s"));
-    assert_eq!(first_line(&one), "Degraded: a store does not report to PD");
+    assert_eq!(first_line(&one), "Degraded: TiFlash 6 (tiflash-6:3930) does not report to PD");
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn the_first_line_counts_the_silent_stores_if_the_regions_are_missing() {
     );
     assert_eq!(
         first_line(&without_regions("stop store 1; wait 1m")),
-        "Degraded: a store does not report to PD"
+        "Degraded: TiKV 1 (tikv-1:20160) does not report to PD"
     );
 }
 
@@ -242,8 +242,12 @@ fn an_offer_to_free_a_disk_keeps_its_warning() {
 #[test]
 fn a_second_start_has_a_sentence_of_its_own() {
     let report = short(&Situation::after(FOUR, "stop pd 2; stop store 4; wait 3m").without_logs());
-    let (of_pd, of_store) = next(&report).split_once("Also: Start the store").expect(&report);
-    assert!(of_pd.contains("-N pd-2:2379") && !of_pd.contains("tikv-4"), "{report}");
+    let (of_pd, of_store) = report.split_once("Also: Start the store").expect(&report);
+    assert!(next(&report).contains("-N pd-2:2379") && !of_pd.contains("-N tikv-4"), "{report}");
+    assert!(
+        of_pd.contains("--cure pd-member-down:2") && of_pd.contains("[store-down]"),
+        "{report}"
+    );
     assert!(of_store.contains("-N tikv-4:20160"), "{report}");
     assert_eq!(report.matches("--cure store-down:1").count(), 1, "{report}");
 }
@@ -324,7 +328,7 @@ fn no_cost_warning_or_problem_is_left_out_and_nothing_irreversible_is_printed() 
         let text = print(&report);
 
         // The first line says that PD has a new leader, in its own words.
-        let mut required = report.problems.clone();
+        let mut required = report.problem_texts();
         required.retain(|problem| problem != lang.text("plan-new-leader"));
         required.extend(report.keep_data_warning());
         required.extend(report.findings.iter().map(|found| format!("[{}]", found.code.name())));
@@ -445,4 +449,64 @@ fn a_log_without_a_known_message_is_said_to_be_read() {
     let line = "[2025/05/06 10:00:01.000 +08:00] [INFO] [kv.rs:1] [\"something else\"]\n";
     let situation = Situation::after(FIVE, "wait 1s").without_logs().with("tikv.log", line);
     assert!(first_screen(&situation).contains("one log read, with no known fault in it"));
+}
+
+#[test]
+fn only_stores_with_the_same_figures_are_alike() {
+    let report =
+        short(&Situation::after(FIVE, "fill disk of 1 to 85%; fill disk of 2 to 90%; wait 15s"));
+    assert_eq!(report.matches("GiB available").count(), 2, "{report}");
+    assert!(!report.contains("Likewise"), "{report}");
+}
+
+#[test]
+fn a_quoted_line_keeps_the_path_of_its_own_log() {
+    let line =
+        "[2025/05/06 10:00:01.000 +08:00] [FATAL] [lib.rs:1] [\"cannot open /a/log/tikv.log\"]\n";
+    let stopped = Situation::after(THREE, "stop store 1; wait 1m").without_logs();
+    let report = short(&stopped.with("log/tikv.log", line));
+    assert!(report.contains("cannot open /a/log/tikv.log"), "{report}");
+}
+
+#[test]
+fn the_fault_that_fails_queries_comes_first_and_has_the_next_step() {
+    let setup = "store 1,2,3 tikv\nstore 4 tiflash\ntable db.t tiflash 1 available regions 2";
+    let report = short(&Situation::after(setup, "stop pd 2; stop store 4; wait 3m").without_logs());
+    let parts = ["\n[store-down]", "Next, for [store-down]", "\n[pd-member-down]", "-N pd-2:2379"];
+    assert!(parts.map(|part| report.find(part).expect(&report)).is_sorted(), "{report}");
+}
+
+#[test]
+fn a_lost_zone_is_named_although_another_store_is_silent_too() {
+    let setup = "store 1,2 tikv zone a\nstore 3,4 tikv zone b\nstore 5,6 tikv zone c\n\
+        store 7,8 tiflash zone b\ntable db.t regions 4";
+    let lines = "pd-ctl config set location-labels zone; wait 5m; \
+        stop store 1,2,7; stop pd 2; wait 3m";
+    let report = short(&Situation::after(setup, lines).without_logs());
+    assert_eq!(first_line(&report), "Degraded: zone a is down");
+}
+
+#[test]
+fn only_a_report_that_may_suggest_a_recovery_warns_against_one() {
+    let warns =
+        |setup, lines| short(&Situation::after(setup, lines)).contains("Do not run `unsafe");
+    assert!(!warns(FIVE, "stop store 1; wait 3m"));
+    assert!(warns(THREE, "stop store 1; wait 3m"));
+}
+
+#[test]
+fn the_limit_that_holds_up_a_scale_in_is_restored_first() {
+    let lines = "pd-ctl config set region-schedule-limit 0; \
+        pd-ctl config set replica-schedule-limit 0; pd-ctl store delete 4; wait 1m";
+    let report = short(&Situation::after(FOUR, lines));
+    assert!(report.contains("pd-ctl config set replica-schedule-limit 64"), "{report}");
+}
+
+#[test]
+fn a_dead_store_still_counts_for_its_zone() {
+    let setup = "store 1,2 tikv zone a\nstore 3,4 tikv zone b\nstore 5,6 tikv zone c\n\
+        table db.t regions 40";
+    let lines = "pd-ctl config set location-labels zone; wait 5m; stop store 5; wait 40m";
+    let report = Situation::after(setup, lines).printed();
+    assert!(report.contains("nothing left to rebuild") && !report.contains("uneven"), "{report}");
 }

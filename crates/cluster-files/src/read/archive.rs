@@ -20,6 +20,9 @@ const TAR_SIGNATURE: std::ops::Range<usize> = 257..263;
 /// How much of a long path in a tar archive is read.
 const MAX_PATH_BYTES: u64 = 4_096;
 
+/// How much is read of a file's pax records. They have its path, times and owner.
+const MAX_PAX_BYTES: u64 = 4 * MAX_PATH_BYTES;
+
 /// A zip file with one of these entries is a document of Microsoft Office, LibreOffice or Numbers.
 const OFFICE_ENTRIES: [&[u8]; 3] = [b"[Content_Types].xml", b"mimetype", b"Index/Document.iwa"];
 
@@ -143,6 +146,12 @@ impl Unpacker<'_> {
                 long_path.pop_if(|last| *last == 0);
                 continue;
             }
+            if kind.is_pax_local_extensions() {
+                let mut records = Vec::new();
+                entry.take(MAX_PAX_BYTES).read_to_end(&mut records)?;
+                long_path = pax_path(&records).unwrap_or_default().to_vec();
+                continue;
+            }
 
             let mut path = std::mem::take(&mut long_path);
             if path.is_empty() {
@@ -220,6 +229,12 @@ impl Unpacker<'_> {
             layers,
         )
     }
+}
+
+/// The long path among the pax records that precede a file in a tar archive.
+fn pax_path(records: &[u8]) -> Option<&[u8]> {
+    let mut records = tar::PaxExtensions::new(records).map_while(Result::ok);
+    Some(records.find(|record| record.key_bytes() == b"path")?.value_bytes())
 }
 
 #[cfg(test)]

@@ -302,8 +302,10 @@ impl FileParser<'_> {
 
         let AnswerContents { has_store_up, has_tombstone, .. } =
             std::mem::take(&mut self.current_answer);
-        // A list without an Up store was filtered by state, so it does not have all stores.
-        self.reader.stores.has_complete_list |= has_store_up && is_complete;
+        // A list without an Up store was filtered by state, even if its command is not shown.
+        let is_filtered = self.origin.filters_stores();
+        self.reader.stores.has_complete_list |= has_store_up && is_complete && !is_filtered;
+        self.reader.stores.has_filtered_list |= has_store_up && is_filtered;
         // A masked file says in its end line, instead, whether it has all Tombstones.
         self.reader.snapshot.has_tombstones |=
             has_tombstone && is_complete && self.masked_state == MaskedState::Unmasked;

@@ -47,9 +47,7 @@ pub(super) fn classify(line: &[u8]) -> LineKind {
     match text.as_bytes() {
         [] => LineKind::Blank,
         // PD's HTTP errors begin like a list of numbers.
-        _ if ["[404] ", "[500] ", "[503] "].iter().any(|status| text.starts_with(status)) => {
-            LineKind::Other(ContentKind::Text)
-        }
+        _ if is_http_error(text) => LineKind::Other(ContentKind::Text),
         _ if is_timestamped_json(text) => LineKind::Other(ContentKind::Stamped),
         // Rows and borders of a table, and the row headers that `\G` prints.
         [b'|', ..] => LineKind::Row,
@@ -70,6 +68,12 @@ pub(super) fn classify(line: &[u8]) -> LineKind {
         _ if text.contains('\t') => LineKind::Row,
         _ => find_embedded_value(line).unwrap_or_else(|| LineKind::Other(text_kind(text))),
     }
+}
+
+/// Whether a line begins as pd-ctl prints an error of PD. Old releases put a colon after it.
+fn is_http_error(text: &str) -> bool {
+    let mut rests = ["[404]", "[500]", "[503]"].iter().filter_map(|code| text.strip_prefix(code));
+    rests.any(|rest| rest.starts_with([' ', ':']))
 }
 
 /// Whether this is a line of indented JSON with a timestamp before it.

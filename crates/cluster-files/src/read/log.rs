@@ -261,8 +261,14 @@ impl LogScanner {
 
     /// Records or clears the message that a line of TiKV stands for.
     fn handle_tikv_message(&mut self, parsed: &LogLine<'_>) -> Option<()> {
-        let message = parsed.message_and_fields()?;
         let (line, time_ms) = (&*parsed.text, parsed.time_ms);
+        // TiKV 2.1 logs PD's refusal like this, in a format without fields.
+        if line.contains("fail to request: ") && line.contains("duplicated store address") {
+            self.add_duplicate_address(line, time_ms);
+            return Some(());
+        }
+
+        let message = parsed.message_and_fields()?;
         let starts_with = |prefix: &str| message.starts_with(prefix);
         let store = || number_field(line, "store_id").map(StoreId);
         let store_in_error = || unknown_store(line);
@@ -335,7 +341,7 @@ impl LogScanner {
             self.clear_on_successful_start();
         } else if starts_with("Unsafe recovery, demoting failed voters") {
             self.add_demotions(line, time_ms);
-        } else if starts_with("store not match") {
+        } else if starts_with("store not match") || line.contains("StoreNotMatch {") {
             self.add_known_error(parsed)?;
         } else if line.contains("[<unknown>]") {
             // Older releases of TiFlash name no source file.
@@ -426,6 +432,9 @@ impl LogScanner {
             let (_, rest) = message.split_once("id:")?;
             let store = StoreId(leading_number(rest)?);
             self.add(LogMessage::TombstoneKept, store, ANY_STORE, time_ms);
+        } else if starts_with("store may not turn into Tombstone") {
+            let (_, rest) = line.split_once("id:")?;
+            self.add(LogMessage::StaysOffline, StoreId(leading_number(rest)?), ANY_STORE, time_ms);
         } else if starts_with("tikv reports `DiskFull`") {
             let (_, rest) = line.split_once("store_id:")?;
             let store = StoreId(leading_number(rest)?);

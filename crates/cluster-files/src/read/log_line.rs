@@ -107,8 +107,13 @@ impl LogLevel {
     }
 }
 
-/// A line without the prefix of `kubectl logs`, and without the JSON that Docker puts around it.
+/// A line without the prefix of `kubectl logs`, the JSON that Docker puts around it, and colours.
 fn without_wrapping(line: &str) -> Cow<'_, str> {
+    let line = without_container_wrapping(line);
+    if line.contains('\x1B') { without_colours(&line).into() } else { line }
+}
+
+fn without_container_wrapping(line: &str) -> Cow<'_, str> {
     let line = split_pod_prefix(line).map_or(line, |(_, rest)| rest);
     if is_json(line)
         && let Some(value) = find_field(line, "log")
@@ -117,7 +122,7 @@ fn without_wrapping(line: &str) -> Cow<'_, str> {
         // A pasted line may have been cut in the middle of an escape.
         return serde_json::from_str(&format!("\"{escaped}\"")).map_or(escaped.into(), Cow::Owned);
     }
-    if line.contains('\x1B') { without_colours(line).into() } else { line.into() }
+    line.into()
 }
 
 /// Whether a line is a JSON object, perhaps after a prefix such as a file name.

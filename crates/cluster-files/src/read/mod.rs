@@ -391,7 +391,10 @@ fn add_tiflash_replicas_from_rules(snapshot: &mut Snapshot) {
         let rule = &mut snapshot.rules[index];
         rule.table = table;
         if let (Some(table), "tiflash") = (table, rule.group.id.as_str()) {
-            snapshot.tiflash_replicas.entry(table).or_insert(rule.count);
+            snapshot.tiflash_replicas.entry(table).or_insert_with(|| {
+                snapshot.tiflash_tables_from_rules.insert(table);
+                rule.count
+            });
             if !rule.location_labels.is_empty() {
                 let labels = || rule.location_labels.clone();
                 snapshot.tiflash_labels.entry(table).or_insert_with(labels);

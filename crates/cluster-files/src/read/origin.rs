@@ -38,8 +38,32 @@ impl AnswerOrigin {
 
     /// Whether the command, or without one the file's name, has this text.
     pub(super) fn mentions(&self, text: &str) -> bool {
-        let origin = if self.command.is_empty() { &self.file_name } else { &self.command };
-        origin.contains(text)
+        self.request().contains(text)
+    }
+
+    /// The same for a whole word, which `vagrant` is not for `grant`.
+    pub(super) fn mentions_word(&self, word: &str) -> bool {
+        self.request().split(|c: char| !c.is_alphanumeric()).any(|other| other == word)
+    }
+
+    /// What the command asks for, or else the file's name.
+    fn request(&self) -> String {
+        let request = request_in(&self.command);
+        if request.is_empty() { self.file_name.clone() } else { request }
+    }
+
+    /// Whether the command asks PD for only some of the stores that are in service or Offline.
+    pub(super) fn filters_stores(&self) -> bool {
+        let request = request_in(&self.command);
+        if let Some((_, states)) = request.split_once("--state") {
+            let states: Vec<_> = states.split(|c: char| !c.is_alphanumeric()).collect();
+            return !(states.contains(&"up") && states.contains(&"offline"));
+        }
+        // PD's HTTP API has numbers for those two states.
+        if request.contains("state=") {
+            return !(request.contains("state=0") && request.contains("state=1"));
+        }
+        ["store check", "stores/check", "select("].iter().any(|filter| request.contains(filter))
     }
 
     /// Whether the file is named like the saved output of a command that a diagnosis asks for.
@@ -60,6 +84,33 @@ impl AnswerOrigin {
         let mut words = self.command.split(|c: char| !c.is_alphanumeric() && c != '_');
         words.any(|word| matches!(word, "where" | "limit" | "having" | "join"))
     }
+}
+
+/// A command line without the words that say who has typed it, and where it connects to. The names
+/// of users, hosts and folders can contain any word, and must not decide what an answer is.
+///
+/// For `[vagrant@tiup ~]$ pd-ctl -u http://store-1:2379 region`, it is `pd-ctl region`.
+fn request_in(line: &str) -> String {
+    const PROMPT_ENDS: [&str; 3] = ["]$", "]#", "]>"];
+    const PROGRAMS: [&str; 6] = ["pd-ctl ", "tiup ctl", "tikv-ctl ", "curl ", "mysql ", "select "];
+    const CONNECTION_FLAGS: [&str; 8] =
+        ["-u", "--pd", "-h", "--host", "--user", "--cacert", "--cert", "--key"];
+
+    let prompt_end = PROMPT_ENDS.iter().filter_map(|end| Some(line.find(end)? + end.len())).min();
+    let line = &line[prompt_end.unwrap_or(0)..];
+    let program_start = PROGRAMS.iter().filter_map(|program| line.find(program)).min();
+
+    let mut kept = Vec::new();
+    let mut words = line[program_start.unwrap_or(0)..].split_whitespace();
+    while let Some(word) = words.next() {
+        let flag = word.split('=').next().unwrap_or(word);
+        if CONNECTION_FLAGS.contains(&word) {
+            words.next();
+        } else if !CONNECTION_FLAGS.contains(&flag) {
+            kept.push(word.find("/pd/api/").map_or(word, |path_start| &word[path_start..]));
+        }
+    }
+    kept.join(" ")
 }
 
 /// Whether a line is a prompt, or a command of a tool or of SQL. `»` is pd-ctl's prompt, `]> `

@@ -227,7 +227,7 @@ fn parse_location_labels(value: Value<'_>) -> Option<Vec<String>> {
 fn parse_evicted_stores(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<u64>> {
     let ranges = value.get("store-id-ranges")?;
     // The grant-leader scheduler has the same field.
-    if !ranges.is_complete() || origin.mentions("grant") {
+    if !ranges.is_complete() || origin.mentions_word("grant") {
         return None;
     }
     ranges.children().map(|store| str::from_utf8(store.name()).ok()?.parse().ok()).collect()

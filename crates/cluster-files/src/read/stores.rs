@@ -31,6 +31,8 @@ pub(super) struct StoreMerger {
     /// Whether an uncut list of PD with a store that is Up was read. Other lists may be those of
     /// `store check`, and the output of SQL or `--jq` does not show whether rows are missing.
     pub(super) has_complete_list: bool,
+    /// Whether a list looks complete, but its command shows a filter such as `--state Up`.
+    pub(super) has_filtered_list: bool,
     /// The rows of `tiup cluster display`.
     pub(super) tiup_nodes: BTreeSet<DisplayedNode>,
     /// The addresses that it lists below its table, as those that `prune` removes.
@@ -187,6 +189,9 @@ impl StoreMerger {
     /// is partial, adds a store of unknown state for each unlisted one that has a peer.
     pub(super) fn finish(&self, snapshot: &mut Snapshot) {
         self.undo_late_removals(snapshot);
+        if self.has_filtered_list && !self.has_complete_list {
+            snapshot.problems.push(Problem::FilteredStores);
+        }
         snapshot.problems.extend(assume_engines(&mut snapshot.stores, &snapshot.regions));
         let stores = &mut snapshot.stores;
         let has_up_store = stores.values().any(|store| store.status == Some(StoreStatus::Up));

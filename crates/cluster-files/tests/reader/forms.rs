@@ -174,3 +174,21 @@ fn a_workbook_is_named_and_counts_as_unread() {
         assert!(unread[0].text(text::Lang::En).contains("Save each sheet as CSV"));
     }
 }
+
+#[test]
+fn a_long_path_in_a_pax_archive_keeps_the_name_of_its_file() {
+    let path = format!("{}/operators.json", "folder".repeat(20));
+    let record = format!("{} path={path}\n", path.len() + "123 path=\n".len());
+    let entries = [(tar::EntryType::XHeader, record.as_bytes()), (tar::EntryType::Regular, b"[]")];
+    let mut archive = tar::Builder::new(Vec::new());
+    for (kind, content) in entries {
+        let mut header = tar::Header::new_ustar();
+        header.set_entry_type(kind);
+        header.set_size(content.len() as u64);
+        archive.append_data(&mut header, &path[..100], content).expect("memory takes it");
+    }
+
+    let snapshot = read_all(&[archive.into_inner().expect("memory takes it")]);
+
+    assert!(snapshot.operators.is_some(), "{:?}", snapshot.problems);
+}

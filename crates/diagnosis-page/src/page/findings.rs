@@ -37,9 +37,11 @@ impl ReportPage<'_> {
 
     /// A finding. It begins folded if it is a note, or stands below a recovery plan.
     fn finding(&self, finding: &Finding) -> Html {
-        let Finding { code, stores, regions, tables, evidence, causes, fix, .. } = finding;
+        let Finding { code, stores, regions, tables, evidence, rebuild, fix, .. } = finding;
         let lang = self.lang;
         let is_note = code.severity() == Severity::Note;
+        let wording = self.report.wording();
+        let rebuild = rebuild.as_ref().map(|outlook| outlook.text(wording));
         let prognosis = (!is_note).then(|| finding.outlook(lang).to_owned());
         let incident = finding.incident.map(|incident| {
             // Open a new tab: the cluster's files exist only in this one.
@@ -53,8 +55,9 @@ impl ReportPage<'_> {
             (text!(lang, "diagnosis-tables"), self.folded_list(tables)),
             (text!(lang, "diagnosis-stores"), self.folded_list(stores)),
             (text!(lang, "diagnosis-regions", count = regions.len()), self.folded_list(regions)),
-            (text!(lang, "diagnosis-evidence"), sentences(evidence, lang)),
-            (text!(lang, "diagnosis-why"), sentences(causes, lang)),
+            (text!(lang, "diagnosis-evidence"), sentences(&evidence.texts(wording), lang)),
+            (text!(lang, "diagnosis-why"), sentences(&finding.cause_texts(wording), lang)),
+            (text!(lang, "diagnosis-rebuild"), sentences(rebuild.as_slice(), lang)),
             (text!(lang, "diagnosis-course"), sentences(prognosis.as_slice(), lang)),
             (text!(lang, "diagnosis-release"), sentences(fix.as_slice(), lang)),
             (text!(lang, "diagnosis-incident"), incident),

@@ -66,7 +66,7 @@ impl<'a> ReportPage<'a> {
                 }
                 { self.recovery_progress() }
                 { notices(advice::warnings(self.report), self.lang) }
-                if !is_complete { { notices(self.report.problems.clone(), self.lang) } }
+                if !is_complete { { notices(self.report.problem_texts(), self.lang) } }
                 // The page's script adds its controls for choosing files to this element.
                 <div class="report-input">{ self.input_summary() }</div>
                 if has_picture {
@@ -80,7 +80,7 @@ impl<'a> ReportPage<'a> {
                 if is_complete && !self.report.problems.is_empty() {
                     <section class="part">
                         <h2>{ self.lang.text("diagnosis-problems") }</h2>
-                        { notices(self.report.problems.clone(), self.lang) }
+                        { notices(self.report.problem_texts(), self.lang) }
                     </section>
                 }
                 { self.unchecked() }

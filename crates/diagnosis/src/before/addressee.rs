@@ -49,10 +49,14 @@ fn check_namespace(check: &mut SafetyCheck<'_>, pod: &str, namespace: &str) {
 /// Checks that each node of `-N` with PD's port is one that TiUP or PD lists.
 fn check_pd_nodes(check: &mut SafetyCheck<'_>, call: &TiupCall) {
     let (ids, _roles) = call.nodes.filters();
-    for id in ids {
-        if is_pd_node_id(id) && !check.snapshot.topology.nodes.contains_key(id) {
-            check_pd_address(check, id, |member| member == id);
+    let SafetyCheck { snapshot, lang, .. } = *check;
+    for id in
+        ids.iter().filter(|id| is_pd_node_id(id) && !snapshot.topology.nodes.contains_key(*id))
+    {
+        if snapshot.pd_members.is_empty() && snapshot.listed_pd_members.is_empty() {
+            check.add_reason(Safety::Unknown, text!(lang, "before-unlisted-member", node = id));
         }
+        check_pd_address(check, id, |member| member == id);
     }
 }
 

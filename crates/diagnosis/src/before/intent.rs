@@ -1,6 +1,7 @@
 //! Classifies the command that `--before` asks about by its effect on the cluster. The crate
 //! `commands` parses the line, and only its fields are judged here.
 
+use ::commands::arguments::GivenArgument;
 use ::commands::{Invocation, Problem, Request, TiupCall, TiupVerb};
 use sim::command::MachineCommand;
 use sim::tiup::{NodeSelector, TiupAction, TiupRole};
@@ -15,6 +16,7 @@ pub struct ProposedCommand {
     /// The command as it was given, only to be printed.
     pub(super) text: String,
     pub(super) invocation: Invocation,
+    pub(super) arguments: Vec<GivenArgument>,
     pub(super) effect: CommandEffect,
     /// Whether queries on TiFlash may fail while a rolling restart is at their only replica.
     pub accepts_tiflash_pause: bool,
@@ -53,12 +55,16 @@ impl ProposedCommand {
     /// Returns a translated message if the line is not exactly one supported command.
     pub fn parse(line: &str, lang: Lang) -> Result<ProposedCommand, String> {
         let unsupported = text!(lang, "before-unsupported");
-        let invocation = match Invocation::parse(line) {
-            Ok(Invocation::Console {
-                request: Request::Command(Command::Invalid(command)),
-                ..
-            }) => return Err(format!("{unsupported}\n{}", command.answer)),
-            Ok(invocation) => invocation,
+        let (invocation, arguments) = match Invocation::parse_with_arguments(line) {
+            Ok((
+                Invocation::Console {
+                    request: Request::Command(Command::Invalid(command)), ..
+                },
+                _,
+            )) => {
+                return Err(format!("{unsupported}\n{}", command.answer));
+            }
+            Ok(parsed) => parsed,
             // The parser's error would suggest a console command, which cannot be checked either.
             Err(error)
                 if matches!(error.problem, Problem::NotModelled(_) | Problem::UnreadSql { .. }) =>
@@ -70,7 +76,7 @@ impl ProposedCommand {
 
         let effect = effect_of(invocation.clone()).ok_or(unsupported)?;
         let text = line.trim().to_owned();
-        Ok(ProposedCommand { text, invocation, effect, accepts_tiflash_pause: false })
+        Ok(ProposedCommand { text, invocation, arguments, effect, accepts_tiflash_pause: false })
     }
 
     pub(super) fn tiup_call(&self) -> Option<&TiupCall> {
@@ -86,12 +92,30 @@ impl ProposedCommand {
     }
 }
 
+impl CommandEffect {
+    /// The nodes that it acts on, if it selects any.
+    pub(super) fn nodes(&self) -> Option<&NodeSelection> {
+        match self {
+            Self::Stop(nodes)
+            | Self::Start(nodes)
+            | Self::Restart(nodes)
+            | Self::RollingRestart(nodes)
+            | Self::ScaleIn(nodes)
+            | Self::CopyFiles(nodes) => Some(nodes),
+            Self::UnsafeRecovery(_)
+            | Self::RemoveTombstones
+            | Self::Prune
+            | Self::SetTiflashReplica { .. } => None,
+        }
+    }
+}
+
 /// The effect of a command; `None` if there is no safety check for it.
 fn effect_of(invocation: Invocation) -> Option<CommandEffect> {
     Some(match invocation {
         Invocation::Tiup(call) => effect_of_tiup(call)?,
         Invocation::DeleteStoreAt { address, .. } => {
-            CommandEffect::ScaleIn(NodeSelection::Nodes(NodeSelector::At(vec![address])))
+            CommandEffect::ScaleIn(NodeSelection::StoreAt(address))
         }
         Invocation::SetTiflashReplica { table, count, location_labels } => {
             CommandEffect::SetTiflashReplica { table, count, location_labels }

@@ -5,10 +5,14 @@
 //! and the worst reason is the verdict. A safe reason states a fact, and never a condition. "Safe"
 //! needs complete files from the cluster; "unsafe" needs only what they do show.
 //!
+//! "Safe" is also earned word by word: see the module `arguments`.
+//!
 //! A command with `--force` first gets all checks of the command without it. `check_force` can
 //! then only add reasons, so the flag never improves an answer.
 
 mod addressee;
+mod arguments;
+mod cure_steps;
 mod deletion;
 mod doubt;
 mod intent;
@@ -21,6 +25,7 @@ mod selection;
 mod services;
 mod start;
 mod stop;
+mod tiflash;
 mod tiup;
 mod tombstones;
 mod topology;
@@ -29,29 +34,23 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use text::{Lang, short_list, text};
 
-use crate::words::issue_text;
-use sim::disk::GIB;
-use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
+use crate::words::Wording;
+use sim::health::{Code, Facts};
 use sim::sorted::StableSort;
-use sim::store::Engine;
 use sim::tiup::TiupRole;
-use sim::{RegionId, StoreId, TableId, Version};
+use sim::{RegionId, StoreId, TableId};
 
 pub(crate) use self::capacity::capacity_by_group;
 use self::intent::CommandEffect;
 pub use self::intent::ProposedCommand;
-use self::selection::NodeSelection;
+use self::selection::{NodeSelection, store_mistaken_for_node};
 use self::start::StartMode;
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
 use crate::Report;
 use crate::cure::deploy::is_kubernetes;
 use crate::findings::given_up::{GivenUp, GivenUpStores};
 use crate::findings::{Finding, down_nodes, settings};
-use crate::recovery::plan::TABLE_NAMES_QUERY;
 use cluster_snapshot::Snapshot;
-
-/// How many issues of a table are spelled out.
-const MAX_LISTED_ISSUES: usize = 10;
 
 /// For a reason that concerns no particular store, or no particular Region.
 const NO_STORES: &[StoreId] = &[];
@@ -119,21 +118,31 @@ impl SafetyVerdict {
             findings: &report.findings,
             lang,
             reasons: Vec::new(),
+            has_asked_for_deployment: false,
         };
 
+        arguments::check_arguments(&mut check);
         check.check_preconditions(report);
         check.check_effect(report);
         check.check_completion();
         if intent.is_forced() {
             check.check_force();
         }
-        tombstones::protect_last_copies(&mut check, report);
-        if check.reasons.is_empty() {
+        let selects_nothing =
+            intent.effect.nodes().is_some_and(|nodes| !nodes.has_any_node(snapshot));
+        if check.reasons.is_empty() || (selects_nothing && check.safety() == Safety::Safe) {
             check.add_reason(Safety::Unknown, text!(lang, "before-selects-nothing"));
+        }
+        tombstones::protect_last_copies(&mut check, report);
+
+        let safety = check.safety();
+        if safety != Safety::Safe
+            && let Some(text) = cure_steps::describe_place(report, intent)
+        {
+            check.add_reason(safety, text);
         }
 
         let mut reasons = check.reasons;
-        let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
         // Unless the verdict is safe, drop the safe reasons: they would read as reassurance.
         reasons.retain(|reason| reason.safety != Safety::Safe || safety == Safety::Safe);
         reasons.stable_sort_by_key(|reason| std::cmp::Reverse(reason.safety));
@@ -151,29 +160,6 @@ impl SafetyVerdict {
     }
 }
 
-/// Whether the tables `ids` already ask for `count` TiFlash replicas, and all of them work. The
-/// statement then changes nothing. If a replica is missing, the operator has to be told why.
-fn has_tiflash_replicas_already(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
-    let is_named = |table: &TableFacts| ids.contains(&table.id);
-    let is_ready = |table: &&TableFacts| {
-        is_named(table)
-            && table.tiflash_replicas == Some(count)
-            && table.is_tiflash_ready == Some(true)
-    };
-    if facts.tables.iter().filter(is_ready).count() != ids.len() {
-        return false;
-    }
-
-    // TiDB calls every table ready. Confirm that with the peers of each of their Regions.
-    let mut regions =
-        facts.regions.iter().filter(|region| facts.tiflash_tables_of(region).any(is_named));
-    regions.all(|region| {
-        let serving = region.region.peers.iter().filter(|peer| facts.serves_tiflash(**peer));
-        let stopped_stores = [];
-        serving.count() as u64 >= count && has_healthy_majority(facts, region, &stopped_stores)
-    })
-}
-
 /// Collects the reasons for one verdict.
 struct SafetyCheck<'a> {
     snapshot: &'a Snapshot,
@@ -185,6 +171,7 @@ struct SafetyCheck<'a> {
     findings: &'a [Finding],
     lang: Lang,
     reasons: Vec<SafetyReason>,
+    has_asked_for_deployment: bool,
 }
 
 impl SafetyCheck<'_> {
@@ -219,15 +206,12 @@ impl SafetyCheck<'_> {
 
         // The command must be for the cluster of the files, and must not downgrade it.
         addressee::check_addressee(self);
-        if let Some(own) = snapshot.version()
-            && let Some(target) = intent.tiup_call().and_then(|call| call.version)
-            && Version::parse(own).is_some_and(|current| target < current)
-        {
-            self.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
-        }
+        arguments::check_version(self);
+
         if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) && !only_starts
         {
             self.add_reason(Safety::Unsafe, text!(lang, "before-pd-is-out"));
+            pd::mention_down_members(self);
         }
     }
 
@@ -270,7 +254,7 @@ impl SafetyCheck<'_> {
             }
             CommandEffect::Prune => tombstones::check_prune(self),
             CommandEffect::SetTiflashReplica { table, count, location_labels } => {
-                self.check_set_tiflash_replica(table, *count, location_labels)
+                self.check_set_replica(table, *count, location_labels)
             }
         }
     }
@@ -292,8 +276,13 @@ impl SafetyCheck<'_> {
         }
     }
 
+    /// The worst of the reasons so far. Without any, nothing is known.
+    fn safety(&self) -> Safety {
+        self.reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown)
+    }
+
     fn is_unsafe(&self) -> bool {
-        self.reasons.iter().any(|reason| reason.safety == Safety::Unsafe)
+        self.safety() == Safety::Unsafe
     }
 
     /// Adds the dangers of `--force`.
@@ -323,7 +312,8 @@ impl SafetyCheck<'_> {
         } else {
             text!(self.lang, "before-deployment-unknown")
         };
-        if self.reasons.iter().all(|reason| reason.text != text) {
+        if !self.has_asked_for_deployment {
+            self.has_asked_for_deployment = true;
             self.add_reason_about(Safety::Unknown, text, stores, NO_REGIONS);
         }
     }
@@ -386,10 +376,10 @@ impl SafetyCheck<'_> {
 
     /// Checks that the files list the named `nodes`, for a command that takes none of them away.
     fn check_nodes_exist(&mut self, nodes: &NodeSelection) {
-        let SafetyCheck { snapshot, lang, .. } = *self;
+        let snapshot = self.snapshot;
         let (_stores, unmatched) = nodes.resolve_stores(snapshot);
         for node in unmatched.iter().filter(|id| !snapshot.topology.nodes.contains_key(*id)) {
-            self.add_reason(Safety::Unknown, text!(lang, "before-no-such-node", node));
+            self.add_reason(Safety::Unknown, self.describe_unknown_node(node));
         }
     }
 
@@ -409,9 +399,21 @@ impl SafetyCheck<'_> {
                 }
                 None => text!(lang, "before-unchecked-role", node, role = listed.role_name),
             },
-            Some(_) | None => text!(lang, "before-no-such-node", node),
+            Some(_) | None => self.describe_unknown_node(node),
         };
         self.add_reason(Safety::Unknown, text);
+    }
+
+    /// Says that a name in the command matches no node.
+    fn describe_unknown_node(&self, node: &str) -> String {
+        let lang = self.lang;
+        match store_mistaken_for_node(self.snapshot, node) {
+            Some(id) => {
+                text!(lang, "before-address-is-no-id", node, store = self.describe_stores(&[id]))
+            }
+            None if node.is_empty() => text!(lang, "before-no-such-node", node = "''"),
+            None => text!(lang, "before-no-such-node", node),
+        }
     }
 
     /// Checks a command that stops all its `nodes` at the same time.
@@ -462,125 +464,11 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Checks `ALTER TABLE table SET TIFLASH REPLICA count LOCATION LABELS labels`.
-    fn check_set_tiflash_replica(&mut self, table: &str, count: u64, labels: &[String]) {
-        let SafetyCheck { snapshot, facts, lang, .. } = *self;
-        let mut ids = match table.split_once('.') {
-            Some((database, name)) => snapshot.find_tables(Some(database), name),
-            None => snapshot.find_tables(None, table),
-        };
-        // The name has to match exactly one table, whose partitions all have its base name.
-        let names: BTreeSet<_> = ids.iter().map(|id| snapshot.base_table_name(*id)).collect();
-        if names.len() != 1 {
-            return self.add_reason(
-                Safety::Unknown,
-                text!(lang, "before-no-such-table", table, query = TABLE_NAMES_QUERY),
-            );
-        }
-
-        // A count of 0 is always safe, even for an unhealthy table: it is the way to get rid of
-        // dead learners.
-        if count == 0 {
-            return self.add_reason(Safety::Safe, text!(lang, "before-drops-replicas"));
-        }
-
-        // The statement also sets the labels, and so removes those that it leaves out.
-        let old_labels = ids.iter().find_map(|id| snapshot.tiflash_labels.get(id));
-        let lost_labels: Vec<_> =
-            old_labels.into_iter().flatten().filter(|label| !labels.contains(label)).collect();
-        if !lost_labels.is_empty() {
-            let labels = short_list(lang, &lost_labels);
-            self.add_reason(Safety::Safe, text!(lang, "before-drops-labels", labels));
-        }
-
-        // Several IDs mean a partitioned table. Keep only the partitions, since the table has no
-        // rows under its own ID.
-        if ids.len() > 1 {
-            ids.retain(|id| snapshot.partitions.contains_key(id));
-        }
-        if lost_labels.is_empty() && has_tiflash_replicas_already(facts, &ids, count) {
-            return self.add_reason(Safety::Safe, text!(lang, "before-no-change", count));
-        }
-
-        // The statement changes replicas, which needs a healthy table and enough TiFlash stores.
-        // The safe reason is dropped from the verdict if one of these checks adds a worse one.
-        self.check_table_health(&ids);
-        self.check_tiflash_space(count);
-        self.check_tiflash_room(&ids, count);
-        let leaving_stores = [];
-        self.mention_unreliable_stores(Safety::Unknown, &leaving_stores);
-        self.add_reason(Safety::Safe, text!(lang, "before-table-healthy"));
-        self.mention_blocking_settings();
-    }
-
-    /// Runs the health check of the console's `precheck` on a table, given as its ID or those of
-    /// its partitions. Every issue makes a change of its TiFlash replicas unsafe.
-    fn check_table_health(&mut self, ids: &[TableId]) {
-        let SafetyCheck { facts, lang, .. } = *self;
-        let mut issues = facts.issues_with_partitions(HealthScope::Table(ids[0]), ids);
-        // Ignore running operators, since a real cluster always has some. Ignore a running
-        // recovery too, which `check_preconditions` has reported.
-        issues.retain(|issue| {
-            !matches!(issue, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
-        });
-
-        for issue in issues.iter().take(MAX_LISTED_ISSUES) {
-            let text = issue_text(issue, lang);
-            self.add_reason_about(
-                Safety::Unsafe,
-                text,
-                issue.store().as_slice(),
-                issue.region().as_slice(),
-            );
-        }
-        if issues.len() > MAX_LISTED_ISSUES {
-            self.add_reason(
-                Safety::Unsafe,
-                text!(lang, "evidence-more", more = issues.len() - MAX_LISTED_ISSUES),
-            );
-        }
-    }
-
-    /// Checks that each of `count` replicas finds a TiFlash store of its own with free space.
-    fn check_tiflash_space(&mut self, count: u64) {
-        let SafetyCheck { facts, lang, .. } = *self;
-        let spaces = || facts.up_stores(Engine::TiFlash).map(|store| store.space);
-        // A store with unknown space counts as usable here, and makes the answer unknown below.
-        let has_space = |space: &Option<SpaceState>| *space <= Some(SpaceState::Enough);
-        let stores = spaces().filter(has_space).count() as u64;
-        if stores < count && facts.knows_stores {
-            self.add_reason(
-                Safety::Unsafe,
-                text!(lang, "before-few-tiflash-stores", count, stores),
-            );
-        } else if spaces().any(|space| space.is_none()) {
-            self.add_reason(Safety::Unknown, text!(lang, "before-space-unknown"));
-        }
-    }
-
-    /// Compares the size of the tables `ids` with the room on the TiFlash stores. TiFlash
-    /// compresses by an unknown factor, so too little room makes the answer only unknown.
-    fn check_tiflash_room(&mut self, ids: &[TableId], count: u64) {
-        let SafetyCheck { snapshot, facts, lang, .. } = *self;
-        let has_rows = |region: &&RegionFacts<'_>| {
-            let mut tables = facts.tables_of(region).iter();
-            tables.any(|table| ids.contains(&table.id) && table.has_rows_in(region.region))
-        };
-        let regions = facts.regions.iter().filter(has_rows).map(|region_facts| region_facts.region);
-        for overflow in room::overflows_with_tiflash_replicas(snapshot, facts, regions, count) {
-            let store = self.describe_stores(&[overflow.store]);
-            let room = overflow.room_mib / GIB;
-            let needed = overflow.needed_mib.div_ceil(GIB);
-            let text = text!(lang, "before-table-may-not-fit", store, room, needed);
-            self.add_reason_about(Safety::Unknown, text, &[overflow.store], NO_REGIONS);
-        }
-    }
-
-    /// Names a setting that keeps PD from moving replicas. It only delays a change, so it does not
-    /// decide the answer.
-    fn mention_blocking_settings(&mut self) {
-        if let Some(cause) = settings::blocking_setting(self.facts, self.lang) {
-            self.add_reason(Safety::Safe, text!(self.lang, "before-waits", cause));
+    /// Checks that no setting keeps PD from adding and removing the replicas that a command needs.
+    fn check_scheduling_settings(&mut self) {
+        if let Some(cause) = settings::blocking_setting(self.facts) {
+            let cause = cause.text(Wording::full(self.snapshot, self.lang));
+            self.add_reason(Safety::Unsafe, text!(self.lang, "before-never-ends", cause));
         }
     }
 }

@@ -54,9 +54,24 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
         check.add_reason(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
     } else {
         check.add_reason(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));
+        mention_down_members(check);
         for address in check.snapshot.shared_pd_addresses.keys() {
             check.add_reason(Safety::Unsafe, text!(lang, "before-shared-pd-address", address));
         }
+    }
+}
+
+/// Names the members that are down, for an answer that is unsafe for lack of them.
+pub(super) fn mention_down_members(check: &mut SafetyCheck<'_>) {
+    let SafetyCheck { snapshot, lang, .. } = *check;
+    let down = snapshot.pd_members.iter().filter(|(_, is_up)| !**is_up);
+    let down: Vec<_> = down.map(|(id, _)| id).collect();
+    if !down.is_empty() {
+        let members = short_list(lang, &down);
+        check.add_reason(Safety::Unsafe, text!(lang, "before-members-down", members));
+    }
+    for id in &snapshot.unstarted_pd_members {
+        check.add_reason(Safety::Unsafe, text!(lang, "evidence-member-unstarted", id));
     }
 }
 
@@ -70,8 +85,9 @@ fn may_include_unknown_member(check: &SafetyCheck<'_>, nodes: &NodeSelection) ->
         NodeSelection::Nodes(_) if check.snapshot.pd_members.is_empty() => {
             nodes.includes_pd(check.snapshot)
         }
-        NodeSelection::Host(_) | NodeSelection::Nodes(_) | NodeSelection::Stores(_) => {
-            listed.iter().any(|id| nodes.has_pd_member(id))
-        }
+        NodeSelection::Host(_)
+        | NodeSelection::Nodes(_)
+        | NodeSelection::Stores(_)
+        | NodeSelection::StoreAt(_) => listed.iter().any(|id| nodes.has_pd_member(id)),
     }
 }

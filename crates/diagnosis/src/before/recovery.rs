@@ -3,16 +3,17 @@
 
 use std::collections::BTreeSet;
 
-use sim::StoreId;
 use sim::health::StoreFacts;
 use sim::health::recovery::{RecoveryAction, RecoveryAssessment};
 use sim::region::PeerRole;
 use sim::release::TiflashReports;
 use sim::store::Engine;
+use sim::{StoreId, Version};
 use text::{short_list, text};
 
 use super::{NO_REGIONS, Safety, SafetyCheck};
 use crate::MajorityVerdict;
+use crate::words::join_sentences;
 
 /// Checks a recovery that gives up the `named` stores.
 pub(super) fn check_recovery(
@@ -96,7 +97,10 @@ fn check_omitted_voters(check: &mut SafetyCheck<'_>, named: &[StoreId]) {
     // A store without a record cannot be named. The command is then the right first half of a
     // recovery, and `--auto-detect` is the second.
     if !unlisted.is_empty() {
-        let text = text!(lang, "before-omits-unlisted", stores = short_list(lang, &unlisted));
+        let mut text = text!(lang, "before-omits-unlisted", stores = short_list(lang, &unlisted));
+        if check.snapshot.is_older_than(Version::WORKING_AUTO_DETECT) != Some(false) {
+            text = join_sentences(&text, lang.text("before-auto-detect-release"), lang);
+        }
         check.add_reason_about(Safety::Unknown, text, &unlisted, NO_REGIONS);
     }
 }

@@ -6,7 +6,6 @@ use sim::disk::GIB;
 use sim::health::Facts;
 use sim::health::quorum::has_majority;
 use sim::health::{Code, LeaderState, RegionFacts, SpaceState, StoreFacts};
-use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{RegionId, StoreId};
@@ -14,11 +13,11 @@ use text::{short_list, text};
 
 use super::{NO_REGIONS, Safety, SafetyCheck, capacity_by_group, has_healthy_majority, room, stop};
 use crate::facts::regions_on;
+use crate::findings::Cause;
 use crate::findings::given_up::GivenUp;
-use crate::findings::placement::{PlacementBlockers, with_status};
-
-/// PD's default `max-store-down-time`.
-const DEFAULT_MAX_STORE_DOWN_MS: u64 = 30 * MINUTE;
+use crate::findings::placement::{PlacementBlockers, evicted_targets, with_status};
+use crate::findings::rebuild::DEFAULT_MAX_STORE_DOWN_MS;
+use crate::words::Wording;
 
 /// Checks that the `stores` would become Tombstone if they were taken offline.
 pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
@@ -38,6 +37,10 @@ pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
 
     // Ask PD's rule checker about the cluster as it would be with these stores Offline.
     let facts = with_status(check.facts, stores, StoreStatus::Offline);
+    let has_replicas = regions_on(&facts, stores).next().is_some();
+    if has_replicas {
+        check.check_scheduling_settings();
+    }
     if mention_blockers(check, &facts, stores) {
         return;
     }
@@ -53,8 +56,9 @@ pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     }
 
     // These checks are about moving replicas, which empty stores do not need.
-    if regions_on(&facts, stores).next().is_some() {
+    if has_replicas {
         check_leaders(check, stores);
+        check_evicted_targets(check, stores);
         check_target_stores(check, stores);
         check_unfinished_moves(check, stores);
         check_capacity(check, stores);
@@ -64,7 +68,6 @@ pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     // This reason is dropped from the verdict if there is a worse one.
     let text = text!(lang, "before-drains", stores = check.describe_stores(stores));
     check.add_reason_about(Safety::Safe, text, stores, NO_REGIONS);
-    check.mention_blocking_settings();
 }
 
 /// Adds the reasons why the `stores`, which are Offline in `facts`, would stay so for ever. Returns
@@ -81,7 +84,7 @@ fn mention_blockers(check: &mut SafetyCheck<'_>, facts: &Facts<'_>, stores: &[St
         .map(|region_facts| region_facts.region.id)
         .collect();
     if !unavailable.is_empty() {
-        causes.push(text!(lang, "cause-unavailable", regions = short_list(lang, &unavailable)));
+        causes.push(Cause::UnavailableRegions(unavailable.clone()));
     }
 
     // The rule checker may find no place for a replica, or never remove the old peer.
@@ -89,26 +92,50 @@ fn mention_blockers(check: &mut SafetyCheck<'_>, facts: &Facts<'_>, stores: &[St
         let is_leaving = |store: &StoreId| stores.contains(store);
         let blockage = PlacementBlockers::check_regions(facts, regions_on(facts, stores))
             .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(is_leaving));
-        causes.extend(blockage.causes(facts, lang));
+        causes.extend(blockage.causes(facts));
         // A peer that PD never removes is named only if nothing else explains the blockage.
         if causes.is_empty() && blockage.kept_peers.iter().any(|(_, store)| is_leaving(store)) {
-            causes.push(text!(lang, "cause-kept"));
+            causes.push(Cause::PeersKept);
         }
     }
 
     if causes.is_empty() {
         return false;
     }
-    check.add_reason_about(
-        Safety::Unsafe,
-        text!(lang, "before-stays-offline"),
-        stores,
-        &unavailable,
-    );
+    let wording = Wording::full(check.snapshot, lang);
+    let text = text!(lang, "before-stays-offline", stores = wording.stores(stores));
+    check.add_reason_about(Safety::Unsafe, text, stores, &unavailable);
     for cause in causes {
-        check.add_reason_about(Safety::Unsafe, cause, stores, NO_REGIONS);
+        check.add_reason_about(Safety::Unsafe, cause.text(wording), stores, NO_REGIONS);
+    }
+    if !unavailable.is_empty() {
+        stop::mention_absent_peers(check, Safety::Unsafe, Engine::TiKv, stores, &unavailable);
     }
     true
+}
+
+/// Checks that no evict-leader scheduler keeps a replica from moving off the `stores`.
+fn check_evicted_targets(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
+    let SafetyCheck { snapshot, facts, lang, .. } = *check;
+    let evicted = evicted_targets(facts, stores);
+    if !evicted.stores.is_empty() {
+        let safety = if evicted.is_chosen { Safety::Unsafe } else { Safety::Unknown };
+        let cause =
+            Cause::EvictedTargets(evicted.stores.clone()).text(Wording::full(snapshot, lang));
+        let text = text!(lang, "before-evicted-target", cause);
+        return check.add_reason_about(safety, text, &evicted.stores, NO_REGIONS);
+    }
+
+    // `scheduler show` lists the scheduler without its stores.
+    let hides_stores =
+        facts.scheduling.has_evict_leader == Some(true) && snapshot.evicted_stores.is_none();
+    let loses_all_voters = |listed: &RegionFacts<'_>| {
+        let mut voters = listed.region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+        voters.all(|peer| stores.contains(&peer.store))
+    };
+    if hides_stores && regions_on(facts, stores).any(loses_all_voters) {
+        check.add_reason(Safety::Unknown, text!(lang, "before-evicted-unknown"));
+    }
 }
 
 /// Checks that PD knows a living leader of each Region on the `stores`. An election may be running.

@@ -8,10 +8,14 @@ use sim::StoreId;
 use sim::store::StoreStatus;
 use sim::tiup::{NodeSelector, TiupRole, host_and_port, is_pd_node_id, node_id};
 
+use crate::findings::down_nodes::lists_all_nodes;
+
 /// The nodes that a command names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum NodeSelection {
     Stores(Vec<StoreId>),
+    /// The store with this address in PD.
+    StoreAt(String),
     /// TiUP's `-N` and `-R`.
     Nodes(NodeSelector),
     /// A machine, or a Pod.
@@ -25,6 +29,14 @@ impl NodeSelection {
         // same address as one of them.
         let in_service = || {
             snapshot.stores.values().filter(|store| store.status != Some(StoreStatus::Tombstone))
+        };
+        // Only if no store in service has an address or ID can that mean a Tombstone.
+        let successors_first = |is_selected: &dyn Fn(&&Store) -> bool| {
+            let mut matches: Vec<_> = in_service().filter(is_selected).collect();
+            if matches.is_empty() {
+                matches.extend(snapshot.stores.values().filter(is_selected));
+            }
+            matches
         };
         let mut stores = BTreeSet::new();
         let mut unmatched = Vec::new();
@@ -42,6 +54,9 @@ impl NodeSelection {
                     add_matches(id.to_string(), record.into_iter().collect());
                 }
             }
+            NodeSelection::StoreAt(address) => {
+                add_matches(address.clone(), successors_first(&|store| self.has_store(store)));
+            }
             NodeSelection::Host(host) => {
                 let matches: Vec<_> =
                     in_service().filter(|store| is_on_host(host, &store.meta.address)).collect();
@@ -58,13 +73,9 @@ impl NodeSelection {
                     roles.is_empty() || roles.contains(&TiupRole::from_engine(store.meta.engine))
                 };
                 for id in node_ids.iter().filter(|id| !is_pd_node_id(id)) {
-                    let is_selected = |store: &&Store| has_role(store) && has_node_id(store, id);
-                    let mut matches: Vec<_> = in_service().filter(is_selected).collect();
-                    // Only if no store in service has this ID can it mean a Tombstone.
-                    if matches.is_empty() {
-                        matches.extend(snapshot.stores.values().filter(is_selected));
-                    }
-                    add_matches(id.clone(), matches);
+                    let is_selected =
+                        |store: &&Store| has_role(store) && tiup_node_id(store) == *id;
+                    add_matches(id.clone(), successors_first(&is_selected));
                 }
                 // Without `-N`, the command takes every store of the selected roles.
                 if node_ids.is_empty() {
@@ -80,7 +91,8 @@ impl NodeSelection {
         match self {
             NodeSelection::Stores(ids) => ids.contains(&store.meta.id),
             NodeSelection::Nodes(nodes) => nodes
-                .includes(TiupRole::from_engine(store.meta.engine), |id| has_node_id(store, id)),
+                .includes(TiupRole::from_engine(store.meta.engine), |id| tiup_node_id(store) == id),
+            NodeSelection::StoreAt(address) => store.meta.address == *address,
             NodeSelection::Host(host) => is_on_host(host, &store.meta.address),
         }
     }
@@ -88,7 +100,7 @@ impl NodeSelection {
     /// Whether it includes TiUP's node `id`.
     pub(super) fn has_node(&self, id: &str, node: &TiupNode) -> bool {
         match self {
-            NodeSelection::Stores(_) => false,
+            NodeSelection::Stores(_) | NodeSelection::StoreAt(_) => false,
             NodeSelection::Nodes(nodes) => {
                 let (ids, roles) = nodes.filters();
                 (roles.is_empty() || node.role().is_some_and(|role| roles.contains(&role)))
@@ -96,6 +108,16 @@ impl NodeSelection {
             }
             NodeSelection::Host(host) => is_on_host(host, id),
         }
+    }
+
+    /// Whether it includes a node that the files list, or a whole role that they may not list.
+    pub(super) fn has_any_node(&self, snapshot: &Snapshot) -> bool {
+        let mut members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
+        snapshot.stores.values().any(|store| self.has_store(store))
+            || members.any(|id| self.has_pd_member(id))
+            || snapshot.topology.nodes.iter().any(|(id, node)| self.has_node(id, node))
+            || self.is_all_of(TiupRole::Pd)
+            || (self.is_all_of(TiupRole::Tidb) && !lists_all_nodes(snapshot))
     }
 
     /// Whether it selects every node of a role, and not single ones by their IDs.
@@ -124,7 +146,7 @@ impl NodeSelection {
     /// Whether it includes the member of PD with this node ID.
     pub(super) fn has_pd_member(&self, member: &str) -> bool {
         match self {
-            NodeSelection::Stores(_) => false,
+            NodeSelection::Stores(_) | NodeSelection::StoreAt(_) => false,
             NodeSelection::Nodes(nodes) => nodes.includes(TiupRole::Pd, |id| id == member),
             NodeSelection::Host(host) => is_on_host(host, member),
         }
@@ -142,9 +164,11 @@ pub(super) fn is_on_host(host: &str, address: &str) -> bool {
             .is_some_and(|(pod, rest)| pod == host && rest.contains("-peer"))
 }
 
-/// Whether `id` is the store's address, or its node ID in TiUP.
-fn has_node_id(store: &Store, id: &str) -> bool {
-    store.meta.address == id || tiup_node_id(store) == id
+/// The store whose address in PD is `name`, although TiUP knows its node by another ID. The ID of a
+/// TiFlash node has its `tcp_port`, and not the port that PD shows. TiUP: `spec/instance.go:ID`.
+pub(super) fn store_mistaken_for_node(snapshot: &Snapshot, name: &str) -> Option<StoreId> {
+    let is_mistaken = |store: &&Store| store.meta.address == name && tiup_node_id(store) != name;
+    snapshot.stores.values().rfind(is_mistaken).map(|store| store.meta.id)
 }
 
 /// The store's node ID as TiUP shows it, or else with the default ports.

@@ -34,7 +34,9 @@ pub(super) fn check_start(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
 /// Whether nothing speaks against starting the `nodes`. The check's own reasons stay as they are.
 pub(super) fn is_start_safe(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) -> bool {
     let own_reasons = std::mem::take(&mut check.reasons);
+    let has_asked = std::mem::take(&mut check.has_asked_for_deployment);
     check_start(check, nodes);
+    check.has_asked_for_deployment = has_asked;
     let start_reasons = std::mem::replace(&mut check.reasons, own_reasons);
     start_reasons.iter().all(|reason| reason.safety == Safety::Safe)
 }

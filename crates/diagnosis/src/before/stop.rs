@@ -1,10 +1,10 @@
 //! The safety checks for stopping or restarting stores: whether every Region keeps its majority and
 //! a TiFlash replica while those stores are away.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sim::health::quorum::has_majority;
-use sim::health::{Facts, LeaderState, RegionFacts, SpaceState};
+use sim::health::{Facts, LeaderState, RegionFacts, SpaceState, StoreFacts};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
@@ -115,24 +115,22 @@ pub(crate) fn is_rolling_restart_safe(facts: &Facts<'_>) -> bool {
             .all(|(harm, ..)| matches!(harm, StopHarm::LosesTiflash | StopHarm::MayLoseTiflash))
 }
 
-/// Whether a Region can commit writes without the stores `away`. A pending voter or one with a full
-/// disk acknowledges nothing, and one in doubt may not.
+/// Whether a Region can commit writes without the stores `away`.
 pub(crate) fn has_healthy_majority(
     facts: &Facts<'_>,
     region: &RegionFacts<'_>,
     away: &[StoreId],
 ) -> bool {
-    has_majority(region.region, |peer| {
-        let is_full = facts
-            .stores
-            .get(&peer.store)
-            .is_some_and(|store| store.space == Some(SpaceState::Full));
-        !away.contains(&peer.store)
-            && facts.may_answer(peer)
-            && !facts.peer_facts(peer.id).is_pending
-            && !facts.peer_facts(peer.id).is_in_doubt
-            && !is_full
-    })
+    has_majority(region.region, |peer| !away.contains(&peer.store) && is_healthy(facts, peer))
+}
+
+/// Whether a peer acknowledges writes. A pending one or one with a full disk does not, and one in
+/// doubt may not.
+fn is_healthy(facts: &Facts<'_>, peer: Peer) -> bool {
+    let is_full =
+        facts.stores.get(&peer.store).is_some_and(|store| store.space == Some(SpaceState::Full));
+    let peer_facts = facts.peer_facts(peer.id);
+    facts.may_answer(peer) && !peer_facts.is_pending && !peer_facts.is_in_doubt && !is_full
 }
 
 /// The harm that the absence of each single store does to each Region.
@@ -229,8 +227,48 @@ fn report_harm(check: &mut SafetyCheck<'_>, harm: StopHarm, away: &[StoreId], id
         StopHarm::Unsettled => (Safety::Unknown, text!(lang, "before-changing", regions)),
     };
     check.add_reason_about(safety, text, away, ids);
-    // The loss may come from not counting on an unreliable store, so name those stores.
-    if matches!(harm, StopHarm::LosesMajority | StopHarm::LosesTiflash) {
-        check.mention_unreliable_stores(safety, away);
+    // The loss may come from not counting on other stores, so name those.
+    match harm {
+        StopHarm::LosesMajority | StopHarm::MayLoseMajority => {
+            mention_absent_peers(check, safety, Engine::TiKv, away, ids);
+        }
+        StopHarm::LosesTiflash | StopHarm::MayLoseTiflash => {
+            mention_absent_peers(check, safety, Engine::TiFlash, away, ids);
+        }
+        StopHarm::PausesTiflash | StopHarm::Unsettled => {}
     }
+}
+
+/// Names the stores of an `engine` whose peers of the Regions `ids` do not count, apart from the
+/// stores that go `away`.
+pub(super) fn mention_absent_peers(
+    check: &mut SafetyCheck<'_>,
+    safety: Safety,
+    engine: Engine,
+    away: &[StoreId],
+    ids: &[RegionId],
+) {
+    let SafetyCheck { facts, lang, .. } = *check;
+    let ids: BTreeSet<&RegionId> = ids.iter().collect();
+    let regions = facts.regions.iter().filter(|listed| ids.contains(&listed.region.id));
+    let is_needed = |peer: &&Peer| match engine {
+        Engine::TiKv => peer.role != PeerRole::Learner,
+        Engine::TiFlash => facts.engine(peer.store) == Some(Engine::TiFlash),
+    };
+    let peers = regions.flat_map(|listed| &listed.region.peers).filter(is_needed);
+    let absent = peers.filter(|peer| !away.contains(&peer.store) && !is_healthy(facts, **peer));
+    let mut stores: BTreeSet<StoreId> = absent.map(|peer| peer.store).collect();
+    stores.retain(|id| !check.unreliable_stores.contains_key(id));
+
+    let is_silent = |id: &StoreId| facts.stores.get(id).is_some_and(StoreFacts::is_silent);
+    let (silent, others): (Vec<_>, Vec<_>) = stores.into_iter().partition(is_silent);
+    if !silent.is_empty() {
+        let text = text!(lang, "before-others-silent", stores = check.describe_stores(&silent));
+        check.add_reason_about(safety, text, &silent, NO_REGIONS);
+    }
+    if !others.is_empty() {
+        let text = text!(lang, "before-others-behind", stores = check.describe_stores(&others));
+        check.add_reason_about(safety, text, &others, NO_REGIONS);
+    }
+    check.mention_unreliable_stores(safety, away);
 }

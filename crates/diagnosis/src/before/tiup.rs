@@ -14,7 +14,7 @@ use sim::tiup::{NodeSelector, Rolling, TiupRole, host_and_port};
 use text::{short_list, text};
 
 use super::intent::CommandEffect;
-use super::selection::{NodeSelection, tiup_node_id};
+use super::selection::{NodeSelection, store_mistaken_for_node, tiup_node_id};
 use super::{NO_REGIONS, Safety, SafetyCheck, start};
 use crate::findings::down_nodes::down_by_address;
 use crate::findings::given_up::GivenUp;
@@ -43,17 +43,27 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, verb: &TiupVerb) {
             check_machines(check, |node| verb.must_copy_files_to(node.is_in(nodes)));
         }
         // If one stop fails, a restart leaves all the other nodes stopped.
-        CommandEffect::Restart(nodes) => check_machines(check, |node| node.is_in(nodes)),
+        CommandEffect::Restart(nodes) if may_include_running_node(check, nodes) => {
+            check_machines(check, |node| node.is_in(nodes));
+        }
         CommandEffect::Prune => check_machines(
             check,
             |node| matches!(node, SilentNode::Listed(_, node) if node.is_prunable),
         ),
-        // Starting or stopping a silent node is how an operator learns whether its machine answers.
-        CommandEffect::Start(_) | CommandEffect::Stop(_) => {}
+        // Acting on silent nodes alone is how an operator learns whether their machines answer.
+        CommandEffect::Start(_) | CommandEffect::Stop(_) | CommandEffect::Restart(_) => {}
         CommandEffect::UnsafeRecovery(_)
         | CommandEffect::RemoveTombstones
         | CommandEffect::SetTiflashReplica { .. } => {}
     }
+}
+
+/// Whether a selection is anything but a list of nodes that are all silent.
+fn may_include_running_node(check: &SafetyCheck<'_>, nodes: &NodeSelection) -> bool {
+    let NodeSelection::Nodes(selector) = nodes else { return true };
+    let (ids, _roles) = selector.filters();
+    let silent: BTreeSet<String> = silent_nodes(check).iter().map(SilentNode::id).collect();
+    ids.is_empty() || !ids.iter().all(|id| silent.contains(id))
 }
 
 /// Checks that a patch selects nodes of exactly one role.
@@ -93,8 +103,17 @@ fn check_leader_eviction(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, rol
         return;
     }
 
-    if facts.scheduling.is_halted == Some(true) || facts.scheduling.leader_limit == Some(0) {
-        check.add_reason(Safety::Unsafe, text!(lang, "before-leaders-stay"));
+    if facts.scheduling.is_halted == Some(true) {
+        let setting = text!(lang, "evidence-setting", name = "halt-scheduling", value = true);
+        check.add_reason(Safety::Unsafe, text!(lang, "before-leaders-stay", setting));
+    }
+    if facts.scheduling.leader_limit == Some(0) {
+        let setting = text!(lang, "evidence-setting", name = "leader-schedule-limit", value = 0);
+        check.add_reason(Safety::Unsafe, text!(lang, "before-leaders-stay", setting));
+    }
+    // TiUP: `utils/retry.go:Retry` refuses a timeout of 0.
+    if rolling.transfer_timeout_s == 0 {
+        check.add_reason(Safety::Unsafe, text!(lang, "before-zero-timeout"));
     }
 
     if !check.intent.is_forced() {
@@ -146,10 +165,8 @@ fn check_node_ids(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     let NodeSelection::Nodes(selector) = nodes else { return };
     let (named, _roles) = selector.filters();
     let (mut stores, _unmatched) = nodes.resolve_stores(snapshot);
-    stores.retain(|id| {
-        let store = &snapshot.stores[id];
-        snapshot.is_deployed(store) == Some(false) || !named.contains(&tiup_node_id(store))
-    });
+    stores.retain(|id| snapshot.is_deployed(&snapshot.stores[id]) == Some(false));
+    stores.extend(named.iter().filter_map(|name| store_mistaken_for_node(snapshot, name)));
     if !stores.is_empty() {
         let text = text!(lang, "before-not-in-topology", stores = check.describe_stores(&stores));
         check.add_reason_about(Safety::Unsafe, text, &stores, NO_REGIONS);

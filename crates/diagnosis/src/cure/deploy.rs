@@ -120,16 +120,6 @@ impl Deployment {
     }
 }
 
-/// Warns of nodes that PD has given up and TiUP still knows. The files do not show whether their
-/// machines answer.
-pub(crate) fn tombstone_warning(snapshot: &Snapshot, lang: Lang) -> Option<String> {
-    if snapshot.tombstone_nodes.is_empty() {
-        return None;
-    }
-    let nodes = text::short_list(lang, &snapshot.tombstone_nodes.iter().collect::<Vec<_>>());
-    Some(text!(lang, "cause-tombstone-nodes", nodes))
-}
-
 /// Whether a store or a member of PD that stays in the cluster is on a machine of these `stores` or
 /// `members`.
 fn shares_machines(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> bool {
@@ -353,13 +343,13 @@ impl DeployStep {
 
     /// The step's purpose and its warning, translated.
     pub(super) fn note(&self, lang: Lang) -> String {
-        let note = self.purpose(lang);
+        let note = self.task_note(lang);
         let Some(key) = self.caution else { return note };
         crate::words::join_sentences(&note, lang.text(key), lang)
     }
 
     /// The step's purpose, translated. With TiDB Operator it also says how, with a link.
-    fn purpose(&self, lang: Lang) -> String {
+    fn task_note(&self, lang: Lang) -> String {
         let Some(operator) = &self.operator else {
             let key = match &self.task {
                 DeployTask::Start(stores) if stores.len() == 1 => "step-start-store",

@@ -15,6 +15,7 @@ pub mod deploy;
 pub mod gate;
 pub mod listing;
 pub mod play;
+mod purpose;
 pub mod settings;
 pub mod shell;
 mod subject;

@@ -147,7 +147,11 @@ pub(crate) fn dump_logs_command(snapshot: &Snapshot, store: &StoreMeta) -> Strin
     } else {
         " --all-regions --skip-tombstone --limit 0"
     };
-    format!("tikv-ctl --host {} raft region{flags} > {}.json", debug_address(snapshot, store), store.id)
+    format!(
+        "tikv-ctl --host {} raft region{flags} > {}.json",
+        debug_address(snapshot, store),
+        store.id
+    )
 }
 
 /// Whether a dump has to include destroyed replicas. Before 6.5, `--skip-tombstone` makes tikv-ctl

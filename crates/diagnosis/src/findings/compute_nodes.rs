@@ -7,9 +7,9 @@ use std::collections::BTreeSet;
 use sim::StoreId;
 use sim::health::{Code, HealthFinding};
 use sim::placement::{LabelOp, Rule};
-use text::{short_list, text};
+use text::text;
 
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::facts::regions_on;
 
@@ -35,7 +35,7 @@ pub(super) fn explain(
     if nodes.is_empty() {
         return None;
     }
-    let cause = text!(lang, "cause-compute-peers", stores = short_list(lang, &nodes));
+    let cause = Cause::PeersOnComputeNodes(nodes.clone());
     if observation.code == Code::StoreDown && nodes == observation.stores {
         return Some(Explanation::new(Prognosis::WithOthers).because([cause]));
     }
@@ -53,11 +53,7 @@ pub(super) fn explain(
     let names: Vec<_> = names.into_iter().collect();
     let mut explanation = Explanation::new(Prognosis::Stays).because([cause]);
     if !names.is_empty() {
-        explanation.causes.push(text!(
-            lang,
-            "cause-compute-rules",
-            rules = short_list(lang, &names)
-        ));
+        explanation.causes.push(Cause::RulesAdmitComputeNodes(names));
     }
     let reset = text!(lang, "step-reset-policy", link = ISSUE_LINK);
     Some(explanation.cured_by([PlannedCommand::by_hand(reset)]))

@@ -11,7 +11,7 @@ use sim::store::Engine;
 use text::{short_list, text};
 
 use super::silent_stores::can_come_back;
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::before::has_healthy_majority;
 use crate::cure::commands::{NEW_HOST, NewStore, PlannedCommand};
 use crate::facts::{is_past_space_ratio, space_state};
@@ -30,7 +30,7 @@ pub(super) fn explain_full_disk(
         let logs = observation.log_matches.iter().map(|index| &snapshot.log_matches[*index].file);
         let logs = short_list(lang, &logs.collect::<Vec<_>>());
         let free = PlannedCommand::by_hand(text!(lang, "step-free-logged-disk", logs));
-        return explanation.because([text!(lang, "cause-own-data")]).cured_by([free]);
+        return explanation.because([Cause::FilledByOwnData]).cured_by([free]);
     }
 
     // The store's data is less than a quarter of what is on the disk.
@@ -39,10 +39,10 @@ pub(super) fn explain_full_disk(
     let mut disks = stores.iter().map(|id| snapshot.stores.get(id).and_then(|store| store.space));
     let make_room = make_room_step(snapshot, *code, stores.clone());
     if disks.all(|disk| disk.is_some_and(is_mostly_other_files)) {
-        return explanation.because([text!(lang, "cause-other-files")]).cured_by([make_room]);
+        return explanation.because([Cause::FilledByOtherFiles]).cured_by([make_room]);
     }
 
-    let explanation = explanation.because([text!(lang, "cause-own-data")]);
+    let explanation = explanation.because([Cause::FilledByOwnData]);
     let new_stores =
         if context.facts.knows_stores { stores_beside(context, stores) } else { Vec::new() };
     if matches!(make_room, PlannedCommand::EnlargeDisk(_)) {
@@ -57,7 +57,7 @@ pub(super) fn explain_refused_writes(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     let mut explanation = Explanation::new(Prognosis::WithOthers);
     let Some(down) = context.diagnosis.finding(Code::StoreDown) else { return explanation };
     let mut returning = down.stores.clone();
@@ -71,7 +71,7 @@ pub(super) fn explain_refused_writes(
     let is_saved = |region| has_majority(region, will_write) && !has_majority(region, may_write);
     if !observation.regions.is_empty() && regions.all(is_saved) {
         explanation.follows_from = Some(Code::StoreDown);
-        explanation.causes.push(text!(lang, "cause-writes-need-silent"));
+        explanation.causes.push(Cause::WritesNeedSilentStores);
     }
     explanation
 }
@@ -132,14 +132,14 @@ pub(super) fn explain_slow_store(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { facts, lang, .. } = context;
+    let facts = context.facts;
     let explanation = Explanation::new(Prognosis::Unknown);
     let needs_slow_voter = facts.regions.iter().any(|region| {
         observation.stores.iter().any(|store| region.region.peer_on(*store).is_some())
             && !has_healthy_majority(facts, region, &observation.stores)
     });
     if needs_slow_voter {
-        return explanation.because([text!(lang, "cause-slow-needed")]);
+        return explanation.because([Cause::SlowStoreNeeded]);
     }
 
     // Skip the stores that are evicted already. `scheduler show` does not name them, so if the
@@ -159,5 +159,5 @@ pub(super) fn explain_slow_store(
 pub(super) fn explain_uneven_stores(context: ExplainContext<'_>) -> Explanation {
     let label = crowded_stores(context.facts).map(|(label, _)| label);
     Explanation::new(Prognosis::Stays)
-        .because(label.map(|label| text!(context.lang, "cause-uneven", label)))
+        .because(label.map(|label| Cause::UnevenLocations { label: label.to_owned() }))
 }

@@ -8,9 +8,9 @@ use sim::health::{Code, Facts};
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::{TiupRole, host_and_port};
 use sim::{StoreId, Version};
-use text::{Lang, short_list, text};
+use text::{short_list, text};
 
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::shell;
@@ -59,20 +59,6 @@ pub(super) fn nodes_of(
         .filter(move |(_, node)| node.component().is_some() == (code == Code::NodeDown))
 }
 
-pub(super) fn evidence(
-    snapshot: &Snapshot,
-    code: Code,
-    lang: Lang,
-) -> impl Iterator<Item = String> {
-    nodes_of(snapshot, code).map(move |(id, node)| {
-        let role = &node.role_name;
-        match node.status {
-            Some(status) => text!(lang, "evidence-node-down", role, id, state = status.name()),
-            None => text!(lang, "evidence-node-without-state", role, id),
-        }
-    })
-}
-
 /// Whether TiUP lists nodes of a role, and all of them are down.
 pub(crate) fn is_role_down(snapshot: &Snapshot, role: &str) -> bool {
     let nodes = || snapshot.topology.nodes.values().filter(|node| node.role_name == role);
@@ -87,7 +73,7 @@ pub(super) fn lost_role(snapshot: &Snapshot) -> Option<&'static str> {
 
 /// Whether the files have TiUP's list of all nodes. Output that was saved without its command line
 /// does not show a filter such as `-R tikv`, so the nodes of TiKV and PD are looked for too.
-pub(super) fn lists_all_nodes(snapshot: &Snapshot) -> bool {
+pub(crate) fn lists_all_nodes(snapshot: &Snapshot) -> bool {
     snapshot.topology.scope == Some(DisplayScope::All)
         && snapshot.lists_all_nodes(Engine::TiKv)
         && snapshot.topology.nodes.values().any(|node| node.role() == Some(TiupRole::Pd))
@@ -117,18 +103,17 @@ pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
 
     let without_store = nodes()
         .filter(|(id, node)| node.engine().is_some() && snapshot.store_of_node(id).is_none());
-    let without_store: Vec<_> = without_store.map(|(id, _)| id).collect();
+    let without_store: Vec<_> = without_store.map(|(id, _)| id.clone()).collect();
     if facts.knows_stores && !without_store.is_empty() {
-        explanation.causes.push(text!(
-            lang,
-            "cause-node-without-store",
-            nodes = short_list(lang, &without_store)
-        ));
+        explanation.causes.push(Cause::NodesWithoutStore(without_store));
         if let Some((deployed, running)) =
             snapshot.topology.version.as_deref().zip(snapshot.version())
             && Version::parse(running) != Version::parse(deployed)
         {
-            explanation.causes.push(text!(lang, "cause-tiup-release", deployed, running));
+            explanation.causes.push(Cause::OtherRelease {
+                deployed: deployed.to_owned(),
+                running: running.to_owned(),
+            });
         }
     }
 

@@ -1,355 +1,388 @@
-//! The *evidence* for a finding: sentences that say what the cluster's files show about it.
+//! The *evidence* for a finding: what the cluster's files show about it, as values. A report
+//! compares and selects these values, and words them last, in `report::evidence_text`.
 
-use text::{Lang, rough_duration, short_list, text};
-
-use crate::words::issue_text;
-use sim::StoreId;
+use cluster_snapshot::{LastError, Problem, Snapshot};
 use sim::disk::GIB;
-use sim::health::log::{LogMatch, LogMessage};
-use sim::health::{Code, HealthFinding, HealthIssue, StoreRecordState};
-use sim::region::Peer;
+use sim::health::log::{FrequentError, LogMessage};
+use sim::health::{Code, HealthFinding, HealthIssue};
+use sim::ids::{MINUTE, SECOND};
+use sim::region::{Key, Peer};
 use sim::sorted::SortedSet;
-use sim::store::{Engine, StoreStatus};
-use sim::tidb::PROGRESS_FULL;
+use sim::store::StoreStatus;
+use sim::{StoreId, TableId};
 
 use super::{
-    ExplainContext, disks, down_nodes, given_up, key_gaps, pd_members, settings, unexplained_errors,
+    ExplainContext, contradictions, disks, down_nodes, given_up, key_gaps, pd_members, settings,
 };
 use crate::{MajorityVerdict, RecoveryProgress};
-use cluster_snapshot::errors::KnownError;
-use cluster_snapshot::{LastError, Problem, Snapshot};
 
-/// How many lines of one kind are given.
+/// How many examples of one kind are given.
 const MAX_EXAMPLES: usize = 3;
-/// How many stores or tables get a line each.
-const MAX_LISTED: usize = 10;
 
-/// The evidence that tells most, in parts that the short report can merge or leave out.
+/// How many stores or tables get a line each.
+pub(crate) const MAX_LISTED: usize = 10;
+
+/// All evidence for one finding, in the order in which it is shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct BriefEvidence {
+pub struct FindingEvidence {
+    /// The state of its peers, settings, nodes and tables.
+    pub(crate) general: Vec<Evidence>,
     pub(crate) of_stores: Vec<StoreEvidence>,
-    pub(crate) other: Vec<String>,
+    pub(crate) of_logs: Vec<Evidence>,
 }
 
-/// A sentence about one store.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct StoreEvidence {
     pub(crate) id: StoreId,
-    pub(crate) sentence: String,
-    /// If the sentence is about the store's state: PD's record, and whether it died on a full disk.
-    pub(crate) state: Option<(StoreRecordState, bool)>,
+    pub(crate) fact: StoreFact,
 }
 
-/// The evidence for an observation of the health rules, in full and in brief: the state of its
-/// peers, settings or stores, then the matching log lines.
+/// A fact about one store. Its figures are rounded as they are printed, so two stores are alike
+/// exactly if their facts are equal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum StoreFact {
+    State {
+        status: StoreStatus,
+        silent_ms: Option<u64>,
+        /// The disk of a silent store, if it was full at the last heartbeat.
+        full_disk: Option<DiskFigures>,
+    },
+    /// PD's list lacks it, although that list has the Tombstones.
+    Erased,
+    /// PD's list lacks it, and it may be a Tombstone.
+    Unlisted,
+    Disk(DiskFigures),
+    SlowScore(u64),
+    Uptime {
+        ms: u64,
+    },
+    Replicas(u64),
+    NoLeaders,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct DiskFigures {
+    pub(crate) available_gib: u64,
+    pub(crate) capacity_gib: u64,
+    pub(crate) own_data_gib: u64,
+    pub(crate) other_files_gib: u64,
+}
+
+/// A piece of evidence that is not about a single store. An `index` is one into the snapshot's
+/// `log_matches`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Evidence {
+    /// So many more of the kind before it are left out.
+    More(usize),
+
+    RecoveryStage(RecoveryProgress),
+    /// A line of PD's account of a recovery.
+    RecoveryDetail(String),
+    RecoveryFinished {
+        ms_ago: u64,
+    },
+    KeyGap {
+        start: Key,
+        end: Key,
+    },
+
+    Peer(HealthIssue),
+    Voters {
+        count: u64,
+        wanted: u64,
+    },
+    /// The table's row in `information_schema.tiflash_replica`.
+    TiflashProgress(TableId),
+    NoRegions,
+    UnheardRegions(usize),
+    UnheardStores(Vec<StoreId>),
+    SharedAddress {
+        address: String,
+        stores: Vec<StoreId>,
+    },
+    /// The releases that the stores run.
+    Releases,
+
+    Setting {
+        name: &'static str,
+        value: String,
+    },
+    OtherReplicaCount {
+        setting: u64,
+        rule: u64,
+    },
+    OtherLocationLabels {
+        setting: Vec<String>,
+        rule: Vec<String>,
+    },
+    LeftoverRule(TableId),
+    EvictLeaderScheduler,
+    MissingScheduler(&'static str),
+
+    DownMember(String),
+    /// A member answers TiUP only while PD has a leader, so some of these may run.
+    NoMemberUp(Vec<String>),
+    UnstartedMember(u64),
+    SharedMemberAddress {
+        address: String,
+        ids: Vec<u64>,
+    },
+
+    NodeState {
+        id: String,
+        status: StoreStatus,
+    },
+    DownNode {
+        id: String,
+        role: String,
+        status: Option<StoreStatus>,
+    },
+    GivenUpNodes(Vec<String>),
+    NodesToPrune(Vec<String>),
+
+    Log {
+        index: usize,
+        /// Whether every Region has a leader without the store that wrote the log.
+        is_store_unneeded: bool,
+    },
+    LastError(LastError),
+    /// How many unexplained errors each of these logs has.
+    ErrorCounts {
+        indices: Vec<usize>,
+    },
+    FrequentError {
+        index: usize,
+        error: FrequentError,
+    },
+}
+
+/// The evidence for an observation of the health rules.
 pub(super) fn collect_evidence(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
-) -> (Vec<String>, BriefEvidence) {
-    let lang = context.lang;
-    let of_stores = store_evidence(context, observation);
-    let general = general_lines(context, observation);
-    let stores =
-        first_lines(of_stores.iter().map(|store| store.sentence.clone()), MAX_LISTED, lang);
-
-    let full = [general.clone(), stores, log_lines(context, observation, |_| true)].concat();
-    // A quote takes several lines, and of these messages it repeats what their words say.
-    let adds_to_words = |message| {
-        use LogMessage::{AddressHeld, DuplicateAddress, RefusedAsTombstone};
-        !matches!(message, AddressHeld(_) | DuplicateAddress | RefusedAsTombstone)
+) -> FindingEvidence {
+    let of_store = |&id: &StoreId| {
+        Some(StoreEvidence { id, fact: store_fact(context, observation.code, id)? })
     };
-    let other = [general, log_lines(context, observation, adds_to_words)].concat();
-    (full, BriefEvidence { of_stores, other })
+    FindingEvidence {
+        general: general_evidence(context, observation),
+        of_stores: observation.stores.iter().filter_map(of_store).collect(),
+        of_logs: log_evidence(context, observation),
+    }
 }
 
-/// A sentence about each store of an observation, if its code is about single stores.
+/// The fact about a store that matters for a code, if the code is about single stores.
 #[expect(clippy::wildcard_enum_match_arm, reason = "it only presents")]
-fn store_evidence(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<StoreEvidence> {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
-    let describe = |&id: &StoreId| {
-        let mut state = None;
-        let sentence = match observation.code {
-            Code::DiskFull | Code::LowSpace | Code::WritesRefused => disk_usage(snapshot, id, lang),
-            Code::StoreSlow => slow_score(snapshot, id, lang),
-            Code::StoreRestarted => store_uptime(snapshot, id, lang),
-            Code::UnevenStores | Code::EmptyRegions => replica_count(snapshot, id, lang),
-            Code::StoreWithoutLeaders => {
-                Some(text!(lang, "evidence-no-leaders", store = snapshot.describe_store(id, lang)))
-            }
-            Code::RecoveryHangs
-            | Code::RecoveryRunning
-            | Code::RecoveryFailed
-            | Code::DeadLearner
-            | Code::DownPeer
-            | Code::SnapshotCanceled
-            | Code::PendingPeer
-            | Code::StoreDown
-            | Code::StoreOffline
-            | Code::NoMajority
-            | Code::NoLeader
-            | Code::RegionRefused
-            | Code::StoreUnregistered
-            | Code::DeadPeer
-            | Code::OfflineAtRisk
-            | Code::NetworkFault
-            | Code::StoreBlacklisted
-            | Code::StartRefused
-            | Code::AddressUnusable
-            | Code::SharedMachine
-            | Code::GivenUpStoreRuns
-            | Code::RemovedStoreErrors
-            | Code::AddressLookup => {
-                state = Some((facts.store_record(id), disks::was_full(snapshot, id)));
-                store_state(context, id)
-            }
-            _ => None,
-        };
-        Some(StoreEvidence { id, sentence: sentence?, state })
+fn store_fact(context: ExplainContext<'_>, code: Code, id: StoreId) -> Option<StoreFact> {
+    let snapshot = context.snapshot;
+    let store = snapshot.stores.get(&id);
+    match code {
+        Code::DiskFull | Code::LowSpace | Code::WritesRefused => {
+            disk_figures(snapshot, id).map(StoreFact::Disk)
+        }
+        Code::StoreSlow => store?.slow_score.map(StoreFact::SlowScore),
+        Code::StoreRestarted => {
+            let ms = snapshot.now_ms?.saturating_sub(store?.started_ms?);
+            Some(StoreFact::Uptime { ms: as_printed(ms) })
+        }
+        Code::UnevenStores | Code::EmptyRegions => store?.region_count.map(StoreFact::Replicas),
+        Code::StoreWithoutLeaders => Some(StoreFact::NoLeaders),
+        Code::RecoveryHangs
+        | Code::RecoveryRunning
+        | Code::RecoveryFailed
+        | Code::DeadLearner
+        | Code::DownPeer
+        | Code::SnapshotCanceled
+        | Code::PendingPeer
+        | Code::StoreDown
+        | Code::StoreOffline
+        | Code::NoMajority
+        | Code::NoLeader
+        | Code::RegionRefused
+        | Code::StoreUnregistered
+        | Code::DeadPeer
+        | Code::OfflineAtRisk
+        | Code::NetworkFault
+        | Code::StoreBlacklisted
+        | Code::StartRefused
+        | Code::AddressUnusable
+        | Code::SharedMachine
+        | Code::GivenUpStoreRuns
+        | Code::RemovedStoreErrors
+        | Code::AddressLookup => store_state(context, id),
+        _ => None,
+    }
+}
+
+/// A duration without the part that `text::rough_duration` leaves out.
+pub(crate) fn as_printed(ms: u64) -> u64 {
+    let unit = if ms < MINUTE { SECOND } else { MINUTE };
+    ms - ms % unit
+}
+
+/// A store's status in PD, for how long it has been silent, and whether its disk was full by then.
+/// `None` if the files do not tell.
+fn store_state(context: ExplainContext<'_>, id: StoreId) -> Option<StoreFact> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let Some(store) = facts.stores.get(&id) else {
+        let absence = if facts.knows_tombstones { StoreFact::Erased } else { StoreFact::Unlisted };
+        return facts.knows_stores.then_some(absence);
     };
-    observation.stores.iter().filter_map(describe).collect()
+    let was_full = store.is_silent() && disks::was_full(snapshot, id);
+    Some(StoreFact::State {
+        status: store.status()?,
+        silent_ms: store.silent_ms.filter(|_| store.is_silent()).map(as_printed),
+        full_disk: disk_figures(snapshot, id).filter(|_| was_full),
+    })
+}
+
+fn disk_figures(snapshot: &Snapshot, id: StoreId) -> Option<DiskFigures> {
+    let disk = snapshot.stores.get(&id)?.space?;
+    let taken_mib = disk.capacity_mib - disk.available_mib;
+    Some(DiskFigures {
+        available_gib: disk.available_mib / GIB,
+        capacity_gib: disk.capacity_mib / GIB,
+        own_data_gib: disk.used_mib / GIB,
+        other_files_gib: taken_mib.saturating_sub(disk.used_mib) / GIB,
+    })
 }
 
 /// The evidence that is neither about a single store nor from a log.
 #[expect(clippy::wildcard_enum_match_arm, reason = "it only presents")]
-fn general_lines(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<String> {
-    let ExplainContext { snapshot, lang, .. } = context;
-    let mut lines: Vec<String> = match observation.code {
+fn general_evidence(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<Evidence> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let setting = |name, value: &str| Evidence::Setting { name, value: value.to_owned() };
+    let node_ids = |nodes: Vec<(&String, _)>| nodes.into_iter().map(|(id, _)| id.clone()).collect();
+    match observation.code {
         Code::RecoveryHangs | Code::RecoveryRunning | Code::RecoveryFailed => {
-            let progress = RecoveryProgress::from_snapshot(snapshot);
-            progress.iter().map(|progress| progress.stage_text(lang)).collect()
+            Vec::from_iter(RecoveryProgress::from_snapshot(snapshot).map(Evidence::RecoveryStage))
         }
-        Code::DeadLearner | Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => {
-            first_lines(down_and_pending_peers(context, observation), MAX_EXAMPLES, lang)
-        }
-        Code::FewReplicas => {
-            let voters = observation
-                .voters
-                .map(|(count, wanted)| text!(lang, "evidence-voters", count, wanted));
-            voters.into_iter().collect()
-        }
-        Code::SchedulingHalted => {
-            vec![text!(lang, "evidence-setting", name = "halt-scheduling", value = true)]
-        }
-        Code::LimitZero => settings::zero_limits(context.facts)
-            .map(|limit| text!(lang, "evidence-setting", name = limit.name(), value = 0))
-            .collect(),
-        Code::PdNoMajority | Code::PdMemberDown => {
-            let unstarted = snapshot.unstarted_pd_members.iter();
-            let unstarted = unstarted.map(|id| text!(lang, "evidence-member-unstarted", id));
-            let shared = snapshot.shared_pd_addresses.iter().map(|(address, ids)| {
-                let ids = short_list(lang, &ids.iter().collect::<Vec<_>>());
-                text!(lang, "evidence-shared-address", ids, address)
-            });
-            down_member_lines(snapshot, lang).into_iter().chain(unstarted).chain(shared).collect()
-        }
-        Code::PdLeaderNew => new_pd_leader_lines(snapshot, lang),
-        Code::MixedReleases => vec![running_releases(snapshot, lang)],
         Code::RecoveryDamage => {
             let details = snapshot.recovery.last().into_iter().flat_map(|stage| &stage.details);
-            first_lines(details.cloned(), MAX_EXAMPLES, lang)
+            first_few(details.cloned().map(Evidence::RecoveryDetail), MAX_EXAMPLES)
         }
-        Code::StoreDown | Code::StoreOffline => {
-            first_lines(tiup_node_lines(snapshot, observation.code, lang), MAX_LISTED, lang)
+        Code::RowsWithoutRegion => key_gap_evidence(snapshot),
+        Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => {
+            lagging_peers(context, observation)
+        }
+        Code::DeadLearner => {
+            [lagging_peers(context, observation), tiflash_progress(snapshot, observation)].concat()
+        }
+        Code::TiflashMissing => tiflash_progress(snapshot, observation),
+        Code::FewReplicas => Vec::from_iter(
+            observation.voters.map(|(count, wanted)| Evidence::Voters { count, wanted }),
+        ),
+        Code::PdNoRegions => vec![Evidence::NoRegions],
+        Code::PdLeaderNew => unheard_by_new_leader(snapshot),
+        Code::AddressShared => {
+            let shared = contradictions::shared_addresses(snapshot).into_iter();
+            let shared = shared.map(|(address, stores)| Evidence::SharedAddress {
+                address: address.to_owned(),
+                stores: stores.into_iter().collect(),
+            });
+            first_few(shared, MAX_LISTED)
+        }
+        Code::MixedReleases => vec![Evidence::Releases],
+        Code::SchedulingHalted => vec![setting("halt-scheduling", "true")],
+        Code::LimitZero => {
+            settings::zero_limits(facts).map(|limit| setting(limit.name(), "0")).collect()
         }
         Code::IsolationIgnored => {
-            let value = snapshot.config.isolation_level.clone().unwrap_or_default();
-            vec![text!(lang, "evidence-setting", name = "isolation-level", value)]
+            let level = snapshot.config.isolation_level.as_deref().unwrap_or_default();
+            vec![setting("isolation-level", level)]
+        }
+        Code::SettingsDisagree => contradictions::disagreeing_settings(snapshot),
+        Code::LeftoverRule => {
+            let tables = facts.leftover_tiflash_rules.iter().copied();
+            first_few(tables.map(Evidence::LeftoverRule), MAX_LISTED)
+        }
+        Code::EvictLeader => vec![Evidence::EvictLeaderScheduler],
+        Code::BalancerMissing => {
+            let names = facts.scheduling.missing_balancers.iter().copied();
+            names.map(Evidence::MissingScheduler).collect()
+        }
+        Code::PdNoMajority | Code::PdMemberDown => member_evidence(snapshot),
+        Code::StoreDown | Code::StoreOffline => {
+            let wants_offline = observation.code == Code::StoreOffline;
+            let nodes = snapshot.nodes.iter();
+            let nodes =
+                nodes.filter(|(_, status)| (**status == StoreStatus::Offline) == wants_offline);
+            let states = nodes.map(|(id, &status)| Evidence::NodeState { id: id.clone(), status });
+            first_few(states, MAX_LISTED)
         }
         Code::NodeDown | Code::OtherNodeDown => {
-            first_lines(down_nodes::evidence(snapshot, observation.code, lang), MAX_LISTED, lang)
+            let nodes = down_nodes::nodes_of(snapshot, observation.code).map(|(id, node)| {
+                Evidence::DownNode {
+                    id: id.clone(),
+                    role: node.role_name.clone(),
+                    status: node.status,
+                }
+            });
+            first_few(nodes, MAX_LISTED)
         }
-        Code::BalancerMissing => {
-            let names = context.facts.scheduling.missing_balancers.iter();
-            names.map(|name| text!(lang, "evidence-no-scheduler", name)).collect()
-        }
-        Code::PdNoRegions => vec![text!(lang, "evidence-no-regions")],
         Code::GivenUpNodeDeployed => {
-            let nodes = given_up::deployed_nodes(snapshot, context.facts.recovery.as_ref());
-            let nodes: Vec<_> = nodes.into_iter().map(|(node, _)| node).collect();
-            vec![text!(lang, "evidence-still-deployed", nodes = short_list(lang, &nodes))]
+            let nodes = given_up::deployed_nodes(snapshot, facts.recovery.as_ref());
+            vec![Evidence::GivenUpNodes(node_ids(nodes))]
         }
-        Code::EvictLeader => vec![text!(lang, "evidence-scheduler")],
-        Code::RowsWithoutRegion => {
-            first_lines(key_gaps::gap_lines(snapshot, lang).into_iter(), MAX_LISTED, lang)
+        Code::NodeToPrune => {
+            let nodes = contradictions::nodes_to_prune(snapshot, facts.recovery.as_ref());
+            vec![Evidence::NodesToPrune(node_ids(nodes))]
         }
         _ => Vec::new(),
-    };
-
-    if matches!(observation.code, Code::DeadLearner | Code::TiflashMissing) {
-        lines.extend(first_lines(
-            tiflash_progress_lines(snapshot, observation, lang),
-            MAX_LISTED,
-            lang,
-        ));
     }
-    lines
 }
 
-/// The evidence from logs. `is_quoted` tells which messages get the line that the log has.
-fn log_lines(
-    context: ExplainContext<'_>,
-    observation: &HealthFinding,
-    is_quoted: fn(LogMessage) -> bool,
-) -> Vec<String> {
-    let ExplainContext { snapshot, lang, .. } = context;
-    if observation.code == Code::UnexplainedErrors {
-        return unexplained_errors::evidence(snapshot, observation, lang);
-    }
-    let describe = |index: &usize| {
-        let log_match = &snapshot.log_matches[*index];
-        let summary = describe_log_match(context, log_match);
-        match &log_match.quote {
-            Some(quote) if is_quoted(log_match.message) => {
-                text!(lang, "evidence-quote", summary, quote)
-            }
-            Some(_) | None => summary,
-        }
-    };
-    // The lines about removed stores have long quotes, which are much alike.
-    let limit = if observation.code == Code::RemovedStoreErrors { 1 } else { MAX_LISTED };
-    let mut lines = first_lines(observation.log_matches.iter().map(describe), limit, lang);
-    if observation.code == Code::StoreDown {
-        let errors = last_errors_of_silent_stores(snapshot);
-        let errors = errors
-            .map(|LastError { file, quote, .. }| text!(lang, "evidence-last-error", file, quote));
-        lines.extend(first_lines(errors, MAX_EXAMPLES, lang));
-    }
-    lines
-}
-
-/// Names the members of PD that are down. A member answers TiUP only while PD has a leader, so if
-/// all look down, some may run.
-fn down_member_lines(snapshot: &Snapshot, lang: Lang) -> Vec<String> {
-    let down = pd_members::down_members(snapshot);
-    if down.len() > 1 && down.len() == snapshot.pd_members.len() {
-        return vec![text!(lang, "evidence-no-member-up", members = short_list(lang, &down))];
-    }
-    down.into_iter().map(|member| text!(lang, "evidence-member-down", member)).collect()
-}
-
-/// The last errors of the logs that a silent store may have written. A log does not name its store,
-/// but it shows the engine, and no store connects to itself.
-fn last_errors_of_silent_stores(snapshot: &Snapshot) -> impl Iterator<Item = &LastError> {
-    let silent = snapshot.silent_stores();
-    snapshot.last_errors.iter().filter(move |error| {
-        let connects_to = |id: StoreId| {
-            snapshot.log_matches.iter().any(|log_match| {
-                log_match.file == error.file && log_match.message == LogMessage::ConnectFailed(id)
-            })
-        };
-        silent.iter().any(|id| snapshot.stores[id].meta.engine == error.engine && !connects_to(*id))
-    })
-}
-
-/// Quotes nodes from `tiup cluster display`: the Offline ones for the code `StoreOffline`, and the
-/// others for `StoreDown`.
-fn tiup_node_lines(snapshot: &Snapshot, code: Code, lang: Lang) -> impl Iterator<Item = String> {
-    let wants_offline = code == Code::StoreOffline;
-    let nodes = snapshot.nodes.iter();
-    nodes
-        .filter(move |(_, state)| (**state == StoreStatus::Offline) == wants_offline)
-        .map(move |(node, state)| text!(lang, "evidence-node", node, state = state.name()))
-}
-
-/// The first `limit` lines, followed by one that says how many more there are.
-fn first_lines(mut lines: impl Iterator<Item = String>, limit: usize, lang: Lang) -> Vec<String> {
-    let mut first: Vec<String> = lines.by_ref().take(limit).collect();
-    let more = lines.count();
-    if more > 0 {
-        first.push(text!(lang, "evidence-more", more));
+/// The first `limit` pieces, followed by one that says how many more there are.
+fn first_few(mut all: impl Iterator<Item = Evidence>, limit: usize) -> Vec<Evidence> {
+    let mut first: Vec<Evidence> = all.by_ref().take(limit).collect();
+    if let more @ 1.. = all.count() {
+        first.push(Evidence::More(more));
     }
     first
 }
 
-/// Describes a store's status in PD, and for how long it has been silent and whether its disk
-/// was full by then; `None` if the files do not tell.
-fn store_state(context: ExplainContext<'_>, id: StoreId) -> Option<String> {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
-    let Some(store_facts) = facts.stores.get(&id) else {
-        // PD does not list the store. If the list includes Tombstones, its record was erased.
-        // Otherwise it may be a Tombstone too. Without a reliable list, nothing can be said.
-        return match (facts.knows_stores, facts.knows_tombstones) {
-            (false, _) => None,
-            (true, true) => Some(text!(lang, "evidence-store-erased", id)),
-            (true, false) => Some(text!(lang, "evidence-store-removed", id)),
-        };
-    };
-
-    let store = snapshot.describe_store(id, lang);
-    let state = store_facts.status()?.name();
-    let summary = match store_facts.silent_ms {
-        Some(ms) if store_facts.is_silent() => {
-            text!(lang, "evidence-store-silent", store, state, time = rough_duration(ms))
-        }
-        Some(_) | None => text!(lang, "evidence-store", store, state),
-    };
-    if !store_facts.is_silent() || !disks::was_full(snapshot, id) {
-        return Some(summary);
-    }
-    let disk = snapshot.stores[&id].space?;
-    let available = disk.available_mib / GIB;
-    Some(text!(lang, "evidence-was-full", summary, available, capacity = disk.capacity_mib / GIB))
+/// When the recovery has finished, and the keys that have had no Region since.
+fn key_gap_evidence(snapshot: &Snapshot) -> Vec<Evidence> {
+    let Some(ms_ago) = RecoveryProgress::finished_ms_ago(snapshot) else { return Vec::new() };
+    let gaps =
+        key_gaps::gaps(snapshot).into_iter().map(|(start, end)| Evidence::KeyGap { start, end });
+    first_few([Evidence::RecoveryFinished { ms_ago }].into_iter().chain(gaps), MAX_LISTED)
 }
 
-/// Names the stores and counts the Regions that have not yet reported to PD's new leader.
-fn new_pd_leader_lines(snapshot: &Snapshot, lang: Lang) -> Vec<String> {
-    let mut lines = Vec::new();
+/// The members of PD that are down, have never started, or share an address.
+fn member_evidence(snapshot: &Snapshot) -> Vec<Evidence> {
+    let down = pd_members::down_members(snapshot);
+    let mut evidence = if down.len() > 1 && down.len() == snapshot.pd_members.len() {
+        vec![Evidence::NoMemberUp(down)]
+    } else {
+        down.into_iter().map(Evidence::DownMember).collect()
+    };
+    evidence.extend(snapshot.unstarted_pd_members.iter().copied().map(Evidence::UnstartedMember));
+    for (address, ids) in &snapshot.shared_pd_addresses {
+        let ids = ids.iter().copied().collect();
+        evidence.push(Evidence::SharedMemberAddress { address: address.clone(), ids });
+    }
+    evidence
+}
+
+/// The stores and Regions that have not yet reported to PD's new leader.
+fn unheard_by_new_leader(snapshot: &Snapshot) -> Vec<Evidence> {
+    let mut evidence = Vec::new();
     for problem in &snapshot.problems {
         let Problem::NewLeader { stores, regions } = problem else { continue };
         if !stores.is_empty() {
-            lines.push(text!(lang, "evidence-unheard-stores", stores = short_list(lang, stores)));
+            evidence.push(Evidence::UnheardStores(stores.clone()));
         }
         if *regions > 0 {
-            lines.push(text!(lang, "evidence-unheard-regions", count = regions));
+            evidence.push(Evidence::UnheardRegions(*regions));
         }
     }
-    lines
+    evidence
 }
 
-/// Each release that stores run, with its engine: `TiKV 8.5.2, TiFlash 8.5.2`.
-pub(crate) fn running_releases(snapshot: &Snapshot, lang: Lang) -> String {
-    let stores =
-        snapshot.stores.values().filter(|store| store.status != Some(StoreStatus::Tombstone));
-    let known = stores.filter(|store| !store.version.is_empty());
-    let all: SortedSet<_> = known.map(|store| (store.meta.engine, &store.version)).collect();
-    let name = |(engine, version): (Engine, _)| format!("{} {version}", engine.name());
-    short_list(lang, &all.into_iter().map(name).collect::<Vec<_>>())
-}
-
-fn store_uptime(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
-    let time =
-        rough_duration(snapshot.now_ms?.saturating_sub(snapshot.stores.get(&id)?.started_ms?));
-    Some(text!(lang, "evidence-started", store = snapshot.describe_store(id, lang), time))
-}
-
-/// Describes a store's disk in GiB: its free space, and how much the store's own data and other
-/// files take.
-fn disk_usage(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
-    let disk = snapshot.stores.get(&id)?.space?;
-    let store = snapshot.describe_store(id, lang);
-    let available = disk.available_mib / GIB;
-    let capacity = disk.capacity_mib / GIB;
-    let own = disk.used_mib / GIB;
-    let other = (disk.capacity_mib - disk.available_mib).saturating_sub(disk.used_mib) / GIB;
-    Some(text!(lang, "evidence-space", store, available, capacity, own, other))
-}
-
-fn replica_count(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
-    let count = snapshot.stores.get(&id)?.region_count?;
-    Some(text!(lang, "evidence-replicas", store = snapshot.describe_store(id, lang), count))
-}
-
-fn slow_score(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
-    let score = snapshot.stores.get(&id)?.slow_score?;
-    Some(text!(lang, "evidence-slow", store = snapshot.describe_store(id, lang), score))
-}
-
-/// Describes the first few down or pending peers on the observation's stores. There may be a
-/// million, so the rest is not looked at.
-fn down_and_pending_peers<'a>(
-    context: ExplainContext<'a>,
-    observation: &'a HealthFinding,
-) -> impl Iterator<Item = String> + 'a {
+/// The first few down or pending peers on the observation's stores. There may be a million, so the
+/// rest is not looked at.
+fn lagging_peers(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<Evidence> {
     let issue = move |region, peer: Peer| {
         let facts = context.facts.peer_facts(peer.id);
         if let Some(seconds) = facts.down_s {
@@ -365,77 +398,64 @@ fn down_and_pending_peers<'a>(
         .filter(|(_, peer)| observation.stores.contains(&peer.store))
         .filter_map(move |(region, peer)| issue(region, peer))
         .take(MAX_EXAMPLES)
-        .map(move |issue| issue_text(&issue, context.lang))
+        .map(Evidence::Peer)
+        .collect()
 }
 
-/// Quotes the rows of `information_schema.tiflash_replica` for the observation's tables.
-fn tiflash_progress_lines<'a>(
-    snapshot: &'a Snapshot,
-    observation: &'a HealthFinding,
-    lang: Lang,
-) -> impl Iterator<Item = String> + 'a {
-    observation.tables.iter().filter_map(move |id| {
-        let count = snapshot.tiflash_replicas.get(id)?;
-        let row = snapshot.tiflash_progress.get(id)?;
-        let table = snapshot.table_label(*id, lang);
-        let available = u8::from(row.is_available);
-        let progress = row.progress_bp as f64 / PROGRESS_FULL as f64;
-        Some(text!(lang, "evidence-table", table, count, available, progress))
-    })
-}
-
-/// Says which message a log file contains, and how often.
-fn describe_log_match(context: ExplainContext<'_>, log_match: &LogMatch) -> String {
-    let ExplainContext { snapshot, plan, lang, .. } = context;
-    let details = short_list(lang, &log_match.details);
-    let message = match log_match.message {
-        LogMessage::StoreNotFound(store) => text!(lang, "log-store-not-found", store),
-        LogMessage::TidbStoreNotFound(store) => text!(lang, "log-tidb-store-not-found", store),
-        LogMessage::StoreTombstone(store) => text!(lang, "log-store-tombstone", store),
-        LogMessage::ResolveFailed(store) => text!(lang, "log-resolve-failed", store),
-        LogMessage::ConnectFailed(store) => text!(lang, "log-connect-failed", store),
-        LogMessage::DestroyedPeer(region) => text!(lang, "log-destroyed-peer", region),
-        LogMessage::SnapshotCanceled(region) => text!(lang, "log-snapshot-canceled", region),
-        LogMessage::DiskFull => text!(lang, "log-disk-full"),
-        // Nothing needs the store's data any more, and a cure may delete it.
-        LogMessage::RefusedAsTombstone
-            if plan.without_leader.is_empty()
-                && plan.verdict(snapshot) == MajorityVerdict::NoMajorityLost =>
-        {
-            text!(lang, "log-refused-and-unneeded")
-        }
-        LogMessage::RefusedAsTombstone => text!(lang, "log-refused-as-tombstone"),
-        LogMessage::DuplicateAddress => text!(lang, "log-duplicate-address"),
-        LogMessage::AddressHeld(store) => text!(lang, "log-address-held", store),
-        LogMessage::RefusedForLabels => text!(lang, "log-refused-for-labels"),
-        LogMessage::RefusedForRelease => text!(lang, "log-refused-for-release"),
-        LogMessage::RefusedWithoutRules => text!(lang, "log-refused-without-rules"),
-        LogMessage::HeartbeatRefused(store) => text!(lang, "log-heartbeat-refused", store),
-        LogMessage::WriteRefused(store) => text!(lang, "log-write-refused", store),
-        LogMessage::ClusterIdMismatch => text!(lang, "log-cluster-id"),
-        LogMessage::PdUnreachable => text!(lang, "log-pd-unreachable"),
-        LogMessage::PdConnectFailed => text!(lang, "log-pd-connect-failed", addresses = details),
-        LogMessage::Starting => text!(lang, "log-starting"),
-        LogMessage::DamagedFile if details.is_empty() => text!(lang, "log-damaged-data"),
-        LogMessage::DamagedFile => text!(lang, "log-damaged-file", files = details),
-        LogMessage::TiflashBehind => text!(lang, "log-tiflash-behind"),
-        LogMessage::NotBootstrapped | LogMessage::CommonError(_) | LogMessage::OutOfScope(_) => {
-            let known = KnownError::from_message(log_match.message)
-                .expect("its table has made the message");
-            lang.text(known.key).to_owned()
-        }
-        LogMessage::VoterDemoted(store) | LogMessage::ReachableVoterDemoted(store) => {
-            text!(lang, "log-voter-demoted", store)
-        }
-        LogMessage::ErrorNamesStore(store) => text!(lang, "log-error-names-store", store),
-        LogMessage::UnexplainedError | LogMessage::EpochBehind(_) => text!(lang, "log-unexplained"),
-        LogMessage::NoSpaceLeft => text!(lang, "log-no-space"),
-        LogMessage::Panic | LogMessage::Fatal => text!(lang, "log-panic"),
-        LogMessage::OperatorTimeout(region) => text!(lang, "log-operator-timeout", region),
-        LogMessage::TombstoneKept(store) => text!(lang, "log-tombstone-kept", store),
-        LogMessage::TiflashNotReady(table) => {
-            text!(lang, "log-tiflash-not-ready", table = snapshot.table_label(table, lang))
-        }
+/// The observation's tables that `information_schema.tiflash_replica` has rows for.
+fn tiflash_progress(snapshot: &Snapshot, observation: &HealthFinding) -> Vec<Evidence> {
+    let has_row = |id: &TableId| {
+        snapshot.tiflash_replicas.contains_key(id) && snapshot.tiflash_progress.contains_key(id)
     };
-    text!(lang, "evidence-log", file = log_match.file, count = log_match.count, message)
+    let tables = observation.tables.iter().copied().filter(has_row);
+    first_few(tables.map(Evidence::TiflashProgress), MAX_LISTED)
+}
+
+fn log_evidence(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<Evidence> {
+    let ExplainContext { snapshot, plan, .. } = context;
+    if observation.code == Code::UnexplainedErrors {
+        return unexplained_errors(snapshot, &observation.log_matches);
+    }
+
+    let is_store_unneeded =
+        plan.without_leader.is_empty() && plan.verdict(snapshot) == MajorityVerdict::NoMajorityLost;
+    let lines =
+        observation.log_matches.iter().map(|&index| Evidence::Log { index, is_store_unneeded });
+    // The lines about removed stores have long quotes, which are much alike.
+    let limit = if observation.code == Code::RemovedStoreErrors { 1 } else { MAX_LISTED };
+    let mut evidence = first_few(lines, limit);
+    if observation.code == Code::StoreDown {
+        let errors = last_errors_of_silent_stores(snapshot).cloned();
+        evidence.extend(first_few(errors.map(Evidence::LastError), MAX_EXAMPLES));
+    }
+    evidence
+}
+
+/// The number of errors in each log, and its most frequent ones. The stores of a cluster tend to
+/// log the same errors, so each is given only once.
+fn unexplained_errors(snapshot: &Snapshot, indices: &[usize]) -> Vec<Evidence> {
+    let mut evidence = vec![Evidence::ErrorCounts { indices: indices.to_vec() }];
+    let mut patterns = SortedSet::new();
+    for &index in indices {
+        for error in &snapshot.log_matches[index].frequent_errors {
+            if patterns.insert(&error.pattern) {
+                evidence.push(Evidence::FrequentError { index, error: error.clone() });
+            }
+        }
+    }
+    evidence
+}
+
+/// The last errors of the logs that a silent store may have written. A log does not name its store,
+/// but it shows the engine, and no store connects to itself.
+fn last_errors_of_silent_stores(snapshot: &Snapshot) -> impl Iterator<Item = &LastError> {
+    let silent = snapshot.silent_stores();
+    snapshot.last_errors.iter().filter(move |error| {
+        let connects_to = |id: StoreId| {
+            snapshot.log_matches.iter().any(|log_match| {
+                log_match.file == error.file && log_match.message == LogMessage::ConnectFailed(id)
+            })
+        };
+        silent.iter().any(|id| snapshot.stores[id].meta.engine == error.engine && !connects_to(*id))
+    })
 }

@@ -11,10 +11,10 @@ use sim::health::log::{LogMatch, LogMessage};
 use sim::health::{Code, HealthFinding, RecoveryFacts};
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, Version};
-use text::{short_list, text};
 
 use super::{
-    CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, disks, give_up, replicas,
+    Cause, CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, disks, give_up,
+    replicas,
 };
 use crate::RecoveryProgress;
 use crate::before::has_healthy_majority;
@@ -181,30 +181,25 @@ pub(super) fn explain_running_stores(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     let stores = &observation.stores;
     let mut explanation = Explanation::new(Prognosis::Stays);
     for id in stores {
-        let store = snapshot.describe_store(*id, lang);
         explanation.causes.push(if snapshot.stores[id].is_destroyed {
-            text!(lang, "cause-marked-destroyed", store)
+            Cause::MarkedDestroyed(*id)
         } else {
-            text!(lang, "cause-named-by-recovery", store)
+            Cause::NamedByRecovery(*id)
         });
     }
     if stores.iter().any(|id| log_as_only_evidence(context, *id).is_some()) {
-        explanation.causes.push(text!(lang, "cause-only-logged"));
+        explanation.causes.push(Cause::RecoveryOnlyLogged);
     }
 
     let dependent =
         regions_on(facts, stores).filter(|region| !has_healthy_majority(facts, region, stores));
     let dependent: Vec<_> = dependent.map(|region_facts| region_facts.region.id).collect();
     if !dependent.is_empty() {
-        explanation.causes.push(text!(
-            lang,
-            "cause-needs-given-up",
-            regions = short_list(lang, &dependent)
-        ));
+        explanation.causes.push(Cause::NeedGivenUpStores(dependent));
     }
 
     // The stop is the urgent step. There is no gate, since the stores are known to run.
@@ -246,14 +241,14 @@ pub(super) fn explain_deployed_nodes(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
-    let danger = text!(lang, "cause-nodes-may-return");
+    let ExplainContext { snapshot, facts, .. } = context;
+    let danger = Cause::NodesMayReturn;
     // The removal deletes their data, which may be the last copy of a Region that is missing.
     let is_recovered = facts.knows_regions
         && !replicas::has_outage(context)
         && !context.has_finding(Code::RecoveryFailed);
     if !is_recovered {
-        let keep = text!(lang, "cause-keep-given-up-data");
+        let keep = Cause::KeepGivenUpData;
         return Explanation::new(Prognosis::WithOthers).because([keep, danger]);
     }
 

@@ -5,10 +5,9 @@ use cluster_snapshot::Snapshot;
 use sim::health::Code;
 use sim::region::Key;
 use sim::store::Engine;
-use text::{Lang, rough_duration, text};
+use text::text;
 
-use super::{ExplainContext, Explanation, Prognosis};
-use crate::RecoveryProgress;
+use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::shell;
 use crate::words::join_sentences;
@@ -42,19 +41,7 @@ pub(super) fn explain_gaps(context: ExplainContext<'_>) -> Explanation {
         });
     }
     steps.push(PlannedCommand::by_hand(text!(lang, "step-repair-keys", link = TIKV_CTL_GUIDE)));
-    explanation
-        .because([text!(lang, "cause-region-skipped"), text!(lang, "cause-maybe-split")])
-        .cured_by(steps)
-}
-
-/// Says when the recovery has finished, and names the keys of each gap.
-pub(super) fn gap_lines(snapshot: &Snapshot, lang: Lang) -> Vec<String> {
-    let Some(ms) = RecoveryProgress::finished_ms_ago(snapshot) else { return Vec::new() };
-    let mut lines = vec![text!(lang, "evidence-recovery-finished", time = rough_duration(ms))];
-    for (start, end) in gaps(snapshot) {
-        lines.push(text!(lang, "evidence-gap", start, end));
-    }
-    lines
+    explanation.because([Cause::RegionSkipped, Cause::MaybeSplit]).cured_by(steps)
 }
 
 /// The first key of each gap, and the first key after it.

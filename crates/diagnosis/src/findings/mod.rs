@@ -8,11 +8,13 @@
 
 pub(crate) mod balancing;
 pub(crate) mod bugs;
+mod causes;
 mod compute_nodes;
+pub(crate) mod contradictions;
 pub(crate) mod disks;
 pub(crate) mod down_nodes;
 mod drafts;
-pub(crate) mod evidence;
+pub mod evidence;
 pub(crate) mod give_up;
 pub(crate) mod given_up;
 pub(crate) mod key_gaps;
@@ -23,6 +25,7 @@ mod outages;
 pub(crate) mod outlook;
 mod tool_errors;
 pub(crate) mod placement;
+pub mod rebuild;
 mod replicas;
 mod safeguards;
 pub(crate) mod settings;
@@ -39,16 +42,20 @@ use sim::{RegionId, StoreId, TableId};
 use text::{Lang, short_list, text};
 
 use self::bugs::KnownBug;
+pub use self::causes::Cause;
 pub use self::drafts::{CureDraft, CureKind};
-use self::evidence::BriefEvidence;
+use self::evidence::FindingEvidence;
+use self::ordering::Impact;
 pub(crate) use self::ordering::order_by_cause;
 use self::outlook::Course;
+use self::rebuild::RebuildOutlook;
 pub use self::safeguards::{Cure, CureRefusal};
 pub use self::traits::CodeTraits;
 use crate::cure::commands::{NewStore, PlannedCommand};
-use crate::cure::deploy::{DeployTask, tombstone_warning};
+use crate::cure::deploy::DeployTask;
 use crate::cure::traits::PermanentLoss;
 use crate::cure::waits::StepWait;
+use crate::words::{Wording, join_sentences};
 use crate::{FailurePlan, Forecast};
 use cluster_snapshot::Snapshot;
 
@@ -70,11 +77,13 @@ pub struct Finding {
     pub tables: Vec<String>,
     /// The IDs of those tables, or of their partitions.
     pub table_ids: Vec<TableId>,
-    /// The evidence from the files, in sentences.
-    pub evidence: Vec<String>,
-    pub(crate) brief_evidence: BriefEvidence,
+    /// What the files show about it.
+    pub evidence: FindingEvidence,
     /// Its causes in this cluster.
-    pub causes: Vec<String>,
+    pub causes: Vec<Cause>,
+    /// For silent stores: what becomes of their replicas if nobody acts.
+    pub rebuild: Option<RebuildOutlook>,
+    pub(crate) impact: Impact,
     /// Whether it ends by itself.
     pub prognosis: Prognosis,
     /// The ways to end it, the recommended one first.
@@ -119,16 +128,25 @@ impl Finding {
         self.specific_summary.as_deref().unwrap_or(crate::words::code_name(self.code, lang))
     }
 
+    /// Its causes, each in a sentence or two.
+    pub fn cause_texts(&self, wording: Wording<'_>) -> Vec<String> {
+        self.causes.iter().map(|cause| cause.text(wording)).collect()
+    }
+
     /// The prognosis as the operator reads it, translated.
     pub fn outlook(&self, lang: Lang) -> &'static str {
-        lang.text(match self.prognosis {
+        lang.text(self.outlook_key())
+    }
+
+    pub(crate) fn outlook_key(&self) -> &'static str {
+        match self.prognosis {
             Prognosis::ByItself => "ends-by-itself",
             Prognosis::Usually => outlook::usual_course_key(self.code),
             Prognosis::Stays => "ends-not",
             Prognosis::WithOthers => "ends-with-others",
             Prognosis::Unknown if self.code == Code::NetworkFault => "ends-unknown-if-dead",
             Prognosis::Unknown => "ends-unknown",
-        })
+        }
     }
 }
 
@@ -156,10 +174,27 @@ impl Cure {
 
     /// The loss or the mistake that the cure is meant for; `None` if it may be used in any case.
     pub fn condition(&self, lang: Lang) -> Option<String> {
-        let replaces_pd_members = self.steps.iter().any(|step| {
+        let condition = self.brief_condition(lang)?;
+        let node_count = self.gives_up.len() + usize::from(self.replaces_pd_members());
+        Some(if self.kind == CureKind::Resume {
+            join_sentences(&condition, lang.text("cure-continues"), lang)
+        } else if node_count > 1 {
+            join_sentences(&condition, lang.text("cure-else-start"), lang)
+        } else {
+            condition
+        })
+    }
+
+    fn replaces_pd_members(&self) -> bool {
+        self.steps.iter().any(|step| {
             matches!(step.task(), Some(DeployTask::Remove { members, .. }) if !members.is_empty())
                 || *step == PlannedCommand::RebuildPd
-        });
+        })
+    }
+
+    /// The same condition, without the advice for the case that it is not met.
+    pub(crate) fn brief_condition(&self, lang: Lang) -> Option<String> {
+        let replaces_pd_members = self.replaces_pd_members();
         let given_up_count = self.gives_up.len();
         let stores = short_list(lang, &self.gives_up);
 
@@ -202,7 +237,7 @@ pub(crate) struct ExplainContext<'a> {
 /// The part of a [`Finding`] that depends on its code.
 #[derive(Default)]
 struct Explanation {
-    causes: Vec<String>,
+    causes: Vec<Cause>,
     prognosis: Prognosis,
     /// The finding that it follows from, if that takes more than the codes to tell.
     follows_from: Option<Code>,
@@ -215,7 +250,7 @@ impl Explanation {
         Explanation { prognosis, ..Explanation::default() }
     }
 
-    fn because(mut self, causes: impl IntoIterator<Item = String>) -> Explanation {
+    fn because(mut self, causes: impl IntoIterator<Item = Cause>) -> Explanation {
         self.causes.extend(causes);
         self
     }
@@ -255,9 +290,10 @@ impl Explanation {
 impl<'a> ExplainContext<'a> {
     /// Explains all observations, with their evidence from the files. Causes come first.
     pub(crate) fn explain_all(self) -> Vec<Finding> {
-        let explain = |observation| {
-            let (evidence, brief_evidence) = evidence::collect_evidence(self, observation);
-            Finding { evidence, brief_evidence, ..self.explain_without_evidence(observation) }
+        let explain = |observation| Finding {
+            evidence: evidence::collect_evidence(self, observation),
+            rebuild: rebuild::outlook(self, observation),
+            ..self.explain_without_evidence(observation)
         };
         order_by_cause(self.diagnosis.findings.iter().map(explain).collect())
     }
@@ -288,7 +324,8 @@ impl<'a> ExplainContext<'a> {
         for draft in drafts {
             match Cure::check(draft, self.snapshot, self.facts) {
                 Ok(cure) => cures.push(cure),
-                Err(refusal) => causes.extend(refusal.text(self.lang).map(str::to_owned)),
+                Err(CureRefusal::NothingToDo) => {}
+                Err(refusal) => causes.push(Cause::CureWithheld(refusal)),
             }
         }
 
@@ -296,8 +333,12 @@ impl<'a> ExplainContext<'a> {
         // topology: the command would fail if one of their machines is dead. While a recovery runs,
         // no node may be removed yet, and the cures remove them in time.
         let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
-        if tasks.any(DeployTask::reaches_all_machines) && !self.facts.is_recovering() {
-            causes.extend(tombstone_warning(self.snapshot, self.lang));
+        let tombstones = &self.snapshot.tombstone_nodes;
+        if !tombstones.is_empty()
+            && tasks.any(DeployTask::reaches_all_machines)
+            && !self.facts.is_recovering()
+        {
+            causes.push(Cause::TombstoneNodes(tombstones.iter().cloned().collect()));
         }
 
         let mut regions = observation.regions.clone();
@@ -312,8 +353,9 @@ impl<'a> ExplainContext<'a> {
             regions,
             tables: self.snapshot.table_labels(&observation.tables, self.lang),
             table_ids: observation.tables.clone(),
-            evidence: Vec::new(),
-            brief_evidence: BriefEvidence::default(),
+            evidence: FindingEvidence::default(),
+            rebuild: None,
+            impact: Impact::of(self, observation),
             causes,
             prognosis,
             cures,
@@ -329,7 +371,7 @@ impl<'a> ExplainContext<'a> {
     fn specific_summary(self, observation: &HealthFinding) -> Option<String> {
         let HealthFinding { code, stores, .. } = observation;
         if *code == Code::StoreDown {
-            silent_stores::lost_zones(self, stores).or_else(|| down_nodes::lost_hosts(self, stores))
+            silent_stores::lost_location(self, stores)
         } else if *code == Code::NodeDown {
             let role = down_nodes::lost_role(self.snapshot)?;
             Some(text!(self.lang, "summary-role-down", role))
@@ -349,13 +391,13 @@ impl<'a> ExplainContext<'a> {
     /// The meaning of a code, without a claim that stores are alive unless the files show that.
     fn meaning(self, code: Code) -> &'static str {
         let ExplainContext { facts, lang, .. } = self;
+        let knows_liveness =
+            facts.knows_stores && facts.stores.values().all(|store| store.is_running().is_some());
         if code == Code::NetworkFault && !network::are_unreachable_stores_alive(facts) {
             lang.text("meaning-dead-or-cut-off")
-        } else if code == Code::StoreDown && settings::blocking_setting(facts, lang).is_some() {
-            lang.text("meaning-store-down-unreplaced")
         } else if code == Code::NoLeader && !facts.knows_stores {
             lang.text("meaning-no-leader-without-stores")
-        } else if code == Code::FewReplicas && !facts.knows_stores {
+        } else if code == Code::FewReplicas && !knows_liveness {
             lang.text("meaning-few-replicas-without-stores")
         } else {
             crate::words::code_meaning(code, lang)
@@ -378,8 +420,13 @@ impl<'a> ExplainContext<'a> {
             Code::RowsWithoutRegion => key_gaps::explain_gaps(self),
             Code::AddressUnusable
             | Code::IsolationIgnored
+            | Code::SettingsDisagree
+            | Code::LeftoverRule
+            | Code::NodeToPrune
             | Code::BalancerMissing
             | Code::EmptyRegions => Explanation::new(Prognosis::Stays),
+            Code::AddressShared => Explanation::new(Prognosis::Stays)
+                .cured_by([PlannedCommand::by_hand(text!(self.lang, "step-separate-addresses"))]),
             Code::PdNoRegions => Explanation::new(Prognosis::Unknown)
                 .cured_by([PlannedCommand::by_hand(text!(self.lang, "step-register-stores"))]),
             Code::GivenUpStoreRuns => given_up::explain_running_stores(self, observation),

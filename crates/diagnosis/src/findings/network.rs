@@ -8,7 +8,7 @@ use sim::health::log::LogMessage;
 use sim::health::{Facts, HealthFinding, LeaderState};
 use text::{short_list, text};
 
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::shell;
 
@@ -23,7 +23,7 @@ pub(super) fn explain_network_fault(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { facts, lang, .. } = context;
     if are_unreachable_stores_alive(facts) {
         let checks = check_steps(context, observation, &observation.stores);
         return Explanation::new(Prognosis::Stays).cured_by(checks);
@@ -33,9 +33,8 @@ pub(super) fn explain_network_fault(
         return explanation.cured_by(context.save_missing_lists());
     }
     let possibly_dead: Vec<_> = facts.possibly_dead_stores().into_iter().collect();
-    let stores = snapshot.describe_stores(&possibly_dead, lang);
     explanation
-        .because([text!(lang, "cause-no-heartbeat-since", stores)])
+        .because([Cause::NoHeartbeatSince(possibly_dead)])
         .cured_by([PlannedCommand::by_hand(text!(lang, "step-save-pd-again"))])
 }
 

@@ -2,22 +2,71 @@
 
 use std::cmp::Reverse;
 
-use sim::health::{Code, Severity};
+use sim::health::{Code, HealthFinding, RegionFacts, Severity};
+use sim::region::Peer;
 use sim::sorted::StableSort;
+use sim::store::Engine;
 
-use super::{CureKind, Finding, Prognosis};
+use super::{CureKind, ExplainContext, Finding, Prognosis, down_nodes, silent_stores};
+use crate::facts::regions_on;
+
+/// What a fault costs users, the most first. It ranks the faults of one severity.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Impact {
+    /// Every node of a role that all clients need is down.
+    FailsClients,
+    /// Regions have no TiFlash learner on a running store.
+    FailsTiflashQueries,
+    /// A whole zone or host is down, and takes with it, for example, a member of PD.
+    LosesLocation,
+    Other,
+}
+
+impl Impact {
+    pub(super) fn of(context: ExplainContext<'_>, observation: &HealthFinding) -> Impact {
+        let ExplainContext { snapshot, facts, .. } = context;
+        let HealthFinding { code, stores, .. } = observation;
+        if *code == Code::NodeDown && down_nodes::lost_role(snapshot).is_some() {
+            return Impact::FailsClients;
+        }
+        if *code != Code::StoreDown {
+            return Impact::Other;
+        }
+
+        let has_lost_tiflash = |listed: &RegionFacts<'_>| {
+            let is_on_tiflash = |peer: &&Peer| facts.engine(peer.store) == Some(Engine::TiFlash);
+            let mut learners = listed.region.peers.iter().filter(is_on_tiflash).peekable();
+            learners.peek().is_some() && learners.all(|peer| stores.contains(&peer.store))
+        };
+        if regions_on(facts, stores).any(has_lost_tiflash) {
+            Impact::FailsTiflashQueries
+        } else if silent_stores::lost_location(context, stores).is_some() {
+            Impact::LosesLocation
+        } else {
+            Impact::Other
+        }
+    }
+}
 
 /// The findings that can cause the one with this code, the likeliest first.
 fn possible_causes(code: Code) -> &'static [Code] {
     use Code::{
-        DeadLearner, DeadPeer, DiskFull, DownPeer, FewReplicas, GivenUpStoreRuns, LimitZero,
-        NetworkFault, PendingPeer, RuleUnmet, SchedulingHalted, StoreBlacklisted, StoreDown,
-        StoreOffline, StoreSlow, TiflashMissing, WritesRefused,
+        AddressShared, DeadLearner, DeadPeer, DiskFull, DownPeer, FewReplicas, GivenUpStoreRuns,
+        LimitZero, NetworkFault, PendingPeer, RuleUnmet, SchedulingHalted, StoreBlacklisted,
+        StoreDown, StoreOffline, StoreSlow, TiflashMissing, WritesRefused,
     };
     if code == WritesRefused {
         &[DiskFull]
     } else if [DownPeer, PendingPeer].contains(&code) {
-        &[GivenUpStoreRuns, NetworkFault, StoreBlacklisted, StoreSlow, DiskFull, StoreOffline]
+        &[
+            GivenUpStoreRuns,
+            AddressShared,
+            NetworkFault,
+            StoreBlacklisted,
+            StoreSlow,
+            DiskFull,
+            StoreOffline,
+        ]
     } else if [FewReplicas, RuleUnmet, TiflashMissing].contains(&code) {
         &[
             StoreDown,
@@ -61,31 +110,17 @@ pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
     // A family is a root cause with its consequences.
     let root = |finding: &Finding| finding.follows_from.unwrap_or(finding.code);
     let roots_and_codes: Vec<_> =
-        findings.iter().map(|finding| (root(finding), finding.code)).collect();
-    // These two codes have a summary of their own if a whole role, zone or host is lost.
-    let is_lost_whole = |code: Code| {
-        findings.iter().any(|finding| finding.code == code && finding.specific_summary.is_some())
-    };
-    let has_lost_role = is_lost_whole(Code::NodeDown);
-    let has_lost_zone = is_lost_whole(Code::StoreDown);
+        findings.iter().map(|finding| (root(finding), finding.code, finding.impact)).collect();
     let has_silent_store = findings.iter().any(|finding| finding.code == Code::StoreDown);
     findings.stable_sort_by_key(|finding| {
-        let family = || {
-            roots_and_codes
-                .iter()
-                .filter(|(other_root, _)| *other_root == root(finding))
-                .map(|(_, code)| *code)
-        };
-        let worst_severity = family().map(Code::severity).max();
-        // Within a severity, the greater loss goes first: a role that all clients need, then a zone
-        // or a host, and only then, for example, a member of PD there.
-        let is_lost_role = root(finding) == Code::NodeDown && has_lost_role;
-        let is_lost_zone = root(finding) == Code::StoreDown && has_lost_zone;
+        let family = || roots_and_codes.iter().filter(|(other, ..)| *other == root(finding));
+        let codes = || family().map(|(_, code, _)| *code);
+        let worst_severity = codes().map(Code::severity).max();
+        let worst_impact = family().map(|(.., impact)| *impact).min();
         // Lower codes are more important. But unlike a silent store, low space has cost nothing.
         let is_overtaken = root(finding) == Code::LowSpace && has_silent_store;
-        let first_code = if is_overtaken { Some(Code::StoreDown) } else { family().min() };
-        let family_rank =
-            (Reverse(worst_severity), !is_lost_role, !is_lost_zone, first_code, is_overtaken);
+        let first_code = if is_overtaken { Some(Code::StoreDown) } else { codes().min() };
+        let family_rank = (Reverse(worst_severity), worst_impact, first_code, is_overtaken);
         // Within a family, the cause comes first.
         (family_rank, finding.follows_from.is_some(), finding.code)
     });

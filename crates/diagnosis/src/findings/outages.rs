@@ -5,9 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use text::{short_list, text};
+use text::text;
 
-use crate::words::obstacle_text;
 use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::log::LogMessage;
@@ -17,7 +16,9 @@ use sim::store::{Engine, StoreStatus};
 
 use super::given_up::GivenUpStores;
 use super::silent_stores::{AfterStart, StartPlan};
-use super::{Cure, CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, give_up};
+use super::{
+    Cause, Cure, CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, give_up,
+};
 use crate::cure::checks::StepCheck;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::DeployTask;
@@ -25,7 +26,6 @@ use crate::cure::gate::Gate;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
-use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::recovery::steps::{recovery_draft, retry_step};
 use crate::recovery::warning::PlanWarning;
 
@@ -35,29 +35,30 @@ pub(super) fn explain_no_majority(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, plan, lang, .. } = context;
+    let ExplainContext { snapshot, plan, .. } = context;
     let returning = stores_that_can_return(context, observation);
 
     let mut explanation = Explanation::new(Prognosis::Stays);
     if !plan.may_return.is_empty() {
-        let stores = short_list(lang, &plan.may_return);
-        explanation.causes.push(text!(lang, "warn-may-return", stores));
+        explanation
+            .causes
+            .push(Cause::PlanWarning(PlanWarning::MayReturn(plan.may_return.clone())));
     }
     if !plan.majority_in_doubt.is_empty() {
-        let regions = short_list(lang, &plan.majority_in_doubt);
-        explanation.causes.push(text!(lang, "warn-majority-in-doubt", regions));
+        let regions = plan.majority_in_doubt.clone();
+        explanation.causes.push(Cause::PlanWarning(PlanWarning::MajorityInDoubt(regions)));
     }
     // Unless the files show why the stores are silent, they may still run and serve.
     let start = StartPlan::new(context, &returning);
     if !returning.is_empty() && !start.has_obstacles() {
-        explanation.causes.push(text!(lang, "cause-may-serve"));
+        explanation.causes.push(Cause::MayStillServe);
     }
 
     // First cure: bring the stores back.
     let mistaken = tombstones_by_mistake(context, &observation.stores);
     if !mistaken.is_empty() {
         let steps = readmit_steps(context, &mistaken);
-        let cause = text!(lang, "cause-tombstone-by-mistake", stores = short_list(lang, &mistaken));
+        let cause = Cause::TombstoneByMistake(mistaken);
         explanation = explanation.because([cause]).cured_by(steps).with_bug(&bugs::LIVE_TOMBSTONE);
     } else if !returning.is_empty() {
         // With tikv#19980, the running stores have blacklisted the stores that PD had no record of,
@@ -139,11 +140,11 @@ fn stores_that_can_return(
 /// Adds the cure for Regions whose failed stores are lost for good: the unsafe recovery or, on
 /// releases without it, an offline repair. Any obstacles to a recovery are added to the causes.
 fn with_recovery_cure(context: ExplainContext<'_>, mut explanation: Explanation) -> Explanation {
-    let ExplainContext { snapshot, plan, lang, .. } = context;
+    let ExplainContext { snapshot, plan, .. } = context;
     if plan.recovery.is_needed() {
         explanation
             .causes
-            .extend(plan.recovery.obstacles.iter().map(|reason| obstacle_text(reason, lang)));
+            .extend(plan.recovery.obstacles.iter().cloned().map(Cause::RecoveryObstacle));
     }
     let has_recovery_command = context.recovery_steps.iter().any(PlannedCommand::gives_up_stores);
     if !has_recovery_command {
@@ -153,7 +154,7 @@ fn with_recovery_cure(context: ExplainContext<'_>, mut explanation: Explanation)
     // The steps have no SQL for tables without a known name, so say which those are.
     let unnamed = plan.unnamed_tables(snapshot);
     if !unnamed.is_empty() {
-        explanation.causes.push(PlanWarning::Unnamed(unnamed).text(lang));
+        explanation.causes.push(Cause::PlanWarning(PlanWarning::Unnamed(unnamed)));
     }
     explanation.with_draft(recovery_draft(snapshot, plan, context.recovery_steps.to_vec()))
 }
@@ -185,11 +186,7 @@ pub(super) fn explain_recovery_damage(
     let checks = tables.into_iter().map(|table| PlannedCommand::CheckTable(table.name));
     let mut explanation = Explanation::new(Prognosis::Stays).cured_by(checks);
     if explanation.drafts.is_empty() {
-        explanation.causes.push(text!(
-            context.lang,
-            "cause-names-missing",
-            query = TABLE_NAMES_QUERY
-        ));
+        explanation.causes.push(Cause::TableNamesMissing);
     }
     explanation
 }
@@ -205,8 +202,7 @@ pub(super) fn explain_unreported_regions(
         return Explanation::new(Prognosis::Unknown).cured_by_waiting([StepWait::AllRegions]);
     }
 
-    let stores = context.snapshot.describe_stores(&observation.stores, context.lang);
-    let cause = text!(context.lang, "cause-maybe-tombstone-by-mistake", stores);
+    let cause = Cause::MaybeTombstoneByMistake(observation.stores.clone());
     // The suspicion is confirmed if PD has refused a start, and only one store is suspected.
     // Otherwise these may be the Tombstones of an earlier scale-in.
     let is_confirmed = context.has_logged(LogMessage::RefusedAsTombstone)
@@ -215,6 +211,7 @@ pub(super) fn explain_unreported_regions(
     let explanation = if is_confirmed {
         Explanation::new(Prognosis::Stays).cured_by(readmit_steps(context, &observation.stores))
     } else {
+        let stores = context.snapshot.describe_stores(&observation.stores, context.lang);
         let step = PlannedCommand::by_hand(text!(context.lang, "step-find-force-leader", stores));
         Explanation::new(Prognosis::Unknown).cured_by([step])
     };
@@ -271,7 +268,7 @@ pub(super) fn explain_no_leader(
         return Explanation::new(Prognosis::WithOthers);
     }
 
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     // The voters' stores may all be dead.
     if !facts.knows_stores {
         return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
@@ -296,7 +293,7 @@ pub(super) fn explain_no_leader(
         steps.extend(find.map(PlannedCommand::FindRegion));
     }
     steps.extend(forget_region_steps(context, observation));
-    explanation.because([text!(lang, "cause-maybe-stale")]).cured_by(steps)
+    explanation.because([Cause::MaybeStaleRegion]).cured_by(steps)
 }
 
 /// If more Regions than this lack a leader, they have a common cause, and are not merely stale.
@@ -330,7 +327,7 @@ pub(super) fn explain_region_refused(
     observation: &HealthFinding,
 ) -> Explanation {
     Explanation::new(Prognosis::Stays)
-        .because([text!(context.lang, "cause-confirm-refused")])
+        .because([Cause::ConfirmRefusal])
         .cured_by(
             forget_region_steps(context, observation)
                 .into_iter()
@@ -344,7 +341,7 @@ pub(super) fn explain_hanging_recovery(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, plan, lang, .. } = context;
+    let ExplainContext { snapshot, plan, .. } = context;
     let dead: Vec<StoreId> =
         observation.stores.iter().copied().filter(|store| plan.failed.contains(store)).collect();
     if !dead.is_empty() {
@@ -363,7 +360,7 @@ pub(super) fn explain_hanging_recovery(
     let upgrade = bug.upgrade_target(snapshot);
     let steps = next_recovery_steps(context);
     Explanation::new(Prognosis::Stays)
-        .because([text!(lang, "cause-tiflash-ahead")])
+        .because([Cause::TiflashLearnerAhead])
         .cured_by(upgrade.map(|release| PlannedCommand::RecoverAgain(Some(release))))
         .with_draft(CureDraft { kind: CureKind::Resume, gives_up: plan.given_up(), steps })
         .with_bug(bug)
@@ -382,16 +379,14 @@ fn next_recovery_steps(context: ExplainContext<'_>) -> Vec<PlannedCommand> {
 /// Explains a recovery that waits for `dead` stores that its command did not name. Either they are
 /// started, or the recovery is ended and run again with them.
 fn explain_wait_for_dead_stores(context: ExplainContext<'_>, dead: Vec<StoreId>) -> Explanation {
-    let ExplainContext { snapshot, plan, lang, .. } = context;
-    let stores = short_list(lang, &dead);
+    let ExplainContext { snapshot, plan, .. } = context;
     let mut explanation = Explanation::new(Prognosis::Stays)
-        .because([text!(lang, "cause-recovery-waits", stores, count = dead.len())])
-        .because(plan.recovery.obstacles.iter().map(|reason| obstacle_text(reason, lang)));
+        .because([Cause::RecoveryWaits(dead.clone())])
+        .because(plan.recovery.obstacles.iter().cloned().map(Cause::RecoveryObstacle));
     // Beside the advice to start some stores, say which ones must not run.
     let given_up = GivenUpStores::new(snapshot, context.facts.recovery.as_ref()).certain;
     if !given_up.is_empty() {
-        let stores = short_list(lang, &given_up.into_iter().collect::<Vec<_>>());
-        explanation.causes.push(text!(lang, "cause-keep-given-up-stopped", stores));
+        explanation.causes.push(Cause::KeepGivenUpStopped(given_up.into_iter().collect()));
     }
     let after = AfterStart::Then(Box::new(PlannedCommand::await_recovery(snapshot)));
     StartPlan::new(context, &dead)
@@ -413,11 +408,11 @@ pub(super) fn explain_failed_recovery(context: ExplainContext<'_>) -> Explanatio
     };
     let mut explanation = Explanation::new(prognosis).cured_by(steps);
     if bugs::auto_detect_fails(context.snapshot) {
-        return explanation.because([text!(context.lang, "cause-auto-detect")]);
+        return explanation.because([Cause::AutoDetectFails]);
     }
     let bug = bugs::bug_in_recovery(context.snapshot, context.facts.recovery.as_ref());
     if bug.is_some() {
-        explanation.causes.push(text!(context.lang, "cause-tiflash-ahead"));
+        explanation.causes.push(Cause::TiflashLearnerAhead);
     }
     // If no bug fits the recovery's course, mention the one by which a store never reports.
     explanation.with_bug(bug.or(bugs::NEVER_REPORTS.if_affects(context.snapshot)))

@@ -10,7 +10,7 @@ use sim::health::{Code, Diagnosis, HealthFinding, RegionFacts, Severity};
 use sim::store::Engine;
 use text::{short_list, text};
 
-use super::{CureKind, ExplainContext, Explanation, Finding, Prognosis, down_nodes};
+use super::{Cause, CureKind, ExplainContext, Explanation, Finding, Prognosis, down_nodes};
 use crate::cure::commands::PlannedCommand;
 use crate::facts::regions_on;
 use crate::report::sample_diff::{ChangePace, SampleDiff};
@@ -42,10 +42,7 @@ pub(super) fn require_evidence(
     if prognosis != Prognosis::ByItself || !REPAIRED_BY_PD.contains(&observation.code) {
         return prognosis;
     }
-    let has_repair = |region: &RegionFacts<'_>| {
-        let operators = context.snapshot.operators.as_ref();
-        operators.and_then(|all| all.get(&region.region.id)).is_some_and(|name| is_repair(name))
-    };
+    let has_repair = |region: &RegionFacts<'_>| has_repair_operator(context.snapshot, region);
     let is_under_way = if observation.code == Code::StoreOffline {
         let is_drained = |store: &StoreId| regions_on(context.facts, &[*store]).any(has_repair);
         observation.stores.iter().all(is_drained)
@@ -55,10 +52,12 @@ pub(super) fn require_evidence(
     if is_under_way { Prognosis::ByItself } else { Prognosis::Usually }
 }
 
-/// Whether an operator of this name comes from a checker of replicas, and not from balancing.
+/// Whether a Region has an operator that comes from a checker of replicas, and not from balancing.
 /// PD: `rule_checker.go`, `replica_checker.go`.
-fn is_repair(name: &str) -> bool {
-    ["rule", "orphan", "replica", "fix-", "better-location"].iter().any(|word| name.contains(word))
+pub(super) fn has_repair_operator(snapshot: &Snapshot, region: &RegionFacts<'_>) -> bool {
+    let words = ["rule", "orphan", "replica", "fix-", "better-location"];
+    let name = snapshot.operators.as_ref().and_then(|all| all.get(&region.region.id));
+    name.is_some_and(|name| words.iter().any(|word| name.contains(word)))
 }
 
 /// The key of the sentences on how long a finding usually lasts, and what to do after that time.
@@ -185,8 +184,7 @@ pub(super) fn follow_course(
         Some(Course::HeldUp) => Prognosis::WithOthers,
     };
     let is_repair = can_progress(observation.code);
-    let cause =
-        if is_repair { text!(lang, "cause-no-progress") } else { text!(lang, "cause-lasts") };
+    let cause = if is_repair { Cause::NoProgress } else { Cause::Lasts };
     explanation.causes.insert(0, cause);
     explanation.drafts.retain(|draft| draft.kind != CureKind::Wait);
     if !is_repair || !explanation.drafts.is_empty() {

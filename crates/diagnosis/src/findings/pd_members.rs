@@ -6,7 +6,7 @@ use sim::health::Code;
 use sim::tiup::host_and_port;
 use text::text;
 
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
@@ -52,7 +52,7 @@ pub(super) fn explain_down_members(context: ExplainContext<'_>) -> Explanation {
     let member_count = snapshot.pd_members.len();
     let down = down_members(snapshot);
     let unstarted = snapshot.unstarted_pd_members.iter();
-    let causes = unstarted.map(|id| text!(lang, "cause-unstarted", id));
+    let causes = unstarted.map(|id| Cause::UnstartedMember(*id));
 
     // PD changes its members only while it has a majority, so the start comes first.
     let mut steps = Vec::new();

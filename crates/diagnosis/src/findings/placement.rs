@@ -13,11 +13,12 @@ use sim::region::{Peer, PeerRole, Region};
 use sim::release::{RuleSwap, SingleReplica};
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
-use sim::{RegionId, Release, StoreId};
-use text::{Lang, short_list, text};
+use sim::{RegionId, Release, StoreId, TableId};
+use text::{Lang, text};
 
-use super::disks;
+use super::{Cause, disks};
 use crate::cure::commands::{NewStore, PlannedCommand};
+use crate::facts::regions_on;
 
 /// How many different causes are listed.
 const MAX_CAUSES: usize = 5;
@@ -82,18 +83,16 @@ impl PlacementBlockers {
         self
     }
 
-    /// Describes the first few distinct shortfalls, and says so if the rules were only assumed.
-    pub(crate) fn causes(&self, facts: &Facts<'_>, lang: Lang) -> Vec<String> {
-        let mut causes: Vec<String> = Vec::new();
-        for cause in
-            self.shortfalls.iter().map(|shortfall| describe_shortfall(shortfall, facts, lang))
-        {
+    /// The first few distinct causes of the shortfalls, and a remark if the rules were assumed.
+    pub(crate) fn causes(&self, facts: &Facts<'_>) -> Vec<Cause> {
+        let mut causes = Vec::new();
+        for cause in self.shortfalls.iter().map(|shortfall| cause_of(shortfall, facts)) {
             if causes.len() < MAX_CAUSES && !causes.contains(&cause) {
                 causes.push(cause);
             }
         }
         if !causes.is_empty() && !facts.knows_rules {
-            causes.push(text!(lang, "cause-assumed-rules"));
+            causes.push(Cause::AssumedRules);
         }
         causes
     }
@@ -168,8 +167,8 @@ impl PlacementBlockers {
 }
 
 /// A Region without the TiKV learners that its running operator is about to promote; `None` if it
-/// has none. The rule checker of older releases would leave such a learner as it is, and then find
-/// no store for the voter.
+/// has none, or if the move may fail. The rule checker of older releases would leave such a learner
+/// as it is, and then find no store for the voter.
 fn without_incoming_learners(facts: &Facts<'_>, listed: &RegionFacts<'_>) -> Option<Region> {
     let is_incoming = |peer: &Peer| {
         let store = facts.stores.get(&peer.store);
@@ -180,6 +179,18 @@ fn without_incoming_learners(facts: &Facts<'_>, listed: &RegionFacts<'_>) -> Opt
     if !listed.has_operator || !listed.region.peers.iter().any(is_incoming) {
         return None;
     }
+
+    // A move that began before a store died may still need it, for example as the next leader. It
+    // then times out, and its learner stays. PD's moves away from a store do not need that store.
+    let may_hold_up_move = |peer: &Peer| {
+        let status = facts.stores.get(&peer.store).and_then(|store| store.status());
+        let is_being_replaced = matches!(status, Some(StoreStatus::Offline | StoreStatus::Down));
+        !facts.may_answer(*peer) && !is_being_replaced
+    };
+    if listed.region.peers.iter().any(may_hold_up_move) {
+        return None;
+    }
+
     let mut region = listed.region.clone();
     region.peers.retain(|peer| !is_incoming(peer));
     Some(region)
@@ -224,39 +235,30 @@ fn labels_for_new_store(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) ->
     (required, others.iter().map(location).collect())
 }
 
-/// Says in a sentence why PD cannot meet a rule.
-fn describe_shortfall(shortfall: &Shortfall, facts: &Facts<'_>, lang: Lang) -> String {
-    let Rule { count, constraints, isolation_level: level, .. } = &shortfall.rule;
+/// Why PD cannot meet a rule.
+fn cause_of(shortfall: &Shortfall, facts: &Facts<'_>) -> Cause {
+    if let Some(table) = leftover_table(shortfall, facts) {
+        return Cause::LeftoverRules(vec![table]);
+    }
+
+    let Rule { count, ref constraints, ref isolation_level, .. } = shortfall.rule;
     let (group, id) = shortfall.rule.name();
     let rule = format!("{group}/{id}");
     match &shortfall.hindrance {
         Hindrance::TooFewStores => {
-            text!(lang, "cause-few-stores", engine = shortfall.rule.engine().name(), rule, count)
+            Cause::FewStores { engine: shortfall.rule.engine(), rule, count }
         }
-        Hindrance::DownLearner(store) => text!(lang, "cause-learner-in-the-way", store),
+        Hindrance::DownLearner(store) => Cause::LearnerInTheWay(*store),
         Hindrance::Constraints => {
-            let describe = |constraint: &LabelConstraint| {
-                format!(
-                    "{} {} {}",
-                    constraint.key,
-                    constraint.op.name(),
-                    constraint.values.join("|")
-                )
-                .trim_end()
-                .to_owned()
-            };
             // TiDB may add a constraint on `engine` to every placement policy, so that one explains
             // nothing, unless it is the only one.
             let relevant = constraints
                 .iter()
                 .filter(|constraint| constraint.key != "engine" || constraints.len() == 1);
-            let constraints = short_list(lang, &relevant.map(describe).collect::<Vec<_>>());
-            text!(lang, "cause-constraints", rule, count, constraints)
+            Cause::Constraints { rule, count, constraints: relevant.cloned().collect() }
         }
-        Hindrance::Isolation => text!(lang, "cause-isolation", rule, level, count),
-        Hindrance::LowSpace(stores) => {
-            text!(lang, "cause-low-space", stores = short_list(lang, stores))
-        }
+        Hindrance::Isolation => Cause::Isolation { rule, level: isolation_level.clone(), count },
+        Hindrance::LowSpace(stores) => Cause::LowSpace(stores.clone()),
         Hindrance::Checker => {
             let behaviors = facts.behaviors.unwrap_or(Release::latest().behaviors());
             let mut issues = Vec::new();
@@ -267,11 +269,53 @@ fn describe_shortfall(shortfall: &Shortfall, facts: &Facts<'_>, lang: Lang) -> S
                 issues.push("pd#7808");
             }
             if issues.is_empty() {
-                return text!(lang, "cause-store-not-chosen", rule);
+                return Cause::StoreNotChosen { rule };
             }
-            text!(lang, "cause-checker", rule, issues = short_list(lang, &issues))
+            Cause::CheckerBug { rule, issues }
         }
     }
+}
+
+/// The table ID of a shortfall's rule, if that is a TiFlash rule which no table asks for.
+pub(super) fn leftover_table(shortfall: &Shortfall, facts: &Facts<'_>) -> Option<TableId> {
+    let rule = &shortfall.rule;
+    rule.table.filter(|id| rule.group.id == "tiflash" && facts.leftover_tiflash_rules.contains(id))
+}
+
+/// The stores that PD may choose for a replica, although they must not lead.
+pub(crate) struct EvictedTargets {
+    pub(crate) stores: Vec<StoreId>,
+    /// Whether one of them is the emptiest candidate, which PD chooses again and again.
+    pub(crate) is_chosen: bool,
+}
+
+/// The evicted stores that can hold up the scale-in of the `leaving` stores. If no voter that stays
+/// may lead a Region, its new replica has to. PD chooses the store without regard to an eviction,
+/// and then cannot build the operator (pd#5129). PD: `operator/builder.go:allowLeader`.
+pub(crate) fn evicted_targets(facts: &Facts<'_>, leaving: &[StoreId]) -> EvictedTargets {
+    let is_evicted = |id: StoreId| facts.scheduling.evicted_stores.contains(&id);
+    let may_lead = |peer: &Peer| {
+        peer.role != PeerRole::Learner && !leaving.contains(&peer.store) && !is_evicted(peer.store)
+    };
+
+    let mut stores = BTreeSet::new();
+    let mut is_chosen = false;
+    for RegionFacts { region, .. } in regions_on(facts, leaving) {
+        let moves = |peer: &&Peer| peer.role != PeerRole::Learner && leaving.contains(&peer.store);
+        let moving_voters = region.peers.iter().filter(moves).count();
+        if moving_voters == 0 || region.peers.iter().any(may_lead) {
+            continue;
+        }
+        let is_free = |id: StoreId| region.peer_on(id).is_none() && !leaving.contains(&id);
+        let candidates = || facts.up_stores(Engine::TiKv).filter(|store| is_free(store.meta.id));
+        stores.extend(candidates().map(|store| store.meta.id).filter(|id| is_evicted(*id)));
+        // Among equally empty stores, one that may lead is taken to be chosen.
+        let emptiest =
+            candidates().min_by_key(|store| (store.region_count, is_evicted(store.meta.id)));
+        // Of several moving voters, an earlier one may reach a store that can take the leader.
+        is_chosen |= moving_voters == 1 && emptiest.is_some_and(|store| is_evicted(store.meta.id));
+    }
+    EvictedTargets { stores: stores.into_iter().collect(), is_chosen }
 }
 
 /// A copy of the facts in which the `stores` have another status.

@@ -5,7 +5,7 @@ use sim::health::log::LogMessage;
 use sim::health::{Code, HealthFinding};
 use text::text;
 
-use super::{ExplainContext, Explanation, Prognosis, down_nodes, give_up};
+use super::{Cause, ExplainContext, Explanation, Prognosis, down_nodes, give_up};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 
@@ -26,7 +26,7 @@ pub(super) fn explain_refused_start(
     });
     if !is_address_taken && cannot_reach_working_pd(context) {
         return explanation
-            .because([text!(lang, "cause-pd-works")])
+            .because([Cause::CannotReachPd])
             .cured_by([PlannedCommand::by_hand(text!(lang, "step-check-path-to-pd"))]);
     }
     // PD is right to refuse a store that was given up, and the cure for its node ends the attempts.
@@ -49,15 +49,13 @@ pub(super) fn explain_refused_start(
         .copied()
         .partition(|store| facts.is_running(*store) == Some(true));
     for store in &living {
-        let store = snapshot.describe_store(*store, lang);
-        explanation.causes.push(text!(lang, "cause-address-in-use", store));
+        explanation.causes.push(Cause::AddressInUse(*store));
     }
     if !living.is_empty() && silent.is_empty() {
         return explanation.cured_by([down_nodes::look_step(context)]);
     }
-    explanation = explanation
-        .because([text!(lang, "cause-empty-directory")])
-        .cured_by([PlannedCommand::CheckMount]);
+    explanation =
+        explanation.because([Cause::EmptyDirectory]).cured_by([PlannedCommand::CheckMount]);
 
     // The second cure gives up the old store, which is advised only on complete files. PD cannot
     // move its replicas while Regions lack their majority, and that has a cure of its own.

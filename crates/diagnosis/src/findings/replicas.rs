@@ -12,11 +12,10 @@ use sim::ids::{HOUR, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
-use text::{short_list, text};
 
 use super::outlook::Course;
 use super::placement::PlacementBlockers;
-use super::{ExplainContext, Explanation, Prognosis, bugs, network, settings};
+use super::{Cause, ExplainContext, Explanation, Prognosis, bugs, network, settings};
 use crate::cure::commands::{NamedTable, PlannedCommand, ResetReason};
 use crate::cure::waits::StepWait;
 
@@ -26,7 +25,7 @@ pub(super) fn explain_dead_learner(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(&bugs::DEAD_LEARNERS);
     // No cure is given during an outage, which has to be cured first.
     if has_outage(context) {
@@ -41,7 +40,7 @@ pub(super) fn explain_dead_learner(
         .is_some_and(|recovery| !recovery.destroyed_learner_regions.is_empty());
     let mut network_check = Vec::new();
     if !is_proven && !facts.knows_logs {
-        explanation.causes.push(text!(lang, "cause-maybe-network"));
+        explanation.causes.push(Cause::MaybeNetwork);
         network_check.extend(network::check_steps(context, observation, &observation.stores));
     }
 
@@ -183,10 +182,9 @@ fn explain_missing_tiflash_rules(
     context: ExplainContext<'_>,
     tables: &[NamedTable],
 ) -> Explanation {
-    let lang = context.lang;
-    let names: Vec<&str> = tables.iter().map(|table| table.name.as_str()).collect();
+    let names = tables.iter().map(|table| table.name.clone()).collect();
     Explanation::new(Prognosis::Unknown)
-        .because([text!(lang, "cause-no-rule", tables = short_list(lang, &names))])
+        .because([Cause::NoTiflashRule(names)])
         .cured_by(reset_steps(context, tables))
 }
 
@@ -197,8 +195,8 @@ fn explain_too_few_tiflash_stores(
     blockers: &PlacementBlockers,
     tables: &[NamedTable],
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
-    let causes = blockers.causes(facts, lang);
+    let ExplainContext { snapshot, facts, .. } = context;
+    let causes = blockers.causes(facts);
     // The scale-in of a running store has a finding and cures of its own.
     let is_due_to_scale_in = |shortfall: &Shortfall| {
         shortfall.leaving.iter().any(|id| facts.is_running(*id) == Some(true))
@@ -237,7 +235,7 @@ fn explain_offline_peer_bug(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Option<Explanation> {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     let bug = bugs::BEHIND_OFFLINE.if_affects(snapshot)?;
     let is_offline = |peer: &Peer| {
         facts
@@ -258,8 +256,7 @@ fn explain_offline_peer_bug(
             steps.push(PlannedCommand::AddLearner(region.id, store));
         }
     }
-    let explanation =
-        Explanation::new(Prognosis::WithOthers).because([text!(lang, "cause-behind-offline")]);
+    let explanation = Explanation::new(Prognosis::WithOthers).because([Cause::BehindOfflinePeer]);
     Some(explanation.cured_by(steps).with_bug(bug))
 }
 
@@ -278,15 +275,15 @@ pub(super) fn explain_missing_voters(
             shortfall.rule.engine() == Engine::TiKv && !is_met_by_silent_stores(context, shortfall)
         });
     if blockers.wait_for_down_learners() {
-        return Explanation::new(Prognosis::WithOthers).because(blockers.causes(facts, lang));
+        return Explanation::new(Prognosis::WithOthers).because(blockers.causes(facts));
     }
     // Advice on stores would be premature during an outage, whose cure changes what is needed.
     if !blockers.shortfalls.is_empty() && !has_outage(context) {
-        let mut causes = blockers.causes(facts, lang);
+        let mut causes = blockers.causes(facts);
         let relabel = blockers.relabel_step(lang);
         if relabel.is_some() {
             // PD: `NewRegionReplicatedFilter`.
-            causes.push(text!(lang, "cause-rule-stops-balancing"));
+            causes.push(Cause::RuleStopsBalancing);
         }
         return Explanation::new(Prognosis::Stays)
             .because(causes)
@@ -302,7 +299,7 @@ pub(super) fn explain_missing_voters(
     if !skipped_peers(context, observation).is_empty() {
         let prognosis =
             if facts.knows_tombstones { Prognosis::WithOthers } else { Prognosis::Unknown };
-        return Explanation::new(prognosis).because([text!(lang, "cause-rules-off")]);
+        return Explanation::new(prognosis).because([Cause::PlacementRulesOff]);
     }
     if context.has_finding(Code::DownPeer) {
         return Explanation::new(Prognosis::WithOthers);
@@ -316,7 +313,7 @@ pub(super) fn explain_dead_peer(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { facts, lang, .. } = context;
+    let facts = context.facts;
     // Samples are compared only if they have all Regions that PD knows, even with gaps between.
     let is_stuck = context.course(Code::DeadPeer) == Some(Course::Stuck);
     if !facts.knows_stores || !(facts.knows_regions || is_stuck) {
@@ -332,7 +329,7 @@ pub(super) fn explain_dead_peer(
     if !skipped.is_empty() {
         let prognosis = if facts.knows_tombstones { Prognosis::Stays } else { Prognosis::Unknown };
         return Explanation::new(prognosis)
-            .because([text!(lang, "cause-rules-off")])
+            .because([Cause::PlacementRulesOff])
             .cured_by(PlannedCommand::remove_peers(context.snapshot, skipped));
     }
 
@@ -346,7 +343,7 @@ pub(super) fn explain_dead_peer(
         && !others.iter().any(|code| context.has_finding(*code))
     {
         return Explanation::new(Prognosis::Stays)
-            .because(blockers.causes(facts, lang))
+            .because(blockers.causes(facts))
             .cured_by_adding(context.snapshot, new_stores);
     }
     let PlacementBlockers { shortfalls, mut kept_peers } = blockers;
@@ -368,7 +365,7 @@ pub(super) fn explain_dead_peer(
     kept_peers.retain(may_remove);
     if !kept_peers.is_empty() {
         return Explanation::new(Prognosis::Stays)
-            .because([text!(lang, "cause-kept")])
+            .because([Cause::PeersKept])
             .cured_by(PlannedCommand::remove_peers(context.snapshot, kept_peers));
     }
     if is_blocked {
@@ -421,27 +418,28 @@ pub(super) fn explain_down_peer(
     if !context.facts.knows_stores {
         return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
-    let other_causes = [Code::GivenUpStoreRuns, Code::NetworkFault, Code::StoreBlacklisted];
+    let other_causes =
+        [Code::GivenUpStoreRuns, Code::AddressShared, Code::NetworkFault, Code::StoreBlacklisted];
     if other_causes.iter().any(|code| context.has_finding(*code)) {
         return Explanation::new(Prognosis::WithOthers);
     }
 
     // The files cannot tell a recent start, a network fault and a destroyed TiFlash learner apart.
     // So name the causes that are possible, and advise only harmless steps that narrow them down.
-    let ExplainContext { facts, lang, .. } = context;
+    let facts = context.facts;
     let stores = || observation.stores.iter().filter_map(|store| facts.stores.get(store));
     let mut explanation = Explanation::new(Prognosis::Unknown);
     if stores().any(|store| store.has_just_started(facts.now_ms))
         && context.has_finding(Code::StoreRestarted)
     {
-        explanation.causes.push(text!(lang, "cause-just-started"));
+        explanation.causes.push(Cause::JustStarted);
         if stores().all(|store| store.has_just_started(facts.now_ms)) {
             explanation.prognosis = Prognosis::Usually;
         }
     }
     let mut steps = network::check_steps(context, observation, &observation.stores);
     if stores().any(|store| store.meta.engine == Engine::TiFlash) {
-        explanation.causes.push(text!(lang, "cause-down-learner"));
+        explanation.causes.push(Cause::DownTiflashLearner);
         let search = "grep 'tombstone peer' tiflash_tikv.log > destroyed.log";
         steps.push(PlannedCommand::SaveOutput(search.to_owned()));
     }
@@ -461,7 +459,7 @@ pub(super) fn explain_down_peer(
         return explanation.cured_by(steps).cured_by(removals);
     }
     explanation.prognosis = Prognosis::Stays;
-    explanation.causes.insert(0, text!(lang, "cause-long-down-learners"));
+    explanation.causes.insert(0, Cause::LongDownLearners);
     explanation.cured_by(removals).cured_by(steps)
 }
 
@@ -501,10 +499,11 @@ pub(super) fn stores_with_working_peers(facts: &Facts<'_>) -> BTreeSet<StoreId> 
 /// Explains peers that wait for a snapshot. That is routine for a new learner, and after a restart.
 /// A voter on a store that has kept running has missed its leader's messages.
 fn explain_lagging_peers(context: ExplainContext<'_>, observation: &HealthFinding) -> Explanation {
-    let ExplainContext { facts, lang, .. } = context;
+    let facts = context.facts;
     let explanation = Explanation::new(Prognosis::Unknown);
     let other_causes = [
         Code::GivenUpStoreRuns,
+        Code::AddressShared,
         Code::NetworkFault,
         Code::StoreBlacklisted,
         Code::StoreSlow,
@@ -528,9 +527,11 @@ fn explain_lagging_peers(context: ExplainContext<'_>, observation: &HealthFindin
     if stores.is_empty() {
         return explanation;
     }
-    explanation
-        .because([text!(lang, "cause-voters-behind", stores = short_list(lang, &stores))])
-        .cured_by(network::check_steps(context, observation, &stores))
+    explanation.because([Cause::VotersBehind(stores.clone())]).cured_by(network::check_steps(
+        context,
+        observation,
+        &stores,
+    ))
 }
 
 /// Explains peers that are behind, or whose snapshots keep being canceled.
@@ -565,24 +566,28 @@ pub(super) fn repair_prognosis(context: ExplainContext<'_>) -> Prognosis {
 pub(super) fn has_unfit_store(context: ExplainContext<'_>) -> bool {
     let is_awaited =
         |store: &StoreFacts<'_>| store.is_silent() && store.status() != Some(StoreStatus::Offline);
+    context.facts.stores.values().any(is_awaited) || has_unfit_running_store(context)
+}
+
+/// The same for the stores that report to PD.
+pub(super) fn has_unfit_running_store(context: ExplainContext<'_>) -> bool {
     let faults = [
+        Code::AddressShared,
         Code::DiskFull,
         Code::DownPeer,
         Code::NetworkFault,
         Code::StoreBlacklisted,
         Code::StoreSlow,
     ];
-    context.facts.stores.values().any(is_awaited)
-        || faults.iter().any(|code| context.has_finding(*code))
+    faults.iter().any(|code| context.has_finding(*code))
 }
 
 /// The explanation for a repair that waits for a setting, for the `silent` stores, or for the end
 /// of an outage; `None` if it waits for none of these.
 fn waiting_for_others(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<Explanation> {
-    let lang = context.lang;
-    let mut causes: Vec<_> = settings::blocking_setting(context.facts, lang).into_iter().collect();
+    let mut causes: Vec<_> = settings::blocking_setting(context.facts).into_iter().collect();
     if !silent.is_empty() {
-        causes.push(text!(lang, "cause-silent", stores = short_list(lang, silent)));
+        causes.push(Cause::SilentStores(silent.to_vec()));
     }
     if causes.is_empty() && !has_outage(context) {
         return None;

@@ -145,6 +145,13 @@ fn without_stores(
     if stores.is_empty() {
         return None;
     }
+    if let PlannedCommand::Await(StepWait::Majority(_, shortages)) = &mut step {
+        for shortage in shortages.iter_mut() {
+            shortage.dead.retain(|id| !excluded.contains(id));
+            shortage.missing = shortage.missing.min(shortage.dead.len());
+        }
+        shortages.retain(|shortage| shortage.missing > 0);
+    }
     // A task's command line names its nodes, and has to be written again.
     Some(match step.task() {
         Some(task) => task.clone().into_step(snapshot),
@@ -155,7 +162,7 @@ fn without_stores(
 /// The stores that a step starts, restarts, or expects to be Up.
 fn stores_to_run(step: &mut PlannedCommand) -> Option<&mut Vec<StoreId>> {
     use DeployTask::{Reload, Restart, Start};
-    if let PlannedCommand::Await(StepWait::Up(stores)) = step {
+    if let PlannedCommand::Await(StepWait::Up(stores) | StepWait::Majority(stores, _)) = step {
         return Some(stores);
     }
     let PlannedCommand::Deploy(deployed) = step else { return None };

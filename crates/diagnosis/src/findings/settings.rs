@@ -1,9 +1,8 @@
 //! The causes and cures for settings and schedulers that hold PD back.
 
 use sim::health::{Code, Facts, HealthFinding};
-use text::{Lang, text};
 
-use super::{ExplainContext, Explanation, Finding, Prognosis};
+use super::{Cause, ExplainContext, Explanation, Finding, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::settings::SchedulingSetting;
 
@@ -27,8 +26,7 @@ pub(super) fn explain_evict_leader(
     let not_slow: Vec<_> =
         observation.stores.iter().copied().filter(|store| !slow.contains(store)).collect();
     if not_slow.is_empty() && !slow.is_empty() {
-        return Explanation::new(Prognosis::WithOthers)
-            .because([text!(context.lang, "cause-evicts-slow")]);
+        return Explanation::new(Prognosis::WithOthers).because([Cause::EvictsSlowStore]);
     }
     let removals = if not_slow.is_empty() {
         // The files do not name the evicted stores, so remove the scheduler for all of them.
@@ -41,7 +39,7 @@ pub(super) fn explain_evict_leader(
     let is_rolling =
         context.has_finding(Code::MixedReleases) || context.has_finding(Code::StoreRestarted);
     let explanation = if is_rolling {
-        Explanation::new(Prognosis::Usually).because([text!(context.lang, "cause-rolling")])
+        Explanation::new(Prognosis::Usually).because([Cause::RollingRestart])
     } else {
         Explanation::new(Prognosis::Stays)
     };
@@ -55,7 +53,7 @@ pub(super) fn explain_store_without_leaders(context: ExplainContext<'_>) -> Expl
         return explanation;
     }
     let save = PlannedCommand::SaveOutput("pd-ctl scheduler show > scheduler.json".to_owned());
-    explanation.because([text!(context.lang, "cause-maybe-evicted")]).cured_by([save])
+    explanation.because([Cause::MaybeEvicted]).cured_by([save])
 }
 
 /// Whether [`explain_evict_leader`] has put the eviction down to a rolling restart that still runs.
@@ -65,21 +63,21 @@ pub(crate) fn suspects_rolling_restart(findings: &[Finding]) -> bool {
         .any(|finding| finding.code == Code::EvictLeader && finding.prognosis == Prognosis::Usually)
 }
 
-/// The schedule limits that are 0.
+/// The schedule limits that are 0. The one that stops repairs and scale-ins comes first.
 pub(super) fn zero_limits(facts: &Facts<'_>) -> impl Iterator<Item = SchedulingSetting> {
     let given = &facts.scheduling;
     let limits = [
+        (SchedulingSetting::ReplicaLimit, given.replica_limit),
         (SchedulingSetting::LeaderLimit, given.leader_limit),
         (SchedulingSetting::RegionLimit, given.region_limit),
-        (SchedulingSetting::ReplicaLimit, given.replica_limit),
     ];
     limits.into_iter().filter(|(_, limit)| *limit == Some(0)).map(|(setting, _)| setting)
 }
 
-/// A sentence on the setting that keeps PD from adding and removing replicas, if one does.
-pub(crate) fn blocking_setting(facts: &Facts<'_>, lang: Lang) -> Option<String> {
+/// The setting that keeps PD from adding and removing replicas, if one does.
+pub(crate) fn blocking_setting(facts: &Facts<'_>) -> Option<Cause> {
     if facts.scheduling.is_halted == Some(true) {
-        return Some(text!(lang, "cause-halted"));
+        return Some(Cause::SchedulingHalted);
     }
-    (facts.scheduling.replica_limit == Some(0)).then(|| text!(lang, "cause-limit"))
+    (facts.scheduling.replica_limit == Some(0)).then_some(Cause::ReplicaLimitZero)
 }

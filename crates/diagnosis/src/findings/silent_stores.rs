@@ -11,7 +11,8 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use text::{short_list, text};
 
 use super::{
-    CureDraft, CureKind, ExplainContext, Explanation, Prognosis, disks, give_up, given_up, outages,
+    Cause, CureDraft, CureKind, ExplainContext, Explanation, Prognosis, disks, give_up, given_up,
+    outages,
 };
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
@@ -46,7 +47,7 @@ pub(super) struct StartPlan {
     /// Whether the finding may end without any action.
     are_all_starting: bool,
     /// Why a mere start would not bring some of the stores back.
-    obstacles: Vec<String>,
+    obstacles: Vec<Cause>,
 }
 
 /// The end of a cure that starts stores.
@@ -61,40 +62,36 @@ pub(super) enum AfterStart {
 
 impl StartPlan {
     pub(super) fn new(context: ExplainContext<'_>, stores: &[StoreId]) -> StartPlan {
-        let ExplainContext { snapshot, lang, .. } = context;
+        let snapshot = context.snapshot;
         let has_failed =
             context.has_finding(Code::StorePanic) || context.has_finding(Code::StartRefused);
         let mut plan = StartPlan::default();
-        for &id in stores {
-            let store = snapshot.describe_store(id, lang);
-            match start_obstacle(snapshot, context.facts, id) {
-                Some(StartObstacle::Starting) if has_failed => plan.to_start.push(id),
-                None => plan.to_start.push(id),
+        for &store in stores {
+            match start_obstacle(snapshot, context.facts, store) {
+                Some(StartObstacle::Starting) if has_failed => plan.to_start.push(store),
+                None => plan.to_start.push(store),
                 Some(StartObstacle::GivenUp) => {
-                    plan.obstacles.push(match given_up::log_as_only_evidence(context, id) {
-                        Some(log) => text!(lang, "cause-given-up-in-log", store, log),
-                        None => text!(lang, "cause-given-up", store),
+                    plan.obstacles.push(match given_up::log_as_only_evidence(context, store) {
+                        Some(log) => Cause::GivenUpInLog { store, log: log.to_owned() },
+                        None => Cause::GivenUp(store),
                     })
                 }
                 Some(StartObstacle::FoundNoData(LogMatch { file: log, .. })) => {
-                    plan.obstacles.push(text!(lang, "cause-found-no-data", store, log));
+                    plan.obstacles.push(Cause::FoundNoData { store, log: log.clone() });
                     plan.must_check_mount = true;
-                    plan.to_start.push(id);
+                    plan.to_start.push(store);
                 }
-                Some(StartObstacle::NotDeployed) => {
-                    plan.obstacles.push(text!(lang, "cause-not-deployed", store))
-                }
+                Some(StartObstacle::NotDeployed) => plan.obstacles.push(Cause::NotDeployed(store)),
                 Some(StartObstacle::Damaged(LogMatch { file: log, .. })) => {
-                    plan.obstacles.push(text!(lang, "cause-damaged", store, log));
+                    plan.obstacles.push(Cause::DamagedData { store, log: log.clone() });
                 }
                 Some(StartObstacle::Starting) => {
-                    plan.obstacles.push(text!(lang, "cause-starting", store));
-                    plan.to_await.push(id);
+                    plan.obstacles.push(Cause::Starting(store));
+                    plan.to_await.push(store);
                 }
                 Some(StartObstacle::StalePdAddresses(addresses)) => {
-                    let addresses = short_list(lang, addresses);
-                    plan.obstacles.push(text!(lang, "cause-old-pd", addresses));
-                    plan.to_restart.push(id);
+                    plan.obstacles.push(Cause::StalePdAddresses(addresses.to_vec()));
+                    plan.to_restart.push(store);
                 }
             }
         }
@@ -120,8 +117,7 @@ impl StartPlan {
         }
         let draft = CureDraft::new(CureKind::Start, self.steps(context, after));
         if !self.full.is_empty() {
-            let stores = context.snapshot.describe_stores(&self.full, context.lang);
-            explanation.causes.insert(0, text!(context.lang, "cause-was-full", stores));
+            explanation.causes.insert(0, Cause::DiskWasFull(self.full));
         }
         explanation.causes.splice(0..0, self.obstacles);
         explanation.with_draft(draft)
@@ -278,35 +274,34 @@ pub(super) fn explain_crash(
     if !messages.any(|message| message == LogMessage::DamagedFile) {
         return explanation;
     }
-    explanation
-        .because([text!(context.lang, "cause-replace")])
-        .cured_by(context.save_missing_lists())
+    explanation.because([Cause::NeedsReplacing]).cured_by(context.save_missing_lists())
 }
 
-/// A summary such as `zone z1 is down`, if the `silent` stores are exactly those of some zones. The
-/// widest location label stands for the zone.
-pub(super) fn lost_zones(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<String> {
+/// A summary that names the zones or else the hosts that the `silent` stores have taken down whole.
+pub(super) fn lost_location(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<String> {
+    lost_zones(context, silent).or_else(|| super::down_nodes::lost_hosts(context, silent))
+}
+
+/// A summary such as `zone z1 is down`, if all stores of some zones are among the `silent`
+/// ones. The widest location label stands for the zone.
+fn lost_zones(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<String> {
     let ExplainContext { facts, lang, .. } = context;
     let rule = facts.rules.all().iter().find(|rule| rule.is_default());
     let label = rule.and_then(|rule| rule.location_labels.first()).map_or("zone", String::as_str);
 
-    // Group the stores by zone, and keep the zones that have a silent store.
     let mut zones: SortedMap<&str, Vec<&StoreMeta>> = SortedMap::new();
     for store in facts.stores.values().filter(|store| !store.is_removed()) {
         zones.entry(store.meta.label(label)).or_default().push(store.meta);
     }
     let zone_count = zones.len();
-    let is_silent = |store: &&StoreMeta| silent.contains(&store.id);
-    zones.retain(|_, stores| stores.iter().any(is_silent));
 
     // A zone counts as lost if all its stores are silent, and it has more than one: for a single
     // store, its own name says more.
-    let is_lost = |(zone, stores): (&&str, &Vec<&StoreMeta>)| {
-        !zone.is_empty() && stores.len() > 1 && stores.iter().all(is_silent)
-    };
-    // If every zone is affected, the cause is not the failure of a zone.
-    let affects_only_some_zones = !zones.is_empty() && zones.len() < zone_count;
-    if !facts.knows_stores || !affects_only_some_zones || !zones.iter().all(is_lost) {
+    zones.retain(|zone, stores| {
+        !zone.is_empty() && stores.len() > 1 && stores.iter().all(|meta| silent.contains(&meta.id))
+    });
+    // If every zone is lost, the cause is not the failure of a zone.
+    if !facts.knows_stores || zones.is_empty() || zones.len() == zone_count {
         return None;
     }
     let values = short_list(lang, &zones.keys().collect::<Vec<_>>());

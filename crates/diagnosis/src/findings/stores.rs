@@ -9,15 +9,15 @@ use sim::health::placement::Hindrance;
 use sim::health::{Code, HealthFinding, LeaderState, RegionFacts, StoreRecordState};
 use sim::ids::MINUTE;
 use sim::store::{Engine, StoreStatus};
-use sim::{RegionId, StoreId, TableId};
-use text::{short_list, text};
+use sim::{RegionId, StoreId};
 
 use super::given_up::GivenUpStores;
 use super::outlook::Course;
-use super::placement::PlacementBlockers;
+use super::placement::{PlacementBlockers, evicted_targets, leftover_table};
 use super::silent_stores::{AfterStart, StartPlan};
 use super::{
-    CureKind, ExplainContext, Explanation, Prognosis, bugs, down_nodes, give_up, replicas, settings,
+    Cause, CureKind, ExplainContext, Explanation, Prognosis, bugs, down_nodes, give_up, replicas,
+    settings,
 };
 use crate::before;
 use crate::cure::commands::{NamedTable, PlannedCommand};
@@ -37,10 +37,10 @@ pub(super) fn explain_down_stores(
     let prognosis = if startable.is_empty() { Prognosis::WithOthers } else { Prognosis::Stays };
     let mut explanation = Explanation::new(prognosis);
     let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref());
-    let drained: Vec<_> = startable.iter().filter(|id| given_up.seems_drained(**id)).collect();
+    let drained: Vec<_> =
+        startable.iter().copied().filter(|id| given_up.seems_drained(*id)).collect();
     if !drained.is_empty() {
-        let stores = short_list(context.lang, &drained);
-        explanation.causes.push(text!(context.lang, "cause-drained", stores));
+        explanation.causes.push(Cause::Drained(drained));
     }
     if !startable.is_empty() {
         if leave_unhindered(context, &observation.stores) {
@@ -74,7 +74,7 @@ fn await_scale_in(
         return Explanation { prognosis: Prognosis::Unknown, ..explanation };
     }
     Explanation { prognosis: Prognosis::WithOthers, ..explanation }
-        .because([text!(context.lang, "cause-leaves-anyway")])
+        .because([Cause::LeavesAnyway])
         .cured_by_waiting(dead.iter().map(|store| StepWait::Tombstone(*store)))
 }
 
@@ -121,17 +121,17 @@ pub(super) fn explain_offline_stores(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { facts, lang, .. } = context;
+    let facts = context.facts;
     if !facts.knows_stores || !facts.knows_regions {
         return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
 
     // Causes that other findings cover: settings, and Regions without a leader.
     let regions = || regions_on(facts, &observation.stores);
-    let mut causes: Vec<_> = settings::blocking_setting(facts, lang).into_iter().collect();
+    let mut causes: Vec<_> = settings::blocking_setting(facts).into_iter().collect();
     let leaderless = context.regions_without_leader(regions());
     if !leaderless.is_empty() {
-        causes.push(text!(lang, "cause-unavailable", regions = short_list(lang, &leaderless)));
+        causes.push(Cause::UnavailableRegions(leaderless));
     }
 
     // Ask PD's rule checker whether it finds a place for every replica.
@@ -142,22 +142,29 @@ pub(super) fn explain_offline_stores(
         return explain_blocked_scale_in(context, observation, &blockers, causes);
     }
     if blockers.kept_peers.iter().any(|(_, store)| is_leaving(store)) {
-        causes.push(text!(lang, "cause-kept"));
+        causes.push(Cause::PeersKept);
     }
     if !causes.is_empty() {
         return Explanation::new(Prognosis::WithOthers).because(causes);
+    }
+    let evicted = evicted_targets(facts, &observation.stores);
+    if evicted.is_chosen {
+        let explanation = Explanation::new(Prognosis::WithOthers);
+        return Explanation { follows_from: Some(Code::EvictLeader), ..explanation }
+            .because([Cause::EvictedTargets(evicted.stores)]);
     }
     if let Some(cause) = outdated_epoch_cause(context, regions()) {
         return Explanation::new(Prognosis::Unknown).because([cause]);
     }
     if has_unexplained_timeouts(context, &observation.stores) {
-        return Explanation::new(Prognosis::Unknown).because([text!(lang, "cause-moves-time-out")]);
+        return Explanation::new(Prognosis::Unknown).because([Cause::MovesTimeOut]);
     }
 
     // Nothing is in the way, so the scale-in only takes time.
     let waits = observation.stores.iter().map(|store| StepWait::Tombstone(*store));
-    let pace = text!(lang, "cause-store-limit");
-    Explanation::new(replicas::repair_prognosis(context)).because([pace]).cured_by_waiting(waits)
+    Explanation::new(replicas::repair_prognosis(context))
+        .because([Cause::StoreLimit])
+        .cured_by_waiting(waits)
 }
 
 /// For how long after a store's last heartbeat the operators that needed it may time out. PD gives
@@ -178,18 +185,18 @@ fn has_unexplained_timeouts(context: ExplainContext<'_>, leaving: &[StoreId]) ->
     times.any(|ms| !ms.is_some_and(follows_death))
 }
 
-/// A sentence on the first of the `regions` of which a store keeps having an older epoch than its
+/// The first of the `regions` of which a store keeps having an older epoch than its
 /// clients, who get theirs from PD.
 fn outdated_epoch_cause<'a>(
     context: ExplainContext<'_>,
     regions: impl Iterator<Item = &'a RegionFacts<'a>>,
-) -> Option<String> {
+) -> Option<Cause> {
     let ids: BTreeSet<RegionId> = regions.map(|region_facts| region_facts.region.id).collect();
     context.snapshot.log_matches.iter().find_map(|log_match| {
         let LogMessage::EpochBehind(region) = log_match.message else { return None };
         let is_current = log_match.keeps_repeating() && log_match.is_fresh(context.facts.now_ms);
         (is_current && ids.contains(&region))
-            .then(|| text!(context.lang, "cause-epoch-behind", region, log = log_match.file))
+            .then(|| Cause::EpochBehind { region, log: log_match.file.clone() })
     })
 }
 
@@ -199,17 +206,18 @@ fn explain_blocked_scale_in(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
     blockers: &PlacementBlockers,
-    other_causes: Vec<String>,
+    other_causes: Vec<Cause>,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     if blockers.wait_for_down_learners() {
-        let causes = [blockers.causes(facts, lang), other_causes].concat();
+        let causes = [blockers.causes(facts), other_causes].concat();
         return Explanation::new(Prognosis::WithOthers).because(causes);
     }
-    let leftover = leftover_rules(context, blockers);
+    let leftover = blockers.shortfalls.iter().filter_map(|short| leftover_table(short, facts));
+    let leftover = Vec::from_iter(leftover.collect::<BTreeSet<_>>());
     if !leftover.is_empty() {
         return Explanation::new(Prognosis::Stays)
-            .because([text!(lang, "cause-leftover-rule", tables = short_list(lang, &leftover))])
+            .because([Cause::LeftoverRules(leftover.clone())])
             .cured_by(
                 leftover
                     .into_iter()
@@ -236,24 +244,12 @@ fn explain_blocked_scale_in(
     });
     let is_miscounted = lacks_tikv_stores && facts.up_stores(Engine::TiFlash).next().is_some();
     Explanation::new(Prognosis::Stays)
-        .because(blockers.causes(facts, lang))
+        .because(blockers.causes(facts))
         .because(other_causes)
         .cured_by(cancel)
         .cured_by_adding(snapshot, blockers.new_stores(facts))
         .cured_by(fewer_replicas)
         .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_affects(snapshot) } else { None })
-}
-
-/// The tables whose TiFlash placement rules block a scale-in although TiDB lists no table with
-/// TiFlash replicas. If TiDB lists any, nothing is returned: rules under other IDs might belong to
-/// that table's partitions.
-fn leftover_rules(context: ExplainContext<'_>, blockers: &PlacementBlockers) -> Vec<TableId> {
-    if !context.snapshot.has_tiflash_replicas || !context.snapshot.tiflash_progress.is_empty() {
-        return Vec::new();
-    }
-    let rules = blockers.shortfalls.iter().map(|shortfall| &shortfall.rule);
-    let tables = rules.filter(|rule| rule.group.id == "tiflash").filter_map(|rule| rule.table);
-    tables.collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// Advises restarting the TiKV stores: only that clears the blacklist of stores that they take for
@@ -277,7 +273,7 @@ pub(super) fn explain_address_lookups(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { facts, lang, .. } = context;
+    let facts = context.facts;
     if facts.has_no_regions {
         return Explanation::new(Prognosis::WithOthers);
     }
@@ -295,11 +291,7 @@ pub(super) fn explain_address_lookups(
         regions_on(facts, &observation.stores).map(|region_facts| region_facts.region.id).collect();
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(bug);
     if !regions.is_empty() {
-        explanation.causes.push(text!(
-            lang,
-            "cause-members-left",
-            regions = short_list(lang, &regions)
-        ));
+        explanation.causes.push(Cause::PeersOnRemovedStores(regions));
         // If dead learners were found, their cure runs first and lets PD remove these peers, so the
         // restart can still be advised.
         if !context.has_finding(Code::DeadLearner) {
@@ -307,10 +299,10 @@ pub(super) fn explain_address_lookups(
         }
     }
     if are_lookups_harmless(context, observation) {
-        explanation.causes.push(text!(lang, "cause-harmless-lookups"));
+        explanation.causes.push(Cause::HarmlessLookups);
     }
     if !before::is_rolling_restart_safe(facts) || context.has_finding(Code::StoreSlow) {
-        return explanation.because([text!(lang, "cause-restart-unsafe")]);
+        return explanation.because([Cause::RestartUnsafe]);
     }
     // Restart both engines: a log does not name its store, and TiFlash's proxy has the same
     // resolver.

@@ -3,9 +3,8 @@
 use cluster_snapshot::errors::{KnownError, NextInput};
 use sim::health::HealthFinding;
 use sim::health::log::LogMessage;
-use text::text;
 
-use super::{ExplainContext, Explanation, Prognosis};
+use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 
@@ -61,8 +60,7 @@ pub(super) fn explain_not_bootstrapped(
 ) -> Explanation {
     let Some(id) = old_cluster_id(context) else {
         if super::refused_starts::cannot_reach_working_pd(context) {
-            return Explanation::new(Prognosis::WithOthers)
-                .because([text!(context.lang, "cause-no-store-joined")]);
+            return Explanation::new(Prognosis::WithOthers).because([Cause::NoStoreJoined]);
         }
         // Without logs, ask for them.
         if context.snapshot.logs_read == 0 {
@@ -72,14 +70,11 @@ pub(super) fn explain_not_bootstrapped(
             };
         }
         return Explanation::new(Prognosis::Stays)
-            .because([text!(context.lang, "cause-no-cluster-id")])
+            .because([Cause::NoClusterId])
             .cured_by([PlannedCommand::CheckPdData]);
     };
-    super::pd_members::explain_lost_pd_data(context, id).because([text!(
-        context.lang,
-        "cause-pd-lost-data",
-        id
-    )])
+    super::pd_members::explain_lost_pd_data(context, id)
+        .because([Cause::PdLostData { cluster_id: id }])
 }
 
 /// The ID of the cluster that refused stores belong to, if their logs agree on it.

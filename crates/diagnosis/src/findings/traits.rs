@@ -50,6 +50,9 @@ impl CodeTraits {
             | Code::NodeDown
             | Code::OtherNodeDown
             | Code::BalancerMissing
+            | Code::SettingsDisagree
+            | Code::LeftoverRule
+            | Code::NodeToPrune
             | Code::EmptyRegions
             | Code::RecoveryDamage
             | Code::OperatorTimeout
@@ -80,6 +83,7 @@ impl CodeTraits {
             | Code::RowsWithoutRegion
             | Code::RegionRefused
             | Code::AddressUnusable
+            | Code::AddressShared
             | Code::TiflashBehind
             | Code::RegionUnreported
             | Code::DownPeer

@@ -2,19 +2,22 @@
 //! tells most, and the stores, Regions and tables that it concerns.
 
 use sim::StoreId;
-use sim::health::{Code, Severity, StoreRecordState};
+use sim::health::{Code, Severity};
 use sim::store::StoreStatus;
 use text::{Lang, rough_duration, text};
 use unicode_width::UnicodeWidthStr;
 
 use crate::Report;
 use crate::findings::Finding;
-use crate::findings::evidence::StoreEvidence;
-use crate::words::few_names;
+use crate::findings::evidence::{FindingEvidence, StoreEvidence, StoreFact, as_printed};
+use crate::words::{Wording, few_names};
 
 /// The room for evidence other than the states of stores, in columns: three lines of a terminal.
 /// Its first sentence is printed however long it is.
 const EVIDENCE_WIDTH: usize = 230;
+
+/// For how many stores the figures are given. The others are only named.
+const MAX_DESCRIBED_STORES: usize = 3;
 
 /// The findings whose evidence is a sample of single peers, Regions, tables or counts, which the
 /// short report leaves out.
@@ -33,9 +36,10 @@ const SAMPLED: [Code; 7] = [
 pub(super) fn describe(
     finding: &Finding,
     report: &Report<'_>,
-    said: &[&StoreEvidence],
+    said: &[StoreEvidence],
 ) -> Vec<String> {
     let lang = report.lang;
+    let wording = Wording::brief(report.snapshot, lang);
     let silence = describe_silence(finding, report);
     if let (Code::NoMajority, Some(silence)) = (finding.code, &silence) {
         let cause = text!(lang, "summary-lost-majority", silence, count = finding.regions.len());
@@ -58,17 +62,23 @@ pub(super) fn describe(
         unnamed.clear();
     } else {
         let new: Vec<_> = store_evidence(finding).filter(|store| !said.contains(store)).collect();
-        unnamed.retain(|id| new.iter().all(|store| store.id != *id));
-        sentences.extend(merge_alike(&new, report));
+        for (fact, stores) in group_alike(&new).into_iter().take(MAX_DESCRIBED_STORES) {
+            sentences.push(StoreEvidence { id: stores[0], fact }.text(wording));
+            if stores.len() > 1 {
+                let others = name_stores(&stores[1..], report);
+                sentences.push(text!(lang, "summary-alike", stores = others));
+            }
+            unnamed.retain(|id| !stores.contains(id));
+        }
     }
     // The last error in a log is only a hint at why a store is down.
     let has_better_cause = finding.code == Code::StoreDown && !finding.causes.is_empty();
     if !has_better_cause && !SAMPLED.contains(&finding.code) {
-        sentences.extend(fit_evidence(&finding.brief_evidence.other, lang));
+        sentences.extend(fit_evidence(&finding.evidence, wording));
     }
 
-    // This finding's evidence is the list of its stores' nodes.
-    if finding.code == Code::GivenUpNodeDeployed {
+    // The evidence of these findings names their stores, or their stores' nodes.
+    if [Code::GivenUpNodeDeployed, Code::NodeToPrune, Code::AddressShared].contains(&finding.code) {
         unnamed.clear();
     }
     sentences.extend(describe_subjects(finding, &unnamed, report));
@@ -77,9 +87,9 @@ pub(super) fn describe(
 
 /// The evidence about single stores that is worth a place. That a store is Up is no news, and the
 /// log line about a failed lookup has the store's state already.
-pub(super) fn store_evidence(finding: &Finding) -> impl Iterator<Item = &StoreEvidence> {
-    finding.brief_evidence.of_stores.iter().filter(|store| {
-        let is_up = matches!(store.state, Some((StoreRecordState::Status(StoreStatus::Up), _)));
+pub(super) fn store_evidence(finding: &Finding) -> impl Iterator<Item = StoreEvidence> {
+    finding.evidence.of_stores.iter().copied().filter(|store| {
+        let is_up = matches!(store.fact, StoreFact::State { status: StoreStatus::Up, .. });
         !is_up && finding.code != Code::AddressLookup && !SAMPLED.contains(&finding.code)
     })
 }
@@ -98,8 +108,9 @@ fn describe_silence(finding: &Finding, report: &Report<'_>) -> Option<String> {
         snapshot.now_ms?.checked_sub(last).filter(|ms| *ms > 0)
     };
     let times: Vec<u64> = finding.stores.iter().map(silent_ms).collect::<Option<_>>()?;
-    let mut time = rough_duration(*times.iter().min()?);
-    if times.iter().any(|ms| rough_duration(*ms) != time) {
+    let shortest = *times.iter().min()?;
+    let mut time = rough_duration(shortest);
+    if times.iter().any(|ms| as_printed(*ms) != as_printed(shortest)) {
         time = text!(lang, "summary-at-least", time);
     }
     let stores = name_stores(&finding.stores, report);
@@ -112,38 +123,30 @@ pub(super) fn name_stores(ids: &[StoreId], report: &Report<'_>) -> String {
     few_names(&ids.iter().map(|id| snapshot.describe_store(*id, lang)).collect::<Vec<_>>(), lang)
 }
 
-/// Keeps the first of the sentences about stores in the same state, and names the other stores.
-fn merge_alike(evidence: &[&StoreEvidence], report: &Report<'_>) -> Vec<String> {
-    let mut sentences = Vec::new();
-    let mut states = Vec::new();
-    for first in evidence {
-        if states.contains(&first.state) {
-            continue;
-        }
-        states.push(first.state);
-        sentences.push(first.sentence.clone());
-
-        let alike = evidence.iter().filter(|other| other.state == first.state);
-        let others: Vec<StoreId> = alike.skip(1).map(|other| other.id).collect();
-        if !others.is_empty() {
-            let stores = name_stores(&others, report);
-            sentences.push(text!(report.lang, "summary-alike", stores));
+/// Each different fact, with the stores of which it is true.
+fn group_alike(evidence: &[StoreEvidence]) -> Vec<(StoreFact, Vec<StoreId>)> {
+    let mut groups: Vec<(StoreFact, Vec<StoreId>)> = Vec::new();
+    for &StoreEvidence { id, fact } in evidence {
+        match groups.iter_mut().find(|(other, _)| *other == fact) {
+            Some((_, stores)) => stores.push(id),
+            None => groups.push((fact, vec![id])),
         }
     }
-    sentences
+    groups
 }
 
-/// As many sentences of evidence as there is room for.
-fn fit_evidence(evidence: &[String], lang: Lang) -> Vec<String> {
+/// As many sentences of the evidence that is not about single stores as there is room for.
+fn fit_evidence(evidence: &FindingEvidence, wording: Wording<'_>) -> Vec<String> {
     let mut sentences = Vec::new();
     let mut width = 0;
-    for sentence in evidence {
+    for piece in evidence.general.iter().chain(&evidence.of_logs) {
+        let sentence = piece.text(wording);
         width += sentence.width();
         if width > EVIDENCE_WIDTH && !sentences.is_empty() {
-            sentences.push(text!(lang, "summary-more-evidence"));
+            sentences.push(text!(wording.lang, "summary-more-evidence"));
             break;
         }
-        sentences.push(sentence.clone());
+        sentences.push(sentence);
     }
     sentences
 }

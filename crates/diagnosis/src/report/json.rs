@@ -42,7 +42,7 @@ pub fn diagnosis(report: &Report<'_>, safety: Option<&SafetyVerdict>) -> Value {
             "time": report.time().map(|time| time.to_string()),
             "old": report.is_old,
             "releases": versions,
-            "problems": report.problems,
+            "problems": report.problem_texts(),
         },
     });
 
@@ -110,8 +110,8 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
         "stores": store_ids(&finding.stores),
         "regions": region_ids(&finding.regions),
         "tables": finding.tables,
-        "evidence": finding.evidence,
-        "causes": finding.causes,
+        "evidence": finding.evidence.texts(report.wording()),
+        "causes": finding.cause_texts(report.wording()),
         "ends_by_itself": match finding.prognosis {
             Prognosis::ByItself => Some(true),
             Prognosis::Stays | Prognosis::WithOthers => Some(false),

@@ -20,7 +20,7 @@ use crate::report::next_step::{
     NextStep, cure_purpose, is_preparation, saves_output, starts_unknown_store, with_cost,
 };
 use crate::report::plan_report::{self, PlanReport, PlanSection, advice};
-use crate::words::sentence;
+use crate::words::{Wording, sentence};
 
 /// The most steps of a cure that are printed. A longer one is left to `--script`: a part of it
 /// could remove what the rest restores.
@@ -152,6 +152,9 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
             None => text!(lang, "next"),
         };
         add_next_step(&mut lines, report, next, &label, BODY_INDENT);
+        if let Some(start) = next.second_start(report) {
+            add_second_start(&mut lines, report, start, BODY_INDENT);
+        }
     }
     add_sample_diff(&mut lines, report);
     lines.lines.extend(findings(report, PrintedCures::Reversible));
@@ -199,8 +202,8 @@ fn add_missing_input(lines: &mut Lines, report: &Report<'_>) {
     if !report.problems.is_empty() {
         lines.heading(text!(lang, "diagnosis-problems"));
     }
-    for problem in &report.problems {
-        lines.bullet(BODY_INDENT, problem);
+    for problem in report.problem_texts() {
+        lines.bullet(BODY_INDENT, &problem);
     }
 
     if !report.unchecked.is_empty() {
@@ -276,15 +279,23 @@ pub(super) fn add_next_step<'a>(
             }
         }
     }
+}
 
-    if let Some((other, start)) = next.second_start(report) {
-        let cure = &other.cures[0];
-        let purpose = cure_purpose(cure, lang);
-        let offer = text!(lang, "summary-cure", purpose, flag = cure_flag(other, 0));
-        let note = sentence(&with_cost(&offer, cure, lang), lang);
-        lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "next-also", note));
-        add_command(lines, report, start, command_indent);
-    }
+/// Adds the start of other nodes, which is as urgent as the next step: see
+/// [`NextStep::second_start`].
+pub(super) fn add_second_start(
+    lines: &mut Lines,
+    report: &Report<'_>,
+    (finding, start): (&Finding, &PlannedCommand),
+    indent: usize,
+) {
+    let lang = report.lang;
+    let cure = &finding.cures[0];
+    let purpose = cure_purpose(cure, lang);
+    let offer = text!(lang, "summary-cure", purpose, flag = cure_flag(finding, 0));
+    let note = sentence(&with_cost(&offer, cure, lang), lang);
+    lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "next-also", note));
+    add_command(lines, report, start, indent + ITEM_INDENT);
 }
 
 /// Adds a step's command, if it has one that may be shown unasked.
@@ -338,7 +349,7 @@ fn add_first_commands(lines: &mut Lines, report: &Report<'_>, finding: &Finding,
 }
 
 /// The flag that prints the cure with this `index` among those of a finding.
-pub(super) fn cure_flag(finding: &Finding, index: usize) -> String {
+pub(crate) fn cure_flag(finding: &Finding, index: usize) -> String {
     format!("--cure {}:{}", finding.code.name(), index + 1)
 }
 
@@ -350,7 +361,7 @@ pub fn findings(report: &Report<'_>, printed: PrintedCures) -> Vec<Line> {
         if report.health == Health::Unavailable && finding.code == Code::OperatorRunning {
             continue;
         }
-        add_finding(&mut lines, finding, report.lang);
+        add_finding(&mut lines, finding, report.wording());
         add_cures(&mut lines, finding, &report.findings[..index], printed, report.lang);
     }
 
@@ -461,8 +472,8 @@ pub fn verdict(verdict: &SafetyVerdict, report: &Report<'_>) -> Vec<Line> {
             );
         }
     }
-    for problem in &report.problems {
-        lines.bullet(BODY_INDENT, problem);
+    for problem in report.problem_texts() {
+        lines.bullet(BODY_INDENT, &problem);
     }
 
     lines.blank();
@@ -475,7 +486,8 @@ pub fn verdict(verdict: &SafetyVerdict, report: &Report<'_>) -> Vec<Line> {
 }
 
 /// Adds what a finding affects, its evidence and its causes.
-fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
+fn add_finding(lines: &mut Lines, finding: &Finding, wording: Wording<'_>) {
+    let lang = wording.lang;
     let Finding { code, stores, regions, tables, .. } = finding;
     let is_note = code.severity() == Severity::Note;
     let note = if is_note { format!("{}: ", text!(lang, "severity-note")) } else { String::new() };
@@ -497,8 +509,11 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
         lines.labeled(lang.text("diagnosis-tables"), &short_list(lang, tables));
     }
 
-    lines.list(lang.text("diagnosis-evidence"), &finding.evidence);
-    lines.list(lang.text("diagnosis-why"), &finding.causes);
+    lines.list(lang.text("diagnosis-evidence"), &finding.evidence.texts(wording));
+    lines.list(lang.text("diagnosis-why"), &finding.cause_texts(wording));
+    if let Some(outlook) = &finding.rebuild {
+        lines.labeled(lang.text("diagnosis-rebuild"), &outlook.text(wording));
+    }
     if !is_note {
         lines.labeled(lang.text("diagnosis-course"), finding.outlook(lang));
     }

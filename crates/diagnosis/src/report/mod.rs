@@ -4,10 +4,12 @@
 //! thing that the health rules found; a *fault* is a finding that is more than a note.
 
 mod description;
+mod evidence_text;
 pub mod json;
 pub mod lines;
 mod losses;
 pub mod next_step;
+mod problems;
 pub mod summary;
 pub mod sample_diff;
 pub mod plan_json;
@@ -23,12 +25,15 @@ use sim::store::StoreStatus;
 use sim::{RegionId, Release, StoreId};
 use text::{Lang, text};
 
+use self::evidence_text::running_releases;
+pub use self::problems::ReportProblem;
 use self::sample_diff::SampleDiff;
 use crate::cure::commands::{PlannedCommand, StepTool};
-use crate::findings::evidence::running_releases;
 use crate::findings::given_up::GivenUpStores;
+use crate::findings::rebuild::{RebuildOutlook, RebuildStage};
 use crate::findings::{CodeTraits, Cure, CureRefusal, ExplainContext, Finding, outlook};
 use crate::recovery::steps::{draft_plan, start_cures};
+use crate::words::Wording;
 use crate::{FailurePlan, Forecast, MajorityVerdict};
 use cluster_snapshot::{Problem, Snapshot};
 
@@ -57,8 +62,8 @@ pub struct Report<'a> {
     pub findings: Vec<Finding>,
     /// The subjects that the files do not cover.
     pub unchecked: Vec<UncheckedSubject>,
-    /// The problems with the files themselves, as sentences.
-    pub problems: Vec<String>,
+    /// The problems with the files themselves.
+    pub problems: Vec<ReportProblem>,
     /// Whether every file could be read.
     pub read_all_files: bool,
     /// Whether the files are over an hour old: see [`Report::note_age`].
@@ -131,7 +136,7 @@ impl<'a> Report<'a> {
             losses: losses::describe_losses(context),
             findings,
             unchecked: unchecked.collect(),
-            problems: describe_problems(snapshot, options, &plan, &diagnosis),
+            problems: problems::find_problems(snapshot, options, &plan, &diagnosis),
             read_all_files: were_all_files_read(snapshot, options),
             is_old: false,
             plan,
@@ -146,6 +151,16 @@ impl<'a> Report<'a> {
             report.health = report.health.max(Health::Unknown);
         }
         report
+    }
+
+    /// How the full report words causes and evidence.
+    pub fn wording(&self) -> Wording<'a> {
+        Wording::full(self.snapshot, self.lang)
+    }
+
+    /// The problems with the files, in a sentence or two each.
+    pub fn problem_texts(&self) -> Vec<String> {
+        self.problems.iter().map(|problem| problem.text(self.lang)).collect()
     }
 
     /// The steps of the unsafe recovery, or what remains of them after it.
@@ -173,7 +188,7 @@ impl<'a> Report<'a> {
     pub fn note_age(&mut self, now_ms: u64) {
         self.is_old = self.snapshot.now_ms.is_some_and(|saved| now_ms.saturating_sub(saved) > HOUR);
         if self.is_old {
-            self.problems.push(text!(self.lang, "diagnosis-old"));
+            self.problems.push(ReportProblem::Old);
         }
     }
 
@@ -183,7 +198,7 @@ impl<'a> Report<'a> {
         let Report { snapshot, lang, .. } = *self;
         self.sample_diff = SampleDiff::between(earlier, snapshot, lang);
         let Some(diff) = &self.sample_diff else {
-            return self.problems.push(text!(lang, "motion-none"));
+            return self.problems.push(ReportProblem::SamplesIncomparable);
         };
 
         // A learner that is pending in both samples is not just being moved.
@@ -200,11 +215,9 @@ impl<'a> Report<'a> {
         // recovery, the files do not show whether some store still serves these keys.
         if diff.do_gaps_last && !facts.has_lasting_gaps {
             facts.has_lasting_gaps = true;
-            let gaps = snapshot.problems.iter().filter(|gap| matches!(gap, Problem::Gaps { .. }));
-            for outdated in gaps.map(|gap| gap.text(lang)) {
-                self.problems.retain(|problem| *problem != outdated);
-            }
-            self.problems.push(text!(lang, "motion-same-gaps"));
+            self.problems
+                .retain(|problem| !matches!(problem, ReportProblem::InFiles(Problem::Gaps { .. })));
+            self.problems.push(ReportProblem::SameGaps);
             self.unchecked.retain(|unchecked| unchecked.subject != CheckSubject::Regions);
         }
 
@@ -302,16 +315,32 @@ impl<'a> Report<'a> {
     /// The verdict in one line, with what users have lost. Without a loss, it names a finding.
     pub fn headline(&self) -> String {
         let lang = self.lang;
-        let name = self.headline_finding().map_or("", |finding| finding.summary(lang));
+        let name = self.headline_finding().map(|finding| self.name_in_headline(finding));
         let losses = self.losses.iter().cloned();
         let losses = losses.reduce(|first, next| text!(lang, "advice-and", first, next));
-        let finding = losses.as_deref().unwrap_or(name);
+        let finding = losses.or(name).unwrap_or_default();
         match self.health {
             Health::Healthy => text!(lang, "diagnosis-healthy"),
             Health::Unknown if self.awaits_new_pd_leader() => text!(lang, "diagnosis-new-leader"),
             Health::Unknown => text!(lang, "diagnosis-unknown"),
             Health::Degraded => text!(lang, "diagnosis-degraded", finding),
             Health::Unavailable => text!(lang, "diagnosis-unavailable", finding),
+        }
+    }
+
+    /// A finding's name. The commonest one would say too little without its stores.
+    fn name_in_headline(&self, finding: &Finding) -> String {
+        let Report { snapshot, lang, .. } = *self;
+        let is_plain_silence =
+            finding.code == Code::StoreDown && finding.specific_summary.is_none();
+        match finding.stores[..] {
+            [id] if is_plain_silence => {
+                text!(lang, "summary-store-down", store = snapshot.describe_store(id, lang))
+            }
+            [_, _, ..] if is_plain_silence => {
+                text!(lang, "summary-stores-down", count = finding.stores.len())
+            }
+            _ => finding.summary(lang).to_owned(),
         }
     }
 
@@ -391,9 +420,20 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// The warning against an unsafe recovery, if Regions are in trouble although each is known to
-    /// have its majority. A recovery is tempting then, and would only do harm.
+    /// The warning against an unsafe recovery, if someone might think of one although every Region
+    /// is known to have its majority: requests fail, or Regions keep members that are gone.
     pub fn needless_recovery_warning(&self) -> Option<&'static str> {
+        let keeps_dead_voters = |outlook: &RebuildOutlook| {
+            matches!(outlook.stage, RebuildStage::Blocked(_)) && outlook.regions_at_risk > 0
+        };
+        let keeps_dead_members = |finding: &Finding| {
+            matches!(finding.code, Code::DeadPeer | Code::DeadLearner)
+                || finding.rebuild.as_ref().is_some_and(keeps_dead_voters)
+        };
+        if self.losses.is_empty() && !self.faults().any(keeps_dead_members) {
+            return None;
+        }
+
         // While a given-up store runs, PD's list may show only one of a Region's two majorities.
         let keeps_majorities = self.faults().any(|finding| !finding.regions.is_empty())
             && self.faults().all(|finding| finding.code != Code::GivenUpStoreRuns)
@@ -433,41 +473,6 @@ fn were_all_files_read(snapshot: &Snapshot, options: &ReportOptions) -> bool {
     options.unread.is_empty() && !snapshot.problems.iter().any(Problem::is_unread_file)
 }
 
-/// The problems with the files and the options, as sentences.
-fn describe_problems(
-    snapshot: &Snapshot,
-    options: &ReportOptions,
-    plan: &FailurePlan,
-    diagnosis: &Diagnosis,
-) -> Vec<String> {
-    let mut problems = options.unread.clone();
-    // That a release cannot be simulated matters only if a recovery is needed.
-    if plan.regions.lost() > 0 {
-        for release in &options.releases {
-            problems.extend(crate::not_simulated_reason(*release, options.lang));
-        }
-    }
-    let has_lasting_gaps = crate::facts::has_lasting_gaps(snapshot);
-    // A PD that is not bootstrapped, or has no leader, cannot list stores and Regions.
-    let has_finding = |code| diagnosis.finding(code).is_some();
-    let is_pd_down = diagnosis.health == Health::Unavailable
-        && (has_finding(Code::PdNoMajority) || has_finding(Code::PdUnavailable));
-    let can_pd_list = !is_pd_down && !has_finding(Code::PdNotBootstrapped);
-    for problem in &snapshot.problems {
-        // A lasting gap is a fault of the cluster, and not of the files.
-        if has_lasting_gaps && matches!(problem, Problem::Gaps { .. }) {
-            continue;
-        }
-        if *problem == Problem::NoRegions && crate::facts::has_no_regions(snapshot) {
-            continue;
-        }
-        if can_pd_list || !matches!(problem, Problem::NoStores | Problem::NoRegions) {
-            problems.push(problem.text(options.lang));
-        }
-    }
-    problems
-}
-
 impl UncheckedSubject {
     /// The subject's name, translated.
     pub fn text(self, lang: Lang) -> &'static str {
@@ -484,9 +489,14 @@ impl UncheckedSubject {
         })
     }
 
-    /// The subject in a word or two, for a list.
-    pub(crate) fn short_text(self, lang: Lang) -> &'static str {
+    /// The subject in a word or two, for a list. If the files have a part of it, the words say
+    /// which part is missing.
+    pub(crate) fn short_text(self, snapshot: &Snapshot, lang: Lang) -> &'static str {
+        let has_logs = snapshot.logs_read + snapshot.other_logs_read > 0;
         lang.text(match self.subject {
+            CheckSubject::Stores if !snapshot.stores.is_empty() => "short-subject-all-stores",
+            CheckSubject::Regions if !snapshot.regions.is_empty() => "short-subject-all-regions",
+            CheckSubject::Logs if has_logs => "short-subject-tikv-logs",
             CheckSubject::Stores => "short-subject-stores",
             CheckSubject::Regions => "short-subject-regions",
             CheckSubject::Tiflash => "short-subject-tiflash",

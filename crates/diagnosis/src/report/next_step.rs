@@ -1,14 +1,15 @@
 //! The one thing that the operator should do next. The terminal and the page both show it.
 
-use sim::health::Health;
+use sim::health::{Code, Health, Severity};
 use text::{Lang, text};
 
 use super::plan_report::advice;
 use crate::Report;
-use crate::cure::commands::{PlannedCommand, StepTool};
+use crate::cure::commands::PlannedCommand;
 use crate::cure::cost::describe_cost;
 use crate::cure::deploy::DeployTask;
-use crate::findings::{Cure, CureKind, Finding, Prognosis};
+use crate::cure::traits::PermanentLoss;
+use crate::findings::{CodeTraits, Cure, CureKind, Finding, Prognosis};
 use crate::words::join_sentences;
 
 /// The most urgent thing to do.
@@ -34,10 +35,22 @@ impl<'a> NextStep<'a> {
         }
         let add_output = (!report.missing_commands().is_empty()).then_some(NextStep::AddOutput);
 
-        // Stores are given up only if no other cure is left.
+        // The step is for the gravest fault. But giving up stores waits for any cure that may spare
+        // them, or says how to go about it.
         let cures = report.first_cures();
-        let harmless = cures.iter().find(|(_, cure)| cure.gives_up.is_empty());
-        let most_urgent = harmless.or(cures.first());
+        let may_spare_stores = |(finding, cure): &&(&Finding, &Cure)| {
+            let is_relevant = finding.code.severity() == Severity::Unavailable
+                || finding.code == Code::RecoveryFailed
+                || CodeTraits::from_code(finding.code).cure_restores
+                || cure.steps.iter().any(saves_output);
+            is_relevant && cure.gives_up.is_empty()
+        };
+        let most_urgent = match cures.first() {
+            Some((_, cure)) if !cure.gives_up.is_empty() => {
+                cures.iter().find(may_spare_stores).or(cures.first())
+            }
+            first => first,
+        };
         let cure = most_urgent.map(|(finding, _)| NextStep::from_cure(finding, report));
 
         let findings = || report.findings.iter().filter(|finding| !report.is_muted(finding));
@@ -122,14 +135,13 @@ impl<'a> NextStep<'a> {
             NextStep::Decide(finding) => {
                 let (owner, index) = cure_with_steps(finding, report);
                 let cure = &owner.cures[index];
-                let mut advice = cure_purpose(&finding.cures[0], lang);
-                if let Some(condition) = cure_condition(cure, lang) {
-                    // The note on an irreversible step begins with an ordinary word.
-                    if let (Lang::En, Some(first)) = (lang, advice.get_mut(..1)) {
-                        first.make_ascii_lowercase();
+                let advice = match cure.brief_condition(lang) {
+                    Some(condition) => {
+                        let advice = decision(&finding.cures[0], lang);
+                        text!(lang, "next-only-if", condition, advice)
                     }
-                    advice = text!(lang, "next-only-if", condition, advice);
-                }
+                    None => cure_purpose(&finding.cures[0], lang),
+                };
                 with_cost(&advice, cure, lang)
             }
         }
@@ -212,26 +224,26 @@ pub(super) fn is_preparation(step: &PlannedCommand) -> bool {
     ) || step.task() == Some(&DeployTask::CheckTopology)
 }
 
-/// The first sentence of a cure's condition. The rest is printed with the cure's steps.
-pub(super) fn cure_condition(cure: &Cure, lang: Lang) -> Option<String> {
-    Some(first_sentence(&cure.condition(lang)?).to_owned())
+/// What a cure that cannot be undone does, as a clause that follows its condition.
+fn decision(cure: &Cure, lang: Lang) -> String {
+    match (cure.loss(), &cure.steps[0]) {
+        (Some(PermanentLoss::Writes), _) => text!(lang, "decide-recover"),
+        (Some(PermanentLoss::NodeData), _) => text!(lang, "decide-remove-nodes"),
+        (Some(PermanentLoss::PdData), _) => text!(lang, "decide-rebuild-pd"),
+        (Some(PermanentLoss::Tombstones), _) => text!(lang, "decide-erase-tombstones"),
+        (Some(PermanentLoss::Membership), _) => text!(lang, "decide-delete-member"),
+        (None, PlannedCommand::RecoverAgain(Some(release))) => {
+            text!(lang, "decide-upgrade-and-recover", release = release.last_patch())
+        }
+        (None, PlannedCommand::RecoverAgain(None)) => text!(lang, "decide-recover-again"),
+        (Some(PermanentLoss::Stores) | None, _) => text!(lang, "decide-give-up"),
+    }
 }
 
 /// A cure in a few words: the purpose of its main step.
 pub(super) fn cure_purpose(cure: &Cure, lang: Lang) -> String {
     let is_main = |step: &&PlannedCommand| step.loss() == cure.loss() && !is_preparation(step);
-    let step = cure.steps.iter().find(is_main).unwrap_or(&cure.steps[0]);
-    // The note on this step speaks of a command, which is not shown here.
-    if saves_output(step) {
-        return text!(lang, "summary-save-more");
-    }
-    // An operator frees a disk without asking for a command, and so needs all of the step's
-    // warnings at once.
-    let note = step.note(lang);
-    if step.tool() == StepTool::Manual && step.task().is_none() && step.loss().is_none() {
-        return note;
-    }
-    first_sentence(&note).to_owned()
+    cure.steps.iter().find(is_main).unwrap_or(&cure.steps[0]).purpose(lang)
 }
 
 /// The `opening` words on a cure, followed by what it loses for good, or else by its warning.
@@ -244,9 +256,4 @@ pub(super) fn with_cost(opening: &str, cure: &Cure, lang: Lang) -> String {
         cost = join_sentences(&cost, lang.text("summary-plan"), lang);
     }
     join_sentences(opening, &cost, lang)
-}
-
-fn first_sentence(text: &str) -> &str {
-    let end = [". ", "。"].into_iter().filter_map(|stop| text.find(stop)).min();
-    &text[..end.unwrap_or(text.len())]
 }

@@ -173,7 +173,7 @@ impl PlanJson<'_> {
         let Report { snapshot, plan, forecasts, .. } = report;
         let lang = report.lang;
         let warnings = PlanWarning::all(snapshot, plan);
-        let problems = report.problems.iter().cloned();
+        let problems = report.problem_texts().into_iter();
         let problems = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
 
         let regions = |ids: &[RegionId]| ids.iter().map(|id| id.0).collect();

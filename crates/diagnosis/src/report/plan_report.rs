@@ -151,7 +151,7 @@ fn opening_sections(report: &Report<'_>) -> Vec<PlanSection> {
     }
     sections.push(builder.input_section());
 
-    let mut problems = report.problems.clone();
+    let mut problems = report.problem_texts();
     if plan.needs_possibly_dead_stores {
         problems.push(text!(lang, "plan-stores-may-be-dead"));
     }
@@ -781,13 +781,19 @@ impl SectionBuilder<'_> {
             Some(tolerance::MACHINE) => lang.text("report-machine"),
             Some(label) => label,
         };
+        let has_single_copies = self.snapshot.regions.iter().all(|region| region.peers.len() == 1);
         let loss = |GroupLoss { groups, regions, tables }: &GroupLoss| {
             let tables = if tables.is_empty() {
                 String::new()
             } else {
                 format!(" ({})", self.table_names(tables))
             };
-            text!(lang, "report-would-lose", label, groups = groups.join(" + "), regions, tables)
+            let groups = groups.join(" + ");
+            if has_single_copies {
+                text!(lang, "report-would-lose-copy", label, groups, regions, tables)
+            } else {
+                text!(lang, "report-would-lose", label, groups, regions, tables)
+            }
         };
 
         let mut lines =

@@ -4,25 +4,37 @@
 //! Each *topic*, a finding with its consequences, gets one paragraph. Only evidence and background
 //! are left to the full report: never a warning, a cure's cost or a problem with the files.
 
+use cluster_snapshot::Problem;
 use sim::health::{Code, Health, Severity};
+use sim::store::StoreStatus;
 use text::{Lang, text};
 
+use super::ReportProblem;
 use super::description::{describe, name_stores, store_evidence};
 use super::lines::{
     BODY_INDENT, Line, LineStyle, Lines, NO_INDENT, add_next_step, add_opening, add_sample_diff,
-    cure_flag, includes,
+    add_second_start, cure_flag, includes,
 };
-use super::next_step::{NextStep, cure_condition, cure_purpose, with_cost};
+use super::next_step::{NextStep, cure_purpose, with_cost};
 use crate::Report;
 use crate::findings::evidence::StoreEvidence;
-use crate::findings::{Cure, Finding, Prognosis};
-use crate::recovery::warning::PlanWarning;
-use crate::words::{join_sentences, sentence};
+use crate::findings::{Cause, Cure, Finding, Prognosis};
+use crate::words::{Wording, join_sentences, sentence};
 
 /// A finding with those that need no paragraph of their own, because they follow from it.
 struct Topic<'a> {
     finding: &'a Finding,
     consequences: Vec<&'a Finding>,
+}
+
+/// Something that several paragraphs may have to say, and only the first one does.
+#[derive(PartialEq)]
+enum Remark<'a> {
+    Cause(&'a Cause),
+    /// A prognosis, by the key of its text.
+    Outlook(&'static str),
+    /// The release that fixes a bug, by the bug's incident.
+    Fix(Option<&'static str>),
 }
 
 /// The short report while it is written, with what it has said so far.
@@ -31,8 +43,8 @@ struct Summary<'a> {
     lang: Lang,
     next: Option<NextStep<'a>>,
     lines: Lines,
-    said_evidence: Vec<&'a StoreEvidence>,
-    said_remarks: Vec<String>,
+    said_evidence: Vec<StoreEvidence>,
+    said_remarks: Vec<Remark<'a>>,
     offered_cures: Vec<&'a Cure>,
 }
 
@@ -57,36 +69,32 @@ pub fn summary(report: &Report<'_>) -> Vec<Line> {
     }
 
     let mut counts = Vec::new();
-    if !report.snapshot.stores.is_empty() {
-        counts.push(text!(lang, "report-read-stores", count = report.snapshot.stores.len()));
+    let stores = report.snapshot.stores.values();
+    if let count @ 1.. = stores.filter(|store| store.status != Some(StoreStatus::Tombstone)).count()
+    {
+        counts.push(text!(lang, "report-read-stores", count));
     }
     add_opening(&mut summary.lines, report, counts);
 
-    // The cures of the topic that the next step is for stand below that step.
+    // Each command stands directly below the paragraph that it is for, and above its alternatives.
     let (topics, minor): (Vec<_>, Vec<_>) =
         group_by_cause(report).into_iter().partition(|topic| topic.needs_paragraph(report));
-    let next_code = next.and_then(NextStep::finding).map(|finding| finding.code);
-    let is_next = |topic: &&Topic<'_>| topic.findings().any(|found| Some(found.code) == next_code);
+    let next_finding = next.and_then(NextStep::finding);
+    let second_start = next.and_then(|next| next.second_start(report));
+    let is_next = |topic: &Topic<'_>| next_finding.is_some_and(|finding| topic.has(finding));
     for topic in &topics {
         summary.add_paragraph(topic);
-        if !is_next(&topic) {
-            summary.add_cures(topic);
+        if is_next(topic) {
+            summary.add_progress_and_next_step(topics.len());
         }
-    }
-    add_sample_diff(&mut summary.lines, report);
-
-    if let Some(next) = next {
-        let label = match next_code {
-            Some(code) if topics.len() > 1 => text!(lang, "next-for", code = code.name()),
-            Some(_) | None => text!(lang, "next"),
-        };
-        summary.lines.blank();
-        add_next_step(&mut summary.lines, report, next, &label, NO_INDENT);
-    }
-    if let Some(topic) = topics.iter().find(is_next) {
+        if let Some(start) = second_start.filter(|(finding, _)| topic.has(finding)) {
+            add_second_start(&mut summary.lines, report, start, NO_INDENT);
+        }
         summary.add_cures(topic);
     }
-    summary.shorten_log_paths();
+    if !topics.iter().any(is_next) {
+        summary.add_progress_and_next_step(topics.len());
+    }
 
     summary.lines.blank();
     summary.add_problems();
@@ -116,6 +124,18 @@ fn group_by_cause<'a>(report: &'a Report<'_>) -> Vec<Topic<'a>> {
 impl<'a> Topic<'a> {
     fn findings(&self) -> impl Iterator<Item = &'a Finding> {
         std::iter::once(self.finding).chain(self.consequences.iter().copied())
+    }
+
+    /// The causes of its findings, with their warnings, but without background.
+    fn causes(&self, report: &Report<'_>) -> Vec<&'a Cause> {
+        let consequences =
+            self.consequences.iter().copied().filter(|other| !only_waits(other, report));
+        let causes = consequences.flat_map(|other| &other.causes);
+        self.finding.causes.iter().chain(causes).filter(|cause| !cause.is_background()).collect()
+    }
+
+    fn has(&self, finding: &Finding) -> bool {
+        self.findings().any(|other| other.code == finding.code)
     }
 
     /// Whether the topic gets a paragraph, and not only its code in the last lines. Beside a fault,
@@ -157,11 +177,11 @@ impl<'a> Summary<'a> {
     fn add_paragraph(&mut self, topic: &Topic<'a>) {
         let Summary { report, lang, .. } = *self;
         let finding = topic.finding;
-        let mut remarks = self.causes(topic);
-
+        let wording = Wording::brief(report.snapshot, lang);
+        let causes = topic.causes(report);
         let mut sentences = describe(finding, report, &self.said_evidence);
         self.said_evidence.extend(store_evidence(finding));
-        if sentences.is_empty() || self.needs_meaning(finding, !remarks.is_empty()) {
+        if sentences.is_empty() || self.needs_meaning(finding, !causes.is_empty()) {
             sentences.push(finding.meaning.to_owned());
         }
         let opening = sentences.into_iter().reduce(|text, next| join_sentences(&text, &next, lang));
@@ -170,17 +190,22 @@ impl<'a> Summary<'a> {
         self.lines.blank();
         self.lines.add(NO_INDENT, LineStyle::Prose, opening);
 
+        self.add_other_silent_stores(topic);
+        for cause in causes {
+            self.add_remark(Remark::Cause(cause), &cause.text(wording));
+        }
+        // After a lost majority, nobody needs to be told that PD cannot rebuild.
+        let outlook = topic.findings().find_map(|other| other.rebuild.as_ref());
+        if let Some(outlook) = outlook.filter(|_| finding.code != Code::NoMajority) {
+            self.add_sentence(&outlook.text(wording));
+            self.said_remarks.extend(outlook.causes().iter().map(Remark::Cause));
+        }
         if self.needs_outlook(finding) {
-            remarks.push(finding.outlook(lang).to_owned());
+            self.add_remark(Remark::Outlook(finding.outlook_key()), finding.outlook(lang));
         }
-        remarks.extend(finding.fix.clone());
-        for remark in remarks {
-            if !self.said_remarks.contains(&remark) {
-                self.lines.add(BODY_INDENT, LineStyle::Prose, sentence(&remark, lang));
-                self.said_remarks.push(remark);
-            }
+        if let Some(fix) = &finding.fix {
+            self.add_remark(Remark::Fix(finding.incident), fix);
         }
-
         if !topic.consequences.is_empty() {
             let findings = self.tags(topic.consequences.iter().copied());
             let line = text!(lang, "summary-consequences", findings);
@@ -188,36 +213,47 @@ impl<'a> Summary<'a> {
         }
     }
 
-    /// The causes of a topic's findings, with their warnings, but without general remarks.
-    fn causes(&self, topic: &Topic<'_>) -> Vec<String> {
-        let Report { snapshot, plan, lang, .. } = self.report;
-        let mut causes = Vec::new();
+    fn add_sentence(&mut self, text: &str) {
+        self.lines.add(BODY_INDENT, LineStyle::Prose, sentence(text, self.lang));
+    }
 
-        // The paragraph of a lost majority begins only with the stores that have caused it.
+    /// Adds the `text` of a remark, unless the remark was made already.
+    fn add_remark(&mut self, remark: Remark<'a>, text: &str) {
+        if !self.said_remarks.contains(&remark) {
+            self.said_remarks.push(remark);
+            self.add_sentence(text);
+        }
+    }
+
+    /// The paragraph of a lost majority begins only with the stores that have caused it. This names
+    /// the other silent ones.
+    fn add_other_silent_stores(&mut self, topic: &Topic<'_>) {
         for down in topic.consequences.iter().filter(|other| other.code == Code::StoreDown) {
             let mut others = down.stores.clone();
             others.retain(|id| !topic.finding.stores.contains(id));
             if !others.is_empty() {
                 let stores = name_stores(&others, self.report);
-                causes.push(text!(*lang, "summary-also-down", stores, count = others.len()));
+                self.add_sentence(&text!(
+                    self.lang,
+                    "summary-also-down",
+                    stores,
+                    count = others.len()
+                ));
             }
         }
+    }
 
-        let unnamed_tables = PlanWarning::Unnamed(plan.unnamed_tables(snapshot)).text(*lang);
-        let consequences =
-            topic.consequences.iter().filter(|other| !only_waits(other, self.report));
-        for cause in topic.finding.causes.iter().chain(consequences.flat_map(|other| &other.causes))
-        {
-            if *cause == unnamed_tables {
-                // The two queries in it would fill a quarter of the screen.
-                causes.push(text!(*lang, "summary-unnamed-tables"));
-            } else if cause == lang.text("cause-may-serve") {
-                causes.push(text!(*lang, "summary-may-serve"));
-            } else if cause != lang.text("cause-store-limit") {
-                causes.push(cause.clone());
-            }
-        }
-        causes
+    /// Adds the progress since an earlier sample, and the next step, which may depend on it.
+    fn add_progress_and_next_step(&mut self, topic_count: usize) {
+        let Summary { report, lang, .. } = *self;
+        add_sample_diff(&mut self.lines, report);
+        let Some(next) = self.next else { return };
+        let label = match next.finding() {
+            Some(finding) if topic_count > 1 => text!(lang, "next-for", code = finding.code.name()),
+            Some(_) | None => text!(lang, "next"),
+        };
+        self.lines.blank();
+        add_next_step(&mut self.lines, report, next, &label, NO_INDENT);
     }
 
     /// Whether a finding's general meaning has to stand in for its cause, or for advice.
@@ -245,6 +281,9 @@ impl<'a> Summary<'a> {
     fn add_cures(&mut self, topic: &Topic<'a>) {
         let lang = self.lang;
         for finding in topic.findings() {
+            // "Or instead" needs a cure above it. The first one may stand in another paragraph.
+            let mut follows_cure =
+                self.next.and_then(NextStep::finding).is_some_and(|next| topic.has(next));
             for (index, cure) in finding.cures.iter().enumerate() {
                 if self.offered_cures.iter().any(|offered| includes(offered, cure)) {
                     continue;
@@ -253,9 +292,9 @@ impl<'a> Summary<'a> {
 
                 let flag = cure_flag(finding, index);
                 let purpose = cure_purpose(cure, lang);
-                let offer = if let Some(condition) = cure_condition(cure, lang) {
+                let offer = if let Some(condition) = cure.brief_condition(lang) {
                     text!(lang, "summary-cure-if", condition, flag)
-                } else if index > 0 {
+                } else if index > 0 && follows_cure {
                     text!(lang, "summary-other-cure", purpose, flag)
                 } else if finding.is_cure_premature() {
                     text!(lang, "summary-later-cure", purpose, flag)
@@ -264,24 +303,8 @@ impl<'a> Summary<'a> {
                 } else {
                     text!(lang, "summary-cure", purpose, flag)
                 };
-                let offer = sentence(&with_cost(&offer, cure, lang), lang);
-                self.lines.add(BODY_INDENT, LineStyle::Prose, offer);
-            }
-        }
-    }
-
-    /// Calls each log by its base name in the lines so far, unless another log has that name too.
-    fn shorten_log_paths(&mut self) {
-        let paths = &self.report.snapshot.log_paths;
-        for path in paths {
-            let name = base_name(path);
-            // Replacing a path that is a part of another would garble the longer one.
-            let clashes = |other: &String| base_name(other) == name || other.contains(path);
-            if paths.iter().any(|other| other != path && clashes(other)) {
-                continue;
-            }
-            for line in self.lines.lines.iter_mut().filter(|line| line.style == LineStyle::Prose) {
-                line.text = line.text.replace(path, name);
+                self.add_sentence(&with_cost(&offer, cure, lang));
+                follows_cure = true;
             }
         }
     }
@@ -289,16 +312,17 @@ impl<'a> Summary<'a> {
     /// Adds the problems with the files, but for those that the first two lines have.
     fn add_problems(&mut self) {
         let Summary { report, lang, .. } = *self;
-        let mut said = vec![lang.text("diagnosis-old")];
-        if report.awaits_new_pd_leader() {
-            said.push(lang.text("plan-new-leader"));
-        }
-        let problems = report.problems.iter().filter(|problem| !said.contains(&problem.as_str()));
+        let is_said = |problem: &ReportProblem| {
+            let is_new_leader =
+                matches!(problem, ReportProblem::InFiles(Problem::NewLeader { .. }));
+            *problem == ReportProblem::Old || (is_new_leader && report.awaits_new_pd_leader())
+        };
+        let problems = report.problems.iter().filter(|problem| !is_said(problem));
         if problems.clone().next().is_some() {
             self.lines.add(NO_INDENT, LineStyle::Prose, lang.text("summary-problems"));
         }
         for problem in problems {
-            self.lines.bullet(BODY_INDENT, problem);
+            self.lines.bullet(BODY_INDENT, &problem.text(lang));
         }
     }
 
@@ -313,7 +337,7 @@ impl<'a> Summary<'a> {
 
         let mut subjects = Vec::new();
         for unchecked in &report.unchecked {
-            let subject = unchecked.short_text(lang);
+            let subject = unchecked.short_text(report.snapshot, lang);
             subjects.push(if unchecked.is_essential && report.health == Health::Unknown {
                 text!(lang, "summary-needed", subject)
             } else {
@@ -341,8 +365,4 @@ impl<'a> Summary<'a> {
     fn tags<'f>(&self, findings: impl Iterator<Item = &'f Finding>) -> String {
         self.lang.list(&findings.map(|finding| self.tag(finding)).collect::<Vec<_>>())
     }
-}
-
-fn base_name(path: &str) -> &str {
-    path.rsplit(['/', '\\']).next().unwrap_or(path)
 }

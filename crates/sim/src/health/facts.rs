@@ -57,6 +57,11 @@ pub struct Facts<'a> {
     /// The store of each node that TiUP still has although it was given up. `None` stands for a
     /// node whose Tombstone PD's list leaves out.
     pub deployed_given_up_nodes: Vec<Option<StoreId>>,
+    /// The stores in service that advertise an address of another one.
+    pub stores_sharing_addresses: Vec<StoreId>,
+    /// The store of each node that only waits for `tiup cluster prune`. `None` stands for a node
+    /// whose Tombstone PD's list leaves out.
+    pub nodes_to_prune: Vec<Option<StoreId>>,
     /// The stores that balancing does not fill, because nearly all Regions are empty.
     pub stores_left_empty: Vec<StoreId>,
     /// Whether PD has answered that it knows no Region.
@@ -85,6 +90,10 @@ pub struct Facts<'a> {
     pub max_replicas: Option<u64>,
     /// Whether the setting `isolation-level` has a value, and the default rule has none.
     pub is_isolation_ignored: bool,
+    /// Whether `max-replicas` or `location-labels` differs from the default rule.
+    pub do_settings_disagree: bool,
+    /// The table IDs of the TiFlash rules that no table asks for, ascending.
+    pub leftover_tiflash_rules: Vec<TableId>,
     /// The settings that can stop PD from scheduling.
     pub scheduling: SchedulingFacts,
     pub recovery: Option<RecoveryFacts>,

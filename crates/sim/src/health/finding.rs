@@ -76,6 +76,8 @@ codes! {
     PdMemberDown: "pd-member-down", Degraded;
     /// A store advertises an address that no other node can connect to.
     AddressUnusable: "address-unusable", Degraded;
+    /// Stores in service advertise the same address.
+    AddressShared: "address-shared", Degraded;
     /// A store runs, and PD has no record of it.
     StoreUnregistered: "store-unregistered", Degraded;
     /// A TiFlash learner is still a member although its living store has destroyed it.
@@ -150,6 +152,12 @@ codes! {
     SharedMachine: "shared-machine", Note;
     /// `isolation-level` is set, and no placement rule enforces it.
     IsolationIgnored: "isolation-ignored", Note;
+    /// A replication setting differs from the default placement rule, which is what PD follows.
+    SettingsDisagree: "settings-disagree", Note;
+    /// PD has a TiFlash rule that belongs to no table or partition with TiFlash replicas.
+    LeftoverRule: "leftover-tiflash-rule", Note;
+    /// The scale-in of a node has finished, and TiUP has not pruned it.
+    NodeToPrune: "node-to-prune", Note;
     /// The labels force far more replicas onto some stores than onto others.
     UnevenStores: "uneven-stores", Note;
     /// A running TiKV store has many voters, and leads no Region.

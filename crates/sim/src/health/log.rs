@@ -63,6 +63,8 @@ pub enum LogMessage {
     OperatorTimeout(RegionId),
     /// PD kept the record of a Tombstone, since Regions still have peers there.
     TombstoneKept(StoreId),
+    /// PD warns that this store stays Offline, because fewer stores than `max-replicas` are left.
+    StaysOffline(StoreId),
     /// TiDB waits for the TiFlash replica of a table.
     TiflashNotReady(TableId),
     /// A query waits for a TiFlash learner that is far behind its leader.
@@ -192,6 +194,7 @@ impl LogMessage {
             | LogMessage::VoterDemoted(store)
             | LogMessage::ReachableVoterDemoted(store)
             | LogMessage::ErrorNamesStore(store)
+            | LogMessage::StaysOffline(store)
             | LogMessage::TombstoneKept(store) => Some(store),
             LogMessage::DestroyedPeer(_)
             | LogMessage::SnapshotCanceled(_)

@@ -100,10 +100,16 @@ impl<'a> RepairForecast<'a> {
 /// than a fifth of all replicas. A rack with four of ten stores then leaves more to the others.
 pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreId>)> {
     let rule = cluster.rules.all().iter().find(|rule| rule.is_default())?;
+    // A silent store still counts for its location. That it is down is a fault of its own.
+    let is_in_service = |store: &&StoreFacts<'_>| {
+        use StoreStatus::{Disconnected, Down, Up};
+        store.meta.engine == Engine::TiKv
+            && matches!(store.status(), Some(Up | Disconnected | Down))
+    };
     for (depth, label) in rule.location_labels.iter().enumerate() {
         // Group the stores, with their Region counts, by their location down to this label.
         let mut groups: BTreeMap<Vec<&str>, Vec<(StoreId, u64)>> = BTreeMap::new();
-        for store in cluster.up_stores(Engine::TiKv) {
+        for store in cluster.stores.values().filter(is_in_service) {
             let location = rule.location_labels[..=depth].iter().map(|key| store.meta.label(key));
             groups
                 .entry(location.collect())

@@ -167,6 +167,9 @@ pub(super) fn check_stores<'a>(
         }
     }
 
+    for store in &cluster.stores_sharing_addresses {
+        sink(Case::on_store(Code::AddressShared, *store));
+    }
     for store in &cluster.running_given_up_stores {
         sink(Case::on_store(Code::GivenUpStoreRuns, *store));
     }

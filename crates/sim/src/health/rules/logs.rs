@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::{Case, Sink};
 use crate::base::ids::{RegionId, StoreId};
-use crate::base::store::Engine;
+use crate::base::store::{Engine, StoreStatus};
 use crate::health::facts::{Facts, HIBERNATED_REPORT_MS, SpaceState, StoreFacts, StoreRecordState};
 use crate::health::finding::Code;
 use crate::health::log::{LogMatch, LogMessage, QUIET_MS};
@@ -221,6 +221,10 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::OutOfScope(_) => (Code::OutOfScope, true),
         LogMessage::OperatorTimeout(_) => (Code::OperatorTimeout, true),
         LogMessage::TombstoneKept(_) => (Code::TombstoneKept, true),
+        LogMessage::StaysOffline(store) => {
+            let is_offline = target.and_then(StoreFacts::status) == Some(StoreStatus::Offline);
+            (Code::StoreOffline, is_fresh && (is_offline || is_unknown(store)))
+        }
         // TiDB's own status of the replicas is known, and says more.
         LogMessage::TiflashNotReady(_) if cluster.knows_tiflash => return None,
         LogMessage::TiflashNotReady(_) => (Code::TiflashMissing, true),

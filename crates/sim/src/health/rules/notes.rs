@@ -22,6 +22,15 @@ pub(super) fn check_notes<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     if cluster.is_isolation_ignored {
         sink(Case::new(Code::IsolationIgnored));
     }
+    if cluster.do_settings_disagree {
+        sink(Case::new(Code::SettingsDisagree));
+    }
+    if !cluster.leftover_tiflash_rules.is_empty() {
+        sink(Case::new(Code::LeftoverRule));
+    }
+    for &store in &cluster.nodes_to_prune {
+        sink(Case { store, ..Case::new(Code::NodeToPrune) });
+    }
     if !cluster.scheduling.missing_balancers.is_empty() {
         sink(Case::new(Code::BalancerMissing));
     }

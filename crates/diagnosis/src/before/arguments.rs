@@ -1,0 +1,46 @@
+//! Judges a command word by word. The table in [`::commands::arguments`] says of each flag and
+//! operand which check judges it, or why it is harmless. Any other word rules out "safe".
+
+use ::commands::TiupVerb;
+use ::commands::arguments::ArgumentStatus;
+use sim::Version;
+use sim::tiup::TiupAction;
+use text::text;
+
+use super::{Safety, SafetyCheck};
+
+/// Names each argument that the real tool refuses, or that no check judges.
+pub(super) fn check_arguments(check: &mut SafetyCheck<'_>) {
+    let SafetyCheck { intent, lang, .. } = *check;
+    for argument in &intent.arguments {
+        let word = argument.written();
+        let (safety, text) = match argument.status() {
+            ArgumentStatus::Covered => continue,
+            ArgumentStatus::Unjudged => (Safety::Unknown, text!(lang, "before-unjudged", word)),
+            ArgumentStatus::ShortTimeout(default) => {
+                (Safety::Unknown, text!(lang, "before-short-timeout", word, default))
+            }
+            ArgumentStatus::Refused => (Safety::Unsafe, text!(lang, "before-refused-value", word)),
+        };
+        check.add_reason(safety, text);
+    }
+}
+
+/// Checks that an upgrade is no downgrade.
+pub(super) fn check_version(check: &mut SafetyCheck<'_>) {
+    let SafetyCheck { snapshot, intent, lang, .. } = *check;
+    let Some(call) = intent.tiup_call() else { return };
+    if !matches!(call.verb, TiupVerb::Action(TiupAction::Upgrade(..))) {
+        return;
+    }
+
+    let own = snapshot.version().unwrap_or_default();
+    match (Version::parse(own), call.version) {
+        (Some(current), Some(target)) if target < current => {
+            check.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
+        }
+        // `check_arguments` names a target that is no version.
+        (Some(_), _) => {}
+        (None, _) => check.add_reason(Safety::Unknown, text!(lang, "before-own-version-unknown")),
+    }
+}

@@ -1,0 +1,168 @@
+//! The safety checks for `ALTER TABLE … SET TIFLASH REPLICA`: whether the table is healthy, and PD
+//! can place its new replicas.
+
+use std::collections::BTreeSet;
+
+use sim::TableId;
+use sim::disk::GIB;
+use sim::health::{Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
+use sim::store::Engine;
+use text::{short_list, text};
+
+use super::{NO_REGIONS, Safety, SafetyCheck, has_healthy_majority, room};
+use crate::recovery::plan::TABLE_NAMES_QUERY;
+use crate::words::issue_text;
+
+/// How many issues of a table are spelled out.
+const MAX_LISTED_ISSUES: usize = 10;
+
+impl SafetyCheck<'_> {
+    /// Checks `ALTER TABLE table SET TIFLASH REPLICA count LOCATION LABELS labels`.
+    pub(super) fn check_set_replica(&mut self, table: &str, count: u64, labels: &[String]) {
+        let SafetyCheck { snapshot, facts, lang, .. } = *self;
+        let mut ids = match table.split_once('.') {
+            Some((database, name)) => snapshot.find_tables(Some(database), name),
+            None => snapshot.find_tables(None, table),
+        };
+        // The name has to match exactly one table, whose partitions all have its base name.
+        let names: BTreeSet<_> = ids.iter().map(|id| snapshot.base_table_name(*id)).collect();
+        if names.len() != 1 {
+            return self.add_reason(
+                Safety::Unknown,
+                text!(lang, "before-no-such-table", table, query = TABLE_NAMES_QUERY),
+            );
+        }
+
+        // A count of 0 is always safe, even for an unhealthy table: it is the way to get rid of
+        // dead learners.
+        if count == 0 {
+            return self.add_reason(Safety::Safe, text!(lang, "before-drops-replicas"));
+        }
+
+        // The statement also sets the labels, and so removes those that it leaves out.
+        let old_labels = ids.iter().find_map(|id| snapshot.tiflash_labels.get(id));
+        let lost_labels: Vec<_> =
+            old_labels.into_iter().flatten().filter(|label| !labels.contains(label)).collect();
+        if !lost_labels.is_empty() {
+            let labels = short_list(lang, &lost_labels);
+            self.add_reason(Safety::Safe, text!(lang, "before-drops-labels", labels));
+        }
+
+        // Several IDs mean a partitioned table. Keep only the partitions, since the table has no
+        // rows under its own ID.
+        if ids.len() > 1 {
+            ids.retain(|id| snapshot.partitions.contains_key(id));
+        }
+        let keeps_labels = old_labels.map_or(&[][..], Vec::as_slice) == labels;
+        if keeps_labels && has_tiflash_replicas_already(facts, &ids, count) {
+            return self.add_reason(Safety::Safe, text!(lang, "before-no-change", count));
+        }
+
+        // The statement changes replicas, which needs a healthy table and enough TiFlash stores.
+        // The safe reason is dropped from the verdict if one of these checks adds a worse one.
+        self.check_scheduling_settings();
+        self.check_tiflash_addresses();
+        self.check_table_health(&ids);
+        self.check_tiflash_space(count);
+        self.check_tiflash_room(&ids, count);
+        let leaving_stores = [];
+        self.mention_unreliable_stores(Safety::Unknown, &leaving_stores);
+        self.add_reason(Safety::Safe, text!(lang, "before-table-healthy"));
+    }
+
+    /// Runs the health check of the console's `precheck` on a table, given as its ID or those of
+    /// its partitions. Every issue makes a change of its TiFlash replicas unsafe.
+    fn check_table_health(&mut self, ids: &[TableId]) {
+        let SafetyCheck { facts, lang, .. } = *self;
+        let mut issues = facts.issues_with_partitions(HealthScope::Table(ids[0]), ids);
+        // Ignore running operators, since a real cluster always has some. Ignore a running
+        // recovery too, which `check_preconditions` has reported.
+        issues.retain(|issue| {
+            !matches!(issue, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
+        });
+
+        for issue in issues.iter().take(MAX_LISTED_ISSUES) {
+            let text = issue_text(issue, lang);
+            self.add_reason_about(
+                Safety::Unsafe,
+                text,
+                issue.store().as_slice(),
+                issue.region().as_slice(),
+            );
+        }
+        if issues.len() > MAX_LISTED_ISSUES {
+            self.add_reason(
+                Safety::Unsafe,
+                text!(lang, "evidence-more", more = issues.len() - MAX_LISTED_ISSUES),
+            );
+        }
+    }
+
+    /// Checks that each of `count` replicas finds a TiFlash store of its own with free space.
+    fn check_tiflash_space(&mut self, count: u64) {
+        let SafetyCheck { facts, lang, .. } = *self;
+        let spaces = || facts.up_stores(Engine::TiFlash).map(|store| store.space);
+        // A store with unknown space counts as usable here, and makes the answer unknown below.
+        let has_space = |space: &Option<SpaceState>| *space <= Some(SpaceState::Enough);
+        let stores = spaces().filter(has_space).count() as u64;
+        if stores < count && facts.knows_stores {
+            self.add_reason(
+                Safety::Unsafe,
+                text!(lang, "before-few-tiflash-stores", count, stores),
+            );
+        } else if spaces().any(|space| space.is_none()) {
+            self.add_reason(Safety::Unknown, text!(lang, "before-space-unknown"));
+        }
+    }
+
+    /// Compares the size of the tables `ids` with the room on the TiFlash stores. TiFlash
+    /// compresses by an unknown factor, so too little room makes the answer only unknown.
+    fn check_tiflash_room(&mut self, ids: &[TableId], count: u64) {
+        let SafetyCheck { snapshot, facts, lang, .. } = *self;
+        let has_rows = |region: &&RegionFacts<'_>| {
+            let mut tables = facts.tables_of(region).iter();
+            tables.any(|table| ids.contains(&table.id) && table.has_rows_in(region.region))
+        };
+        let regions = facts.regions.iter().filter(has_rows).map(|region_facts| region_facts.region);
+        for overflow in room::overflows_with_tiflash_replicas(snapshot, facts, regions, count) {
+            let store = self.describe_stores(&[overflow.store]);
+            let room = overflow.room_mib / GIB;
+            let needed = overflow.needed_mib.div_ceil(GIB);
+            let text = text!(lang, "before-table-may-not-fit", store, room, needed);
+            self.add_reason_about(Safety::Unknown, text, &[overflow.store], NO_REGIONS);
+        }
+    }
+
+    /// Checks that no TiFlash store has the address of another store, and so misses its messages.
+    fn check_tiflash_addresses(&mut self) {
+        let SafetyCheck { facts, lang, .. } = *self;
+        let stores = &facts.stores_sharing_addresses;
+        if stores.iter().any(|id| facts.engine(*id) == Some(Engine::TiFlash)) {
+            let text = text!(lang, "before-shared-address", stores = self.describe_stores(stores));
+            self.add_reason_about(Safety::Unsafe, text, stores, NO_REGIONS);
+        }
+    }
+}
+
+/// Whether the tables `ids` already ask for `count` TiFlash replicas, and all of them work. The
+/// statement then changes nothing, and needs no further check.
+fn has_tiflash_replicas_already(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
+    let is_named = |table: &TableFacts| ids.contains(&table.id);
+    let is_ready = |table: &&TableFacts| {
+        is_named(table)
+            && table.tiflash_replicas == Some(count)
+            && table.is_tiflash_ready == Some(true)
+    };
+    if facts.tables.iter().filter(is_ready).count() != ids.len() {
+        return false;
+    }
+
+    // TiDB calls every table ready. Confirm that with the peers of each of their Regions.
+    let mut regions =
+        facts.regions.iter().filter(|region| facts.tiflash_tables_of(region).any(is_named));
+    regions.all(|region| {
+        let serving = region.region.peers.iter().filter(|peer| facts.serves_tiflash(**peer));
+        let stopped_stores = [];
+        serving.count() as u64 >= count && has_healthy_majority(facts, region, &stopped_stores)
+    })
+}

@@ -1,0 +1,221 @@
+//! What becomes of the replicas on silent stores if nobody acts: whether and when PD rebuilds them
+//! on other stores, and what one more failure would cost until then.
+
+use std::collections::BTreeSet;
+
+use cluster_snapshot::Snapshot;
+use sim::health::{Code, Facts, HealthFinding, RegionFacts};
+use sim::ids::MINUTE;
+use sim::region::{Peer, PeerRole};
+use sim::store::{Engine, StoreStatus};
+use sim::{StoreId, TableId};
+use text::{rough_duration, text};
+
+use super::outlook::{Course, has_repair_operator};
+use super::placement::PlacementBlockers;
+use super::{Cause, ExplainContext, replicas, settings};
+use crate::before::{capacity_by_group, has_healthy_majority, room};
+use crate::facts::regions_on;
+use crate::words::{Wording, few_names, join_sentences};
+
+/// PD's default `max-store-down-time`.
+pub(crate) const DEFAULT_MAX_STORE_DOWN_MS: u64 = 30 * MINUTE;
+
+/// TiKV's default `max-peer-down-duration`. PD replaces only a peer that its leader reports as
+/// down, so a shorter `max-store-down-time` does not make it start earlier.
+/// PD: `rule_checker.go:fixRulePeer`.
+const PEER_DOWN_MS: u64 = 10 * MINUTE;
+
+/// The outlook for the replicas of silent stores.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RebuildOutlook {
+    pub stage: RebuildStage,
+    /// How many of their Regions lose their majority if one more store fails.
+    pub regions_at_risk: usize,
+    /// The tables that lose their last TiFlash replica of such a Region if one more store fails.
+    pub tiflash_tables_at_risk: Vec<TableId>,
+}
+
+/// How far PD is with rebuilding the replicas.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RebuildStage {
+    /// PD still waits for the stores to return.
+    Starts {
+        in_ms: u64,
+        /// Whether the files lack a setting or the rules, so that PD's defaults stand in.
+        assumes_defaults: bool,
+    },
+    /// The wait is over and nothing is in the way, but the files show no operator.
+    Due,
+    UnderWay {
+        regions_left: usize,
+    },
+    /// The stores have no replica left.
+    Done,
+    /// Some replicas stay missing until somebody acts.
+    Blocked(Vec<Cause>),
+    /// The files are incomplete, or show a fault that may hold PD up.
+    Unknown,
+}
+
+/// The outlook for an observation of silent stores. `None` for any other, and while PD does not
+/// schedule at all, which a graver finding says.
+pub(super) fn outlook(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Option<RebuildOutlook> {
+    let facts = context.facts;
+    let stores = &observation.stores[..];
+    let is_pd_out =
+        context.has_finding(Code::PdNoMajority) || context.has_finding(Code::PdUnavailable);
+    let is_compute = |id: &StoreId| facts.stores.get(id).is_some_and(|store| store.is_compute);
+    if observation.code != Code::StoreDown
+        || is_pd_out
+        || facts.is_recovering()
+        || stores.iter().all(is_compute)
+    {
+        return None;
+    }
+
+    let mut regions_at_risk = 0;
+    let mut tables = BTreeSet::new();
+    for region in regions_on(facts, stores).filter(|_| facts.knows_stores) {
+        regions_at_risk += usize::from(has_no_spare_voter(facts, region));
+        if has_no_spare_tiflash_learner(facts, region, stores) {
+            tables.extend(facts.tiflash_tables_of(region).map(|table| table.id));
+        }
+    }
+    let tiflash_tables_at_risk = tables.into_iter().collect();
+    Some(RebuildOutlook { stage: stage(context, stores), regions_at_risk, tiflash_tables_at_risk })
+}
+
+/// Whether a Region has a majority, but would lose it with one of its voters.
+fn has_no_spare_voter(facts: &Facts<'_>, region: &RegionFacts<'_>) -> bool {
+    let mut voters = region.region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+    has_healthy_majority(facts, region, &[])
+        && voters.any(|peer| !has_healthy_majority(facts, region, &[peer.store]))
+}
+
+/// Whether the `silent` stores have left a Region with exactly one working TiFlash learner.
+fn has_no_spare_tiflash_learner(
+    facts: &Facts<'_>,
+    region: &RegionFacts<'_>,
+    silent: &[StoreId],
+) -> bool {
+    let peers = || region.region.peers.iter().copied();
+    let is_lost = |peer: Peer| {
+        silent.contains(&peer.store) && facts.engine(peer.store) == Some(Engine::TiFlash)
+    };
+    peers().any(is_lost) && peers().filter(|peer| facts.serves_tiflash(*peer)).count() == 1
+}
+
+fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let knows_cluster = facts.knows_stores && facts.knows_regions;
+    let mut stores = silent.to_vec();
+    stores.retain(|id| regions_on(facts, &[*id]).next().is_some());
+    if knows_cluster && stores.is_empty() {
+        return RebuildStage::Done;
+    }
+    if let Some(setting) = settings::blocking_setting(facts) {
+        return RebuildStage::Blocked(vec![setting]);
+    }
+    if !knows_cluster {
+        return RebuildStage::Unknown;
+    }
+
+    // The checks of a scale-in apply, since PD's rule checker treats both cases alike.
+    let regions = || regions_on(facts, &stores);
+    let blockers = PlacementBlockers::check_regions(facts, regions())
+        .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(|id| stores.contains(id)));
+    let without_majority = regions().filter(|region| !has_healthy_majority(facts, region, &[]));
+    let without_majority: Vec<_> = without_majority.map(|listed| listed.region.id).collect();
+    if context.has_finding(Code::NoMajority) && !without_majority.is_empty() {
+        return RebuildStage::Blocked(vec![Cause::UnavailableRegions(without_majority)]);
+    }
+    if !blockers.shortfalls.is_empty() {
+        return RebuildStage::Blocked(blockers.causes(facts));
+    }
+    let may_be_held_up = !without_majority.is_empty()
+        || !blockers.kept_peers.is_empty()
+        || replicas::has_unfit_running_store(context)
+        || context.course(Code::StoreOffline) == Some(Course::Stuck)
+        || may_lack_room(snapshot, facts, &stores);
+    if may_be_held_up {
+        return RebuildStage::Unknown;
+    }
+
+    let waits: Option<Vec<u64>> = stores.iter().map(|id| wait_ms(snapshot, facts, *id)).collect();
+    match waits.and_then(|waits| waits.into_iter().min()) {
+        None => RebuildStage::Unknown,
+        Some(0) if regions().any(|region| has_repair_operator(snapshot, region)) => {
+            RebuildStage::UnderWay { regions_left: regions().count() }
+        }
+        Some(0) => RebuildStage::Due,
+        Some(in_ms) => {
+            let knows_settings = snapshot.config.max_store_down_ms.is_some() && facts.knows_rules;
+            RebuildStage::Starts { in_ms, assumes_defaults: !knows_settings }
+        }
+    }
+}
+
+/// Whether the other disks may be too small for the data of the `stores`.
+fn may_lack_room(snapshot: &Snapshot, facts: &Facts<'_>, stores: &[StoreId]) -> bool {
+    capacity_by_group(snapshot, facts, stores).iter().any(|group| group.stores_lacking() > 0)
+        || !room::overflows_after_scale_in(snapshot, facts, stores).is_empty()
+}
+
+/// How much longer PD waits for a silent store; `None` if the files do not tell.
+fn wait_ms(snapshot: &Snapshot, facts: &Facts<'_>, id: StoreId) -> Option<u64> {
+    let store = facts.stores.get(&id)?;
+    match store.status()? {
+        // PD does not wait for a store that is being scaled in.
+        StoreStatus::Offline | StoreStatus::Tombstone => Some(0),
+        StoreStatus::Down => Some(store.silent_ms.map_or(0, |ms| PEER_DOWN_MS.saturating_sub(ms))),
+        StoreStatus::Up | StoreStatus::Disconnected => {
+            let limit_ms = snapshot.config.max_store_down_ms.unwrap_or(DEFAULT_MAX_STORE_DOWN_MS);
+            // A store that is silent for longer would be Down, so the real limit is another one.
+            limit_ms.max(PEER_DOWN_MS).checked_sub(store.silent_ms?)
+        }
+    }
+}
+
+impl RebuildOutlook {
+    /// The causes that its text names.
+    pub(crate) fn causes(&self) -> &[Cause] {
+        if let RebuildStage::Blocked(causes) = &self.stage { causes } else { &[] }
+    }
+
+    /// The outlook in a few sentences, which belong on one line.
+    pub fn text(&self, wording: Wording<'_>) -> String {
+        let Wording { snapshot, lang, .. } = wording;
+        let stage = match self.stage {
+            RebuildStage::Starts { in_ms, assumes_defaults } => {
+                let time = rough_duration(in_ms.next_multiple_of(MINUTE));
+                if assumes_defaults {
+                    text!(lang, "rebuild-starts-by-default", time)
+                } else {
+                    text!(lang, "rebuild-starts", time)
+                }
+            }
+            RebuildStage::Due => text!(lang, "rebuild-due"),
+            RebuildStage::UnderWay { regions_left } => {
+                text!(lang, "rebuild-under-way", count = regions_left)
+            }
+            RebuildStage::Done => text!(lang, "rebuild-done"),
+            RebuildStage::Blocked(_) => text!(lang, "rebuild-blocked"),
+            RebuildStage::Unknown => text!(lang, "rebuild-unknown"),
+        };
+
+        let mut sentences: Vec<_> = self.causes().iter().map(|cause| cause.text(wording)).collect();
+        if self.regions_at_risk > 0 {
+            sentences.push(text!(lang, "rebuild-risks-writes", count = self.regions_at_risk));
+        }
+        if !self.tiflash_tables_at_risk.is_empty() {
+            let tables =
+                few_names(&snapshot.table_labels(&self.tiflash_tables_at_risk, lang), lang);
+            sentences.push(text!(lang, "rebuild-risks-tiflash", tables));
+        }
+        sentences.iter().fold(stage, |text, next| join_sentences(&text, next, lang))
+    }
+}

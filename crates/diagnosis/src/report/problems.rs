@@ -1,0 +1,73 @@
+//! The *problems* of a report: what is wrong with its files or options, as opposed to the cluster.
+
+use cluster_snapshot::{Problem, Snapshot};
+use sim::Release;
+use sim::health::{Code, Diagnosis, Health};
+use text::{Lang, text};
+
+use super::ReportOptions;
+use crate::{FailurePlan, not_simulated_reason};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ReportProblem {
+    /// A file could not be read, for this reason.
+    Unread(String),
+    /// A recovery is needed, and cannot be simulated on this release.
+    NotSimulated(Release),
+    InFiles(Problem),
+    /// The files are over an hour old.
+    Old,
+    SamplesIncomparable,
+    /// Both samples lack a Region for the same keys.
+    SameGaps,
+}
+
+impl ReportProblem {
+    pub fn text(&self, lang: Lang) -> String {
+        match self {
+            Self::Unread(reason) => reason.clone(),
+            Self::NotSimulated(release) => not_simulated_reason(*release, lang).unwrap_or_default(),
+            Self::InFiles(problem) => problem.text(lang),
+            Self::Old => text!(lang, "diagnosis-old"),
+            Self::SamplesIncomparable => text!(lang, "motion-none"),
+            Self::SameGaps => text!(lang, "motion-same-gaps"),
+        }
+    }
+}
+
+/// The problems with the files and the options.
+pub(super) fn find_problems(
+    snapshot: &Snapshot,
+    options: &ReportOptions,
+    plan: &FailurePlan,
+    diagnosis: &Diagnosis,
+) -> Vec<ReportProblem> {
+    let mut problems = Vec::from_iter(options.unread.iter().cloned().map(ReportProblem::Unread));
+    // That a release cannot be simulated matters only if a recovery is needed.
+    if plan.regions.lost() > 0 {
+        for release in &options.releases {
+            if not_simulated_reason(*release, options.lang).is_some() {
+                problems.push(ReportProblem::NotSimulated(*release));
+            }
+        }
+    }
+    let has_lasting_gaps = crate::facts::has_lasting_gaps(snapshot);
+    // A PD that is not bootstrapped, or has no leader, cannot list stores and Regions.
+    let has_finding = |code| diagnosis.finding(code).is_some();
+    let is_pd_down = diagnosis.health == Health::Unavailable
+        && (has_finding(Code::PdNoMajority) || has_finding(Code::PdUnavailable));
+    let can_pd_list = !is_pd_down && !has_finding(Code::PdNotBootstrapped);
+    for problem in &snapshot.problems {
+        // A lasting gap is a fault of the cluster, and not of the files.
+        if has_lasting_gaps && matches!(problem, Problem::Gaps { .. }) {
+            continue;
+        }
+        if *problem == Problem::NoRegions && crate::facts::has_no_regions(snapshot) {
+            continue;
+        }
+        if can_pd_list || !matches!(problem, Problem::NoStores | Problem::NoRegions) {
+            problems.push(ReportProblem::InFiles(problem.clone()));
+        }
+    }
+    problems
+}

@@ -1,0 +1,178 @@
+//! A safe answer of `--before` has no conditions, and any other answer names its cause.
+
+use diagnosis::before::{ProposedCommand, Safety};
+use sim::health::Code;
+use view::Lang;
+
+use super::situation::{FIVE, Situation};
+
+const THREE: &str = "store 1,2,3 tikv\ntable shop.orders regions 4";
+
+fn sound() -> Situation {
+    Situation::after(FIVE, "wait 1s").with_display("")
+}
+
+#[test]
+fn a_rolling_restart_needs_time_to_move_the_leaders() {
+    sound()
+        .answers(
+            "tiup cluster reload prod -R tikv --transfer-timeout 0",
+            Safety::Unsafe,
+            "fails at the first",
+        )
+        .answers(
+            "tiup cluster reload prod -R tikv --transfer-timeout 1",
+            Safety::Unknown,
+            "default of 600",
+        )
+        .answers("tiup cluster upgrade prod master", Safety::Unsafe, "refuses `master`");
+}
+
+#[test]
+fn a_selection_without_a_node_is_never_safe() {
+    sound()
+        .answers("tiup cluster stop prod -N tiflash-6:9000", Safety::Safe, "keeps a majority")
+        .answers("tiup cluster stop prod -N tiflash-6:3930", Safety::Unknown, "not its ID in TiUP")
+        .answers("tiup cluster start prod -N tiflash-6:3930", Safety::Unknown, "not its ID in TiUP")
+        .answers("pd-ctl store delete addr tiflash-6:9000", Safety::Unknown, "No store")
+        .answers(
+            "tiup cluster start prod -N pd-1:2379 -R tikv",
+            Safety::Unknown,
+            "selects no node",
+        );
+
+    Situation::after(THREE, "wait 1s")
+        .without("health.json")
+        .answers("tiup cluster start prod -R tiflash", Safety::Unknown, "selects no node")
+        .answers(
+            "tiup cluster start prod -N tikv-1:20160,other:2379",
+            Safety::Unknown,
+            "lists other:2379",
+        );
+}
+
+#[test]
+fn an_empty_list_of_nodes_selects_all() {
+    sound().answers("tiup cluster stop prod -N ''", Safety::Unsafe, "no majority");
+}
+
+#[test]
+fn a_reboot_takes_no_host() {
+    assert!(ProposedCommand::parse("sudo reboot tikv-1", Lang::En).is_err());
+}
+
+#[test]
+fn a_change_that_a_setting_blocks_for_good_is_unsafe() {
+    for (setting, value) in [("replica-schedule-limit", "0"), ("halt-scheduling", "true")] {
+        Situation::after(FIVE, &format!("pd-ctl config set {setting} {value}; wait 1s"))
+            .answers("pd-ctl store delete 5", Safety::Unsafe, setting)
+            .answers("ALTER TABLE shop.items SET TIFLASH REPLICA 1", Safety::Unsafe, setting)
+            .answers("stop store 5", Safety::Safe, "keeps a majority");
+    }
+}
+
+#[test]
+fn a_single_replica_cannot_move_to_a_store_that_must_not_lead() {
+    let setup = "max-replicas 1\nstore 1,2,3,4 tikv\ntable shop.orders regions 12";
+    let evict = "add store 5 tikv; wait 5s; pd-ctl scheduler add evict-leader-scheduler 5; wait 5m";
+    Situation::after(setup, evict).answers("pd-ctl store delete 2", Safety::Unsafe, "TiKV 5");
+
+    let stuck = Situation::after(setup, &format!("{evict}; pd-ctl store delete 2; wait 5m"));
+    assert_eq!(stuck.finding(Code::StoreOffline).follows_from, Some(Code::EvictLeader));
+}
+
+#[test]
+fn an_unsafe_answer_names_the_nodes_that_are_missing_already() {
+    Situation::after(THREE, "stop store 2; stop pd 3; wait 3m")
+        .answers("stop store 3", Safety::Unsafe, "do not report to PD: TiKV 2 (tikv-2:20160)")
+        .answers("restart host pd-1", Safety::Unsafe, "are down: pd-3:2379");
+}
+
+#[test]
+fn a_step_of_a_cure_keeps_its_answer_and_names_the_steps_before_it() {
+    let command = "tiup cluster scale-in prod --force --node tikv-3:20160";
+    Situation::after(THREE, "stop store 3; wait 35m")
+        .with_display("")
+        .answers(command, Safety::Unsafe, "of `--cure store-down:2`")
+        .answers(command, Safety::Unsafe, "must come first: (1) ");
+}
+
+#[test]
+fn a_silent_node_may_be_restarted_alone() {
+    Situation::after(FIVE, "stop store 2; wait 3m")
+        .with_display("")
+        .answers("tiup cluster restart prod -N tikv-2:20160", Safety::Safe, "keeps a majority")
+        .answers(
+            "tiup cluster restart prod -N tikv-2:20160,tiflash-6:9000",
+            Safety::Unknown,
+            "must reach",
+        );
+}
+
+#[test]
+fn new_location_labels_are_a_change() {
+    let statement = "ALTER TABLE shop.orders SET TIFLASH REPLICA 2";
+    sound().answers(statement, Safety::Safe, "changes nothing").answers(
+        &format!("{statement} LOCATION LABELS \"zone\""),
+        Safety::Safe,
+        "members are healthy",
+    );
+}
+
+/// The simulation has to fail where `--before` says that the real tool does.
+mod simulation {
+    use tests::console::type_line;
+
+    use super::*;
+
+    #[test]
+    fn a_reload_of_two_members_of_pd_fails_writes() {
+        let lines = "tiup cluster scale-in prod -N pd-3:2379; wait 30s; load all 10/s; \
+            tiup cluster reload prod -R pd; wait 1m";
+        let run = Situation::after(THREE, lines).run;
+        let stats = tests::operator::cluster(&run).client_stats();
+        let summary = view::words::phrases::describe_client_stats(stats, Lang::En);
+        assert!(summary.contains("NoTimestamp"), "{summary}");
+    }
+
+    #[test]
+    fn a_transfer_timeout_of_zero_ends_a_reload() {
+        let mut run = Situation::after(THREE, "wait 1s").run;
+        let reload = "tiup cluster reload prod -R tikv --transfer-timeout 0";
+        let failure = tests::exam::truth::run_to_end(&mut run, reload);
+        assert!(failure.is_some());
+    }
+
+    #[test]
+    fn tikv_ctl_refuses_the_flag_db() {
+        let mut run = Situation::after(THREE, "stop store 1,2,3").run;
+        let repair =
+            "tikv-ctl --db /tikv/3/db unsafe-recover remove-fail-stores -s 1,2 --all-regions";
+        assert!(type_line(&mut run, repair).contains("Use --data-dir"));
+    }
+
+    #[test]
+    fn a_step_of_a_scenario_may_begin_with_a_prompt() {
+        let requests = |line: &str| {
+            let text = format!("scenario prompt\n{THREE}\nstep\n    {line}\n");
+            let scenario = scenario::Scenario::parse("prompt.scn", &text).expect(line);
+            scenario.steps[0].lines[0].request.clone()
+        };
+        for prompt in ["$", "»", ">>", "mysql>", "[tidb@host ~]$"] {
+            assert_eq!(requests(&format!("{prompt} pd-ctl store 1")), requests("pd-ctl store 1"));
+        }
+    }
+}
+
+#[test]
+fn a_second_recovery_is_advised_with_the_release_that_it_needs() {
+    // Without its record, store 1 cannot be named.
+    let lost = || {
+        Situation::after(THREE, "stop store 1,2; wait 3m")
+            .without_logs()
+            .edit("\"id\": 1,", "\"id\": 9,")
+    };
+    let command = "pd-ctl unsafe remove-failed-stores 2,9";
+    lost().answers(command, Safety::Unknown, "a second recovery with `--auto-detect`");
+    lost().with_version("6.1.7").answers(command, Safety::Unknown, "only from 6.5 on");
+}

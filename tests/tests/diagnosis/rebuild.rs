@@ -1,0 +1,53 @@
+//! A report on a silent store says what happens if nobody acts. `exam::rebuild` compares that with
+//! the simulation; these tests are about its words.
+
+use super::situation::{FIVE, Situation};
+
+const THREE: &str = "store 1,2,3 tikv\ntable shop.orders regions 4";
+
+#[track_caller]
+fn assert_says(situation: &Situation, words: &str) {
+    for report in [situation.short(), situation.printed()] {
+        assert!(report.contains(words), "{report}");
+    }
+}
+
+#[test]
+fn with_as_many_stores_as_replicas_pd_cannot_rebuild() {
+    let dead = Situation::after(THREE, "stop store 3; wait 3m");
+    assert_says(&dead, "PD cannot rebuild the replicas by itself. Too few TiKV stores");
+    assert_says(&dead, "One more failure can stop reads and writes");
+    assert!(dead.short().starts_with("Degraded: TiKV 3 (tikv-3:20160) does not report to PD\n"));
+}
+
+#[test]
+fn the_wait_follows_the_setting_of_the_cluster() {
+    let lines = "pd-ctl config set max-store-down-time 2h; stop store 5; wait 190s";
+    let silent = Situation::after(FIVE, lines);
+    assert_says(&silent, "If nobody acts, PD starts to rebuild the replicas in about 1 h 57 min");
+    assert_says(&silent.without("config.json"), "With default settings, PD starts");
+}
+
+#[test]
+fn a_setting_that_blocks_the_rebuild_is_named() {
+    let lines = "pd-ctl config set replica-schedule-limit 0; stop store 5; wait 1m";
+    assert_says(&Situation::after(FIVE, lines), "by itself. `replica-schedule-limit` is 0");
+}
+
+#[test]
+fn without_the_regions_nothing_is_promised() {
+    let silent = Situation::after(FIVE, "stop store 5; wait 1m").without("region.json");
+    assert_says(&silent, "do not show whether PD can rebuild");
+}
+
+#[test]
+fn the_tables_with_one_tiflash_replica_left_are_named() {
+    let silent = Situation::after(FIVE, "stop store 7; wait 1m");
+    assert_says(&silent, "queries on TiFlash can fail for shop.orders");
+}
+
+#[test]
+fn pd_does_not_wait_for_a_dead_store_that_is_being_scaled_in() {
+    let leaving = Situation::after(FIVE, "stop store 5; wait 1m; pd-ctl store delete 5; wait 1s");
+    assert_says(&leaving, "PD is rebuilding the replicas");
+}
