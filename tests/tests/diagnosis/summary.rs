@@ -466,6 +466,7 @@ fn a_quoted_line_keeps_the_path_of_its_own_log() {
     let stopped = Situation::after(THREE, "stop store 1; wait 1m").without_logs();
     let report = short(&stopped.with("log/tikv.log", line));
     assert!(report.contains("cannot open /a/log/tikv.log"), "{report}");
+    assert!(!report.contains("/a/tikv.log"), "{report}");
 }
 
 #[test]
