@@ -141,16 +141,16 @@ compared-takes-writes = { $count ->
    *[other] take writes
 }
 compared-takes-all-writes = { $count ->
-    [one] takes all writes
-   *[other] take all writes
+    [one] can write to every Region
+   *[other] can write to every Region
 }
 compared-serves-analytics = { $count ->
     [one] serves analytics
    *[other] serve analytics
 }
 compared-serves-all-analytics = { $count ->
-    [one] serves all analytics
-   *[other] serve all analytics
+    [one] can query every TiFlash table
+   *[other] can query every TiFlash table
 }
 
 ## The short clause of one release, below such a headline
@@ -648,7 +648,7 @@ episode-removing-dead = { $count ->
    *[other] PD is removing { $count } dead learners
 }
 episode-makes-room = Once a dead learner is off the list, PD sees that a replica is missing, and adds a new one.
-episode-one-dead-left = a dead learner is removed, but { $store } has another
+episode-one-dead-left = one dead learner is removed, but another is listed on { $store }
 
 ## Trouble in another Region than the enlarged one
 
@@ -680,7 +680,7 @@ service-queries = queries on TiFlash
 ## The two sentences that begin the answer to Why?
 
 mechanism-majority = A Region keeps several copies of its data, and a write counts only once most of the voting copies have it. So it works while more than half of its voters do, and stops otherwise.
-mechanism-election = Each Region has one leader, which takes all writes, confirms all reads, also those of analytics, and keeps telling its followers that it is there. When it falls silent, a follower asks for votes, and leads if a majority agrees.
+mechanism-election = Each Region has one leader, which can write to every Region, confirms all reads, also those of analytics, and keeps telling its followers that it is there. When it falls silent, a follower asks for votes, and leads if a majority agrees.
 mechanism-spread = A table is cut into Regions, and each Region has replicas on only a few stores. It needs no other store, so it does not notice when one of those fails.
 mechanism-catch-up = The leader keeps recent writes in a log, and knows how far each replica has got. A replica that was away gets the missing part of that log, or a whole snapshot if it has missed too much.
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each replica on another store of the same kind that has none of that Region.

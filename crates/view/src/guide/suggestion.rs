@@ -95,8 +95,9 @@ impl Suggestion {
     }
 
     /// Suggests to take back what has failed since `before`, when the visitor began to act: to
-    /// start the stores that ran then, or else to restore the links. Both lists have a view for
-    /// each cluster. `None` if nothing of that kind has failed, or if PD has to come first.
+    /// start the stores that ran then, or else, if the faulty links have changed, to restore all
+    /// links. Both lists have a view for each cluster. `None` if neither applies, or if PD has no
+    /// majority, which must be repaired first.
     pub fn to_take_failure_back(
         before: &[ClusterView],
         now: &[ClusterView],

@@ -442,10 +442,14 @@ fn measure_tiflash(view: &ClusterView, scene: &Scene) -> (Amount, Grade) {
     };
     let is_unresponsive = rows().any(|row| view.matrix.is_tiflash_unresponsive(row));
     let is_being_built = !is_unresponsive && tables().all(|table| are_replicas_coming(view, table));
+    let lacks_learner = |row: &RegionRow| {
+        view.can_query(row).is_some() && view.matrix.serving_tiflash_stores(row).next().is_none()
+    };
+    let has_lost_learner = is_unresponsive || (!is_being_built && rows().any(lacks_learner));
     match percent {
         100.. if can_query != Some(false) => (Amount::Percent(percent), Grade::Good),
         // TiDB's figure stays at 100% for a while after the learners have failed.
-        100.. if is_unresponsive => (Amount::Unresponsive, Grade::Broken),
+        100.. if has_lost_learner => (Amount::Unresponsive, Grade::Broken),
         100.. => (Amount::Waiting, Grade::Neutral),
         0 if !is_being_built => (Amount::Percent(percent), Grade::Broken),
         _ => (Amount::Percent(percent), Grade::AtRisk),

@@ -139,7 +139,7 @@ fn diagnose(
     let facts = cluster.facts();
     let diagnosis = Diagnosis::from_facts(&facts);
     let mut outages = cluster.outages_in(&diagnosis);
-    // The rules know nothing of a Region that PD has forgotten, and of which no replica runs.
+    // A Region of which no replica runs has no majority. The rules miss it if PD has forgotten it.
     for row in matrix.rows.iter() {
         if row.leader.is_none() && row.replicas().all(|replica| !replica.participation.is_running())
         {

@@ -186,9 +186,9 @@ mod random {
     /// Whether an operator adds or removes a replica on `store`, or a peer there awaits its data.
     fn has_work_on(cluster: &Cluster, view: &ClusterView, store: StoreId) -> bool {
         let mut steps = cluster.pd().operators().flat_map(|operator| operator.steps.iter());
-        let has_step = steps.any(|step| match step {
-            OpStep::AddLearner(peer) | OpStep::RemovePeer(peer) => peer.store == store,
-            _ => false,
+        let has_step = steps.any(|step| {
+            let (OpStep::AddLearner(peer) | OpStep::RemovePeer(peer)) = step else { return false };
+            peer.store == store
         });
         let mut members = view.matrix.rows.iter().filter(|row| row.replica_on(store).is_some());
         has_step

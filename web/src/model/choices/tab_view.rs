@@ -24,7 +24,7 @@ const TAB_VIEW_KEY: &str = "regionscope.tab-view.1";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct TabView {
-    /// Identifies the run that the next three fields are about: see [`run_label`].
+    /// Identifies the run that `cursor`, `is_paused` and `debrief` belong to: see [`run_label`].
     run: String,
     /// The shown moment; `None` for the newest.
     pub(crate) cursor: Option<Millis>,

@@ -27,12 +27,15 @@ impl RepairHistory {
         let are_goals_met = !attempt.goals_met.contains(&false);
         self.was_broken |= !are_goals_met;
 
-        // Stopping a store also ends its failing lookups, but repairs nothing. Harm that is over,
-        // such as an earlier outage, only matters in the exercise.
+        // Stopping a store also ends its failing lookups, and dropping a table ends its wait for
+        // TiFlash, but neither is a repair. How long the repair took only matters in the exercise.
+        let is_only_slow = |harm: &Harm| {
+            matches!(harm, Harm::Late(_) | Harm::Downtime(_) | Harm::Outage(_) | Harm::Failures(_))
+        };
         let is_repaired = self.was_broken
             && are_goals_met
             && attempt.command_count > 0
-            && attempt.harms.iter().all(Harm::is_final);
+            && attempt.harms.iter().all(is_only_slow);
         if is_repaired != self.is_repaired_at(run.now()) {
             self.changes.push(run.now());
         }

@@ -111,7 +111,7 @@ impl CardArrangement {
     }
 
     /// Whether these are the `earlier` cards in as many panels, and the picture has not grown.
-    pub(super) fn is_only_lower_than(&self, earlier: &CardArrangement) -> bool {
+    pub(super) fn is_as_wide_and_no_higher_than(&self, earlier: &CardArrangement) -> bool {
         self.list == earlier.list
             && self.grid.corners.len() == earlier.grid.corners.len()
             && self.size.height <= earlier.size.height

@@ -45,7 +45,7 @@ impl Arrangement {
     /// Whether these rows may go on beside newly arranged `cards`. A row of one Region always may.
     /// A row of several stands for certain cards, and a higher picture may have room for more rows.
     pub(super) fn has_rows_for(&self, cards: &CardArrangement) -> bool {
-        self.rows.has_row_per_region() || cards.is_only_lower_than(&self.cards)
+        self.rows.has_row_per_region() || cards.is_as_wide_and_no_higher_than(&self.cards)
     }
 
     /// These rows, with the `cards` of a new picture at the smallest text.
