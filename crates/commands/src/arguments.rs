@@ -139,7 +139,7 @@ pub static ARGUMENTS: &[ArgumentSpec] = &[
     row(&[Upgrade], "VERSION", SemVer, Judged("check_version"), "cluster/command/upgrade.go"),
     // It only permits a downgrade, which is unsafe with or without it.
     row(&[Upgrade], "--ignore-version-check", Switch, Harmless, "cluster/command/upgrade.go"),
-    // As with a reload's new configuration, TiUP ends at the first node that does not start.
+    // A bad package stops only one node: TiUP gives up at the first that does not start.
     row(&[Patch], "PACKAGE", Name, Harmless, "cluster/command/patch.go"),
     // It affects only later scale-outs.
     row(&[Patch], "--overwrite", Switch, Harmless, "cluster/command/patch.go"),

@@ -38,6 +38,7 @@ purpose-set-tiflash = Set the number of TiFlash replicas to { $count }
 purpose-remove-tiflash = Remove the TiFlash replicas
 purpose-keep-store = Keep the store in the cluster
 purpose-give-up = Take the lost stores offline
+purpose-free-address = Only if a new store reuses a lost store’s address: free it
 purpose-recover = Give up the failed stores, all at once
 purpose-delete-member = Delete the member that never started
 purpose-topology = Describe the new nodes in a topology file

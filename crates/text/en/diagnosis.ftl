@@ -305,7 +305,7 @@ rebuild-blocked = PD cannot rebuild the replicas by itself
 rebuild-unknown = These files do not show whether PD can rebuild the replicas
 rebuild-risks-writes = { $count ->
     [one] One more failure can stop reads and writes in one Region
-   *[other] One more failure can stop reads and writes in { $count } Regions
+   *[other] One more failure can stop reads and writes in some or all of { $count } Regions
 }
 rebuild-risks-tiflash = If one more TiFlash store fails, queries on TiFlash can fail for { $tables }
 bug-fixed = { $issue } is fixed in { $fixed }

@@ -35,6 +35,7 @@ purpose-set-tiflash = 将 TiFlash 副本数设为 { $count }
 purpose-remove-tiflash = 移除 TiFlash 副本
 purpose-keep-store = 将该 store 保留在集群中
 purpose-give-up = 下线丢失的 store
+purpose-free-address = 仅当新 store 要沿用丢失 store 的地址时：释放该地址
 purpose-recover = 一次性放弃所有故障 store
 purpose-delete-member = 删除从未启动的成员
 purpose-topology = 在拓扑文件中描述新节点

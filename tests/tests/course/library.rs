@@ -73,6 +73,6 @@ fn evicting_a_healthy_store_in_the_lesson_on_alerts_gets_a_hint() {
         let attempt = super::answer(scenario, &line).attempt(0).expect("the task has begun");
 
         let mut hints = attempt.conditional_hints.iter();
-        assert_eq!(hints.any(|hint| hint.en.contains("has a sound disk")), is_told, "{line}");
+        assert_eq!(hints.any(|hint| hint.en.contains("remove that eviction")), is_told, "{line}");
     }
 }

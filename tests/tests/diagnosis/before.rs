@@ -275,6 +275,15 @@ fn a_command_that_tiup_refuses_or_abandons_is_not_safe() {
 }
 
 #[test]
+fn a_pre_release_of_the_running_version_is_a_downgrade() {
+    Situation::after(FIVE, "wait 1s").with_version("8.5.2").answers(
+        "tiup cluster upgrade prod v8.5.2-rc.1",
+        Unsafe,
+        "refuses an older release",
+    );
+}
+
+#[test]
 fn force_does_not_make_an_offline_upgrade_safe() {
     let upgrade = "tiup cluster upgrade prod v8.5.8 --offline --force";
     Situation::after(FIVE, "wait 1s").answers(upgrade, Unsafe, "replaces the programs");

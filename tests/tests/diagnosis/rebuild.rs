@@ -1,6 +1,8 @@
 //! A report on a silent store says what happens if nobody acts. `exam::rebuild` compares that with
 //! the simulation; these tests are about its words.
 
+use diagnosis::before::Safety;
+
 use super::situation::{FIVE, Situation};
 
 const THREE: &str = "store 1,2,3 tikv\ntable shop.orders regions 4";
@@ -32,6 +34,20 @@ fn the_wait_follows_the_setting_of_the_cluster() {
 fn a_setting_that_blocks_the_rebuild_is_named() {
     let lines = "pd-ctl config set replica-schedule-limit 0; stop store 5; wait 1m";
     assert_says(&Situation::after(FIVE, lines), "by itself. `replica-schedule-limit` is 0");
+}
+
+#[test]
+fn without_placement_rules_neither_a_rebuild_nor_a_scale_in_is_promised() {
+    let rules_off = |lines| {
+        let setting = |value| format!(r#""enable-placement-rules": "{value}""#);
+        Situation::after(FIVE, lines).edit(&setting(true), &setting(false))
+    };
+    assert_says(&rules_off("stop store 5; wait 1m"), "do not show whether PD can rebuild");
+    rules_off("wait 1s").answers(
+        "pd-ctl store delete 4",
+        Safety::Unknown,
+        "placement-rules` is off",
+    );
 }
 
 #[test]

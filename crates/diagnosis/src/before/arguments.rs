@@ -35,8 +35,15 @@ pub(super) fn check_version(check: &mut SafetyCheck<'_>) {
     }
 
     let own = snapshot.version().unwrap_or_default();
+    // A pre-release, such as 7.5.5-rc.1, is older than the release with its numbers.
+    let is_pre_release = intent
+        .arguments
+        .iter()
+        .any(|argument| argument.name == "VERSION" && argument.value.contains('-'));
     match (Version::parse(own), call.version) {
-        (Some(current), Some(target)) if target < current => {
+        (Some(current), Some(target))
+            if target < current || (target == current && is_pre_release) =>
+        {
             check.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
         }
         // `check_arguments` names a target that is no version.

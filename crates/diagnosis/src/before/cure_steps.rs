@@ -16,7 +16,7 @@ use crate::report::lines::cure_flag;
 use crate::words::join_sentences;
 
 /// Says of which cure the `command` is a step, and what has to come before it; `None` if of none.
-pub(super) fn describe_place(report: &Report<'_>, command: &ProposedCommand) -> Option<String> {
+pub(super) fn describe_cure_step(report: &Report<'_>, command: &ProposedCommand) -> Option<String> {
     let Report { snapshot, lang, .. } = *report;
     let is_command = |step: &PlannedCommand| {
         !step.only_looks()

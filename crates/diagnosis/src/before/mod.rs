@@ -137,7 +137,7 @@ impl SafetyVerdict {
 
         let safety = check.safety();
         if safety != Safety::Safe
-            && let Some(text) = cure_steps::describe_place(report, intent)
+            && let Some(text) = cure_steps::describe_cure_step(report, intent)
         {
             check.add_reason(safety, text);
         }
@@ -469,6 +469,10 @@ impl SafetyCheck<'_> {
         if let Some(cause) = settings::blocking_setting(self.facts) {
             let cause = cause.text(Wording::full(self.snapshot, self.lang));
             self.add_reason(Safety::Unsafe, text!(self.lang, "before-never-ends", cause));
+        } else if self.snapshot.config.has_placement_rules == Some(false) {
+            // PD's replica checker then does the work. It has switches of its own, such as
+            // `enable-replace-offline-replica`, which are not read.
+            self.add_reason(Safety::Unknown, text!(self.lang, "before-replica-checker"));
         }
     }
 }

@@ -21,9 +21,8 @@ impl PlannedCommand {
             }
             Self::RemoveTiflashReplicas { .. } => "purpose-remove-tiflash",
             Self::CancelDelete { .. } => "purpose-keep-store",
-            Self::DeleteStore(..) | Self::DestroyStore { .. } | Self::FreeAddress { .. } => {
-                "purpose-give-up"
-            }
+            Self::DeleteStore(..) | Self::DestroyStore { .. } => "purpose-give-up",
+            Self::FreeAddress { .. } => "purpose-free-address",
             Self::RemoveFailedStores(..) | Self::AutoDetect(..) | Self::RepairOffline { .. } => {
                 "purpose-recover"
             }

@@ -136,7 +136,9 @@ fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
     if !blockers.shortfalls.is_empty() {
         return RebuildStage::Blocked(blockers.causes(facts));
     }
-    let may_be_held_up = !without_majority.is_empty()
+    // Without placement rules, PD's replica checker has switches of its own, which are not read.
+    let may_be_held_up = snapshot.config.has_placement_rules == Some(false)
+        || !without_majority.is_empty()
         || !blockers.kept_peers.is_empty()
         || replicas::has_unfit_running_store(context)
         || context.course(Code::StoreOffline) == Some(Course::Stuck)
@@ -174,7 +176,7 @@ fn wait_ms(snapshot: &Snapshot, facts: &Facts<'_>, id: StoreId) -> Option<u64> {
         StoreStatus::Down => Some(store.silent_ms.map_or(0, |ms| PEER_DOWN_MS.saturating_sub(ms))),
         StoreStatus::Up | StoreStatus::Disconnected => {
             let limit_ms = snapshot.config.max_store_down_ms.unwrap_or(DEFAULT_MAX_STORE_DOWN_MS);
-            // A store that is silent for longer would be Down, so the real limit is another one.
+            // A store that is silent for longer would be Down, so the files contradict each other.
             limit_ms.max(PEER_DOWN_MS).checked_sub(store.silent_ms?)
         }
     }
