@@ -204,11 +204,12 @@ impl Cluster {
         let members = self.pd.members();
         // While three or more running members restart one by one, PD keeps its majority, and the
         // cluster notices only a change of leader. So simulate just that: one restart of all
-        // members, after which a follower that is in sync takes over.
+        // members, after which a follower that is in sync takes over. A sole member also needs just
+        // one restart.
         let restarts_all = members.all().eq(pd.iter().copied());
         let all_run = members.stopped().next().is_none();
         let can_spare_one = has_pd_majority(pd.len().saturating_sub(1), pd.len());
-        if restarts_all && all_run && can_spare_one {
+        if restarts_all && all_run && (can_spare_one || pd.len() == 1) {
             let stop = TiupStep::StopPd(pd.to_vec());
             return vec![stop, TiupStep::StartPd(pd.to_vec()), TiupStep::SyncPd, TiupStep::AwaitPd];
         }
