@@ -126,17 +126,20 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let status_slot =
         ((available.width - plain_width - gap) / status_count as f64).min(max_slots * slot_width);
     let slot_for = |entry| if has_status(entry) { status_slot } else { slot_width };
-    let preferred: Vec<_> = entries.iter().map(|entry| place(entry, slot_for(entry))).collect();
+    let slots: Vec<f64> = entries.iter().map(slot_for).collect();
+    let preferred: Vec<_> =
+        entries.iter().zip(&slots).map(|(entry, slot)| place(entry, *slot)).collect();
 
     let y = pen.layout.pd.middle();
     let height = (0.74 * pen.layout.pd.height).max(1.4 * em);
-    for (entry, span) in entries.iter().zip(place_without_overlap(&preferred, available, gap)) {
+    let spans = place_without_overlap(&preferred, available, gap);
+    for ((entry, span), slot) in entries.iter().zip(spans).zip(slots) {
         let center = (span.middle(), y);
         match entry {
             ListEntry::Count { column, count } => draw_member_count(pen, *column, *count, center),
             ListEntry::Member(listed) => {
                 let area = Area::centered_at(center, span.width, height);
-                let text = entry_text(pen, listed, font, status_slot - gap);
+                let text = entry_text(pen, listed, font, slot - gap);
                 draw_member(pen, detail, listed, &text, area, font);
             }
         }
