@@ -84,6 +84,7 @@ reason-disk-full = disk full
 reason-low-space = low disk space
 reason-given-up = old store runs
 reason-address = bad address
+reason-address-shared = shared address
 reason-unregistered = store not in PD
 reason-dead-learners = dead learners
 reason-tiflash-missing = TiFlash missing

@@ -54,6 +54,7 @@ reason-disk-full = 磁盘已满
 reason-low-space = 磁盘空间不足
 reason-given-up = 旧 store 在运行
 reason-address = 地址不可达
+reason-address-shared = 地址重复
 reason-unregistered = store 未注册
 reason-dead-learners = Learner 残留
 reason-tiflash-missing = 缺少 TiFlash

@@ -43,6 +43,7 @@ pub fn short_reason(code: Code, lang: Lang) -> &'static str {
         Code::LowSpace => "reason-low-space",
         Code::GivenUpStoreRuns => "reason-given-up",
         Code::AddressUnusable => "reason-address",
+        Code::AddressShared => "reason-address-shared",
         Code::StoreUnregistered => "reason-unregistered",
         Code::DeadLearner => "reason-dead-learners",
         Code::TiflashMissing => "reason-tiflash-missing",
