@@ -114,6 +114,9 @@ pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
 
     let label_key = if !is_over && model.runs.is_paused_at_start() {
         "steps-begin"
+    } else if is_over && model.state().shows_exercise() {
+        // Beside open goals, "All steps are complete" would read as if they were met.
+        "site-exercise"
     } else if is_over && run.is_idle() {
         // The last step has not only started, but also finished its commands.
         "steps-done"
