@@ -124,11 +124,21 @@ compared-repaired = { $release } 中的故障已修复
 compared-still = { $done }，只有 { $release } 仍然{ $works }
 compared-only = { $done }，只有 { $release } { $works }
 compared-as-before = { $done }。和之前一样，只有 { $release } { $works }
-compared-better = { $done }，{ $release } 的结果更好
-compared-takes-writes = 可以写入
-compared-takes-all-writes = 可以处理全部写入
-compared-serves-analytics = 可以执行分析查询
-compared-serves-all-analytics = 可以执行全部分析查询
+compared-better = { $count ->
+   *[other] { $done }，{ $release } 的结果更好
+}
+compared-takes-writes = { $count ->
+   *[other] 可以写入
+}
+compared-takes-all-writes = { $count ->
+   *[other] 可以处理全部写入
+}
+compared-serves-analytics = { $count ->
+   *[other] 可以执行分析查询
+}
+compared-serves-all-analytics = { $count ->
+   *[other] 可以执行全部分析查询
+}
 
 ## The short clause of one release, below such a headline
 
@@ -271,7 +281,7 @@ episode-others-unaffected = store 故障只影响在它上面有副本的 Region
 episode-still-has = { $done }：Region { $region } 的 { $total } 个 Voter 还剩 { $working } 个
 episode-writes-go-on = { $done }：{ $total } 个 Voter 还剩 { $working } 个，写入继续
 episode-majority-left = 剩下的仍是多数派，所以写入继续。store 长时间没有响应，PD 才会替换它。
-episode-majority-left-noticed = 剩下的仍是多数派，所以写入继续。PD 现在把 { $stores } 列为 Disconnected，但要等很久才会重建副本。
+episode-majority-left-noticed = 剩下的仍是多数派，所以写入继续。PD 现在把 { $stores } 列为 Disconnected，但要等很久才会尝试补副本。
 episode-data-gone = 剩下的仍是多数派，所以写入继续。但那块磁盘上的数据已丢失，这个 store 无法按原样启动。
 episode-falls-behind = 剩下的仍是多数派，所以写入继续。联系不上的 store 收不到这些写入，会逐渐落后。
 episode-new-leader = { $store } 接任 Leader，写入继续

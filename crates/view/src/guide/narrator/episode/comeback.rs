@@ -75,14 +75,15 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     }
     if !is_lagging && !has_missed_writes {
         let stage = Statement::unexplained(action_clause.clone(), text!(lang, "episode-rejoining"));
-        return Some(stage.with_urgency(Urgency::UnderWay));
+        return Some(stage.with_urgency(Urgency::UnderWay).repeating_action());
     }
-    let clause = if episode.has_just_begun() {
-        action_clause.clone()
-    } else {
-        text!(lang, "episode-catching-up", stores = names, count)
+    let catching_up = |clause| {
+        Statement::under_way(clause, explain_catching_up(episode, stores), Mechanism::CatchUp)
     };
-    Some(Statement::under_way(clause, explain_catching_up(episode, stores), Mechanism::CatchUp))
+    if episode.has_just_begun() {
+        return Some(catching_up(action_clause.clone()).repeating_action());
+    }
+    Some(catching_up(text!(lang, "episode-catching-up", stores = names, count)))
 }
 
 /// Whether the run shows that a replica on one of the `stores` had something to catch up on: it has
