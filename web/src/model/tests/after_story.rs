@@ -85,12 +85,15 @@ fn a_failure_of_writes_is_the_large_value_until_they_work_again() {
     type_line(&mut model, "stop store 1");
     assert_eq!(failed_service(&model), None, "an election is no lasting failure");
     type_line(&mut model, "stop store 5");
-    assert_eq!(failed_service(&model), Some(FailedService::Writes));
+    assert_eq!(failed_service(&model), Some(FailedService::WritesToRegion));
+    let region = model.shown.focus().scene.region().expect("the last step enlarges a Region");
 
     type_line(&mut model, "start store 1,5");
     model.runs.playback.clock.speed_index = clock::AUTO_SPEED;
     watch(&mut model, |model| failed_service(model).is_none());
-    assert!(model.runs.frame.clusters.iter().all(|view| view.can_write_everywhere()));
+    for view in &model.runs.frame.clusters {
+        assert!(view.do_writes_work(view.matrix.row(region).expect("the Region exists")));
+    }
     assert_eq!(model.shown.focus().scene.measure, incidents_value);
 }
 

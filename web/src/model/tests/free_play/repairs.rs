@@ -94,6 +94,6 @@ fn dead_learners_that_are_removed_one_by_one_are_not_said_to_stay_for_good() {
     visitor.act("suggestion");
 
     let transcript = visitor.transcript;
-    assert!(transcript.contains("but TiFlash 503 has another"), "{transcript}");
+    assert!(transcript.contains("but another is listed on TiFlash 503"), "{transcript}");
     assert!(!transcript.contains("never comes back"), "{transcript}");
 }
