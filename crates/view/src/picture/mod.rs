@@ -278,9 +278,11 @@ pub fn recompose(
     };
     let picture = compose(previous);
 
-    // Before the rows are regrouped for lack of height, the text shrinks.
+    // Before a change of the panels' room regroups the rows, the text shrinks. In the same room,
+    // the text keeps its size.
     if let (Some(previous), Some(new)) = (previous, &picture.arrangement)
         && new.rows.is_replacement
+        && !new.cards.has_same_room_as(&previous.cards)
     {
         let smaller = compose(Some(&previous.with_smallest_text(&new.cards, &picture.scene)));
         if smaller.arrangement.as_ref().is_some_and(|smaller| !smaller.rows.is_replacement) {

@@ -110,6 +110,11 @@ impl CardArrangement {
         (!has_grown || cards.fits(scene)).then_some(cards)
     }
 
+    /// Whether the picture has the size and the number of panels that it had `earlier`.
+    pub(in crate::picture) fn has_same_room_as(&self, earlier: &CardArrangement) -> bool {
+        self.size == earlier.size && self.grid.corners.len() == earlier.grid.corners.len()
+    }
+
     /// Whether these are the `earlier` cards in as many panels, and the picture has not grown.
     pub(super) fn is_as_wide_and_no_higher_than(&self, earlier: &CardArrangement) -> bool {
         self.list == earlier.list
