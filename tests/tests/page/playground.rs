@@ -698,7 +698,10 @@ fn check_picture(picture: &Panel, cluster: &Cluster, context: &str) {
 /// The mark that a peer should have, read from the stores and PD without the crate `view`.
 fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState> {
     let (info, machine) = (cluster.pd().region(id), cluster.store(store)?);
-    let region = cluster.newest_region(id).or(info.map(|info| &info.region))?;
+    // After an unsafe recovery, PD may have forgotten a Region that only stopped stores hold.
+    let forgotten = cluster.leaderless().find(|region| region.id == id);
+    let region =
+        cluster.newest_region(id).or(info.map(|info| &info.region)).or(forgotten.as_ref())?;
     let Some(member) = region.peer_on(store) else {
         return machine.peer(id).map(|_| ReplicaState::Stray);
     };
