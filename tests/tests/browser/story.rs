@@ -54,6 +54,8 @@ fn story_is_stepped_through_without_webassembly() -> Result<()> {
     browser.without_waiting(|| {
         let outcome = shown(&browser)?;
         press(&browser, ".go")?;
+        // The step waits a moment for the simulation, under the picture before it.
+        browser.find(".story:not([data-playing])")?;
         let first = shown(&browser)?;
         ensure!(first != outcome, "the first step looks like the outcome: {first}");
         press(&browser, ".go")?;
