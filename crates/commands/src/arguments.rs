@@ -242,7 +242,7 @@ pub struct GivenArgument {
     pub value: String,
 }
 
-/// What one argument means for the safety of its command.
+/// The effect of one argument on the safety of its command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArgumentStatus {
     /// A check judges it, or it is harmless.

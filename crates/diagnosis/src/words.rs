@@ -8,7 +8,7 @@ use sim::health::{Code, HealthIssue};
 use sim::region::{Peer, RegionEpoch};
 use text::{Lang, short_list, text};
 
-/// What it takes to turn causes and evidence into sentences.
+/// The context for turning causes and evidence into sentences.
 #[derive(Clone, Copy)]
 pub struct Wording<'a> {
     pub(crate) snapshot: &'a Snapshot,

@@ -46,7 +46,7 @@ impl AnswerOrigin {
         self.request().split(|c: char| !c.is_alphanumeric()).any(|other| other == word)
     }
 
-    /// What the command asks for, or else the file's name.
+    /// The request in the file's command, or else the file's name.
     fn request(&self) -> String {
         let request = request_in(&self.command);
         if request.is_empty() { self.file_name.clone() } else { request }

@@ -77,7 +77,7 @@ pub struct Finding {
     pub tables: Vec<String>,
     /// The IDs of those tables, or of their partitions.
     pub table_ids: Vec<TableId>,
-    /// What the files show about it.
+    /// The facts in the files that support this finding.
     pub evidence: FindingEvidence,
     /// Its causes in this cluster.
     pub causes: Vec<Cause>,

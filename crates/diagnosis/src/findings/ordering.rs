@@ -10,7 +10,7 @@ use sim::store::Engine;
 use super::{CureKind, ExplainContext, Finding, Prognosis, down_nodes, silent_stores};
 use crate::facts::regions_on;
 
-/// What a fault costs users, the most first. It ranks the faults of one severity.
+/// A fault's cost to users, the highest first. It ranks the faults of one severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Impact {
     /// Every node of a role that all clients need is down.

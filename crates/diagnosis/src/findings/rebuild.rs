@@ -1,4 +1,4 @@
-//! What becomes of the replicas on silent stores if nobody acts: whether and when PD rebuilds them
+//! The outlook for the replicas on silent stores if nobody acts: whether and when PD rebuilds them
 //! on other stores, and what one more failure would cost until then.
 
 use std::collections::BTreeSet;

@@ -224,7 +224,7 @@ pub(super) fn is_preparation(step: &PlannedCommand) -> bool {
     ) || step.task() == Some(&DeployTask::CheckTopology)
 }
 
-/// What a cure that cannot be undone does, as a clause that follows its condition.
+/// The action of a cure that cannot be undone, as a clause that follows its condition.
 fn decision(cure: &Cure, lang: Lang) -> String {
     match (cure.loss(), &cure.steps[0]) {
         (Some(PermanentLoss::Writes), _) => text!(lang, "decide-recover"),

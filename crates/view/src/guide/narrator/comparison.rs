@@ -5,7 +5,7 @@
 use super::stage::{Progress, Stage, Writes};
 use super::{Account, Urgency};
 
-/// What a headline says. Clusters are given by their indexes among the narrated ones.
+/// The kind of a headline. Clusters are given by their indexes among the narrated ones.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HeadlineKind {
     /// The stage that these clusters share. It names their releases, unless they are all.
