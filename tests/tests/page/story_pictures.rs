@@ -162,7 +162,10 @@ mod slow {
 
     #[test]
     fn pds_addresses_tell_a_tombstone_from_a_missing_record() {
-        let story = play_story("tikv-17875");
+        // The story shows PD's addresses only from step 2, when the Tombstone's record is gone.
+        let mut scenario = library::load("tikv-17875").expect("it is in the library");
+        scenario.steps[0].scenes = scenario.steps[1].scenes.clone();
+        let story = Story::from_scenario(&scenario);
         assert_drawn(&story.moments[0], SceneFormat::Wide, &["4: Tombstone"]);
         assert_drawn(&story.moments[1], SceneFormat::Wide, &["4: No record"]);
         assert!(!words(&story.moments[1], SceneFormat::Wide).contains("more Regions"));
