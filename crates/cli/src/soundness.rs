@@ -233,7 +233,7 @@ mod tests {
 
         #[test]
         fn the_stories_of_the_library_are_sound() {
-            for id in seeds::sample(library::incident_ids().chain(library::tour_ids()), 4) {
+            for id in library::incident_ids().chain(library::tour_ids()) {
                 let scenario = library::load(id).expect("it is in the library");
                 assert!(check(&scenario).expect("it can be run"), "{id}");
             }

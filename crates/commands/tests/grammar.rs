@@ -378,7 +378,7 @@ mod slow {
         let words: Vec<&str> = pieces.into_iter().chain(more).collect();
         for a in &words {
             for b in &words {
-                for c in seeds::sample(&words, 6) {
+                for c in &words {
                     for line in
                         [format!("{a} {b} {c}"), format!("{a}{b} {c}"), format!("{a} {b}{c}")]
                     {

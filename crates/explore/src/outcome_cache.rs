@@ -78,7 +78,7 @@ mod tests {
         /// A run also waits for conditions, which read the cluster from outside.
         #[test]
         fn a_shared_play_of_an_incident_is_that_of_each_release() {
-            for id in seeds::sample(["pd-9624", "tikv-17875", "pd-10350"], 3) {
+            for id in ["pd-9624", "tikv-17875", "pd-10350"] {
                 let run = Rerun::from_saved(SavedRun::at_start(
                     library::load(id).expect("it is in the library"),
                 ));
@@ -94,7 +94,7 @@ mod tests {
         fn a_shared_play_of_a_random_sequence_is_that_of_each_release() {
             let setup = library::load(library::PLAYGROUND).expect("it is in the library").setup;
             let (mut shared, mut pairs) = (0, 0);
-            for seed in seeds::range(3, 16) {
+            for seed in seeds::range(16) {
                 let actions = ScriptGenerator::generate_ordinary(&mut Prng::new(seed), &setup);
                 let sequence = Sequence { setup: &setup, seed, prelude: &[], actions: &actions };
                 shared += shared_plays(&sequence, &Release::ALL, &format!("seed {seed}"));

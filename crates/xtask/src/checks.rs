@@ -29,7 +29,7 @@ enum CheckFn {
 }
 
 /// All checks, in the order in which they run.
-const CHECKS: [Check; 20] = {
+const CHECKS: [Check; 22] = {
     use CheckFn::{Plain, Tests};
     const fn check(name: &'static str, claim: &'static str, run: CheckFn) -> Check {
         Check { name, claim, run }
@@ -43,9 +43,11 @@ const CHECKS: [Check; 20] = {
         check("doc", "the documentation builds, and its links lead somewhere", Plain(doc)),
         check("chromium", "Chromium, its driver and their fonts are there", Plain(chromium)),
         check("compile", "the native tests compile", Plain(compile)),
-        check("quick", "the native tests pass, without the slow ones", Tests(quick)),
-        check("unit", "the native tests pass", Tests(unit)),
-        check("random", "the random tests pass with all seeds", Tests(random)),
+        check("quick", "the native tests pass, without the slow and random ones", Tests(quick)),
+        check("doctests", "the examples in the documentation work", Tests(doctests)),
+        check("slow", "the slow and the random tests pass", Tests(slow)),
+        check("unit", "all native tests and the doctests pass", Tests(unit)),
+        check("random", "the random tests pass", Tests(random)),
         check("shell", "shellcheck accepts the scripts of the cures", Plain(shell)),
         check("page", "the page builds", Plain(build_page)),
         check("journeys", "the main journeys work in Chromium", Tests(journeys)),
@@ -71,18 +73,23 @@ const CHECKS: [Check; 20] = {
 };
 
 /// The README's command, `cargo xtask test`.
-const USUAL: [&str; 5] = ["chromium", "compile", "unit", "page", "journeys"];
+const USUAL: [&str; 6] = ["chromium", "compile", "quick", "doctests", "page", "journeys"];
 
-/// `cargo xtask test remaining`, which CI runs after that. It lacks `random`, because CI gives
-/// `unit` all seeds.
-const REMAINING: [&str; 9] =
-    ["format", "js", "licences", "lint", "doc", "shell", "page", "details", "smoke"];
+/// The last lines that the README's command prints.
+const LEFT_TO_CI: &str = "\
+Left to CI: the slow and the random tests, the other browser tests, and the linters.
+`cargo xtask test remaining` runs them all, and `cargo xtask test slow` only the native ones.";
+
+/// `cargo xtask test remaining`, which CI runs after the README's command.
+const REMAINING: [&str; 10] =
+    ["format", "js", "licences", "lint", "doc", "slow", "shell", "page", "details", "smoke"];
 
 /// The checks that run in parallel, because each leaves a core idle for long: it waits for a
 /// download, for the last test of a program, or for one large crate.
-const PARALLEL_GROUPS: [&[&str]; 4] = [
+const PARALLEL_GROUPS: [&[&str]; 5] = [
     &["js", "licences", "lint"],
     &["chromium", "compile"],
+    &["quick", "doctests", "page"],
     &["unit", "page"],
     &["random", "shell", "page"],
 ];
@@ -134,6 +141,9 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     }
     ensure!(total.failed.is_empty(), "not all tests pass");
     ensure!(total.passed > 0 || checks.filters.is_empty(), "no test has such a name");
+    if names.is_empty() && filters.is_empty() {
+        println!("\n{LEFT_TO_CI}");
+    }
     Ok(())
 }
 
@@ -182,6 +192,11 @@ impl CheckRun<'_> {
         }
         let programs = native_tests::compile(self.workspace)?;
         Ok(self.native_programs.get_or_init(|| programs))
+    }
+
+    /// Runs the native tests that the user has chosen, or else those that `default` chooses.
+    fn run_native(&self, default: &[&str]) -> Result<TestCounts> {
+        native_tests::run(self.workspace, self.native_programs()?, self.filters_or(default))
     }
 
     /// A run of the browser tests that the user has chosen, or else of all.
@@ -240,17 +255,32 @@ fn compile(checks: &CheckRun) -> Result<()> {
 }
 
 fn quick(checks: &CheckRun) -> Result<TestCounts> {
-    native_tests::quick(checks.workspace, checks.native_programs()?, checks.filters)
+    checks.run_native(&native_tests::FIRST_TIER)
+}
+
+/// Runs the doctests, unless the user has chosen tests by name.
+fn doctests(checks: &CheckRun) -> Result<TestCounts> {
+    if !checks.filters.is_empty() {
+        return Ok(TestCounts::default());
+    }
+    native_tests::doctests(checks.workspace)
+}
+
+fn slow(checks: &CheckRun) -> Result<TestCounts> {
+    // The tests of `render` need the font.
+    browsers::ensure_chinese_font(checks.workspace)?;
+    checks.run_native(&native_tests::SECOND_TIER)
 }
 
 fn unit(checks: &CheckRun) -> Result<TestCounts> {
-    // The tests of `render` need the font.
     browsers::ensure_chinese_font(checks.workspace)?;
-    native_tests::all(checks.workspace, checks.native_programs()?, checks.filters)
+    let mut counts = checks.run_native(&[])?;
+    counts.add(doctests(checks)?);
+    Ok(counts)
 }
 
 fn random(checks: &CheckRun) -> Result<TestCounts> {
-    native_tests::random(checks.workspace, checks.native_programs()?, checks.filters)
+    checks.run_native(&native_tests::RANDOM)
 }
 
 /// Runs shellcheck on the cures' scripts. The native tests write one for each language, with every

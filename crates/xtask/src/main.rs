@@ -43,10 +43,11 @@ const USAGE: &str = "\
 The project's tasks
 
 cargo xtask serve [--port 8080]  serve the site as it is built, playground first; rebuild on change
-cargo xtask quick [-- TEST…]     run the native tests without the slow ones, or the named tests
-cargo xtask test                 run all native tests, and the main journeys in Chromium; long
-                                 tests try a part, or everything with ALL_CASES=1 ALL_SEEDS=1
-cargo xtask test remaining       run what CI adds: linters and the other browser tests
+cargo xtask quick [-- TEST…]     run the native tests that are neither slow nor random, or the
+                                 named tests
+cargo xtask test                 run the same, the doctests, and the main journeys in Chromium
+cargo xtask test remaining       run what CI adds: the slow and the random tests, the other browser
+                                 tests, and the linters
 cargo xtask test CHECK… [--release] [-- TEST…]
                                  run only the named checks and tests; with --release on the page as
                                  it is published

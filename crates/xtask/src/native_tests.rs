@@ -1,21 +1,21 @@
 //! The tests that need no browser, and which of them run in which tier.
 //!
 //! A test's module gives its tier. `slow` holds the tests that take several seconds or need a
-//! font, and `random` those that call `seeds::range`. The scripts are slow too, but find the most,
-//! so they are in neither. A test that calls `seeds::sample` takes all of its cases if it is chosen
-//! by name, or if the environment says so, as that of `.ci/run` does.
+//! font, and `random` those that call `seeds::range`. These two are left to CI, and all others are
+//! in the first tier. That includes the scripts, which are slow too, but find the most.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::{env, path, thread};
+use std::{path, thread};
 
 use anyhow::Result;
 
 use crate::test_program::{TESTED_PACKAGES, TestCounts, TestProgram};
 use crate::workspace::{self, Workspace};
 
-// The environment variables that the crate `seeds` reads.
-const ALL_SEEDS: &str = "ALL_SEEDS";
-const ALL_CASES: &str = "ALL_CASES";
+// The arguments with which a test program runs one tier, or only its random tests.
+pub(crate) const FIRST_TIER: [&str; 4] = ["--skip", "slow::", "--skip", "random::"];
+pub(crate) const SECOND_TIER: [&str; 2] = ["slow::", "random::"];
+pub(crate) const RANDOM: [&str; 1] = ["random::"];
 
 /// Selects the unit tests of `sim`, unoptimized: optimizing takes far longer than running them.
 /// The two other packages have no library, so `--lib` builds nothing of them. Selecting them keeps
@@ -43,59 +43,24 @@ pub(crate) fn compile(workspace: &Workspace) -> Result<Vec<TestProgram>> {
     Ok(programs)
 }
 
-/// Runs all tests with few seeds and cases, or those that `filters` choose.
-pub(crate) fn all(
-    workspace: &Workspace,
-    programs: &[TestProgram],
-    filters: &[&str],
-) -> Result<TestCounts> {
-    if !filters.is_empty() {
-        return run(workspace, programs, filters, &[ALL_CASES]);
-    }
-    let mut counts = run(workspace, programs, &[], &[])?;
+/// Runs the examples in the documentation.
+pub(crate) fn doctests(workspace: &Workspace) -> Result<TestCounts> {
     let mut examples = workspace.cargo(&["test", "--doc"]);
-    counts.add(TestCounts::from_command(
-        examples.args(TESTED_PACKAGES),
-        "testing the documentation's example",
-    )?);
-    Ok(counts)
+    TestCounts::from_command(examples.args(TESTED_PACKAGES), "testing the documentation's example")
 }
 
-/// Runs the tests that are neither slow nor random, or any that `filters` choose.
-pub(crate) fn quick(
+/// Runs the tests that `filters` choose. Without any, all tests run.
+pub(crate) fn run(
     workspace: &Workspace,
     programs: &[TestProgram],
     filters: &[&str],
-) -> Result<TestCounts> {
-    if !filters.is_empty() {
-        return all(workspace, programs, filters);
-    }
-    run(workspace, programs, &["--skip", "slow::", "--skip", "random::"], &[])
-}
-
-/// Runs the random tests, or those that `filters` choose, with all their seeds.
-pub(crate) fn random(
-    workspace: &Workspace,
-    programs: &[TestProgram],
-    filters: &[&str],
-) -> Result<TestCounts> {
-    let chosen = if filters.is_empty() { &["random::"] } else { filters };
-    run(workspace, programs, chosen, &[ALL_SEEDS, ALL_CASES])
-}
-
-/// Runs the programs with each of `variables` set to 1.
-fn run(
-    workspace: &Workspace,
-    programs: &[TestProgram],
-    arguments: &[&str],
-    variables: &[&str],
 ) -> Result<TestCounts> {
     let next = AtomicUsize::new(0);
     let run_remaining = || {
         let mut counts = TestCounts::default();
         while let Some(program) = programs.get(next.fetch_add(1, Ordering::Relaxed)) {
             let mut tests = program.command(workspace);
-            tests.args(arguments).envs(variables.iter().map(|name| (name, "1")));
+            tests.args(filters);
             let activity = format!("running the tests in {}", program.name);
             counts.add(TestCounts::from_command(&mut tests, &activity)?);
         }
@@ -110,10 +75,8 @@ fn run(
         anyhow::Ok(())
     })?;
 
-    let has_all_seeds = variables.contains(&ALL_SEEDS) || env::var_os(ALL_SEEDS).is_some();
-    let check = if has_all_seeds { "test random" } else { "quick" };
     for name in &counts.failed {
-        println!("\nFAILED {name}\n  again: cargo xtask {check} -- {name}");
+        println!("\nFAILED {name}\n  again: cargo xtask quick -- {name}");
     }
     Ok(counts)
 }

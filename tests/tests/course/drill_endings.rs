@@ -216,7 +216,7 @@ mod slow {
 
     #[test]
     fn each_drill_keeps_the_fewest_replicas_that_a_solution_leaves() {
-        for id in seeds::sample(library::DRILLS, 4) {
+        for id in library::DRILLS {
             let scenario = library::load(id).expect("it is listed");
             let runs = play_solutions(&scenario);
 

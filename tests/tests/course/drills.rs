@@ -402,7 +402,7 @@ mod slow {
             }
             None => {
                 let kinds = (0..60).map(|seed| (DrillKey::Ticket(seed).scenario_id(), seed));
-                seeds::sample(kinds.collect::<BTreeMap<_, _>>().into_values(), 5).collect()
+                kinds.collect::<BTreeMap<_, _>>().into_values().collect()
             }
         };
         ensure!(!seeds.is_empty(), "TICKETS selects no drill");
@@ -425,8 +425,7 @@ mod slow {
         }
         match range {
             Some(_) => std::io::stdout().write_all(printed.as_bytes())?,
-            None if seeds::takes_all_cases() => super::super::assert_recorded("blind", &printed),
-            None => {}
+            None => super::super::assert_recorded("blind", &printed),
         }
         Ok(())
     }

@@ -46,7 +46,7 @@ mod slow {
     #[test]
     fn each_exercise_is_solved_by_its_cures_and_by_nothing_less() {
         let mut faults = Vec::new();
-        for scenario in seeds::sample(library::incident_ids(), 6).filter_map(library::load) {
+        for scenario in library::incident_ids().filter_map(library::load) {
             let id = &scenario.id;
             let exercise =
                 scenario.exercise.as_ref().unwrap_or_else(|| panic!("{id} has no exercise"));
@@ -108,7 +108,7 @@ mod slow {
 
     #[test]
     fn no_exercise_is_solved_by_starting_the_stores_that_the_story_has_lost() {
-        for scenario in seeds::sample(library::incident_ids(), 4).filter_map(library::load) {
+        for scenario in library::incident_ids().filter_map(library::load) {
             let mut run = begin(&scenario);
             let stopped = run.clusters()[0].cluster.stores().filter(|store| !store.is_running());
             let stopped: Vec<StoreId> = stopped.map(|store| store.id()).collect();

@@ -59,7 +59,7 @@ mod slow {
     fn each_incident_is_named_at_its_end_and_cured() {
         assert_eq!(ENDINGS.len(), library::incident_ids().count(), "a new incident needs a row");
         let (mut score, mut wrong) = (Score::default(), Vec::new());
-        for (id, code, incident) in seeds::sample(ENDINGS, 5) {
+        for (id, code, incident) in ENDINGS {
             let mut run = played(id, 0, steps(id));
             let (_, findings) = exam::diagnose(&mut run);
             if !findings.iter().any(|it| (it.code, it.incident) == (code, Some(incident))) {
@@ -76,9 +76,7 @@ mod slow {
     #[test]
     fn no_step_gets_a_false_all_clear_or_harmful_advice() {
         let mut score = Score::default();
-        for (id, side) in
-            seeds::sample(library::incident_ids().flat_map(|id| [(id, 0), (id, 1)]), 9)
-        {
+        for (id, side) in library::incident_ids().flat_map(|id| [(id, 0), (id, 1)]) {
             // The other test has the last step of the release with the bug.
             for step in 1..steps(id) + side {
                 // `proposed` logs the warning of 8.5.8 once and gives up. No release does, so the

@@ -265,7 +265,7 @@ mod slow {
         let chosen = std::env::var("CURES").unwrap_or_default();
         let (mut steps, mut wrong) = (Vec::new(), Vec::new());
         let cases = Case::all().into_iter().filter(|case| case.value("case").contains(&chosen));
-        for case in seeds::sample(cases, 7) {
+        for case in cases {
             for release in case.releases() {
                 let mut run = case.broken(release);
                 let tried = case.cure(&mut run).and_then(|cure| {
@@ -284,7 +284,7 @@ mod slow {
         let untried: Vec<_> = KINDS.split(' ').filter(|it| !kinds.contains(*it)).collect();
         let unlisted: Vec<_> =
             kinds.iter().filter(|it| KINDS.split(' ').all(|k| k != *it)).collect();
-        if chosen.is_empty() && seeds::takes_all_cases() {
+        if chosen.is_empty() {
             assert!(untried.is_empty(), "no case has {untried:?}");
         }
         assert!(unlisted.is_empty(), "KINDS lacks {unlisted:?}");

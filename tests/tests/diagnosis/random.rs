@@ -35,7 +35,7 @@ const PROMISES: [&str; 7] = [
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_simulation_examines_the_diagnosis() {
-    let seeds = seeds::range(20, SEEDS);
+    let seeds = seeds::range(SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.clone().for_each(|seed| examine_seed(seed, &mut score));
@@ -59,7 +59,7 @@ fn the_simulation_examines_the_diagnosis() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
-    let seeds = seeds::range(40, BUSY_SEEDS);
+    let seeds = seeds::range(BUSY_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.for_each(|seed| busy::examine(seed, &mut score));
@@ -71,7 +71,7 @@ fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn no_harm_comes_from_a_second_trouble_or_the_next_shift() {
-    let seeds = seeds::range(12, TROUBLED_SEEDS);
+    let seeds = seeds::range(TROUBLED_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.clone().for_each(|seed| shifts::examine(seed, &mut score));
@@ -86,7 +86,7 @@ fn no_harm_comes_from_a_second_trouble_or_the_next_shift() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn no_cure_hits_a_node_that_has_returned() {
-    let seeds = seeds::range(30, TROUBLED_SEEDS);
+    let seeds = seeds::range(TROUBLED_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.for_each(|seed| returns::examine(seed, &mut score));
@@ -103,7 +103,7 @@ fn no_cure_hits_a_node_that_has_returned() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn tiup_finishes_a_safe_command_and_force_makes_none_safer() {
-    let seeds = seeds::range(20, TROUBLED_SEEDS);
+    let seeds = seeds::range(TROUBLED_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.for_each(|seed| tiup::examine(seed, &mut score));
@@ -118,7 +118,7 @@ fn tiup_finishes_a_safe_command_and_force_makes_none_safer() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn a_silent_store_fares_as_its_report_says() {
-    let seeds = seeds::range(10, REBUILD_SEEDS);
+    let seeds = seeds::range(REBUILD_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.for_each(|seed| rebuild::examine(seed, &mut score));

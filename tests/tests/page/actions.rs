@@ -53,7 +53,7 @@ mod slow {
     fn every_line_can_be_read_and_is_named_in_both_languages() {
         // Most lines are offered in many menus.
         let mut parsed = BTreeMap::new();
-        for id in seeds::sample(library::incident_ids(), 4) {
+        for id in library::incident_ids() {
             at_moments(id, |_, view| {
                 for thing in things(&view) {
                     let (en, zh) =
@@ -122,7 +122,7 @@ mod slow {
         at_moments("tikv-18440", |run, view| {
             let disabled =
                 all_of(&view).into_iter().filter(|action| action.disabled_reason.is_some());
-            for action in seeds::sample(disabled, 7) {
+            for action in disabled {
                 if !matches!(action.request, Request::Command(_)) {
                     continue;
                 }
@@ -233,7 +233,7 @@ mod slow {
             lines.extend(all_of(&view).into_iter().map(|action| action.request.to_string()));
         });
         let (mut lost, mut tried) = (Vec::new(), BTreeSet::new());
-        for line in seeds::sample(&lines, 5) {
+        for line in &lines {
             let bare = line.trim_end_matches(';');
             for (at, _) in bare.match_indices(' ') {
                 let begun = &bare[..=at];

@@ -219,7 +219,7 @@ mod slow {
     #[test]
     fn advice_in_the_incidents_keeps_its_promise() {
         let mut count = Count::default();
-        for id in seeds::sample(library::incident_ids(), 6) {
+        for id in library::incident_ids() {
             let scenario = library::load(id).expect("the id is one of the list");
             for release in scenario.releases {
                 let run = Run::from_releases(scenario.clone(), &[release], None);
@@ -234,9 +234,7 @@ mod slow {
             }
         }
         assert!(count.given > 0 && count.recoveries > 0, "no recovery was advised");
-        if seeds::takes_all_cases() {
-            count.assert_enough();
-        }
+        count.assert_enough();
     }
 }
 
@@ -246,7 +244,7 @@ mod random {
     #[test]
     fn advice_in_random_runs_keeps_its_promise() {
         let mut count = Count::default();
-        let seeds = seeds::range(3, SEEDS);
+        let seeds = seeds::range(SEEDS);
         for seed in seeds.clone() {
             let RandomPlan { setup, release, actions, .. } =
                 RandomPlan::for_release(seed, Release::V8_5_8);

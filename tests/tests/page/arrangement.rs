@@ -288,7 +288,7 @@ mod slow {
     fn cards_keep_their_places_in_each_story_lesson_and_act_of_the_tour() {
         let ids = library::incident_ids().chain(library::tour_ids());
         let mut steady_steps = 0;
-        for id in seeds::sample(ids.chain(library::LESSONS.iter().copied()), 4) {
+        for id in ids.chain(library::LESSONS.iter().copied()) {
             let mut scenario = library::load(id).expect("it is in the library");
             scenario.steps.retain(|step| !step.optional);
             let story = Story::from_scenario(&scenario);

@@ -60,7 +60,7 @@ fn play_story(id: &str) -> Story {
 
 fn assert_legible(ids: impl Iterator<Item = &'static str>) {
     let mut found = Vec::new();
-    for story in seeds::sample(ids, 4).map(play_story) {
+    for story in ids.map(play_story) {
         assert!(!story.moments.is_empty(), "{}", story.id);
         let task = story.task.iter().map(|task| &task.start);
         for moment in story.moments.iter().chain(task) {

@@ -250,7 +250,7 @@ mod slow {
     #[test]
     fn each_story_fits_its_run() {
         let mut faults = Vec::new();
-        for scenario in seeds::sample(library::incident_ids(), 4).filter_map(library::load) {
+        for scenario in library::incident_ids().filter_map(library::load) {
             check_texts(&scenario, &mut faults);
             let story = Story::from_scenario(&scenario);
             for (at, moment) in story.moments.iter().enumerate() {
@@ -281,7 +281,7 @@ mod slow {
     fn each_step_of_the_lessons_and_the_tour_has_its_scene() {
         let mut faults = Vec::new();
         let ids = library::LESSONS.iter().copied().chain(library::tour_ids());
-        for scenario in seeds::sample(ids, 4).filter_map(library::load) {
+        for scenario in ids.filter_map(library::load) {
             let mut story = Story::from_scenario(&Scenario { exercise: None, ..scenario });
             let steps = story.scenario.steps.iter().filter(|step| !step.optional);
             let steps = steps.skip(story.setup_step_count);

@@ -924,7 +924,7 @@ mod random {
     #[test]
     fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions() {
         const SEEDS: u64 = 24;
-        let seeds = seeds::range(4, SEEDS);
+        let seeds = seeds::range(SEEDS);
         let (mut marks, mut healths, mut headlines) = (Vec::new(), Vec::new(), Vec::new());
         for seed in seeds.clone() {
             let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));

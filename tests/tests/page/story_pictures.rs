@@ -110,7 +110,7 @@ mod slow {
 
     #[test]
     fn pds_bar_says_what_it_lists_in_every_format() {
-        for id in seeds::sample(library::incident_ids(), 4) {
+        for id in library::incident_ids() {
             let story = play_story(id);
             for (moment, step) in story.moments.iter().zip(&story.scenario.steps) {
                 let expected: &[&str] = match drawing_kind(step) {

@@ -91,7 +91,7 @@ mod slow {
     fn the_first_seeds_of_the_sweep_find_what_is_recorded() {
         let swept = |release| {
             let mut summary = Summary::new(release);
-            for seed in seeds::sample(0..SEEDS, 10) {
+            for seed in 0..SEEDS {
                 summary.count(
                     seed,
                     &SweepRun::from_plan(&RandomPlan::for_release(seed, release)).findings,
@@ -104,8 +104,6 @@ mod slow {
             let threads = TABLED.map(|release| scope.spawn(move || swept(release)));
             threads.into_iter().map(|thread| thread.join().expect("nothing fails")).collect()
         });
-        if seeds::takes_all_cases() {
-            golden::compare("sweep-findings.txt", &table(&summaries));
-        }
+        golden::compare("sweep-findings.txt", &table(&summaries));
     }
 }

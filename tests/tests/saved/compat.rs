@@ -788,7 +788,7 @@ mod slow {
     #[test]
     fn links_hold_the_runs_that_their_version_recorded() -> Result<()> {
         for commit in [OLD, RELEASED] {
-            for File { path, text } in seeds::sample(fixtures(commit, "links", 14), 3) {
+            for File { path, text } in fixtures(commit, "links", 14) {
                 // The front page adds the revision to the short addresses of the first commit.
                 let text = if commit == OLD { text.replace("\n?", "\n?rev=1&") } else { text };
                 let saved = open_line(&text, 1);

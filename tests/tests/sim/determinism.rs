@@ -53,7 +53,7 @@ mod random {
 
     #[test]
     fn no_seed_breaks_an_invariant() {
-        for seed in seeds::range(30, CHECKED) {
+        for seed in seeds::range(CHECKED) {
             let outcome = random_run(seed);
             assert!(
                 outcome.violations.is_empty(),
@@ -67,7 +67,7 @@ mod random {
 
     #[test]
     fn how_time_is_sliced_changes_nothing() {
-        for seed in seeds::range(40, COMPARED.end).step_by(5) {
+        for seed in seeds::range(COMPARED.end).step_by(5) {
             let plan = RandomPlan::from_seed(seed);
             let whole = plan.run(u64::MAX);
             for slice_ms in [9, 130, 16_667] {
@@ -78,7 +78,7 @@ mod random {
 
     #[test]
     fn seeds_tell_runs_apart() {
-        let seeds = seeds::range(40, COMPARED.end).step_by(5);
+        let seeds = seeds::range(COMPARED.end).step_by(5);
         let all: std::collections::BTreeSet<u64> =
             seeds.clone().map(|seed| random_run(seed).fingerprint).collect();
         assert_eq!(all.len(), seeds.count());

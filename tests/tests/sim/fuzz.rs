@@ -204,7 +204,7 @@ fn try_cases(text: &str) {
 
 /// Tries what each seed makes of a corpus; `share` of the seeds, since some tries cost more.
 fn fuzz(corpus: &[String], share: u64, attempt: impl FnMut(&str)) {
-    let Range { start, end } = seeds::range(400, SEEDS);
+    let Range { start, end } = seeds::range(SEEDS);
     try_seeds(start..start + (end - start).div_ceil(share), corpus, attempt);
 }
 

@@ -122,6 +122,6 @@ mod random {
 
     #[test]
     fn splits_and_merges_end_well_under_random_faults() {
-        seeds::range(3, 20).for_each(|seed| random_faults(seed + 1));
+        seeds::range(20).for_each(|seed| random_faults(seed + 1));
     }
 }

@@ -162,7 +162,7 @@ mod random {
     #[test]
     fn random_sessions_do_not_panic() {
         let rules = Rules::read();
-        let seeds = seeds::range(20, SEEDS);
+        let seeds = seeds::range(SEEDS);
         let mut reached = BTreeSet::new();
         let mut panics: BTreeMap<String, (Vec<u64>, String)> = BTreeMap::new();
         for seed in seeds.clone() {

@@ -93,7 +93,7 @@ fn check_command_table(commit: &str, count: usize) -> Result<()> {
     let rows: Vec<Vec<&str>> = table.lines().skip(1).map(|row| row.split('\t').collect()).collect();
     assert_eq!(rows.len(), count);
     let mut faults = Vec::new();
-    for row in seeds::sample(rows, 4) {
+    for row in rows {
         let [command, status, file] = row[..] else { bail!("not three columns: {row:?}") };
         // `figure` needs a built site, so `site.rs` runs it.
         if command.contains("regionscope figure ") {
@@ -472,7 +472,7 @@ mod slow {
             let recorded = fs::read_to_string(folder.join("commands.txt"))?;
             let calls: Vec<&str> = recorded.split("$ regionscope ").skip(1).collect();
             assert!(calls.len() >= least, "{commit}");
-            for recorded in seeds::sample(calls, 4) {
+            for recorded in calls {
                 let mut lines = recorded.lines().filter(|l| !l.is_empty() && !l.starts_with('#'));
                 let line = lines.next().context("a command line")?;
                 faults.extend(broken_promises(commit, line, &promised(&folder, lines)?)?);
@@ -582,7 +582,7 @@ mod slow {
             ("dac5397d", "own-course.txt", 2),
             ("bf39e856", "own-course.txt", 2),
         ];
-        for (commit, file, lessons) in seeds::sample(files, 4) {
+        for (commit, file, lessons) in files {
             let output = call(&fixtures(commit), &format!("check {file}"));
             assert!(output.status.success(), "{file}: {output:?}");
             let text = String::from_utf8(output.stdout)?;

@@ -12,7 +12,6 @@ use crate::shell::{CAPS, regionscope};
 const ANSWERS: &str = "../../../tests/inputs/answers";
 
 fn assert_works(ids: &[&str], variants: &str) {
-    let ids: Vec<&str> = seeds::sample(ids, 5).copied().collect();
     let arguments = format!("check {variants} {}", ids.join(" "));
     let (status, text) = outcome(&mut regionscope("true", &arguments, ""));
     assert_eq!(status, Some(0), "{text}");

@@ -193,7 +193,7 @@ mod slow {
             "select a\n",
             "\u{A0}",
         ];
-        for pattern in seeds::sample(patterns, 6) {
+        for pattern in patterns {
             let text = pattern.repeat((1 << 18) / pattern.len());
             let endless = BufReader::new(text.as_bytes().chain(text.as_bytes()));
             let mut reader = Reader::default();
@@ -218,7 +218,7 @@ mod random {
         for folder in env::var_os("FUZZ_FOLDERS").iter().flat_map(env::split_paths) {
             add_files(&folder, &mut corpus);
         }
-        for seed in seeds::range(400, 2_000) {
+        for seed in seeds::range(2_000) {
             let mut prng = Prng::new(seed);
             let files = [(); 2].map(|()| {
                 let text = damaged(&corpus, &mut prng);

@@ -395,7 +395,7 @@ mod random {
     #[test]
     fn whole_clusters_fare_as_rehearsed() {
         let mut seen = BTreeMap::new();
-        for seed in seeds::range(10, 40) {
+        for seed in seeds::range(40) {
             let case = Case::of(seed);
             let rehearsal = simulate_recovery(&case.snapshot, &case.failed, case.release)
                 .unwrap_or_else(|| panic!("seed {seed}: PD accepts the command"));

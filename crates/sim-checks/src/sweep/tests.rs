@@ -298,7 +298,7 @@ mod random {
     #[test]
     fn nothing_fails_under_8_5_8_but_what_is_listed() {
         let mut summary = Summary::new(Release::V8_5_8);
-        for seed in seeds::range(10, 60) {
+        for seed in seeds::range(60) {
             let plan = RandomPlan::for_release(seed, Release::V8_5_8);
             summary.count(seed, &SweepRun::from_plan(&plan).findings);
         }
@@ -307,7 +307,7 @@ mod random {
 
     #[test]
     fn every_drawn_command_is_read_as_it_was_written() {
-        for seed in seeds::range(60, 300) {
+        for seed in seeds::range(300) {
             for plan in
                 [RandomPlan::from_seed(seed), RandomPlan::for_release(seed, Release::V8_5_8)]
             {

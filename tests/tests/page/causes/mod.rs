@@ -341,7 +341,7 @@ mod random {
     #[test]
     fn each_mechanism_that_is_named_after_an_incident_shows_in_the_events() {
         const SEEDS: u64 = 48;
-        let seeds = seeds::range(4, SEEDS);
+        let seeds = seeds::range(SEEDS);
         let mut named = Vec::new();
         let mut failures = Vec::new();
         for seed in seeds.clone() {

@@ -304,7 +304,7 @@ mod random {
     #[test]
     fn what_is_said_after_an_incident_is_true_of_each_release() {
         const SEEDS: u64 = 32;
-        let seeds = seeds::range(3, SEEDS);
+        let seeds = seeds::range(SEEDS);
         let mut kinds = Vec::new();
         let mut failures = Vec::new();
         for seed in seeds.clone() {

@@ -340,7 +340,7 @@ mod slow {
 
     #[test]
     fn at_the_end_of_every_incident_each_switch_flips_its_store_and_nothing_else_changes() {
-        for id in seeds::sample(library::incident_ids(), 5) {
+        for id in library::incident_ids() {
             let mut model = played_through(id);
             let scene = model.shown.focus().scene.clone();
             let switches = switches(&mut model);

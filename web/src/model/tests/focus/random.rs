@@ -30,7 +30,7 @@ type Coverage = SortedSet<&'static str>;
 
 #[test]
 fn each_part_of_the_screen_follows_the_focus() {
-    let seeds = seeds::range(4, SEEDS_IN_CI);
+    let seeds = seeds::range(SEEDS_IN_CI);
     let mut coverage = Coverage::new();
     let mut failures = Vec::new();
     for seed in seeds.clone() {

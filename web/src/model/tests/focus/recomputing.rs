@@ -26,7 +26,7 @@ mod random {
     #[test]
     fn deriving_everything_anew_gives_what_the_caches_hold() {
         let mut checks_while_playing = 0;
-        for seed in seeds::range(7, 21) {
+        for seed in seeds::range(21) {
             checks_while_playing += play(seed);
         }
         assert!(checks_while_playing > 0);
