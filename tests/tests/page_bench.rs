@@ -1,5 +1,5 @@
 //! What the page takes in a real browser, for `cargo xtask bench`: one line a row, the row's name
-//! and what was measured, with a tab between.
+//! and what was measured, with a tab between. Arguments choose some of the [`PARTS`] by name.
 #![expect(clippy::print_stdout, reason = "a bench prints what it measured")]
 
 use anyhow::{Context, Result, ensure};
@@ -25,43 +25,105 @@ const SHAPES_MOVE: &str = ".p-shapes";
 /// The button of the distance that is not shown.
 const OTHER_DISTANCE: &str = "[data-touch^=distance][aria-pressed=false]";
 
+type Measurement = fn(&Browser) -> Result<()>;
+
+/// Each part starts in a new browser, so that its figures do not depend on the parts before it.
+const PARTS: [(&str, Measurement); 10] = [
+    ("idle", idle),
+    ("frame", frames_in_playground),
+    ("movement", zooming_in_playground),
+    ("click", clicks_in_playground),
+    ("wasm", wasm),
+    ("frame-lab", frames_in_incident),
+    ("movement-lab", zooming_in_incident),
+    ("scrub", looking_back_in_incident),
+    ("large-page", large),
+    ("figures", figures),
+];
+
 fn main() -> Result<()> {
-    let browser = Browser::with_own_process()?;
-    playground::open(&browser)?;
-    idle(&browser)?;
-    show_both(&browser)?;
-    let without_panel = frames(&browser, MESSAGES_FLY)?;
+    // Cargo also passes on its own flags, such as `--quiet`.
+    let chosen: Vec<_> = std::env::args().skip(1).filter(|word| !word.starts_with('-')).collect();
+    for (name, measure_part) in PARTS {
+        if chosen.is_empty() || chosen.iter().any(|argument| argument == name) {
+            measure_part(&Browser::with_own_process()?).context(name)?;
+        }
+    }
+    Ok(())
+}
+
+fn frames_in_playground(browser: &Browser) -> Result<()> {
+    open_playground_with_both(browser)?;
+    let without_panel = frames(browser, MESSAGES_FLY)?;
     println!("frame\t{without_panel}");
+
     browser.test_id("toggle-lab")?.click()?;
     browser.test_id("inspect-region")?.click()?;
-    let with_panel = frames(&browser, MESSAGES_FLY)?;
+    let with_panel = frames(browser, MESSAGES_FLY)?;
     println!("frame-panel\t{:.1} x: {with_panel}", with_panel.p95_ms / without_panel.p95_ms);
-    tests::page::click_in_menu(&browser, "tools", "toggle-lab")?;
-    println!("movement\t{}", movements(&browser)?);
-    browser.without_waiting(|| clicks(&browser))?;
-    drop(browser);
+    Ok(())
+}
 
-    let browser = Browser::with_own_process()?;
-    tests::page::open_lab(&browser)?;
-    wasm(&browser)?;
-    show_both(&browser)?;
+fn zooming_in_playground(browser: &Browser) -> Result<()> {
+    open_playground_with_both(browser)?;
+    println!("movement\t{}", movements(browser)?);
+    Ok(())
+}
+
+fn clicks_in_playground(browser: &Browser) -> Result<()> {
+    open_playground_with_both(browser)?;
+    browser.without_waiting(|| clicks(browser))
+}
+
+fn frames_in_incident(browser: &Browser) -> Result<()> {
+    play_incident(browser)?;
+    println!("frame-lab\t{}", frames(browser, MESSAGES_FLY)?);
+    Ok(())
+}
+
+fn zooming_in_incident(browser: &Browser) -> Result<()> {
+    play_incident(browser)?;
+    println!("movement-lab\t{}", movements(browser)?);
+    Ok(())
+}
+
+fn looking_back_in_incident(browser: &Browser) -> Result<()> {
+    play_incident(browser)?;
+    scrubbing(browser)?;
+    branching(browser)?;
+    memory(browser)
+}
+
+/// Opens the front page with both releases side by side.
+fn open_playground_with_both(browser: &Browser) -> Result<()> {
+    playground::open(browser)?;
+    show_both(browser)?;
+    wait_for_offline_copy(browser)
+}
+
+/// Starts to play all steps of tikv-18440 in the lab, in both releases and at a constant speed.
+fn play_incident(browser: &Browser) -> Result<()> {
+    tests::page::open_lab(browser)?;
+    show_both(browser)?;
+    wait_for_offline_copy(browser)?;
     browser.test_id("skip-quiet")?.click()?;
     browser.test_id("play-all")?.click()?;
-    browser.test_id("inspect-story")?.click()?;
-    println!("frame-lab\t{}", frames(&browser, MESSAGES_FLY)?);
-    println!("movement-lab\t{}", movements(&browser)?);
-    scrubbing(&browser)?;
-    branching(&browser)?;
-    memory(&browser)?;
-    large(&browser)?;
-    figures(&browser)
+    browser.test_id("inspect-story")?.click()
+}
+
+/// Two seconds after its start, a page stores itself for offline use, which keeps a core busy.
+fn wait_for_offline_copy(browser: &Browser) -> Result<()> {
+    wait_ms(browser, 4_000)
+}
+
+fn wait_ms(browser: &Browser, ms: u32) -> Result<()> {
+    let script = "return new Promise(done => setTimeout(done, arguments[0]))";
+    browser.execute(script, &[json!(ms)]).map(drop)
 }
 
 /// The share of ten seconds in which the main thread is busy, once the page has settled.
 fn idle(browser: &Browser) -> Result<()> {
-    let wait = |ms: u32| {
-        browser.execute("return new Promise(done => setTimeout(done, arguments[0]))", &[json!(ms)])
-    };
+    playground::open(browser)?;
     let seconds = || -> Result<[f64; 2]> {
         let ask = json!({ "cmd": "Performance.getMetrics", "params": {} });
         let answer = browser.session().post("goog/cdp/execute", &ask)?;
@@ -70,9 +132,9 @@ fn idle(browser: &Browser) -> Result<()> {
         Ok([number(&named("TaskDuration")?["value"])?, number(&named("Timestamp")?["value"])?])
     };
     browser.devtools("Performance.enable", &json!({}))?;
-    wait(5_000)?;
+    wait_for_offline_copy(browser)?;
     let [busy_before, begin] = seconds()?;
-    wait(10_000)?;
+    wait_ms(browser, 10_000)?;
     let [busy, end] = seconds()?;
     println!("idle\t{:.1}%", 100.0 * (busy - busy_before) / (end - begin));
     Ok(())
@@ -103,6 +165,7 @@ fn measure<const N: usize>(browser: &Browser, script: &str) -> Result<[f64; N]> 
 
 /// The bench_workload in wasm, in milliseconds; the fingerprint is the native one.
 fn wasm(browser: &Browser) -> Result<()> {
+    tests::page::open_lab(browser)?;
     let script = "return import('./probes/probes.js').then(page => page.default().then(() => {
         const times = [];
         let fingerprint = '';
@@ -221,9 +284,10 @@ fn scrubbing(browser: &Browser) -> Result<()> {
     pause_if_playing(browser)?;
     let script = "const slider = document.querySelector('[data-testid=scrubber]');
         const shown = () => document.querySelector('[data-testid=elapsed]').dataset.ms;
-        const times = []; let place = 1;
-        const one = () => new Promise(done => requestAnimationFrame(() => {
-            place = (place * 7919 + 104729) % +slider.max;
+        const times = [], MOVES = 120;
+        const one = move => new Promise(done => requestAnimationFrame(() => {
+            // The handle jumps back and forth, to the same shares of the line in each run.
+            const place = Math.round((move * 47 % MOVES) / MOVES * slider.max);
             const before = shown(), start = performance.now();
             slider.value = place;
             slider.dispatchEvent(new Event('input', { bubbles: true }));
@@ -238,7 +302,7 @@ fn scrubbing(browser: &Browser) -> Result<()> {
             channel.port2.postMessage(0);
         }));
         return (async () => {
-            for (let move = 0; move < 120; move++) await one();
+            for (let move = 0; move < MOVES; move++) await one(move);
             return [percentile(times, 0.95), percentile(times, 0.5)];
         })();";
     let [p95, median] = measure(browser, script)?;
@@ -288,6 +352,7 @@ fn memory(browser: &Browser) -> Result<()> {
 
 /// One live cluster of 100 stores and 10,000 Regions, of which 100 are written each second.
 fn large(browser: &Browser) -> Result<()> {
+    tests::page::open_lab(browser)?;
     browser.test_id("open-share")?.click()?;
     browser.type_all("paste", &large_scenario())?;
     browser.test_id("open-pasted")?.click()?;

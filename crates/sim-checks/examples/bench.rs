@@ -1,5 +1,5 @@
 //! Benchmarks of the simulation, for `cargo xtask bench`. Each line of output is a row's name and
-//! its measurement, with a tab between.
+//! its measurement, with a tab between. Arguments choose some of the [`PARTS`] by name.
 //!
 //! The baseline is a bare loop over raft-rs that passes as many messages as the simulated cluster.
 //! The ratio of the two, measured in turn in one process, is the simulation's overhead.
@@ -12,6 +12,7 @@ use std::collections::VecDeque;
 use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
+use cpu_time::ProcessTime;
 use explore::{Comparison, ExploreProgress, Host, OneCore, Rerun, Search, SearchGoal};
 use raft::eraftpb::{ConfState, Message};
 use raft::storage::MemStorage;
@@ -27,12 +28,25 @@ use sim_checks::bench_workload::ten_minutes;
 /// How often each benchmark is repeated; the median counts.
 const RUNS: usize = 7;
 
-fn main() {
-    // The argument `stopped-store` selects that benchmark alone.
-    if std::env::args().any(|argument| argument == "stopped-store") {
-        return bench_stopped_store();
-    }
+const PARTS: [(&str, fn()); 5] = [
+    ("incident", bench_incident),
+    ("large", bench_large_cluster),
+    ("stopped-store", bench_stopped_store),
+    ("releases", bench_releases),
+    ("tries", bench_search),
+];
 
+fn main() {
+    let chosen: Vec<String> = std::env::args().skip(1).collect();
+    for (name, measure_part) in PARTS {
+        if chosen.is_empty() || chosen.iter().any(|argument| argument == name) {
+            measure_part();
+        }
+    }
+}
+
+/// Measures ten minutes of tikv#18440 against the baseline.
+fn bench_incident() {
     let messages = ten_minutes().delivered_messages();
     let mut simulated = Vec::new();
     let mut bare = Vec::new();
@@ -44,9 +58,6 @@ fn main() {
     let ratio = simulated.as_secs_f64() / bare.as_secs_f64();
     println!("incident\t{ratio:.2} x bare raft-rs ({messages} messages)");
     println!("native-ms\t{}", simulated.as_millis());
-    bench_large_cluster();
-    bench_stopped_store();
-    bench_exploring();
 }
 
 /// A host with one thread, which records the time until a comparison's first provisional answer.
@@ -63,9 +74,9 @@ impl Host for FirstAnswerTimer {
     }
 }
 
-/// Measures comparing all releases, and the search for differences. Both run on one core, so that
-/// the figures do not depend on how many a machine has.
-fn bench_exploring() {
+/// Measures comparing all releases. It runs on one core, so that the figures do not depend on how
+/// many a machine has.
+fn bench_releases() {
     // One run is what `regionscope run tikv-18440` plays: both releases, to the incident's end.
     let incident = library::load("tikv-18440").expect("it is an incident");
     let one_run = || {
@@ -75,14 +86,20 @@ fn bench_exploring() {
     let one_run_s = median((0..RUNS).map(|_| time(one_run)).collect()).as_secs_f64();
     let rerun = Rerun::from_saved(SavedRun::at_start(incident));
     let host = FirstAnswerTimer { started_at: Instant::now(), elapsed: OnceLock::new() };
+    let processor_time = ProcessTime::now();
     let whole = time(|| drop(Comparison::from_rerun(&rerun, &host)));
+    println!("releases-cpu\t{:.1} s", processor_time.elapsed().as_secs_f64());
+
     let provisional = *host.elapsed.get().expect("a line was played");
     for (row, elapsed) in [("releases", whole), ("releases-provisional", provisional)] {
         let seconds = elapsed.as_secs_f64();
         let runs = seconds / one_run_s;
         println!("{row}\t{runs:.0} x one run ({seconds:.1} s against {one_run_s:.2} s)");
     }
+}
 
+/// Measures the search for differences, on one core.
+fn bench_search() {
     const TRIES: u64 = 960;
     let cluster = library::load(library::PLAYGROUND).expect("it is in the library");
     let goal = SearchGoal::Difference(Release::V8_5_2, Release::V8_5_8);

@@ -2,7 +2,7 @@
 //!
 //! The example `bench` of `sim-checks` measures the simulation, `plan_bench` of `diagnosis` the
 //! plan, and the test `page_bench` the page. Each prints a line `ROW<tab>MEASURED` for every `row`
-//! of [`BUDGETS`] that it measures.
+//! of [`BUDGETS`] that it measures. The measurement begins with the number that counts.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -29,13 +29,17 @@ struct Budget {
     limit: &'static str,
 }
 
-const BUDGETS: [Budget; 28] = [
+/// How often each measurement is taken. The table shows the median.
+const RUNS: usize = 3;
+
+const BUDGETS: [Budget; 29] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1300 KB" },
     Budget { row: "idle", description: "main thread while the front page only runs", limit: "8%" },
     Budget { row: "serve", description: "serve, until it has the front page", limit: "0.5 s" },
     Budget { row: "incident", description: "the incident, 10 min, one cluster, native", limit: "" },
     Budget { row: "releases", description: "releases tikv-18440, one core", limit: "60 x one run" },
+    Budget { row: "releases-cpu", description: "the same in processor time", limit: "" },
     Budget {
         row: "releases-provisional",
         description: "the same until its provisional answer",
@@ -138,10 +142,10 @@ fn measure_native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     }
     quiet::run(&mut cargo, "compiling the benches")?;
 
-    let mut measured = BTreeMap::from([("serve".to_owned(), measure_serve_startup(workspace)?)]);
+    let mut measured = medians(|| Ok(format!("serve\t{}", measure_serve_startup(workspace)?)))?;
     for (_, example) in examples {
         let program = workspace.target().join("release/examples").join(example);
-        measured.extend(read_measurements(&mut workspace.command(program))?);
+        measured.extend(medians(|| run_bench(&mut workspace.command(&program)))?);
     }
     Ok(measured)
 }
@@ -181,16 +185,52 @@ fn fetch_front_page(program: &mut Child) -> Result<()> {
 fn measure_in_browser(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     browsers::ensure_chromium(workspace)?;
     let server = page::serve(&page::copy_for_tests(workspace, Some(Profile::Release))?, 0)?;
-    read_measurements(
-        browser_tests::command(workspace, "page_bench", &page::lab_url(&server)).arg("--quiet"),
-    )
+    let mut page_bench = browser_tests::command(workspace, "page_bench", &page::lab_url(&server));
+    page_bench.arg("--quiet");
+    medians(|| run_bench(&mut page_bench))
 }
 
-/// Runs a measuring program, and collects its lines `ROW<tab>MEASURED`.
-fn read_measurements(program: &mut Command) -> Result<BTreeMap<String, String>> {
+/// Runs a measuring program, and returns its output.
+fn run_bench(program: &mut Command) -> Result<String> {
     let output = program.stderr(Stdio::inherit()).output().context("cannot start a bench")?;
     ensure!(output.status.success(), "a bench failed");
-    let text = String::from_utf8_lossy(&output.stdout);
-    let rows = text.lines().filter_map(|line| line.split_once('\t'));
-    Ok(rows.map(|(row, measured)| (row.to_string(), measured.to_string())).collect())
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+/// Calls `measure` [`RUNS`] times for its lines `ROW<tab>MEASURED`, and returns each row's median.
+fn medians(mut measure: impl FnMut() -> Result<String>) -> Result<BTreeMap<String, String>> {
+    let mut results_by_row: BTreeMap<String, Vec<(f64, String)>> = BTreeMap::new();
+    for _ in 0..RUNS {
+        for (row, measured) in measure()?.lines().filter_map(|line| line.split_once('\t')) {
+            let first_word = measured.split([' ', '%']).next().unwrap_or_default();
+            let number = first_word.parse().with_context(|| format!("{row} is {measured:?}"))?;
+            results_by_row.entry(row.to_owned()).or_default().push((number, measured.to_owned()));
+        }
+    }
+
+    let mut medians = BTreeMap::new();
+    for (row, mut results) in results_by_row {
+        results.sort_by(|(a, _), (b, _)| a.total_cmp(b));
+        let (_, median) = results.swap_remove(results.len() / 2);
+        medians.insert(row, median);
+    }
+    Ok(medians)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_row_gets_the_median_of_its_own_numbers() -> Result<()> {
+        let mut outputs = vec![
+            "click\t100 ms (median 1)\nidle\t8.5%",
+            "click\t9 ms (median 2)\nidle\t11.0%",
+            "a remark\nclick\t95 ms (median 3)\nidle\t7.0%",
+        ];
+        let measured = medians(|| Ok(outputs.remove(0).to_owned()))?;
+        assert_eq!(measured["click"], "95 ms (median 3)");
+        assert_eq!(measured["idle"], "8.5%");
+        Ok(())
+    }
 }
