@@ -51,17 +51,22 @@ fn row(usage: &str, help: &str) -> String {
 }
 
 #[test]
-fn the_command_line_page_has_every_command_and_flag() {
+fn the_command_line_page_has_every_command() {
     let page = include_str!("../../../docs/command-line.md");
     for command in Arguments::command().get_subcommands().filter(|command| !command.is_hide_set()) {
+        let heading = format!("### {}", command.get_name());
+        assert!(page.lines().any(|line| line == heading), "`{heading}` is missing");
+    }
+}
+
+/// The manual leaves the arguments and flags to `--help`.
+#[test]
+fn the_help_describes_every_argument() {
+    for command in Arguments::command().get_subcommands().filter(|command| !command.is_hide_set()) {
         let name = command.get_name();
-        let section = page.split("\n### ").find(|section| section.lines().next() == Some(name));
-        let section = section.unwrap_or_else(|| panic!("`{name}` has no section"));
-        let shown = command.get_arguments().filter(|argument| !argument.is_hide_set());
-        for flag in shown.filter_map(|argument| argument.get_long()) {
-            let mut words = section.split(['`', ' ', '[', ']']);
-            let is_named = words.any(|word| word == format!("--{flag}"));
-            assert!(is_named, "`{name} --{flag}` is not described");
+        for argument in command.get_arguments().filter(|argument| !argument.is_hide_set()) {
+            let id = argument.get_id();
+            assert!(argument.get_help().is_some(), "`{name} --help` does not describe `{id}`");
         }
     }
 }
