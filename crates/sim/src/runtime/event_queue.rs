@@ -1,8 +1,6 @@
 //! The event queue: the messages and timers (*items*) that are due in the future, in order of time.
 //! Items with the same time keep the order in which they were scheduled.
 
-use std::collections::{BTreeMap, VecDeque};
-
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer};
 use crate::proto::message::{
@@ -11,6 +9,7 @@ use crate::proto::message::{
 };
 use crate::proto::request::RequestKind;
 use crate::runtime::network::{Envelope, Envelopes, MessageBody};
+use crate::runtime::time_queue::TimeQueue;
 
 #[derive(Debug)]
 pub(crate) enum Scheduled {
@@ -146,16 +145,14 @@ pub(crate) struct ConnectionTimer {
 
 #[derive(Debug, Default)]
 pub(crate) struct EventQueue {
-    /// A list for each moment, never empty. Messages come in bursts, so most of them join a list
-    /// and leave the tree as it is.
-    scheduled: BTreeMap<Millis, VecDeque<Scheduled>>,
+    scheduled: TimeQueue<Scheduled>,
     seq: u64,
 }
 
 impl EventQueue {
     pub(crate) fn push(&mut self, at: Millis, item: Scheduled) {
         self.seq += 1;
-        self.scheduled.entry(at).or_default().push_back(item);
+        self.scheduled.push(at, item);
     }
 
     /// Removes a snapshot that is on its way to the peer `to`, and the report of its completion.
@@ -171,33 +168,20 @@ impl EventQueue {
             }
             false
         };
-        self.scheduled.retain(|_, items| {
-            items.retain(|item| !is_snapshot(item));
-            !items.is_empty()
-        });
+        self.scheduled.retain(|item| !is_snapshot(item));
     }
 
     pub(crate) fn next_due_time(&self) -> Option<Millis> {
-        self.scheduled.first_key_value().map(|(at, _)| *at)
+        self.scheduled.next_due_time()
     }
 
     /// Removes the next item and returns it with its time, if it is due by `until`.
     pub(crate) fn pop(&mut self, until: Millis) -> Option<(Millis, Scheduled)> {
-        let mut earliest = self.scheduled.first_entry()?;
-        let at = *earliest.key();
-        if at > until {
-            return None;
-        }
-
-        let item = earliest.get_mut().pop_front()?;
-        if earliest.get().is_empty() {
-            earliest.remove();
-        }
-        Some((at, item))
+        self.scheduled.pop(until)
     }
 
     pub(crate) fn items(&self) -> impl Iterator<Item = &Scheduled> {
-        self.scheduled.values().flatten()
+        self.scheduled.items()
     }
 
     /// A number no other call has returned.

@@ -5,6 +5,7 @@
 pub(crate) mod context;
 pub(crate) mod event_queue;
 pub(crate) mod network;
+mod time_queue;
 pub(crate) mod machines;
 pub(crate) mod checker;
 pub(crate) mod client_stats;
