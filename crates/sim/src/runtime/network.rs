@@ -117,7 +117,10 @@ type DirectedLink = (Node, Node);
 /// Which messages get through, and how long they take.
 #[derive(Debug, Default)]
 pub(crate) struct Network {
-    zones: SortedMap<StoreId, String>,
+    /// Each zone has a number, because comparing the names for every message would be slow.
+    zone_numbers: SortedMap<String, usize>,
+    /// The number of each store's zone.
+    zones: SortedMap<StoreId, usize>,
     cut: SortedSet<DirectedLink>,
     delay: SortedMap<DirectedLink, u64>,
     /// The percentage of the matching messages that each fault affects.
@@ -131,7 +134,9 @@ pub(crate) struct Network {
 impl Network {
     /// Records the store's zone, which decides the latency of its links.
     pub(crate) fn set_zone(&mut self, store: StoreId, zone: &str) {
-        self.zones.insert(store, zone.to_string());
+        let next_number = self.zone_numbers.len();
+        let number = *self.zone_numbers.entry(zone.to_string()).or_insert(next_number);
+        self.zones.insert(store, number);
     }
 
     /// Registers a starting process at its address. Returns the number of its incarnation.

@@ -55,27 +55,25 @@ impl Store {
             if envelope.to.id < peer.id() {
                 return;
             }
-            if envelope.to.id > peer.id() {
-                // The region was given a new peer here, so the one that is here has been removed.
-                self.destroy_peer(region, DestroyReason::NotAMember, envelope.cause, ctx);
+            if envelope.to.id == peer.id() {
+                return self.deliver_to_peer(envelope, ctx);
             }
+            // The region was given a new peer here, so the one that is here has been removed.
+            self.destroy_peer(region, DestroyReason::NotAMember, envelope.cause, ctx);
         }
 
-        if !self.peers.contains_key(&region) {
-            // Nobody tells a store to create a peer. The new member's leader sends it a heartbeat,
-            // and the store creates the peer for it: without data, until a snapshot comes. TiKV:
-            // `fsm/store.rs:maybe_create_peer`.
-            if !self.may_create(&envelope, ctx) {
-                return;
-            }
-            // Another peer here still has these keys: it has not applied the split that makes the
-            // region. The split will create the peer, with its data.
-            if envelope.range.as_ref().is_some_and(|range| self.overlaps_other_region(range)) {
-                return self.keep_early_vote(envelope);
-            }
-            self.create_peer(&envelope, ctx);
+        // Nobody tells a store to create a peer. The new member's leader sends it a heartbeat, and
+        // the store creates the peer for it: without data, until a snapshot comes. TiKV:
+        // `fsm/store.rs:maybe_create_peer`.
+        if !self.may_create(&envelope, ctx) {
+            return;
         }
-
+        // Another peer here still has these keys: it has not applied the split that makes the
+        // region. The split will create the peer, with its data.
+        if envelope.range.as_ref().is_some_and(|range| self.overlaps_other_region(range)) {
+            return self.keep_early_vote(envelope);
+        }
+        self.create_peer(&envelope, ctx);
         self.deliver_to_peer(envelope, ctx);
     }
 

@@ -391,9 +391,8 @@ impl Store {
     ) {
         let peer = self.peers.get_mut(&timer.region).filter(|peer| peer.serial == timer.serial);
         if let Some(peer) = peer {
-            let mut out = Outbox::default();
-            f(peer, ctx, &mut out);
-            self.finish_peer_step(timer.region, out, ctx);
+            let out = peer.run_step(ctx, f);
+            self.finish_peer_step(out, ctx);
         }
     }
 
@@ -405,17 +404,13 @@ impl Store {
         f: impl FnOnce(&mut PeerFsm, &mut Context, &mut Outbox),
     ) {
         if let Some(peer) = self.peers.get_mut(&region) {
-            let mut out = Outbox::default();
-            f(peer, ctx, &mut out);
-            self.finish_peer_step(region, out, ctx);
+            let out = peer.run_step(ctx, f);
+            self.finish_peer_step(out, ctx);
         }
     }
 
     /// Flushes a peer's outbox, and advances unsafe recovery, which may have waited for the peer.
-    fn finish_peer_step(&mut self, region: RegionId, mut out: Outbox, ctx: &mut Context) {
-        if let Some(peer) = self.peers.get_mut(&region) {
-            peer.advance_demotion(ctx, &mut out);
-        }
+    fn finish_peer_step(&mut self, out: Outbox, ctx: &mut Context) {
         self.flush_outbox(out, ctx);
         self.advance_plan(ctx);
     }

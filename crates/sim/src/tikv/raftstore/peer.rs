@@ -223,6 +223,18 @@ impl PeerFsm {
         ]
     }
 
+    /// Runs `f` on the peer, continues a demotion that waited for it, and returns their output.
+    pub(super) fn run_step(
+        &mut self,
+        ctx: &mut Context,
+        f: impl FnOnce(&mut PeerFsm, &mut Context, &mut Outbox),
+    ) -> Outbox {
+        let mut out = Outbox::default();
+        f(self, ctx, &mut out);
+        self.advance_demotion(ctx, &mut out);
+        out
+    }
+
     /// Runs `f` on the raft-rs node, and keeps the election timeout deterministic. raft-rs draws a
     /// new one from the machine's entropy when term, role or leader change; this replaces it with
     /// one drawn from the run's seed.
@@ -675,8 +687,8 @@ impl PeerFsm {
 
     /// Puts raft-rs's messages into the outbox, stably sorted by receiver: raft-rs broadcasts in
     /// the order of a hash map, which differs between 32-bit and 64-bit targets.
-    fn send_messages(&mut self, mut messages: Vec<Message>, out: &mut Outbox) {
-        messages.sort_by_key(|message| message.to);
+    fn send_messages(&mut self, messages: Vec<Message>, out: &mut Outbox) {
+        let first_new = out.messages.len();
         for message in messages {
             let to = PeerId(message.to);
             // Without a known store the message cannot be addressed. Raft tolerates the loss.
@@ -688,6 +700,8 @@ impl PeerFsm {
             };
             self.send(to, body, out);
         }
+        // The envelopes are boxed, and so much cheaper to move than the messages.
+        out.messages[first_new..].sort_by_key(|envelope| envelope.to.id);
     }
 
     /// Puts a message into the outbox. One that may create its receiver carries the region's range,
