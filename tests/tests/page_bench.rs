@@ -278,7 +278,7 @@ fn clicks(browser: &Browser) -> Result<()> {
 /// Moves the handle of the time line as the browser would: at the beginning of a frame, which then
 /// shows it. What that frame takes until it is painted, over ten recorded minutes.
 fn scrubbing(browser: &Browser) -> Result<()> {
-    browser.type_all("speed", "6")?;
+    browser.type_all("speed", "32")?;
     browser
         .wait_until("ten recorded minutes", || Ok(elapsed(browser)?.parse::<u64>()? >= 600_000))?;
     pause_if_playing(browser)?;
