@@ -305,9 +305,10 @@ impl App {
         self.send.emit(Msg::Saving(SavingMsg::Stored(is_stored)));
     }
 
-    /// Saves what the tab shows, if that has changed.
+    /// Saves what the tab shows, if that has changed. A drag on the timeline is saved at its end.
     fn persist_view(&mut self) {
         if self.storage.is_some()
+            && !self.model.runs.playback.is_scrubbing()
             && let Some(view) = TabView::from_state(self.model.state())
             && view != self.saved_view
         {

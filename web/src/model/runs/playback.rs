@@ -70,7 +70,8 @@ impl Playback {
     pub(crate) fn advance_timers(&mut self, elapsed_ms: f64) {
         self.wall_ms += elapsed_ms;
         self.since_view_ms += elapsed_ms;
-        self.scrub_rest_ms -= elapsed_ms;
+        // One slow frame must not end a drag: catching up would make the next frame slow, too.
+        self.scrub_rest_ms -= elapsed_ms.min(SCRUB_REST_MS / 3.0);
     }
 
     /// Shows the newest moment, `now`, of a run that has replaced another.

@@ -1,5 +1,7 @@
 //! The work that the page leaves out while it only runs, while it starts, and during a scrub.
 
+use view::picture::Size;
+
 use super::tour::{click, front_page};
 use super::*;
 use crate::model::choices::filter::FilterMsg;
@@ -44,6 +46,16 @@ fn events_and_controls_follow_a_scrub_when_the_hand_rests() {
     }
     assert!(model.draw_scene(0.0, false).drawing.controls != now.controls);
     assert!(model.shown.panel().events.len() < events);
+}
+
+#[test]
+fn neither_a_slow_frame_nor_a_resized_picture_ends_a_scrub() {
+    for interruption in [Msg::Frame(300.0), ScreenMsg::Resized(Size::new(900, 333)).into()] {
+        let mut model = front_page();
+        send(&mut model, Msg::Seek(SeekTarget::SliderPosition(0)));
+        send(&mut model, interruption.clone());
+        assert!(model.runs.playback.is_scrubbing(), "{interruption:?}");
+    }
 }
 
 #[test]
