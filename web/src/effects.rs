@@ -28,6 +28,7 @@ mod overlays;
 pub(crate) mod busy;
 pub(crate) mod share;
 pub(crate) mod storage;
+pub(crate) mod strings;
 pub(crate) mod screen;
 mod scrolling;
 

@@ -17,6 +17,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 #[wasm_bindgen]
 pub fn start(tag: &str) {
     effects::crash::report_panics();
+    effects::strings::intern_common_strings();
     opening::begin(Lang::from_tag(tag));
 }
 

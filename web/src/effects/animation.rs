@@ -68,7 +68,10 @@ fn keyframes(poses: &[Pose]) -> Object {
     let transform = |Pose { offset: (x, y), .. }: &Pose| {
         JsValue::from(["translate(", &px(*x), "px,", &px(*y), "px)"].concat())
     };
-    let opacities: Array = poses.iter().map(|pose| JsValue::from(pose.opacity)).collect();
+    // The browser parses every value, and two are enough for an opacity that stays the same.
+    let has_fading = poses.windows(2).any(|pair| pair[0].opacity != pair[1].opacity);
+    let opacity_poses = poses.iter().take(if has_fading { poses.len() } else { 2 });
+    let opacities: Array = opacity_poses.map(|pose| JsValue::from(pose.opacity)).collect();
     let mut fields = vec![("opacity", opacities.into())];
     let has_movement = poses.iter().any(|pose| pose.offset != (0.0, 0.0));
     if has_movement {

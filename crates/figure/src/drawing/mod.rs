@@ -57,7 +57,7 @@ pub use messages::DrawnMessage;
 pub use movement::{MOVEMENT_MS, Movement, Pose, Track};
 use pen::Pen;
 pub(crate) use pen::wrap;
-pub use svg::{SceneView, element, px};
+pub use svg::{SceneView, element, opacity_text, px};
 
 /// The colours and fonts of all pages.
 pub const TOKENS_CSS: &str = include_str!("../../assets/tokens.css");

@@ -5,8 +5,8 @@ use std::f64::consts::TAU;
 use std::rc::Rc;
 
 use sim::sorted::SortedSet;
-use yew::virtual_dom::VNode;
-use yew::{Component, Context, Html, Properties, classes, html};
+use yew::virtual_dom::{AttributeOrProperty, Attributes, VNode, VTag};
+use yew::{AttrValue, Component, Context, Html, Properties, classes, html};
 
 use super::Drawing;
 use super::item::{Anchor, Area, Control, ControlRole, DrawingItem, Glyph, Point, Shape, Stroke};
@@ -124,26 +124,53 @@ pub fn element(item: &DrawingItem) -> Html {
         };
         classes.extend([" s-", color.name(), " ", stroke]);
     }
-    // The opacity is written with two decimals, and left out if the item is all but opaque.
-    let opacity = (item.opacity < 0.995).then(|| format!("0.{:02}", (item.opacity * 100.0) as u32));
+    let class = Some(classes.into());
+    // The opacity is left out if the item is all but opaque.
+    let opacity =
+        (item.opacity < 0.995).then(|| opacity_text((item.opacity * 100.0) as u32).into());
     let Shape::Text(text) = &item.shape else {
-        return html! { <path class={classes} d={path_data(&item.shape)} {opacity} /> };
+        let outline = Some(path_data(&item.shape).into());
+        return tag("path", &["d", "opacity", "class"], [outline, opacity, class]).into();
     };
 
     // `start` is SVG's default anchor, and needs no attribute.
     let anchor = match text.anchor {
         Anchor::Start => None,
-        Anchor::Middle => Some("middle"),
-        Anchor::End => Some("end"),
+        Anchor::Middle => Some("middle".into()),
+        Anchor::End => Some("end".into()),
     };
     // An item has the y of its letters' middle, but SVG places a text by its baseline.
     let (x, middle_y) = text.position;
     let baseline = middle_y + 0.35 * text.size;
-    html! {
-        <text class={classes} x={px(x)} y={px(baseline)} {opacity}
-            font-size={px(text.size)} font-weight={text.is_bold.then_some("600")}
-            text-anchor={anchor}>{ text.content.clone() }</text>
-    }
+    let [x, y, size] = [x, baseline, text.size].map(|length| Some(px(length).into()));
+    let weight = text.is_bold.then(|| "600".into());
+    let mut element = tag(
+        "text",
+        &["x", "y", "opacity", "font-size", "font-weight", "text-anchor", "class"],
+        [x, y, opacity, size, weight, anchor, class],
+    );
+    *element.children_mut().expect("a text can have content") = text.content.as_str().into();
+    element.into()
+}
+
+/// An element with those of the attributes that have a value. `html!` would split each `class`
+/// into a hash set, which is too slow for the hundreds of shapes in an animation frame.
+fn tag<const N: usize>(
+    name: &'static str,
+    keys: &'static [&'static str; N],
+    values: [Option<AttrValue>; N],
+) -> VTag {
+    let values = values.map(|value| value.map(AttributeOrProperty::Attribute));
+    let mut tag = VTag::new(name);
+    tag.set_attributes(Attributes::Dynamic { keys, values: Box::new(values) });
+    tag
+}
+
+/// An opacity below 100%, with two decimals.
+pub fn opacity_text(percent: u32) -> String {
+    let mut text = String::from(if percent < 10 { "0.0" } else { "0." });
+    write_digits(&mut text, percent);
+    text
 }
 
 /// The `d` attribute of a shape's `<path>`.

@@ -93,7 +93,12 @@ impl Animator {
             Some(ActiveMovement { glide: Some((first, tracks)), .. }) => {
                 (first.clone(), Some(tracks.clone()))
             }
-            Some(movement) => (Rc::new(movement.frame()), None),
+            Some(movement) => {
+                // A shape that has faded out, or has yet to fade in, needs no element.
+                let mut frame = movement.frame();
+                frame.items.retain(|item| item.opacity > 0.0);
+                (Rc::new(frame), None)
+            }
             None => (self.target.clone(), None),
         }
     }
