@@ -1,6 +1,7 @@
 // Chromium compiles a WebAssembly function when it is first called, on the calling thread. That is
 // half of the work of the front page's start, and would block a phone. Threads share a module's
-// compiled code, so a worker runs the start first.
+// compiled code, so a worker runs the start first. While the page starts, the worker goes on to a
+// visitor's first clicks, and then ends by itself.
 
 /** The page starts after this long even if the worker has not answered. */
 const TIMEOUT_MS = 1500;
@@ -21,7 +22,6 @@ export async function precompileStart(loading) {
     await Promise.race([ended, new Promise((resolve) => setTimeout(resolve, TIMEOUT_MS))]);
   } catch {
     // start.js reports a module that does not load.
-  } finally {
     worker?.terminate();
   }
 }

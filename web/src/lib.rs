@@ -9,6 +9,7 @@ mod components;
 mod effects;
 mod model;
 mod opening;
+mod precompile;
 
 use text::Lang;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -42,5 +43,11 @@ pub fn compiled_module() -> JsValue {
 /// Runs the front page's start in `precompile-worker.js`.
 #[wasm_bindgen]
 pub fn precompile() {
-    opening::precompile();
+    precompile::run_start();
+}
+
+/// Runs a visitor's first clicks in `precompile-worker.js`, while the page starts.
+#[wasm_bindgen(js_name = precompileClicks)]
+pub fn precompile_clicks() {
+    precompile::run_first_clicks();
 }

@@ -5,29 +5,24 @@
 
 use std::rc::Rc;
 
-use figure::drawing::element;
 use scenario::{SavedRun, library};
 use sim::RegionId;
 use view::Lang;
 use view::guide::AllowedActions;
-use view::picture::Size;
-use yew::Callback;
 
 use crate::app;
-use crate::components::page::page;
 use crate::effects::screen::{self, root_attribute};
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
 use crate::model::Model;
 use crate::model::choices::classroom::answers::CollectedAnswers;
 use crate::model::choices::classroom::{CoursePage, StoredCourseState, TAB_LEARNER_KEY};
-use crate::model::choices::screen::{LayoutMode, ScreenMsg};
+use crate::model::choices::screen::LayoutMode;
 use crate::model::choices::settings::{Preference, RegionDisplay, StoredValue, Theme};
 use crate::model::choices::share::{Address, AddressMsg, ShareMsg};
 use crate::model::choices::story_frame::StoryFrame;
 use crate::model::choices::tab_view::TabView;
 use crate::model::messages::{Effect, Msg};
-use crate::model::runs::clock::MAX_FRAME_MS;
 use crate::model::runs::journal;
 use crate::model::runs::session::{AfterReplay, Session};
 use crate::model::runs::storage::{PreviousExit, RunStorage, StorageArea};
@@ -70,35 +65,6 @@ pub(crate) fn begin(lang: Lang) {
     });
 }
 
-/// Opens the front page without a document or storage, and discards it. A worker does this before
-/// [`begin`], so that the browser compiles the functions there: see `public/precompile.js`.
-pub(crate) fn precompile() {
-    const PHONE_SCENE: Size = Size::new(366, 500);
-    const FRAME_COUNT: usize = 15;
-    let saved = first_run(LayoutMode::Playground);
-    let session = Session::open(Rc::new(saved.scenario), saved.record, AfterReplay::default());
-    let mut model = Model::from_session(session);
-    model.choices.mode = LayoutMode::Playground;
-    model = model.with_restored_runs("", PreviousExit::TabClosed);
-    model.update(Msg::Address(AddressMsg::Open(Address::default())));
-    while model.is_replaying() {
-        model.work_slice();
-    }
-    model.persist_runs();
-    model.update(ScreenMsg::Resized(PHONE_SCENE).into());
-    model.update(ScreenMsg::Ready(String::new()).into());
-
-    // These frames include a write, with its messages and the movement of the logs.
-    for _ in 0..FRAME_COUNT {
-        model.update(Msg::Frame(MAX_FRAME_MS));
-        while model.work_slice() {}
-        model.end_frame();
-        model.draw_scene(MAX_FRAME_MS, true);
-    }
-    model.draw_scene(0.0, false).drawing.items.iter().map(element).for_each(drop);
-    drop(page(&model, &Rc::default(), &Callback::noop()));
-}
-
 fn next_turn(work: impl FnOnce() + 'static) {
     effects::defer(0, work);
 }
@@ -135,7 +101,7 @@ fn show_app(mut opened: StartedPage) {
 }
 
 /// The run that the page begins with: the tour on the front page, and otherwise the playground.
-fn first_run(mode: LayoutMode) -> SavedRun {
+pub(crate) fn first_run(mode: LayoutMode) -> SavedRun {
     let id = match library::tour_ids().next() {
         Some(first_act) if mode == LayoutMode::Playground => first_act,
         Some(_) | None => library::PLAYGROUND,

@@ -23,11 +23,13 @@ fn the_front_page_goes_live_and_shows_the_bug_without_an_error() -> Result<()> {
         const worker = new Worker(script, { type: 'module' });
         worker.postMessage(regionscope.compiledModule());
         return new Promise(done => {
-            worker.onmessage = worker.onerror = event => done(event.data ?? event.message);
+            const answers = [];
+            worker.onmessage = event => answers.push(event.data) === 2 && done(answers.join());
+            worker.onerror = event => done(event.message);
         });
     })";
     let answer = browser.execute(precompile, &[])?;
-    ensure!(answer == "precompiled", "the worker ends with {answer}");
+    ensure!(answer == "precompiled,finished", "the worker ends with {answer}");
     ensure_no_errors(&browser)
 }
 
