@@ -15,6 +15,7 @@ use crate::effects::screen::{self, root_attribute};
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
 use crate::model::Model;
+use crate::model::choices::Choices;
 use crate::model::choices::classroom::answers::CollectedAnswers;
 use crate::model::choices::classroom::{CoursePage, StoredCourseState, TAB_LEARNER_KEY};
 use crate::model::choices::screen::LayoutMode;
@@ -112,7 +113,7 @@ pub(crate) fn first_run(mode: LayoutMode) -> SavedRun {
 /// Configures the model from the document's `data-` attributes, and opens storage and address.
 fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> StartedPage {
     model.choices.mode = mode;
-    apply_document_attributes(&mut model, lang);
+    apply_document_attributes(&mut model.choices, lang);
 
     let mut opened = if model.choices.mode == LayoutMode::Embed {
         open_embedded(model)
@@ -121,7 +122,9 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
     };
     opened.send(Msg::SetPreference(Preference::Lang(lang)));
 
-    apply_embedding_choices(&mut opened.model);
+    let cluster = root_attribute("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
+    let region = root_attribute("data-open").and_then(|id| id.parse().ok()).map(RegionId);
+    opened.model.apply_embedding_choices(cluster, region);
 
     // Messages that need the scenario library are queued until it has been downloaded.
     if !effects::library::is_loaded() {
@@ -130,35 +133,21 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
     opened
 }
 
-/// Copies the page's configuration from the `data-` attributes of its root element into the model.
-fn apply_document_attributes(model: &mut Model, lang: Lang) {
+/// Reads the page's configuration from the `data-` attributes of its root element.
+fn apply_document_attributes(choices: &mut Choices, lang: Lang) {
     // `data-stage` marks a frame that is controlled by the article (the story) around it.
-    model.choices.screen.story_frame = root_attribute("data-stage").map(|_| StoryFrame::default());
-    model.choices.allowed_actions = root_attribute("data-actions")
+    choices.screen.story_frame = root_attribute("data-stage").map(|_| StoryFrame::default());
+    choices.allowed_actions = root_attribute("data-actions")
         .map(|actions| AllowedActions::parse(&actions))
         .unwrap_or_default();
-    model.choices.screen.site_root = root_attribute("data-root");
-    model.choices.screen.story = root_attribute("data-story");
-    model.choices.settings.theme =
-        Theme::from_name(&root_attribute("data-theme").unwrap_or_default());
+    choices.screen.site_root = root_attribute("data-root");
+    choices.screen.story = root_attribute("data-story");
+    choices.settings.theme = Theme::from_name(&root_attribute("data-theme").unwrap_or_default());
 
     // A lesson in a frame has the embedded layout, but is a page of the course, too.
-    if model.choices.mode == LayoutMode::Course || root_attribute("data-course").is_some() {
-        model.choices.classroom.page = Some(CoursePage::Overview);
-        model.choices.lang = lang;
-    }
-}
-
-/// Shows the cluster that the embedding page has chosen (else the first), and enlarges the Region
-/// that it has chosen, if any.
-fn apply_embedding_choices(model: &mut Model) {
-    model.choices.viewing.single_cluster =
-        root_attribute("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
-    model.choices.screen.host_open_region =
-        root_attribute("data-open").and_then(|id| id.parse().ok()).map(RegionId);
-    if let Some(region) = model.choices.screen.host_open_region {
-        model.open_region(region);
-        model.refresh();
+    if choices.mode == LayoutMode::Course || root_attribute("data-course").is_some() {
+        choices.classroom.page = Some(CoursePage::Overview);
+        choices.lang = lang;
     }
 }
 

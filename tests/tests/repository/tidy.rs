@@ -163,13 +163,17 @@ fn what_the_page_shows_knows_no_message() -> Result<()> {
 }
 
 #[test]
-fn only_the_update_layer_adds_methods_to_the_page_model() -> Result<()> {
+fn only_the_update_layer_takes_the_page_model_to_change_it() -> Result<()> {
     let mut files = project::files("web/src", ".rs")?;
-    files.retain(|file| code_only(&file.text).contains("impl Model "));
+    files.retain(|file| !file.path.starts_with("web/src/model/tests"));
+    files.retain(|file| {
+        let code = code_only(&file.text);
+        code.contains("impl Model ") || code.contains("&mut Model")
+    });
     assert!(!files.is_empty());
     let mut paths: Vec<String> = files.into_iter().map(|file| file.path).collect();
     paths.retain(|path| path != "web/src/model.rs" && !path.starts_with("web/src/model/update"));
-    none_of("Model has methods outside the update layer", &paths);
+    none_of("Model has methods or is borrowed mutably outside the update layer", &paths);
     Ok(())
 }
 

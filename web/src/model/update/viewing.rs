@@ -10,6 +10,16 @@ use crate::model::choices::viewing::{ViewMsg, WhyTopic};
 use crate::model::messages::Update;
 
 impl Model {
+    /// Shows the cluster that the embedding page has chosen, and enlarges its Region, if any.
+    pub(crate) fn apply_embedding_choices(&mut self, cluster: usize, region: Option<RegionId>) {
+        self.choices.viewing.single_cluster = cluster;
+        self.choices.screen.host_open_region = region;
+        if let Some(region) = region {
+            self.open_region(region);
+            self.refresh();
+        }
+    }
+
     pub(crate) fn handle_view(&mut self, msg: ViewMsg) -> Update {
         let close_up = || self.shown.focus().region_to_enlarge(&self.runs.frame);
         self.choices.viewing.update(msg, &self.shown.focus().scene, close_up);
