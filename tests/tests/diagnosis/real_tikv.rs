@@ -47,26 +47,6 @@ fn printed(report: &Report<'_>) -> String {
 }
 
 #[test]
-fn healthy_clusters_are_healthy_despite_their_errors() {
-    for (recording, step) in [
-        ("idle-852", 2),
-        ("idle-852", 6),
-        ("one-store-852", 6),
-        ("forgotten-store-852", 4),
-        ("idle-recovery-852", 4),
-        ("idle-recovery-852", 7),
-        ("script-store-down-852", 2),
-        ("script-store-down-852", 3),
-        ("tikv-18440-852", 1),
-    ] {
-        let files = files(recording, step);
-        let report = report(&files);
-        assert_eq!(report.health, Health::Healthy, "{}", printed(&report));
-        assert!(codes(&report.findings).contains(&"unexplained-errors"), "{recording}");
-    }
-}
-
-#[test]
 fn the_logs_show_split_brain_without_pds_account_of_the_recovery() {
     let files = files("split-brain-852", 3);
     assert!(files.recovery.is_empty());
@@ -149,4 +129,28 @@ fn no_further_failure_is_called_harmless_while_a_store_may_be_dead() {
     assert!(report(&files).plan.tolerance(&files).is_empty());
     assert_eq!(with_failed(4).verdict(&files), MajorityVerdict::NotEnoughData);
     assert!(!with_failed(1).tolerance(&files).is_empty());
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn healthy_clusters_are_healthy_despite_their_errors() {
+        for (recording, step) in [
+            ("idle-852", 2),
+            ("idle-852", 6),
+            ("one-store-852", 6),
+            ("forgotten-store-852", 4),
+            ("idle-recovery-852", 4),
+            ("idle-recovery-852", 7),
+            ("script-store-down-852", 2),
+            ("script-store-down-852", 3),
+            ("tikv-18440-852", 1),
+        ] {
+            let files = files(recording, step);
+            let report = report(&files);
+            assert_eq!(report.health, Health::Healthy, "{}", printed(&report));
+            assert!(codes(&report.findings).contains(&"unexplained-errors"), "{recording}");
+        }
+    }
 }

@@ -249,27 +249,6 @@ const BLOCKED: &str = "degraded: dead learners block TiFlash for table stock";
 const ONE_COPY: &str = "degraded: only 1 TiKV replica instead of 3";
 
 #[test]
-fn three_clicks_show_the_bug_beside_the_fix_at_any_pace() {
-    for pause in [0, 333, 1_900, 7_050, 25_000, 2 * MINUTE, 11 * MINUTE, 31 * MINUTE] {
-        let mut visit = Visit::of(library::PLAYGROUND);
-        assert_eq!(visit.verdicts(), [HEALTHY; 2]);
-        for label in
-            ["Fail zone dc1", "Run unsafe recovery", "Reset TiFlash replicas of orders, stock to 1"]
-        {
-            visit.suggestion();
-            visit.wait(pause);
-            assert_eq!(visit.follow().as_deref(), Some(label), "pause {pause}");
-        }
-        visit.wait(MINUTE);
-        assert_eq!(visit.verdicts(), [BLOCKED, ONE_COPY], "pause {pause}");
-        assert!(visit.sentence(0).contains("still listed on TiFlash 503"), "{}", visit.sentence(0));
-        assert!(visit.sentence(1).ends_with("TiFlash is back."), "{}", visit.sentence(1));
-        let lost = |world: usize| Verdict::from_view(&visit.views[world]).lost_writes;
-        assert!(lost(0) > 0 && lost(0) == lost(1), "pause {pause}");
-    }
-}
-
-#[test]
 fn an_election_is_traced_to_the_failure_of_the_previous_leader() {
     for line in ["stop store 1", "restart store 1", "pause store 1", "cut 1 2,5,502,503,pd"] {
         let mut visit = Visit::of(library::PLAYGROUND);
@@ -914,6 +893,33 @@ mod slow {
             if !lines.contains("disk") {
                 assert_eq!(visit.verdicts(), [HEALTHY; 2], "{}", visit.lines());
             }
+        }
+    }
+
+    #[test]
+    fn three_clicks_show_the_bug_beside_the_fix_at_any_pace() {
+        for pause in [0, 333, 1_900, 7_050, 25_000, 2 * MINUTE, 11 * MINUTE, 31 * MINUTE] {
+            let mut visit = Visit::of(library::PLAYGROUND);
+            assert_eq!(visit.verdicts(), [HEALTHY; 2]);
+            for label in [
+                "Fail zone dc1",
+                "Run unsafe recovery",
+                "Reset TiFlash replicas of orders, stock to 1",
+            ] {
+                visit.suggestion();
+                visit.wait(pause);
+                assert_eq!(visit.follow().as_deref(), Some(label), "pause {pause}");
+            }
+            visit.wait(MINUTE);
+            assert_eq!(visit.verdicts(), [BLOCKED, ONE_COPY], "pause {pause}");
+            assert!(
+                visit.sentence(0).contains("still listed on TiFlash 503"),
+                "{}",
+                visit.sentence(0)
+            );
+            assert!(visit.sentence(1).ends_with("TiFlash is back."), "{}", visit.sentence(1));
+            let lost = |world: usize| Verdict::from_view(&visit.views[world]).lost_writes;
+            assert!(lost(0) > 0 && lost(0) == lost(1), "pause {pause}");
         }
     }
 }

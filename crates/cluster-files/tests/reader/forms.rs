@@ -73,30 +73,6 @@ fn members(snapshot: &Snapshot) -> impl PartialEq + std::fmt::Debug {
 }
 
 #[test]
-fn a_cut_result_never_looks_complete() {
-    for (seed, form) in FORMS.into_iter().enumerate() {
-        let mut prng = Prng::new(seed as u64);
-        let texts = sample(&mut prng).results.map(|rows| saved::printed(&rows, form));
-        let whole = read_all(&texts);
-        for (which, text) in texts.iter().enumerate() {
-            let is_tried = |at: &usize| text[..*at].ends_with('\n') || prng.below(30) == 0;
-            for at in (0..text.len()).filter(|at| text.is_char_boundary(*at)).filter(is_tried) {
-                for part in [&text[..at], &text[at..]] {
-                    let mut files = texts.each_ref().map(String::as_str);
-                    files[which] = part;
-                    let cut = read_all(&files);
-                    assert!(!cut.is_complete() || members(&cut) == members(&whole), "{part}");
-                    // Only these forms have an end that shows whether rows are missing.
-                    let has_end = matches!(form, Form::Boxed | Form::JsonRows | Form::JsonByQuery);
-                    let is_whole = cut.tiflash_replicas == whole.tiflash_replicas;
-                    assert!(!cut.has_tiflash_replicas || is_whole || !has_end, "{part}");
-                }
-            }
-        }
-    }
-}
-
-#[test]
 fn a_dropped_column_or_row_never_looks_complete() {
     for seed in 0..4 {
         let mut prng = Prng::new(seed);
@@ -191,4 +167,33 @@ fn a_long_path_in_a_pax_archive_keeps_the_name_of_its_file() {
     let snapshot = read_all(&[archive.into_inner().expect("memory takes it")]);
 
     assert!(snapshot.operators.is_some(), "{:?}", snapshot.problems);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_cut_result_never_looks_complete() {
+        for (seed, form) in FORMS.into_iter().enumerate() {
+            let mut prng = Prng::new(seed as u64);
+            let texts = sample(&mut prng).results.map(|rows| saved::printed(&rows, form));
+            let whole = read_all(&texts);
+            for (which, text) in texts.iter().enumerate() {
+                let is_tried = |at: &usize| text[..*at].ends_with('\n') || prng.below(30) == 0;
+                for at in (0..text.len()).filter(|at| text.is_char_boundary(*at)).filter(is_tried) {
+                    for part in [&text[..at], &text[at..]] {
+                        let mut files = texts.each_ref().map(String::as_str);
+                        files[which] = part;
+                        let cut = read_all(&files);
+                        assert!(!cut.is_complete() || members(&cut) == members(&whole), "{part}");
+                        // Only these forms have an end that shows whether rows are missing.
+                        let has_end =
+                            matches!(form, Form::Boxed | Form::JsonRows | Form::JsonByQuery);
+                        let is_whole = cut.tiflash_replicas == whole.tiflash_replicas;
+                        assert!(!cut.has_tiflash_replicas || is_whole || !has_end, "{part}");
+                    }
+                }
+            }
+        }
+    }
 }

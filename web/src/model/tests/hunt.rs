@@ -23,37 +23,6 @@ fn show(model: &mut Model, reports: String) -> &DifferenceSearch {
     model.choices.search.as_ref().expect("the dialog stays open")
 }
 
-/// If this fails after a change of the simulation or of the tries, choose another `FIRST_SEED`.
-#[test]
-fn the_first_search_of_the_tour_and_of_the_talk_soon_finds_their_bug() {
-    for id in [library::tour_ids().next().expect("it has an act"), "tikv-18440"] {
-        let mut model = model_of(id);
-        let reports = batch(model.update(SearchMsg::Begin.into()).effects, WorkerTask::Search);
-        let hunt = show(&mut model, reports);
-        let SearchPhase::Found(found) = &hunt.phase else { panic!("{id}: {:?}", hunt.phase) };
-        assert_eq!(found.incident.as_deref(), Some("tikv-18440"), "{id}");
-        assert_eq!(found.fixes, ["tikv#18760", "pd#9554"], "{id}");
-        assert_eq!(found.tiflash_progress, ["0", "100"], "{id}");
-        assert!(hunt.tries.len() <= 60 && !hunt.left_out.is_empty(), "{id}: {hunt:?}");
-        let last = hunt.steps.last().expect("it has steps");
-        let title = step_title(last, &hunt.scenario.setup, Lang::En);
-        assert!(title.starts_with("Unsafe recovery: gives up TiKV "), "{id}: {title}");
-
-        // The result has waited for its button.
-        send(&mut model, SearchMsg::Play.into());
-        assert!(model.choices.search.is_none(), "{id}");
-        assert!(model.runs.run().scenario().id.starts_with("found-tiflash-missing"), "{id}");
-
-        // All steps show one Region from close by, and the last one says what blocks it.
-        let steps = &model.runs.run().scenario().steps;
-        let mut regions: Vec<_> = steps.iter().map(|step| step.scenes[0].open_region).collect();
-        regions.dedup();
-        assert!(matches!(regions[..], [Some(_)]), "{id}: {regions:?}");
-        let sentence = &steps[steps.len() - 1].scenes[0].sentence.en;
-        assert!(sentence.contains("dead learners stay listed (TiFlash 50"), "{id}: {sentence}");
-    }
-}
-
 #[test]
 fn a_search_begins_with_the_same_seed_and_goes_on_with_the_next() {
     let mut model = model_of(library::PLAYGROUND);
@@ -77,4 +46,39 @@ fn a_hit_that_does_not_hold_is_marked() {
     let hunt = show(&mut model, reports.join("\u{c}"));
     assert_eq!(hunt.tries, [TryResult::Dropped, TryResult::Alike, TryResult::Dropped]);
     assert!(hunt.phase == SearchPhase::NothingFound && hunt.steps.is_empty());
+}
+
+mod slow {
+    use super::*;
+
+    /// If this fails after a change of the simulation or of the tries, choose another `FIRST_SEED`.
+    #[test]
+    fn the_first_search_of_the_tour_and_of_the_talk_soon_finds_their_bug() {
+        for id in [library::tour_ids().next().expect("it has an act"), "tikv-18440"] {
+            let mut model = model_of(id);
+            let reports = batch(model.update(SearchMsg::Begin.into()).effects, WorkerTask::Search);
+            let hunt = show(&mut model, reports);
+            let SearchPhase::Found(found) = &hunt.phase else { panic!("{id}: {:?}", hunt.phase) };
+            assert_eq!(found.incident.as_deref(), Some("tikv-18440"), "{id}");
+            assert_eq!(found.fixes, ["tikv#18760", "pd#9554"], "{id}");
+            assert_eq!(found.tiflash_progress, ["0", "100"], "{id}");
+            assert!(hunt.tries.len() <= 60 && !hunt.left_out.is_empty(), "{id}: {hunt:?}");
+            let last = hunt.steps.last().expect("it has steps");
+            let title = step_title(last, &hunt.scenario.setup, Lang::En);
+            assert!(title.starts_with("Unsafe recovery: gives up TiKV "), "{id}: {title}");
+
+            // The result has waited for its button.
+            send(&mut model, SearchMsg::Play.into());
+            assert!(model.choices.search.is_none(), "{id}");
+            assert!(model.runs.run().scenario().id.starts_with("found-tiflash-missing"), "{id}");
+
+            // All steps show one Region from close by, and the last one says what blocks it.
+            let steps = &model.runs.run().scenario().steps;
+            let mut regions: Vec<_> = steps.iter().map(|step| step.scenes[0].open_region).collect();
+            regions.dedup();
+            assert!(matches!(regions[..], [Some(_)]), "{id}: {regions:?}");
+            let sentence = &steps[steps.len() - 1].scenes[0].sentence.en;
+            assert!(sentence.contains("dead learners stay listed (TiFlash 50"), "{id}: {sentence}");
+        }
+    }
 }
