@@ -17,9 +17,9 @@ export async function precompileStart(loading) {
   let worker;
   try {
     worker = new Worker(new URL("./precompile-worker.js", import.meta.url), { type: "module" });
-    const ended = answerOrError(worker);
+    const firstAnswer = answerOrError(worker);
     worker.postMessage(await loading);
-    await Promise.race([ended, new Promise((resolve) => setTimeout(resolve, TIMEOUT_MS))]);
+    await Promise.race([firstAnswer, new Promise((resolve) => setTimeout(resolve, TIMEOUT_MS))]);
   } catch {
     // start.js reports a module that does not load.
     worker?.terminate();
@@ -36,6 +36,7 @@ function answerOrError(worker) {
     worker.onerror = (event) => {
       // Otherwise the error would reach the window, and count as a failure of the page.
       event.preventDefault();
+      worker.terminate();
       resolve();
     };
   });

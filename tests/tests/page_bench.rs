@@ -44,6 +44,9 @@ const PARTS: [(&str, Measurement); 10] = [
 fn main() -> Result<()> {
     // Cargo also passes on its own flags, such as `--quiet`.
     let chosen: Vec<_> = std::env::args().skip(1).filter(|word| !word.starts_with('-')).collect();
+    for argument in &chosen {
+        ensure!(PARTS.iter().any(|(name, _)| name == argument), "no such part: {argument}");
+    }
     for (name, measure_part) in PARTS {
         if chosen.is_empty() || chosen.iter().any(|argument| argument == name) {
             measure_part(&Browser::with_own_process()?).context(name)?;

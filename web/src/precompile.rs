@@ -22,7 +22,7 @@ use crate::opening::first_run;
 
 const PHONE_SCENE: Size = Size::new(366, 500);
 
-/// So many frames include a write, with its messages and the movement of the logs.
+/// Enough frames to include a write, with its messages and the movement of the logs.
 const FRAME_COUNT: usize = 15;
 
 /// Runs the code that the page needs until it is live.
@@ -35,17 +35,21 @@ pub(crate) fn run_start() {
 /// Runs the code behind a visitor's likely first clicks: a menu, a switch, and the whole cluster.
 pub(crate) fn run_first_clicks() {
     let mut front_page = HiddenPage::open();
-    let store = StoreId(1);
-    let click = |target| Msg::from(ScreenMsg::ClickPicture(target, 0, Some((0, 0))));
-    for msg in [
-        click(ClickTarget::Entity(EntityRef::Store(store))),
-        click(ClickTarget::Switch(vec![store])),
-        ViewMsg::WholeCluster.into(),
-    ] {
+    for msg in first_clicks() {
         front_page.send(msg);
         front_page.play_frames();
         front_page.render();
     }
+}
+
+fn first_clicks() -> [Msg; 3] {
+    let store = StoreId(1);
+    let click = |target| Msg::from(ScreenMsg::ClickPicture(target, 0, Some((0, 0))));
+    [
+        click(ClickTarget::Entity(EntityRef::Store(store))),
+        click(ClickTarget::Switch(vec![store])),
+        ViewMsg::WholeCluster.into(),
+    ]
 }
 
 /// A front page that nobody sees.
@@ -93,5 +97,28 @@ impl HiddenPage {
     fn render(&mut self) {
         self.model.draw_scene(0.0, false).drawing.items.iter().map(element).for_each(drop);
         drop(page(&self.model, &Rc::default(), &Callback::noop()));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_of_the_first_clicks_has_its_effect() {
+        let mut front_page = HiddenPage::open();
+        let [open_menu, flip_switch, zoom_out] = first_clicks();
+
+        front_page.send(open_menu);
+        assert!(front_page.model.choices.overlays.menu.is_some());
+
+        front_page.send(flip_switch);
+        front_page.play_frames();
+        let cluster = &front_page.model.runs.run().clusters()[0].cluster;
+        assert_eq!(cluster.stores().filter(|store| !store.is_running()).count(), 1);
+        assert!(front_page.model.shown.focus().scene.region().is_some());
+
+        front_page.send(zoom_out);
+        assert_eq!(front_page.model.shown.focus().scene.region(), None);
     }
 }

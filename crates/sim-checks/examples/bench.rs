@@ -38,6 +38,9 @@ const PARTS: [(&str, fn()); 5] = [
 
 fn main() {
     let chosen: Vec<String> = std::env::args().skip(1).collect();
+    for argument in &chosen {
+        assert!(PARTS.iter().any(|(name, _)| name == argument), "no such part: {argument}");
+    }
     for (name, measure_part) in PARTS {
         if chosen.is_empty() || chosen.iter().any(|argument| argument == name) {
             measure_part();

@@ -2,7 +2,7 @@
 //!
 //! A test's module gives its tier. `slow` holds the tests that take several seconds or need a
 //! font, and `random` those that call `seeds::range`. These two are left to CI, and all others are
-//! in the first tier. That includes the scripts, which are slow too, but find the most.
+//! in the first tier. That includes the scripts, which are slow too, but find the most bugs.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{path, thread};

@@ -23,6 +23,9 @@ pub(crate) const MIN_VIEW_INTERVAL_MS: f64 = 80.0;
 pub(crate) const FAST_VIEW_INTERVAL_MS: f64 = 250.0;
 /// Scrubbing, which is dragging the timeline, ends when the cursor has not moved for this long.
 const SCRUB_REST_MS: f64 = 100.0;
+/// That rest also has to last this many frames. If one slow frame ended a drag, catching up would
+/// make the next frame slow, too.
+const SCRUB_REST_FRAMES: f64 = 3.0;
 
 /// Whether time passes, how fast, and which moment is shown.
 #[derive(Default)]
@@ -70,8 +73,7 @@ impl Playback {
     pub(crate) fn advance_timers(&mut self, elapsed_ms: f64) {
         self.wall_ms += elapsed_ms;
         self.since_view_ms += elapsed_ms;
-        // One slow frame must not end a drag: catching up would make the next frame slow, too.
-        self.scrub_rest_ms -= elapsed_ms.min(SCRUB_REST_MS / 3.0);
+        self.scrub_rest_ms -= elapsed_ms.min(SCRUB_REST_MS / SCRUB_REST_FRAMES);
     }
 
     /// Shows the newest moment, `now`, of a run that has replaced another.

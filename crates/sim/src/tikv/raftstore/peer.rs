@@ -223,7 +223,7 @@ impl PeerFsm {
         ]
     }
 
-    /// Runs `f` on the peer, continues a demotion that waited for it, and returns their output.
+    /// Runs `f` on the peer, continues any waiting demotion, and returns the outbox.
     pub(super) fn run_step(
         &mut self,
         ctx: &mut Context,
@@ -700,7 +700,7 @@ impl PeerFsm {
             };
             self.send(to, body, out);
         }
-        // The envelopes are boxed, and so much cheaper to move than the messages.
+        // Sort the boxed envelopes, which are cheaper to move than the messages.
         out.messages[first_new..].sort_by_key(|envelope| envelope.to.id);
     }
 
