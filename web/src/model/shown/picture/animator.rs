@@ -93,12 +93,7 @@ impl Animator {
             Some(ActiveMovement { glide: Some((first, tracks)), .. }) => {
                 (first.clone(), Some(tracks.clone()))
             }
-            Some(movement) => {
-                // A shape that has faded out, or has yet to fade in, needs no element.
-                let mut frame = movement.frame();
-                frame.items.retain(|item| item.opacity > 0.0);
-                (Rc::new(frame), None)
-            }
+            Some(movement) => (Rc::new(movement.frame()), None),
             None => (self.target.clone(), None),
         }
     }
