@@ -356,6 +356,8 @@ fn memory(browser: &Browser) -> Result<()> {
 /// One live cluster of 100 stores and 10,000 Regions, of which 100 are written each second.
 fn large(browser: &Browser) -> Result<()> {
     tests::page::open_lab(browser)?;
+    // Quiet stretches would otherwise run faster than real time.
+    browser.test_id("skip-quiet")?.click()?;
     browser.test_id("open-share")?.click()?;
     browser.type_all("paste", &large_scenario())?;
     browser.test_id("open-pasted")?.click()?;
