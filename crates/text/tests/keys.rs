@@ -54,7 +54,7 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
         };
         // `Lang::text` takes only a key. With more arguments, it is the picture's `Pen::text`.
         let plain = calls(&source, ".text(").filter(|(_, _, given)| given.is_empty());
-        let uses = calls(&source, "text!(").chain(plain);
+        let uses = calls(&source, "text!(").chain(calls(&source, "note!(")).chain(plain);
         for (at, key, given) in uses {
             match messages.get(key) {
                 None => faults.push(format!("{}: English has no {key}", place(at))),

@@ -187,7 +187,7 @@ pub(super) fn filled_in(cure: &Cure) -> String {
 fn current_step<'a>(cure: &'a Cure, output: &str) -> &'a PlannedCommand {
     let number = output.lines().rev().find_map(|line| line.split_once(". ")?.0.parse().ok());
     let number: usize = number.expect("a question belongs to a step");
-    &cure.numbered_steps(Lang::En)[number - 1][0]
+    &cure.numbered_steps()[number - 1][0]
 }
 
 /// The name of a step's variant, or of its task's, its wait's or its check's.

@@ -18,7 +18,7 @@ impl ReportPage<'_> {
     /// and begins folded.
     pub(super) fn cure_block(&self, cure: &Cure, id: CureId, heading: String) -> Html {
         let lang = self.lang;
-        let steps = cure.numbered_steps(lang).into_iter().zip(1..);
+        let steps = cure.numbered_steps().into_iter().zip(1..);
         let steps =
             html! { <ol>{ for steps.map(|(steps, number)| step_item(steps, number, lang)) }</ol> };
         let is_irreversible = !cure.gives_up.is_empty() || cure.loss().is_some();

@@ -25,7 +25,7 @@ pub(super) fn describe_cure_step(report: &Report<'_>, command: &ProposedCommand)
     };
     for finding in &report.findings {
         for (index, cure) in finding.cures.iter().enumerate() {
-            let steps = cure.numbered_steps(lang);
+            let steps = cure.numbered_steps();
             if let Some(position) = steps.iter().position(|group| group.iter().any(is_command)) {
                 return Some(describe(cure, &cure_flag(finding, index), &steps[..position], lang));
             }

@@ -5,10 +5,10 @@
 //! nodes prints each node that is in the way as a JSON object.
 
 use sim::StoreId;
-use text::{Lang, text};
 
 use super::shell::jq_is_any_of;
 use super::waits::ExpectedAnswer;
+use crate::cure::note::{StepNote, note};
 
 /// The time between two samples of the heartbeats. A running store reports twice within it.
 const SAMPLE_GAP_S: u64 = 25;
@@ -129,20 +129,20 @@ impl StepCheck {
     }
 
     /// Says what is checked, and which answer lets the cure go on.
-    pub(super) fn note(&self, lang: Lang) -> String {
+    pub(super) fn note(&self) -> StepNote {
         match self {
             StepCheck::Silent(silence) if silence.needs_live_store => {
-                text!(lang, "step-check-stores", seconds = SAMPLE_GAP_S)
+                note!("step-check-stores", seconds = SAMPLE_GAP_S)
             }
-            StepCheck::Silent(_) => text!(lang, "step-check-silent", seconds = SAMPLE_GAP_S),
-            StepCheck::AddressesUnused { .. } => text!(lang, "step-check-addresses"),
+            StepCheck::Silent(_) => note!("step-check-silent", seconds = SAMPLE_GAP_S),
+            StepCheck::AddressesUnused { .. } => note!("step-check-addresses"),
             StepCheck::MembersDown(_) | StepCheck::MemberUnstarted(_) => {
-                text!(lang, "step-check-members")
+                note!("step-check-members")
             }
-            StepCheck::NoOtherTombstones(_) => text!(lang, "step-check-tombstones"),
-            StepCheck::Erased(_) => text!(lang, "step-check-erased"),
-            StepCheck::PdIsEmpty(_) => text!(lang, "step-check-pd-empty"),
-            StepCheck::Scheduling => text!(lang, "step-check-scheduling"),
+            StepCheck::NoOtherTombstones(_) => note!("step-check-tombstones"),
+            StepCheck::Erased(_) => note!("step-check-erased"),
+            StepCheck::PdIsEmpty(_) => note!("step-check-pd-empty"),
+            StepCheck::Scheduling => note!("step-check-scheduling"),
         }
     }
 }

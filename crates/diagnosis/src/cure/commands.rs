@@ -1,5 +1,5 @@
 //! The steps that cures and recoveries consist of. Each has a command line that is ready to copy,
-//! and a translated *note* that says what it is for. A *wait* is a step whose command is repeated
+//! and a *note* that says what it is for. A *wait* is a step whose command is repeated
 //! until it gives a certain answer.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,12 +11,13 @@ use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
 use sim::{RegionId, Release, StoreId, TableId};
-use text::{Lang, short_list, text};
+use text::{Lang, text};
 
 use crate::cure::checks::StepCheck;
-use crate::cure::cost::EmptiedData;
+use crate::cure::cost::{EmptiedData, emptied_data};
 use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
+use crate::cure::note::{NoteValue, StepNote, note};
 use crate::cure::settings::SchedulingSetting;
 use crate::cure::shell;
 use crate::cure::traits::StepProgram;
@@ -155,15 +156,14 @@ pub enum PlannedCommand {
         stores: Vec<StoreId>,
         /// The command that connects to them.
         command: String,
-        /// From which machines to connect, translated.
-        note: String,
+        /// From which machines to connect.
+        note: StepNote,
     },
     /// Stops the application's writes for a while.
     PauseWrites,
     /// A step that only the operator can carry out, or judge the result of.
     ByHand {
-        /// The step's purpose, translated.
-        note: String,
+        note: StepNote,
         /// Empty if it has no command.
         command: String,
     },
@@ -222,7 +222,7 @@ impl PlannedCommand {
     }
 
     /// A step without a command, which `note` describes.
-    pub(crate) fn by_hand(note: String) -> PlannedCommand {
+    pub(crate) fn by_hand(note: StepNote) -> PlannedCommand {
         PlannedCommand::ByHand { note, command: String::new() }
     }
 
@@ -261,7 +261,7 @@ impl PlannedCommand {
         Some(table)
     }
 
-    pub(crate) fn is_same_kind(&self, other: &PlannedCommand) -> bool {
+    fn is_same_kind(&self, other: &PlannedCommand) -> bool {
         std::mem::discriminant(self) == std::mem::discriminant(other)
     }
 
@@ -536,10 +536,26 @@ impl PlannedCommand {
 
     /// The step's purpose, translated.
     pub fn note(&self, lang: Lang) -> String {
+        let text = self.untranslated_note().text(lang);
+        match emptied_data(self) {
+            Some(emptied) => emptied.text_after(&text, lang),
+            None => text,
+        }
+    }
+
+    /// Whether the `next` step stands under this one's number, note and gate.
+    pub(crate) fn shares_number(&self, next: &PlannedCommand) -> bool {
+        if self.gate().is_some() || next.gate().is_some() {
+            return self.shares_gate(next);
+        }
+        self.is_same_kind(next) && self.untranslated_note() == next.untranslated_note()
+    }
+
+    fn untranslated_note(&self) -> StepNote {
         let key = match self {
-            Self::Deploy(deployed) => return deployed.note(lang),
+            Self::Deploy(deployed) => return deployed.note(),
             Self::CancelDelete { store, is_kubernetes: true, .. } => {
-                return text!(lang, "step-keep-pod", store);
+                return note!("step-keep-pod", store);
             }
             Self::CancelDelete { .. } => "step-cancel-delete",
             Self::DeleteStore(..) => "step-delete",
@@ -548,17 +564,13 @@ impl PlannedCommand {
             Self::RetainVolumes => "step-retain-volumes",
             Self::RemoveTombstones(_) => "step-erase-tombstones",
             Self::ShowOperators => "step-show-operators",
-            Self::MayFail(risk) => return risk.text(lang),
+            Self::MayFail(risk) => return risk.note(),
             Self::RecoverAgain(Some(release)) => {
-                return text!(lang, "step-upgrade-and-recover", release = release.last_patch());
+                return note!("step-upgrade-and-recover", release = release.last_patch());
             }
             Self::RecoverAgain(None) => "step-recover-again",
-            Self::RemoveFailedStores(_, _, emptied) => {
-                return emptied.text_after(lang.text("step-remove-failed-stores"), lang);
-            }
-            Self::AutoDetect(_, emptied) => {
-                return emptied.text_after(lang.text("step-auto-detect"), lang);
-            }
+            Self::RemoveFailedStores(..) => "step-remove-failed-stores",
+            Self::AutoDetect(..) => "step-auto-detect",
             Self::AwaitRecovery(_) => "step-show",
             Self::ResignLeader => "step-resign",
             Self::DescribeStores(stores) if stores.iter().any(|new| !new.labels.is_empty()) => {
@@ -569,9 +581,9 @@ impl PlannedCommand {
             Self::DeleteMember(..) => "step-delete-member",
             Self::CheckPdData => "step-check-pd-data",
             Self::RecoverPd { .. } => {
-                return text!(lang, "step-recover-pd", link = PD_RECOVER_GUIDE);
+                return note!("step-recover-pd", link = PD_RECOVER_GUIDE);
             }
-            Self::RebuildPd => return text!(lang, "step-rebuild-pd", link = PD_RECOVER_GUIDE),
+            Self::RebuildPd => return note!("step-rebuild-pd", link = PD_RECOVER_GUIDE),
             Self::RepairOffline { .. } => "step-repair-offline",
             Self::FindRegion(_) => "step-find-region",
             Self::DeleteTiflashRule { .. } => "step-delete-rule",
@@ -586,10 +598,10 @@ impl PlannedCommand {
             Self::EvictLeader(_) => "step-evict",
             Self::RemoveEvictLeader(_) => "step-remove-evict",
             Self::SetTiflashReplica { count, before, drops_working: true, .. } => {
-                return text!(lang, "step-fewer-working-tiflash", before, count);
+                return note!("step-fewer-working-tiflash", before, count);
             }
             Self::SetTiflashReplica { count, before, .. } if count < before => {
-                return text!(lang, "step-fewer-tiflash-replicas", before, count);
+                return note!("step-fewer-tiflash-replicas", before, count);
             }
             Self::SetTiflashReplica { .. } => "step-set-tiflash-replica",
             Self::RemoveTiflashReplicas { drops_working: true, .. } => {
@@ -597,26 +609,26 @@ impl PlannedCommand {
             }
             Self::RemoveTiflashReplicas { .. } => "step-remove-tiflash-replicas",
             Self::CheckTable(_) => "step-check-table",
-            Self::Await(wait) => return wait.note(lang).to_owned(),
-            Self::Check(check) => return check.note(lang),
+            Self::Await(wait) => wait.note_key(),
+            Self::Check(check) => return check.note(),
             Self::SaveOutput(_) => "step-save",
             Self::CheckMount => "step-check-mount",
             Self::FreeDisk(stores) => {
-                return text!(lang, "step-free-disk", stores = short_list(lang, stores));
+                return note!("step-free-disk", stores = NoteValue::short_list(stores));
             }
             Self::EnlargeDisk(stores) => {
-                return text!(lang, "step-enlarge-disk", stores = short_list(lang, stores));
+                return note!("step-enlarge-disk", stores = NoteValue::short_list(stores));
             }
             Self::SeeMemberCures(members) => {
-                return text!(lang, "step-see-member-cures", members = short_list(lang, members));
+                return note!("step-see-member-cures", members = NoteValue::short_list(members));
             }
             Self::SeeStoreCures(stores) => {
-                return text!(lang, "step-see-store-cures", stores = short_list(lang, stores));
+                return note!("step-see-store-cures", stores = NoteValue::short_list(stores));
             }
             Self::PauseWrites => "step-pause-writes",
             Self::ByHand { note, .. } | Self::CheckNetwork { note, .. } => return note.clone(),
         };
-        lang.text(key).to_owned()
+        StepNote::new(key)
     }
 }
 

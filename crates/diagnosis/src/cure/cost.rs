@@ -77,7 +77,7 @@ pub fn describe_cost(steps: &[PlannedCommand], lang: Lang) -> Option<String> {
     Some(join_sentences(&cost, &tiflash, lang))
 }
 
-fn emptied_data(step: &PlannedCommand) -> Option<&EmptiedData> {
+pub(super) fn emptied_data(step: &PlannedCommand) -> Option<&EmptiedData> {
     use PlannedCommand::{AutoDetect, RemoveFailedStores};
     let (RemoveFailedStores(_, _, emptied) | AutoDetect(_, emptied)) = step else { return None };
     Some(emptied)

@@ -8,12 +8,12 @@ use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::host_and_port;
 use sim::{Release, StoreId};
-use text::{Lang, text};
 
 use super::commands::PlannedCommand;
 use super::gate::Gate;
 use super::shell;
 use super::waits::StepWait;
+use crate::cure::note::{NoteValue, StepNote, note};
 use crate::findings::given_up::{GivenUp, GivenUpStores, UnrecordedGiveUp};
 
 /// How long an upgrade waits for each node. TiUP's default is 120 s, but a TiFlash store with a
@@ -341,15 +341,13 @@ impl DeployStep {
         self.operator.as_ref()?.link.as_deref()
     }
 
-    /// The step's purpose and its warning, translated.
-    pub(super) fn note(&self, lang: Lang) -> String {
-        let note = self.task_note(lang);
-        let Some(key) = self.caution else { return note };
-        crate::words::join_sentences(&note, lang.text(key), lang)
+    /// The step's purpose and its warning.
+    pub(super) fn note(&self) -> StepNote {
+        self.task_note().with_caution(self.caution)
     }
 
-    /// The step's purpose, translated. With TiDB Operator it also says how, with a link.
-    fn task_note(&self, lang: Lang) -> String {
+    /// The step's purpose. With TiDB Operator it also says how, with a link.
+    fn task_note(&self) -> StepNote {
         let Some(operator) = &self.operator else {
             let key = match &self.task {
                 DeployTask::Start(stores) if stores.len() == 1 => "step-start-store",
@@ -371,40 +369,40 @@ impl DeployStep {
                 DeployTask::Display => "step-display",
                 DeployTask::CheckTopology => "step-check-topology",
             };
-            return lang.text(key).to_owned();
+            return StepNote::new(key);
         };
 
-        let pods = lang.list(&operator.pods);
+        let pods = NoteValue::FullList(operator.pods.clone());
         let link = self.link().unwrap_or_default();
         match &self.task {
-            DeployTask::Start(_) | DeployTask::StartPd(_) => text!(lang, "step-pod-down", link),
-            DeployTask::Stop(_) => lang.text("step-stop-stores").to_owned(),
-            DeployTask::StopTiflash(_) => lang.text("step-stop-tiflash").to_owned(),
+            DeployTask::Start(_) | DeployTask::StartPd(_) => note!("step-pod-down", link),
+            DeployTask::Stop(_) => note!("step-stop-stores"),
+            DeployTask::StopTiflash(_) => note!("step-stop-tiflash"),
             DeployTask::Disable(_) | DeployTask::StopLost(_) => {
-                text!(lang, "step-keep-pods-stopped", link)
+                note!("step-keep-pods-stopped", link)
             }
-            DeployTask::Restart(_) => text!(lang, "step-restart-pods", pods, link),
-            DeployTask::RestartAll => text!(lang, "step-restart-all-pods", link),
-            DeployTask::Reload(Engine::TiKv, _) => text!(lang, "step-reload-pods", pods, link),
+            DeployTask::Restart(_) => note!("step-restart-pods", pods, link),
+            DeployTask::RestartAll => note!("step-restart-all-pods", link),
+            DeployTask::Reload(Engine::TiKv, _) => note!("step-reload-pods", pods, link),
             DeployTask::Reload(Engine::TiFlash, _) => {
-                text!(lang, "step-reload-tiflash-pods", pods, link)
+                note!("step-reload-tiflash-pods", pods, link)
             }
             DeployTask::Upgrade(release) => {
-                text!(lang, "step-upgrade-pods", release = release.last_patch(), link)
+                note!("step-upgrade-pods", release = release.last_patch(), link)
             }
             DeployTask::ScaleOut(engine, count) => {
-                text!(lang, "step-more-pods", engine = engine.name(), count, link)
+                note!("step-more-pods", engine = engine.name(), count, link)
             }
-            DeployTask::ScaleOutPd => text!(lang, "step-scale-out-pd"),
+            DeployTask::ScaleOutPd => note!("step-scale-out-pd"),
             DeployTask::Remove { stores, .. } if stores.is_empty() => {
-                text!(lang, "step-replace-pd-pod", link)
+                note!("step-replace-pd-pod", link)
             }
             DeployTask::Remove { .. } if operator.is_v2 => {
-                text!(lang, "step-delete-instances", pods, link)
+                note!("step-delete-instances", pods, link)
             }
-            DeployTask::Remove { .. } => text!(lang, "step-replace-pods", pods, link),
+            DeployTask::Remove { .. } => note!("step-replace-pods", pods, link),
             DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => {
-                lang.text("step-display").to_owned()
+                note!("step-display")
             }
         }
     }

@@ -14,6 +14,7 @@ pub mod cost;
 pub mod deploy;
 pub mod gate;
 pub mod listing;
+pub mod note;
 pub mod play;
 mod purpose;
 pub mod settings;

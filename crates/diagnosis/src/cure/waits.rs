@@ -243,9 +243,9 @@ impl StepWait {
         Deadline { minutes, interval_s, next_step }
     }
 
-    /// Describes the condition, translated.
-    pub fn note(&self, lang: Lang) -> &'static str {
-        lang.text(match self {
+    /// The key of the text that describes the condition.
+    pub(super) fn note_key(&self) -> &'static str {
+        match self {
             StepWait::Up(_)
             | StepWait::UpCount(_)
             | StepWait::Restarted(..)
@@ -259,7 +259,7 @@ impl StepWait {
             StepWait::NoLearners { .. } => "wait-learners-gone",
             StepWait::TiflashReady(_) => "wait-tiflash",
             StepWait::NoRecovery => "wait-no-recovery",
-        })
+        }
     }
 }
 

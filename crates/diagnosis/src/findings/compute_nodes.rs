@@ -7,10 +7,10 @@ use std::collections::BTreeSet;
 use sim::StoreId;
 use sim::health::{Code, HealthFinding};
 use sim::placement::{LabelOp, Rule};
-use text::text;
 
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
+use crate::cure::note::note;
 use crate::facts::regions_on;
 
 /// The steps that TiFlash's maintainers advise.
@@ -30,7 +30,7 @@ pub(super) fn explain(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Option<Explanation> {
-    let ExplainContext { facts, lang, .. } = context;
+    let facts = context.facts;
     let nodes = with_peers(context, &observation.stores);
     if nodes.is_empty() {
         return None;
@@ -55,7 +55,7 @@ pub(super) fn explain(
     if !names.is_empty() {
         explanation.causes.push(Cause::RulesAdmitComputeNodes(names));
     }
-    let reset = text!(lang, "step-reset-policy", link = ISSUE_LINK);
+    let reset = note!("step-reset-policy", link = ISSUE_LINK);
     Some(explanation.cured_by([PlannedCommand::by_hand(reset)]))
 }
 

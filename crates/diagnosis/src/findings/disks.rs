@@ -8,12 +8,12 @@ use sim::health::quorum::has_majority;
 use sim::health::{Code, HealthFinding, LeaderState, SpaceState};
 use sim::region::Peer;
 use sim::store::Engine;
-use text::{short_list, text};
 
 use super::silent_stores::can_come_back;
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::before::has_healthy_majority;
 use crate::cure::commands::{NEW_HOST, NewStore, PlannedCommand};
+use crate::cure::note::{NoteValue, note};
 use crate::facts::{is_past_space_ratio, space_state};
 
 /// Advises freeing space, and says whether other files or the stores' own data fill the disks.
@@ -22,14 +22,14 @@ pub(super) fn explain_full_disk(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, lang, .. } = context;
+    let snapshot = context.snapshot;
     let HealthFinding { code, stores, .. } = observation;
     let explanation = Explanation::new(Prognosis::Stays);
     // Only logs show the full disk, and a log does not name its store.
     if stores.is_empty() {
         let logs = observation.log_matches.iter().map(|index| &snapshot.log_matches[*index].file);
-        let logs = short_list(lang, &logs.collect::<Vec<_>>());
-        let free = PlannedCommand::by_hand(text!(lang, "step-free-logged-disk", logs));
+        let logs = NoteValue::short_list(&logs.collect::<Vec<_>>());
+        let free = PlannedCommand::by_hand(note!("step-free-logged-disk", logs));
         return explanation.because([Cause::FilledByOwnData]).cured_by([free]);
     }
 

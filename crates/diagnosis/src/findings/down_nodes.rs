@@ -13,6 +13,7 @@ use text::{short_list, text};
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
+use crate::cure::note::{NoteValue, note};
 use crate::cure::shell;
 
 /// The down nodes, by their IDs, that the findings about stores and PD's members do not cover.
@@ -81,23 +82,23 @@ pub(crate) fn lists_all_nodes(snapshot: &Snapshot) -> bool {
 
 /// The step that shows which nodes are down. If the files have that answer, the step acts on it.
 pub(super) fn look_step(context: ExplainContext<'_>) -> PlannedCommand {
-    let ExplainContext { snapshot, lang, .. } = context;
+    let snapshot = context.snapshot;
     if !lists_all_nodes(snapshot) {
         return DeployTask::Display.into_step(snapshot);
     }
     let down = snapshot.topology.nodes.iter().filter(|(_, node)| node.is_down());
     let down: Vec<_> = down.map(|(id, _)| id).collect();
     PlannedCommand::by_hand(if down.is_empty() {
-        text!(lang, "step-no-node-is-down")
+        note!("step-no-node-is-down")
     } else {
-        text!(lang, "step-check-down-nodes", nodes = short_list(lang, &down))
+        note!("step-check-down-nodes", nodes = NoteValue::short_list(&down))
     })
 }
 
 /// Advises starting the nodes that hold no data, and asks for the logs of the others: a node that
 /// PD does not know may hold the data of a store that was given up.
 pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     let nodes = || nodes_of(snapshot, Code::NodeDown);
     let mut explanation = Explanation::new(Prognosis::Unknown);
 
@@ -126,12 +127,12 @@ pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
 
     let mut steps = Vec::new();
     if !stateless.is_empty() {
-        let note = text!(lang, "step-start-nodes", count = stateless.len());
+        let note = note!("step-start-nodes", count = stateless.len());
         let command = shell::start_nodes_command(snapshot, &stateless);
         steps.push(PlannedCommand::ByHand { note, command });
     }
     if !others.is_empty() {
-        let note = text!(lang, "step-read-node-logs", nodes = short_list(lang, &others));
+        let note = note!("step-read-node-logs", nodes = NoteValue::short_list(&others));
         steps.push(PlannedCommand::by_hand(note));
     }
     explanation.cured_by(steps)

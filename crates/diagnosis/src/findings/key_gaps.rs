@@ -5,12 +5,11 @@ use cluster_snapshot::Snapshot;
 use sim::health::Code;
 use sim::region::Key;
 use sim::store::Engine;
-use text::text;
 
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
+use crate::cure::note::note;
 use crate::cure::shell;
-use crate::words::join_sentences;
 
 /// The offline repairs of a single Region, `unsafe-recover` and `recreate-region`.
 const TIKV_CTL_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/tikv-control";
@@ -19,7 +18,7 @@ const TIKV_CTL_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/tikv-control"
 /// of its voters' stores are alive, even if those stores no longer have the voters.
 /// PD: `unsafe_recovery_controller.go:canElectLeader`.
 pub(super) fn explain_gaps(context: ExplainContext<'_>) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     let explanation = Explanation::new(Prognosis::Stays);
     if !facts.has_lasting_gaps {
         return explanation;
@@ -29,10 +28,8 @@ pub(super) fn explain_gaps(context: ExplainContext<'_>) -> Explanation {
         return Explanation::new(Prognosis::WithOthers);
     }
 
-    let mut note = text!(lang, "step-find-keys");
-    if shell::dumps_destroyed_replicas(snapshot) {
-        note = join_sentences(&note, lang.text("step-find-keys-destroyed"), lang);
-    }
+    let caution = shell::dumps_destroyed_replicas(snapshot).then_some("step-find-keys-destroyed");
+    let note = note!("step-find-keys").with_caution(caution);
     let mut steps = Vec::new();
     for store in context.running_stores(Engine::TiKv) {
         steps.push(PlannedCommand::ByHand {
@@ -40,7 +37,7 @@ pub(super) fn explain_gaps(context: ExplainContext<'_>) -> Explanation {
             command: shell::dump_logs_command(snapshot, &snapshot.stores[&store].meta),
         });
     }
-    steps.push(PlannedCommand::by_hand(text!(lang, "step-repair-keys", link = TIKV_CTL_GUIDE)));
+    steps.push(PlannedCommand::by_hand(note!("step-repair-keys", link = TIKV_CTL_GUIDE)));
     explanation.because([Cause::RegionSkipped, Cause::MaybeSplit]).cured_by(steps)
 }
 

@@ -53,6 +53,7 @@ pub use self::safeguards::{Cure, CureRefusal};
 pub use self::traits::CodeTraits;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::deploy::DeployTask;
+use crate::cure::note::note;
 use crate::cure::traits::PermanentLoss;
 use crate::cure::waits::StepWait;
 use crate::words::{Wording, join_sentences};
@@ -157,12 +158,8 @@ impl Cure {
     }
 
     /// Groups the steps for numbering: consecutive commands of one kind share a number.
-    pub fn numbered_steps(&self, lang: Lang) -> Vec<&[PlannedCommand]> {
-        let share_number = |a: &PlannedCommand, b: &PlannedCommand| match (a.gate(), b.gate()) {
-            (None, None) => a.is_same_kind(b) && a.note(lang) == b.note(lang),
-            (Some(_), _) | (_, Some(_)) => a.shares_gate(b),
-        };
-        self.steps.chunk_by(share_number).collect()
+    pub fn numbered_steps(&self) -> Vec<&[PlannedCommand]> {
+        self.steps.chunk_by(PlannedCommand::shares_number).collect()
     }
 
     /// The cure's heading, which says when to use it: its condition, or else whether it is the
@@ -426,9 +423,9 @@ impl<'a> ExplainContext<'a> {
             | Code::BalancerMissing
             | Code::EmptyRegions => Explanation::new(Prognosis::Stays),
             Code::AddressShared => Explanation::new(Prognosis::Stays)
-                .cured_by([PlannedCommand::by_hand(text!(self.lang, "step-separate-addresses"))]),
+                .cured_by([PlannedCommand::by_hand(note!("step-separate-addresses"))]),
             Code::PdNoRegions => Explanation::new(Prognosis::Unknown)
-                .cured_by([PlannedCommand::by_hand(text!(self.lang, "step-register-stores"))]),
+                .cured_by([PlannedCommand::by_hand(note!("step-register-stores"))]),
             Code::GivenUpStoreRuns => given_up::explain_running_stores(self, observation),
             Code::GivenUpNodeDeployed => given_up::explain_deployed_nodes(self, observation),
             Code::NodeDown => down_nodes::explain(self),

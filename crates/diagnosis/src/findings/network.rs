@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim::StoreId;
 use sim::health::log::LogMessage;
 use sim::health::{Facts, HealthFinding, LeaderState};
-use text::{short_list, text};
 
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
+use crate::cure::note::{NoteValue, StepNote, note};
 use crate::cure::shell;
 
 /// Whether the files show that all stores to which connections fail have been alive since.
@@ -23,7 +23,7 @@ pub(super) fn explain_network_fault(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { facts, lang, .. } = context;
+    let facts = context.facts;
     if are_unreachable_stores_alive(facts) {
         let checks = check_steps(context, observation, &observation.stores);
         return Explanation::new(Prognosis::Stays).cured_by(checks);
@@ -35,7 +35,7 @@ pub(super) fn explain_network_fault(
     let possibly_dead: Vec<_> = facts.possibly_dead_stores().into_iter().collect();
     explanation
         .because([Cause::NoHeartbeatSince(possibly_dead)])
-        .cured_by([PlannedCommand::by_hand(text!(lang, "step-save-pd-again"))])
+        .cured_by([PlannedCommand::by_hand(note!("step-save-pd-again"))])
 }
 
 /// The steps that test the connections to `stores`, from where the observation shows them to fail.
@@ -46,7 +46,7 @@ pub(super) fn check_steps(
 ) -> Vec<PlannedCommand> {
     let ExplainContext { snapshot, lang, .. } = context;
     let connect = |id: &StoreId| shell::connect_command(snapshot, *id);
-    let check = |stores: &[StoreId], note: String| {
+    let check = |stores: &[StoreId], note: StepNote| {
         let command = stores.iter().map(connect).collect::<Vec<_>>().join("; ");
         PlannedCommand::CheckNetwork { stores: stores.to_vec(), command, note }
     };
@@ -61,7 +61,7 @@ pub(super) fn check_steps(
     if !targets_by_log.is_empty() {
         let check_log = |(log, targets): (&str, Vec<StoreId>)| {
             let stores = snapshot.describe_stores(&targets, lang);
-            check(&targets, text!(lang, "step-check-logged-links", log, stores))
+            check(&targets, note!("step-check-logged-links", log, stores))
         };
         return targets_by_log.into_iter().map(check_log).collect();
     }
@@ -70,11 +70,11 @@ pub(super) fn check_steps(
     let note = if let Some(leader) =
         leaders.iter().find(|id| !stores.contains(id)).or(leaders.first())
     {
-        let stores = short_list(lang, stores);
+        let stores = NoteValue::short_list(stores);
         let back = connect(leader);
-        text!(lang, "step-check-leaders-links", stores, leaders = short_list(lang, &leaders), back)
+        note!("step-check-leaders-links", stores, leaders = NoteValue::short_list(&leaders), back)
     } else {
-        text!(lang, "step-check-network", stores = short_list(lang, stores))
+        note!("step-check-network", stores = NoteValue::short_list(stores))
     };
     vec![check(stores, note)]
 }

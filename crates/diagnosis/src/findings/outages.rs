@@ -5,8 +5,6 @@
 
 use std::collections::BTreeSet;
 
-use text::text;
-
 use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::log::LogMessage;
@@ -23,6 +21,7 @@ use crate::cure::checks::StepCheck;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::DeployTask;
 use crate::cure::gate::Gate;
+use crate::cure::note::note;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
@@ -212,7 +211,7 @@ pub(super) fn explain_unreported_regions(
         Explanation::new(Prognosis::Stays).cured_by(readmit_steps(context, &observation.stores))
     } else {
         let stores = context.snapshot.describe_stores(&observation.stores, context.lang);
-        let step = PlannedCommand::by_hand(text!(context.lang, "step-find-force-leader", stores));
+        let step = PlannedCommand::by_hand(note!("step-find-force-leader", stores));
         Explanation::new(Prognosis::Unknown).cured_by([step])
     };
     explanation.because([cause]).with_bug(&bugs::LIVE_TOMBSTONE)

@@ -8,10 +8,10 @@ use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::health::{Code, Diagnosis, HealthFinding, RegionFacts, Severity};
 use sim::store::Engine;
-use text::{short_list, text};
 
 use super::{Cause, CureKind, ExplainContext, Explanation, Finding, Prognosis, down_nodes};
 use crate::cure::commands::PlannedCommand;
+use crate::cure::note::{NoteValue, note};
 use crate::facts::regions_on;
 use crate::report::sample_diff::{ChangePace, SampleDiff};
 
@@ -174,7 +174,6 @@ pub(super) fn follow_course(
     observation: &HealthFinding,
     mut explanation: Explanation,
 ) -> Explanation {
-    let lang = context.lang;
     explanation.prognosis = match context.course(observation.code) {
         None => return explanation,
         Some(Course::Advances) => {
@@ -195,11 +194,11 @@ pub(super) fn follow_course(
     let mut steps = Vec::new();
     let stores = stores_with_lagging_peers(context, observation);
     if !stores.is_empty() {
-        let note = text!(lang, "step-read-store-logs", stores = short_list(lang, &stores));
+        let note = note!("step-read-store-logs", stores = NoteValue::short_list(&stores));
         steps.push(PlannedCommand::by_hand(note));
     }
     steps.push(PlannedCommand::ByHand {
-        note: text!(lang, "step-read-operators"),
+        note: note!("step-read-operators"),
         command: "pd-ctl operator show".to_owned(),
     });
     explanation.cured_by(steps)

@@ -4,12 +4,12 @@ use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::health::Code;
 use sim::tiup::host_and_port;
-use text::text;
 
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
+use crate::cure::note::note;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
 
@@ -48,7 +48,7 @@ pub(super) fn split_by_host(snapshot: &Snapshot, lost: &[StoreId]) -> (Vec<Strin
 /// cannot join again while PD lists it. One that never started has no node to start, and is
 /// deleted. PD: `server/join/join.go`.
 pub(super) fn explain_down_members(context: ExplainContext<'_>) -> Explanation {
-    let ExplainContext { snapshot, lang, .. } = context;
+    let snapshot = context.snapshot;
     let member_count = snapshot.pd_members.len();
     let down = down_members(snapshot);
     let unstarted = snapshot.unstarted_pd_members.iter();
@@ -65,7 +65,7 @@ pub(super) fn explain_down_members(context: ExplainContext<'_>) -> Explanation {
     steps.extend(delete_unstarted_steps(snapshot));
     // The files do not tell which of the members with one address is gone, if any is.
     if !snapshot.shared_pd_addresses.is_empty() {
-        let note = text!(lang, "step-check-shared-address");
+        let note = note!("step-check-shared-address");
         steps.push(PlannedCommand::ByHand { note, command: "pd-ctl member".to_owned() });
     }
     Explanation::new(Prognosis::Stays)

@@ -14,10 +14,10 @@ use sim::release::{RuleSwap, SingleReplica};
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, Release, StoreId, TableId};
-use text::{Lang, text};
 
 use super::{Cause, disks};
 use crate::cure::commands::{NewStore, PlannedCommand};
+use crate::cure::note::note;
 use crate::facts::regions_on;
 
 /// How many different causes are listed.
@@ -119,12 +119,12 @@ impl PlacementBlockers {
     }
 
     /// The step that needs no new machine, if labels are the only reason for all shortfalls.
-    pub(crate) fn relabel_step(&self, lang: Lang) -> Option<PlannedCommand> {
+    pub(crate) fn relabel_step(&self) -> Option<PlannedCommand> {
         let lacks_labels = |shortfall: &Shortfall| shortfall.hindrance == Hindrance::Constraints;
         if self.shortfalls.is_empty() || !self.shortfalls.iter().all(lacks_labels) {
             return None;
         }
-        Some(PlannedCommand::by_hand(text!(lang, "step-label-or-change-rule")))
+        Some(PlannedCommand::by_hand(note!("step-label-or-change-rule")))
     }
 
     /// The stores to add, with the labels that the rules need.

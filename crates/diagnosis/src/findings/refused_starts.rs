@@ -3,11 +3,11 @@
 use sim::StoreId;
 use sim::health::log::LogMessage;
 use sim::health::{Code, HealthFinding};
-use text::text;
 
 use super::{Cause, ExplainContext, Explanation, Prognosis, down_nodes, give_up};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
+use crate::cure::note::note;
 
 /// Explains a store that PD refuses at its start, usually for its address. A store with an empty
 /// data directory asks for a new ID, while its old ID still holds the address. A lost disk looks
@@ -17,7 +17,7 @@ pub(super) fn explain_refused_start(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     let mut explanation = Explanation::new(Prognosis::Stays);
     let mut messages =
         observation.log_matches.iter().map(|index| snapshot.log_matches[*index].message);
@@ -27,7 +27,7 @@ pub(super) fn explain_refused_start(
     if !is_address_taken && cannot_reach_working_pd(context) {
         return explanation
             .because([Cause::CannotReachPd])
-            .cured_by([PlannedCommand::by_hand(text!(lang, "step-check-path-to-pd"))]);
+            .cured_by([PlannedCommand::by_hand(note!("step-check-path-to-pd"))]);
     }
     // PD is right to refuse a store that was given up, and the cure for its node ends the attempts.
     let is_tombstone =

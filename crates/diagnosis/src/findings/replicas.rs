@@ -266,7 +266,7 @@ pub(super) fn explain_missing_voters(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     if !facts.knows_stores {
         return Explanation::new(Prognosis::Unknown);
     }
@@ -280,7 +280,7 @@ pub(super) fn explain_missing_voters(
     // Advice on stores would be premature during an outage, whose cure changes what is needed.
     if !blockers.shortfalls.is_empty() && !has_outage(context) {
         let mut causes = blockers.causes(facts);
-        let relabel = blockers.relabel_step(lang);
+        let relabel = blockers.relabel_step();
         if relabel.is_some() {
             // PD: `NewRegionReplicatedFilter`.
             causes.push(Cause::RuleStopsBalancing);

@@ -1,10 +1,10 @@
 //! The advice for errors in logs that no rule explains.
 
 use sim::health::Code;
-use text::text;
 
 use super::{ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
+use crate::cure::note::note;
 
 /// Explains errors that keep naming removed stores. The process that logs them is to blame only if
 /// no other finding says why it still uses those stores.
@@ -12,6 +12,6 @@ pub(super) fn explain_removed_stores(context: ExplainContext<'_>) -> Explanation
     if context.has_finding(Code::AddressLookup) {
         return Explanation::new(Prognosis::WithOthers);
     }
-    let step = PlannedCommand::by_hand(text!(context.lang, "step-find-stale-process"));
+    let step = PlannedCommand::by_hand(note!("step-find-stale-process"));
     Explanation::new(Prognosis::Unknown).cured_by([step])
 }

@@ -9,9 +9,9 @@ use sim::placement::Rule;
 use sim::region::Region;
 use sim::store::Engine;
 use sim::{RegionId, Release, StoreId, TableId};
-use text::{Lang, short_list, text};
 
 use crate::FailurePlan;
+use crate::cure::note::{NoteValue, StepNote, note};
 use crate::findings::bugs;
 use crate::recovery::simulation::{
     self, Chance, LogCondition, RecoverySimulation, RegionForecast, TiflashRepair,
@@ -162,13 +162,13 @@ impl Forecast {
 }
 
 impl FailureRisk {
-    pub fn text(&self, lang: Lang) -> String {
+    pub(crate) fn note(&self) -> StepNote {
         let FailureRisk { release, stores, fixed_in: fixed } = self;
         if stores.is_empty() {
-            return text!(lang, "report-may-fail", release);
+            return note!("report-may-fail", release);
         }
-        let (stores, fixed) = (short_list(lang, stores), fixed.last_patch());
-        text!(lang, "report-may-fail-by-tiflash", release, stores, fixed)
+        let (stores, fixed) = (NoteValue::short_list(stores), fixed.last_patch());
+        note!("report-may-fail-by-tiflash", release, stores, fixed)
     }
 }
 

@@ -594,7 +594,7 @@ fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang
 /// Adds a cure's numbered steps, each with its gate. Consecutive commands of one kind share a
 /// number.
 fn add_steps(lines: &mut Lines, cure: &Cure, lang: Lang) {
-    for (steps, number) in cure.numbered_steps(lang).into_iter().zip(1..) {
+    for (steps, number) in cure.numbered_steps().into_iter().zip(1..) {
         let first = &steps[0];
         let tool = match first.tool() {
             StepTool::Shell => "[shell] ",

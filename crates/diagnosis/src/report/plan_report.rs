@@ -568,7 +568,7 @@ impl SectionBuilder<'_> {
         let lang = self.lang;
         let release = self.snapshot.release_name(forecast.release);
         let mut lines = vec![match forecast.failure_risk(self.snapshot) {
-            Some(risk) => risk.text(lang),
+            Some(risk) => risk.note().text(lang),
             None if *fails == Chance::Always => {
                 text!(lang, "report-fails", release, seconds = duration_s)
             }

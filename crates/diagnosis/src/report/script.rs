@@ -51,7 +51,7 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
         lines.extend(question.map(|line| format!("    {line}")));
     }
     let mut follows_check = false;
-    for (steps, number) in cure.numbered_steps(lang).into_iter().zip(1..) {
+    for (steps, number) in cure.numbered_steps().into_iter().zip(1..) {
         lines.push(format!("    step {number} {}", shell_quote(&steps[0].note(lang))));
         let group = group_lines(steps, &condition, follows_check, lang);
         lines.extend(group.iter().map(|line| format!("    {line}")));
