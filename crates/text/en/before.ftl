@@ -124,6 +124,7 @@ before-short-timeout = `{ $word }` is shorter than the default of { $default } s
 before-refused-value = The real tool refuses `{ $word }`
 before-zero-timeout = With `--transfer-timeout 0`, TiUP fails at the first TiKV store
 before-own-version-unknown = The files do not show the cluster’s release, so the upgrade may be a downgrade. Add the output of `pd-ctl store`
+before-unknown-release = RegionScope has no record of the release { $release }. Check that `tiup list tidb` shows it, and read its release notes
 before-replica-checker = `enable-placement-rules` is off, and no check covers how PD then moves replicas. Make sure that `enable-replace-offline-replica` is on
 before-never-ends = The change would never finish: { $cause }. Restore the setting first
 before-evicted-target = { $cause }. The scale-in cannot finish while PD chooses such a store. Remove the scheduler first

@@ -118,6 +118,7 @@ before-short-timeout = `{ $word }` 短于默认的 { $default } 秒，TiUP 可�
 before-refused-value = 实际的工具会拒绝 `{ $word }`
 before-zero-timeout = 使用 `--transfer-timeout 0` 时，TiUP 会在第一个 TiKV store 上失败
 before-own-version-unknown = 文件中没有集群的版本，因此这次升级可能实际上是降级。请添加 `pd-ctl store` 的输出
+before-unknown-release = RegionScope 没有 { $release } 版本的记录。请确认 `tiup list tidb` 列出了该版本，并阅读其发布说明
 before-replica-checker = `enable-placement-rules` 已关闭，没有检查涵盖此时 PD 如何迁移副本。请确认 `enable-replace-offline-replica` 已开启
 before-never-ends = 该变更永远无法完成：{ $cause }。请先恢复该配置
 before-evicted-target = { $cause }。只要 PD 选中这样的 store，缩容就无法完成。请先移除该调度器

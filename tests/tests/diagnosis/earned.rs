@@ -29,6 +29,15 @@ fn a_rolling_restart_needs_time_to_move_the_leaders() {
 }
 
 #[test]
+fn an_upgrade_to_a_release_that_may_not_exist_is_unknown() {
+    let cluster = sound();
+    cluster.answers("tiup cluster upgrade prod v8.5.6", Safety::Safe, "keeps a majority");
+    for release in ["v99.0.0", "v8.5.55", "v8.6.0", "v8.5.5-typo"] {
+        cluster.answers(&format!("tiup cluster upgrade prod {release}"), Safety::Unknown, release);
+    }
+}
+
+#[test]
 fn a_selection_without_a_node_is_never_safe() {
     sound()
         .answers("tiup cluster stop prod -N tiflash-6:9000", Safety::Safe, "keeps a majority")

@@ -3,8 +3,9 @@
 
 use ::commands::TiupVerb;
 use ::commands::arguments::ArgumentStatus;
-use sim::Version;
+use sim::release::ReleaseMatch;
 use sim::tiup::TiupAction;
+use sim::{Release, Version};
 use text::text;
 
 use super::{Safety, SafetyCheck};
@@ -26,7 +27,7 @@ pub(super) fn check_arguments(check: &mut SafetyCheck<'_>) {
     }
 }
 
-/// Checks that an upgrade is no downgrade.
+/// Checks that an upgrade goes to a known release, and is no downgrade.
 pub(super) fn check_version(check: &mut SafetyCheck<'_>) {
     let SafetyCheck { snapshot, intent, lang, .. } = *check;
     let Some(call) = intent.tiup_call() else { return };
@@ -34,20 +35,20 @@ pub(super) fn check_version(check: &mut SafetyCheck<'_>) {
         return;
     }
 
+    // `check_arguments` names a target that is no version.
+    let operand = intent.arguments.iter().find(|argument| argument.name == "VERSION");
+    let Some((operand, target)) = operand.zip(call.version) else { return };
+    let release = &operand.value;
+
     let own = snapshot.version().unwrap_or_default();
+    let Some(current) = Version::parse(own) else {
+        return check.add_reason(Safety::Unknown, text!(lang, "before-own-version-unknown"));
+    };
     // A pre-release, such as 7.5.5-rc.1, is older than the release with its numbers.
-    let is_pre_release = intent
-        .arguments
-        .iter()
-        .any(|argument| argument.name == "VERSION" && argument.value.contains('-'));
-    match (Version::parse(own), call.version) {
-        (Some(current), Some(target))
-            if target < current || (target == current && is_pre_release) =>
-        {
-            check.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
-        }
-        // `check_arguments` names a target that is no version.
-        (Some(_), _) => {}
-        (None, _) => check.add_reason(Safety::Unknown, text!(lang, "before-own-version-unknown")),
+    let is_pre_release = release.contains('-');
+    if target < current || (target == current && is_pre_release) {
+        check.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
+    } else if !matches!(Release::closest(release), Some((_, ReleaseMatch::Same))) {
+        check.add_reason(Safety::Unknown, text!(lang, "before-unknown-release", release));
     }
 }
