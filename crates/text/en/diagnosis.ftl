@@ -302,7 +302,12 @@ rebuild-under-way = { $count ->
 }
 rebuild-done = PD has nothing left to rebuild: all replicas are on other stores
 rebuild-blocked = PD cannot rebuild the replicas by itself
-rebuild-unknown = These files do not show whether PD can rebuild the replicas
+rebuild-unknown-files = These files are incomplete, and do not show whether PD can rebuild the replicas
+rebuild-unknown-rules-off = With `enable-placement-rules` off, these files do not show whether PD can rebuild the replicas
+rebuild-unknown-fault = PD may be unable to rebuild the replicas, because of [{ $code }]
+rebuild-unknown-regions = PD may be unable to rebuild the replicas, because some of their Regions have other unhealthy replicas
+rebuild-unknown-room = PD may be unable to rebuild the replicas, because the other stores have little room
+rebuild-unknown-silence = These files do not show when PD rebuilds the replicas: the time of the last heartbeat is missing or implausible
 rebuild-risks-writes = { $count ->
     [one] One more failure can stop reads and writes in one Region
    *[other] One more failure can stop reads and writes in some or all of { $count } Regions

@@ -35,8 +35,9 @@ pub fn examine(seed: u64, score: &mut Score) {
     let mut run = case.run();
     let (_, findings) = super::diagnose(&mut run);
     let stage = findings.into_iter().find_map(|finding| Some(finding.rebuild?.stage));
-    let stage = stage.unwrap_or(RebuildStage::Unknown);
-    score.count(FORETOLD, stage != RebuildStage::Unknown, || case.name.clone());
+    let is_known = !matches!(stage, None | Some(RebuildStage::Unknown(_)));
+    score.count(FORETOLD, is_known, || case.name.clone());
+    let Some(stage) = stage else { return };
 
     let mut replicas_after = |seconds| replicas_after(&mut run, store, seconds);
     let is_true = match stage {
@@ -49,7 +50,7 @@ pub fn examine(seed: u64, score: &mut Score) {
         RebuildStage::Due | RebuildStage::UnderWay { .. } => replicas_after(REBUILD_S) == 0,
         RebuildStage::Done => replicas_after(0) == 0,
         RebuildStage::Blocked(_) => replicas_after(down_minutes * 60 + REBUILD_S) > 0,
-        RebuildStage::Unknown => true,
+        RebuildStage::Unknown(_) => true,
     };
     if !is_true {
         score.violations.push(format!("{}: {lines}: the outlook {stage:?} is wrong", case.name));

@@ -9,7 +9,7 @@ use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};
-use text::{rough_duration, text};
+use text::{Lang, rough_duration, text};
 
 use super::outlook::{Course, has_repair_operator};
 use super::placement::PlacementBlockers;
@@ -54,8 +54,22 @@ pub enum RebuildStage {
     Done,
     /// Some replicas stay missing until somebody acts.
     Blocked(Vec<Cause>),
-    /// The files are incomplete, or show a fault that may hold PD up.
-    Unknown,
+    Unknown(RebuildDoubt),
+}
+
+/// Why the files do not show whether PD can rebuild the replicas.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RebuildDoubt {
+    IncompleteFiles,
+    /// PD's replica checker then does the work. It has switches of its own, which are not read.
+    PlacementRulesOff,
+    /// Another finding may hold PD up.
+    OtherFault(Code),
+    /// PD may be unable or unwilling to change some Regions, because of their other replicas.
+    UnhealthyRegions,
+    LittleRoom,
+    /// The time of a store's last heartbeat is missing, or does not fit its state.
+    UnknownSilence,
 }
 
 /// The outlook for an observation of silent stores. `None` for any other, and while PD does not
@@ -121,7 +135,7 @@ fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
         return RebuildStage::Blocked(vec![setting]);
     }
     if !knows_cluster {
-        return RebuildStage::Unknown;
+        return RebuildStage::Unknown(RebuildDoubt::IncompleteFiles);
     }
 
     // The checks of a scale-in apply, since PD's rule checker treats both cases alike.
@@ -136,20 +150,25 @@ fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
     if !blockers.shortfalls.is_empty() {
         return RebuildStage::Blocked(blockers.causes(facts));
     }
-    // Without placement rules, PD's replica checker has switches of its own, which are not read.
-    let may_be_held_up = snapshot.config.has_placement_rules == Some(false)
-        || !without_majority.is_empty()
-        || !blockers.kept_peers.is_empty()
-        || replicas::has_unfit_running_store(context)
-        || context.course(Code::StoreOffline) == Some(Course::Stuck)
-        || may_lack_room(snapshot, facts, &stores);
-    if may_be_held_up {
-        return RebuildStage::Unknown;
+    if snapshot.config.has_placement_rules == Some(false) {
+        return RebuildStage::Unknown(RebuildDoubt::PlacementRulesOff);
+    }
+    if let Some(code) = replicas::fault_of_running_store(context) {
+        return RebuildStage::Unknown(RebuildDoubt::OtherFault(code));
+    }
+    if context.course(Code::StoreOffline) == Some(Course::Stuck) {
+        return RebuildStage::Unknown(RebuildDoubt::OtherFault(Code::StoreOffline));
+    }
+    if !without_majority.is_empty() || !blockers.kept_peers.is_empty() {
+        return RebuildStage::Unknown(RebuildDoubt::UnhealthyRegions);
+    }
+    if may_lack_room(snapshot, facts, &stores) {
+        return RebuildStage::Unknown(RebuildDoubt::LittleRoom);
     }
 
     let waits: Option<Vec<u64>> = stores.iter().map(|id| wait_ms(snapshot, facts, *id)).collect();
     match waits.and_then(|waits| waits.into_iter().min()) {
-        None => RebuildStage::Unknown,
+        None => RebuildStage::Unknown(RebuildDoubt::UnknownSilence),
         Some(0) if regions().any(|region| has_repair_operator(snapshot, region)) => {
             RebuildStage::UnderWay { regions_left: regions().count() }
         }
@@ -182,6 +201,19 @@ fn wait_ms(snapshot: &Snapshot, facts: &Facts<'_>, id: StoreId) -> Option<u64> {
     }
 }
 
+impl RebuildDoubt {
+    fn text(self, lang: Lang) -> String {
+        match self {
+            Self::IncompleteFiles => text!(lang, "rebuild-unknown-files"),
+            Self::PlacementRulesOff => text!(lang, "rebuild-unknown-rules-off"),
+            Self::OtherFault(code) => text!(lang, "rebuild-unknown-fault", code = code.name()),
+            Self::UnhealthyRegions => text!(lang, "rebuild-unknown-regions"),
+            Self::LittleRoom => text!(lang, "rebuild-unknown-room"),
+            Self::UnknownSilence => text!(lang, "rebuild-unknown-silence"),
+        }
+    }
+}
+
 impl RebuildOutlook {
     /// The causes that its text names.
     pub(crate) fn causes(&self) -> &[Cause] {
@@ -206,7 +238,7 @@ impl RebuildOutlook {
             }
             RebuildStage::Done => text!(lang, "rebuild-done"),
             RebuildStage::Blocked(_) => text!(lang, "rebuild-blocked"),
-            RebuildStage::Unknown => text!(lang, "rebuild-unknown"),
+            RebuildStage::Unknown(doubt) => doubt.text(lang),
         };
 
         let mut sentences: Vec<_> = self.causes().iter().map(|cause| cause.text(wording)).collect();

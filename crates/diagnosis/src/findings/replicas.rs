@@ -566,11 +566,11 @@ pub(super) fn repair_prognosis(context: ExplainContext<'_>) -> Prognosis {
 pub(super) fn has_unfit_store(context: ExplainContext<'_>) -> bool {
     let is_awaited =
         |store: &StoreFacts<'_>| store.is_silent() && store.status() != Some(StoreStatus::Offline);
-    context.facts.stores.values().any(is_awaited) || has_unfit_running_store(context)
+    context.facts.stores.values().any(is_awaited) || fault_of_running_store(context).is_some()
 }
 
-/// The same for the stores that report to PD.
-pub(super) fn has_unfit_running_store(context: ExplainContext<'_>) -> bool {
+/// The first finding that may make an operator wait for a store that reports to PD.
+pub(super) fn fault_of_running_store(context: ExplainContext<'_>) -> Option<Code> {
     let faults = [
         Code::AddressShared,
         Code::DiskFull,
@@ -579,7 +579,7 @@ pub(super) fn has_unfit_running_store(context: ExplainContext<'_>) -> bool {
         Code::StoreBlacklisted,
         Code::StoreSlow,
     ];
-    faults.iter().any(|code| context.has_finding(*code))
+    faults.into_iter().find(|code| context.has_finding(*code))
 }
 
 /// The explanation for a repair that waits for a setting, for the `silent` stores, or for the end
