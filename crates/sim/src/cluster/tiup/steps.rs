@@ -143,9 +143,9 @@ impl Cluster {
                 self.run_subcommand(Command::SetBehaviors(release.behaviors()), cause)?
             }
             TiupStep::RunPreRestartScript(id) => self.check_ssh_reachable(&[*id])?,
-            // Only PD's leader can add the evict-leader scheduler.
             // TiUP: `utils/retry.go:Retry`, called by `pdapi.go:WaitLeader`.
             TiupStep::Evict { timeout_ms: 0, .. } => return Err(TiupError::ZeroTimeout.into()),
+            // Only PD's leader can add the evict-leader scheduler.
             TiupStep::Evict { timeout_ms, .. }
                 if !self.pd.has_leader() && waited_ms < *timeout_ms =>
             {
