@@ -302,6 +302,11 @@ rebuild-under-way = { $count ->
 }
 rebuild-done = PD has nothing left to rebuild: all replicas are on other stores
 rebuild-blocked = PD cannot rebuild the replicas by itself
+rebuild-partly-blocked = PD cannot rebuild { $count } of the { $total } replicas by itself
+rebuild-others-start = PD starts to rebuild the rest in about { $time }
+rebuild-others-start-by-default = With default settings, PD starts to rebuild the rest in about { $time }
+rebuild-others-now = PD can rebuild the rest now
+rebuild-others-unknown = These files do not show whether PD can rebuild the rest
 rebuild-unknown-files = These files are incomplete, and do not show whether PD can rebuild the replicas
 rebuild-unknown-rules-off = With `enable-placement-rules` off, these files do not show whether PD can rebuild the replicas
 rebuild-unknown-fault = PD may be unable to rebuild the replicas, because of [{ $code }]

@@ -50,6 +50,9 @@ pub fn examine(seed: u64, score: &mut Score) {
         RebuildStage::Due | RebuildStage::UnderWay { .. } => replicas_after(REBUILD_S) == 0,
         RebuildStage::Done => replicas_after(0) == 0,
         RebuildStage::Blocked(_) => replicas_after(down_minutes * 60 + REBUILD_S) > 0,
+        RebuildStage::PartlyBlocked { count, .. } => {
+            replicas_after(down_minutes * 60 + REBUILD_S) == count
+        }
         RebuildStage::Unknown(_) => true,
     };
     if !is_true {
@@ -58,7 +61,7 @@ pub fn examine(seed: u64, score: &mut Score) {
 }
 
 /// Waits, and counts the Regions that PD then has on the store.
-fn replicas_after(run: &mut Run, store: StoreId, seconds: u64) -> usize {
+pub fn replicas_after(run: &mut Run, store: StoreId, seconds: u64) -> usize {
     type_line(run, &format!("wait {seconds}s"));
     let input = operator::read(&[("region.json".to_owned(), type_line(run, "pd-ctl region"))]);
     input.regions.iter().filter(|region| region.peer_on(store).is_some()).count()

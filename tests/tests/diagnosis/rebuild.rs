@@ -2,6 +2,8 @@
 //! the simulation; these tests are about its words.
 
 use diagnosis::before::Safety;
+use sim::StoreId;
+use tests::exam::rebuild::replicas_after;
 
 use super::situation::{FIVE, Situation};
 
@@ -20,6 +22,16 @@ fn with_as_many_stores_as_replicas_pd_cannot_rebuild() {
     assert_says(&dead, "PD cannot rebuild the replicas by itself. Too few TiKV stores");
     assert_says(&dead, "One more failure can stop reads and writes");
     assert!(dead.short().starts_with("Degraded: TiKV 3 (tikv-3:20160) does not report to PD\n"));
+}
+
+#[test]
+fn a_blocked_tiflash_replica_does_not_hide_that_pd_rebuilds_the_rest() {
+    let mut silent = Situation::after(FIVE, "stop store 5,7; wait 190s");
+    assert_says(&silent, "PD cannot rebuild 8 of the ");
+    assert_says(&silent, "PD starts to rebuild the rest in about 27 min");
+
+    assert_eq!(replicas_after(&mut silent.run, StoreId(5), 45 * 60), 0);
+    assert_eq!(replicas_after(&mut silent.run, StoreId(7), 0), 8);
 }
 
 #[test]

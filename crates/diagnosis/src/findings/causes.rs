@@ -185,7 +185,7 @@ impl Cause {
             Self::NoProgress => text!(lang, "cause-no-progress"),
             Self::Lasts => text!(lang, "cause-lasts"),
             Self::Drained(stores) => {
-                text!(lang, "cause-drained", stores = short_list(lang, stores))
+                text!(lang, "cause-drained", stores = wording.stores(stores))
             }
             Self::LeavesAnyway => text!(lang, "cause-leaves-anyway"),
             Self::DiskWasFull(stores) => {

@@ -30,6 +30,8 @@ pub(crate) struct PlacementBlockers {
     pub(crate) shortfalls: Vec<Shortfall>,
     /// The dead or leaving peers that PD keeps although every rule is met.
     pub(crate) kept_peers: Vec<(RegionId, StoreId)>,
+    /// The dead or leaving peers that remain in the Regions with a shortfall.
+    pub(crate) unreplaced_peers: BTreeSet<(RegionId, StoreId)>,
 }
 
 impl PlacementBlockers {
@@ -43,6 +45,7 @@ impl PlacementBlockers {
         // The worst shortfall for each rule group, rule ID and set of leaving stores.
         let mut worst: BTreeMap<(String, String, Vec<StoreId>), Shortfall> = BTreeMap::new();
         let mut kept_peers = Vec::new();
+        let mut unreplaced_peers = BTreeSet::new();
         for region in regions {
             let can_be_changed = has_majority(region.region, |peer| facts.may_answer(peer));
             // PD splits a Region at the boundaries of rules, and repairs each part by itself.
@@ -55,6 +58,9 @@ impl PlacementBlockers {
                 // With every rule met, a dead or leaving peer that remains is one that PD keeps.
                 if ending.shortfalls.is_empty() {
                     kept_stores.extend(ending.stuck_stores.iter().copied());
+                } else {
+                    let stores = ending.stuck_stores.iter();
+                    unreplaced_peers.extend(stores.map(|store| (region.region.id, *store)));
                 }
                 for shortfall in &ending.shortfalls {
                     // No release repairs a Region without a majority, so that is no bug.
@@ -71,7 +77,11 @@ impl PlacementBlockers {
             }
             kept_peers.extend(kept_stores.into_iter().map(|store| (region.region.id, store)));
         }
-        PlacementBlockers { shortfalls: worst.into_values().collect(), kept_peers }
+        PlacementBlockers {
+            shortfalls: worst.into_values().collect(),
+            kept_peers,
+            unreplaced_peers,
+        }
     }
 
     /// Only the shortfalls that `keep` accepts.

@@ -52,8 +52,16 @@ pub enum RebuildStage {
     },
     /// The stores have no replica left.
     Done,
-    /// Some replicas stay missing until somebody acts.
+    /// The replicas stay missing until somebody acts.
     Blocked(Vec<Cause>),
+    /// The same for `count` of the `total` replicas.
+    PartlyBlocked {
+        count: usize,
+        total: usize,
+        causes: Vec<Cause>,
+        /// The stage of the other replicas.
+        others: Box<RebuildStage>,
+    },
     Unknown(RebuildDoubt),
 }
 
@@ -70,6 +78,12 @@ pub enum RebuildDoubt {
     LittleRoom,
     /// The time of a store's last heartbeat is missing, or does not fit its state.
     UnknownSilence,
+}
+
+/// A Region's replica on a silent store.
+struct SilentReplica<'a> {
+    listed: &'a RegionFacts<'a>,
+    store: StoreId,
 }
 
 /// The outlook for an observation of silent stores. `None` for any other, and while PD does not
@@ -124,11 +138,14 @@ fn has_no_spare_tiflash_learner(
 }
 
 fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
-    let ExplainContext { snapshot, facts, .. } = context;
+    let facts = context.facts;
     let knows_cluster = facts.knows_stores && facts.knows_regions;
-    let mut stores = silent.to_vec();
-    stores.retain(|id| regions_on(facts, &[*id]).next().is_some());
-    if knows_cluster && stores.is_empty() {
+    let mut replicas = Vec::new();
+    for listed in regions_on(facts, silent) {
+        let peers = listed.region.peers.iter().filter(|peer| silent.contains(&peer.store));
+        replicas.extend(peers.map(|peer| SilentReplica { listed, store: peer.store }));
+    }
+    if knows_cluster && replicas.is_empty() {
         return RebuildStage::Done;
     }
     if let Some(setting) = settings::blocking_setting(facts) {
@@ -138,18 +155,47 @@ fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
         return RebuildStage::Unknown(RebuildDoubt::IncompleteFiles);
     }
 
-    // The checks of a scale-in apply, since PD's rule checker treats both cases alike.
-    let regions = || regions_on(facts, &stores);
-    let blockers = PlacementBlockers::check_regions(facts, regions())
-        .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(|id| stores.contains(id)));
-    let without_majority = regions().filter(|region| !has_healthy_majority(facts, region, &[]));
-    let without_majority: Vec<_> = without_majority.map(|listed| listed.region.id).collect();
-    if context.has_finding(Code::NoMajority) && !without_majority.is_empty() {
-        return RebuildStage::Blocked(vec![Cause::UnavailableRegions(without_majority)]);
+    // PD cannot change a Region without a majority. For the others, the checks of a scale-in apply,
+    // since PD's rule checker treats both cases alike.
+    let is_unavailable = |listed: &RegionFacts<'_>| {
+        context.has_finding(Code::NoMajority) && !has_healthy_majority(facts, listed, &[])
+    };
+    let (unavailable, available): (Vec<_>, Vec<_>) =
+        regions_on(facts, silent).partition(|listed| is_unavailable(listed));
+    let blockers = PlacementBlockers::check_regions(facts, available.into_iter())
+        .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(|id| silent.contains(id)));
+    let mut causes = blockers.causes(facts);
+    if !unavailable.is_empty() {
+        let ids = unavailable.iter().map(|listed| listed.region.id).collect();
+        causes.insert(0, Cause::UnavailableRegions(ids));
     }
-    if !blockers.shortfalls.is_empty() {
-        return RebuildStage::Blocked(blockers.causes(facts));
+    if causes.is_empty() {
+        return unblocked_stage(context, &replicas, &blockers);
     }
+
+    let total = replicas.len();
+    let (blocked, others): (Vec<_>, Vec<_>) = replicas.into_iter().partition(|replica| {
+        is_unavailable(replica.listed)
+            || blockers.unreplaced_peers.contains(&(replica.listed.region.id, replica.store))
+    });
+    if others.is_empty() {
+        return RebuildStage::Blocked(causes);
+    }
+    let others = Box::new(unblocked_stage(context, &others, &blockers));
+    RebuildStage::PartlyBlocked { count: blocked.len(), total, causes, others }
+}
+
+/// The stage of `replicas` for which PD finds other stores.
+fn unblocked_stage(
+    context: ExplainContext<'_>,
+    replicas: &[SilentReplica<'_>],
+    blockers: &PlacementBlockers,
+) -> RebuildStage {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let regions = || replicas.iter().map(|replica| replica.listed);
+    let stores: BTreeSet<_> = replicas.iter().map(|replica| replica.store).collect();
+    let stores: Vec<_> = stores.into_iter().collect();
+
     if snapshot.config.has_placement_rules == Some(false) {
         return RebuildStage::Unknown(RebuildDoubt::PlacementRulesOff);
     }
@@ -159,7 +205,8 @@ fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
     if context.course(Code::StoreOffline) == Some(Course::Stuck) {
         return RebuildStage::Unknown(RebuildDoubt::OtherFault(Code::StoreOffline));
     }
-    if !without_majority.is_empty() || !blockers.kept_peers.is_empty() {
+    let have_majorities = regions().all(|listed| has_healthy_majority(facts, listed, &[]));
+    if !have_majorities || !blockers.kept_peers.is_empty() {
         return RebuildStage::Unknown(RebuildDoubt::UnhealthyRegions);
     }
     if may_lack_room(snapshot, facts, &stores) {
@@ -170,7 +217,8 @@ fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
     match waits.and_then(|waits| waits.into_iter().min()) {
         None => RebuildStage::Unknown(RebuildDoubt::UnknownSilence),
         Some(0) if regions().any(|region| has_repair_operator(snapshot, region)) => {
-            RebuildStage::UnderWay { regions_left: regions().count() }
+            let ids: BTreeSet<_> = regions().map(|listed| listed.region.id).collect();
+            RebuildStage::UnderWay { regions_left: ids.len() }
         }
         Some(0) => RebuildStage::Due,
         Some(in_ms) => {
@@ -217,7 +265,8 @@ impl RebuildDoubt {
 impl RebuildOutlook {
     /// The causes that its text names.
     pub(crate) fn causes(&self) -> &[Cause] {
-        if let RebuildStage::Blocked(causes) = &self.stage { causes } else { &[] }
+        use RebuildStage::{Blocked, PartlyBlocked};
+        if let Blocked(causes) | PartlyBlocked { causes, .. } = &self.stage { causes } else { &[] }
     }
 
     /// The outlook in a few sentences, which belong on one line.
@@ -238,10 +287,16 @@ impl RebuildOutlook {
             }
             RebuildStage::Done => text!(lang, "rebuild-done"),
             RebuildStage::Blocked(_) => text!(lang, "rebuild-blocked"),
+            RebuildStage::PartlyBlocked { count, total, .. } => {
+                text!(lang, "rebuild-partly-blocked", count, total)
+            }
             RebuildStage::Unknown(doubt) => doubt.text(lang),
         };
 
         let mut sentences: Vec<_> = self.causes().iter().map(|cause| cause.text(wording)).collect();
+        if let RebuildStage::PartlyBlocked { others, .. } = &self.stage {
+            sentences.push(describe_others(others, lang));
+        }
         if self.regions_at_risk > 0 {
             sentences.push(text!(lang, "rebuild-risks-writes", count = self.regions_at_risk));
         }
@@ -251,5 +306,21 @@ impl RebuildOutlook {
             sentences.push(text!(lang, "rebuild-risks-tiflash", tables));
         }
         sentences.iter().fold(stage, |text, next| join_sentences(&text, next, lang))
+    }
+}
+
+/// The stage of the replicas that are not blocked, in a sentence that follows those that are.
+fn describe_others(stage: &RebuildStage, lang: Lang) -> String {
+    if let RebuildStage::Starts { in_ms, assumes_defaults } = *stage {
+        let time = rough_duration(in_ms.next_multiple_of(MINUTE));
+        if assumes_defaults {
+            text!(lang, "rebuild-others-start-by-default", time)
+        } else {
+            text!(lang, "rebuild-others-start", time)
+        }
+    } else if matches!(stage, RebuildStage::Due | RebuildStage::UnderWay { .. }) {
+        text!(lang, "rebuild-others-now")
+    } else {
+        text!(lang, "rebuild-others-unknown")
     }
 }

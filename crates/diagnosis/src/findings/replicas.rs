@@ -346,7 +346,7 @@ pub(super) fn explain_dead_peer(
             .because(blockers.causes(facts))
             .cured_by_adding(context.snapshot, new_stores);
     }
-    let PlacementBlockers { shortfalls, mut kept_peers } = blockers;
+    let PlacementBlockers { shortfalls, mut kept_peers, .. } = blockers;
     let dead_learners = context.diagnosis.finding(Code::DeadLearner);
     let with_dead_learner: BTreeSet<RegionId> =
         dead_learners.into_iter().flat_map(|other| &other.regions).copied().collect();

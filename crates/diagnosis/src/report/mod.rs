@@ -30,7 +30,7 @@ pub use self::problems::ReportProblem;
 use self::sample_diff::SampleDiff;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::findings::given_up::GivenUpStores;
-use crate::findings::rebuild::{RebuildOutlook, RebuildStage};
+use crate::findings::rebuild::RebuildOutlook;
 use crate::findings::{CodeTraits, Cure, CureRefusal, ExplainContext, Finding, outlook};
 use crate::recovery::steps::{draft_plan, start_cures};
 use crate::words::Wording;
@@ -424,7 +424,8 @@ impl<'a> Report<'a> {
     /// is known to have its majority: requests fail, or Regions keep members that are gone.
     pub fn needless_recovery_warning(&self) -> Option<&'static str> {
         let keeps_dead_voters = |outlook: &RebuildOutlook| {
-            matches!(outlook.stage, RebuildStage::Blocked(_)) && outlook.regions_at_risk > 0
+            let is_blocked = !outlook.causes().is_empty();
+            is_blocked && outlook.regions_at_risk > 0
         };
         let keeps_dead_members = |finding: &Finding| {
             matches!(finding.code, Code::DeadPeer | Code::DeadLearner)
