@@ -30,6 +30,8 @@ pub enum NextInput {
     TiflashLog,
 }
 
+/// The key under which a snapshot records that the label property `reject-leader` is set.
+pub const REJECT_LEADER: &str = "outside-reject-leader";
 const NOT_BOOTSTRAPPED: &str = "pasted-not-bootstrapped";
 const DATA_LOCKED: &str = "pasted-data-locked";
 const TOOL_PANIC: &str = "pasted-tool-panic";
@@ -78,7 +80,7 @@ static KNOWN_ERRORS: [KnownError; 25] = [
     out_of_scope("outside-tidb", &["Out Of Memory Quota", "Lost connection to MySQL server"]),
     out_of_scope("outside-backups", &["[BR:", "br backup", "br restore", "Welcome to Backup"]),
     out_of_scope("outside-rocksdb", &["Stalling writes", "Stopping writes", "Compaction Stats"]),
-    out_of_scope("outside-reject-leader", &[]),
+    out_of_scope(REJECT_LEADER, &[]),
 ];
 
 /// Turns a failed lookup of store 0 into its known error. No store has that ID, so the lookup says

@@ -29,6 +29,73 @@ fn a_rolling_restart_needs_time_to_move_the_leaders() {
 }
 
 #[test]
+fn a_rolling_restart_needs_a_store_that_takes_the_leaders() {
+    let evict = "pd-ctl scheduler add evict-leader-scheduler";
+    let reload = "tiup cluster reload prod -N tikv-1:20160";
+    let one = Situation::after(THREE, &format!("{evict} 2; wait 1m"));
+    one.answers(reload, Safety::Safe, "keeps a majority");
+
+    let two = Situation::after(THREE, &format!("{evict} 2; {evict} 3; wait 1m"));
+    two.answers(reload, Safety::Unsafe, "keeps them off TiKV 2 (tikv-2:20160), TiKV 3")
+        .answers("tiup cluster reload prod -N tikv-2:20160", Safety::Safe, "keeps a majority")
+        .answers("tiup cluster reload prod -R tikv", Safety::Unknown, "may apply to TiKV 2");
+    two.without("evict-leader.json").answers(reload, Safety::Unknown, "may apply to TiKV 2");
+}
+
+#[test]
+fn an_unchecked_restriction_of_leaders_makes_a_rolling_restart_unknown() {
+    let reload = "tiup cluster reload prod -R tikv";
+    let granted = sound().with("schedulers.json", r#"["grant-leader-scheduler"]"#);
+    granted.answers(reload, Safety::Unknown, "`grant-leader-scheduler`");
+
+    let property = r#"{"reject-leader": [{"key": "zone", "value": "z1"}]}"#;
+    sound().with("property.json", property).answers(reload, Safety::Unknown, "`reject-leader`");
+}
+
+#[test]
+fn an_answer_says_when_it_has_used_the_default_settings() {
+    sound()
+        .without("config.json")
+        .answers("tiup cluster reload prod -R tikv", Safety::Safe, "defaults were used")
+        .answers("pd-ctl store delete 5", Safety::Safe, "defaults were used");
+}
+
+#[test]
+fn no_statement_is_safe_while_the_table_definitions_cannot_be_written() {
+    let statement = "ALTER TABLE shop.orders SET TIFLASH REPLICA 0";
+    Situation::after(THREE, "stop store 1; wait 3m").answers(statement, Safety::Safe, "queries");
+    Situation::after(THREE, "stop store 1,2; wait 3m")
+        .answers(statement, Safety::Unsafe, "table definitions")
+        .answers(statement, Safety::Unsafe, "do not report to PD: TiKV 1");
+}
+
+#[test]
+fn a_tiflash_replica_needs_placement_rules() {
+    let statement = "ALTER TABLE shop.items SET TIFLASH REPLICA 1";
+    sound().edit(r#"placement-rules": "true""#, r#"placement-rules": "false""#).answers(
+        statement,
+        Safety::Unsafe,
+        "only by placement rules",
+    );
+}
+
+#[test]
+fn force_is_described_as_its_own_tool_means_it() {
+    let call = "curl -X DELETE 'http://pd-1:2379/pd/api/v1/store/5?force=true'";
+    let scale_in = "tiup cluster scale-in prod -N tikv-5:20160 --force";
+    for (lines, safety) in [
+        ("wait 1s", Safety::Unsafe),
+        ("stop store 5; wait 3m", Safety::Unknown),
+        ("stop store 5; wait 35m", Safety::Safe),
+        ("stop store 3,4,5; wait 3m", Safety::Unsafe),
+    ] {
+        Situation::after(FIVE, lines)
+            .answers(call, safety, "`force` marks TiKV 5 (tikv-5:20160) as destroyed")
+            .answers(scale_in, safety, "`--force` deletes");
+    }
+}
+
+#[test]
 fn an_upgrade_to_a_release_that_may_not_exist_is_unknown() {
     let cluster = sound();
     cluster.answers("tiup cluster upgrade prod v8.5.6", Safety::Safe, "keeps a majority");

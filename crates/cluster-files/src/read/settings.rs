@@ -11,7 +11,7 @@ use sim::{RegionId, StoreId};
 use super::json::Value;
 use super::origin::AnswerOrigin;
 use super::units;
-use crate::errors::KnownError;
+use crate::errors::{KnownError, REJECT_LEADER};
 use crate::{Config, Snapshot};
 
 const EVICT_LEADER: &str = "evict-leader-scheduler";
@@ -149,7 +149,7 @@ pub(super) fn parse_settings(value: Value<'_>, origin: &AnswerOrigin) -> Option<
 pub(super) fn unchecked_setting(value: Value<'_>) -> Option<&'static KnownError> {
     let properties = value.get("label-property").unwrap_or(value);
     let has_labels = properties.get("reject-leader")?.children().next().is_some();
-    if has_labels { KnownError::from_key("outside-reject-leader") } else { None }
+    if has_labels { KnownError::from_key(REJECT_LEADER) } else { None }
 }
 
 /// Recognises PD's answer to `scheduler config evict-leader-scheduler` if there is no such

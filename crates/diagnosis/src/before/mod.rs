@@ -15,7 +15,9 @@ mod arguments;
 mod cure_steps;
 mod deletion;
 mod doubt;
+mod forced;
 mod intent;
+mod leaders;
 mod pd;
 mod capacity;
 pub(crate) mod room;
@@ -292,7 +294,7 @@ impl SafetyCheck<'_> {
             self.add_reason(Safety::Unsafe, text!(lang, "before-forced-roll"));
         } else if let CommandEffect::ScaleIn(nodes) = &intent.effect {
             let (stores, _unmatched) = nodes.resolve_stores(snapshot);
-            scale_in::check_data_deletion(self, &stores);
+            forced::check_forced_scale_in(self, &stores);
         }
     }
 
@@ -469,10 +471,13 @@ impl SafetyCheck<'_> {
         if let Some(cause) = settings::blocking_setting(self.facts) {
             let cause = cause.text(Wording::full(self.snapshot, self.lang));
             self.add_reason(Safety::Unsafe, text!(self.lang, "before-never-ends", cause));
-        } else if self.snapshot.config.has_placement_rules == Some(false) {
-            // PD's replica checker then does the work. It has switches of its own, such as
-            // `enable-replace-offline-replica`, which are not read.
-            self.add_reason(Safety::Unknown, text!(self.lang, "before-replica-checker"));
+        } else if self.facts.scheduling.replica_limit.is_none() {
+            self.mention_default_settings();
         }
+    }
+
+    /// Says that the files lack PD's settings. Only a known setting counts against a command.
+    fn mention_default_settings(&mut self) {
+        self.add_reason(Safety::Safe, text!(self.lang, "before-default-settings"));
     }
 }

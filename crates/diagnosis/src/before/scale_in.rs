@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use sim::disk::GIB;
 use sim::health::Facts;
-use sim::health::quorum::has_majority;
 use sim::health::{Code, LeaderState, RegionFacts, SpaceState, StoreFacts};
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreMeta, StoreStatus};
@@ -14,9 +13,7 @@ use text::{short_list, text};
 use super::{NO_REGIONS, Safety, SafetyCheck, capacity_by_group, has_healthy_majority, room, stop};
 use crate::facts::regions_on;
 use crate::findings::Cause;
-use crate::findings::given_up::GivenUp;
 use crate::findings::placement::{PlacementBlockers, evicted_targets, with_status};
-use crate::findings::rebuild::DEFAULT_MAX_STORE_DOWN_MS;
 use crate::words::Wording;
 
 /// Checks that the `stores` would become Tombstone if they were taken offline.
@@ -40,6 +37,11 @@ pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let has_replicas = regions_on(&facts, stores).next().is_some();
     if has_replicas {
         check.check_scheduling_settings();
+        // Without placement rules, PD's replica checker does the work. It has switches of its own,
+        // such as `enable-replace-offline-replica`, which are not read.
+        if snapshot.config.has_placement_rules == Some(false) {
+            check.add_reason(Safety::Unknown, text!(lang, "before-replica-checker"));
+        }
     }
     if mention_blockers(check, &facts, stores) {
         return;
@@ -173,87 +175,6 @@ fn check_tombstones(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     if !regions.is_empty() {
         let text = text!(lang, "before-tombstones-needed", stores = check.describe_stores(stores));
         check.add_reason_about(Safety::Unsafe, text, stores, &regions);
-    }
-}
-
-/// Checks `scale-in --force`, which deletes the stores' data at once, and so is only for dead
-/// stores.
-pub(super) fn check_data_deletion(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
-    let facts = check.facts;
-    let deletes_last_copy = check_last_copies(check, stores);
-
-    // Deleting a running store that has peers is unsafe. `check_stop` adds the Regions that would
-    // suffer.
-    let has_peers = |store: &StoreId| {
-        facts.regions.iter().any(|region_facts| region_facts.region.peer_on(*store).is_some())
-    };
-    let living =
-        stores.iter().copied().filter(|id| facts.is_running(*id) == Some(true) && has_peers(id));
-    let living: Vec<StoreId> = living.collect();
-    if !living.is_empty() {
-        let text = text!(check.lang, "before-forced", stores = check.describe_stores(&living));
-        check.add_reason_about(Safety::Unsafe, text, &living, NO_REGIONS);
-        stop::check_stop(check, stores);
-        return;
-    }
-
-    // A silent store that is not Down yet may be alive, and only fail to reach PD. The advice to
-    // wait until it is Down would be wrong for a last copy.
-    let maybe_alive: Vec<_> =
-        stores.iter().copied().filter(|id| is_not_down_yet(check, id) && has_peers(id)).collect();
-    if !maybe_alive.is_empty() && !deletes_last_copy {
-        let text =
-            text!(check.lang, "before-forced-silent", stores = check.describe_stores(&maybe_alive));
-        check.add_reason_about(Safety::Unknown, text, &maybe_alive, NO_REGIONS);
-    }
-
-    check.add_reason(Safety::Safe, text!(check.lang, "before-forced-deletes"));
-}
-
-/// Warns if silent `stores` have voters of Regions without a majority, and so may have the only
-/// copy of their latest writes. A given-up store must not start again. Returns whether it warned.
-fn check_last_copies(check: &mut SafetyCheck<'_>, stores: &[StoreId]) -> bool {
-    let SafetyCheck { facts, lang, .. } = *check;
-    let may_return = |peer: &&Peer| {
-        stores.contains(&peer.store)
-            && peer.role != PeerRole::Learner
-            && facts.stores.get(&peer.store).is_some_and(StoreFacts::is_silent)
-            && check.given_up.judge(peer.store) == GivenUp::No
-    };
-    let mut needed = BTreeSet::new();
-    let mut regions = BTreeSet::new();
-    for region in regions_on(facts, stores).map(|region_facts| region_facts.region) {
-        if !has_majority(region, |peer| facts.may_answer(peer)) {
-            for peer in region.peers.iter().filter(may_return) {
-                needed.insert(peer.store);
-                regions.insert(region.id);
-            }
-        }
-    }
-    if needed.is_empty() {
-        return false;
-    }
-
-    let needed: Vec<_> = needed.into_iter().collect();
-    let regions: Vec<_> = regions.into_iter().collect();
-    let text = text!(lang, "before-forced-last-copy", stores = check.describe_stores(&needed));
-    check.add_reason_about(Safety::Unsafe, text, &needed, &regions);
-    // The loss of data matters more than the reasons so far, so it comes first.
-    check.reasons.rotate_right(1);
-    true
-}
-
-/// Whether a store may be silent, but has not been so for long enough that PD calls it Down.
-fn is_not_down_yet(check: &SafetyCheck<'_>, id: &StoreId) -> bool {
-    let Some(store) = check.facts.stores.get(id) else { return false };
-    let down_ms = check.snapshot.config.max_store_down_ms.unwrap_or(DEFAULT_MAX_STORE_DOWN_MS);
-    match store.status() {
-        Some(StoreStatus::Disconnected) => true,
-        // PD never shows an Offline store as Down, so go by the time since its last heartbeat.
-        Some(StoreStatus::Offline) => {
-            !store.is_destroyed && store.silent_ms.is_none_or(|ms| ms < down_ms)
-        }
-        Some(_) | None => false,
     }
 }
 

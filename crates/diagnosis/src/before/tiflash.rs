@@ -9,7 +9,7 @@ use sim::health::{Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, Tabl
 use sim::store::Engine;
 use text::{short_list, text};
 
-use super::{NO_REGIONS, Safety, SafetyCheck, has_healthy_majority, room};
+use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck, has_healthy_majority, room, stop};
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::words::issue_text;
 
@@ -33,8 +33,8 @@ impl SafetyCheck<'_> {
             );
         }
 
-        // A count of 0 is always safe, even for an unhealthy table: it is the way to get rid of
-        // dead learners.
+        self.check_table_definitions(&ids);
+        // A count of 0 is safe even for an unhealthy table: it is how dead learners are removed.
         if count == 0 {
             return self.add_reason(Safety::Safe, text!(lang, "before-drops-replicas"));
         }
@@ -61,6 +61,9 @@ impl SafetyCheck<'_> {
         // The statement changes replicas, which needs a healthy table and enough TiFlash stores.
         // The safe reason is dropped from the verdict if one of these checks adds a worse one.
         self.check_scheduling_settings();
+        if snapshot.config.has_placement_rules == Some(false) {
+            self.add_reason(Safety::Unsafe, text!(lang, "before-tiflash-needs-rules"));
+        }
         self.check_tiflash_addresses();
         self.check_table_health(&ids);
         self.check_tiflash_space(count);
@@ -68,6 +71,31 @@ impl SafetyCheck<'_> {
         let leaving_stores = [];
         self.mention_unreliable_stores(Safety::Unknown, &leaving_stores);
         self.add_reason(Safety::Safe, text!(lang, "before-table-healthy"));
+    }
+
+    /// Checks that TiDB can write the definitions of the tables `ids`, as any `ALTER TABLE` must.
+    fn check_table_definitions(&mut self, ids: &[TableId]) {
+        let SafetyCheck { snapshot, facts, lang, .. } = *self;
+        let ranges = snapshot.schema_key_ranges(ids.iter().copied());
+        let holds_definitions = |listed: &&RegionFacts<'_>| {
+            listed.has_range
+                && ranges.iter().any(|(start, end)| listed.region.overlaps_range(start, end))
+        };
+        let (healthy, failing): (Vec<&RegionFacts<'_>>, Vec<_>) = facts
+            .regions
+            .iter()
+            .filter(holds_definitions)
+            .partition(|listed| has_healthy_majority(facts, listed, NO_STORES));
+        if failing.is_empty() {
+            return;
+        }
+
+        // If the definitions fill several Regions, the statement may need only the healthy ones.
+        let safety = if healthy.is_empty() { Safety::Unsafe } else { Safety::Unknown };
+        let failing: Vec<_> = failing.iter().map(|listed| listed.region.id).collect();
+        let text = text!(lang, "before-no-definitions", regions = short_list(lang, &failing));
+        self.add_reason_about(safety, text, NO_STORES, &failing);
+        stop::mention_absent_peers(self, safety, Engine::TiKv, NO_STORES, &failing);
     }
 
     /// Runs the health check of the console's `precheck` on a table, given as its ID or those of

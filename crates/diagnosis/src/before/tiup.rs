@@ -7,15 +7,13 @@ use std::collections::BTreeSet;
 use ::commands::TiupVerb;
 use cluster_snapshot::Store;
 use cluster_snapshot::topology::TiupNode;
-use sim::StoreId;
-use sim::health::{Code, LeaderState};
-use sim::store::{Engine, StoreStatus};
-use sim::tiup::{NodeSelector, Rolling, TiupRole, host_and_port};
+use sim::store::StoreStatus;
+use sim::tiup::{NodeSelector, TiupRole, host_and_port};
 use text::{short_list, text};
 
 use super::intent::CommandEffect;
 use super::selection::{NodeSelection, store_mistaken_for_node, tiup_node_id};
-use super::{NO_REGIONS, Safety, SafetyCheck, start};
+use super::{NO_REGIONS, Safety, SafetyCheck, leaders, start};
 use crate::findings::down_nodes::down_by_address;
 use crate::findings::given_up::GivenUp;
 
@@ -34,7 +32,7 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, verb: &TiupVerb) {
                 check_patched_roles(check, nodes);
             }
             if let Some(rolling) = verb.rolling() {
-                check_leader_eviction(check, nodes, rolling);
+                leaders::check_leader_eviction(check, nodes, rolling);
             }
             check_machines(check, |node| verb.must_copy_files_to(node.is_in(nodes)));
         }
@@ -89,74 +87,6 @@ fn check_patched_roles(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
         let roles = short_list(lang, &roles.into_iter().collect::<Vec<_>>());
         check.add_reason(Safety::Unsafe, text!(lang, "before-patches-several", roles));
     }
-}
-
-/// Checks that TiUP can move the leaders off each TiKV node of a rolling restart.
-fn check_leader_eviction(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, rolling: Rolling) {
-    let SafetyCheck { snapshot, facts, lang, .. } = *check;
-    let is_tikv_node =
-        |store: &&Store| store.meta.engine == Engine::TiKv && snapshot.may_have_node(store);
-    let deployed = || snapshot.stores.values().filter(is_tikv_node);
-    let selected = deployed().filter(|store| nodes.has_store(store)).map(|store| store.meta.id);
-    let selected: Vec<_> = selected.collect();
-    if selected.is_empty() || !rolling.evicts_leaders(deployed().count()) {
-        return;
-    }
-
-    if facts.scheduling.is_halted == Some(true) {
-        let setting = text!(lang, "evidence-setting", name = "halt-scheduling", value = true);
-        check.add_reason(Safety::Unsafe, text!(lang, "before-leaders-stay", setting));
-    }
-    if facts.scheduling.leader_limit == Some(0) {
-        let setting = text!(lang, "evidence-setting", name = "leader-schedule-limit", value = 0);
-        check.add_reason(Safety::Unsafe, text!(lang, "before-leaders-stay", setting));
-    }
-    // TiUP: `utils/retry.go:Retry` refuses a timeout of 0.
-    if rolling.transfer_timeout_s == 0 {
-        check.add_reason(Safety::Unsafe, text!(lang, "before-zero-timeout"));
-    }
-
-    if !check.intent.is_forced() {
-        for store in &selected {
-            check_end_of_eviction(check, *store);
-        }
-    }
-
-    // TiUP asks each node how many leaders it has. A silent store may run and only be cut off from
-    // PD, but then it could not start again.
-    let silent: Vec<_> = selected.into_iter().filter(|id| facts.stores[id].is_silent()).collect();
-    if !silent.is_empty() {
-        let text = text!(lang, "before-ends-at-store", stores = check.describe_stores(&silent));
-        check.add_reason_about(Safety::Unsafe, text, &silent, NO_REGIONS);
-    }
-}
-
-/// After it has restarted a `store`, TiUP removes its evict-leader scheduler, whoever has added it.
-/// For a slow store, that scheduler is the cure. TiUP: `spec/tikv.go:PostRestart`.
-fn check_end_of_eviction(check: &mut SafetyCheck<'_>, store: StoreId) {
-    let SafetyCheck { snapshot, facts, findings, lang, .. } = *check;
-    let is_slow = findings
-        .iter()
-        .any(|finding| finding.code == Code::StoreSlow && finding.stores.contains(&store));
-    let is_evicted = facts.scheduling.evicted_stores.contains(&store);
-    // Without the scheduler's configuration, only a store's lack of leaders hints at an eviction.
-    let may_be_evicted = snapshot.evicted_stores.is_none()
-        && facts.scheduling.has_evict_leader != Some(false)
-        && facts.regions.iter().all(|region| region.leader != LeaderState::Reported(store));
-    let has_scheduler = facts.scheduling.has_evict_leader == Some(true);
-
-    let stores = [store];
-    let store = check.describe_stores(&stores);
-    let (safety, text) = if is_slow && is_evicted {
-        (Safety::Unsafe, text!(lang, "before-ends-needed-eviction", store))
-    } else if is_slow && may_be_evicted {
-        (Safety::Unknown, text!(lang, "before-may-end-eviction", store))
-    } else if is_evicted || (has_scheduler && may_be_evicted) {
-        (Safety::Safe, text!(lang, "before-ends-eviction", store))
-    } else {
-        return;
-    };
-    check.add_reason_about(safety, text, &stores, NO_REGIONS);
 }
 
 /// Checks that a scale-in names each store by the ID of a deployed node.

@@ -52,21 +52,26 @@ pub(super) fn check_special_roles(check: &mut SafetyCheck<'_>, away: &[StoreId])
     }
 }
 
-/// Checks that leaders can leave a store before it restarts. PD moves a leader only to a store that
-/// a rule with the role leader or voter admits. PD: `operator/builder.go:allowLeader`.
+/// Checks that the placement rules let leaders leave a store before it restarts.
 pub(super) fn check_leader_transfer(check: &mut SafetyCheck<'_>, store: StoreId) {
-    let may_lead = |rule: &Rule| matches!(rule.role, RuleRole::Leader | RuleRole::Voter);
     // Only a rule for followers can keep a voter from leading.
     if check.facts.rules.all().iter().all(|rule| rule.role != RuleRole::Follower) {
         return;
     }
-    let regions = regions_depending_on(check, &[store], may_lead);
+    let regions = regions_led_only_by(check, &[store]);
     if !regions.is_empty() {
         let stores = check.describe_stores(&[store]);
         let ids = short_list(check.lang, &regions);
         let text = text!(check.lang, "before-only-leader", stores, regions = ids);
         check.add_reason_about(Safety::Unsafe, text, &[store], &regions);
     }
+}
+
+/// The Regions that only the `stores` may lead. PD moves a leader only to a store that a rule with
+/// the role leader or voter admits. PD: `operator/builder.go:allowLeader`.
+pub(super) fn regions_led_only_by(check: &SafetyCheck<'_>, stores: &[StoreId]) -> Vec<RegionId> {
+    let may_lead = |rule: &Rule| matches!(rule.role, RuleRole::Leader | RuleRole::Voter);
+    regions_depending_on(check, stores, may_lead)
 }
 
 /// The Regions that have peers for the placement rules that `is_relevant` selects, but only on the

@@ -293,8 +293,12 @@ impl Region {
 
     /// Whether the two ranges share a key.
     pub fn overlaps(&self, other: &Region) -> bool {
-        (self.end.is_empty() || other.start < self.end)
-            && (other.end.is_empty() || self.start < other.end)
+        self.overlaps_range(&other.start, &other.end)
+    }
+
+    /// Whether it has a key from `start` up to `end`. An empty `end` is unbounded.
+    pub fn overlaps_range(&self, start: &Key, end: &Key) -> bool {
+        (self.end.is_empty() || *start < self.end) && (end.is_empty() || self.start < *end)
     }
 
     /// Whether one range ends where the other begins. TiKV: `util.rs:is_sibling_regions`.

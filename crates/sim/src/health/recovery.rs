@@ -314,9 +314,7 @@ impl RecoveryAssessment {
     /// Whether a Region that holds table definitions would lose all its data.
     fn loses_metadata(&self, cluster: &Facts<'_>) -> bool {
         let holds_metadata = |region: &Region| {
-            cluster.metadata_ranges.iter().any(|(start, end)| {
-                region.start < *end && (region.end.is_empty() || *start < region.end)
-            })
+            cluster.metadata_ranges.iter().any(|(start, end)| region.overlaps_range(start, end))
         };
         cluster.regions.iter().zip(&self.actions).any(|(facts, action)| {
             facts.has_range && action.loses_all_data() && holds_metadata(facts.region)
