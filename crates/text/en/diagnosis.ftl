@@ -306,13 +306,14 @@ rebuild-partly-blocked = PD cannot rebuild { $count } of the { $total } replicas
 rebuild-others-start = PD starts to rebuild the rest in about { $time }
 rebuild-others-start-by-default = With default settings, PD starts to rebuild the rest in about { $time }
 rebuild-others-now = PD can rebuild the rest now
-rebuild-others-unknown = These files do not show whether PD can rebuild the rest
-rebuild-unknown-files = These files are incomplete, and do not show whether PD can rebuild the replicas
-rebuild-unknown-rules-off = With `enable-placement-rules` off, these files do not show whether PD can rebuild the replicas
-rebuild-unknown-fault = PD may be unable to rebuild the replicas, because of [{ $code }]
-rebuild-unknown-regions = PD may be unable to rebuild the replicas, because some of their Regions have other unhealthy replicas
-rebuild-unknown-room = PD may be unable to rebuild the replicas, because the other stores have little room
-rebuild-unknown-silence = These files do not show when PD rebuilds the replicas: the time of the last heartbeat is missing or implausible
+rebuild-others-unknown = It is unknown whether PD can rebuild the rest: { $reason }
+rebuild-unknown = It is unknown whether PD can rebuild the replicas: { $reason }
+rebuild-unknown-files = the files are incomplete
+rebuild-unknown-rules-off = `enable-placement-rules` is off
+rebuild-unknown-fault = [{ $code }] may hold it up
+rebuild-unknown-regions = it may not consider some of the Regions healthy enough
+rebuild-unknown-room = the other stores have little room
+rebuild-unknown-silence = the time of the last heartbeat is missing or implausible
 rebuild-risks-writes = { $count ->
     [one] One more failure can stop reads and writes in one Region
    *[other] One more failure can stop reads and writes in some or all of { $count } Regions

@@ -38,8 +38,31 @@ fn a_rolling_restart_needs_a_store_that_takes_the_leaders() {
     let two = Situation::after(THREE, &format!("{evict} 2; {evict} 3; wait 1m"));
     two.answers(reload, Safety::Unsafe, "keeps them off TiKV 2 (tikv-2:20160), TiKV 3")
         .answers("tiup cluster reload prod -N tikv-2:20160", Safety::Safe, "keeps a majority")
-        .answers("tiup cluster reload prod -R tikv", Safety::Unknown, "may apply to TiKV 2");
-    two.without("evict-leader.json").answers(reload, Safety::Unknown, "may apply to TiKV 2");
+        .answers("tiup cluster reload prod -R tikv", Safety::Unknown, "move only to TiKV 2");
+    two.without("evict-leader.json").answers(reload, Safety::Unknown, "move only to TiKV 2");
+}
+
+#[test]
+fn a_silent_store_cannot_take_the_leaders() {
+    let setup = "max-replicas 5\nstore 1,2,3,4,5 tikv\ntable shop.orders regions 4";
+    let evict = "pd-ctl scheduler add evict-leader-scheduler";
+    let lines = format!("stop store 5; {evict} 2; {evict} 3; {evict} 4; wait 3m");
+    let patch = "tiup cluster patch prod tikv.tar.gz -N tikv-1:20160";
+    Situation::after(setup, &lines).answers(patch, Safety::Unknown, "move only to TiKV 2");
+}
+
+#[test]
+fn stores_without_leaders_may_be_evicted_although_no_file_says_so() {
+    let setup = "store 1,2,3 tikv\ntable shop.orders regions 60";
+    let evict = "pd-ctl scheduler add evict-leader-scheduler";
+    Situation::after(setup, &format!("{evict} 2; {evict} 3; wait 15m"))
+        .without("scheduler.json")
+        .without("evict-leader.json")
+        .answers(
+            "tiup cluster reload prod -N tikv-1:20160",
+            Safety::Unknown,
+            "move only to TiKV 2",
+        );
 }
 
 #[test]
@@ -56,17 +79,24 @@ fn an_unchecked_restriction_of_leaders_makes_a_rolling_restart_unknown() {
 fn an_answer_says_when_it_has_used_the_default_settings() {
     sound()
         .without("config.json")
-        .answers("tiup cluster reload prod -R tikv", Safety::Safe, "defaults were used")
-        .answers("pd-ctl store delete 5", Safety::Safe, "defaults were used");
+        .answers("tiup cluster reload prod -R tikv", Safety::Safe, "uses the defaults")
+        .answers("pd-ctl store delete 5", Safety::Safe, "uses the defaults");
 }
 
 #[test]
-fn no_statement_is_safe_while_the_table_definitions_cannot_be_written() {
+fn no_statement_is_safe_while_the_schema_metadata_cannot_be_written() {
     let statement = "ALTER TABLE shop.orders SET TIFLASH REPLICA 0";
     Situation::after(THREE, "stop store 1; wait 3m").answers(statement, Safety::Safe, "queries");
     Situation::after(THREE, "stop store 1,2; wait 3m")
-        .answers(statement, Safety::Unsafe, "table definitions")
+        .answers(statement, Safety::Unsafe, "schema metadata")
         .answers(statement, Safety::Unsafe, "do not report to PD: TiKV 1");
+}
+
+#[test]
+fn any_region_without_a_majority_may_hold_up_a_statement() {
+    let statement = "ALTER TABLE shop.orders SET TIFLASH REPLICA 0";
+    let outage = Situation::after(FIVE, "stop store 4,5; wait 3m");
+    outage.answers(statement, Safety::Unknown, "system tables");
 }
 
 #[test]
@@ -90,7 +120,7 @@ fn force_is_described_as_its_own_tool_means_it() {
         ("stop store 3,4,5; wait 3m", Safety::Unsafe),
     ] {
         Situation::after(FIVE, lines)
-            .answers(call, safety, "`force` marks TiKV 5 (tikv-5:20160) as destroyed")
+            .answers(call, safety, "`force` marks TiKV 5 (tikv-5:20160) as physically destroyed")
             .answers(scale_in, safety, "`--force` deletes");
     }
 }
@@ -99,7 +129,7 @@ fn force_is_described_as_its_own_tool_means_it() {
 fn an_upgrade_to_a_release_that_may_not_exist_is_unknown() {
     let cluster = sound();
     cluster.answers("tiup cluster upgrade prod v8.5.6", Safety::Safe, "keeps a majority");
-    for release in ["v99.0.0", "v8.5.55", "v8.6.0", "v8.5.5-typo"] {
+    for release in ["v99.0.0", "v8.5.55", "v8.6.0", "v8.5.5-typo", "v9.0.0-beta.2"] {
         cluster.answers(&format!("tiup cluster upgrade prod {release}"), Safety::Unknown, release);
     }
 }

@@ -54,7 +54,7 @@ fn without_placement_rules_neither_a_rebuild_nor_a_scale_in_is_promised() {
         let setting = |value| format!(r#""enable-placement-rules": "{value}""#);
         Situation::after(FIVE, lines).edit(&setting(true), &setting(false))
     };
-    assert_says(&rules_off("stop store 5; wait 1m"), "off, these files do not show whether PD");
+    assert_says(&rules_off("stop store 5; wait 1m"), "replicas: `enable-placement-rules` is off");
     rules_off("wait 1s").answers(
         "pd-ctl store delete 4",
         Safety::Unknown,
@@ -65,14 +65,14 @@ fn without_placement_rules_neither_a_rebuild_nor_a_scale_in_is_promised() {
 #[test]
 fn without_the_regions_nothing_is_promised() {
     let silent = Situation::after(FIVE, "stop store 5; wait 1m").without("region.json");
-    assert_says(&silent, "are incomplete, and do not show whether PD can rebuild");
+    assert_says(&silent, "unknown whether PD can rebuild the replicas: the files are incomplete");
 }
 
 #[test]
 fn a_fault_that_may_hold_up_the_rebuild_is_named() {
     let silent = Situation::after(FIVE, "stop store 5; wait 1m");
     let shared = silent.edit("tiflash-7:20170", "tiflash-6:20170");
-    assert_says(&shared, "may be unable to rebuild the replicas, because of [address-shared]");
+    assert_says(&shared, "replicas: [address-shared] may hold it up");
 }
 
 #[test]

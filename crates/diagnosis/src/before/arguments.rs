@@ -46,9 +46,10 @@ pub(super) fn check_version(check: &mut SafetyCheck<'_>) {
     };
     // A pre-release, such as 7.5.5-rc.1, is older than the release with its numbers.
     let is_pre_release = release.contains('-');
+    let is_recorded = matches!(Release::closest(release), Some((_, ReleaseMatch::Same)));
     if target < current || (target == current && is_pre_release) {
         check.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
-    } else if !matches!(Release::closest(release), Some((_, ReleaseMatch::Same))) {
+    } else if is_pre_release || !is_recorded {
         check.add_reason(Safety::Unknown, text!(lang, "before-unknown-release", release));
     }
 }

@@ -18,7 +18,7 @@ use crate::findings::rebuild::DEFAULT_MAX_STORE_DOWN_MS;
 
 /// What the files show about the stores of a forced scale-in.
 #[derive(Clone, Copy)]
-enum Target {
+enum StoreCondition {
     LastCopy,
     Living,
     MaybeAlive,
@@ -39,7 +39,7 @@ pub(super) fn check_forced_scale_in(check: &mut SafetyCheck<'_>, stores: &[Store
         stores.iter().copied().filter(|id| facts.is_running(*id) == Some(true) && has_peers(id));
     let living: Vec<StoreId> = living.collect();
     if !living.is_empty() {
-        let text = describe(check, Target::Living, &living);
+        let text = describe(check, StoreCondition::Living, &living);
         check.add_reason_about(Safety::Unsafe, text, &living, NO_REGIONS);
         stop::check_stop(check, stores);
         return;
@@ -50,15 +50,16 @@ pub(super) fn check_forced_scale_in(check: &mut SafetyCheck<'_>, stores: &[Store
     let maybe_alive: Vec<_> =
         stores.iter().copied().filter(|id| is_not_down_yet(check, id) && has_peers(id)).collect();
     if !maybe_alive.is_empty() && !deletes_last_copy {
-        let text = describe(check, Target::MaybeAlive, &maybe_alive);
+        let text = describe(check, StoreCondition::MaybeAlive, &maybe_alive);
         check.add_reason_about(Safety::Unknown, text, &maybe_alive, NO_REGIONS);
     }
 
-    check.add_reason(Safety::Safe, describe(check, Target::Expendable, stores));
+    check.add_reason(Safety::Safe, describe(check, StoreCondition::Expendable, stores));
 }
 
 /// Warns if silent `stores` have voters of Regions without a majority, and so may have the only
-/// copy of their latest writes. A given-up store must not start again. Returns whether it warned.
+/// copy of their latest writes. Skips given-up stores, which must not start again.
+/// Returns whether it warned.
 fn check_last_copies(check: &mut SafetyCheck<'_>, stores: &[StoreId]) -> bool {
     let facts = check.facts;
     let may_return = |peer: &&Peer| {
@@ -83,7 +84,7 @@ fn check_last_copies(check: &mut SafetyCheck<'_>, stores: &[StoreId]) -> bool {
 
     let needed: Vec<_> = needed.into_iter().collect();
     let regions: Vec<_> = regions.into_iter().collect();
-    let text = describe(check, Target::LastCopy, &needed);
+    let text = describe(check, StoreCondition::LastCopy, &needed);
     check.add_reason_about(Safety::Unsafe, text, &needed, &regions);
     // The loss of data matters more than the reasons so far, so it comes first.
     check.reasons.rotate_right(1);
@@ -105,22 +106,22 @@ fn is_not_down_yet(check: &SafetyCheck<'_>, id: &StoreId) -> bool {
 }
 
 /// Says what the command does to such `stores`, in the terms of its own tool.
-fn describe(check: &SafetyCheck<'_>, target: Target, stores: &[StoreId]) -> String {
+fn describe(check: &SafetyCheck<'_>, condition: StoreCondition, stores: &[StoreId]) -> String {
     let lang = check.lang;
     let stores = check.describe_stores(stores);
     if check.intent.tiup_call().is_some() {
-        match target {
-            Target::LastCopy => text!(lang, "before-forced-last-copy", stores),
-            Target::Living => text!(lang, "before-forced", stores),
-            Target::MaybeAlive => text!(lang, "before-forced-silent", stores),
-            Target::Expendable => text!(lang, "before-forced-deletes"),
+        match condition {
+            StoreCondition::LastCopy => text!(lang, "before-forced-last-copy", stores),
+            StoreCondition::Living => text!(lang, "before-forced", stores),
+            StoreCondition::MaybeAlive => text!(lang, "before-forced-silent", stores),
+            StoreCondition::Expendable => text!(lang, "before-forced-deletes"),
         }
     } else {
-        match target {
-            Target::LastCopy => text!(lang, "before-destroys-last-copy", stores),
-            Target::Living => text!(lang, "before-destroys-living", stores),
-            Target::MaybeAlive => text!(lang, "before-destroys-silent", stores),
-            Target::Expendable => text!(lang, "before-destroys", stores),
+        match condition {
+            StoreCondition::LastCopy => text!(lang, "before-destroys-last-copy", stores),
+            StoreCondition::Living => text!(lang, "before-destroys-living", stores),
+            StoreCondition::MaybeAlive => text!(lang, "before-destroys-silent", stores),
+            StoreCondition::Expendable => text!(lang, "before-destroys", stores),
         }
     }
 }

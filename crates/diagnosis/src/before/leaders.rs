@@ -1,20 +1,29 @@
 //! Checks that a rolling restart can move the leaders off each TiKV store. TiUP does that with
 //! PD's evict-leader scheduler. If leaders stay, it times out and restarts the store with them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_snapshot::Store;
 use cluster_snapshot::errors::REJECT_LEADER;
 use sim::health::log::LogMessage;
 use sim::health::{Code, LeaderState};
+use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::Rolling;
 use sim::{RegionId, StoreId};
 use text::text;
 
 use super::selection::NodeSelection;
-use super::{NO_REGIONS, Safety, SafetyCheck, topology};
+use super::{NO_REGIONS, Safety, SafetyCheck, stop, topology};
 use crate::facts::regions_on;
+
+/// The Regions whose leaders may be unable to leave one store.
+#[derive(Default)]
+struct StuckLeaders {
+    regions: Vec<RegionId>,
+    /// The stores that would have to take the leaders.
+    other_stores: BTreeSet<StoreId>,
+}
 
 /// Checks that TiUP can move the leaders off each TiKV node of a rolling restart.
 pub(super) fn check_leader_eviction(
@@ -69,7 +78,7 @@ fn check_settings(check: &mut SafetyCheck<'_>) {
         check.mention_default_settings();
     }
 
-    // Which stores these two apply to is not read from the files.
+    // The stores that `grant-leader` and `reject-leader` apply to are not read from the files.
     let mut schedulers = snapshot.schedulers.iter().flatten();
     if let Some(name) = schedulers.find(|name| name.starts_with("grant-leader")) {
         check.add_reason(Safety::Unknown, text!(lang, "before-leaders-restricted", name));
@@ -82,53 +91,67 @@ fn check_settings(check: &mut SafetyCheck<'_>) {
 }
 
 /// Checks that each Region on the `restarted` stores has another store that can take its leader.
-/// PD gives none to a store that is evicted or Offline. PD: `filter/filters.go:leaderTarget`.
+/// PD gives none to an evicted, Offline or unhealthy store. PD: `filter/filters.go:leaderTarget`.
 fn check_successors(check: &mut SafetyCheck<'_>, restarted: &[StoreId]) {
     let SafetyCheck { facts, lang, .. } = *check;
     let evicted = &facts.scheduling.evicted_stores;
-    let has_scheduler = facts.scheduling.has_evict_leader == Some(true);
-    let may_refuse_leaders = |id: &StoreId| {
-        evicted.contains(id)
-            || (has_scheduler && may_be_evicted(check, *id))
-            || facts.stores[id].status() == Some(StoreStatus::Offline)
+    let likely_evicted = likely_evicted_stores(check);
+    let can_take_over = |peer: &Peer| {
+        stop::is_healthy(facts, *peer)
+            && !likely_evicted.contains(&peer.store)
+            && facts.stores[&peer.store].status() != Some(StoreStatus::Offline)
     };
-    let tikv = facts.stores.keys().copied().filter(|id| facts.engine(*id) == Some(Engine::TiKv));
-    let may_refuse: Vec<_> = tikv.filter(may_refuse_leaders).collect();
-    if may_refuse.is_empty() {
-        return;
-    }
-    // TiUP ends the eviction of each store that it restarts, in an order that no file shows. And
-    // PD may replace the voters of an Offline store in time. Only the other evictions surely last.
-    let refuse: Vec<_> = evicted.iter().copied().filter(|id| !restarted.contains(id)).collect();
+    // Only an evicted store that is not restarted is sure to refuse leaders. TiUP ends the eviction
+    // of each store that it restarts, in an order that no file shows.
+    let stays_evicted =
+        |peer: &Peer| evicted.contains(&peer.store) && !restarted.contains(&peer.store);
 
-    for &id in restarted {
-        let store = check.describe_stores(&[id]);
-        let stuck = regions_without_successor(check, id, &refuse);
-        let maybe_stuck = regions_without_successor(check, id, &may_refuse);
-        if !stuck.is_empty() {
-            let others = check.describe_stores(&refuse);
-            let text = text!(lang, "before-no-successor", store, others);
-            check.add_reason_about(Safety::Unsafe, text, &refuse, &stuck);
-        } else if !maybe_stuck.is_empty() {
-            let ids: Vec<_> = may_refuse.iter().copied().filter(|other| *other != id).collect();
-            let others = check.describe_stores(&ids);
-            let text = text!(lang, "before-maybe-no-successor", store, others);
-            check.add_reason_about(Safety::Unknown, text, &ids, &maybe_stuck);
+    let mut stuck: BTreeMap<(StoreId, Safety), StuckLeaders> = BTreeMap::new();
+    for listed in regions_on(facts, restarted) {
+        let candidates = topology::peers_for_rules(facts, listed, topology::allows_leaders);
+        // The checks of majorities and placement rules cover a Region with one possible leader.
+        if candidates.len() < 2 {
+            continue;
         }
+        for peer in candidates.iter().filter(|peer| restarted.contains(&peer.store)) {
+            let leads = listed.leader == LeaderState::Reported(peer.store);
+            let may_lead_at_restart = leads || can_take_over(peer);
+            let others = || candidates.iter().filter(|other| other.store != peer.store);
+            if !may_lead_at_restart || others().any(can_take_over) {
+                continue;
+            }
+            let safety = if others().all(stays_evicted) { Safety::Unsafe } else { Safety::Unknown };
+            let leaders = stuck.entry((peer.store, safety)).or_default();
+            leaders.regions.push(listed.region.id);
+            leaders.other_stores.extend(others().map(|other| other.store));
+        }
+    }
+
+    for ((id, safety), StuckLeaders { regions, other_stores }) in stuck {
+        let other_stores: Vec<_> = other_stores.into_iter().collect();
+        let store = check.describe_stores(&[id]);
+        let others = check.describe_stores(&other_stores);
+        let text = if safety == Safety::Unsafe {
+            text!(lang, "before-no-successor", store, others)
+        } else {
+            text!(lang, "before-maybe-no-successor", store, others)
+        };
+        check.add_reason_about(safety, text, &other_stores, &regions);
     }
 }
 
-/// The Regions on a `store` that no other store may lead, apart from the `excluded` ones.
-fn regions_without_successor(
-    check: &SafetyCheck<'_>,
-    store: StoreId,
-    excluded: &[StoreId],
-) -> Vec<RegionId> {
-    let on_store: BTreeSet<RegionId> =
-        regions_on(check.facts, &[store]).map(|listed| listed.region.id).collect();
-    let mut regions = topology::regions_led_only_by(check, &[excluded, &[store]].concat());
-    regions.retain(|id| on_store.contains(id));
-    regions
+/// The stores that the files show as evicted, or whose lack of leaders suggests that they are.
+fn likely_evicted_stores(check: &SafetyCheck<'_>) -> BTreeSet<StoreId> {
+    let SafetyCheck { facts, findings, .. } = *check;
+    let has_scheduler = facts.scheduling.has_evict_leader == Some(true);
+    // A store with few Regions can lack leaders by chance, and then has no such finding.
+    let without_leaders = findings.iter().find(|finding| finding.code == Code::StoreWithoutLeaders);
+    let is_suspect = |id: &StoreId| {
+        let has_finding = without_leaders.is_some_and(|finding| finding.stores.contains(id));
+        (has_scheduler || has_finding) && is_eviction_unknown(check, *id)
+    };
+    let suspects = facts.stores.keys().copied().filter(is_suspect);
+    suspects.chain(facts.scheduling.evicted_stores.iter().copied()).collect()
 }
 
 /// After it has restarted a `store`, TiUP removes its evict-leader scheduler, whoever has added it.
@@ -139,7 +162,7 @@ fn check_end_of_eviction(check: &mut SafetyCheck<'_>, store: StoreId) {
         .iter()
         .any(|finding| finding.code == Code::StoreSlow && finding.stores.contains(&store));
     let is_evicted = facts.scheduling.evicted_stores.contains(&store);
-    let may_be_evicted = may_be_evicted(check, store);
+    let may_be_evicted = is_eviction_unknown(check, store);
     let has_scheduler = facts.scheduling.has_evict_leader == Some(true);
 
     let stores = [store];
@@ -158,7 +181,7 @@ fn check_end_of_eviction(check: &mut SafetyCheck<'_>, store: StoreId) {
 
 /// Whether the files leave open if a store is evicted. Without the scheduler's configuration, only
 /// the store's lack of leaders hints at that.
-fn may_be_evicted(check: &SafetyCheck<'_>, store: StoreId) -> bool {
+fn is_eviction_unknown(check: &SafetyCheck<'_>, store: StoreId) -> bool {
     let SafetyCheck { snapshot, facts, .. } = *check;
     snapshot.evicted_stores.is_none()
         && facts.scheduling.has_evict_leader != Some(false)

@@ -476,7 +476,7 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Says that the files lack PD's settings. Only a known setting counts against a command.
+    /// Says that the files lack PD's settings. That does not change the verdict.
     fn mention_default_settings(&mut self) {
         self.add_reason(Safety::Safe, text!(self.lang, "before-default-settings"));
     }

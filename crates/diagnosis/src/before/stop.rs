@@ -126,7 +126,7 @@ pub(crate) fn has_healthy_majority(
 
 /// Whether a peer acknowledges writes. A pending one or one with a full disk does not, and one in
 /// doubt may not.
-fn is_healthy(facts: &Facts<'_>, peer: Peer) -> bool {
+pub(super) fn is_healthy(facts: &Facts<'_>, peer: Peer) -> bool {
     let is_full =
         facts.stores.get(&peer.store).is_some_and(|store| store.space == Some(SpaceState::Full));
     let peer_facts = facts.peer_facts(peer.id);

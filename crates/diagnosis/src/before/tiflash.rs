@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use sim::TableId;
 use sim::disk::GIB;
-use sim::health::{Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
+use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
 use sim::store::Engine;
 use text::{short_list, text};
 
@@ -33,7 +33,7 @@ impl SafetyCheck<'_> {
             );
         }
 
-        self.check_table_definitions(&ids);
+        self.check_schema_metadata(&ids);
         // A count of 0 is safe even for an unhealthy table: it is how dead learners are removed.
         if count == 0 {
             return self.add_reason(Safety::Safe, text!(lang, "before-drops-replicas"));
@@ -73,27 +73,33 @@ impl SafetyCheck<'_> {
         self.add_reason(Safety::Safe, text!(lang, "before-table-healthy"));
     }
 
-    /// Checks that TiDB can write the definitions of the tables `ids`, as any `ALTER TABLE` must.
-    fn check_table_definitions(&mut self, ids: &[TableId]) {
-        let SafetyCheck { snapshot, facts, lang, .. } = *self;
-        let ranges = snapshot.schema_key_ranges(ids.iter().copied());
-        let holds_definitions = |listed: &&RegionFacts<'_>| {
-            listed.has_range
-                && ranges.iter().any(|(start, end)| listed.region.overlaps_range(start, end))
-        };
-        let (healthy, failing): (Vec<&RegionFacts<'_>>, Vec<_>) = facts
-            .regions
-            .iter()
-            .filter(holds_definitions)
-            .partition(|listed| has_healthy_majority(facts, listed, NO_STORES));
+    /// Checks that TiDB can record a change of the tables `ids`, as any `ALTER TABLE` must.
+    fn check_schema_metadata(&mut self, ids: &[TableId]) {
+        let SafetyCheck { snapshot, facts, findings, lang, .. } = *self;
+        let codes = [Code::NoMajority, Code::RegionRefused, Code::WritesRefused];
+        let outages = findings.iter().filter(|finding| codes.contains(&finding.code));
+        let failing: BTreeSet<_> = outages.flat_map(|finding| &finding.regions).copied().collect();
         if failing.is_empty() {
             return;
         }
 
-        // If the definitions fill several Regions, the statement may need only the healthy ones.
-        let safety = if healthy.is_empty() { Safety::Unsafe } else { Safety::Unknown };
-        let failing: Vec<_> = failing.iter().map(|listed| listed.region.id).collect();
-        let text = text!(lang, "before-no-definitions", regions = short_list(lang, &failing));
+        let ranges = snapshot.schema_key_ranges(ids.iter().copied());
+        let holds_metadata = |listed: &&RegionFacts<'_>| {
+            listed.has_range
+                && ranges.iter().any(|(start, end)| listed.region.overlaps_range(start, end))
+        };
+        let metadata: Vec<_> =
+            facts.regions.iter().filter(holds_metadata).map(|listed| listed.region.id).collect();
+        let loses_all = !metadata.is_empty() && metadata.iter().all(|id| failing.contains(id));
+
+        // The statement also writes system tables, so any other failing Region may hold it up.
+        let failing = if loses_all { metadata } else { failing.into_iter().collect() };
+        let regions = short_list(lang, &failing);
+        let (safety, text) = if loses_all {
+            (Safety::Unsafe, text!(lang, "before-no-metadata", regions))
+        } else {
+            (Safety::Unknown, text!(lang, "before-maybe-no-metadata", regions))
+        };
         self.add_reason_about(safety, text, NO_STORES, &failing);
         stop::mention_absent_peers(self, safety, Engine::TiKv, NO_STORES, &failing);
     }

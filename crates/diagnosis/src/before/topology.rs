@@ -2,7 +2,7 @@
 //! and TiFlash replicas: DR Auto-Sync, busy stores, compute nodes, and placement rules for leaders
 //! and learners.
 
-use sim::health::RegionFacts;
+use sim::health::{Facts, RegionFacts};
 use sim::placement::{Rule, RuleRole};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
@@ -58,7 +58,7 @@ pub(super) fn check_leader_transfer(check: &mut SafetyCheck<'_>, store: StoreId)
     if check.facts.rules.all().iter().all(|rule| rule.role != RuleRole::Follower) {
         return;
     }
-    let regions = regions_led_only_by(check, &[store]);
+    let regions = regions_depending_on(check, &[store], allows_leaders);
     if !regions.is_empty() {
         let stores = check.describe_stores(&[store]);
         let ids = short_list(check.lang, &regions);
@@ -67,11 +67,10 @@ pub(super) fn check_leader_transfer(check: &mut SafetyCheck<'_>, store: StoreId)
     }
 }
 
-/// The Regions that only the `stores` may lead. PD moves a leader only to a store that a rule with
-/// the role leader or voter admits. PD: `operator/builder.go:allowLeader`.
-pub(super) fn regions_led_only_by(check: &SafetyCheck<'_>, stores: &[StoreId]) -> Vec<RegionId> {
-    let may_lead = |rule: &Rule| matches!(rule.role, RuleRole::Leader | RuleRole::Voter);
-    regions_depending_on(check, stores, may_lead)
+/// PD moves a leader only to a store that such a rule admits.
+/// PD: `operator/builder.go:allowLeader`.
+pub(super) fn allows_leaders(rule: &Rule) -> bool {
+    matches!(rule.role, RuleRole::Leader | RuleRole::Voter)
 }
 
 /// The Regions that have peers for the placement rules that `is_relevant` selects, but only on the
@@ -87,18 +86,27 @@ fn regions_depending_on(
     }
 
     let loses_all = |region: &&RegionFacts<'_>| {
-        let rules = facts.rules.at(&region.region.start).iter().filter(|rule| is_relevant(rule));
-        let fits_a_rule = |peer: &&Peer| {
-            let Some(store) = facts.stores.get(&peer.store) else { return false };
-            let is_learner = peer.role == PeerRole::Learner;
-            rules.clone().any(|rule| {
-                let wants_learner = rule.role == RuleRole::Learner;
-                wants_learner == is_learner && rule.admits(store.meta)
-            })
-        };
         // The Region needs at least one such peer, and all of them have to be on those stores.
-        let mut peers = region.region.peers.iter().filter(fits_a_rule).peekable();
-        peers.peek().is_some() && peers.all(|peer| away.contains(&peer.store))
+        let peers = peers_for_rules(facts, region, is_relevant);
+        !peers.is_empty() && peers.iter().all(|peer| away.contains(&peer.store))
     };
     facts.regions.iter().filter(loses_all).map(|region_facts| region_facts.region.id).collect()
+}
+
+/// The peers of a Region that fit one of the placement rules that `is_relevant` selects.
+pub(super) fn peers_for_rules(
+    facts: &Facts<'_>,
+    region: &RegionFacts<'_>,
+    is_relevant: fn(&Rule) -> bool,
+) -> Vec<Peer> {
+    let rules = facts.rules.at(&region.region.start).iter().filter(|rule| is_relevant(rule));
+    let fits_a_rule = |peer: &&Peer| {
+        let Some(store) = facts.stores.get(&peer.store) else { return false };
+        let is_learner = peer.role == PeerRole::Learner;
+        rules.clone().any(|rule| {
+            let wants_learner = rule.role == RuleRole::Learner;
+            wants_learner == is_learner && rule.admits(store.meta)
+        })
+    };
+    region.region.peers.iter().filter(fits_a_rule).copied().collect()
 }

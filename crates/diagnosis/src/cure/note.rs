@@ -1,4 +1,4 @@
-//! The *note* of a step, which says what the step is for. A [`StepNote`] has no language yet, so
+//! The *note* of a step, which says what the step is for. A [`StepNote`] is not a sentence yet, so
 //! that steps can be compared and grouped before they are worded.
 
 use std::fmt::Display;

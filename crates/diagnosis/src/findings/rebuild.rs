@@ -54,7 +54,7 @@ pub enum RebuildStage {
     Done,
     /// The replicas stay missing until somebody acts.
     Blocked(Vec<Cause>),
-    /// The same for `count` of the `total` replicas.
+    /// `count` of the `total` replicas stay missing until somebody acts.
     PartlyBlocked {
         count: usize,
         total: usize,
@@ -73,7 +73,7 @@ pub enum RebuildDoubt {
     PlacementRulesOff,
     /// Another finding may hold PD up.
     OtherFault(Code),
-    /// PD may be unable or unwilling to change some Regions, because of their other replicas.
+    /// Some Regions lack a healthy majority, or have a peer that PD would not remove.
     UnhealthyRegions,
     LittleRoom,
     /// The time of a store's last heartbeat is missing, or does not fit its state.
@@ -290,7 +290,9 @@ impl RebuildOutlook {
             RebuildStage::PartlyBlocked { count, total, .. } => {
                 text!(lang, "rebuild-partly-blocked", count, total)
             }
-            RebuildStage::Unknown(doubt) => doubt.text(lang),
+            RebuildStage::Unknown(doubt) => {
+                text!(lang, "rebuild-unknown", reason = doubt.text(lang))
+            }
         };
 
         let mut sentences: Vec<_> = self.causes().iter().map(|cause| cause.text(wording)).collect();
@@ -309,7 +311,7 @@ impl RebuildOutlook {
     }
 }
 
-/// The stage of the replicas that are not blocked, in a sentence that follows those that are.
+/// The sentence about the replicas that are not blocked.
 fn describe_others(stage: &RebuildStage, lang: Lang) -> String {
     if let RebuildStage::Starts { in_ms, assumes_defaults } = *stage {
         let time = rough_duration(in_ms.next_multiple_of(MINUTE));
@@ -318,9 +320,9 @@ fn describe_others(stage: &RebuildStage, lang: Lang) -> String {
         } else {
             text!(lang, "rebuild-others-start", time)
         }
-    } else if matches!(stage, RebuildStage::Due | RebuildStage::UnderWay { .. }) {
-        text!(lang, "rebuild-others-now")
+    } else if let RebuildStage::Unknown(doubt) = stage {
+        text!(lang, "rebuild-others-unknown", reason = doubt.text(lang))
     } else {
-        text!(lang, "rebuild-others-unknown")
+        text!(lang, "rebuild-others-now")
     }
 }
