@@ -190,3 +190,26 @@ fn a_stores_copy_of_the_missing_region_does_not_hide_the_gap() {
     assert_eq!(input.log_positions.len(), 1);
     assert_eq!(exam::report(&input).findings[0].code, Code::RowsWithoutRegion);
 }
+
+#[test]
+fn the_search_for_lost_rows_dumps_regions_as_the_release_can() {
+    let earlier = archives::read(Reader::default(), "reported/region-lost-earlier");
+    for (version, ending, has_destroyed_replicas) in [
+        ("5.2.4", "raft region > 3.json", true),
+        ("6.1.7", "raft region --all-regions > 3.json", true),
+        ("6.4.0", "raft region --all-regions > 3.json", true),
+        ("6.5.0", "raft region --all-regions --skip-tombstone --limit 0 > 3.json", false),
+    ] {
+        let mut input = region_lost();
+        for store in input.stores.values_mut() {
+            version.clone_into(&mut store.version);
+        }
+        let mut report = exam::report(&input);
+        report.compare_with_earlier(&earlier);
+
+        let dump = &report.findings[0].cures[0].steps[0];
+        assert!(dump.command().ends_with(ending), "{version}: {}", dump.command());
+        let warns = dump.note(Lang::En).contains("include destroyed replicas");
+        assert_eq!(warns, has_destroyed_replicas, "{version}");
+    }
+}
