@@ -66,6 +66,7 @@ before-no-successor = Some leaders cannot leave { $store }, because `evict-leade
 before-maybe-no-successor = TiUP may time out, and restart { $store } with some of its leaders. They can move only to { $others }, which may be evicted, Offline or unhealthy at that point
 before-leaders-restricted = `{ $name }` restricts where leaders go, and is not checked. TiUP may be unable to move them off a store before its restart
 before-default-settings = The files lack PD’s settings, so this answer uses the defaults. Add the output of `pd-ctl config show`
+before-default-schedulers = The files lack PD’s schedulers, so this answer uses the default ones. Add the output of `pd-ctl scheduler show`
 before-loses-isolation = Afterwards only { $left } values of `{ $label }` are left for { $count } voters, so the failure of a single { $label } can cost Regions their majority
 before-unfinished-moves = PD may still be moving a replica to { $stores }. The scale-in then waits until that operator times out: see `pd-ctl operator show`
 before-unplaced = The files show that { $finding }. They do not show which node is affected, so find the cause first

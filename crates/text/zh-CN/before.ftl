@@ -60,6 +60,7 @@ before-no-successor = `evict-leader-scheduler` 不允许 Leader 迁往 { $others
 before-maybe-no-successor = TiUP 可能等待至超时，然后在部分 Leader 未迁走的情况下重启 { $store }。这些 Leader 只能迁往 { $others }，而届时它们可能正被驱逐 Leader、处于 Offline 状态或不健康
 before-leaders-restricted = `{ $name }` 会限制 Leader 的去向，但不在检查范围内。TiUP 可能无法在重启 store 之前迁走 Leader
 before-default-settings = 这些文件缺少 PD 的配置，因此按默认配置判定。请补充 `pd-ctl config show` 的输出
+before-default-schedulers = 这些文件缺少 PD 的调度器列表，因此按默认调度器判定。请补充 `pd-ctl scheduler show` 的输出
 before-loses-isolation = 之后 `{ $label }` 只剩 { $left } 个取值，却要放置 { $count } 个 Voter，其中一个故障就会让 Region 失去多数派
 before-unfinished-moves = PD 可能仍在向 { $stores } 迁移副本，缩容要等该 operator 超时后才能完成，请查看 `pd-ctl operator show`
 before-unplaced = 文件显示{ $finding }。任何节点都可能受到影响，请先找出原因

@@ -79,6 +79,9 @@ fn an_unchecked_restriction_of_leaders_makes_a_rolling_restart_unknown() {
 fn an_answer_says_when_it_has_used_the_default_settings() {
     sound()
         .without("config.json")
+        .without("scheduler.json")
+        .without("evict-leader.json")
+        .answers("tiup cluster reload prod -R tikv", Safety::Safe, "lack PD’s schedulers")
         .answers("tiup cluster reload prod -R tikv", Safety::Safe, "uses the defaults")
         .answers("pd-ctl store delete 5", Safety::Safe, "uses the defaults");
 }

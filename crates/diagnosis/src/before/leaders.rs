@@ -77,6 +77,9 @@ fn check_settings(check: &mut SafetyCheck<'_>) {
     if facts.scheduling.leader_limit.is_none() {
         check.mention_default_settings();
     }
+    if facts.scheduling.has_evict_leader.is_none() {
+        check.add_reason(Safety::Safe, text!(lang, "before-default-schedulers"));
+    }
 
     // The stores that `grant-leader` and `reject-leader` apply to are not read from the files.
     let mut schedulers = snapshot.schedulers.iter().flatten();
