@@ -16,7 +16,7 @@ use crate::facts::regions_on;
 use crate::findings::given_up::GivenUp;
 use crate::findings::rebuild::DEFAULT_MAX_STORE_DOWN_MS;
 
-/// What the files show about the stores of a forced scale-in.
+/// The condition of a store that a forced scale-in would remove. It selects the warning.
 #[derive(Clone, Copy)]
 enum StoreCondition {
     LastCopy,
@@ -32,9 +32,7 @@ pub(super) fn check_forced_scale_in(check: &mut SafetyCheck<'_>, stores: &[Store
 
     // Deleting a running store that has peers is unsafe. `check_stop` adds the Regions that would
     // suffer.
-    let has_peers = |store: &StoreId| {
-        facts.regions.iter().any(|region_facts| region_facts.region.peer_on(*store).is_some())
-    };
+    let has_peers = |store: &StoreId| regions_on(facts, &[*store]).next().is_some();
     let living =
         stores.iter().copied().filter(|id| facts.is_running(*id) == Some(true) && has_peers(id));
     let living: Vec<StoreId> = living.collect();

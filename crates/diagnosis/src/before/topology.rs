@@ -67,7 +67,7 @@ pub(super) fn check_leader_transfer(check: &mut SafetyCheck<'_>, store: StoreId)
     }
 }
 
-/// PD moves a leader only to a store that such a rule admits.
+/// Whether PD may move a leader to the stores that this rule admits.
 /// PD: `operator/builder.go:allowLeader`.
 pub(super) fn allows_leaders(rule: &Rule) -> bool {
     matches!(rule.role, RuleRole::Leader | RuleRole::Voter)
