@@ -11,6 +11,10 @@ pub(crate) fn fill_storage(browser: &Browser, items: &str) -> Result<()> {
     browser.run("Object.assign(localStorage, JSON.parse(arguments[0]))", &[json!(items)])
 }
 
+fn fill_session(browser: &Browser, items: &str) -> Result<()> {
+    browser.run("Object.assign(sessionStorage, JSON.parse(arguments[0]))", &[json!(items)])
+}
+
 #[test]
 fn the_storage_and_the_embed_code_of_89868bde_open() -> Result<()> {
     let browser = Browser::blank()?;
@@ -85,12 +89,34 @@ fn the_storage_of_8ea83bac_opens_in_the_course_and_the_lab() -> Result<()> {
 fn the_tab_of_dd354009_returns_to_its_exercise_with_its_hint() -> Result<()> {
     let browser = Browser::blank()?;
     fill_storage(&browser, include_str!("../../compat/dd354009/local-storage.json"))?;
-    let session = include_str!("../../compat/dd354009/session-storage.json");
-    browser.run("Object.assign(sessionStorage, JSON.parse(arguments[0]))", &[json!(session)])?;
+    fill_session(&browser, include_str!("../../compat/dd354009/session-storage.json"))?;
 
     browser.visit("")?;
     wait_for_text(&browser, ".panel-foot", "0 of 1 goal")?;
     wait_for_text(&browser, "body", "Hint 2/2")?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn the_tab_of_bf3e6be5_returns_to_its_exercise_with_its_hint() -> Result<()> {
+    let browser = Browser::blank()?;
+    fill_storage(&browser, include_str!("../../compat/bf3e6be5/local-storage.json"))?;
+    fill_session(&browser, include_str!("../../compat/bf3e6be5/session-storage.json"))?;
+
+    browser.visit("")?;
+    wait_for_text(&browser, ".panel-foot", "0 of 1 goal")?;
+    wait_for_text(&browser, "body", "Hint 2/2")?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn the_tab_of_bf3e6be5_returns_to_its_solved_lesson() -> Result<()> {
+    let browser = Browser::blank()?;
+    fill_storage(&browser, include_str!("../../compat/bf3e6be5/local-storage.json"))?;
+    fill_session(&browser, include_str!("../../compat/bf3e6be5/session-storage-lesson.json"))?;
+
+    browser.visit("../course/?lesson=unsafe-recovery")?;
+    wait_for_text(&browser, "body", "Solved with 2 commands")?;
     ensure_no_errors(&browser)
 }
 

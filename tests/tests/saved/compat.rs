@@ -13,8 +13,8 @@ use course::{Drill, Handout, Lesson};
 use expect_test::expect_file;
 use scenario::{ExerciseStatus, OpenedRun, Run, RunInput, SavedRun, Scenario, migration};
 use serde_json::Value;
-use sim::Release;
 use sim::health::{Code, Diagnosis};
+use sim::{Release, ReleaseBehavior};
 use tests::project::{self, File};
 use view::export::summary::ClusterSummary;
 
@@ -34,6 +34,11 @@ const V0_3_0: &str = "bf39e856";
 const V0_4_0: &str = "8ea83bac";
 /// The commit of version 0.6.0.
 const V0_6_0: &str = "dd354009";
+/// The commit of version 0.7.0.
+const V0_7_0: &str = "bf3e6be5";
+
+/// Each release behavior with its values, in the order of the numbers that saved runs hold.
+const FROZEN_BEHAVIORS: &str = include_str!("../../compat/behaviors.txt");
 
 fn fixture(commit: &str, name: &str) -> String {
     fs::read_to_string(project::root().join("tests/compat").join(commit).join(name)).expect(name)
@@ -199,8 +204,12 @@ fn a_command_with_the_id_zero_does_not_cost_an_old_run() -> Result<()> {
 
 #[test]
 fn behavior_values_keep_their_meaning() -> Result<()> {
-    for commit in [OLD, RELEASED] {
-        let behaviors = fixture(commit, "knobs.txt");
+    for (commit, behaviors) in [
+        (OLD, fixture(OLD, "knobs.txt")),
+        (RELEASED, fixture(RELEASED, "knobs.txt")),
+        // Run files still have the form of that commit.
+        (RELEASED, FROZEN_BEHAVIORS.to_owned()),
+    ] {
         let behaviors = behaviors.replace("EveryStore TikvOnly", "AllStores TikvStores");
         assert!(behaviors.lines().count() >= 24);
         for line in behaviors.lines() {
@@ -218,6 +227,17 @@ fn behavior_values_keep_their_meaning() -> Result<()> {
         }
     }
     Ok(())
+}
+
+#[test]
+fn every_behavior_value_has_a_frozen_number() {
+    for behavior in ReleaseBehavior::ALL {
+        let name = behavior.field();
+        let values =
+            FROZEN_BEHAVIORS.lines().find_map(|line| line.strip_prefix(&format!("{name} ")));
+        let count = values.map_or(0, |values| values.split(' ').count());
+        assert_eq!(count, behavior.values(), "append the new values of {name} to behaviors.txt");
+    }
 }
 
 #[test]
@@ -751,11 +771,54 @@ fn links_of_dd354009_say_whether_their_exercise_is_open() -> Result<()> {
 }
 
 #[test]
-fn the_story_of_dd354009_keeps_its_title_and_steps() -> Result<()> {
-    let story = Scenario::parse("story.scn", &fixture(V0_6_0, "story.scn"))?;
+fn the_stories_since_dd354009_keep_their_title_and_steps() -> Result<()> {
+    for commit in [V0_6_0, V0_7_0] {
+        let story = Scenario::parse("story.scn", &fixture(commit, "story.scn"))?;
 
-    assert_eq!(story.title.en, "Night shift: <store 3> & \"café\"");
-    assert_eq!((story.steps.len(), story.setup_steps().len()), (2, 0));
+        assert_eq!(story.title.en, "Night shift: <store 3> & \"café\"");
+        assert_eq!((story.steps.len(), story.setup_steps().len()), (2, 0));
+    }
+    Ok(())
+}
+
+#[test]
+fn links_and_files_of_bf3e6be5_hold_the_same_runs() -> Result<()> {
+    let links = fixture(V0_7_0, "links.txt");
+    for (index, file, id, revision, names, seconds) in [
+        (0, "cure-live-store-tombstone.scn", "live-store-tombstone", 2, &["8.5.2"][..], 553),
+        (1, "cure-pd-5044.scn", "pd-5044", 2, &["before-6.1.0"], 623),
+        (2, "pd-10924.scn", "pd-10924", 3, &["8.5.8", "master"], 60),
+    ] {
+        let run = replay_line(&links, index)?;
+        assert_eq!((run.scenario().id.as_str(), releases(&run)), (id, names.to_vec()));
+        assert_eq!(scenario::revision::number_of(run.scenario()), Some(revision), "{id}");
+        assert_eq!(run.now().0 / 1000, seconds, "{id}");
+
+        let saved = SavedRun::from_file(file, &fixture(V0_7_0, file))?;
+        assert_eq!(saved.record.inputs, open_line(&links, index).record.inputs, "{id}");
+        assert_eq!(scenario::revision::number_of(&saved.scenario), Some(revision), "{id}");
+    }
+    Ok(())
+}
+
+#[test]
+fn short_addresses_of_bf3e6be5_play_their_cures() -> Result<()> {
+    let addresses = fixture(V0_7_0, "cure-links.txt");
+    let titles = [
+        "Erase the record of store 6, and start it",
+        "Add the TiFlash replicas by hand",
+        "Keep the replicas in three zones",
+        "Add stores, but no location labels",
+        "Upgrade, and do nothing else",
+    ];
+    for (index, title) in titles.into_iter().enumerate() {
+        let SavedRun { scenario, record, .. } = open_line(&addresses, index);
+        let last_input = &record.inputs.last().context("the address has inputs")?.action;
+        let RunInput::StartStep(step) = last_input else {
+            bail!("{title}: the last input is {last_input:?}");
+        };
+        assert_eq!(scenario.steps[*step].title.en, title);
+    }
     Ok(())
 }
 

@@ -385,8 +385,7 @@ fn the_masked_files_of_8ea83bac_have_the_findings_of_their_originals() -> Result
 }
 
 #[test]
-fn the_masked_file_of_dd354009_has_the_findings_of_its_original() -> Result<()> {
-    let folder = fixtures("dd354009");
+fn the_masked_files_since_dd354009_have_the_findings_of_their_originals() -> Result<()> {
     let codes = [
         "no-majority",
         "node-down",
@@ -395,11 +394,23 @@ fn the_masked_file_of_dd354009_has_the_findings_of_its_original() -> Result<()> 
         "removed-store-errors",
         "unexplained-errors",
     ];
-    for (input, has_addresses) in [("cluster", true), ("masked.txt", false)] {
-        let report = json_of(&folder, &format!("diagnose {input} --json"))?;
-        assert_eq!(finding_codes(&report), codes, "{input}");
-        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
+    for commit in ["dd354009", "bf3e6be5"] {
+        for (input, has_addresses) in [("cluster", true), ("masked.txt", false)] {
+            let report = json_of(&fixtures(commit), &format!("diagnose {input} --json"))?;
+            assert_eq!(finding_codes(&report), codes, "{commit}/{input}");
+            assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
+        }
     }
+    Ok(())
+}
+
+#[test]
+fn the_masked_file_of_bf3e6be5_remembers_that_its_stores_are_filtered() -> Result<()> {
+    let report = json_of(&fixtures("bf3e6be5"), "diagnose masked-filtered.txt --json")?;
+
+    assert_eq!(finding_codes(&report), ["down-peer", "few-replicas"]);
+    let problems = report["read"]["problems"].to_string();
+    assert!(problems.contains("filters it") && problems.contains("4, 5"), "{problems}");
     Ok(())
 }
 
@@ -429,6 +440,7 @@ fn verify_gives_answers_their_recorded_results() -> Result<()> {
     let chat = "- < hand-ins.txt";
     let chat_with_course = "--exercise own-course.txt - < hand-ins.txt";
     let all_of_learner = "--exercise own-course.txt regionscope-answers-learner2.txt";
+    let links_and_files = "hand-ins.txt hand-in-convergence.scn hand-in-unsafe-recovery.scn";
     for (commit, arguments, file, answer_count) in [
         ("079480ee", chat, "verify.csv", 4),
         ("079480ee", chat_with_course, "verify-own-course.csv", 4),
@@ -441,6 +453,8 @@ fn verify_gives_answers_their_recorded_results() -> Result<()> {
         ("8ea83bac", "hand-in.txt hand-in.scn", "verify.csv", 2),
         ("dd354009", "hand-in.txt hand-in.scn", "verify.csv", 2),
         ("dd354009", "exercise-open.scn exercise-closed.scn", "verify-incidents.csv", 2),
+        ("bf3e6be5", links_and_files, "verify.csv", 4),
+        ("bf3e6be5", "links.txt", "verify-incidents.csv", 3),
     ] {
         let folder = fixtures(commit);
         let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
@@ -510,6 +524,11 @@ mod slow {
     #[test]
     fn command_lines_of_dd354009_keep_their_exit_statuses_and_json_fields() -> Result<()> {
         check_command_table("dd354009", 17)
+    }
+
+    #[test]
+    fn command_lines_of_bf3e6be5_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+        check_command_table("bf3e6be5", 15)
     }
 
     #[test]

@@ -394,6 +394,10 @@ fn storage_of_dd354009() -> MemoryArea {
     MemoryArea::from_json(fixture!("compat/dd354009/local-storage.json"))
 }
 
+fn storage_of_bf3e6be5() -> MemoryArea {
+    MemoryArea::from_json(fixture!("compat/bf3e6be5/local-storage.json"))
+}
+
 #[test]
 fn stored_runs_since_89868bde_open() {
     for (storage, expected) in [
@@ -422,6 +426,10 @@ fn stored_runs_since_89868bde_open() {
         ),
         (storage_of_8ea83bac(), &["pd-10350", "pd-9624", "playground", "scale-out"]),
         (storage_of_dd354009(), &["pd-10350", "pd-9624", "scale-out"]),
+        (
+            storage_of_bf3e6be5(),
+            &["convergence", "live-store-tombstone", "pd-10924", "pd-5044", "unsafe-recovery"],
+        ),
     ] {
         let mut tab = Tab::new(&storage);
         assert_eq!(tab.model.choices.saving.unreadable, None);
@@ -607,6 +615,17 @@ fn the_learners_and_the_trainers_since_8ea83bac_keep_their_results() {
         let expected = [r#""learner-1""#, r#""Scale out""#, r#""solved""#, "3", "1"];
         assert_eq!(csv_results(&csv)[0], expected);
     }
+}
+
+#[test]
+fn the_learner_and_the_trainer_of_bf3e6be5_keep_their_results() {
+    let mut tab = CourseTab::new(&storage_of_bf3e6be5(), "");
+    assert_eq!(tab.model.choices.classroom.learners.name(), "learner-1");
+    assert_eq!(solved_lessons(&tab).into_iter().filter(|is_solved| *is_solved).count(), 2);
+
+    tab.session = MemoryArea::from_json(fixture!("compat/bf3e6be5/session-storage.json"));
+    let csv = trainer_csv(&tab.at("?page=trainer"));
+    assert_eq!(csv.matches(r#""solved""#).count(), 2, "{csv}");
 }
 
 #[test]
