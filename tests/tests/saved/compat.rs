@@ -13,8 +13,9 @@ use course::{Drill, Handout, Lesson};
 use expect_test::expect_file;
 use scenario::{ExerciseStatus, OpenedRun, Run, RunInput, SavedRun, Scenario, migration};
 use serde_json::Value;
+use sim::Release;
 use sim::health::{Code, Diagnosis};
-use sim::{Release, ReleaseBehavior};
+use sim::release::ReleaseBehavior;
 use tests::project::{self, File};
 use view::export::summary::ClusterSummary;
 
