@@ -7,9 +7,8 @@ use sim::health::RecoveryFacts;
 use sim::release::{
     DetectedStores, EmptyStore, ForcedCommit, LearnersOnDemotion, MissingLearner, NotFound,
     OrphanedPeers, RecoveryTimeout, ResidualJoint, SnapshotCancel, StoreDeleteCheck, StoredRegions,
-    TiflashReports, TombstoneAnswer,
+    TombstoneAnswer,
 };
-use sim::store::Engine;
 use sim::{Release, ReleaseBehaviors, Version};
 use text::{Lang, text};
 
@@ -67,11 +66,6 @@ pub(crate) const NEVER_REPORTS: KnownBug = KnownBug {
     issue: "tikv#12644",
     is_present: |behaviors| behaviors.residual_joint == ResidualJoint::NeverReports,
 };
-pub(crate) const TIFLASH_SKIPPED: KnownBug = KnownBug {
-    incident: "pd-5044",
-    issue: "pd#5044",
-    is_present: |behaviors| behaviors.tiflash_reports == TiflashReports::Skipped,
-};
 pub(crate) const SNAPSHOT_CANCELED: KnownBug = KnownBug {
     incident: "tikv-18872",
     issue: "tikv#18872",
@@ -90,7 +84,7 @@ pub(crate) const BEHIND_OFFLINE: KnownBug = KnownBug {
 pub(crate) const LIVE_TOMBSTONE: KnownBug = KnownBug {
     incident: "live-store-tombstone",
     issue: "live-store-tombstone",
-    is_present: |behaviors| behaviors.empty_store == EmptyStore::ByCache,
+    is_present: |behaviors| behaviors.empty_store != EmptyStore::ByCompleteCache,
 };
 pub(crate) const STORED_REGION: KnownBug = KnownBug {
     incident: "recovered-region-refused",
@@ -181,14 +175,8 @@ pub(crate) fn bug_in_recovery(
     latest: Option<&RecoveryFacts>,
 ) -> Option<&'static KnownBug> {
     let recovery = latest?;
-    if recovery.stage == RecoveryStage::Idle {
+    if matches!(recovery.stage, RecoveryStage::Idle | RecoveryStage::Finished) {
         return None;
-    }
-    // A recovery that has finished may have skipped the TiFlash stores.
-    if recovery.stage == RecoveryStage::Finished {
-        let has_tiflash =
-            snapshot.stores.values().any(|store| store.meta.engine == Engine::TiFlash);
-        return if has_tiflash { TIFLASH_SKIPPED.if_affects(snapshot) } else { None };
     }
     // A running or failed recovery can have met tikv#18197 only if it has destroyed TiFlash
     // learners that were ahead.

@@ -10,7 +10,7 @@ pub(super) struct ClusterSpec {
     /// Whether the cluster runs the base release, and not a mixture that is merely closest to it.
     pub(super) is_release: bool,
     pub(super) base: Release,
-    /// The behaviors that differ from the base, each with the index of its value, oldest first.
+    /// The behaviors that differ from the base, each with the index of its value.
     pub(super) overrides: Vec<(ReleaseBehavior, usize)>,
 }
 

@@ -15,7 +15,7 @@ use crate::base::version::Version;
 /// The enum of one behavior's values.
 pub trait BehaviorValue: Copy + PartialEq + 'static {
     const BEHAVIOR: ReleaseBehavior;
-    /// Its values, oldest first.
+    /// Its values, in the order of the numbers that saved runs hold. A new one goes to the end.
     const ALL: &[Self];
 }
 
@@ -66,7 +66,7 @@ macro_rules! behaviors {
                 match self { $(ReleaseBehavior::$name => $name::ALL.len(),)+ }
             }
 
-            /// The index of this behavior's value in `behaviors`, counted from the oldest value.
+            /// The index of this behavior's value in `behaviors`.
             pub fn get(self, behaviors: &ReleaseBehaviors) -> usize {
                 match self { $(ReleaseBehavior::$name => behaviors.$field as usize,)+ }
             }
@@ -132,8 +132,8 @@ behaviors! {
     unknown_store_reply:
     /// How PD answers `GetStore` for a store it does not know.
     UnknownStoreReply {
-        /// By an error of gRPC itself: the client takes PD for broken and tries ten more times, a
-        /// second apart, while every other question waits. Up to 6.1.6.
+        /// By an error of gRPC itself: the client takes PD for broken and tries ten more times,
+        /// while every other question waits. Up to 6.1.6.
         GrpcError,
         /// By an error in the reply's header, at once. From 6.1.7 and 6.2 (pd#5310).
         Header,
@@ -196,14 +196,14 @@ behaviors! {
         /// They are left out, if the others are a quorum. From 8.5.5 (tikv#19082).
         LeftOut,
     }
-    /// When a leader cancels the snapshot it makes for a member that has returned.
+    /// When a leader cancels a snapshot that it is still generating.
     snapshot_cancel:
-    /// When a leader cancels the snapshot it makes for a member that has returned.
+    /// When a leader cancels a snapshot that it is still generating.
     SnapshotCancel {
         /// Once the log no longer reaches back to it. Up to 8.5.1, and from 8.5.5 (tikv#18873).
         WhenLogIsCut,
-        /// Once the other members are ahead of it, so again and again while clients write. 8.5.2 to
-        /// 8.5.4 (tikv#18872).
+        /// Also once the other members are ahead of it, so again and again while clients write.
+        /// 8.5.2 to 8.5.4 (tikv#18872).
         WhenOutdated,
     }
     /// Whether the cluster can be recovered online, and in stages.
@@ -221,8 +221,8 @@ behaviors! {
     recovery_timeout:
     /// PD's behavior when a recovery exceeds its timeout.
     RecoveryTimeout {
-        /// Keeps the error and waits on, until every store has reported. 6.1.4, 6.1.5, 6.4, 6.5.0,
-        /// 6.5.1 and 6.6 (pd#6107).
+        /// Keeps the error and waits on, until every store has reported. The same holds for a
+        /// heartbeat from a failed store. 6.1.4, 6.1.5, 6.4, 6.5.0, 6.5.1 and 6.6 (pd#6107).
         Ignored,
         /// Asks the force leaders to step down, and fails. All others (pd#6108).
         Kept,
@@ -231,8 +231,8 @@ behaviors! {
     tiflash_reports:
     /// Whether PD's recovery looks at TiFlash stores.
     TiflashReports {
-        /// It does not, and finds nothing to do where only TiFlash is left. Builds before 6.1.0
-        /// (pd#5044).
+        /// It does not, so TiFlash keeps the learners of lost Regions. Development builds of May
+        /// 2022, before 6.1.0 (pd#5044).
         Skipped,
         /// It does, and destroys TiFlash learners that hold the newest log. From 6.1.0 (pd#5045).
         Collected,
@@ -326,8 +326,10 @@ behaviors! {
         OneString,
         /// With details, in small letters. 6.3 to 7.1.
         Details,
-        /// With details. From 7.2.
+        /// With details. 7.2 and 7.3.
         Capitals,
+        /// The last stage also lists the empty Regions that were created. From 7.4 (pd#6869).
+        CreatedRegions,
     }
     /// When PD removes members that no rule asks for.
     orphan_rules:
@@ -350,7 +352,7 @@ behaviors! {
         /// All that are Up, TiFlash stores too: a TiKV store can be deleted whose peers have no
         /// place to go. 6.1 to 8.5. PD: `checkReplicaBeforeOfflineStore`.
         AllStores,
-        /// TiKV stores, and only if one of them leaves. From 26.3 (pd#10349).
+        /// TiKV stores, and only if one of them leaves. From 26.3 (pd#9919, pd#10349).
         /// PD: `checkTikvReplicaBeforeOfflineStore`.
         TikvStores,
     }
@@ -369,10 +371,13 @@ behaviors! {
     /// When PD takes an Offline store for empty and marks it as Tombstone.
     EmptyStore {
         /// When no region of its cache has a peer there, also while a recovery has just cleared the
-        /// cache. Every release.
+        /// cache. Up to 9.0.0-beta.1.
         ByCache,
         /// Only while its cache has a region for each key. Proposed, in no release.
         ByCompleteCache,
+        /// When the regions that its cache has there add up to size 0. A region that a new PD
+        /// leader has only loaded from storage has that size, too. From 26.3 (pd#9333).
+        ByCachedSize,
     }
     /// PD's handling of region heartbeats from a store that it has marked as Tombstone.
     tombstone_heartbeats:
@@ -397,11 +402,13 @@ behaviors! {
     available_when:
     /// When TiDB calls a table's TiFlash replica available.
     AvailableWhen {
-        /// When every region has one. In files of 6.1, and again on master (tidb#67935).
+        /// When every region has one, which is also all that PROGRESS counts. In files of 6.1.
         OneReplica,
         /// When every region has as many as were asked for. In files of 7.x and 8.x; at which
         /// release it began is not known.
         AllReplicas,
+        /// When every region has one, while PROGRESS counts all replicas. On master (tidb#67935).
+        OneReplicaCountingAll,
     }
     /// When a change of a table's replica count is carried out.
     replica_change:
@@ -429,11 +436,11 @@ behaviors! {
     /// Which schedulers PD runs unasked, besides those that balance leaders, regions and hot spots.
     /// PD: `DefaultSchedulers`.
     DefaultSchedulers {
-        /// No other. Up to 6.0.
+        /// No other. Up to 6.0, and 7.5.5 to 7.5.8 (pd#8892).
         Balance,
         /// `split-bucket`. 6.1 to 6.6.
         SplitBucket,
-        /// `balance-witness` and `transfer-witness-leader`. 7.x.
+        /// `balance-witness` and `transfer-witness-leader`. 7.0 to 7.5.4.
         Witness,
         /// `evict-slow-store`. From 8.0.
         EvictSlowStore,
@@ -497,8 +504,11 @@ behaviors! {
         /// As healthy until its leader reports it, so PD may remove a live peer and keep a dead
         /// one. Up to 6.5.5, 7.1.2 and 7.4 (pd#7249).
         Healthy,
-        /// As unhealthy. From 6.5.6, 7.1.3 and 7.5.0.
+        /// As unhealthy. If the peer is pending, an orphan takes its place only once it is down.
+        /// From 6.5.6, 7.1.3 and 7.5.0 (pd#7240).
         Unhealthy,
+        /// As unhealthy, and an orphan takes its place even if it is pending. From 8.0 (pd#7342).
+        ReplacedIfPending,
     }
     /// Whether PD removes a second healthy orphan of a Region that has no peer to spare.
     second_orphan:
@@ -515,8 +525,11 @@ behaviors! {
     SingleReplica {
         /// It finds no store. From 6.2.0 up to 6.5.9, 7.1.5, 7.5.1 and 8.1.0 (pd#7808).
         Stuck,
-        /// It does. Before 6.2.0, and from 6.5.10, 7.1.6, 7.5.2 and 8.1.1 (pd#7996).
+        /// It does, on a store that is isolated from the old one. From 6.5.10, 7.1.6, 7.5.2 and
+        /// 8.1.1 (pd#7996).
         Replaced,
+        /// It does, on any store. Before 6.2.0 (pd#5135).
+        ReplacedAnywhere,
     }
     /// PD's behavior if the only store for one rule has a peer that counts for another.
     rule_swap:
@@ -551,9 +564,9 @@ behaviors! {
         /// The `batch` of evict-leader. From 8.3.
         EvictBatch,
     }
-    /// The behavior of TiDB's poll of replicas when a TiFlash store that is Down does not answer.
+    /// The behavior of TiDB's poll of replicas when a Down or Offline TiFlash store is silent.
     down_tiflash:
-    /// The behavior of TiDB's poll of replicas when a TiFlash store that is Down does not answer.
+    /// The behavior of TiDB's poll of replicas when a Down or Offline TiFlash store is silent.
     DownTiflash {
         /// Gives up, so that no table becomes available (tidb#38484).
         Blocks,
@@ -687,7 +700,7 @@ releases! {
         store_fields: StoreFields::State,
         disconnected_peers: DisconnectedPeers::Healthy,
         second_orphan: SecondOrphan::Kept,
-        single_replica: SingleReplica::Replaced,
+        single_replica: SingleReplica::ReplacedAnywhere,
         rule_swap: RuleSwap::Stuck,
         old_tombstones: OldTombstones::Kept,
         pd_commands: PdCommands::Basic,
@@ -858,6 +871,7 @@ releases! {
     /// A force leader rolls a merge back (tikv#15578).
     V7_4_0: "7.4.0", like V7_3_0 {
         forced_proposals: ForcedProposals::RollbackMergeToo,
+        show_words: ShowWords::CreatedRegions,
         answer_words: AnswerWords::StrayQuote,
     }
     /// Typed errors of the resolver (tikv#15677).
@@ -865,7 +879,7 @@ releases! {
         pd_commands: PdCommands::DeleteStoredRegion,
         tombstone: TombstoneAnswer::Typed,
         not_found_line: NotFoundLine::Info,
-        show_words: ShowWords::Capitals,
+        show_words: ShowWords::CreatedRegions,
         answer_words: AnswerWords::StrayQuote,
     }
     /// A healthy orphan goes only if the Region can spare it (pd#7581), and a leader keeps the
@@ -882,16 +896,19 @@ releases! {
     V7_5_4: "7.5.4", like V7_5_2 {
         engine_label: EngineLabel::Skipped,
     }
-    /// More messages wait (tikv#17821).
+    /// More messages wait (tikv#17821), and no scheduler for witnesses runs (pd#8892).
     V7_5_5: "7.5.5" to "7.5.6", like V7_5_4 {
+        default_schedulers: DefaultSchedulers::Balance,
         raft_queue: RaftQueue::Holds16384,
     }
     /// Learners do not hold back a forced commit (tikv#18793).
     V7_5_7: "7.5.7" to "7.5.8", like V7_5_5 {
         forced_commit: ForcedCommit::VotersOnly,
     }
-    /// As 7.5.1, with other default schedulers.
+    /// As 7.5.1, with other default schedulers. An orphan replaces a pending peer on a Disconnected
+    /// store (pd#7342).
     V8_0_0: "8.0.0", like V7_5_1 {
+        disconnected_peers: DisconnectedPeers::ReplacedIfPending,
         default_schedulers: DefaultSchedulers::EvictSlowStore,
     }
     /// Recovery compares applied indices (pd#7920).
@@ -952,18 +969,20 @@ releases! {
         not_found: NotFound::Blacklist,
     }
     /// PD's new line of May 2026: recovery as in 8.5.5, and another check of `store delete`
-    /// (pd#10349). TiKV has no tag of that name; it is taken as its master was then.
+    /// (pd#9919). TiKV has no tag of that name; it is taken as its master was then.
     V26_3_0: "26.3.0" to "26.3.4", like V8_5_5 {
         not_found: NotFound::Blacklist,
         store_delete_check: StoreDeleteCheck::TikvStores,
+        empty_store: EmptyStore::ByCachedSize,
     }
     /// The state of August 2026.
     Master: "master", like V8_5_8 {
         recovery_abort: RecoveryAbort::Offered,
         store_delete_check: StoreDeleteCheck::TikvStores,
+        empty_store: EmptyStore::ByCachedSize,
         missing_learner: MissingLearner::First,
         tombstone_heartbeats: TombstoneHeartbeats::Skipped,
-        available_when: AvailableWhen::OneReplica,
+        available_when: AvailableWhen::OneReplicaCountingAll,
     }
     /// No release: 8.5.2 with the cures that were proposed for tikv#18440, and with those that
     /// `docs/findings` proposes for PD.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::Cluster;
 use super::invariants::holes;
 use crate::base::ids::RegionId;
-use crate::base::region::{Key, Region};
+use crate::base::region::{Key, PeerRole, Region};
 use crate::base::sorted::{SortedSet, StableSort};
 use crate::pd::region_tree::RegionInfo;
 use crate::tidb::clients::newest_regions;
@@ -65,6 +65,34 @@ impl Cluster {
     /// Whether no running store has the Region any more, and another Region leads its keys.
     fn is_replaced(&self, old: &Region) -> bool {
         !self.has_peer(old.id) && self.has_leader_in(old)
+    }
+
+    /// Whether only learners remain of a Region whose keys PD has all given to other Regions, as
+    /// after a recovery that has not asked TiFlash (pd#5044). No client is sent to such a Region,
+    /// so its lack of a leader is no outage. Its learners still keep new peers off their stores.
+    pub fn is_left_over(&self, id: RegionId) -> bool {
+        if self.pd.region(id).is_some() {
+            return false;
+        }
+        let mut peers = self.stores.values().filter_map(|store| store.peer(id));
+        if peers.any(|peer| peer.as_member().role != PeerRole::Learner) {
+            return false;
+        }
+        // A Region without members has only uninitialized peers, and no keys yet.
+        let Some(old) = self.newest_region(id).filter(|region| !region.peers.is_empty()) else {
+            return false;
+        };
+
+        let mut gaps = vec![(old.start.clone(), old.end.clone())];
+        for info in self.pd.regions_in(&old.start, &old.end) {
+            // PD's record can be older than the learner, which may have applied a split first.
+            let has_replaced_it =
+                self.leader_of(info.id()).is_some_and(|leader| leader.region().overlaps(old));
+            if has_replaced_it {
+                fill_gaps(&mut gaps, &info.region);
+            }
+        }
+        gaps.is_empty()
     }
 
     /// Whether any Region that overlaps `region` has a leader.

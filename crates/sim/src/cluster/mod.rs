@@ -319,10 +319,11 @@ impl Cluster {
         loops
     }
 
-    /// Every region that some running store has a peer of, by ascending id.
+    /// Every region that some running store has a peer of, by ascending id, unless it is only
+    /// [left over](Cluster::is_left_over).
     pub fn region_ids(&self) -> impl Iterator<Item = RegionId> {
         let ids = self.stores.values().flat_map(|store| store.peers.keys().copied());
-        ids.collect::<SortedSet<_>>().into_iter()
+        ids.collect::<SortedSet<_>>().into_iter().filter(|id| !self.is_left_over(*id))
     }
 
     /// The peer that leads the region, in the highest term if several think so.

@@ -218,7 +218,7 @@ impl<'a> RuleChecker<'a> {
                 return FitHealth::Unhealthy;
             }
             for peer in &rule_fit.peers {
-                if self.is_on_silent_store(peer) || self.info.is_down(peer.id) {
+                if self.info.is_down(peer.id) || self.is_pinned_for_silent_store(peer) {
                     return FitHealth::Pinned(*peer);
                 }
                 if self.info.is_pending(peer.id) {
@@ -227,6 +227,17 @@ impl<'a> RuleChecker<'a> {
             }
         }
         FitHealth::Healthy
+    }
+
+    /// Whether PD pins a member because its store is disconnected. Before 8.0, PD tests first
+    /// whether the member is pending, and then waits until it is down. PD: `checkDownPeer`.
+    fn is_pinned_for_silent_store(&self, peer: &Peer) -> bool {
+        self.is_disconnected(peer)
+            && self.cluster.behaviors.decide(|peers| match peers {
+                DisconnectedPeers::Healthy => false,
+                DisconnectedPeers::Unhealthy => !self.info.is_pending(peer.id),
+                DisconnectedPeers::ReplacedIfPending => true,
+            })
     }
 
     /// Lets a healthy orphan take the place of a lost member, which saves copying the data. `None`
@@ -413,10 +424,9 @@ impl<'a> RuleChecker<'a> {
         let rule = rule_fit.rule;
         let mut other_stores = rule_fit.stores.clone();
         // The new store has to be isolated from the stores that stay, so leave out the old one.
-        // But the isolation filter accepts no store if the list is empty, so a rule's only store
-        // is kept. Releases that lack this exception cannot move a single replica.
-        // PD: `SelectStoreToFix`.
-        if other_stores.len() > 1 || self.cluster.behaviors.is(SingleReplica::Stuck) {
+        // But since 6.2 the isolation filter accepts no store if the list is empty, so the fix
+        // (pd#7996) keeps a rule's only store in it. PD: `SelectStoreToFix`.
+        if other_stores.len() > 1 || !self.cluster.behaviors.is(SingleReplica::Replaced) {
             other_stores.retain(|store| store.id != old.store);
         }
         match self.cluster.select_store_to_add(self.info, rule, &other_stores) {
@@ -569,14 +579,16 @@ impl<'a> RuleChecker<'a> {
 
     /// Whether this release treats a peer on a disconnected store as unhealthy.
     fn sees_disconnected(&self) -> bool {
-        self.cluster.behaviors.is(DisconnectedPeers::Unhealthy)
+        !self.cluster.behaviors.is(DisconnectedPeers::Healthy)
     }
 
     /// Whether this member counts as lost, so that an orphan may take its place. Depending on the
     /// release, its store has to be disconnected (silent for 20 s) or down (for 30 minutes).
     fn is_lost(&self, peer: &Peer) -> bool {
         self.cluster.behaviors.decide(|peers| match peers {
-            DisconnectedPeers::Unhealthy => self.is_disconnected(peer),
+            DisconnectedPeers::Unhealthy | DisconnectedPeers::ReplacedIfPending => {
+                self.is_disconnected(peer)
+            }
             DisconnectedPeers::Healthy => {
                 self.store(peer).is_some_and(|store| store.is_down(self.cluster.now))
             }

@@ -40,16 +40,16 @@ impl Pd {
         }
     }
 
-    /// Whether PD takes a store for empty, because its region cache shows no region there. Right
-    /// after an unsafe recovery the cache is empty, and every store looks so. Some releases guard
-    /// against that: they also require the cache to cover all keys.
-    /// PD: `cluster.go:checkStores`.
+    /// Whether PD takes a store for empty, by its region cache. Right after an unsafe recovery the
+    /// cache is empty, and every store looks so. The proposed fix therefore also requires the cache
+    /// to cover all keys. PD: `cluster.go:checkStores`.
     fn is_store_empty(&self, store: StoreId) -> bool {
-        self.regions.count_on(store) == 0
-            && self.behaviors.decide(|empty| match empty {
-                EmptyStore::ByCache => true,
-                EmptyStore::ByCompleteCache => !self.regions.has_hole(),
-            })
+        let has_no_region = self.regions.count_on(store) == 0;
+        self.behaviors.decide(|empty| match empty {
+            EmptyStore::ByCache => has_no_region,
+            EmptyStore::ByCompleteCache => has_no_region && !self.regions.has_hole(),
+            EmptyStore::ByCachedSize => self.regions.size_on(store) == 0,
+        })
     }
 
     /// Makes a drained Offline store a Tombstone.

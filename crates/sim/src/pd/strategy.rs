@@ -11,6 +11,7 @@ use super::store_load::Score;
 use super::stores::{StoreRecord, StoreTable};
 use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{Millis, StoreId};
+use crate::base::release::SingleReplica;
 use crate::base::store::{StoreMeta, StoreState};
 use crate::proto::command::StoreLimitType;
 use crate::proto::placement::Rule;
@@ -115,12 +116,15 @@ impl ClusterInfo<'_> {
         others: &[&StoreMeta],
     ) -> bool {
         let id = store.meta.id;
+        // Before 6.2, the isolation filter accepts every store if there are no others (pd#5135).
+        let needs_no_isolation =
+            || others.is_empty() && self.behaviors.is(SingleReplica::ReplacedAnywhere);
         store.state == StoreState::Up
             && !store.is_down(self.now)
             && info.region.peer_on(id).is_none()
             && rule.admits(&store.meta)
             && !store.is_low_space(|| self.regions.count_on(id), self.config)
-            && is_isolated(&store.meta, rule, others)
+            && (is_isolated(&store.meta, rule, others) || needs_no_isolation())
     }
 
     pub(super) fn region_score(&self, store: &StoreRecord) -> Score {
@@ -147,8 +151,8 @@ pub(super) fn distinct_score(store: &StoreMeta, rule: &Rule, others: &[&StoreMet
 }
 
 /// Whether the store is far enough from the `others` for the rule's isolation level, if it has one.
-/// With labels zone, rack, host and level rack, it must differ from each in zone or rack. As in PD,
-/// no store passes if `others` is empty.
+/// With labels zone, rack, host and level rack, it must differ from each in zone or rack. As in PD
+/// from 6.2, no store passes if `others` is empty.
 /// PD: `isolationFilter`.
 pub(super) fn is_isolated(store: &StoreMeta, rule: &Rule, others: &[&StoreMeta]) -> bool {
     let labels = &rule.location_labels;

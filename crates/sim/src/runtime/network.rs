@@ -20,7 +20,7 @@ pub(crate) const LATENCY_IN_ZONE: u64 = 1;
 pub(crate) const LATENCY_BETWEEN_ZONES: u64 = 3;
 /// One way between a store and PD, in milliseconds.
 pub(crate) const LATENCY_TO_PD: u64 = 1;
-/// Milliseconds a snapshot takes for each MiB. TiKV: `snap-io-max-bytes-per-sec` is 100 MB.
+/// Milliseconds to generate each MiB of a snapshot. TiKV: `snap-io-max-bytes-per-sec` is 100 MB.
 pub(crate) const SNAPSHOT_MS_PER_MIB: u64 = 10;
 /// How long a connection over a dead link lives: TiKV's `grpc-keepalive-time` of 10 s and
 /// `grpc-keepalive-timeout` of 3 s.

@@ -15,7 +15,7 @@ use crate::base::causes;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, TableId};
 use crate::base::region::{Key, PeerRole, Region};
 use crate::base::release::{AvailableWhen, DownTiflash};
-use crate::base::store::{Engine, StoreStatus};
+use crate::base::store::{Engine, StoreState, StoreStatus};
 use crate::pd::Pd;
 use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::policy::PlacementPolicy;
@@ -50,7 +50,7 @@ pub struct Tidb {
     dropped: Vec<DroppedTable>,
     policies: Vec<PlacementPolicy>,
     ticks: u64,
-    /// The TiFlash stores as of the last refresh from PD.
+    /// The TiFlash stores as of the last refresh from PD, whose list has no Tombstones.
     tiflash_stores: Vec<(StoreId, StoreStatus)>,
 }
 
@@ -284,6 +284,7 @@ impl Tidb {
                 .stores()
                 .values()
                 .filter(|record| record.meta.engine == Engine::TiFlash)
+                .filter(|record| record.state != StoreState::Tombstone)
                 .map(|record| (record.meta.id, record.status(ctx.now)))
                 .collect();
         }
@@ -306,6 +307,7 @@ impl Tidb {
 /// The result of one poll of a table's replicas.
 #[derive(PartialEq)]
 struct ReplicaProgress {
+    is_available: bool,
     progress_bp: u64,
     missing: Vec<RegionId>,
 }
@@ -330,7 +332,7 @@ impl Table {
     /// Regions lack a replica than before.
     fn update_progress(&mut self, progress: ReplicaProgress, pd: &Pd, ctx: &mut Context) {
         self.progress_bp = progress.progress_bp;
-        if !self.available && progress.progress_bp == PROGRESS_FULL {
+        if !self.available && progress.is_available {
             self.available = true;
             self.missing_regions.clear();
             let cause = ctx.events.latest(EventSubject::Table(self.id));
@@ -380,62 +382,61 @@ fn count_replicas(
     stores: &SortedMap<StoreId, Store>,
     ctx: &Context,
 ) -> Option<ReplicaProgress> {
-    // The number of replicas found so far, for each Region of the table that PD knows.
     let start = Key::record_prefix(table.id);
     let end = Key::table_prefix(TableId(table.id.0 + 1));
-    let mut replicas: SortedMap<RegionId, u64> =
-        pd.regions_in(&start, &end).map(|info| (info.region.id, 0)).collect();
-    let per_region = match rule {
-        AvailableWhen::OneReplica => 1,
-        AvailableWhen::AllReplicas => table.replica_count,
-    };
-    let wanted = replicas.len() as u64 * per_region;
-    if wanted == 0 {
+    let regions: SortedSet<RegionId> =
+        pd.regions_in(&start, &end).map(|info| info.region.id).collect();
+    if regions.is_empty() {
         return None;
     }
 
+    // The number of replicas of each Region that TiFlash reports, whether PD knows it or not.
+    let mut replicas: SortedMap<RegionId, u64> = SortedMap::new();
     let overlaps_table =
         |region: &Region| region.start < end && (region.end.is_empty() || start < region.end);
-    let mut counted = 0;
     for (store, status) in tiflash {
-        if !is_polled(*status, ctx) {
-            continue;
-        }
         let answers = |store: &&Store| store.is_running() && !ctx.machines.is_stalled(store.id());
-        // A single store that does not answer aborts the whole count.
-        let store = stores.get(store).filter(answers)?;
-
+        let Some(store) = stores.get(store).filter(answers) else {
+            if may_be_silent(*status, ctx) {
+                continue;
+            }
+            return None;
+        };
         let ready =
             store.peers().filter(|peer| peer.is_initialized() && overlaps_table(peer.region()));
         for peer in ready {
-            // TiFlash also counts a region that PD does not know in this range.
-            let Some(count) = replicas.get_mut(&peer.region_id()) else {
-                counted += 1;
-                continue;
-            };
-            *count += 1;
-            // Depending on the release, TiDB counts Regions with a replica, or all replicas.
-            counted += match rule {
-                AvailableWhen::OneReplica => u64::from(*count == 1),
-                AvailableWhen::AllReplicas => 1,
-            };
+            *replicas.entry(peer.region_id()).or_default() += 1;
         }
     }
 
-    let lacking = replicas.iter().filter(|(_, count)| **count < per_region);
+    // Depending on the release, PROGRESS counts Regions with a replica, or all replicas.
+    let (counted, per_region) = match rule {
+        AvailableWhen::OneReplica => (replicas.len() as u64, 1),
+        AvailableWhen::AllReplicas | AvailableWhen::OneReplicaCountingAll => {
+            (replicas.values().sum(), table.replica_count)
+        }
+    };
+    let wanted = regions.len() as u64 * per_region;
+    let is_available = match rule {
+        AvailableWhen::OneReplica | AvailableWhen::AllReplicas => counted >= wanted,
+        AvailableWhen::OneReplicaCountingAll => replicas.len() >= regions.len(),
+    };
+    let is_short = |region: &RegionId| replicas.get(region).is_none_or(|count| *count < per_region);
     Some(ReplicaProgress {
+        is_available,
         progress_bp: (counted * PROGRESS_FULL / wanted).min(PROGRESS_FULL),
-        missing: lacking.map(|(region, _)| *region).collect(),
+        missing: regions.iter().copied().filter(is_short).collect(),
     })
 }
 
-/// Whether TiDB asks a TiFlash store with this status for its replicas.
-fn is_polled(status: StoreStatus, ctx: &Context) -> bool {
+/// Whether TiDB goes on counting if a TiFlash store with this status does not answer. It asks every
+/// listed store, and the status only excuses a failure. TiDB: `getTiFlashPeerWithoutLagCount`.
+fn may_be_silent(status: StoreStatus, ctx: &Context) -> bool {
     match status {
-        StoreStatus::Up | StoreStatus::Disconnected => true,
-        // Some releases also ask a Down store. Their polls then fail until the store returns.
-        StoreStatus::Down => ctx.behaviors.is(DownTiflash::Blocks),
-        StoreStatus::Offline | StoreStatus::Tombstone => false,
+        StoreStatus::Up | StoreStatus::Disconnected => false,
+        StoreStatus::Down | StoreStatus::Offline | StoreStatus::Tombstone => {
+            ctx.behaviors.is(DownTiflash::Skipped)
+        }
     }
 }
 

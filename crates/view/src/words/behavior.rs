@@ -25,7 +25,7 @@ struct BehaviorTexts {
     values: &'static [(&'static str, &'static str)],
 }
 
-/// The texts for all behaviors. Each behavior's values are listed oldest first.
+/// The texts for all behaviors. Each behavior's values are listed in the order of its enum.
 const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
     BehaviorTexts {
         behavior: ReleaseBehavior::LearnersOnDemotion,
@@ -172,6 +172,7 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
             ("value-one-string", "6.2"),
             ("value-with-details", "6.3"),
             ("value-with-details-capitalized", "7.2"),
+            ("value-with-created-regions", "pd#6869"),
         ],
     },
     BehaviorTexts {
@@ -189,7 +190,7 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
         values: &[
             ("value-no-stores", "6.0"),
             ("value-all-stores", "6.1"),
-            ("value-tikv-stores", "pd#10349"),
+            ("value-tikv-stores", "pd#9919"),
         ],
     },
     BehaviorTexts {
@@ -201,8 +202,9 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
         behavior: ReleaseBehavior::EmptyStore,
         question: "behavior-empty-store",
         values: &[
-            ("value-no-region-is-cached-there", "every release"),
+            ("value-no-region-is-cached-there", "8.5.8"),
             ("value-and-the-cache-is-complete", "proposed"),
+            ("value-its-cached-regions-have-no-size", "pd#9333"),
         ],
     },
     BehaviorTexts {
@@ -221,7 +223,11 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
     BehaviorTexts {
         behavior: ReleaseBehavior::AvailableWhen,
         question: "behavior-available-when",
-        values: &[("value-one-learner", "6.1"), ("value-all-its-learners", "7.x")],
+        values: &[
+            ("value-one-learner", "6.1"),
+            ("value-all-its-learners", "7.x"),
+            ("value-one-learner-counting-all", "tidb#67935"),
+        ],
     },
     BehaviorTexts {
         behavior: ReleaseBehavior::ReplicaChange,
@@ -292,6 +298,7 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
         values: &[
             ("value-disconnected-peers-healthy", "pd#7249"),
             ("value-disconnected-peers-unhealthy", "pd#7240"),
+            ("value-disconnected-peers-replaced-if-pending", "pd#7342"),
         ],
     },
     BehaviorTexts {
@@ -308,6 +315,7 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
         values: &[
             ("value-single-replica-stuck", "pd#7808"),
             ("value-single-replica-replaced", "pd#7996"),
+            ("value-single-replica-replaced-anywhere", "6.1"),
         ],
     },
     BehaviorTexts {
@@ -357,7 +365,7 @@ pub fn question(behavior: ReleaseBehavior, lang: Lang) -> &'static str {
     lang.text(texts_of(behavior).question)
 }
 
-/// The label and the source of each value of a behavior, oldest first.
+/// The label and the source of each value of a behavior, in the order of its enum.
 pub fn values(behavior: ReleaseBehavior, lang: Lang) -> Vec<BehaviorValueText> {
     let describe = |&(label_key, source)| BehaviorValueText { label: lang.text(label_key), source };
     texts_of(behavior).values.iter().map(describe).collect()

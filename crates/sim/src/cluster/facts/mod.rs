@@ -212,8 +212,11 @@ impl Cluster {
         let mut regions = Vec::new();
         let mut members = Vec::new();
         for peers in running.chunk_by(|a, b| a.region_id() == b.region_id()) {
-            let info = self.pd.region(peers[0].region_id());
-            regions.push(self.describe_region(peers, info, &mut members));
+            let id = peers[0].region_id();
+            let info = self.pd.region(id);
+            if info.is_some() || !self.is_left_over(id) {
+                regions.push(self.describe_region(peers, info, &mut members));
+            }
         }
 
         // Add the Regions that only PD knows. Skip obsolete ones: old records that PD has loaded

@@ -9,7 +9,6 @@ use std::sync::Arc;
 use super::{Invariant, Violation};
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{Key, PeerRole, Region};
-use crate::base::release::TiflashReports;
 use crate::base::sorted::{SortedSet, StableSort};
 use crate::base::store::StoreState;
 use crate::cluster::Cluster;
@@ -131,15 +130,9 @@ fn check_every_key_has_region(cluster: &Cluster) -> Option<Violation> {
     let stores = reporting.filter_map(|store| cluster.store(store));
     let regions = stores.flat_map(|store| store.local_regions());
     // A peer without members is uninitialized, and has no key range yet.
-    let regions: Vec<_> = regions.filter(|region| !region.peers.is_empty()).collect();
-    // Old releases of PD find nothing to recover if no Region is left at all (pd#5044). They are
-    // the same releases that skip TiFlash's reports.
-    let is_old_release = cluster.behaviors().tiflash_reports == TiflashReports::Skipped;
-    if regions.is_empty() && is_old_release {
-        return None;
-    }
+    let regions = regions.filter(|region| !region.peers.is_empty());
 
-    let ranges = regions.iter().map(|region| (region.start.clone(), region.end.clone()));
+    let ranges = regions.map(|region| (region.start.clone(), region.end.clone()));
     let holes = holes(ranges);
     let hole = describe_range(holes.first()?);
     Some(Violation::new(Invariant::EveryKeyHasRegion, format!("no region has the keys {hole}")))

@@ -11,7 +11,7 @@ use super::plan::Planner;
 use super::survey::Survey;
 use crate::base::ids::{PeerId, RegionId, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
-use crate::base::release::{PlanResend, TiflashReports};
+use crate::base::release::PlanResend;
 use crate::base::store::Engine;
 use crate::pd::stores::IdAllocator;
 
@@ -32,10 +32,6 @@ impl Planner<'_> {
         &mut self,
         ids: &mut IdAllocator,
     ) -> Result<bool, RecoveryError> {
-        // If no store has reported a region, older releases see nothing to recover (pd#5044).
-        if self.survey.newest().next().is_none() && self.sees_only_tikv() {
-            return Ok(false);
-        }
         let mut created = Vec::new();
         for hole in holes(self.survey) {
             let store = self.store_for(&hole)?;
@@ -63,15 +59,6 @@ impl Planner<'_> {
             self.plan_of(only_voter.store).creates.push(region);
         }
         Ok(has_holes)
-    }
-
-    /// Whether this release skips TiFlash's reports. Such a PD also takes a cluster without any
-    /// reported region for one that has nothing to recover (pd#5044).
-    fn sees_only_tikv(&self) -> bool {
-        match self.behaviors.read() {
-            TiflashReports::Skipped => true,
-            TiflashReports::Collected => false,
-        }
     }
 
     /// Chooses the store for a hole's empty region: that of the neighbouring region if it is a

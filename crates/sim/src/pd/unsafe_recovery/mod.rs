@@ -431,7 +431,7 @@ impl UnsafeRecovery {
     ) -> Result<(), RecoveryFailure> {
         if self.is_overdue(now) {
             let error = RecoveryError::Timeout { deadline: self.deadline };
-            if self.ends_at_timeout() {
+            if self.ends_at_error() {
                 return Err(RecoveryFailure { error, triggers: self.unanswered_plans() });
             }
             // This release only notes the timeout, and goes on waiting with a new deadline.
@@ -443,6 +443,10 @@ impl UnsafeRecovery {
         // recovery has kept, so the recovery stops.
         if self.recovery_stores.named_failed.contains(&store) {
             let error = RecoveryError::FailedStoreHeard(store);
+            if !self.ends_at_error() {
+                self.error.get_or_insert(error);
+                return Ok(());
+            }
             let last_event = env.stores.get(&store).and_then(|record| record.last_event);
             return Err(RecoveryFailure { error, triggers: last_event.into_iter().collect() });
         }
@@ -632,10 +636,10 @@ impl UnsafeRecovery {
         Some((RecoveryPlan { step: self.step, ..plan }, event))
     }
 
-    /// Whether a missed deadline ends the current stage. Some releases heed it only in
-    /// ExitForceLeader; in other stages they record the error and keep waiting for the missing
-    /// reports (pd#6107). PD 6.5.0: `HandleErr`.
-    fn ends_at_timeout(&self) -> bool {
+    /// Whether a missed deadline, or a heartbeat from a failed store, ends the current stage. Some
+    /// releases heed these errors only in ExitForceLeader; in other stages they record the error
+    /// and keep waiting for the missing reports (pd#6107). PD 6.5.0: `HandleErr`.
+    fn ends_at_error(&self) -> bool {
         match self.behaviors.read() {
             RecoveryTimeout::Ignored => self.stage == RecoveryStage::ExitForceLeader,
             RecoveryTimeout::Kept => true,

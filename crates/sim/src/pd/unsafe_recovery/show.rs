@@ -31,7 +31,7 @@ impl UnsafeRecovery {
         }
 
         // A running recovery ends the list with the progress of its round.
-        if !self.is_overdue(now) || !self.ends_at_timeout() {
+        if !self.is_overdue(now) || !self.ends_at_error() {
             output.push(self.report_status(now));
             return output;
         }
@@ -100,10 +100,7 @@ impl UnsafeRecovery {
     /// The line that names the error which led to the ExitForceLeader stage.
     fn trigger_line(&self, error: &RecoveryError) -> String {
         let text = error_text(error, self.behaviors.for_display().show_words);
-        match self.behaviors.for_display().show_words {
-            ShowWords::OneString => text,
-            ShowWords::Details | ShowWords::Capitals => format!("triggered by error: {text}"),
-        }
+        format!("triggered by error: {text}")
     }
 
     /// The details of the CollectReport stage: the failed stores and the command's options.
@@ -112,7 +109,9 @@ impl UnsafeRecovery {
         match self.behaviors.for_display().show_words {
             // These releases name the stores in the headline.
             ShowWords::OneString => {}
-            ShowWords::Details | ShowWords::Capitals => lines.push(self.failed_stores_line()),
+            ShowWords::Details | ShowWords::Capitals | ShowWords::CreatedRegions => {
+                lines.push(self.failed_stores_line());
+            }
         }
         if self.options.disable_paranoid_check {
             lines.push("paranoid check disabled".to_owned());
@@ -127,7 +126,7 @@ impl UnsafeRecovery {
     fn failed_stores_line(&self) -> String {
         let failed = match self.behaviors.for_display().show_words {
             ShowWords::OneString | ShowWords::Details => "failed",
-            ShowWords::Capitals => "Failed",
+            ShowWords::Capitals | ShowWords::CreatedRegions => "Failed",
         };
         match self.recovery_stores.detection {
             Detection::Named => {
@@ -147,6 +146,9 @@ impl UnsafeRecovery {
         let tables = &self.affected.tables;
         if !tables.is_empty() {
             lines.push(format!("affected table ids: {}", comma_separated(tables)));
+        }
+        if self.behaviors.for_display().show_words != ShowWords::CreatedRegions {
+            return lines;
         }
         if self.created.is_empty() {
             lines.push("no newly created empty regions".to_owned());
@@ -205,14 +207,14 @@ impl ShowWords {
     pub fn finished(self) -> &'static str {
         match self {
             ShowWords::OneString | ShowWords::Details => "Unsafe recovery finished",
-            ShowWords::Capitals => "Unsafe recovery Finished",
+            ShowWords::Capitals | ShowWords::CreatedRegions => "Unsafe recovery Finished",
         }
     }
 }
 
 /// The fixed part of a stage's headline. PD: `changeStage`.
 fn stage_info(stage: RecoveryStage, words: ShowWords) -> &'static str {
-    use ShowWords::{Capitals, Details, OneString};
+    use ShowWords::{Capitals, CreatedRegions, Details, OneString};
     match (stage, words) {
         (RecoveryStage::Idle, _) => "No on-going recovery.",
         (RecoveryStage::CollectReport, _) => "Unsafe recovery enters collect report stage",
@@ -226,14 +228,14 @@ fn stage_info(stage: RecoveryStage, words: ShowWords) -> &'static str {
         (RecoveryStage::DemoteFailedVoter, OneString | Details) => {
             "Unsafe recovery enters demote failed voter stage"
         }
-        (RecoveryStage::DemoteFailedVoter, Capitals) => {
+        (RecoveryStage::DemoteFailedVoter, Capitals | CreatedRegions) => {
             "Unsafe recovery enters demote Failed voter stage"
         }
         (RecoveryStage::CreateEmptyRegion, _) => "Unsafe recovery enters create empty region stage",
         (RecoveryStage::ExitForceLeader, _) => "Unsafe recovery enters exit force leader stage",
         (RecoveryStage::Finished, words) => words.finished(),
         (RecoveryStage::Failed, OneString | Details) => "Unsafe recovery failed",
-        (RecoveryStage::Failed, Capitals) => "Unsafe recovery Failed",
+        (RecoveryStage::Failed, Capitals | CreatedRegions) => "Unsafe recovery Failed",
     }
 }
 

@@ -170,7 +170,7 @@ pub enum EventKind {
     },
     /// A store created a peer, from a leader's message or by order of unsafe recovery.
     PeerCreated { region: RegionId, peer: PeerId, store: StoreId },
-    /// A leader gave up the snapshot it was making for a member (tikv#18872).
+    /// A leader gave up the snapshot that it was still generating for a member.
     SnapshotCanceled {
         region: RegionId,
         /// The leader's store.
@@ -220,7 +220,7 @@ pub enum EventKind {
         store: StoreId,
         target: StoreId,
         error: GetStoreError,
-        /// The number of the attempt, out of ten.
+        /// The number of the attempt, out of eleven.
         attempt: u64,
     },
     /// A store asked PD for another's address and got none.

@@ -29,7 +29,7 @@ use crate::proto::message::GetStoreError;
 use crate::runtime::context::Context;
 use crate::runtime::event_queue::{ConnectionTimer, Incarnation, Scheduled};
 use crate::runtime::network::{Envelope, MessageBody, SNAPSHOT_MS_PER_MIB};
-use resolver::{REQUEST_INTERVAL_MS, ResolverWorker};
+use resolver::ResolverWorker;
 
 /// How long a connect may take. TiKV: `wait_for_connected`.
 pub const CONNECT_TIMEOUT_MS: u64 = 5 * SECOND;
@@ -257,14 +257,15 @@ impl RaftClient {
 
         let error = answer.as_ref().err().copied();
         // Some errors make the resolver ask again. Up to 6.1.6, PD answered for an unknown store
-        // with a gRPC error. TiKV's PD client takes that for a lost PD leader, and tries ten times,
-        // while all other lookups of this process wait.
-        if let Some(attempt) = self.worker.finish_try(error, &ctx.behaviors) {
+        // with a gRPC error. TiKV's PD client takes that for a lost PD leader, and tries ten more
+        // times, while all other lookups of this process wait.
+        if let Some(retry) = self.worker.finish_try(ctx.now, error, &ctx.behaviors) {
             let error = error.expect("what PD has answered is not asked again");
             let (store, target) = (self.store, asker.target);
             let record = ctx.events.latest(EventSubject::Record(target));
+            let attempt = retry.failed_try;
             ctx.emit(EventKind::PdRequestFailed { store, target, error, attempt }, record);
-            return self.ask_pd(asker, REQUEST_INTERVAL_MS, ctx);
+            return self.ask_pd(asker, retry.pause_ms, ctx);
         }
 
         // The task may have ended meanwhile. The resolver serves the other tasks in any case.

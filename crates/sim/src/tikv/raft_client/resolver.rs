@@ -31,6 +31,8 @@ pub struct ResolverCache {
 pub(super) struct ResolverWorker {
     waiting: VecDeque<ConnectionTimer>,
     pending: Option<PendingResolve>,
+    /// When the PD client last began to reconnect. TiKV: `last_try_reconnect`.
+    reconnected_at: Option<Millis>,
 }
 
 /// A request that PD has not answered yet.
@@ -41,10 +43,20 @@ struct PendingResolve {
     tries: u64,
 }
 
-/// How often a request to PD is tried that fails in gRPC. TiKV: `LEADER_CHANGE_RETRY`.
-const REQUEST_TRIES: u64 = 10;
-/// The pause between two of these. TiKV: `REQUEST_RECONNECT_INTERVAL`.
-pub(super) const REQUEST_INTERVAL_MS: u64 = SECOND;
+/// A try of a request that has failed in gRPC, and is repeated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Retry {
+    /// The number of the try that has failed, from 1.
+    pub(super) failed_try: u64,
+    pub(super) pause_ms: u64,
+}
+
+/// How often a request to PD that fails in gRPC is repeated. TiKV: `LEADER_CHANGE_RETRY`.
+const REQUEST_RETRIES: u64 = 10;
+/// The PD client refuses to reconnect twice within this time. TiKV: `GLOBAL_RECONNECT_INTERVAL`.
+const RECONNECT_INTERVAL_MS: u64 = 100;
+/// The pause after a refused reconnect. TiKV: `REQUEST_RECONNECT_INTERVAL`.
+const REFUSED_RECONNECT_PAUSE_MS: u64 = SECOND;
 
 /// One cached address. TiKV: `StoreAddr`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,26 +121,34 @@ impl ResolverWorker {
         self.pending.is_some_and(|question| question.asker == asker)
     }
 
-    /// Ends one try of the pending request. A gRPC error is retried: then this returns the number
-    /// of the try that failed. `None` means that the request is finished.
+    /// Ends one try of the pending request. A gRPC error is retried; `None` means that the request
+    /// is finished.
     pub(super) fn finish_try(
         &mut self,
+        now: Millis,
         error: Option<GetStoreError>,
         behaviors: &BehaviorReader,
-    ) -> Option<u64> {
+    ) -> Option<Retry> {
         let fails_in_grpc = match error {
             Some(GetStoreError::NotFound) => behaviors.is(UnknownStoreReply::GrpcError),
             // An unreachable PD has already been tried for the whole timeout.
             Some(GetStoreError::Unreachable | GetStoreError::Tombstone) | None => false,
         };
         let request = self.pending.as_mut()?;
-        if !fails_in_grpc || request.tries == REQUEST_TRIES {
+        if !fails_in_grpc || request.tries > REQUEST_RETRIES {
             self.pending = None;
             return None;
         }
         let failed_try = request.tries;
         request.tries += 1;
-        Some(failed_try)
+
+        // The client reconnects before each retry, and pauses only if that fails. With a PD that
+        // answers quickly, every second reconnect comes too soon after the last one.
+        if self.reconnected_at.is_some_and(|at| now.since(at) < RECONNECT_INTERVAL_MS) {
+            return Some(Retry { failed_try, pause_ms: REFUSED_RECONNECT_PAUSE_MS });
+        }
+        self.reconnected_at = Some(now);
+        Some(Retry { failed_try, pause_ms: 0 })
     }
 
     /// The worker's state, for the run's fingerprint.
@@ -140,6 +160,7 @@ impl ResolverWorker {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::release::Release;
 
     #[test]
     fn address_turns_stale_after_the_refresh_interval_but_stays() {
@@ -170,35 +191,35 @@ mod tests {
         assert_eq!(worker.next(), None);
         assert_eq!(
             worker.finish_try(
+                Millis::ZERO,
                 None,
-                &BehaviorReader::new(crate::base::release::Release::V6_1_7.behaviors())
+                &BehaviorReader::new(Release::V6_1_7.behaviors())
             ),
             None
         );
         assert_eq!(worker.next(), Some(asker(3)));
     }
 
-    #[test]
-    fn what_fails_in_grpc_is_asked_ten_times() {
+    /// The pauses between the tries of a request for an unknown store, if each takes `try_ms`.
+    fn pauses_for_unknown_store(release: Release, try_ms: u64) -> Vec<u64> {
+        let behaviors = BehaviorReader::new(release.behaviors());
         let mut worker = ResolverWorker::default();
-        let unknown = Some(GetStoreError::NotFound);
         worker.ask(asker(4));
-        assert_eq!(
-            worker.finish_try(
-                unknown,
-                &BehaviorReader::new(crate::base::release::Release::V6_1_7.behaviors())
-            ),
-            None
-        );
-        worker.ask(asker(4));
-        let tries: Vec<u64> = std::iter::from_fn(|| {
-            worker.finish_try(
-                unknown,
-                &BehaviorReader::new(crate::base::release::Release::V6_1_6.behaviors()),
-            )
-        })
-        .collect();
-        assert_eq!(tries, (1..10).collect::<Vec<u64>>());
+
+        let mut now = Millis(try_ms);
+        let mut pauses = Vec::new();
+        while let Some(retry) = worker.finish_try(now, Some(GetStoreError::NotFound), &behaviors) {
+            pauses.push(retry.pause_ms);
+            now = now.after(retry.pause_ms + try_ms);
+        }
         assert!(!worker.is_asking(asker(4)));
+        pauses
+    }
+
+    #[test]
+    fn a_grpc_error_is_retried_ten_times_with_a_pause_after_each_refused_reconnect() {
+        assert_eq!(pauses_for_unknown_store(Release::V6_1_6, 2), [0, SECOND].repeat(5));
+        assert_eq!(pauses_for_unknown_store(Release::V6_1_6, 150), [0; 10]);
+        assert_eq!(pauses_for_unknown_store(Release::V6_1_7, 2), [0; 0]);
     }
 }

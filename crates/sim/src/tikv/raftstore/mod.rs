@@ -13,6 +13,7 @@ mod disk_full;
 mod force_leader;
 mod hibernate;
 mod inbox;
+mod log_gc;
 mod membership;
 mod merge;
 mod on_disk;

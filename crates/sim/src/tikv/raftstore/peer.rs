@@ -2,7 +2,8 @@
 //!
 //! A peer receives messages, ticks and proposals. It answers through an [`Outbox`]: messages to
 //! other peers, heartbeats to PD, and requests to its store. Applying the log is in `apply`,
-//! hibernation in `hibernate`, unsafe recovery in `force_leader` and `recovery`.
+//! compacting it in `log_gc`, hibernation in `hibernate`, unsafe recovery in `force_leader` and
+//! `recovery`.
 //!
 //! A `cause` is the earlier event that a new event names as its reason. The applier is the store's
 //! apply thread, which an injected fault can hold (pause).
@@ -17,8 +18,8 @@ use slog::{Discard, Logger};
 use super::force_leader::ForceLeader;
 use super::hibernate::Hibernation;
 use super::inbox::is_initial_message;
+use super::log_gc::SnapshotGeneration;
 use super::merge::{MergedSource, Merging};
-use super::proposal::Proposal;
 use super::recovery::RecoveryTask;
 use super::replication::PeerReplication;
 use super::serve::PendingRequests;
@@ -26,7 +27,6 @@ use super::split::SplitOff;
 use super::storage::PeerStorage;
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, RegionId, SECOND, StoreId};
 use crate::base::region::{Peer, PeerRole, Region};
-use crate::base::release::SnapshotCancel;
 use crate::proto::event::{DestroyReason, EventKind, EventSubject};
 use crate::proto::message::{AskSplit, RegionHeartbeat};
 use crate::proto::request::RequestOutcome;
@@ -48,10 +48,6 @@ pub const PD_HEARTBEAT_MS: u64 = MINUTE;
 pub const STALE_CHECK_MS: u64 = 5 * MINUTE;
 /// Silence after which a leader reports a member as down. TiKV: `max-peer-down-duration`.
 pub const PEER_DOWN_MS: u64 = 10 * MINUTE;
-/// Ticks between checks of the log's length. TiKV: `raft-log-gc-tick-interval` (3 s).
-const LOG_GC_TICKS: u64 = 3;
-/// The log is compacted once every member has this many entries. TiKV: `raft-log-gc-threshold`.
-const LOG_GC_THRESHOLD: u64 = 50;
 /// The most bytes of entries in one append message. TiKV: `raft-max-size-per-msg`.
 const MAX_MESSAGE_BYTES: u64 = 1 << 20;
 
@@ -72,7 +68,7 @@ pub struct PeerFsm {
     pub(super) hibernation: Hibernation,
     tick_armed: bool,
     pub(super) pd_tick_armed: bool,
-    ticks: u64,
+    pub(super) ticks: u64,
     /// Since which stale check no message has come from a leader. TiKV: `leader_missing_time`.
     pub(super) leader_missed_since: Option<Millis>,
     pub(super) force_leader: Option<ForceLeader>,
@@ -85,6 +81,8 @@ pub struct PeerFsm {
     /// Whether applying an entry has ended the process.
     pub(super) apply_panicked: bool,
     pub(super) pending_requests: PendingRequests,
+    /// The latest snapshot that this leader has begun for each member.
+    pub(super) snapshot_generations: Vec<SnapshotGeneration>,
     /// The region metadata that came with the latest snapshot, until raft-rs asks to restore it.
     snapshot_region: Option<Arc<Region>>,
     /// Set while a snapshot is on disk but not installed, because the store's applier is held: the
@@ -165,6 +163,7 @@ impl PeerFsm {
             merging: Merging::default(),
             unapplied: VecDeque::new(),
             pending_requests: PendingRequests::default(),
+            snapshot_generations: Vec::new(),
             snapshot_region: None,
             apply_panicked: false,
             applied_before_snapshot: None,
@@ -452,77 +451,6 @@ impl PeerFsm {
         }
     }
 
-    /// Proposes a log compaction if one is due. TiKV: `fsm/peer.rs:on_raft_gc_log_tick`.
-    fn maybe_compact_log(&mut self, ctx: &mut Context) {
-        // The log of a merge's source is kept, because the target still needs its entries.
-        let is_due = self.ticks.is_multiple_of(LOG_GC_TICKS) && self.merge_state().is_none();
-        if !self.is_leader() || !is_due {
-            return;
-        }
-        self.cancel_outdated_snapshots(ctx);
-
-        let first = self.first_index();
-        let replicated =
-            self.node.raft.prs().iter().map(|(_, progress)| progress.matched).min().unwrap_or(0);
-        let applied = self.applied_index();
-        let first_kept = if applied >= first + ctx.raft_log_gc_count_limit {
-            // The log is too long, as when a member is absent. Drop at least half of it. That
-            // member will need a snapshot when it returns.
-            replicated.max(first + (applied - first) / 2)
-        } else if replicated >= first + LOG_GC_THRESHOLD {
-            // Normally, drop only entries that all members have, so that none needs a snapshot.
-            replicated.min(applied)
-        } else {
-            return;
-        };
-        self.propose_compaction(first_kept - 1, ctx);
-    }
-
-    /// Models a bug of 8.5.2 to 8.5.4 (tikv#18872): a snapshot in flight is canceled once the other
-    /// members' logs have moved past it, although the leader's log could still continue from it.
-    /// While clients keep writing, each next snapshot is canceled in the same way.
-    fn cancel_outdated_snapshots(&mut self, ctx: &mut Context) {
-        // Find the index that the members have reached, leaving out those that are behind the
-        // compacted log. A new member, at index 0, is not left out. It brings the minimum down to
-        // 0, so that no snapshot counts as outdated.
-        let truncated = self.first_index() - 1;
-        let is_counted = |matched: &u64| *matched == 0 || *matched >= truncated;
-        let members = self.node.raft.prs().iter();
-        let min_matched = members.map(|(_, progress)| progress.matched).filter(is_counted).min();
-        let replicated = min_matched.unwrap_or(0).min(self.applied_index() + 1);
-
-        let region = self.region().clone();
-        for peer in &region.peers {
-            let progress = self.node.raft.prs().get(peer.id.0);
-            let snapshot_index = progress.map_or(0, |progress| progress.pending_snapshot);
-            // For raft-rs, index 0 means that no snapshot is in flight.
-            let is_outdated = snapshot_index != 0 && snapshot_index + 1 < replicated;
-            // The other releases cancel a snapshot only once the log is compacted past it.
-            if !is_outdated || ctx.behaviors.is(SnapshotCancel::WhenLogIsCut) {
-                continue;
-            }
-            ctx.queue.cancel_snapshot(region.id, peer.id);
-            let (store, to) = (self.store, peer.store);
-            ctx.emit(EventKind::SnapshotCanceled { region: region.id, store, to }, self.cause);
-            self.with_raft(ctx, |node| {
-                node.report_snapshot(peer.id.0, raft::SnapshotStatus::Failure);
-            });
-        }
-    }
-
-    /// Compacts the log up to the applied index, even if a member still lacks entries.
-    pub(crate) fn compact_log(&mut self, ctx: &mut Context, out: &mut Outbox) {
-        self.wake(ctx);
-        self.propose_compaction(self.applied_index(), ctx);
-        self.handle_ready(ctx, out);
-    }
-
-    fn propose_compaction(&mut self, index: u64, ctx: &mut Context) {
-        let bytes = Proposal::CompactLog(index).encode();
-        // If the proposal is dropped, the next log GC tick tries again.
-        let _ = self.with_raft(ctx, |node| node.propose(Vec::new(), bytes));
-    }
-
     /// Processes raft-rs's output. raft-rs has no IO of its own: it hands out a `Ready` with
     /// messages to send, entries to write and entries to apply, and has to be told when each is
     /// done. TiKV: `peer.rs:handle_raft_ready_append`, `on_persist_ready`.
@@ -533,7 +461,7 @@ impl PeerFsm {
             let mut ready = self.node.ready();
             // Only a leader has messages here. New entries go to the followers while the leader
             // still writes them: its own disk is one vote of the quorum like any other.
-            self.send_messages(ready.take_messages(), out);
+            self.send_messages(ready.take_messages(), ctx.now, out);
 
             if !ready.snapshot().is_empty() {
                 self.restore_snapshot(ready.snapshot(), ctx);
@@ -616,10 +544,10 @@ impl PeerFsm {
     fn send_after_persist(&mut self, messages: Vec<Message>, ctx: &mut Context, out: &mut Outbox) {
         let disk_ms = ctx.machines.disk_delay_ms(self.store);
         if disk_ms == 0 || messages.is_empty() {
-            return self.send_messages(messages, out);
+            return self.send_messages(messages, ctx.now, out);
         }
         let mut delayed = Outbox::default();
-        self.send_messages(messages, &mut delayed);
+        self.send_messages(messages, ctx.now, &mut delayed);
         ctx.schedule(disk_ms, Scheduled::Written(self.timer(), delayed.messages));
     }
 
@@ -687,13 +615,14 @@ impl PeerFsm {
 
     /// Puts raft-rs's messages into the outbox, stably sorted by receiver: raft-rs broadcasts in
     /// the order of a hash map, which differs between 32-bit and 64-bit targets.
-    fn send_messages(&mut self, messages: Vec<Message>, out: &mut Outbox) {
+    fn send_messages(&mut self, messages: Vec<Message>, now: Millis, out: &mut Outbox) {
         let first_new = out.messages.len();
         for message in messages {
             let to = PeerId(message.to);
             // Without a known store the message cannot be addressed. Raft tolerates the loss.
             let Some(to) = self.find_peer(to) else { continue };
             let body = if message.get_msg_type() == MessageType::MsgSnapshot {
+                self.note_snapshot_generation(to, now);
                 MessageBody::Snapshot(message, self.region().clone(), self.size_mib)
             } else {
                 MessageBody::Raft(message)

@@ -408,6 +408,7 @@ fn survey_regions<'a>(
         }
     }
     surveys.retain(|_, survey| !(survey.lacks_peers() && cluster.is_merged_away(survey.newest)));
+    surveys.retain(|region, survey| survey.leader.is_some() || !cluster.is_left_over(*region));
     surveys
 }
 

@@ -53,7 +53,7 @@ fn tiflash_reports_whether_a_last_learner_is_seen() {
         pd.report(2, &[]);
         pd.stages()
     };
-    assert_eq!(end(TiflashReports::Skipped), [Stage::CollectReport, Stage::Finished]);
+    assert_eq!(end(TiflashReports::Skipped)[..2], [Stage::CollectReport, Stage::CreateEmptyRegion]);
     let seen = [Stage::CollectReport, Stage::TombstoneTiFlashLearner, Stage::CreateEmptyRegion];
     assert_eq!(end(TiflashReports::Collected), seen);
 }
@@ -138,7 +138,7 @@ fn recovery_abort_and_the_reports_of_an_earlier_run() {
 }
 
 #[test]
-fn show_words_of_three_releases() {
+fn show_words_of_four_releases() {
     let shown_for = |show_words| {
         let behaviors = ReleaseBehaviors { show_words, ..Release::V8_5_8.behaviors() };
         let mut pd = pd_with(behaviors, &[1, 2, 4], &[]);
@@ -155,16 +155,14 @@ fn show_words_of_three_releases() {
         };
         [0, 2, 3, 4].iter().flat_map(|stage: &usize| lines(&output[*stage])).collect::<Vec<_>>()
     };
-    let end = "  no newly created empty regions";
     assert_eq!(
         shown_for(ShowWords::OneString),
         [
             "Unsafe recovery enters collect report stage: failed stores 2, 4",
             "Unsafe recovery enters demote failed voter stage",
             "Unsafe recovery enters exit force leader stage",
-            "  Receive heartbeat from failed store 2",
+            "  triggered by error: Receive heartbeat from failed store 2",
             "Unsafe recovery failed: Receive heartbeat from failed store 2",
-            end,
         ]
     );
     assert_eq!(
@@ -176,7 +174,6 @@ fn show_words_of_three_releases() {
             "Unsafe recovery enters exit force leader stage",
             "  triggered by error: Receive heartbeat from failed store 2",
             "Unsafe recovery failed: Receive heartbeat from failed store 2",
-            end,
         ]
     );
     assert_eq!(
@@ -188,7 +185,9 @@ fn show_words_of_three_releases() {
             "Unsafe recovery enters exit force leader stage",
             "  triggered by error: Receive heartbeat from Failed store 2",
             "Unsafe recovery Failed: Receive heartbeat from Failed store 2",
-            end,
         ]
     );
+    let mut with_created = shown_for(ShowWords::Capitals);
+    with_created.push("  no newly created empty regions".to_owned());
+    assert_eq!(shown_for(ShowWords::CreatedRegions), with_created);
 }
