@@ -123,7 +123,7 @@ mod tests {
     #[test]
     fn a_thumbnail_shows_what_its_title_names() {
         for (id, words) in [
-            ("pd-5044", "Writes fail"),
+            ("pd-5044", "TiFlash"),
             ("tikv-12644", "Unsafe recovery failed"),
             ("tikv-17875", "Not found"),
             ("tikv-18197", "Recovery waits"),

@@ -8,12 +8,11 @@ use tests::operator::cluster;
 
 /// For each incident, the finding that its last step shows in the release with the bug, and the
 /// incident that the finding names.
-const ENDINGS: [(&str, Code, &str); 16] = [
+const ENDINGS: [(&str, Code, &str); 15] = [
     ("cache-masks-the-change", Code::AddressLookup, "tikv-17875"),
     ("live-store-tombstone", Code::RegionUnreported, "live-store-tombstone"),
     ("pd-10350", Code::StoreOffline, "pd-10350"),
     ("pd-10924", Code::TiflashMissing, "pd-10924"),
-    ("pd-5044", Code::NoMajority, "pd-5044"),
     ("pd-6107", Code::RecoveryHangs, "pd-6107"),
     ("pd-9624", Code::DeadLearner, "tikv-18440"),
     ("recovered-region-refused", Code::RegionRefused, "recovered-region-refused"),
@@ -27,9 +26,13 @@ const ENDINGS: [(&str, Code, &str); 16] = [
     ("tikv-9590", Code::AddressLookup, "tikv-9590"),
 ];
 
+/// The incident that the diagnosis does not name. Only development builds had its bug, and PD's
+/// files do not show the learners that it leaves on TiFlash.
+const UNNAMED: &str = "pd-5044";
+
 /// The incidents that no advice may cure. With two replicas, a restart would interrupt service for
-/// the sake of harmless lookups. Files do not show a slow disk. Only a backup has lost metadata.
-const INCURABLE: [&str; 3] = ["cache-masks-the-change", "pd-10924", "pd-5044"];
+/// the sake of harmless lookups. Files do not show a slow disk.
+const INCURABLE: [&str; 2] = ["cache-masks-the-change", "pd-10924"];
 
 /// The incident after so many of its steps.
 pub(super) fn played(id: &str, side: usize, steps: usize) -> Run {
@@ -57,7 +60,8 @@ mod slow {
 
     #[test]
     fn each_incident_is_named_at_its_end_and_cured() {
-        assert_eq!(ENDINGS.len(), library::incident_ids().count(), "a new incident needs a row");
+        let named_count = library::incident_ids().filter(|id| *id != UNNAMED).count();
+        assert_eq!(ENDINGS.len(), named_count, "a new incident needs a row");
         let (mut score, mut wrong) = (Score::default(), Vec::new());
         for (id, code, incident) in ENDINGS {
             let mut run = played(id, 0, steps(id));
@@ -78,7 +82,8 @@ mod slow {
         let mut score = Score::default();
         for (id, side) in library::incident_ids().flat_map(|id| [(id, 0), (id, 1)]) {
             // The other test has the last step of the release with the bug.
-            for step in 1..steps(id) + side {
+            let is_ending_tested = side == 0 && id != UNNAMED;
+            for step in 1..=steps(id) - usize::from(is_ending_tested) {
                 // `proposed` logs the warning of 8.5.8 once and gives up. No release does, so the
                 // diagnosis rightly takes that line for a loop.
                 if (id, side, step) == ("tikv-17875", 1, 3) {
