@@ -73,6 +73,20 @@ fn own_cases() -> usize {
     files.map(text).map(cases).sum()
 }
 
+#[test]
+fn each_incident_has_a_row_with_its_deciding_behaviors() {
+    let text = include_str!("../../../FIDELITY.md");
+    for id in library::incident_ids() {
+        let start = format!("| `{id}` | ");
+        let row = text.lines().find_map(|line| line.strip_prefix(&start)).expect(id);
+        let (behaviors, _) = row.split_once(" | ").expect("the row has more cells");
+        for name in behaviors.split(", ").map(|name| name.trim_matches('`')) {
+            let is_known = ReleaseBehavior::ALL.iter().any(|behavior| behavior.field() == name);
+            assert!(is_known, "{id}: no behavior is called {name}");
+        }
+    }
+}
+
 mod slow {
     use super::*;
 

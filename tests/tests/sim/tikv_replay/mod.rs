@@ -170,5 +170,8 @@ fn the_simulation_ends_each_step_as_real_tikv_did() -> Result<()> {
 
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
     assert_eq!(moment_count, 92, "FIDELITY.md states the number of moments");
+    let agreement = format!("{} of {moment_count} steps", moment_count - KNOWN_DIFFERENCES.len());
+    let readme = include_str!("../../../../README.md");
+    assert!(readme.contains(&agreement), "the README does not say {agreement}");
     Ok(())
 }
