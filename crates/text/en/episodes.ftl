@@ -222,7 +222,7 @@ episode-rules-removed-wanted = { $count ->
 }
 episode-cut-but-led = No message passes a cut link. But { $store } leads Region { $region } and reaches a majority, so its writes go on.
 episode-cut-from-pd = Raft does not need PD, so writes go on. But PD gets no heartbeats over a cut link, and will count the store as failed.
-episode-table-split = No data moves: the new Regions have their replicas on the same stores. Each elects a leader of its own.
+episode-table-split = Here, the new Regions stay on the same stores, and each elects a leader. A real cluster also scatters them.
 episode-gets-no-messages = A replica that gets no messages falls behind. Writes go on, because they need only a majority of the voters.
 episode-slow-disk = A write that has to wait for this disk takes longer. No write is lost.
 episode-clock-unused = Raft counts ticks and does not read that clock, so writes go on. Here, only the store's log file shows wrong times.
@@ -680,7 +680,7 @@ service-queries = queries on TiFlash
 ## The two sentences that begin the answer to Why?
 
 mechanism-majority = A Region keeps several copies of its data, and a write counts only once most of the voting copies have it. So it works while more than half of its voters do, and stops otherwise.
-mechanism-election = Each Region has one leader, which can write to every Region, confirms all reads, also those of analytics, and keeps telling its followers that it is there. When it falls silent, a follower asks for votes, and leads if a majority agrees.
+mechanism-election = Each Region has one leader, which takes all its writes, confirms all reads, also those of analytics, and keeps telling its followers that it is there. When it falls silent, a follower asks for votes, and leads if a majority agrees.
 mechanism-spread = A table is cut into Regions, and each Region has replicas on only a few stores. It needs no other store, so it does not notice when one of those fails.
 mechanism-catch-up = The leader keeps recent writes in a log, and knows how far each replica has got. A replica that was away gets the missing part of that log, or a whole snapshot if it has missed too much.
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each replica on another store of the same kind that has none of that Region.

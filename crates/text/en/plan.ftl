@@ -165,9 +165,9 @@ warn-offline-in-doubt = Nothing shows that these Offline stores are alive: { $st
    *[other] { $lost } Regions are
 } without a majority. No recovery is advised until you know whether these stores are alive. Add the whole output of `pd-ctl store`. If a store is dead, start it or count it as failed
 warn-offline = These stores are being taken offline: { $stores }. After a recovery, PD may mark them as Tombstone although they have the last replicas of Regions
-warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store, or restore a backup
+warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store that was not given up, or restore a backup
 warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experimental command of that name. The surviving stores have to be repaired offline with tikv-ctl (https://docs.pingcap.com/tidb/stable/tikv-control). The plan’s forecast of a recovery applies only to later releases
-warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores
+warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores that was not given up
 warn-with-witness = These Regions have lost their majority, and a witness is among their living replicas: { $regions }. If PD chooses the witness as the leader, `unsafe remove-failed-stores` cannot finish. This case was not simulated
 warn-majority-in-doubt = PD shows peers of these Regions as down although their stores are alive: { $regions }. Save the files again after a minute. If these peers are still down, the Regions have no majority, and `unsafe remove-failed-stores` does not help: it gives up stores, not single peers
 warn-no-leader = The files show no leader for { $count ->
@@ -179,7 +179,7 @@ warn-beyond-return = { $regions ->
     [one] One Region stays without a majority even if every store that can be started comes back
    *[other] { $regions } Regions stay without a majority even if every store that can be started comes back
 }
-warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: those stores hold TiDB’s definitions of all tables. Start failed stores again, or restore a backup
+warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: those stores hold TiDB’s definitions of all tables. Start those that were not given up, or restore a backup
 warn-outside-emptied = If the failed stores are gone for good, all data of { $count ->
     [one] one Region
    *[other] { $count } Regions
@@ -404,11 +404,11 @@ live-recover = Recover without them
 
 ask-heading = Questions before a recovery
 ask-other-tools = Can I use `tikv-ctl` or `store delete` instead?
-answer-other-tools = Only as a last resort. `tikv-ctl unsafe-recover` edits each stopped store for itself, so that their lists of members can differ. It is the way before 6.1, and where the online recovery fails and you cannot upgrade (tikv#18197). `tikv-ctl tombstone` only deletes replicas. `store delete` never ends: PD cannot move a Region without a leader.
+answer-other-tools = Only as a last resort. `tikv-ctl unsafe-recover` edits each stopped store separately, and can leave them with different lists of members. It is the way before 6.1, and where the online recovery fails and you cannot upgrade (tikv#18197). `tikv-ctl tombstone` only deletes replicas. `store delete` never ends: PD cannot move a Region without a leader.
 ask-living-stores = Can it give up a store that is alive?
-answer-living-stores = Yes. PD refuses only a store that is Up. It accepts one that it has not heard from for 20 seconds, even if only the network failed, and an Offline store even while it runs and is connected. `--auto-detect` gives up every store without a record in PD: after `pd-recover`, start each working store first.
+answer-living-stores = Yes. PD refuses only a store that is Up. It accepts one that it has not heard from for 20 seconds, even if only the network failed, and an Offline store even while it runs and is connected. `--auto-detect` gives up every store without a record in PD: after `pd-recover`, first start each working store that no earlier recovery has given up.
 ask-fewer-stores = Do I lose less if I name fewer stores?
-answer-fewer-stores = No. Start each store that can still start, and name all others. PD waits for a report from each store that you do not name, so the recovery cannot finish.
+answer-fewer-stores = No. Start each store that can still start and was never given up, and name all others. PD waits for a report from each store that you do not name, so the recovery cannot finish.
 ask-hangs = The recovery does not finish. Can I stop it?
 answer-hangs = It fails up to 2 minutes after its timeout, which is 10 minutes by default. On 6.1.4, 6.1.5, 6.4, 6.5.0, 6.5.1 and 6.6, it waits for a dead store for ever. You can end it with `pd-ctl member leader resign`. If PD has only one member, restart it instead. Then run the recovery again, and name every failed store.
 ask-again = Must I name the stores of an earlier recovery again?
@@ -420,7 +420,7 @@ answer-offline = Some replicas cannot leave it: no other store can take them, or
 ask-scale-in-tiflash = Why can a TiFlash store not be removed?
 answer-scale-in-tiflash = A table wants more TiFlash replicas than stores would be left. `SELECT * FROM information_schema.tiflash_replica` shows how many it wants. Lower that number first.
 ask-kubernetes = How do I do this on Kubernetes?
-answer-kubernetes = `kubectl exec -n NAMESPACE CLUSTER-pd-0 -- /pd-ctl store` runs pd-ctl in a Pod of PD. If a node is gone for good, recover first. Delete the PVC and the Pod of its TiKV once the old store is Tombstone: before, PD refuses the new one as a “duplicated store address”.
+answer-kubernetes = `kubectl exec -n NAMESPACE CLUSTER-pd-0 -- /pd-ctl store` runs pd-ctl in a Pod of PD. Run unsafe recovery only if Regions have lost their majority for good. Delete the PVC and the Pod of a lost TiKV only when every Region has a leader and the old store is Tombstone. Until it is Tombstone, PD refuses the new store as a “duplicated store address”.
 ask-two-zones = What if a zone fails with DR Auto-Sync?
 answer-two-zones = If it is the primary zone, Regions lose their majority. They need a recovery only if that zone cannot return, and it loses no write only if the replication state was `sync`. If it is the other zone, writes wait for about a minute, until PD switches to asynchronous replication. PD does so only if the voters that are left are a majority, which three of six are not.
 answer-docs = TiDB documentation

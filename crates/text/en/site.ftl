@@ -129,7 +129,7 @@ running-lose-disk = { $count ->
    *[other] { $stores } lose their disks
 }
 running-recover = unsafe recovery runs, and gives up { $stores }
-running-recover-detected = unsafe recovery runs, and gives up the stores that have failed
+running-recover-detected = unsafe recovery runs, and gives up the stores that PD does not know or has removed
 running-pd-new-cluster = one member of PD starts alone, as a new cluster
 running-pd-recover = `pd-recover` repairs PD, for its next start
 running-max-replicas = PD's `max-replicas` is set to { $count }

@@ -60,7 +60,7 @@ cure-wait-progress = 等到 { $table } 的 TiFlash 同步进度为 { $bound }%
 cure-wait-operators = 等到运行中的 operator 数为 { $bound }
 site-causes = 为什么会这样
 site-cures = 现在可以怎么做（在 { $release } 上模拟）
-site-prevention = 如何提前避免（已在 { $release } 上验证）
+site-prevention = 如何提前避免（在 { $release } 上模拟）
 site-show-moment = 查看对应步骤
 site-simulated = 本站内容均为模拟结果：使用 TiKV 自身的 Raft 库，以及与 PD 对照检验过的 PD、TiKV 和 TiDB 模型。
 site-repair = 修复集群
@@ -112,7 +112,7 @@ running-lose-disk = { $count ->
    *[other] { $stores } 的磁盘丢失
 }
 running-recover = 执行 unsafe recovery，放弃 { $stores }
-running-recover-detected = 执行 unsafe recovery，放弃 PD 判定为故障的 store
+running-recover-detected = 执行 unsafe recovery，放弃 PD 没有记录或已移除的 store
 running-pd-new-cluster = PD 的一个成员单独启动，成为新集群
 running-pd-recover = `pd-recover` 修复 PD，下次启动时生效
 running-max-replicas = 把 PD 的 `max-replicas` 设为 { $count }

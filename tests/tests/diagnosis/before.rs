@@ -434,7 +434,11 @@ fn a_start_is_advised_for_a_crashed_node_but_not_for_a_given_up_one() {
 
     let recover = "stop store 1,2; wait 1m; pd-ctl unsafe remove-failed-stores 1,2; wait 5m";
     let given_up = Situation::after(FIVE, recover).with_display("");
-    given_up.answers("tiup cluster reload prod --skip-restart", Unknown, "Bring them back");
+    given_up.answers(
+        "tiup cluster reload prod --skip-restart",
+        Unknown,
+        "back only if none of their stores was given up",
+    );
 }
 
 #[test]

@@ -312,7 +312,7 @@ fn a_pod_is_replaced_only_after_its_store_is_a_tombstone() {
     assert_in_order(&steps, &[r#"== "Tombstone""#, "no other store", "replace these Pods"]);
     assert_in_order(
         &steps,
-        &["with their old volumes", "Until then, PD adds and removes no replicas"],
+        &["with their old volumes", "Until then, PD does not repair or replace replicas"],
     );
     assert_eq!(steps[2].tool(), StepTool::Manual);
 }

@@ -99,6 +99,7 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("forced-scale-in", "remove-failed-stores 4,5", "cluster start CLUSTER_NAME"),
         ("damaged-sst", "000123.sst", "cluster start CLUSTER_NAME"),
         ("damaged-sst", "pd-ctl store delete 12", "damaged in /data/tikv-20160"),
+        ("damaged-sst", "if every Region has a majority without it", "Treat its data as lost"),
         ("tiup-881", "look for PD at pd-1:2379", "no heartbeat for"),
         ("tiup-881", "tiup cluster restart", "cluster start CLUSTER_NAME"),
         ("pd-9858", "data takes 0 GiB, and other files 24 GiB", "DROP TABLE"),

@@ -236,7 +236,10 @@ fn an_offer_to_free_a_disk_keeps_its_warning() {
     let commands = "fill disk of 3 to 88%; stop store 1,2; wait 3m";
     let report = short(&Situation::after(FIVE, commands).without_logs());
     let offer = report.lines().find(|line| line.contains("--cure low-space:1")).expect(&report);
-    assert!(offer.contains("Do not delete any other file in the data directory"), "{report}");
+    assert!(
+        offer.contains("In the data directory, delete only `space_placeholder_file`"),
+        "{report}"
+    );
 }
 
 #[test]

@@ -10,7 +10,7 @@ use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 /// The repairs of stopped stores and cut links. Other faults get the cures of the diagnosis.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Repairs {
-    /// The stopped stores that can come back with their data.
+    /// The stopped stores that can come back with their data, and that no recovery has replaced.
     pub startable_stores: Vec<StoreId>,
     /// Whether some Region has too many voters on stopped stores to form a majority.
     pub needs_stopped_stores: bool,
@@ -40,7 +40,7 @@ impl Repairs {
         let has_voter =
             |id: StoreId| matrix.rows.iter().any(|row| row.voters().any(|voter| voter.store == id));
         let is_startable = |store: &&StoreView| {
-            store.can_start_with_data() && (!store.is_gone() || has_voter(store.id))
+            store.is_safe_to_start() && (!store.is_gone() || has_voter(store.id))
         };
 
         let is_started = |id: StoreId| {

@@ -110,7 +110,7 @@ impl Suggestion {
         let take_back = |(before, now): (&ClusterView, &ClusterView)| {
             let was_running = |id| before.matrix.store(id).is_some_and(|store| !store.is_stopped());
             let stopped =
-                matching_stores(now, |store| store.can_start_with_data() && was_running(store.id));
+                matching_stores(now, |store| store.is_safe_to_start() && was_running(store.id));
             match stopped {
                 Some(stores) => Some(quick_action::start_stores(now, stores, lang)),
                 None if before.matrix.faulty_links == now.matrix.faulty_links => None,

@@ -133,6 +133,8 @@ pub struct StoreView {
     pub has_lost_disk: bool,
     /// Whether TiUP has pruned or destroyed its node, so that there is no process to start.
     pub is_destroyed: bool,
+    /// Whether an unsafe recovery has gone on without it. Its old data could split the cluster.
+    pub is_replaced: bool,
     /// The room on its disk. `Low` is PD's verdict, from the store's last heartbeat.
     pub disk_space: SpaceState,
     /// Whether `disk_space` is `Low` although the disk has enough room again.
@@ -201,6 +203,12 @@ impl StoreView {
     /// Whether starting the store brings its replicas back.
     pub fn can_start_with_data(&self) -> bool {
         self.can_return() && !self.has_lost_disk && !self.waits_for_pd()
+    }
+
+    /// Whether advice may name it as a store to start. PD would also accept a replaced store of
+    /// which it has no record.
+    pub fn is_safe_to_start(&self) -> bool {
+        self.can_start_with_data() && !self.is_replaced
     }
 
     /// Whether it runs, and PD sees it as Up.
@@ -517,6 +525,8 @@ pub struct RecoveryView {
     pub is_offered: bool,
     /// Whether it has `--auto-detect`, which finds the stores of which PD has no record.
     pub can_auto_detect: bool,
+    /// Whether the latest recovery's command has named the failed stores, unlike `--auto-detect`.
+    pub has_named_stores: bool,
     pub stage: RecoveryStage,
     /// When the stage began.
     pub since: Millis,

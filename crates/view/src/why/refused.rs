@@ -252,10 +252,11 @@ fn tiup_hint(fault: &TiupError) -> RefusalHint {
         TiupError::Unreachable(_) => {
             fact_and_command("instead-tiup-unreachable", "instead-tiup-unreachable-command")
         }
-        TiupError::NotInTopology(_)
-        | TiupError::LastTikv
-        | TiupError::LastPd
-        | TiupError::PortConflict(..) => {
+        TiupError::NotInTopology(_) => command_hint("instead-tiup-topology-command"),
+        TiupError::LastTikv | TiupError::LastPd => {
+            fact_and_command("instead-tiup-last-node", "instead-tiup-topology-command")
+        }
+        TiupError::PortConflict(..) => {
             fact_and_command("instead-tiup-topology", "instead-tiup-topology-command")
         }
         TiupError::NoStore(_) => {

@@ -334,7 +334,13 @@ pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String 
         return text!(lang, "now-report-blocked", store = store_name(view, store, lang));
     }
     match view.pd.recovery.stage {
-        RecoveryStage::Idle | RecoveryStage::CollectReport => text!(lang, "now-collect"),
+        RecoveryStage::Idle | RecoveryStage::CollectReport => {
+            if view.pd.recovery.has_named_stores {
+                text!(lang, "now-collect")
+            } else {
+                text!(lang, "now-collect-detected")
+            }
+        }
         RecoveryStage::TombstoneTiFlashLearner => text!(lang, "now-destroy"),
         RecoveryStage::ForceLeaderForCommitMerge | RecoveryStage::ForceLeader => {
             text!(lang, "now-force")
@@ -357,7 +363,7 @@ fn stopped_participant(view: &ClusterView) -> Option<&StoreView> {
 }
 
 pub(super) fn running_recovery_advice(view: &ClusterView, lang: Lang) -> Option<String> {
-    stopped_participant(view)?.can_start_with_data().then(|| text!(lang, "advice-start-in-time"))
+    stopped_participant(view)?.is_safe_to_start().then(|| text!(lang, "advice-start-in-time"))
 }
 
 pub(super) fn failed_recovery_advice(repairs: &Repairs, lang: Lang) -> Option<String> {

@@ -123,6 +123,7 @@ fn recovery_view(
     RecoveryView {
         is_offered: behaviors.online_recovery == OnlineRecovery::Staged,
         can_auto_detect: behaviors.failed_stores_from != FailedStoresFrom::Command,
+        has_named_stores: recovery.failed_stores().next().is_some(),
         stage: recovery.stage(),
         since: counts.stage_since,
         stages: reuse_slice_if_equal(previous.map(|recovery| &recovery.stages), &counts.stages),
