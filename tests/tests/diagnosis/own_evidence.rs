@@ -246,6 +246,18 @@ fn a_report_claims_no_more_about_pd_than_the_files_show() {
 }
 
 #[test]
+fn stores_that_tiup_cannot_ask_pd_about_are_neither_up_nor_down() {
+    let leaderless = Situation::after(THREE, "stop pd 1,2; wait 1m").without_logs();
+    let snapshot = operator::read(&leaderless.files);
+
+    let stores = snapshot.topology.nodes.values().filter(|node| node.engine().is_some());
+    assert_eq!(stores.map(|node| node.status).collect::<Vec<_>>(), [None; 3]);
+    let findings = exam::report(&snapshot).findings;
+    let codes: Vec<_> = findings.iter().map(|finding| finding.code).collect();
+    assert_eq!(codes, [Code::PdNoMajority, Code::ToolError]);
+}
+
+#[test]
 fn a_store_that_pd_drained_for_its_full_disk_is_not_taken_for_given_up() {
     let drained = Situation::after(FOUR, "fill disk of 2 to 100%; wait 10m; stop store 2; wait 1m");
     let input = operator::read(&drained.files);

@@ -128,6 +128,10 @@ fn store_row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {
 /// A store's status in `display`. TiUP asks only PD, never the store itself.
 /// TiUP: `pkg/cluster/spec/tikv.go:checkStoreStatus`.
 fn store_status(cluster: &Cluster, node: &StoreMeta) -> &'static str {
+    // TiUP asks only the members that it shows as Up. Without a leader, there is none.
+    if cluster.pd().leader().is_none() {
+        return "N/A";
+    }
     let Ok(record) = cluster.record_of_node(node) else { return "Down" };
     match record.map(|record| record.status(cluster.now())) {
         None => "N/A",
