@@ -328,7 +328,7 @@ fn the_lab_shows_the_verdict_of_an_answer_with_a_wrong_cause() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit(&format!("#{code}"))?;
     wait_for_text(&browser, &id("exercise-outcome"), "Not solved")?;
-    wait_for_text(&browser, &id("exercise"), "The wrong cause was named: Stores have crashed")
+    wait_for_text(&browser, &id("exercise"), "The wrong cause was named: Stores were stopped")
 }
 
 #[test]

@@ -532,7 +532,7 @@ fn answers_of_89868bde_keep_their_results() {
     ];
     assert_eq!(results(&table), expected);
     let reason = &table.rows()[1].reason.en;
-    assert!(reason.contains("Stores have crashed, and their data is intact"), "{reason}");
+    assert!(reason.contains("Stores were stopped, and their data is intact"), "{reason}");
 }
 
 /// The numbers of PD's members in the first cluster: 3 for `pd-3`.

@@ -16,6 +16,8 @@ mod snapshot;
 mod console;
 mod course;
 #[cfg(target_os = "linux")]
+mod course_claims;
+#[cfg(target_os = "linux")]
 mod ctrl_c;
 #[cfg(target_os = "linux")]
 mod diagnose;
