@@ -25,6 +25,10 @@ pub(crate) struct Exchange {
     /// The simulated time at which the command was issued.
     pub(crate) at_ms: u64,
     pub(crate) command: String,
+    /// The scenario's own line, if it is a real command. It keeps what `command` drops, such as a
+    /// flag with its default value, and the step's text may refer to that.
+    #[serde(skip)]
+    written: Option<String>,
     /// The output of the simulated tool.
     pub(crate) answer: String,
     /// Whether the command was refused, or the wait timed out.
@@ -57,6 +61,7 @@ impl Transcript {
             let mut exchange = Exchange::new(issued, &clusters[0].cluster, &checks);
             // Show TiUP commands with the name that the scenario gives its cluster.
             exchange.command = scenario.with_cluster_name(&exchange.command);
+            exchange.written = written_command(&scenario, issued.origin);
 
             // An author needs the ID of a new store for `look` lines. `add store` names the ID
             // itself, but after any other command PD assigns it, so it is printed.
@@ -119,6 +124,7 @@ impl Exchange {
         Exchange {
             at_ms: issued.at.0,
             command: request.to_string(),
+            written: None,
             hint: hint.map(|hint| hint.text(has_console, lang)),
             checks: checks.evaluate_after(issued, &answer, failed, cluster),
             answer,
@@ -153,7 +159,8 @@ impl Exchange {
             let title = run.scenario().steps[step].title.get(Lang::En);
             writeln!(out, "\n{BOLD}# {title}{BOLD:#}")?;
         }
-        writeln!(out, "{}{BOLD}{}{BOLD:#}", prompt(Millis(self.at_ms)), self.command)?;
+        let command = self.written.as_ref().unwrap_or(&self.command);
+        writeln!(out, "{}{BOLD}{command}{BOLD:#}", prompt(Millis(self.at_ms)))?;
         self.print_answer(out)?;
         for id in &self.new_stores {
             writeln!(out, "  {DIM}new store{DIM:#}        {id}")?;
@@ -182,6 +189,13 @@ impl Exchange {
         }
         Ok(())
     }
+}
+
+/// The line of the scenario's file that a request comes from, if it is a real command.
+fn written_command(scenario: &Scenario, origin: RequestOrigin) -> Option<String> {
+    let RequestOrigin::Step { step, line: line_number } = origin else { return None };
+    let line = scenario.steps[step].lines.iter().find(|line| line.line_number == line_number)?;
+    scenario::is_real(&line.written).then(|| line.written.clone())
 }
 
 fn store_ids(cluster: &Cluster) -> Vec<StoreId> {

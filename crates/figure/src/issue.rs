@@ -3,6 +3,10 @@
 /// The label (such as `pd#1234`) and the URL of the issue that an incident is named after. `None`
 /// if the incident's `id` has neither the form `tikv-NUMBER` nor `pd-NUMBER`.
 pub fn issue_link(id: &str) -> Option<(String, String)> {
+    // pd#10350 reports another fault of the same check. The ID stays, because links use it.
+    if id == "pd-10350" {
+        return Some(("pd#9919".to_owned(), "https://github.com/tikv/pd/pull/9919".to_owned()));
+    }
     let (repository, number) = id.split_once('-')?;
     if !["tikv", "pd"].contains(&repository) || number.parse::<u32>().is_err() {
         return None;
@@ -19,6 +23,7 @@ mod tests {
     fn an_incident_named_after_an_issue_links_to_it() {
         let address = |id| issue_link(id).map(|(_, address)| address);
         assert_eq!(address("pd-5044").as_deref(), Some("https://github.com/tikv/pd/issues/5044"));
+        assert_eq!(address("pd-10350").as_deref(), Some("https://github.com/tikv/pd/pull/9919"));
         assert_eq!(address("cache-masks-the-change"), None);
     }
 }

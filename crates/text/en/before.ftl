@@ -51,6 +51,7 @@ before-maybe-no-metadata = The statement must write TiDB’s schema metadata and
 before-tiflash-needs-rules = `enable-placement-rules` is off, and PD places TiFlash replicas only by placement rules. Turn it on first
 before-no-change = The statement changes nothing: the table’s TiFlash replica count is already { $count }, and every replica is complete
 before-table-healthy = Every Region of the table has a leader, and all its members are healthy
+before-surplus-learners = The table has enough working TiFlash replicas without its learners on Offline or Tombstone stores, and its other members are healthy
 before-few-tiflash-stores = Each replica needs its own TiFlash store with free space. The statement asks for a replica count of { $count }, and the number of such stores is { $stores }
 before-pd-is-out = PD has no majority. A store that stops now cannot start again
 before-forced-roll = With `--force`, TiUP moves no leaders first, and goes on after a node has failed to start. A bad setting would stop every node

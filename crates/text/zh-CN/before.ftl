@@ -45,6 +45,7 @@ before-maybe-no-metadata = 该语句需要写入 TiDB 的 schema 元数据和系
 before-tiflash-needs-rules = `enable-placement-rules` 已关闭，而 PD 只能通过放置规则放置 TiFlash 副本。请先开启该配置
 before-no-change = 该语句不会带来任何变化：该表的 TiFlash 副本数已经是 { $count }，且所有副本都已同步完成
 before-table-healthy = 该表的每个 Region 都有 leader，且所有成员都健康
+before-surplus-learners = 不计 Offline 或 Tombstone store 上的 learner，该表仍有足够的可用 TiFlash 副本，其他成员也都健康
 before-few-tiflash-stores = { $count } 个副本需要同样数量且有空闲空间的 TiFlash store，而现在只有 { $stores } 个
 before-pd-is-out = PD 已失去多数派，现在停止的 store 将无法再启动
 before-forced-roll = 使用 `--force` 时，TiUP 不会先迁走 Leader，且某个节点启动失败后仍会继续。一个错误的配置就会让所有节点停止

@@ -23,9 +23,12 @@ fn is_solved(run: &mut Run) -> bool {
 }
 
 /// Whether the exercise may be solved without this command. TiKV's documentation asks for
-/// `tikv-ctl unsafe-recover` on every store, and a majority is enough to elect a leader.
+/// `tikv-ctl unsafe-recover` on every store, and a majority is enough to elect a leader. Removing a
+/// dead node from TiUP only makes the next command safe, which the module `safety` tests.
 fn is_spare(request: &Request) -> bool {
-    request.to_string().starts_with("tikv-ctl")
+    let line = request.to_string();
+    let removes_dead_node = line.starts_with("tiup cluster scale-in") && line.ends_with("--force");
+    line.starts_with("tikv-ctl") || removes_dead_node
 }
 
 /// Carries out the step without one of its lines.

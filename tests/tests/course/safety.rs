@@ -1,24 +1,144 @@
-//! The course teaches no command that `diagnose --before` calls unsafe, unless that is its point.
+//! What we teach passes our own check: `diagnose --before` calls each command of a recommended cure
+//! or of a solution safe, unless [`EXCEPTIONS`] says why it cannot.
 
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
-use scenario::{Run, library};
+use scenario::{ClusterTarget, Run, Scenario, Step, StepLine, library, revision};
+use sim::StoreId;
 use tests::console::type_line;
 use tests::{exam, operator};
 use view::Lang;
 
-/// The commands of solutions that are unsafe on purpose: the lesson, the first words, and why.
-const UNSAFE_ON_PURPOSE: &[(&str, &str, &str)] = &[
+use self::Excuse::{CostIsTold, FilesCannotTell};
+
+/// Why a command is taught although the answer is not Safe.
+#[derive(Debug)]
+enum Excuse {
+    /// The answer is Unknown, for this reason.
+    FilesCannotTell(&'static str),
+    /// The answer is Unsafe, and these words of the step tell the reader that cost.
+    CostIsTold(&'static str),
+}
+
+/// The ID of a scenario, the beginning of a command, and its excuse.
+type Exception = (&'static str, &'static str, Excuse);
+
+const GIVES_UP_DATA: Excuse = FilesCannotTell("no file shows that a store is lost for good");
+const REMOVES_DEAD_NODE: Excuse =
+    FilesCannotTell("PD is done with the store, and no file shows that TiUP can wipe its machine");
+const LEADERLESS_REGIONS: Excuse =
+    FilesCannotTell("Regions without a leader have not reported to PD, which the cure repairs");
+const PARTIAL_KEYSPACE: Excuse =
+    FilesCannotTell("the lesson has Regions only for its tables, so the files look incomplete");
+const NEW_PD_LEADER: Excuse = FilesCannotTell("the new leader of PD has not heard from everyone");
+const TWO_REPLICAS: Excuse = CostIsTold("the Regions on a store are unavailable while it restarts");
+
+const EXCEPTIONS: &[Exception] = &[
+    ("cache-masks-the-change", "tiup cluster stop", TWO_REPLICAS),
+    ("cache-masks-the-change", "tiup cluster upgrade", TWO_REPLICAS),
+    ("tikv-18197", "tiup cluster stop", CostIsTold("No table can be read or written meanwhile")),
     (
-        "convergence",
-        "ALTER TABLE",
-        "the dead learners stay until the count is lowered, so the table cannot be healthy first",
+        "tikv-19980",
+        "tiup cluster stop",
+        CostIsTold("Stopping all stores at once stops every table"),
     ),
     (
-        "tiflash-learners",
-        "ALTER TABLE",
-        "the silent store was started in the line before, and the solution waits for the replica",
+        "tikv-19980",
+        "tiup cluster upgrade",
+        CostIsTold("no transaction can begin while it restarts"),
+    ),
+    // Once the records are erased, the files cannot tell store 6 from the given-up stores.
+    (
+        "live-store-tombstone",
+        "tiup cluster start regionscope -N 10.0.1.6:20160",
+        CostIsTold("If these two returned, their old data would cause split brain"),
+    ),
+    ("live-store-tombstone", "tiup cluster scale-in", REMOVES_DEAD_NODE),
+    ("live-store-tombstone", "pd-ctl store remove-tombstone", LEADERLESS_REGIONS),
+    ("live-store-tombstone", "tiup cluster stop", LEADERLESS_REGIONS),
+    ("live-store-tombstone", "tiup cluster start", LEADERLESS_REGIONS),
+    ("tikv-19980", "tiup cluster start", LEADERLESS_REGIONS),
+    ("cache-masks-the-change", "tiup cluster scale-in", REMOVES_DEAD_NODE),
+    ("tikv-17875", "tiup cluster scale-in", REMOVES_DEAD_NODE),
+    ("tikv-9590", "tiup cluster scale-in", REMOVES_DEAD_NODE),
+    ("convergence", "tiup cluster scale-in", REMOVES_DEAD_NODE),
+    ("pd-6107", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
+    ("unsafe-recovery", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
+    (
+        "unsafe-recovery",
+        "tiup cluster stop",
+        FilesCannotTell("no file shows that the silent stores have no process"),
+    ),
+    ("drill-disks-lost", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
+    ("address-cache", "tiup cluster reload", PARTIAL_KEYSPACE),
+    ("majority", "tiup cluster start", PARTIAL_KEYSPACE),
+    ("remove-tiflash", "ALTER TABLE", PARTIAL_KEYSPACE),
+    ("remove-tiflash", "tiup cluster scale-in", PARTIAL_KEYSPACE),
+    ("scale-in", "tiup cluster scale-in", PARTIAL_KEYSPACE),
+    ("scale-in", "tiup cluster prune", PARTIAL_KEYSPACE),
+    ("tiflash-learners", "tiup cluster start", PARTIAL_KEYSPACE),
+    ("tiflash-learners", "ALTER TABLE", PARTIAL_KEYSPACE),
+    ("zones-and-labels", "tiup cluster stop", PARTIAL_KEYSPACE),
+    ("cluster-parts", "tiup cluster start", NEW_PD_LEADER),
+    ("cluster-parts", "tiup cluster stop", NEW_PD_LEADER),
+    ("what-pd-knows", "tiup cluster start", FilesCannotTell("PD has only just been started")),
+    (
+        "rolling-restart",
+        "tiup cluster stop",
+        FilesCannotTell("the learner's own eviction looks like that of a running upgrade"),
     ),
 ];
+
+/// The cures of the two stories that are being retold: the ID, and the beginning of the command.
+const BEING_RETOLD: &[(&str, &str)] = &[("tikv-18872", "tiup cluster upgrade")];
+
+/// A step that readers are advised to copy.
+struct TaughtStep {
+    scenario: Scenario,
+    index: usize,
+}
+
+impl TaughtStep {
+    fn all_of(scenario: &Scenario) -> Vec<TaughtStep> {
+        // The tour plays two of its cures as ordinary steps.
+        let is_taught = |step: &Step| {
+            step.is_solution() || (scenario.is_tour() && step.title.en.starts_with("The cure"))
+        };
+        let taught = (0..scenario.steps.len()).filter(|index| is_taught(&scenario.steps[*index]));
+        taught.map(|index| TaughtStep { scenario: scenario.clone(), index }).collect()
+    }
+
+    fn step(&self) -> &Step {
+        &self.scenario.steps[self.index]
+    }
+
+    /// Whether the step's text or caption has these words.
+    fn says(&self, words: &str) -> bool {
+        let captions = self.step().scenes.iter().map(|scene| &scene.sentence);
+        captions.chain([&self.step().text]).any(|text| text.en.contains(words))
+    }
+
+    /// A line as the reader types it on a real cluster.
+    fn real_command(&self, line: &StepLine) -> String {
+        if scenario::is_real(&line.written) {
+            return line.written.clone();
+        }
+        self.scenario.as_real_request(&line.request).to_string()
+    }
+
+    /// The run of the faulty release, at the moment when the step begins.
+    fn begin(&self) -> Run {
+        if self.step().optional {
+            return Run::at_exercise_start(self.scenario.clone());
+        }
+        let run = Run::from_releases(self.scenario.clone(), &self.scenario.releases[..1], None);
+        let mut run = run.expect("it is sound");
+        while run.next_step() != Some(self.index) {
+            run.start_next_step();
+            run.finish_script();
+        }
+        run
+    }
+}
 
 /// The verdict on a line, from what the tools print now. `None` if `--before` has no check for it.
 fn verdict_before(run: &mut Run, line: &str) -> Option<SafetyVerdict> {
@@ -29,14 +149,69 @@ fn verdict_before(run: &mut Run, line: &str) -> Option<SafetyVerdict> {
     Some(SafetyVerdict::new(&exam::report(&operator::read(&files)), &command))
 }
 
-/// Types the lines, and returns the verdict on each that `--before` can check.
-fn type_with_verdicts(run: &mut Run, lines: &[String]) -> Vec<SafetyVerdict> {
-    let mut verdicts = Vec::new();
-    for line in lines {
-        verdicts.extend(verdict_before(run, line));
-        type_line(run, line);
+/// The stores that the latest command of TiUP has left out. The real TiUP would fail at them.
+fn skipped_stores(run: &Run) -> &[StoreId] {
+    operator::cluster(run).tiup().latest_job().map_or(&[][..], |job| &job.skipped)
+}
+
+/// Plays taught steps, and collects what is wrong with them.
+#[derive(Default)]
+struct Review {
+    faults: Vec<String>,
+    judged_commands: usize,
+    /// The ID and the command of each exception that was needed.
+    used_exceptions: Vec<(&'static str, &'static str)>,
+}
+
+impl Review {
+    fn play(&mut self, taught: &TaughtStep) {
+        let mut run = taught.begin();
+        for line in &taught.step().lines {
+            if let Some(verdict) = verdict_before(&mut run, &taught.real_command(line)) {
+                self.judge(taught, &verdict);
+            }
+            run.issue(line.request.clone(), ClusterTarget::All);
+            run.finish_script();
+
+            let skipped = skipped_stores(&run);
+            if line.written.starts_with("tiup") && !skipped.is_empty() {
+                self.add_fault(taught, &line.written, &format!("TiUP skips {skipped:?}"));
+            }
+        }
     }
-    verdicts
+
+    fn judge(&mut self, taught: &TaughtStep, verdict: &SafetyVerdict) {
+        self.judged_commands += 1;
+        if verdict.safety == Safety::Safe {
+            return;
+        }
+
+        let mut is_excused = false;
+        for (id, start, excuse) in EXCEPTIONS {
+            let applies = match excuse {
+                FilesCannotTell(why) => verdict.safety == Safety::Unknown && !why.is_empty(),
+                CostIsTold(words) => verdict.safety == Safety::Unsafe && taught.says(words),
+            };
+            if applies && *id == taught.scenario.id && verdict.command.starts_with(start) {
+                self.used_exceptions.push((id, start));
+                is_excused = true;
+            }
+        }
+        if !is_excused {
+            let reasons: Vec<_> = verdict.reasons.iter().map(|reason| &reason.text).collect();
+            self.add_fault(taught, &verdict.command, &format!("{:?}: {reasons:?}", verdict.safety));
+        }
+    }
+
+    fn add_fault(&mut self, taught: &TaughtStep, command: &str, fault: &str) {
+        let id = &taught.scenario.id;
+        let is_listed =
+            |(listed, start): &&(&str, &str)| listed == id && command.starts_with(start);
+        if let Some(entry) = BEING_RETOLD.iter().find(is_listed) {
+            return self.used_exceptions.push(*entry);
+        }
+        self.faults.push(format!("{id}, step {}: {command}: {fault}", taught.index + 1));
+    }
 }
 
 #[test]
@@ -54,7 +229,11 @@ fn the_hint_for_a_store_that_pd_has_retired_removes_its_node_before_its_record()
         "echo 'tikv_servers: [{host: new-1}]' > new.yml / tiup cluster scale-out prod new.yml / \
          pd-ctl store delete 3 / wait until store 3 is Tombstone",
     );
-    let verdicts = type_with_verdicts(&mut run, &commands);
+    let mut verdicts = Vec::new();
+    for command in &commands {
+        verdicts.extend(verdict_before(&mut run, command));
+        type_line(&mut run, command);
+    }
     assert_eq!(verdicts.len(), 2);
     assert!(verdicts.iter().all(|verdict| verdict.safety != Safety::Unsafe), "{verdicts:#?}");
     assert!(super::settled(run).is_solved());
@@ -64,36 +243,69 @@ mod slow {
     use super::*;
 
     #[test]
-    fn no_solution_of_a_lesson_is_unsafe_without_a_reason() {
-        let mut checked_commands = 0;
-        let mut unused = UNSAFE_ON_PURPOSE.to_vec();
-        let mut unexplained = Vec::new();
-        for id in library::LESSONS {
-            let lesson = library::load(id).expect("it is listed");
-            for solution in lesson.steps.iter().filter(|step| step.is_solution()) {
-                let lines: Vec<String> =
-                    solution.lines.iter().map(|line| line.request.to_string()).collect();
-                let mut run = Run::at_exercise_start(lesson.clone());
-                for verdict in type_with_verdicts(&mut run, &lines) {
-                    checked_commands += 1;
-                    if verdict.safety != Safety::Unsafe {
-                        continue;
-                    }
-                    let explains = |(listed_id, start, _why): &(&str, &str, &str)| {
-                        listed_id == id && verdict.command.starts_with(start)
-                    };
-                    if !UNSAFE_ON_PURPOSE.iter().any(explains) {
-                        unexplained.push(format!(
-                            "{id}: {}: {}",
-                            verdict.command, verdict.reasons[0].text
-                        ));
-                    }
-                    unused.retain(|entry| !explains(entry));
+    fn every_taught_command_is_safe_or_has_an_excuse() {
+        let stories = library::incident_ids().chain(library::tour_ids());
+        let course = library::LESSONS.iter().chain(library::DRILLS).copied();
+        let mut review = Review::default();
+        let mut tour_cures = 0;
+        for id in stories.chain(course) {
+            let scenario = library::load(id).expect("it is listed");
+            let taught = TaughtStep::all_of(&scenario);
+            if scenario.is_tour() {
+                tour_cures += taught.len();
+            } else {
+                assert!(!taught.is_empty(), "{id} teaches nothing");
+            }
+            taught.iter().for_each(|step| review.play(step));
+        }
+
+        let listed = EXCEPTIONS.iter().map(|(id, start, _)| (*id, *start));
+        for (id, start) in listed.chain(BEING_RETOLD.iter().copied()) {
+            if !review.used_exceptions.contains(&(id, start)) {
+                review.faults.push(format!("{id}: {start}: this exception excuses nothing"));
+            }
+        }
+        assert!(review.faults.is_empty(), "{}", review.faults.join("\n"));
+        assert_eq!(tour_cures, library::tour_act_starts().len(), "each act has a cure");
+        assert!(review.judged_commands >= 80, "{}", review.judged_commands);
+    }
+
+    #[test]
+    fn a_cure_that_does_not_help_says_where_the_real_tiup_would_fail() {
+        let mut skipping = 0;
+        for scenario in library::incident_ids().filter_map(library::load) {
+            for (index, step) in scenario.steps.iter().enumerate() {
+                let upgrades = |line: &StepLine| line.written.starts_with("tiup cluster upgrade");
+                let is_being_retold = BEING_RETOLD.iter().any(|(id, _)| *id == scenario.id);
+                if !step.is_mistake() || !step.lines.iter().any(upgrades) || is_being_retold {
+                    continue;
+                }
+                let mut run = Run::at_exercise_start(scenario.clone());
+                run.start_step(index);
+                run.finish_script();
+                if !skipped_stores(&run).is_empty() {
+                    skipping += 1;
+                    let words = "real TiUP fails at the nodes of lost stores";
+                    assert!(step.text.en.contains(words), "{}: {}", scenario.id, step.title.en);
                 }
             }
         }
-        assert!(unexplained.is_empty(), "{unexplained:#?}");
-        assert!(unused.is_empty(), "these are not unsafe: {unused:#?}");
-        assert!(checked_commands >= 20, "{checked_commands}");
+        assert!(skipping >= 4, "{skipping}");
+    }
+
+    #[test]
+    fn the_cures_of_earlier_revisions_fail_the_review() {
+        for (id, number, command, fault) in [
+            ("live-store-tombstone", 2, "pd-ctl store remove-tombstone: Unsafe", "split brain"),
+            ("live-store-tombstone", 2, "tiup cluster stop", "Unsafe"),
+            ("pd-6107", 3, "tiup cluster upgrade", "TiUP skips"),
+        ] {
+            let scenario = revision::load(id, number).expect("it is kept");
+            let mut review = Review::default();
+            TaughtStep::all_of(&scenario).iter().for_each(|step| review.play(step));
+
+            let is_found = |found: &String| found.contains(command) && found.contains(fault);
+            assert!(review.faults.iter().any(is_found), "{command}: {:#?}", review.faults);
+        }
     }
 }

@@ -122,6 +122,20 @@ fn a_command_that_changes_nothing_is_safe_beside_a_fault() {
 }
 
 #[test]
+fn lowering_the_count_is_safe_for_learners_that_have_to_leave_anyway() {
+    let replicas = |count| format!("ALTER TABLE shop.orders SET TIFLASH REPLICA {count}");
+    let leaving = |then: &str| Situation::after(FIVE, &format!("pd-ctl store delete 6; {then}"));
+    leaving("wait 1m").answers(&replicas(1), Safe, "enough working TiFlash replicas");
+    leaving("stop store 1; wait 1m").answers(&replicas(1), Unsafe, "store 1");
+    // The leaving store has the only working replica.
+    leaving("stop store 7; wait 1m").answers(
+        &replicas(1),
+        Unsafe,
+        "store 6: that store is Offline",
+    );
+}
+
+#[test]
 fn a_tombstone_that_still_has_members_is_found_by_its_address() {
     let setup = "store 1,2,3 tikv\ntable db.t regions 2";
     let recover = "load all 1/s; stop store 1,2; wait 30s; pd-ctl unsafe remove-failed-stores 1,2";

@@ -22,6 +22,7 @@ mod pd_placement;
 mod pd_unsafe_recovery;
 mod refusals;
 mod scripts;
+mod story_claims;
 mod tikv_force_leader;
 mod tikv_merge;
 mod tikv_names;

@@ -3,10 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use sim::TableId;
 use sim::disk::GIB;
-use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, TableFacts};
-use sim::store::Engine;
+use sim::health::{
+    Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, StoreFacts, TableFacts,
+};
+use sim::region::Peer;
+use sim::store::{Engine, StoreStatus};
+use sim::{PeerId, TableId};
 use text::{short_list, text};
 
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck, has_healthy_majority, room, stop};
@@ -65,12 +68,17 @@ impl SafetyCheck<'_> {
             self.add_reason(Safety::Unsafe, text!(lang, "before-tiflash-needs-rules"));
         }
         self.check_tiflash_addresses();
-        self.check_table_health(&ids);
+        let surplus = surplus_learners(facts, &ids, count);
+        self.check_table_health(&ids, &surplus);
         self.check_tiflash_space(count);
         self.check_tiflash_room(&ids, count);
         let leaving_stores = [];
         self.mention_unreliable_stores(Safety::Unknown, &leaving_stores);
-        self.add_reason(Safety::Safe, text!(lang, "before-table-healthy"));
+        if surplus.is_empty() {
+            self.add_reason(Safety::Safe, text!(lang, "before-table-healthy"));
+        } else {
+            self.add_reason(Safety::Safe, text!(lang, "before-surplus-learners"));
+        }
     }
 
     /// Checks that TiDB can record a change of the tables `ids`, as any `ALTER TABLE` must.
@@ -105,14 +113,19 @@ impl SafetyCheck<'_> {
     }
 
     /// Runs the health check of the console's `precheck` on a table, given as its ID or those of
-    /// its partitions. Every issue makes a change of its TiFlash replicas unsafe.
-    fn check_table_health(&mut self, ids: &[TableId]) {
+    /// its partitions. Every issue makes a change of its TiFlash replicas unsafe, except one about a
+    /// `surplus` learner, which the change removes.
+    fn check_table_health(&mut self, ids: &[TableId], surplus: &BTreeSet<PeerId>) {
         let SafetyCheck { facts, lang, .. } = *self;
         let mut issues = facts.issues_with_partitions(HealthScope::Table(ids[0]), ids);
         // Ignore running operators, since a real cluster always has some. Ignore a running
         // recovery too, which `check_preconditions` has reported.
         issues.retain(|issue| {
             !matches!(issue, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
+        });
+        issues.retain(|issue| {
+            !matches!(issue, HealthIssue::StoreNotUp { peer, .. } | HealthIssue::PeerDown { peer, .. }
+                if surplus.contains(&peer.id))
         });
 
         for issue in issues.iter().take(MAX_LISTED_ISSUES) {
@@ -176,6 +189,27 @@ impl SafetyCheck<'_> {
             self.add_reason_about(Safety::Unsafe, text, stores, NO_REGIONS);
         }
     }
+}
+
+/// The TiFlash learners of the tables `ids` that are on Offline or Tombstone stores, in Regions that
+/// have `count` working replicas without them. Lowering the count is how such learners are removed
+/// when no store is left to take them, and it copies no data.
+fn surplus_learners(facts: &Facts<'_>, ids: &[TableId], count: u64) -> BTreeSet<PeerId> {
+    let is_leaving = |peer: &&Peer| {
+        let status = facts.stores.get(&peer.store).and_then(StoreFacts::status);
+        facts.engine(peer.store) == Some(Engine::TiFlash)
+            && matches!(status, Some(StoreStatus::Offline | StoreStatus::Tombstone))
+    };
+    let mut surplus = BTreeSet::new();
+    for listed in &facts.regions {
+        let is_of_table = facts.tables_of(listed).iter().any(|table| ids.contains(&table.id));
+        let peers = || listed.region.peers.iter();
+        let staying = peers().filter(|peer| !is_leaving(peer) && facts.serves_tiflash(**peer));
+        if is_of_table && staying.count() as u64 >= count {
+            surplus.extend(peers().filter(is_leaving).map(|peer| peer.id));
+        }
+    }
+    surplus
 }
 
 /// Whether the tables `ids` already ask for `count` TiFlash replicas, and all of them work. The

@@ -20,7 +20,7 @@ use cluster_snapshot::Snapshot;
 /// A bug of TiKV or PD for which the library has an incident.
 pub(crate) struct KnownBug {
     pub(crate) incident: &'static str,
-    /// The upstream issue; the incident's ID if there is none.
+    /// The upstream issue or fix; the incident's ID if there is none.
     issue: &'static str,
     /// Whether a release with these behaviors has the bug.
     is_present: fn(&ReleaseBehaviors) -> bool,
@@ -73,7 +73,7 @@ pub(crate) const SNAPSHOT_CANCELED: KnownBug = KnownBug {
 };
 pub(crate) const DELETE_CHECK: KnownBug = KnownBug {
     incident: "pd-10350",
-    issue: "pd#10350",
+    issue: "pd#9919",
     is_present: |behaviors| behaviors.store_delete_check != StoreDeleteCheck::TikvStores,
 };
 pub(crate) const BEHIND_OFFLINE: KnownBug = KnownBug {

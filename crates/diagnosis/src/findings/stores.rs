@@ -238,7 +238,7 @@ fn explain_blocked_scale_in(
     let fewer_replicas =
         replicas::fewer_tiflash_replicas(context, &NamedTable::from_ids(snapshot, tables));
 
-    // With pd#10350, PD counts TiFlash stores when it checks that enough TiKV stores are left.
+    // Before pd#9919, PD counts TiFlash stores when it checks that enough TiKV stores are left.
     let lacks_tikv_stores = blockers.shortfalls.iter().any(|shortfall| {
         shortfall.hindrance == Hindrance::TooFewStores && shortfall.rule.is_default()
     });
