@@ -15,6 +15,7 @@ mod first_view;
 mod judgement;
 mod labels;
 mod message_labels;
+mod messages;
 mod playground;
 mod playing;
 mod precheck;

@@ -326,9 +326,9 @@ fn a_full_leader_is_not_said_to_fall_behind() {
 fn only_the_stores_that_can_start_are_advised() {
     let sentence =
         after(&["store 2 > Lose the disk", "switch 5"]).model.shown.narration().sentence.clone();
-    assert!(sentence.contains("Start TiKV 5 again,"), "{sentence}");
+    assert!(sentence.contains("Start TiKV 5 again. Unsafe"), "{sentence}");
     let sentence = after(&["switch 2", "switch 5"]).model.shown.narration().sentence.clone();
-    assert!(sentence.contains("Start TiKV 2 or TiKV 5 again,"), "{sentence}");
+    assert!(sentence.contains("Start TiKV 2 or TiKV 5 again. Unsafe"), "{sentence}");
 }
 
 #[test]
