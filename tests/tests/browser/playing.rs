@@ -65,12 +65,12 @@ fn a_playing_step_names_what_runs_in_both_releases_and_then_gives_its_result() -
     let playing = browser.execute(first_with_both, &[])?;
     ensure!(playing["isGray"] == true && playing["canReplay"] == false, "{playing}");
     ensure!(has(&playing, "words", "Now: waiting 2 minutes."), "{playing}");
-    for (text, is_shown) in [("before 6.1.0", true), ("unavailable", false)] {
+    for (text, is_shown) in [("before 6.1.0", true), ("100%", false)] {
         ensure!(has(&playing, "picture", text) == is_shown, "{text}: {playing}");
     }
     let at_rest = browser.execute("return sample()", &[])?;
     ensure!(at_rest["isGray"] == false && at_rest["canReplay"] == true, "{at_rest}");
-    ensure!(has(&at_rest, "words", "rows are lost") && has(&at_rest, "picture", "unavailable"));
+    ensure!(has(&at_rest, "words", "rows are lost") && has(&at_rest, "picture", "100%"));
     Ok(())
 }
 
@@ -86,7 +86,7 @@ fn a_result_that_came_before_the_simulation_stays_until_it_is_replayed() -> Resu
     let samples = browser.execute(next_and_give_up, &[])?;
     let (waiting, result) = (&samples[0], &samples[1]);
     ensure!(waiting["isGray"] == true && waiting["picture"] == earlier["picture"], "{waiting}");
-    ensure!(result["isGray"] == false && has(result, "picture", "unavailable"), "{result}");
+    ensure!(result["isGray"] == false && has(result, "picture", "100%"), "{result}");
 
     browser.wait_for_rest()?;
     ensure!(browser.execute("return samples", &[])? == json!([]), "the result was taken back");

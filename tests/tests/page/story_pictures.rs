@@ -93,16 +93,27 @@ fn a_verdict_says_when_a_scale_in_is_stuck_and_counts_regions_once() {
 #[test]
 fn the_loss_of_all_rows_is_drawn_and_is_not_green() {
     let story = play_story("pd-5044");
-    let [.., in_vain, emptied] = &story.moments[..] else { panic!("it has four steps") };
+    let [.., recovered, emptied] = &story.moments[..] else { panic!("it has four steps") };
     for format in SceneFormat::ALL {
-        assert_drawn(in_vain, format, &["nothing to repair"]);
+        assert_drawn(recovered, format, &["rows"]);
         assert_drawn(emptied, format, &["rows"]);
         let picture = emptied.picture(format.size(), Lang::En);
         let details = picture.panels.iter().filter_map(|panel| panel.region_detail.as_ref());
-        assert_eq!(details.map(|detail| detail.has_lost_rows).collect::<Vec<_>>(), [false, true]);
-        assert_eq!(picture.panels[1].tint, Some(Grade::AtRisk));
+        assert_eq!(details.map(|detail| detail.has_lost_rows).collect::<Vec<_>>(), [true, true]);
+        let tints: Vec<_> = picture.panels.iter().map(|panel| panel.tint).collect();
+        assert_eq!(tints, [Some(Grade::Broken), Some(Grade::AtRisk)]);
     }
     assert_drawn(emptied, SceneFormat::Wide, &["all old rows lost"]);
+}
+
+#[test]
+fn learners_that_are_left_over_from_lost_regions_are_no_outage() {
+    let story = play_story("pd-5044");
+    let view = &story.moments[3].panels[0].view;
+
+    assert!(view.can_write_everywhere());
+    assert_eq!(view.totals.leaderless_regions, 0);
+    assert!(!words(&story.moments[3], SceneFormat::Wide).contains("Writes fail"));
 }
 
 mod slow {

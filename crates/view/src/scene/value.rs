@@ -445,10 +445,11 @@ fn measure_tiflash(view: &ClusterView, scene: &Scene) -> (Amount, Grade) {
     let lacks_learner = |row: &RegionRow| {
         view.can_query(row).is_some() && view.matrix.serving_tiflash_stores(row).next().is_none()
     };
-    let has_lost_learner = is_unresponsive || (!is_being_built && rows().any(lacks_learner));
+    let has_lost_learner = is_unresponsive || rows().any(lacks_learner);
     match percent {
         100.. if can_query != Some(false) => (Amount::Percent(percent), Grade::Good),
-        // TiDB's figure stays at 100% for a while after the learners have failed.
+        // TiDB's figure stays at 100% for a while after the learners have failed. It also counts
+        // learners that are left over from lost Regions.
         100.. if has_lost_learner => (Amount::Unresponsive, Grade::Broken),
         100.. => (Amount::Waiting, Grade::Neutral),
         0 if !is_being_built => (Amount::Percent(percent), Grade::Broken),
