@@ -144,9 +144,24 @@ impl TaughtStep {
 fn verdict_before(run: &mut Run, line: &str) -> Option<SafetyVerdict> {
     let command = ProposedCommand::parse(line, Lang::En).ok()?;
     let mut files = operator::files(run);
-    files.retain(|(name, _)| name != "display.txt");
+    let out_of_reach = unreachable_logs(run);
+    files.retain(|(name, _)| name != "display.txt" && !out_of_reach.contains(name));
     files.push(("display.txt".to_owned(), type_line(run, "tiup cluster display")));
     Some(SafetyVerdict::new(&exam::report(&operator::read(&files)), &command))
+}
+
+/// The names of the logs that an operator cannot copy, because SSH does not reach their machines.
+fn unreachable_logs(run: &mut Run) -> Vec<String> {
+    let stores = operator::cluster(run).stores();
+    let stores: Vec<_> = stores.map(|store| (store.id(), store.meta().address.clone())).collect();
+    let mut names = Vec::new();
+    for (id, address) in stores {
+        let (host, _port) = sim::tiup::host_and_port(&address);
+        if type_line(run, &format!("ssh {host} df -h")).contains("timed out") {
+            names.push(format!("store-{id}.log"));
+        }
+    }
+    names
 }
 
 /// The stores that the latest command of TiUP has left out. The real TiUP would fail at them.

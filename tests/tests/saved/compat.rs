@@ -797,7 +797,10 @@ fn links_and_files_of_bf3e6be5_hold_the_same_runs() -> Result<()> {
 
         let saved = SavedRun::from_file(file, &fixture(V0_7_0, file))?;
         assert_eq!(saved.record.inputs, open_line(&links, index).record.inputs, "{id}");
-        assert_eq!(scenario::revision::number_of(&saved.scenario), Some(revision), "{id}");
+        // A file has the prose of the version that saved it, so only its script is compared.
+        let [in_file, in_link] =
+            [saved.scenario, run.scenario().clone()].map(scenario::revision::essential_script);
+        assert_eq!(in_file, in_link, "{id}");
     }
     Ok(())
 }

@@ -113,8 +113,8 @@ impl SafetyCheck<'_> {
     }
 
     /// Runs the health check of the console's `precheck` on a table, given as its ID or those of
-    /// its partitions. Every issue makes a change of its TiFlash replicas unsafe, except one about a
-    /// `surplus` learner, which the change removes.
+    /// its partitions. Every issue makes a change of its TiFlash replicas unsafe, except one about
+    /// a `surplus` learner, which the change removes.
     fn check_table_health(&mut self, ids: &[TableId], surplus: &BTreeSet<PeerId>) {
         let SafetyCheck { facts, lang, .. } = *self;
         let mut issues = facts.issues_with_partitions(HealthScope::Table(ids[0]), ids);
@@ -124,8 +124,11 @@ impl SafetyCheck<'_> {
             !matches!(issue, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
         });
         issues.retain(|issue| {
-            !matches!(issue, HealthIssue::StoreNotUp { peer, .. } | HealthIssue::PeerDown { peer, .. }
-                if surplus.contains(&peer.id))
+            if let HealthIssue::StoreNotUp { peer, .. } | HealthIssue::PeerDown { peer, .. } = issue
+            {
+                return !surplus.contains(&peer.id);
+            }
+            true
         });
 
         for issue in issues.iter().take(MAX_LISTED_ISSUES) {
@@ -191,9 +194,9 @@ impl SafetyCheck<'_> {
     }
 }
 
-/// The TiFlash learners of the tables `ids` that are on Offline or Tombstone stores, in Regions that
-/// have `count` working replicas without them. Lowering the count is how such learners are removed
-/// when no store is left to take them, and it copies no data.
+/// The TiFlash learners of the tables `ids` that are on Offline or Tombstone stores, in Regions
+/// that have `count` working replicas without them. Lowering the count is how such learners are
+/// removed when no store is left to take them, and it copies no data.
 fn surplus_learners(facts: &Facts<'_>, ids: &[TableId], count: u64) -> BTreeSet<PeerId> {
     let is_leaving = |peer: &&Peer| {
         let status = facts.stores.get(&peer.store).and_then(StoreFacts::status);
