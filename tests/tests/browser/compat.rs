@@ -110,16 +110,12 @@ fn the_tab_of_bf3e6be5_returns_to_its_exercise_with_its_hint() -> Result<()> {
 }
 
 #[test]
-fn the_tab_of_bf3e6be5_offers_its_solved_run_of_a_lesson_that_has_changed() -> Result<()> {
+fn the_tab_of_bf3e6be5_returns_to_its_solved_lesson() -> Result<()> {
     let browser = Browser::blank()?;
     fill_storage(&browser, include_str!("../../compat/bf3e6be5/local-storage.json"))?;
     fill_session(&browser, include_str!("../../compat/bf3e6be5/session-storage-lesson.json"))?;
 
     browser.visit("../course/?lesson=unsafe-recovery")?;
-    wait_for_text(&browser, "[data-testid=earlier-run]", "Your results are kept")?;
-    let link = browser.find("[data-testid=earlier-run] a")?.property("href")?;
-
-    browser.go(link.as_str().context("the address of the earlier run")?)?;
     wait_for_text(&browser, "body", "Solved with 2 commands")?;
     ensure_no_errors(&browser)
 }

@@ -237,19 +237,12 @@ impl Runs {
         known.find(|known| **known == scenario).cloned().unwrap_or(scenario)
     }
 
-    /// Gives the saved runs of a lesson its present texts. A saved run holds the texts of the
-    /// version that saved it. After a mere rewording, it would count as a run of another lesson.
+    /// Gives the saved runs of a lesson its present texts and solutions. A saved run holds those of
+    /// the version that saved it. After a mere rewording, it would seem to be of another lesson.
     pub(crate) fn update_lesson_texts(&mut self, lesson: &Scenario) {
-        let script = revision::essential_script(lesson.clone());
-        let roles = |scenario: &Scenario| -> Vec<_> {
-            scenario.steps.iter().map(|step| step.role).collect()
-        };
         let lesson = self.intern_scenario(Rc::new(lesson.clone()));
         for run in self.saved.iter_mut().filter(|run| run.scenario.id == lesson.id) {
-            // The script has only the cluster, commands and goals, and omits the steps that show
-            // mistakes. A run refers to steps by index, so the steps' roles must match as well.
-            let has_same_steps = roles(&run.scenario) == roles(&lesson);
-            if has_same_steps && revision::essential_script((*run.scenario).clone()) == script {
+            if revision::can_continue_in(&lesson, &run.scenario, &run.record) {
                 run.scenario = lesson.clone();
             }
         }

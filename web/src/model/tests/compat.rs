@@ -147,6 +147,23 @@ fn a_lesson_and_a_drill_that_have_changed_since_89ff3086_offer_the_earlier_run()
     }
 }
 
+#[test]
+fn lessons_of_bf3e6be5_continue_their_runs_although_their_solutions_have_changed() {
+    let shared = storage_of_bf3e6be5();
+    let runs = Tab::new(&shared).download();
+    for (id, command_count) in [("convergence", 3), ("unsafe-recovery", 2)] {
+        let mut model = opened("", "").with_restored_runs(&runs, PreviousExit::TabClosed);
+        model.choices.classroom.read_learner(&shared);
+        visit(&mut model, &format!("?lesson={id}"), "");
+        replay(&mut model);
+
+        assert!(scenario::revision::current(id) > 2, "{id} is as it was");
+        assert_eq!(model.choices.classroom.earlier_version_link, None, "{id}");
+        let attempt = model.state().attempt().expect("the run has reached the task");
+        assert_eq!(attempt.command_count, command_count, "{id}");
+    }
+}
+
 /// Opens a link for a class, enters the name that it asks for, and names the page that follows.
 fn page_of_class_link(link: &str) -> String {
     let request = link.strip_prefix("https://example.org/course/").expect("it is of the course");
