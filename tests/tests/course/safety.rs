@@ -88,9 +88,6 @@ const EXCEPTIONS: &[Exception] = &[
     ),
 ];
 
-/// The cures of the two stories that are being retold: the ID, and the beginning of the command.
-const BEING_RETOLD: &[(&str, &str)] = &[("tikv-18872", "tiup cluster upgrade")];
-
 /// A step that readers are advised to copy.
 struct TaughtStep {
     scenario: Scenario,
@@ -220,11 +217,6 @@ impl Review {
 
     fn add_fault(&mut self, taught: &TaughtStep, command: &str, fault: &str) {
         let id = &taught.scenario.id;
-        let is_listed =
-            |(listed, start): &&(&str, &str)| listed == id && command.starts_with(start);
-        if let Some(entry) = BEING_RETOLD.iter().find(is_listed) {
-            return self.used_exceptions.push(*entry);
-        }
         self.faults.push(format!("{id}, step {}: {command}: {fault}", taught.index + 1));
     }
 }
@@ -274,9 +266,8 @@ mod slow {
             taught.iter().for_each(|step| review.play(step));
         }
 
-        let listed = EXCEPTIONS.iter().map(|(id, start, _)| (*id, *start));
-        for (id, start) in listed.chain(BEING_RETOLD.iter().copied()) {
-            if !review.used_exceptions.contains(&(id, start)) {
+        for (id, start, _) in EXCEPTIONS {
+            if !review.used_exceptions.contains(&(*id, *start)) {
                 review.faults.push(format!("{id}: {start}: this exception excuses nothing"));
             }
         }
@@ -291,8 +282,7 @@ mod slow {
         for scenario in library::incident_ids().filter_map(library::load) {
             for (index, step) in scenario.steps.iter().enumerate() {
                 let upgrades = |line: &StepLine| line.written.starts_with("tiup cluster upgrade");
-                let is_being_retold = BEING_RETOLD.iter().any(|(id, _)| *id == scenario.id);
-                if !step.is_mistake() || !step.lines.iter().any(upgrades) || is_being_retold {
+                if !step.is_mistake() || !step.lines.iter().any(upgrades) {
                     continue;
                 }
                 let mut run = Run::at_exercise_start(scenario.clone());
