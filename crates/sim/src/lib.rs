@@ -150,7 +150,7 @@ mod cluster;
 pub use base::{calendar, disk, ids, limits, prng, region, release, sorted, store};
 pub use cluster::{invariants, monitor};
 pub use proto::{
-    command, config_error, event, fault, file, host, message, placement, policy, refusal,
+    command, config_error, decision, event, fault, file, host, message, placement, policy, refusal,
     replication, setting, setup, tiup,
 };
 pub use tidb::clients;

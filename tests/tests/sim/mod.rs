@@ -1,5 +1,6 @@
 //! The simulation: its scripts and random runs, and its agreement with TiKV and PD.
 
+mod decisions;
 mod determinism;
 mod exploring;
 mod faults;

@@ -198,6 +198,7 @@ impl Case {
             approximate_keys: 0,
             replication: None,
             recreated: false,
+            is_stored: false,
             replaceable: false,
             has_refused: false,
             last_heartbeat: NOW,

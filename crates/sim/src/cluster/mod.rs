@@ -51,6 +51,7 @@ use crate::base::release::ReleaseBehaviors;
 use crate::base::store::StoreState;
 use crate::pd::Pd;
 use crate::proto::command::{Command, Halt};
+use crate::proto::decision::Decision;
 use crate::proto::event::{Event, EventKind, EventSubject};
 use crate::proto::file::FileContent;
 use crate::proto::invariant::Violation;
@@ -297,6 +298,11 @@ impl Cluster {
         &self.ctx.traffic
     }
 
+    /// What PD and the stores did that another release would not have done, oldest first.
+    pub fn decisions(&self) -> &[Decision] {
+        self.ctx.events.decisions.all()
+    }
+
     /// Raft messages that have arrived so far.
     pub fn delivered_messages(&self) -> u64 {
         self.delivered_messages
@@ -438,7 +444,13 @@ impl Cluster {
 
     /// Checks a command, and counts the Regions that it will create towards the size limits.
     fn admit_command(&mut self, command: &Command) -> Result<(), Refusal> {
-        self.check_command(command).inspect_err(|_| self.log_refused_start(command))?;
+        if let Err(refusal) = self.check_command(command) {
+            self.log_refused_start(command);
+            if let Refusal::StoreDelete { store, .. } = refusal {
+                self.pd.record_deletion(self.ctx.now, store, &mut self.ctx.events);
+            }
+            return Err(refusal);
+        }
         let planned = self.check_growth(command).map_err(Refusal::Limit)?;
         self.sizes.extend(planned);
         Ok(())

@@ -182,6 +182,7 @@ impl Pd {
             PdCommand::AbortRecovery => self.recovery.abort(now, cause, events),
             PdCommand::RemoveTombstone => self.remove_tombstone(now, cause, events),
             PdCommand::DeleteStore(store) => {
+                self.record_deletion(now, *store, events);
                 self.delete_store(now, *store, StoreDeletionMode::Drain, cause, events)
             }
             PdCommand::DestroyStore(store) => {

@@ -321,7 +321,8 @@ impl Pd {
                 Some(synced) if self.is_synced => synced.clone(),
                 Some(_) | None => {
                     // The storage has no region sizes, hence 0.
-                    RegionInfo { replaceable, ..RegionInfo::unreported(region.clone(), 0) }
+                    let stored = RegionInfo::unreported(region.clone(), 0);
+                    RegionInfo { is_stored: true, replaceable, ..stored }
                 }
             };
             // `put` skips a region that is older than one that it overlaps, as PD does.

@@ -17,6 +17,7 @@ mod balance_leader;
 mod balance_region;
 mod builder;
 mod checker;
+mod choices;
 mod commands;
 pub mod decision;
 mod deferrals;
@@ -339,9 +340,13 @@ impl Pd {
         let cause = heartbeat.cause;
         let reported = heartbeat.region.clone();
         let previous_leader = self.regions.get(region).and_then(|known| known.leader);
+        let report = RegionInfo::reported(heartbeat, now);
+        if previous_leader.is_none() {
+            self.record_trust(now, &report, events);
+        }
         // A deposed leader may still report, and a region that was merged away, too. PD compares
         // the epoch and the term, and keeps what is newer. PD: `region.go:PreCheckPutRegion`.
-        let Some(change) = self.regions.put(RegionInfo::reported(heartbeat, now)) else {
+        let Some(change) = self.regions.put(report) else {
             // The heartbeat is stale. Announce only the first refusal, since the leader repeats it.
             if let Some(by) = self.regions.first_refusal(&reported) {
                 let election = events.latest(EventSubject::PdLeader);

@@ -28,8 +28,10 @@ pub struct RegionInfo {
     pub replication: Option<RegionReplication>,
     /// Whether it was created anew by unsafe recovery, so that its small epoch is no sign of age.
     pub recreated: bool,
-    /// Whether any leader's heartbeat replaces it, whatever its version: PD has only read it from
-    /// its storage. See [`StoredRegions`](crate::release::StoredRegions).
+    /// Whether a new PD leader has only read it from its storage.
+    pub is_stored: bool,
+    /// Whether any leader's heartbeat replaces such a region, whatever its version. See
+    /// [`StoredRegions`](crate::release::StoredRegions).
     pub replaceable: bool,
     /// Whether another region's heartbeat has been refused because of this one.
     pub has_refused: bool,
@@ -49,6 +51,7 @@ impl RegionInfo {
             approximate_size_mib,
             approximate_keys: 0,
             replication: None,
+            is_stored: false,
             replaceable: false,
             has_refused: false,
             last_heartbeat: Millis::ZERO,
@@ -67,6 +70,7 @@ impl RegionInfo {
             approximate_size_mib: heartbeat.approximate_size_mib,
             approximate_keys: heartbeat.approximate_keys,
             replication: heartbeat.replication,
+            is_stored: false,
             replaceable: false,
             has_refused: false,
             last_heartbeat: now,
@@ -231,9 +235,12 @@ impl RegionTree {
     pub(super) fn put(&mut self, info: RegionInfo) -> Option<RegionChange> {
         let overlapped = self.overlapped(&info.region);
         let cached = self.by_id.get(&info.id());
+        // A cached region that is `replaceable` was only loaded from storage. It cannot refuse a
+        // leader's heartbeat, only another region that is being loaded (and so has no leader).
+        let can_refuse = |cached: &RegionInfo| !cached.replaceable || info.leader.is_none();
         // Unsafe recovery creates regions with the smallest epoch. They replace regions that are
         // lost for good, so PD lets them in.
-        if self.is_stale(&info, cached, &overlapped) && !info.recreated {
+        if self.is_stale(&info, cached, &overlapped, &can_refuse) && !info.recreated {
             return None;
         }
 
@@ -254,6 +261,15 @@ impl RegionTree {
         Some(change)
     }
 
+    /// Whether a report is older than a region from PD's storage, and than no other.
+    pub(super) fn is_stale_only_by_storage(&self, info: &RegionInfo) -> bool {
+        let overlapped = self.overlapped(&info.region);
+        let cached = self.by_id.get(&info.id());
+        !info.recreated
+            && self.is_stale(info, cached, &overlapped, &|cached| cached.is_stored)
+            && !self.is_stale(info, cached, &overlapped, &|cached| !cached.is_stored)
+    }
+
     /// Whether a report is older than `origin`, the same region in the cache (by version, conf_ver
     /// or term), or than a region that it overlaps (by version only). That happens if a heartbeat
     /// arrives late, or if a leader has not learned that its region was split or merged away.
@@ -262,11 +278,9 @@ impl RegionTree {
         info: &RegionInfo,
         origin: Option<&RegionInfo>,
         overlapped: &[RegionId],
+        can_refuse: &dyn Fn(&RegionInfo) -> bool,
     ) -> bool {
         let epoch = info.epoch();
-        // A cached region that is `replaceable` was only loaded from storage. It cannot refuse a
-        // leader's heartbeat, only another region that is being loaded (and so has no leader).
-        let can_refuse = |cached: &RegionInfo| !cached.replaceable || info.leader.is_none();
         if let Some(origin) = origin
             && can_refuse(origin)
         {

@@ -240,6 +240,7 @@ impl Pd {
     ) -> Option<ScheduleRequest> {
         let info = self.regions.get(region)?;
         let causes = self.repair_causes(info, &repair, events);
+        self.record_repair_order(now, info, repair, events);
         let steps = self.steps_for(now, region, repair.change)?;
         // The repair can start, so the region is no longer blocked.
         self.emit_blockages(now, region, Vec::new(), events);

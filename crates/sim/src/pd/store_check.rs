@@ -25,10 +25,12 @@ impl Pd {
             let is_recently_heard = record.silence_ms(now) <= TOMBSTONE_GC_MS;
             match record.state {
                 StoreState::Up => self.check_preparing(now, store, events),
-                StoreState::Offline if self.is_store_empty(store) => {
-                    self.make_tombstone(now, store, events)
+                StoreState::Offline => {
+                    self.record_emptiness(now, store, events);
+                    if self.is_store_empty(store) {
+                        self.make_tombstone(now, store, events);
+                    }
                 }
-                StoreState::Offline => {}
                 StoreState::Tombstone if is_recently_heard => {}
                 // Some releases never erase a Tombstone by themselves.
                 StoreState::Tombstone if self.behaviors.is(OldTombstones::Kept) => {}

@@ -138,6 +138,16 @@ impl Pd {
         store: StoreId,
         deletion: StoreDeletionMode,
     ) -> Result<(), Refusal> {
+        let stores = self.registered_stores();
+        let is_counted =
+            |engine| self.behaviors.decide(|check: StoreDeleteCheck| check.counts(engine));
+        match deletion_error(&stores, store, deletion, self.max_replicas(), is_counted) {
+            Some(fault) => Err(Refusal::StoreDelete { store, fault }),
+            None => Ok(()),
+        }
+    }
+
+    pub(super) fn registered_stores(&self) -> Vec<RegisteredStore> {
         let registered = |record: &StoreRecord| RegisteredStore {
             id: record.meta.id,
             engine: record.meta.engine,
@@ -145,13 +155,7 @@ impl Pd {
             physically_destroyed: record.physically_destroyed,
             is_evicted: self.schedulers.evicts(record.meta.id),
         };
-        let stores: Vec<_> = self.stores.values().map(registered).collect();
-        let is_counted =
-            |engine| self.behaviors.decide(|check: StoreDeleteCheck| check.counts(engine));
-        match deletion_error(&stores, store, deletion, self.max_replicas(), is_counted) {
-            Some(fault) => Err(Refusal::StoreDelete { store, fault }),
-            None => Ok(()),
-        }
+        self.stores.values().map(registered).collect()
     }
 
     /// Checks `store cancel-delete`: the store must be Offline, and not deleted by force.

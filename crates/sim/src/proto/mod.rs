@@ -5,6 +5,7 @@ pub mod setup;
 pub mod command;
 pub mod refusal;
 pub mod event;
+pub mod decision;
 pub mod message;
 pub mod fault;
 pub mod placement;

@@ -9,6 +9,8 @@ use crate::base::fingerprint::Fingerprint;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId};
 use crate::base::prng::Prng;
 use crate::base::region::Region;
+use crate::base::release::BehaviorValue;
+use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::{EventKind, EventLog};
 use crate::proto::setup::Setup;
 use crate::runtime::checker::InvariantChecker;
@@ -87,6 +89,16 @@ impl Context {
         causes: impl IntoIterator<Item = EventId>,
     ) -> EventId {
         self.events.emit(self.now, kind, causes)
+    }
+
+    /// Records what a store does now, if releases differ in it. `choose` gives each value's choice.
+    pub(crate) fn record_decision<B: BehaviorValue>(
+        &mut self,
+        store: StoreId,
+        subject: DecisionSubject,
+        choose: impl Fn(B) -> Choice,
+    ) {
+        self.events.decisions.record(self.now, &self.behaviors, store.into(), subject, choose);
     }
 
     /// Queues `item` to be handled in `ms` milliseconds.

@@ -41,13 +41,15 @@ use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, WALL_CLOCK_START_MS};
 use crate::base::region::Peer;
 use crate::base::release::{
-    DetectedStores, FailedStoresFrom, OnlineRecovery, PlanResend, RecoveryAbort, RecoveryTimeout,
-    TiflashReports,
+    DetectedStores, FailedStoresFrom, OnlineRecovery, OrphanedPeers, PlanResend, RecoveryAbort,
+    RecoveryTimeout, TiflashReports,
 };
 use crate::base::store::{Engine, StoreState, StoreStatus};
 use crate::pd::stores::{IdAllocator, StoreTable};
 use crate::proto::command::RecoveryOptions;
+use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::{EventKind, EventLog, EventSubject, RecoveryStage, StageOutput};
+use crate::proto::fault::Node;
 use crate::proto::message::{RecoveryPlan, StoreReport};
 use crate::proto::refusal::Refusal;
 
@@ -431,6 +433,7 @@ impl UnsafeRecovery {
     ) -> Result<(), RecoveryFailure> {
         if self.is_overdue(now) {
             let error = RecoveryError::Timeout { deadline: self.deadline };
+            self.record_timeout(now, env.events);
             if self.ends_at_error() {
                 return Err(RecoveryFailure { error, triggers: self.unanswered_plans() });
             }
@@ -505,7 +508,7 @@ impl UnsafeRecovery {
         // ExitForceLeader. PD: `generatePlan`.
         let from = if self.error.is_some() { RecoveryStage::ExitForceLeader } else { self.stage };
         let next = planner.next_stage(from, env.ids);
-        let Draft { plans, affected, created, ignored_orphans } = planner.draft;
+        let Draft { plans, affected, created, orphaned_learners } = planner.draft;
         self.affected.extend(affected);
         self.created.extend(created);
 
@@ -517,8 +520,24 @@ impl UnsafeRecovery {
         };
         self.enter_stage(now, stage, plans, [reported], env.events);
 
-        self.announce_ignored_orphans(now, ignored_orphans, env.events);
+        self.record_orphans(now, &orphaned_learners, env.events);
+        self.announce_ignored_orphans(now, orphaned_learners, env.events);
         Ok(())
+    }
+
+    /// Records whether the plans name these orphaned learners.
+    fn record_orphans(&self, now: Millis, orphans: &[(RegionId, Peer)], events: &mut EventLog) {
+        // A release that lists only voters omits them in any case.
+        let lists_learners =
+            self.behaviors.for_display().failed_stores_from == FailedStoresFrom::AllPeers;
+        let choose = |orphans| match orphans {
+            OrphanedPeers::List if lists_learners => Choice::NamedOrphan,
+            OrphanedPeers::List | OrphanedPeers::Ignore => Choice::OmittedOrphan,
+        };
+        for (region, _) in orphans {
+            let subject = DecisionSubject::Region(*region);
+            events.decisions.record(now, &self.behaviors, Node::Pd, subject, choose);
+        }
     }
 
     /// Emits an event for each destroyed TiFlash learner that this release leaves as a member of
@@ -529,6 +548,9 @@ impl UnsafeRecovery {
         orphans: Vec<(RegionId, Peer)>,
         events: &mut EventLog,
     ) {
+        if orphans.is_empty() || self.behaviors.is(OrphanedPeers::List) {
+            return;
+        }
         for (region, peer) in orphans {
             let destruction = events.latest(EventSubject::Peer(region, peer.id));
             let order = self.tombstoned(region, peer.store);
@@ -640,10 +662,29 @@ impl UnsafeRecovery {
     /// releases heed these errors only in ExitForceLeader; in other stages they record the error
     /// and keep waiting for the missing reports (pd#6107). PD 6.5.0: `HandleErr`.
     fn ends_at_error(&self) -> bool {
-        match self.behaviors.read() {
+        self.behaviors.decide(|timeout| self.heeds_error(timeout))
+    }
+
+    fn heeds_error(&self, timeout: RecoveryTimeout) -> bool {
+        match timeout {
             RecoveryTimeout::Ignored => self.stage == RecoveryStage::ExitForceLeader,
             RecoveryTimeout::Kept => true,
         }
+    }
+
+    /// Records what PD does about the first store whose report is missing at the deadline.
+    fn record_timeout(&self, now: Millis, events: &mut EventLog) {
+        let mut alive = self.recovery_stores.alive.iter();
+        let Some(silent) = alive.find(|store| !self.reports.contains_key(store)) else { return };
+        let choose = |timeout| {
+            if self.heeds_error(timeout) {
+                Choice::GaveUpAtTimeout
+            } else {
+                Choice::WaitedPastTimeout
+            }
+        };
+        let subject = DecisionSubject::Store(*silent);
+        events.decisions.record(now, &self.behaviors, Node::Pd, subject, choose);
     }
 
     /// Whether the time is up. PD: `checkTimeout`.

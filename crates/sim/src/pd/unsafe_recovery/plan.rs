@@ -49,8 +49,9 @@ pub(super) struct Draft {
     pub(super) plans: SortedMap<StoreId, RecoveryPlan>,
     pub(super) affected: Affected,
     pub(super) created: Vec<RegionId>,
-    /// Orphaned learners that a release with [`OrphanedPeers::List`] would have listed.
-    pub(super) ignored_orphans: Vec<(RegionId, Peer)>,
+    /// The orphaned learners of the regions that get a demotion. Only a release with
+    /// [`OrphanedPeers::List`] lists them in its plan.
+    pub(super) orphaned_learners: Vec<(RegionId, Peer)>,
 }
 
 /// Tables and meta regions a recovery has touched.
@@ -244,8 +245,8 @@ impl Planner<'_> {
         }
         for (store, region) in &demotes {
             let failed_voters = self.failed_peers(region);
-            let ignored = self.ignored_orphans(region).into_iter().map(|peer| (region.id, peer));
-            self.draft.ignored_orphans.extend(ignored);
+            let orphans = self.orphaned_learners(region).into_iter().map(|peer| (region.id, peer));
+            self.draft.orphaned_learners.extend(orphans);
             self.plan_of(*store).demotes.push(DemotePlan { region: region.id, failed_voters });
             self.draft.affected.record(region);
         }
@@ -309,21 +310,19 @@ impl Planner<'_> {
         region.peers.iter().filter(is_lost).filter(has_listed_role).copied().collect()
     }
 
-    /// The region's orphaned learners, if this release ignores orphans. A later release would order
-    /// their removal; here they stay members for good, and the caller emits an event to say so.
-    fn ignored_orphans(&self, region: &Region) -> Vec<Peer> {
+    /// The region's orphaned learners. They stay members for good, unless the plan names them.
+    fn orphaned_learners(&self, region: &Region) -> Vec<Peer> {
         // If leaving the joint state restores the quorum, the plan removes no peer in any release,
         // so ignoring orphans makes no difference.
         if self.recovery_stores.can_elect_leader(region, Quorum::Incoming) {
             return Vec::new();
         }
-        let is_ignored_orphan = |peer: &&Peer| {
+        let is_orphaned_learner = |peer: &&Peer| {
             peer.role == PeerRole::Learner
                 && !self.recovery_stores.has_failed(peer)
                 && self.survey.is_orphan(region.id, peer)
-                && self.behaviors.is(OrphanedPeers::Ignore)
         };
-        region.peers.iter().filter(is_ignored_orphan).copied().collect()
+        region.peers.iter().filter(is_orphaned_learner).copied().collect()
     }
 
     fn force_leader_of(&self, region: RegionId) -> Option<ReportedPeer<'_>> {

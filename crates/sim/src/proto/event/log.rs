@@ -7,6 +7,7 @@ use std::sync::Arc;
 use super::routine::RoutineHistory;
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
 use crate::base::limits::{EVENT_BYTES, REPEATED_EVENT_BYTES};
+use crate::proto::decision::DecisionLog;
 use crate::proto::event::{Event, EventKind};
 
 /// The topic of an event that later events may name as their cause.
@@ -134,6 +135,8 @@ pub struct EventLog {
     /// The index in `events` of each connection's last failure. The next one is likely to be equal.
     failures: SortedMap<(StoreId, StoreId, u8), usize>,
     pub(crate) routine: RoutineHistory,
+    /// It is kept here because both PD and the stores reach the event log.
+    pub(crate) decisions: DecisionLog,
     bytes: u64,
 }
 

@@ -24,6 +24,7 @@ pub use resolver::{Entry, REFRESH_MS, Resolution, ResolverCache};
 
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, RegionId, SECOND, StoreId};
 use crate::base::release::{NotFound, RaftQueue, TombstoneAnswer};
+use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::{EventKind, EventSubject, ResolveVerdict};
 use crate::proto::message::GetStoreError;
 use crate::runtime::context::Context;
@@ -302,6 +303,7 @@ impl RaftClient {
     ) {
         let target = id.target;
         let verdict = self.resolve_verdict(target, error, ctx);
+        self.record_reaction(target, error, ctx);
         self.drop_queue(id, FailureType::Resolve, out);
         let cause = self.record_failed_resolve(id, error, verdict, ctx);
 
@@ -383,6 +385,28 @@ impl RaftClient {
                 }
             },
             GetStoreError::Unreachable => ResolveVerdict::RetryLoud,
+        }
+    }
+
+    /// Records the decision about a store for which PD has no address. How often a retry is logged
+    /// is no part of it.
+    fn record_reaction(&self, target: StoreId, error: GetStoreError, ctx: &mut Context) {
+        let subject = DecisionSubject::Store(target);
+        match error {
+            GetStoreError::Tombstone => {
+                ctx.record_decision(self.store, subject, |answer| match answer {
+                    TombstoneAnswer::Retry => Choice::RetriedTombstone,
+                    TombstoneAnswer::RemovedText | TombstoneAnswer::Typed => {
+                        Choice::BlacklistedTombstone
+                    }
+                });
+            }
+            // The proposed fix decides by the store's Regions, in `refresh_unknown_store`.
+            GetStoreError::NotFound if ctx.behaviors.is(NotFound::Refresh) => {}
+            GetStoreError::NotFound => {
+                record_unknown_store(self.store, target, Choice::CheckedUnknownStore, ctx);
+            }
+            GetStoreError::Unreachable => {}
         }
     }
 
@@ -547,6 +571,21 @@ impl RaftClient {
         self.connection(id).serial = serial;
         ctx.schedule(ms, Scheduled::ConnectionDue(self.timer(id, serial)));
     }
+}
+
+/// Records what `store` does about a `target` that PD does not know. `proposed` is the choice of
+/// [`NotFound::Refresh`].
+pub(crate) fn record_unknown_store(
+    store: StoreId,
+    target: StoreId,
+    proposed: Choice,
+    ctx: &mut Context,
+) {
+    ctx.record_decision(store, DecisionSubject::Store(target), |not_found| match not_found {
+        NotFound::Retry | NotFound::RetryAndWarn => Choice::RetriedUnknownStore,
+        NotFound::Blacklist => Choice::BlacklistedUnknownStore,
+        NotFound::Refresh => proposed,
+    });
 }
 
 fn undelivered(envelope: &Envelope) -> ClientEvent {

@@ -14,6 +14,7 @@ use crate::base::ids::{EventId, MINUTE, Millis, PeerId, StoreId};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::ForcedCommit;
 use crate::base::sorted::StableSort;
+use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::{EventKind, EventSubject, ForceLeaderRefusal, VoteError};
 use crate::runtime::context::Context;
 
@@ -297,30 +298,42 @@ impl PeerFsm {
     /// Commits the entries that all surviving peers have, although they are no quorum. raft-rs
     /// would wait for the failed voters for ever.
     /// TiKV: `peer.rs:maybe_force_forward_commit_index`.
-    fn force_commit(&mut self, ctx: &Context) {
+    fn force_commit(&mut self, ctx: &mut Context) {
         let Some(state) = &self.force_leader else { return };
         let raft = &self.node.raft;
-        // Find the last index that every surviving peer has. Up to 8.5.1 that includes learners, so
-        // a lagging learner holds the commit back (tikv#18197).
-        let replicated = ctx.behaviors.decide(|forced_commit| {
-            let counts = |role| match forced_commit {
+        let survivors =
+            || self.region().peers.iter().filter(|peer| !state.failed.contains(&peer.store));
+        let matched = |peer: &Peer| Some(raft.prs().get(peer.id.0)?.matched);
+        let commit_index = |forced_commit| {
+            // Find the last index that every surviving peer has. Up to 8.5.1 that includes
+            // learners, so a lagging learner holds the commit back (tikv#18197).
+            let counts = |peer: &&Peer| match forced_commit {
                 ForcedCommit::AllPeers => true,
-                ForcedCommit::VotersOnly => role != PeerRole::Learner,
+                ForcedCommit::VotersOnly => peer.role != PeerRole::Learner,
             };
-            let peers = self.region().peers.iter();
-            peers
-                .filter(|peer| counts(peer.role) && !state.failed.contains(&peer.store))
-                .filter_map(|peer| raft.prs().get(peer.id.0))
-                .map(|progress| progress.matched)
-                .fold(raft.raft_log.persisted, u64::min)
-        });
+            let indexes = survivors().filter(counts).filter_map(matched);
+            let replicated = indexes.fold(raft.raft_log.persisted, u64::min);
 
-        // As in Raft, a leader commits only entries of its own term, and all before them (Raft
-        // §5.4.2).
-        let in_this_term = raft.raft_log.term(replicated).is_ok_and(|term| raft.term <= term);
-        if in_this_term && raft.raft_log.committed < replicated {
-            self.node.raft.raft_log.committed = replicated;
+            // As in Raft, a leader commits only entries of its own term, and all before them (Raft
+            // §5.4.2).
+            let in_this_term = raft.raft_log.term(replicated).is_ok_and(|term| raft.term <= term);
+            let committed = raft.raft_log.committed;
+            if in_this_term { committed.max(replicated) } else { committed }
+        };
+
+        // The releases differ only while a learner lacks what the voters could commit.
+        let by_voters = commit_index(ForcedCommit::VotersOnly);
+        if by_voters > raft.raft_log.committed
+            && let Some(learner) =
+                survivors().find(|peer| matched(peer).is_some_and(|index| index < by_voters))
+        {
+            let subject = DecisionSubject::Region(self.region_id());
+            ctx.record_decision(self.store(), subject, |forced_commit| match forced_commit {
+                ForcedCommit::AllPeers => Choice::WaitedForLearner(learner.store),
+                ForcedCommit::VotersOnly => Choice::CommittedWithoutLearner,
+            });
         }
+        self.node.raft.raft_log.committed = ctx.behaviors.decide(commit_index);
     }
 
     /// Ends force leader, by PD's order or because it has expired.

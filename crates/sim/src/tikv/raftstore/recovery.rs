@@ -15,6 +15,7 @@ use super::peer::{Outbox, PeerFsm};
 use crate::base::ids::{EventId, Millis, RegionId};
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::release::{LearnersOnDemotion, ResidualJoint};
+use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::message::{
     PeerChange, PeerReport, RecoveryPlan, StoreHeartbeat, StoreHeartbeatResponse, StoreReport,
@@ -368,6 +369,13 @@ impl PeerFsm {
         // Use each member's role on this peer, which may be newer than what PD has seen.
         let is_failed = |member: &Peer| failed.iter().any(|peer| peer.id == member.id);
         for member in self.region().peers.iter().copied().filter(is_failed) {
+            if member.role == PeerRole::Learner {
+                let subject = DecisionSubject::Region(region);
+                ctx.record_decision(self.store(), subject, |learners| match learners {
+                    LearnersOnDemotion::Keep => Choice::KeptFailedLearner,
+                    LearnersOnDemotion::Remove => Choice::RemovedFailedLearner,
+                });
+            }
             match member.role {
                 PeerRole::Voter => {
                     let learner = Peer { role: PeerRole::Learner, ..member };
@@ -417,6 +425,7 @@ impl PeerFsm {
             };
             if self.is_force_leader() {
                 self.propose_demotion(&failed, None, ctx);
+                self.record_residual_joint(ctx);
             }
         } else {
             // The applied change was the demotion. If it has entered a joint state, leave that with
@@ -429,6 +438,18 @@ impl PeerFsm {
             }
         }
         self.handle_ready(ctx, out);
+    }
+
+    /// Records whether the store will report, unless a demotion has replaced the finished task.
+    fn record_residual_joint(&self, ctx: &mut Context) {
+        if !matches!(self.recovery_task, Some(RecoveryTask::Stuck) | None) {
+            return;
+        }
+        let subject = DecisionSubject::Region(self.region_id());
+        ctx.record_decision(self.store(), subject, |residual| match residual {
+            ResidualJoint::NeverReports => Choice::WithheldReport,
+            ResidualJoint::Reports => Choice::Reported,
+        });
     }
 
     /// The peer's entry in the store's recovery report. TiKV: `on_unsafe_recovery_fill_out_report`.

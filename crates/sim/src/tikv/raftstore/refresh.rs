@@ -7,9 +7,11 @@
 
 use super::{PeerFsm, Store};
 use crate::base::ids::{EventId, StoreId};
+use crate::proto::decision::Choice;
 use crate::proto::message::MemberQuestion;
 use crate::runtime::context::Context;
 use crate::runtime::event_queue::Scheduled;
+use crate::tikv::raft_client::record_unknown_store;
 
 impl Store {
     /// Asks PD about `target`, which PD did not know, or stops connecting to it if no region needs
@@ -21,10 +23,12 @@ impl Store {
         ctx: &mut Context,
     ) {
         if !self.has_member_on(target) {
+            record_unknown_store(self.id(), target, Choice::DroppedUnknownStore, ctx);
             return self.with_client(ctx, |client, _, out| client.close_connections(target, out));
         }
 
         let Some(latency) = ctx.network.latency_to_pd(self.id()) else { return };
+        record_unknown_store(self.id(), target, Choice::CheckedUnknownStore, ctx);
         ctx.schedule(latency, Scheduled::AskStores(self.incarnation()));
         for peer in self.peers().filter(|peer| peer.is_leader()) {
             let region = peer.region();
