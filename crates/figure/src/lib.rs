@@ -32,5 +32,5 @@ pub use frame_heights::FrameHeights;
 pub use issue::issue_link;
 pub use large_values::large_values;
 pub use render::render;
-pub use staging::release_label;
+pub use staging::{release_label, release_label_in};
 pub use story::{Moment, ReleasePanel, Story, StoryTask, TriedCure};

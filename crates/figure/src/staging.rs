@@ -76,6 +76,7 @@ pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
 pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
     Some(Scene {
         is_tour: scenario.is_tour(),
+        shows_decisions: !scenario.is_tour(),
         command_words: command_words(scenario),
         ..scene_from_looks(&step.scenes)?
     })
@@ -84,6 +85,7 @@ pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
 /// The scene of a story's step. A step without a `look` line shows the whole cluster.
 pub fn story_scene(scenario: &Scenario, step: &Step, views: &[&ClusterView]) -> Scene {
     scene_for_step(scenario, step).unwrap_or_else(|| Scene {
+        shows_decisions: true,
         command_words: command_words(scenario),
         ..Scene::for_free_play(views, ZoomLevel::Cluster)
     })
@@ -164,7 +166,7 @@ pub fn panel_heading(
 
     // A cluster without a release has a custom set of behaviors.
     let name = match cluster_release {
-        Some(cluster_release) => release_label(cluster_release, lang),
+        Some(cluster_release) => release_label_in(scenario, cluster_release, lang),
         None => text!(lang, "release-custom"),
     };
     Heading { release: name, role: role.to_owned() }
@@ -192,10 +194,19 @@ pub fn step_sentence<'a>(specs: impl Iterator<Item = &'a SceneSpec>, lang: Lang)
 /// The name of a release on the screen: `TiKV 8.5.2`, or a description if it has no version number.
 /// A release named `before-X` is described by the release X that follows it.
 pub fn release_label(release: Release, lang: Lang) -> String {
+    program_label("TiKV", release, lang)
+}
+
+/// Like [`release_label`], but names the program that has the scenario's bug: `PD 6.5.0`.
+pub fn release_label_in(scenario: &Scenario, release: Release, lang: Lang) -> String {
+    program_label(scenario.faulty_program(), release, lang)
+}
+
+fn program_label(program: &str, release: Release, lang: Lang) -> String {
     match (release, release.name().strip_prefix("before-")) {
         (Release::Proposed, _) => lang.text("figure-proposed").to_owned(),
         (Release::Master, _) => lang.text("figure-master").to_owned(),
-        (_, Some(next)) => text!(lang, "figure-before", next),
-        (_, None) => format!("TiKV {}", release.name()),
+        (_, Some(next)) => text!(lang, "figure-before", program, next),
+        (_, None) => format!("{program} {}", release.name()),
     }
 }

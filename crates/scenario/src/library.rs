@@ -93,7 +93,23 @@ pub const DRILLS: &[&str] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
 /// The file that lists the parts of the course, and their lessons in order.
 pub const LESSON_ORDER: &str = include_str!("../course/lessons.txt");
 
+/// The incidents whose fix changes only PD.
+const BUGS_OF_PD: [&str; 6] = [
+    "pd-5044",
+    "pd-6107",
+    "pd-10350",
+    "pd-10924",
+    "live-store-tombstone",
+    "recovered-region-refused",
+];
+
 impl Scenario {
+    /// The program after which the scenario's releases are named. It is TiKV unless only PD has
+    /// the bug.
+    pub fn faulty_program(&self) -> &'static str {
+        if BUGS_OF_PD.contains(&self.id.as_str()) { "PD" } else { "TiKV" }
+    }
+
     /// Whether the scenario is a part of the front page's tour.
     pub fn is_tour(&self) -> bool {
         tour_ids().any(|id| id == self.id)

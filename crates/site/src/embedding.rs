@@ -40,7 +40,9 @@ pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
     // An empty value stands for the default, the story's first release.
     let releases = story.releases.pair().map(|[first, second]| {
         let options = [("", first), (second.name(), second)];
-        options.map(|(value, release)| (value.to_owned(), figure::release_label(release, lang)))
+        options.map(|(value, release)| {
+            (value.to_owned(), figure::release_label_in(&story.scenario, release, lang))
+        })
     });
 
     let choices = html! {

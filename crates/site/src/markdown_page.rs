@@ -48,8 +48,11 @@ pub fn markdown_files(story: &Story) -> Files {
 }
 
 fn opening_blocks(story: &Story, lang: Lang) -> Vec<String> {
-    let releases: Vec<String> =
-        story.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
+    let releases: Vec<String> = story
+        .releases
+        .iter()
+        .map(|release| figure::release_label_in(&story.scenario, *release, lang))
+        .collect();
     // The author may have named one of the later patch releases, which the page never mentions.
     let mut origin = vec![text!(lang, "story-page-simulated", releases = lang.list(&releases))];
     for release in story.releases {

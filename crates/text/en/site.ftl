@@ -2,7 +2,7 @@
 
 ## Figure
 
-figure-before = TiKV before { $next }
+figure-before = { $program } before { $next }
 figure-master = Master branch
 figure-proposed = Proposed fix
 figure-unreleased = unreleased

@@ -2,7 +2,7 @@
 
 ## 图
 
-figure-before = TiKV { $next } 之前
+figure-before = { $program } { $next } 之前
 figure-master = master 分支
 figure-proposed = 建议的修复
 figure-unreleased = 尚未发布

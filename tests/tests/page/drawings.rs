@@ -179,7 +179,7 @@ mod slow {
         for (moment, words) in [
             (ending, "PD lists the stores"),
             (ending, "No record"),
-            (ending, "Member list: “Still listed"),
+            (ending, "left the dead learner listed"),
             (ending, "stock ✓ Writes ✕ TiFlash"),
             (ending, "stock ✓ Writes ✓ TiFlash"),
             (lookups, " times"),

@@ -4,6 +4,7 @@ mod actions;
 mod advice;
 mod arrangement;
 mod beliefs;
+mod bubbles;
 mod causes;
 mod clients;
 mod cluster_name;

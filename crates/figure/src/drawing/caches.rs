@@ -5,6 +5,7 @@
 //! *Wordings* are alternative texts, longest first. Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
+use sim::fault::Node;
 use sim::sorted::StableSort;
 use sim::store::StoreStatus;
 use text::text;
@@ -17,10 +18,10 @@ use view::scene::{ContrastMeasure, SceneSubject};
 use view::state::cluster_view::StatusInPd;
 
 use super::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
-use super::labels;
 use super::movement::point_on_curve;
 use super::pen::{Font, Pen};
 use super::stores::card_id;
+use super::{bubble, labels};
 
 /// Draws the caches and the lookup, if the panel shows them. A scene about lookups gets details.
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -216,7 +217,11 @@ fn entry_color(entry: &CacheEntry, is_looked_up: bool) -> Color {
 pub(super) fn lookup_paths(pen: &Pen<'_>, lookup: &ShownLookup) -> [[Point; 3]; 2] {
     let store_x = pen.column_x(lookup.column);
     let pd_x = pen.column_x(lookup.pd_column);
-    let lane = pen.layout.pd_gap;
+    // A store with a bubble asks from the bubble's upper edge.
+    let mut lane = pen.layout.pd_gap;
+    if let Some(decision) = pen.panel.bubble.filter(|decision| decision.actor != Node::Pd) {
+        lane.height = bubble::band(pen, &decision).top - lane.top;
+    }
 
     // `outward` is one em in the direction from PD's end of the arrows to the store's end. The
     // request is shifted and bent in that direction, and the response in the opposite one.
@@ -243,6 +248,10 @@ fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
         draw_arrow(pen, index as u64, path, color);
     }
 
+    // A bubble tells the answer, and what the store made of it.
+    if pen.panel.bubble.is_some() {
+        return;
+    }
     // A scene about lookups has the number of failures in the gutter, so the label omits it.
     let with_count = !is_about_lookups(pen);
     for (index, wordings) in labels::lookup(lookup, with_count, pen.lang).iter().enumerate() {

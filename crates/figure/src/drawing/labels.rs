@@ -45,6 +45,9 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
         let (amount, label) = value_and_label(measurement, lang);
         parts.push(format!("{label}: {amount}"));
     }
+    if let Some(decision) = &panel.bubble {
+        parts.push(super::bubble::describe(decision, lang));
+    }
 
     let deployed = panel.columns.iter().filter(|column| column.presence == Presence::Deployed);
     let stores: usize = deployed.map(|column| column.stores.len()).sum();

@@ -13,6 +13,7 @@
 //! `data-target`, and the page around them listens.
 
 mod application;
+mod bubble;
 mod caches;
 mod clear_path;
 mod components;
@@ -109,6 +110,7 @@ impl Drawing {
             data_path::draw(&mut pen);
             rows::draw(&mut pen);
             caches::draw(&mut pen);
+            bubble::draw(&mut pen);
             verdict::draw_in_gutter(&mut pen);
             let paths = messages::MessagePaths::new(&pen);
             drawing.message_paths.push(paths);

@@ -639,7 +639,8 @@ fn draw_link_fault(
     // If the lane is so low that the label would overlap PD's remark, the label is left out. The
     // dotted arc still shows the fault.
     let y = (layout.body.top - 0.7 * em).max(body.symbol_y - body.radius - 1.6 * em);
-    if pen.panel.pd_activity.is_some() && y < super::pd::remark_y(pen) + 1.3 * em {
+    let has_remark = pen.panel.pd_activity.is_some() || pen.panel.bubble.is_some();
+    if has_remark && y < super::pd::remark_y(pen) + 1.3 * em {
         return;
     }
 

@@ -123,7 +123,7 @@ fn cure_item(cure: &TriedCure, place: PageContext<'_>) -> Html {
 /// The heading of the cures. They are a prevention if they are applied before the damage.
 pub(crate) fn cures_heading(story: &Story, lang: Lang) -> String {
     let is_prevention = story.task.as_ref().is_some_and(|task| task.is_early);
-    let release = figure::release_label(story.releases[0], lang);
+    let release = figure::release_label_in(&story.scenario, story.releases[0], lang);
     if is_prevention {
         text!(lang, "site-prevention", release)
     } else {

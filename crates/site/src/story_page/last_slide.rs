@@ -46,8 +46,11 @@ fn outcome(story: &Story, lang: Lang) -> Html {
         if let Some(losses) = &losses {
             words += &format!(" · {losses}");
         }
-        let releases: Vec<String> =
-            panel.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
+        let releases: Vec<String> = panel
+            .releases
+            .iter()
+            .map(|release| figure::release_label_in(&story.scenario, *release, lang))
+            .collect();
         html! {
             <p class="last-words">
                 <span>{ lang.list(&releases) }</span>

@@ -50,8 +50,11 @@ pub(super) fn steps(
     let first_step = if story.is_comparison() { "0" } else { "1" };
     let title = story.title.get(lang);
     let opening = story.opening.get(lang);
-    let sides: Vec<String> =
-        story.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
+    let sides: Vec<String> = story
+        .releases
+        .iter()
+        .map(|release| figure::release_label_in(&story.scenario, *release, lang))
+        .collect();
     let issue = figure::issue_link(&story.id).map(|(name, _)| name);
     let FrameHeights { wide, narrow } = FrameHeights::from_story(story);
     let scene_size = |format: SceneFormat| format.size_in_story(story, lang);

@@ -93,6 +93,7 @@ pub fn compose_from_files(
         components: None,
         has_timestamps: true,
         pd_activity: None,
+        bubble: None,
         columns,
         lookup: None,
         region_detail: None,

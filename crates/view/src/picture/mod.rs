@@ -12,6 +12,7 @@
 
 mod arrangement;
 mod beliefs;
+mod bubble;
 mod caches;
 mod columns;
 mod components;
@@ -32,6 +33,7 @@ mod traffic;
 
 use std::rc::Rc;
 
+use sim::decision::Decision;
 use sim::sorted::{SortedMap, SortedSet};
 use sim::traffic::TrafficMessage;
 use sim::{Cluster, Millis, RegionId, StoreId};
@@ -110,6 +112,8 @@ pub struct Panel {
     pub has_timestamps: bool,
     /// PD's current work, if that is worth showing.
     pub pd_activity: Option<PdActivity>,
+    /// The decision that its actor tells in a bubble, in place of `pd_activity`.
+    pub bubble: Option<Decision>,
     /// The stores, from left to right.
     pub columns: Vec<Column>,
     /// The address lookup that is drawn with its request and answer.
@@ -385,7 +389,7 @@ fn compose_fitting(
             Some(value) => Some(value.panel_grade),
             None => (views.len() > 1).then(|| panel_grade(Grade::Neutral, view, &scene)),
         };
-        let mut panel = Panel {
+        let panel = Panel {
             cluster,
             heading: input.heading.clone(),
             measurement,
@@ -401,6 +405,7 @@ fn compose_fitting(
                 region_detail.as_ref(),
                 grid.is_side_by_side(),
             ),
+            bubble: None,
             columns: columns[index].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|block| source.block(block)).collect(),
@@ -409,8 +414,11 @@ fn compose_fitting(
             shown_messages: ShownMessages::for_scene(&scene),
             messages: Vec::new(),
         };
-        panel.messages = traffic::still_dots(&detail.messages, detail.at, &panel, scene.layers);
         panels.push(panel);
+    }
+    bubble::add_bubbles(&mut panels, &views, &scene);
+    for (panel, PanelInput { detail, .. }) in panels.iter_mut().zip(inputs) {
+        panel.messages = traffic::still_dots(&detail.messages, detail.at, panel, scene.layers);
     }
     Picture {
         scene,

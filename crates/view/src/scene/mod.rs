@@ -57,6 +57,9 @@ pub struct Scene {
     /// Whether it is a step of the tour. That is about one Region alone, so it neither counts the
     /// hidden Regions nor names the subject of its large value.
     pub is_tour: bool,
+    /// Whether each side says in a bubble what it has decided, as in a story. The tour has PD's
+    /// remarks instead.
+    pub shows_decisions: bool,
     /// Whether an author has asked for TiDB. It then stands beside the rows with its way to their
     /// leaders, in place of the tables' names. Trouble with PD adds TiDB above PD's bar instead.
     pub shows_data_path: bool,
@@ -100,6 +103,7 @@ impl Scene {
             compares_releases: true,
             is_authored: false,
             is_tour: false,
+            shows_decisions: false,
             shows_data_path: false,
             marks_menus: false,
             command_words: Vec::new(),

@@ -209,7 +209,7 @@ impl Measurement {
     }
 
     /// Counts depend on the luck of elections and timers, so only another grade is a difference.
-    fn differs_from(self, other: Measurement) -> bool {
+    pub(crate) fn differs_from(self, other: Measurement) -> bool {
         match (self.amount, other.amount) {
             // A count that has stopped growing is no worse than none.
             (Amount::Count(_), Amount::Count(_)) => {

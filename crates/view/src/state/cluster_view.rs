@@ -14,6 +14,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use sim::decision::Decision;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::fault::Links;
 use sim::health::Code;
@@ -22,7 +23,9 @@ use sim::message::GetStoreError;
 pub use sim::pd::unsafe_recovery::StoreProgress as PlanProgress;
 use sim::region::{Peer, PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
-use sim::{DiscardedWrites, Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
+use sim::{
+    DiscardedWrites, Millis, PdMemberId, PeerId, RegionId, ReleaseBehaviors, StoreId, TableId,
+};
 
 use crate::state::affected::AffectedTable;
 use crate::state::findings::Findings;
@@ -41,6 +44,10 @@ pub struct ClusterView {
     /// The number of events so far. The log and the narration at this moment cover only those.
     pub event_count: usize,
     pub log_lines: u64,
+    /// The behaviors of the release that it runs now.
+    pub behaviors: ReleaseBehaviors,
+    /// What PD and the stores have done so far that another release would not have done.
+    pub decisions: Rc<[Decision]>,
     /// The tables that have lost something, or wait for TiFlash.
     pub affected_tables: Rc<[AffectedTable]>,
     /// The indexes of the committed log entries that each Region lost in its latest recovery.

@@ -1,0 +1,160 @@
+//! Chooses the *bubble* of each panel in a story's comparison: the decision that explains why the
+//! large values differ. The store that decided, or PD, says it in place of PD's remark.
+//!
+//! Nothing is searched or played again. A bubble shows one of the [`Decision`]s that the run has
+//! recorded, if it is about what the panel draws and can affect the large value.
+
+use std::cmp::Reverse;
+
+use sim::decision::{Decision, DecisionSubject};
+use sim::fault::Node;
+use sim::release::ReleaseBehavior;
+
+use super::{Panel, PdActivity};
+use crate::ClusterView;
+use crate::scene::{ContrastMeasure, Scene, SceneSubject};
+
+/// Gives each panel its bubble, if it has one. `views` has the cluster of each panel.
+pub(super) fn add_bubbles(panels: &mut [Panel], views: &[&ClusterView], scene: &Scene) {
+    let Some(measure) = story_measure(panels, scene) else { return };
+    let mut candidates: Vec<Vec<&Decision>> = Vec::new();
+    for (panel, view) in panels.iter().zip(views) {
+        let is_candidate = |decision: &&Decision| {
+            tells_apart(decision, view, views)
+                && can_affect(decision, measure, view)
+                && is_drawn(decision, panel, view, scene)
+                && !precedes_running_stage(decision, view)
+        };
+        candidates.push(view.decisions.iter().filter(is_candidate).collect());
+    }
+
+    let Some(topic) = choose_topic(&candidates, scene) else { return };
+    if is_about_dead_learner(topic) && has_remarks_of_tour(panels) {
+        return;
+    }
+    for (panel, own) in panels.iter_mut().zip(&candidates) {
+        // Of an actor's decisions about one subject, the last one counts: a store may first look
+        // for an unknown store, and later stop asking for it.
+        let on_topic = own.iter().filter(|decision| decision.behavior == topic.behavior);
+        let closest = on_topic.max_by_key(|decision| likeness(decision, topic));
+        let Some(decision) = closest else { continue };
+
+        panel.bubble = Some(**decision);
+        // The bubble takes the room between PD and the stores. An outage is told in PD's bar.
+        panel.pd_activity = panel.pd_activity.filter(|activity| activity.is_outage());
+        if scene.subject != SceneSubject::Lookups {
+            panel.lookup = None;
+        }
+    }
+}
+
+/// The measure of the large value, as long as it is the story's and differs between the releases.
+fn story_measure(panels: &[Panel], scene: &Scene) -> Option<ContrastMeasure> {
+    if !scene.shows_decisions || !scene.compares_releases || scene.failed_service.is_some() {
+        return None;
+    }
+    let first = panels.first()?.measurement?;
+    let mut values = panels.iter().filter_map(|panel| panel.measurement);
+    values.any(|value| value.differs_from(first)).then_some(first.measure)
+}
+
+/// Whether the cluster's release would still decide so, and another panel's release would not.
+/// After an upgrade, the decisions of the earlier release remain in the record.
+fn tells_apart(decision: &Decision, view: &ClusterView, views: &[&ClusterView]) -> bool {
+    !decision.differs_in(&view.behaviors)
+        && views.iter().any(|other| decision.differs_in(&other.behaviors))
+}
+
+/// Whether such a decision can make the clusters differ in `measure`.
+fn can_affect(decision: &Decision, measure: ContrastMeasure, view: &ClusterView) -> bool {
+    use ContrastMeasure as M;
+    use ReleaseBehavior as B;
+    let measures: &[ContrastMeasure] = match decision.behavior {
+        B::LearnersOnDemotion | B::OrphanedPeers | B::TiflashReports => &[M::Tiflash, M::Dead],
+        // Giving up a store costs writes only if that store runs.
+        B::NotFound if is_about_running_store(decision, view) => {
+            &[M::Lookups, M::LogLines, M::Blacklisted, M::Unavailable]
+        }
+        B::NotFound | B::TombstoneAnswer => &[M::Lookups, M::LogLines],
+        B::RecoveryTimeout | B::ForcedCommit => &[M::Recovery, M::Unavailable],
+        B::ResidualJoint => &[M::Recovery],
+        B::StoreDeleteCheck => &[M::State],
+        B::MissingLearner => &[M::Tiflash],
+        B::EmptyStore => &[M::State, M::Stopped, M::Unavailable],
+        B::StoredRegions => &[M::Routes, M::Unavailable],
+        B::SnapshotCancel => &[M::Verdict, M::Voters],
+        _ => &[],
+    };
+    measures.contains(&measure)
+}
+
+fn is_about_running_store(decision: &Decision, view: &ClusterView) -> bool {
+    let DecisionSubject::Store(store) = decision.subject else { return false };
+    view.matrix.store(store).is_some_and(|store| !store.is_stopped())
+}
+
+/// Whether the panel draws what the decision is about.
+fn is_drawn(decision: &Decision, panel: &Panel, view: &ClusterView, scene: &Scene) -> bool {
+    match (decision.actor, decision.subject) {
+        (_, DecisionSubject::Region(region)) => {
+            panel.rows().any(|row| row.regions.contains(&region))
+        }
+        // Every store has a card.
+        (Node::Pd, DecisionSubject::Store(_)) => true,
+        (Node::Store(actor), DecisionSubject::Store(target)) => match &panel.lookup {
+            Some(lookup) if scene.subject == SceneSubject::Lookups => {
+                lookup.target == target && panel.columns[lookup.column].stores.contains(&actor)
+            }
+            Some(_) | None => scene.region().is_none_or(|region| {
+                view.matrix.has_member(region, actor) && view.matrix.has_member(region, target)
+            }),
+        },
+    }
+}
+
+/// Whether a recovery has moved on since the decision. PD's remark then tells its stages.
+fn precedes_running_stage(decision: &Decision, view: &ClusterView) -> bool {
+    view.is_recovering() && decision.at <= view.pd.recovery.since
+}
+
+/// The decision that all bubbles are about. The best is one that the other panels have answered,
+/// then one by and about the stores that the scene names, and then the first.
+fn choose_topic<'a>(candidates: &[Vec<&'a Decision>], scene: &Scene) -> Option<&'a Decision> {
+    let rank = |decision: &&Decision| {
+        let best_likeness = |own: &Vec<&Decision>| {
+            let on_topic = own.iter().filter(|other| other.behavior == decision.behavior);
+            on_topic.map(|other| likeness(other, decision)).max()
+        };
+        let names_actor = match decision.actor {
+            Node::Store(store) => scene.stores.contains(&store),
+            Node::Pd => true,
+        };
+        let names_subject = match decision.subject {
+            DecisionSubject::Store(store) => scene.stores.contains(&store),
+            DecisionSubject::Region(_) => true,
+        };
+        let least_likeness = candidates.iter().map(best_likeness).min();
+        (least_likeness, names_actor, names_subject, Reverse(decision.at))
+    };
+    candidates.iter().flatten().copied().max_by_key(rank)
+}
+
+/// Whether two decisions have the same subject, and the same actor. The greater value is closer.
+fn likeness(a: &Decision, b: &Decision) -> (bool, bool) {
+    (a.subject == b.subject, a.actor == b.actor)
+}
+
+fn is_about_dead_learner(decision: &Decision) -> bool {
+    matches!(
+        decision.behavior,
+        ReleaseBehavior::LearnersOnDemotion | ReleaseBehavior::OrphanedPeers
+    )
+}
+
+/// Whether PD says in one panel that a dead learner is in the way, and in another that it has added
+/// a new one. These two remarks count as the bubbles.
+fn has_remarks_of_tour(panels: &[Panel]) -> bool {
+    let remarks = || panels.iter().filter_map(|panel| panel.pd_activity);
+    remarks().any(|remark| matches!(remark, PdActivity::LearnerInTheWay(_)))
+        && remarks().any(|remark| matches!(remark, PdActivity::LearnerAdded(_)))
+}
