@@ -61,7 +61,7 @@ fn a_playing_step_names_what_runs_in_both_releases_and_then_gives_its_result() -
 
     browser.find(".steps .go")?.click()?;
 
-    let first_with_both = "return samples.find(sample => sample.picture.includes('TiKV 6.1.0'))";
+    let first_with_both = "return samples.find(sample => sample.picture.includes('PD 6.1.0'))";
     let playing = browser.execute(first_with_both, &[])?;
     ensure!(playing["isGray"] == true && playing["canReplay"] == false, "{playing}");
     ensure!(has(&playing, "words", "Now: waiting 2 minutes."), "{playing}");

@@ -141,7 +141,10 @@ mod slow {
     fn a_canceled_snapshot_is_drawn_only_in_the_release_that_cancels_it() {
         let moment = &play_story("tikv-18872").moments[1];
         for format in SceneFormat::ALL {
-            assert_eq!(words(moment, format).matches("Snapshot canceled").count(), 1, "{format:?}");
+            assert_eq!(words(moment, format).matches("I canceled the snapshot").count(), 1);
+            let mut alone = moment.clone();
+            alone.panels.truncate(1);
+            assert_drawn(&alone, format, &["Snapshot canceled"]);
         }
     }
 
@@ -149,8 +152,9 @@ mod slow {
     fn a_blacklist_between_running_members_is_drawn_in_their_region() {
         let story = play_story("tikv-19980");
         assert_drawn(&story.moments[2], SceneFormat::Wide, &["5, 6", "is blacklisted"]);
+        assert_drawn(&story.moments[2], SceneFormat::Wide, &["✕ blacklisted"]);
         for format in SceneFormat::ALL {
-            assert_drawn(&story.moments[3], format, &["✕ blacklisted"]);
+            assert_drawn(&story.moments[3], format, &["I blacklisted it"]);
         }
         let picture = story.moments[3].picture(SceneFormat::Wide.size(), Lang::En);
         assert_eq!(picture.panels[1].region_detail.as_ref().expect("a close-up").blacklists, []);

@@ -50,18 +50,15 @@ mod slow {
     /// The two runs act alike up to the first decision, so both meet the same question.
     #[test]
     fn the_other_value_decides_otherwise_at_the_same_moment() {
-        let mut compared = 0;
         for (scenario, releases) in incidents() {
             let [faulty, fixed] = releases.map(Release::behaviors);
-            let Some(&first) = decisions(&scenario, faulty, fixed).first() else { continue };
+            let first = decisions(&scenario, faulty, fixed)[0];
             let changed = first.behavior.set(faulty, first.behavior.get(&fixed));
             let other = decisions(&scenario, changed, faulty)[0];
 
             let question = |decision: Decision| (decision.at, decision.actor, decision.subject);
             assert_eq!(question(other), question(first), "{}", scenario.id);
             assert_ne!(other.choice, first.choice, "{}", scenario.id);
-            compared += 1;
         }
-        assert_eq!(compared, 14);
     }
 }

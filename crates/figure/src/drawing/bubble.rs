@@ -99,9 +99,13 @@ pub(super) fn describe(decision: &Decision, lang: Lang) -> String {
 /// of the stores that PD's bar lists.
 fn wordings(decision: &Decision, lang: Lang) -> [String; 2] {
     let store = match (decision.choice, decision.subject) {
-        (Choice::WaitedForLearner(store), _) | (_, DecisionSubject::Store(store)) => {
-            store.to_string()
-        }
+        (
+            Choice::WaitedForLearner(store)
+            | Choice::CanceledSnapshot(store)
+            | Choice::KeptSnapshot(store),
+            _,
+        )
+        | (_, DecisionSubject::Store(store)) => store.to_string(),
         (_, DecisionSubject::Region(_)) => String::new(),
     };
     keys(decision).map(|key| {
@@ -128,6 +132,11 @@ fn keys(decision: &Decision) -> [&'static str; 2] {
         Choice::BlacklistedTombstone => ["bubble-tombstone-ended", "bubble-tombstone-ended-short"],
         Choice::WaitedPastTimeout => ["bubble-past-timeout", "bubble-past-timeout-short"],
         Choice::GaveUpAtTimeout => ["bubble-at-timeout", "bubble-at-timeout-short"],
+        Choice::SkippedTiflash => ["bubble-skipped-tiflash", "bubble-skipped-tiflash-short"],
+        Choice::AskedTiflash => ["bubble-asked-tiflash", "bubble-asked-tiflash-short"],
+        Choice::ClearedTiflash => ["bubble-cleared-tiflash", "bubble-cleared-tiflash-short"],
+        Choice::CanceledSnapshot(_) => ["bubble-canceled", "bubble-canceled-short"],
+        Choice::KeptSnapshot(_) => ["bubble-kept-snapshot", "bubble-kept-snapshot-short"],
         Choice::WithheldReport => ["bubble-no-report", "bubble-no-report-short"],
         Choice::Reported => ["bubble-report", "bubble-report-short"],
         Choice::WaitedForLearner(_) => ["bubble-awaited-learner", "bubble-awaited-learner-short"],

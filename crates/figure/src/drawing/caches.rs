@@ -220,7 +220,7 @@ pub(super) fn lookup_paths(pen: &Pen<'_>, lookup: &ShownLookup) -> [[Point; 3]; 
     // A store with a bubble asks from the bubble's upper edge.
     let mut lane = pen.layout.pd_gap;
     if let Some(decision) = pen.panel.bubble.filter(|decision| decision.actor != Node::Pd) {
-        lane.height = bubble::band(pen, &decision).top - lane.top;
+        lane.height = bubble::band(pen, &decision).top - lane.top - 0.2 * pen.em;
     }
 
     // `outward` is one em in the direction from PD's end of the arrows to the store's end. The

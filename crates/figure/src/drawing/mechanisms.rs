@@ -83,7 +83,7 @@ fn column_of(detail: &RegionDetail, store: StoreId) -> Option<usize> {
 }
 
 /// Draws a pill on the arc between two columns, with the first of `wordings` that covers no other
-/// text. Draws nothing if all do.
+/// text. Draws nothing if all do, or if a bubble has taken its place.
 fn draw_arc_label(
     pen: &mut Pen<'_>,
     name: ItemName,
@@ -91,6 +91,9 @@ fn draw_arc_label(
     (from, to): (usize, usize),
     body: ReplicaLayout,
 ) {
+    if pen.panel.bubble.is_some() {
+        return;
+    }
     let em = pen.em;
     let (x, y) = point_on_curve(replica_path(pen.layout, body, em, from, to), 0.5);
     // The arc between neighbors may be a straight line, which leaves no room between them.

@@ -57,6 +57,15 @@ pub enum Choice {
     /// Unsafe recovery went on waiting for a store's report after its timeout.
     WaitedPastTimeout,
     GaveUpAtTimeout,
+    /// Unsafe recovery did not ask a TiFlash store for its report.
+    SkippedTiflash,
+    AskedTiflash,
+    /// It then ordered that store to destroy learners.
+    ClearedTiflash,
+    /// A leader canceled the snapshot for the member on this store, because newer entries have
+    /// left its cache.
+    CanceledSnapshot(StoreId),
+    KeptSnapshot(StoreId),
     /// A force leader had only to leave a joint state, and then kept its store from reporting.
     WithheldReport,
     Reported,

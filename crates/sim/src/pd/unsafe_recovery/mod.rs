@@ -323,6 +323,12 @@ impl UnsafeRecovery {
             ..UnsafeRecovery::new(self.behaviors.clone())
         };
         self.enter_stage(now, RecoveryStage::CollectReport, SortedMap::new(), cause, events);
+        for (store, record) in stores.iter() {
+            let is_given_up = record.state == StoreState::Tombstone || record.physically_destroyed;
+            if record.meta.engine == Engine::TiFlash && !is_given_up {
+                self.record_tiflash(now, *store, Choice::AskedTiflash, events);
+            }
+        }
         tombstones
     }
 
@@ -525,6 +531,21 @@ impl UnsafeRecovery {
         Ok(())
     }
 
+    /// Records what PD does with a TiFlash store: `collected` if it collects that store's reports.
+    fn record_tiflash(
+        &self,
+        now: Millis,
+        store: StoreId,
+        collected: Choice,
+        events: &mut EventLog,
+    ) {
+        let subject = DecisionSubject::Store(store);
+        events.decisions.record(now, &self.behaviors, Node::Pd, subject, |reports| match reports {
+            TiflashReports::Skipped => Choice::SkippedTiflash,
+            TiflashReports::Collected => collected,
+        });
+    }
+
     /// Records whether the plans name these orphaned learners.
     fn record_orphans(&self, now: Millis, orphans: &[(RegionId, Peer)], events: &mut EventLog) {
         // A release that lists only voters omits them in any case.
@@ -628,6 +649,7 @@ impl UnsafeRecovery {
             for (store, plan) in &self.plans {
                 let peers = plan.tombstones.iter().map(|region| (*region, *store));
                 self.tombstoned.extend(peers.map(|peer| (peer, event)));
+                self.record_tiflash(now, *store, Choice::ClearedTiflash, events);
             }
         }
     }

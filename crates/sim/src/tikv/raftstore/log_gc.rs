@@ -9,6 +9,7 @@ use super::proposal::Proposal;
 use crate::base::ids::{Millis, SECOND};
 use crate::base::region::Peer;
 use crate::base::release::SnapshotCancel;
+use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::EventKind;
 use crate::runtime::context::Context;
 use crate::runtime::network::SNAPSHOT_MS_PER_MIB;
@@ -90,6 +91,11 @@ impl PeerFsm {
         }
         let first_cached = self.first_cached_index(ctx.now);
         for to in self.members_with_outdated_snapshot(first_cached, ctx.now) {
+            let subject = DecisionSubject::Region(self.region_id());
+            ctx.record_decision(self.store, subject, |cancel| match cancel {
+                SnapshotCancel::WhenOutdated => Choice::CanceledSnapshot(to.store),
+                SnapshotCancel::WhenLogIsCut => Choice::KeptSnapshot(to.store),
+            });
             if ctx.behaviors.is(SnapshotCancel::WhenOutdated) {
                 self.cancel_snapshot(to, ctx);
             }
