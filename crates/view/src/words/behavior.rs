@@ -35,7 +35,7 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
     BehaviorTexts {
         behavior: ReleaseBehavior::OrphanedPeers,
         question: "behavior-orphaned-peers",
-        values: &[("value-ignored", "pd#9624"), ("value-removed", "pd#9554")],
+        values: &[("value-ignored", "pd#9624"), ("value-orphans-listed", "pd#9554")],
     },
     BehaviorTexts {
         behavior: ReleaseBehavior::NotFound,
