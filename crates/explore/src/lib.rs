@@ -10,6 +10,7 @@
 
 mod comparison;
 mod deciding;
+mod fix;
 mod host;
 mod idle_time;
 mod outcome;
@@ -25,7 +26,8 @@ pub use comparison::{
     ReleaseGroup, is_lts,
 };
 pub use deciding::DecidingBehaviors;
+pub use fix::{Fix, FixChange};
 pub use host::{ComparisonProgress, ComparisonStage, ExploreProgress, Host, OneCore};
 pub use outcome::{HarmKind, OutcomeFact, RunOutcome, Settling};
-pub use rerun::Rerun;
+pub use rerun::{Rerun, current_facts};
 pub use search::{Search, SearchFinding, SearchGoal, step_title};

@@ -112,7 +112,7 @@ pub struct OutcomeFact {
 impl OutcomeFact {
     /// Whether the fact is about dead members on stopped or removed stores. Such a fact has no
     /// subject, unlike one about a running store that lacks its replica.
-    pub(crate) fn is_about_members_on_lost_stores(&self) -> bool {
+    pub fn is_about_members_on_lost_stores(&self) -> bool {
         self.kind == HarmKind::DeadMembers && self.subject.is_empty()
     }
 
@@ -142,7 +142,7 @@ impl OutcomeFact {
     }
 
     /// The facts' subjects as "a, b and c", or the first two and the number of the others.
-    pub(crate) fn list_subjects(facts: &[&OutcomeFact], lang: Lang) -> String {
+    pub fn list_subjects(facts: &[&OutcomeFact], lang: Lang) -> String {
         let names: Vec<_> = facts.iter().map(|fact| fact.subject.clone()).collect();
         match &names[..] {
             [] | [_] => names.concat(),
@@ -281,7 +281,10 @@ pub(crate) fn is_recovering(cluster: &Cluster) -> bool {
 
 /// The harms that the cluster has right now. Where possible, they are tested with the conditions
 /// of scenario files.
-fn current_harms(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<OutcomeFact> {
+pub(crate) fn current_harms(
+    cluster: &Cluster,
+    have_lookups_failed: bool,
+) -> SortedSet<OutcomeFact> {
     let mut facts = SortedSet::new();
     let whole_cluster = ""; // The subject of a fact that names no table or store.
     let mut add_if = |kind, subject: &str, is_present| {

@@ -7,7 +7,7 @@ use sim::sorted::SortedSet;
 use sim::{Cluster, EquivalentBehaviors, Millis, Refusal, Release, ReleaseBehaviors, Setup};
 
 use crate::idle_time::{ProgressWatch, play_until_at_rest};
-use crate::outcome::Settling;
+use crate::outcome::{Settling, current_harms};
 use crate::script::ScriptAction;
 use crate::{HarmKind, OutcomeFact, RunOutcome};
 
@@ -88,7 +88,12 @@ impl Rerun {
 
     /// The outcome in one release, with the run's own seed.
     pub fn outcome(&self, release: Release) -> RunOutcome {
-        self.play(release.behaviors(), 0).outcome
+        self.outcome_with(release.behaviors())
+    }
+
+    /// The outcome with any mixture of behaviors, with the run's own seed.
+    pub fn outcome_with(&self, behaviors: ReleaseBehaviors) -> RunOutcome {
+        self.play(behaviors, 0).outcome
     }
 }
 
@@ -130,7 +135,7 @@ impl Playable for Rerun {
         if let Some(command) = unsupported_command(&run) {
             return PlayResult::new(cluster, RunOutcome::NotApplicable(command));
         }
-        add_past_events(&run, &mut facts);
+        add_past_events(&run, 0, &mut facts);
         PlayResult::new(cluster, RunOutcome::Ends(facts))
     }
 }
@@ -149,14 +154,26 @@ fn settle(run: &mut Run) -> SortedSet<OutcomeFact> {
     settling.finish()
 }
 
+/// The facts about one cluster of a run at this moment. Unlike those of a [`RunOutcome`], some of
+/// them may pass. Only a caller that has watched the run knows whether lookups have failed lately.
+pub fn current_facts(
+    run: &Run,
+    cluster_index: usize,
+    have_lookups_failed: bool,
+) -> SortedSet<OutcomeFact> {
+    let mut facts = current_harms(&run.clusters()[cluster_index].cluster, have_lookups_failed);
+    add_past_events(run, cluster_index, &mut facts);
+    facts
+}
+
 /// Adds the facts about what happened during the run: refused commands, and lost Regions.
-fn add_past_events(run: &Run, facts: &mut SortedSet<OutcomeFact>) {
-    for (request, _) in refusals(run) {
+fn add_past_events(run: &Run, cluster_index: usize, facts: &mut SortedSet<OutcomeFact>) {
+    for (request, _) in refusals(run, cluster_index) {
         facts.insert(OutcomeFact { kind: HarmKind::Refused, subject: request.to_string() });
     }
 
     // A Region that was recreated empty has lost its rows, even if nobody wrote to it in the run.
-    let cluster = &run.clusters()[0].cluster;
+    let cluster = &run.clusters()[cluster_index].cluster;
     for table in cluster.tidb().tables() {
         if cluster.client_stats().created_empty_in(table.id) > 0 {
             facts.insert(OutcomeFact { kind: HarmKind::LostWrites, subject: table.name.clone() });
@@ -164,10 +181,11 @@ fn add_past_events(run: &Run, facts: &mut SortedSet<OutcomeFact>) {
     }
 }
 
-/// The requests that the run's only cluster has refused, each with the reason.
-fn refusals(run: &Run) -> impl Iterator<Item = (&Request, &Refusal)> {
-    run.issued().iter().filter_map(|issued| {
-        let Some(scenario::ConsoleOutcome::Refused(refusal)) = &issued.outcomes[0] else {
+/// The requests that a cluster has refused, each with the reason.
+fn refusals(run: &Run, cluster_index: usize) -> impl Iterator<Item = (&Request, &Refusal)> {
+    run.issued().iter().filter_map(move |issued| {
+        let Some(scenario::ConsoleOutcome::Refused(refusal)) = &issued.outcomes[cluster_index]
+        else {
             return None;
         };
         Some((&issued.request, refusal))
@@ -176,7 +194,7 @@ fn refusals(run: &Run) -> impl Iterator<Item = (&Request, &Refusal)> {
 
 /// The first command of the run that the release lacks, or that is not simulated in it.
 fn unsupported_command(run: &Run) -> Option<String> {
-    refusals(run)
+    refusals(run, 0)
         .find(|(_, refusal)| is_unsupported(refusal))
         .map(|(request, _)| request.to_string())
 }

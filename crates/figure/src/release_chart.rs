@@ -206,9 +206,12 @@ fn answer_class(answer: AnswerKind) -> &'static str {
     }
 }
 
-/// A link to GitHub for a name such as `pd#9554`.
 fn pull_request_link(name: &'static str) -> Html {
+    html! { <>{ " " }<a href={pull_request_address(name)}>{ name }</a></> }
+}
+
+/// The address on GitHub for a name such as `pd#9554`.
+pub fn pull_request_address(name: &str) -> String {
     let owner = if name.starts_with("tidb#") { "pingcap" } else { "tikv" };
-    let href = format!("https://github.com/{owner}/{}", name.replace('#', "/pull/"));
-    html! { <>{ " " }<a {href}>{ name }</a></> }
+    format!("https://github.com/{owner}/{}", name.replace('#', "/pull/"))
 }

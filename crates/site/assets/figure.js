@@ -109,7 +109,8 @@ const begin = () => {
     const all = (selector) => [...story.querySelectorAll(selector)];
     const [steps, dots, headline] = [all(".step"), all(".steps li a"), find("h1")];
     const [back, go, stage] = [".back", ".go", ".stage"].map(find);
-    const causes = document.querySelector("#causes, #cures");
+    // "Causes and cures" leads to the first of these sections.
+    const causes = document.querySelector("#fix, #causes, #cures");
     // A remote has no key for full screen, so a single file takes its window as the stage. On a
     // phone it stays a page.
     const stageWindow = matchMedia("(width >= 640px) and (height >= 420px)");

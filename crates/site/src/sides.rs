@@ -10,7 +10,7 @@
 use std::collections::BTreeMap;
 use std::thread;
 
-use explore::{Comparison, OneCore, ReleaseAnswer, Rerun};
+use explore::{Comparison, Fix, OneCore, ReleaseAnswer, Rerun};
 use scenario::{SavedRun, Scenario, library};
 use serde_json::json;
 use sim::release::ReleaseMatch;
@@ -23,6 +23,14 @@ const TABLE: &str = include_str!("../sides.txt");
 pub fn recorded(id: &str) -> Option<Comparison> {
     let (_, rest) = TABLE.split_once(&format!("\n# {id}\n"))?;
     Comparison::parse(rest.split("\n\n").next()?)
+}
+
+/// The fix of an incident of the library. `None` for any other scenario, also for a changed copy.
+pub fn recorded_fix(scenario: &Scenario) -> Option<Fix> {
+    if !library::contains(scenario) {
+        return None;
+    }
+    recorded(&scenario.id)?.fix(scenario)
 }
 
 /// Simulates the whole library, and returns the content of `sides.txt`.

@@ -1,9 +1,11 @@
-//! The content of a story's page: its steps, its outcome in every release, and its ending.
+//! The content of a story's page: its steps, what its fix changes, its outcome in every release,
+//! and its ending.
 //!
 //! A story is a played scenario. `moments` are its steps, already rendered as HTML, and
 //! `comparison` is its outcome in every release.
 
 mod ending;
+mod fix;
 mod last_slide;
 mod procedure;
 mod steps;
@@ -19,6 +21,7 @@ use crate::pages::PageContext;
 use ending::ending;
 pub(crate) use ending::{cure_result, cures_heading};
 use figure::{Story, terms};
+use fix::fix_section;
 pub(crate) use steps::render_moments;
 use steps::steps;
 
@@ -32,6 +35,7 @@ pub(crate) fn full_content(
     html! {
         <main>
             { steps(story, moments, comparison, place) }
+            { fix_section(story, place) }
             { release_chart_section(story, comparison, place) }
             { ending(story, place) }
             { crate::embedding::section(story, place) }
@@ -50,7 +54,9 @@ pub(crate) fn standalone_content(
     let glossary_entries = terms::linked_terms().map(|(entry, _)| entry).collect();
     html! {
         <main>
-            { steps(story, moments, comparison, place) }{ ending(story, place) }
+            { steps(story, moments, comparison, place) }
+            if !place.is_embedded { { fix_section(story, place) } }
+            { ending(story, place) }
             if !place.has_site {
                 <section>
                     <h2>{ place.lang.text("glossary") }</h2>

@@ -39,12 +39,15 @@ motion-less = Reduced
 glossary = Glossary
 cluster-with-bug = with the bug
 cluster-fixed = with the fix
+cluster-with-only = with only { $changes }
+cluster-with-proposal = with only our proposal
 release = Release
 release-pickers = { $count ->
     [one] Release:
    *[other] Releases:
 }
 release-custom = Custom
+release-patched = { $release } + patch
 release-others = Previews and branches
 release-same = { $given } behaves like { $known }.
 release-newer = { $given } is newer than the releases known here. It is simulated as { $known }.

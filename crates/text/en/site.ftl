@@ -71,6 +71,18 @@ cure-wait-zones = Wait until the number of zones with a replica is { $bound } fo
 cure-wait-progress = Wait until the TiFlash progress of { $table } is { $bound }%
 cure-wait-operators = Wait until the number of running operators is { $bound }
 site-causes = Why it came to this
+site-fix = What the fix changes
+site-fix-before = a build before { $next }
+site-fix-pull-request = Pull request { $name }
+site-fix-proposed = Our proposal, not in any release
+site-fix-simulated = { $count ->
+    [one] Simulated: with this change alone, the release with the bug ends like the one with the fix.
+   *[other] Simulated: the release with the bug needs both changes to end like the one with the fix.
+}
+site-fix-play = { $count ->
+    [one] Play { $release } with only this change
+   *[other] Play { $release } with only these changes
+}
 site-cures = What you can do now, simulated on { $release }
 site-prevention = What prevents it, tried on { $release }
 site-show-moment = Show this moment

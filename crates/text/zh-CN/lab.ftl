@@ -39,12 +39,15 @@ motion-less = 减弱
 glossary = 术语表
 cluster-with-bug = 存在缺陷
 cluster-fixed = 已修复
+cluster-with-only = 仅加入 { $changes }
+cluster-with-proposal = 仅加入我们的建议
 release = 版本
 release-pickers = { $count ->
     [one] 版本：
    *[other] 版本：
 }
 release-custom = 自定义
+release-patched = { $release } + 补丁
 release-others = 预览版和分支
 release-same = { $given } 的行为与 { $known } 相同。
 release-newer = { $given } 比此处已知的版本更新，按 { $known } 模拟。

@@ -59,6 +59,18 @@ cure-wait-zones = 等到 { $table } 每个 Region 的副本所在的可用区数
 cure-wait-progress = 等到 { $table } 的 TiFlash 同步进度为 { $bound }%
 cure-wait-operators = 等到运行中的 operator 数为 { $bound }
 site-causes = 为什么会这样
+site-fix = 修复改变了什么
+site-fix-before = { $next } 之前的版本
+site-fix-pull-request = PR { $name }
+site-fix-proposed = 这是我们的建议，尚未进入任何版本
+site-fix-simulated = { $count ->
+    [one] 模拟结果：只加入这一项改动，含有 bug 的版本就和修复后的版本结局相同。
+   *[other] 模拟结果：两项改动都加入后，含有 bug 的版本才和修复后的版本结局相同。
+}
+site-fix-play = { $count ->
+    [one] 只加入这项改动，运行 { $release }
+   *[other] 只加入这些改动，运行 { $release }
+}
 site-cures = 现在可以怎么做（在 { $release } 上模拟）
 site-prevention = 如何提前避免（在 { $release } 上模拟）
 site-show-moment = 查看对应步骤

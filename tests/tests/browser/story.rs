@@ -218,6 +218,33 @@ fn the_next_button_keeps_its_place_and_size_in_every_step_and_story() -> Result<
 }
 
 #[test]
+fn causes_and_cures_lead_to_the_fix_whose_link_plays_only_that_change() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../incidents/tikv-18197.html#step-4")?;
+    browser.find(".story.live + #fix")?;
+    press(&browser, ".go")?;
+    let top = browser
+        .execute("return document.querySelector('#fix h2').getBoundingClientRect().top", &[])?;
+    ensure!(top.as_f64().is_some_and(|top| (0.0..100.0).contains(&top)), "the heading is at {top}");
+    browser.find("#fix a[href='https://github.com/tikv/tikv/pull/18211']")?;
+
+    browser.find(".fix-trial a")?.click()?;
+    let panel_text = |cluster: usize| -> Result<String> {
+        let script = "return document.querySelector(arguments[0]).textContent";
+        let panel = format!(".picture [data-world='{cluster}']");
+        browser.find(&panel)?;
+        Ok(browser.execute(script, &[json!(panel)])?.to_string())
+    };
+    let faulty = panel_text(0)?;
+    ensure!(faulty.contains("TiKV 8.5.0") && faulty.contains("Failed"), "{faulty}");
+    let patched = panel_text(1)?;
+    for part in ["TiKV 8.5.0 + patch", "with only tikv#18211", "Finished"] {
+        ensure!(patched.contains(part), "{patched}");
+    }
+    Ok(())
+}
+
+#[test]
 fn an_unknown_step_is_answered_with_those_there_are() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../embed/tikv-18440.html?step=99")?;

@@ -13,6 +13,7 @@ mod evidence;
 mod exports;
 mod figure;
 mod first_view;
+mod fix;
 mod judgement;
 mod labels;
 mod message_labels;

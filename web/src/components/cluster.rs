@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use figure::action_bar::{release_caption, zoom_switch};
-use scenario::ClusterTarget;
+use scenario::{ClusterConfig, ClusterTarget};
 use sim::Release;
 use text::text;
 use view::scene::{Layer, Layers, ZoomLevel};
@@ -22,7 +22,7 @@ use crate::model::Model;
 use crate::model::choices::settings::RegionDisplay;
 use crate::model::choices::viewing::ViewMsg;
 use crate::model::messages::{GuideMsg, Msg};
-use crate::model::runs::names::cluster_letter;
+use crate::model::runs::names::{cluster_letter, release_name};
 
 /// The height that a heatmap's heading and legend take, in pixels.
 const HEATMAP_MARGIN: f64 = 76.0;
@@ -182,17 +182,18 @@ pub(crate) fn release_pickers(model: &Model, send: &Callback<Msg>) -> Html {
     if model.state().has_folded_actions() {
         return Html::default();
     }
-    let picker = |(index, chosen): (usize, Option<Release>)| {
-        memo(
-            release_picker,
-            ReleaseProps { lang: model.choices.lang, index, chosen, send: send.clone() },
-        )
+    let lang = model.choices.lang;
+    let session = model.runs.on_screen();
+    let picker = |(index, config): (usize, &ClusterConfig)| {
+        let name = release_name(session.run().scenario(), config, lang);
+        let props = ReleaseProps { lang, index, chosen: config.release, name, send: send.clone() };
+        memo(release_picker, props)
     };
-    let releases = model.runs.on_screen().releases();
+    let configs = session.behaviors();
     html! {
         <>
-            { release_caption(releases.len(), model.choices.lang) }
-            { for releases.into_iter().enumerate().map(picker) }
+            { release_caption(configs.len(), lang) }
+            { for configs.iter().enumerate().map(picker) }
         </>
     }
 }
@@ -203,27 +204,26 @@ struct ReleaseProps {
     index: usize,
     /// `None` for behaviors that no release has.
     chosen: Option<Release>,
+    name: String,
     send: Callback<Msg>,
 }
 
 /// The release's short name, under a transparent dropdown whose options name ranges of releases.
 fn release_picker(props: &ReleaseProps) -> Html {
-    let ReleaseProps { lang, index, chosen, ref send } = *props;
+    let ReleaseProps { lang, index, chosen, ref name, ref send } = *props;
     let onchange = send_if_some(send, move |event: yew::Event| {
         let release = Release::from_name(&effects::target_value(&event))?;
         Some(Msg::SetRelease(index, release))
     });
     html! {
         <span class="release-choice">
-            <span aria-hidden="true">
-                { chosen.map_or(lang.text("release-custom"), Release::name) }
-            </span>
+            <span aria-hidden="true">{ name }</span>
             <select {onchange}
                 aria-label={format!("{} {}", lang.text("release"), cluster_letter(index))}
                 data-testid={format!("release-{index}")} data-release={chosen.map(Release::name)}>
                 { release_options(chosen, lang) }
                 if chosen.is_none() {
-                    <option value="" selected=true>{ lang.text("release-custom") }</option>
+                    <option value="" selected=true>{ name }</option>
                 }
             </select>
         </span>

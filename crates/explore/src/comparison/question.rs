@@ -10,7 +10,7 @@ use sim::release::{NotFound, ReleaseBehavior};
 use sim::sorted::SortedSet;
 
 use super::{Boundary, Comparison, ReleaseGroup};
-use crate::{HarmKind, OutcomeFact};
+use crate::{Fix, HarmKind, OutcomeFact};
 
 /// The incident that shows why a fix was reverted. There is only one such fix.
 const REVERT_INCIDENT_ID: &str = "tikv-19980";
@@ -117,6 +117,22 @@ impl Comparison {
     pub fn first_fixed(&self, story: &Scenario) -> Option<Release> {
         let question = self.question(story);
         question.fixed_in(question.advised_upgrade(story.releases[0])?)
+    }
+
+    /// The behaviors that end a story's own harm in its second release. `None` unless its first
+    /// release has that harm, and its second has not.
+    pub fn fix(&self, story: &Scenario) -> Option<Fix> {
+        let [faulty, fixed] = story.releases.pair()?;
+        let question = self.question(story);
+        if !question.answer(faulty).is_affected() || question.answer(fixed).is_affected() {
+            return None;
+        }
+        // The harm can end several times between the two releases. In tikv-17875, 8.5.7 ends it,
+        // 8.5.8 brings it back, and the proposed fix ends it again. The last change is the one
+        // that the second release has.
+        let is_between = |boundary: &&Boundary| boundary.from >= faulty && boundary.to <= fixed;
+        let boundary = question.boundaries().filter(is_between).last()?;
+        Some(Fix { faulty, fixed, behaviors: boundary.behaviors.behaviors.clone() })
     }
 }
 

@@ -81,6 +81,11 @@ pub struct SimulatedCluster {
 }
 
 impl SimulatedCluster {
+    /// The release and the behaviors that it runs now.
+    pub fn config(&self) -> ClusterConfig {
+        ClusterConfig { release: self.release, behaviors: self.cluster.behaviors() }
+    }
+
     /// Applies a command. An accepted upgrade also changes the release.
     fn apply(&mut self, command: &Command) -> ConsoleOutcome {
         match self.cluster.apply(command) {

@@ -8,7 +8,7 @@ use super::Choices;
 use super::notice::Notice;
 use crate::model::runs::Runs;
 use crate::model::runs::branches::{BranchHistory, BranchRow};
-use crate::model::runs::names::{cluster_name, name_from_releases};
+use crate::model::runs::names::{cluster_name, name_from_configs};
 
 /// All that the screen is derived from. It only reads.
 #[derive(Clone, Copy)]
@@ -43,9 +43,10 @@ impl<'a> State<'a> {
     /// The names of the clusters in a branch, which may run other releases than the shown one.
     pub(crate) fn branch_cluster_names(self, number: u32) -> Vec<String> {
         let Some(branch) = self.runs.saved(number) else { return self.cluster_names() };
-        let releases: Vec<_> = branch.record.clusters.iter().map(|config| config.release).collect();
-        (0..releases.len())
-            .map(|cluster| name_from_releases(&releases, cluster, self.choices.lang))
+        let scenario = self.runs.on_screen().run().scenario();
+        let configs = &branch.record.clusters;
+        (0..configs.len())
+            .map(|cluster| name_from_configs(scenario, configs, cluster, self.choices.lang))
             .collect()
     }
 

@@ -1,22 +1,33 @@
 //! The names of a run's clusters.
 
-use scenario::Run;
+use explore::Fix;
+use scenario::{ClusterConfig, Run, Scenario};
 use sim::Release;
 use view::Lang;
 
 pub(crate) fn cluster_name(run: &Run, cluster: usize, lang: Lang) -> String {
-    let releases: Vec<_> = run.clusters().iter().map(|simulated| simulated.release).collect();
-    name_from_releases(&releases, cluster, lang)
+    let configs: Vec<_> = run.clusters().iter().map(|simulated| simulated.config()).collect();
+    name_from_configs(run.scenario(), &configs, cluster, lang)
 }
 
-/// A cluster's release, or "Custom" for behaviors that no release has, followed by its suffix.
-pub(crate) fn name_from_releases(
-    releases: &[Option<Release>],
+/// A cluster's release, followed by its suffix.
+pub(crate) fn name_from_configs(
+    scenario: &Scenario,
+    configs: &[ClusterConfig],
     cluster: usize,
     lang: Lang,
 ) -> String {
-    let name = releases[cluster].map_or(lang.text("release-custom"), Release::name);
-    format!("{name}{}", cluster_suffix(releases, cluster))
+    let releases: Vec<_> = configs.iter().map(|config| config.release).collect();
+    release_name(scenario, &configs[cluster], lang) + &cluster_suffix(&releases, cluster)
+}
+
+/// The name of a release. Behaviors that no release has are "Custom", unless they are those of the
+/// scenario's faulty release with a part of its fix.
+pub(crate) fn release_name(scenario: &Scenario, config: &ClusterConfig, lang: Lang) -> String {
+    match Fix::from_mixture(config, scenario) {
+        Some(fix) => fix.patched_name(lang),
+        None => config.release.map_or(lang.text("release-custom"), Release::name).to_owned(),
+    }
 }
 
 /// The letter that tells a cluster from others of its release, as in ` (B)`. Otherwise empty.

@@ -592,13 +592,7 @@ impl Session {
 
     /// The release and the behaviors of each cluster.
     pub(crate) fn behaviors(&self) -> Vec<ClusterConfig> {
-        let clusters = self.run.clusters().iter();
-        clusters
-            .map(|simulated| ClusterConfig {
-                release: simulated.release,
-                behaviors: simulated.cluster.behaviors(),
-            })
-            .collect()
+        self.run.clusters().iter().map(|simulated| simulated.config()).collect()
     }
 
     /// Whether the clusters are exactly those that the scenario compares. This is asked in every
@@ -606,12 +600,7 @@ impl Session {
     pub(crate) fn has_scenario_releases(&self) -> bool {
         let clusters = self.run.clusters().iter();
         let releases = self.scenario.releases.into_iter();
-        clusters
-            .map(|simulated| ClusterConfig {
-                release: simulated.release,
-                behaviors: simulated.cluster.behaviors(),
-            })
-            .eq(releases.map(ClusterConfig::from_release))
+        clusters.map(|simulated| simulated.config()).eq(releases.map(ClusterConfig::from_release))
     }
 }
 

@@ -1,11 +1,14 @@
 //! Lays the focus's scene out as a `Picture`. A *panel* is one cluster's part of the picture.
 
+use explore::Fix;
 use figure::drawing::Drawing;
 use figure::staging::{self, ShownPanels};
-use scenario::Run;
+use scenario::{Run, Scenario};
 use sim::{RegionId, StoreId};
+use text::text;
 use view::picture::{
-    Arrangement, ClickTarget, PanelInput, Picture, PictureFocus, RaftDetail, Size, recompose,
+    Arrangement, ClickTarget, Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size,
+    recompose,
 };
 use view::scene::Scene;
 use view::{EntityRef, Lang};
@@ -94,11 +97,16 @@ impl Composer<'_> {
         let panel_input = |(&cluster, detail)| {
             let release = releases[cluster];
             let spec = ended_step.and_then(|step| staging::spec_for_release(step, release));
-            let mut heading =
-                staging::panel_heading(scenario, spec, release, self.state.choices.lang);
+            let lang = self.state.choices.lang;
+            let mut heading = staging::panel_heading(scenario, spec, release, lang);
+            if let Some(fix) =
+                Fix::from_mixture(&session.run().clusters()[cluster].config(), scenario)
+            {
+                heading = patched_heading(scenario, &fix, lang);
+            }
             heading.release += &cluster_suffix(&releases, cluster);
             if !scene.compares_releases {
-                heading.role = self.state.choices.lang.text("cluster-own-commands").to_owned();
+                heading.role = lang.text("cluster-own-commands").to_owned();
             }
             // A panel that stands for all clusters names no release.
             let heading = (self.focus.sides != ShownPanels::Shared).then_some(heading);
@@ -185,4 +193,10 @@ impl Composer<'_> {
         let view = self.focus.first_view(self.state.runs);
         self.focus.scene.link_to(EntityRef::Region(region), view).is_none().then_some(region)
     }
+}
+
+/// The heading of the faulty release with a fix: "TiKV 8.5.0 + patch", "with only tikv#18211".
+fn patched_heading(scenario: &Scenario, fix: &Fix, lang: Lang) -> Heading {
+    let release = staging::panel_heading(scenario, None, Some(fix.faulty), lang).release;
+    Heading { release: text!(lang, "release-patched", release), role: fix.patched_role(lang) }
 }

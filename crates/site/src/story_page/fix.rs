@@ -1,0 +1,71 @@
+//! The section "What the fix changes", which comes first below a story of the library.
+
+use explore::{Fix, FixChange};
+use figure::Story;
+use figure::release_chart::pull_request_address;
+use sim::Release;
+use text::{Lang, text};
+use yew::{Html, html};
+
+use crate::pages::PageContext;
+use crate::sides;
+
+/// Each behavior that decides the story, and a link that tries them in the lab. Empty for a story
+/// that is not the library's.
+pub(super) fn fix_section(story: &Story, place: PageContext<'_>) -> Html {
+    let Some(fix) = sides::recorded_fix(&story.scenario) else { return Html::default() };
+    let lang = place.lang;
+    let changes = fix.changes(lang);
+    let count = changes.len();
+    let release = release_name(fix.faulty, lang);
+    let address = format!("#{}", fix.trial_run(&story.scenario).to_link());
+    html! {
+        <section class="fix" id="fix">
+            <h2>{ lang.text("site-fix") }</h2>
+            { for changes.iter().map(|change| change_html(&fix, change, lang)) }
+            <p class="fix-row fix-trial">
+                <span>{ text!(lang, "site-fix-simulated", count) }</span>
+                <a href={place.lab_link(&address)}>
+                    { text!(lang, "site-fix-play", release, count) }
+                </a>
+            </p>
+        </section>
+    }
+}
+
+/// A behavior's question, where its change comes from, and the answers of both releases.
+fn change_html(fix: &Fix, change: &FixChange, lang: Lang) -> Html {
+    html! {
+        <div class="fix-change">
+            <div class="fix-row">
+                <h3>{ change.question }</h3>
+                if fix.is_proposed() {
+                    <span>{ lang.text("site-fix-proposed") }</span>
+                } else if let Some(name) = change.pull_request {
+                    <a href={pull_request_address(name)}>
+                        { text!(lang, "site-fix-pull-request", name) }
+                    </a>
+                }
+            </div>
+            <dl>
+                <div class="fix-before">
+                    <dt>{ release_name(fix.faulty, lang) }</dt>
+                    <dd>{ change.faulty_answer }</dd>
+                </div>
+                <div class="fix-after">
+                    <dt>{ release_name(fix.fixed, lang) }</dt>
+                    <dd>{ change.fixed_answer }</dd>
+                </div>
+            </dl>
+        </div>
+    }
+}
+
+/// The name of a release without a program, because a fix can change both TiKV and PD.
+fn release_name(release: Release, lang: Lang) -> String {
+    match (release, release.name().strip_prefix("before-")) {
+        (Release::Proposed | Release::Master, _) => figure::release_label(release, lang),
+        (_, Some(next)) => text!(lang, "site-fix-before", next),
+        (_, None) => release.name().to_owned(),
+    }
+}

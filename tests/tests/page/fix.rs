@@ -1,0 +1,62 @@
+//! "What the fix changes": each incident's deciding behaviors, and the run that its link opens.
+
+mod slow {
+    use explore::{Fix, Rerun};
+    use scenario::{SavedRun, library};
+    use site::sides;
+    use view::Lang;
+
+    #[test]
+    fn with_only_its_fix_each_incident_ends_like_its_fixed_release() {
+        for id in library::incident_ids() {
+            let story = library::load(id).expect("it is in the library");
+            let fix = sides::recorded_fix(&story).unwrap_or_else(|| panic!("{id} has no fix"));
+            let linked = SavedRun::from_link(&fix.trial_run(&story).to_link()).expect("it opens");
+            let [unchanged, patched] = linked.record.clusters[..] else { panic!("{id}: not two") };
+            assert_eq!(unchanged.release, Some(fix.faulty), "{id}");
+            assert_eq!(Fix::from_mixture(&patched, &story).as_ref(), Some(&fix), "{id}: its name");
+
+            // The harms in which the story's own releases differ.
+            let comparison = sides::recorded(id).expect("each incident is recorded");
+            let [faulty_facts, fixed_facts] = [fix.faulty, fix.fixed].map(|release| {
+                comparison.group(release).and_then(|group| group.outcome.facts()).expect("it plays")
+            });
+            let harms: Vec<_> =
+                faulty_facts.difference(fixed_facts).filter(|fact| fact.is_harm()).collect();
+
+            let rerun = Rerun::from_saved(linked);
+            let has_harm = |behaviors| {
+                let outcome = rerun.outcome_with(behaviors);
+                harms.iter().any(|harm| outcome.has(harm))
+            };
+            assert!(
+                has_harm(unchanged.behaviors),
+                "{id}: the faulty release has none of {harms:?}"
+            );
+            let outcome = rerun.outcome_with(patched.behaviors);
+            assert!(!harms.iter().any(|harm| outcome.has(harm)), "{id}: {outcome:?}");
+            assert_eq!(outcome, rerun.outcome(fix.fixed), "{id}");
+
+            // The page says of two changes that both are needed, and it has no words for three.
+            assert!(fix.behaviors.len() <= 2, "{id}: {fix:?}");
+            if fix.behaviors.len() == 2 {
+                for behavior in &fix.behaviors {
+                    let half = Fix { behaviors: vec![*behavior], ..fix.clone() };
+                    assert!(has_harm(half.patched_behaviors()), "{id}: {behavior:?} is enough");
+                }
+            }
+
+            for change in fix.changes(Lang::En) {
+                assert_eq!(change.pull_request.is_none(), fix.is_proposed(), "{id}: {change:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_changed_copy_of_an_incident_has_no_recorded_fix() {
+    let mut story = scenario::library::load("tikv-18197").expect("it is in the library");
+    assert!(site::sides::recorded_fix(&story).is_some());
+    story.steps.pop();
+    assert_eq!(site::sides::recorded_fix(&story), None);
+}
