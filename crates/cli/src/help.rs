@@ -34,6 +34,7 @@ pub(crate) const RUN: Examples = &[
 ];
 pub(crate) const CONTRAST: Examples = &[
     ("regionscope contrast 18440", "Compare the releases before and after the fix"),
+    ("regionscope contrast 18440 --full", "Also print the equal values and every expectation"),
     ("regionscope contrast mine.scn --a 7.5.0 --b 8.5.8", "Compare two releases of your choice"),
 ];
 pub(crate) const RELEASES: Examples = &[

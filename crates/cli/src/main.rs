@@ -70,7 +70,7 @@ enum CliCommand {
     /// Run a scenario in one release, and print its commands, their answers and the outcome
     #[command(after_help = help::examples_and_exit_codes(help::RUN))]
     Run(run::Options),
-    /// Run a scenario in two releases, and print both outcomes and the first difference
+    /// Run a scenario in two releases, and say how they end differently, and why
     #[command(after_help = help::examples_and_exit_codes(help::CONTRAST))]
     Contrast(contrast::Options),
     /// Run a scenario in every release, and report which releases are affected

@@ -15,18 +15,18 @@ use view::words::clock::Elapsed;
 use crate::ExitReason;
 use crate::source::has_played_whole_scenario;
 use crate::terminal::{BAD, BOLD, GOOD};
+use crate::wrap::{fill, wrap};
 
 /// The name and the value of one line of the report, such as `unsafe recovery` and `Finished`.
 pub(crate) type ReportFact = (String, String);
 
-/// The heading of a cluster, such as `TiKV 8.5.2`.
-pub(crate) fn cluster_heading(summary: &ClusterSummary) -> String {
-    format!("TiKV {}", summary.release.unwrap_or("with changed behavior"))
-}
+/// The name of the fact that reports a defect of the simulation.
+pub(crate) const BROKEN_INVARIANT: &str = "broken invariant";
 
-/// Prints a cluster's heading, and a line for each of its facts.
+/// Prints a cluster's heading, such as `TiKV 8.5.2`, and a line for each of its facts.
 pub(crate) fn print_facts(summary: &ClusterSummary, out: &mut impl Write) -> io::Result<()> {
-    writeln!(out, "\n{BOLD}{}{BOLD:#}", cluster_heading(summary))?;
+    let release = summary.release.unwrap_or("with changed behavior");
+    writeln!(out, "\n{BOLD}TiKV {release}{BOLD:#}")?;
     let facts = facts(summary);
     let name_width = facts.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
     for (name, value) in &facts {
@@ -71,7 +71,7 @@ pub(crate) fn facts(summary: &ClusterSummary) -> Vec<ReportFact> {
     // Only the first broken invariant is named, and the others are counted.
     if let [first, rest @ ..] = summary.invariants.broken.as_slice() {
         let more = if rest.is_empty() { String::new() } else { format!(" (+{})", rest.len()) };
-        facts.push(fact("broken invariant", format!("{first}{more}: a defect of regionscope")));
+        facts.push(fact(BROKEN_INVARIANT, format!("{first}{more}: a defect of regionscope")));
     }
     facts
 }
@@ -186,29 +186,76 @@ impl ExpectationResult {
     pub(crate) fn print(
         all: &[ExpectationResult],
         run: &Run,
+        width: usize,
         out: &mut impl Write,
     ) -> io::Result<()> {
-        let scenario = run.scenario();
-        if !has_played_whole_scenario(run) && !scenario.expectations.is_empty() {
-            let end = Elapsed(scenario.end);
-            writeln!(
-                out,
-                "\nWhat the scenario expects was not checked: that applies at its end, {end}."
-            )?;
+        if let Some(note) = unchecked_note(run) {
+            writeln!(out, "\n{}", fill("", &note, width))?;
         }
+        for expected in all {
+            expected.print_checks(expected.checks.iter(), width, out)?;
+        }
+        Ok(())
+    }
 
-        for ExpectationResult { release, text, checks } in all {
-            writeln!(out, "\n{BOLD}Expected of {release}{BOLD:#}  {text}")?;
-            for ConditionResult { condition, as_expected } in checks {
-                if *as_expected {
-                    writeln!(out, "  {GOOD}as expected{GOOD:#}      {condition}")?;
-                } else {
-                    writeln!(out, "  {BAD}NOT as expected{BAD:#}  {condition}")?;
-                }
+    /// Prints only the conditions that were not met, each below its expectation.
+    pub(crate) fn print_unmet(
+        all: &[ExpectationResult],
+        width: usize,
+        out: &mut impl Write,
+    ) -> io::Result<()> {
+        for expected in all {
+            if expected.checks.iter().any(|check| !check.as_expected) {
+                let unmet = expected.checks.iter().filter(|check| !check.as_expected);
+                expected.print_checks(unmet, width, out)?;
             }
         }
         Ok(())
     }
+
+    /// A sentence that says how many conditions were met, or that they did not apply to this run.
+    /// `None` if the scenario expects nothing of these releases.
+    pub(crate) fn summary(all: &[ExpectationResult], run: &Run) -> Option<String> {
+        let checks: Vec<_> = all.iter().flat_map(|expected| &expected.checks).collect();
+        let unmet_count = checks.iter().filter(|check| !check.as_expected).count();
+        Some(match (checks.len(), unmet_count) {
+            (0, _) => return unchecked_note(run),
+            (1, 0) => "The expectation is met.".to_owned(),
+            (1, _) => "The expectation is not met.".to_owned(),
+            (count, 0) => format!("All {count} expectations are met."),
+            (count, 1) => format!("1 of {count} expectations is not met."),
+            (count, _) => format!("{unmet_count} of {count} expectations are not met."),
+        })
+    }
+
+    fn print_checks<'a>(
+        &self,
+        checks: impl Iterator<Item = &'a ConditionResult>,
+        width: usize,
+        out: &mut impl Write,
+    ) -> io::Result<()> {
+        let heading = format!("{BOLD}Expected of {}{BOLD:#}  {}", self.release, self.text);
+        writeln!(out, "\n{}", wrap(&heading, width).join("\n"))?;
+        for ConditionResult { condition, as_expected } in checks {
+            let result = if *as_expected {
+                format!("  {GOOD}as expected{GOOD:#}      ")
+            } else {
+                format!("  {BAD}NOT as expected{BAD:#}  ")
+            };
+            writeln!(out, "{}", fill(&result, condition, width))?;
+        }
+        Ok(())
+    }
+}
+
+/// The note that a scenario's `expect` lines do not apply to this run, if that is so.
+fn unchecked_note(run: &Run) -> Option<String> {
+    let scenario = run.scenario();
+    if has_played_whole_scenario(run) || scenario.expectations.is_empty() {
+        return None;
+    }
+    let end = Elapsed(scenario.end);
+    Some(format!("What the scenario expects was not checked: that applies at its end, {end}."))
 }
 
 #[cfg(test)]

@@ -108,7 +108,7 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
     } else {
         print_transcript(&mut out, &run, commands, options)?;
         report::print_facts(&summary, &mut out)?;
-        ExpectationResult::print(&expected, &run, &mut out)?;
+        ExpectationResult::print(&expected, &run, terminal::width(), &mut out)?;
         if !failures.is_empty() {
             writeln!(out, "\n{BAD}Failed{BAD:#}\n  {}", failures.join("\n  "))?;
         }

@@ -150,13 +150,18 @@ pub(crate) struct FinishedRun {
 /// Whether a run has played the unchanged scenario to its end. Only then do its `expect` lines
 /// apply.
 pub(crate) fn has_played_whole_scenario(run: &Run) -> bool {
+    let has_ended = run.next_step().is_none() && run.is_idle() && run.now() >= run.scenario().end;
+    has_ended && has_only_required_steps(run)
+}
+
+/// Whether a run has had no input but the scenario's steps that are not optional.
+pub(crate) fn has_only_required_steps(run: &Run) -> bool {
     let scenario = run.scenario();
     let starts_required_step = |input: &RecordedInput| match input.action {
         RunInput::StartStep(step) => !scenario.steps[step].optional,
         RunInput::Issue { .. } | RunInput::SetBehaviors { .. } | RunInput::NameCause(_) => false,
     };
-    let has_ended = run.next_step().is_none() && run.is_idle() && run.now() >= scenario.end;
-    has_ended && run.record().inputs.iter().all(starts_required_step)
+    run.record().inputs.iter().all(starts_required_step)
 }
 
 /// Opens a run like [`open()`]. If it is from a link that records an outcome, this also replays it,

@@ -82,13 +82,17 @@ pub(crate) fn print_note(text: &str) {
     let _ = writeln!(anstream::stderr(), "{text}");
 }
 
-/// The width at which to wrap text: `COLUMNS`, or else the terminal's width. Without either, as in
-/// a pipe, it is unlimited.
+/// The width at which to wrap text. It is unlimited unless it is [known](known_width).
 pub(crate) fn width() -> usize {
+    known_width().unwrap_or(usize::MAX)
+}
+
+/// `COLUMNS`, or else the terminal's width. `None` without either, as in a pipe.
+pub(crate) fn known_width() -> Option<usize> {
     let from_env = std::env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok());
     let from_terminal = || {
         let (terminal_size::Width(columns), _) = terminal_size::terminal_size_of(io::stdout())?;
         Some(usize::from(columns))
     };
-    from_env.or_else(from_terminal).filter(|width| *width > 0).unwrap_or(usize::MAX)
+    from_env.or_else(from_terminal).filter(|width| *width > 0)
 }

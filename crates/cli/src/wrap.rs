@@ -16,12 +16,25 @@ const NUMBERED_NOUNS: [&str; 5] = ["TiKV", "TiFlash", "store", "Region", "table"
 /// The lines of `text`, all but the first indented by two spaces. A word that is wider than `width`
 /// stays whole.
 pub(crate) fn wrap(text: &str, width: usize) -> Vec<Cow<'_, str>> {
-    let options = Options::new(width)
-        .subsequent_indent("  ")
+    textwrap::wrap(text, options(width).subsequent_indent("  "))
+}
+
+/// The lines of `text`, for a cell of a table.
+pub(crate) fn wrap_unindented(text: &str, width: usize) -> Vec<Cow<'_, str>> {
+    textwrap::wrap(text, options(width))
+}
+
+/// `prefix`, and then `text` in lines that all begin in the same column.
+pub(crate) fn fill(prefix: &str, text: &str, width: usize) -> String {
+    let indent = " ".repeat(display_width(prefix));
+    textwrap::fill(text, options(width).initial_indent(prefix).subsequent_indent(&indent))
+}
+
+fn options<'a>(width: usize) -> Options<'a> {
+    Options::new(width)
         .word_separator(WordSeparator::Custom(find_words))
         .word_splitter(WordSplitter::NoHyphenation)
-        .break_words(false);
-    textwrap::wrap(text, options)
+        .break_words(false)
 }
 
 /// Splits a line at the places where it may be broken.

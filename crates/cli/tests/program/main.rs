@@ -6,6 +6,7 @@
 
 mod command_line;
 mod compat;
+mod contrast;
 mod own_files;
 mod plan_advice;
 mod site;
