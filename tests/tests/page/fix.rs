@@ -46,8 +46,15 @@ mod slow {
                 }
             }
 
-            for change in fix.changes(Lang::En) {
+            let changes = fix.changes(Lang::En);
+            for change in &changes {
                 assert_eq!(change.pull_request.is_none(), fix.is_proposed(), "{id}: {change:?}");
+            }
+            // The panels name the program that the pull requests change.
+            if !fix.is_proposed() {
+                let mut pull_requests = changes.iter().filter_map(|change| change.pull_request);
+                let is_all_in_pd = pull_requests.all(|name| name.starts_with("pd#"));
+                assert_eq!(story.faulty_program() == "PD", is_all_in_pd, "{id}");
             }
         }
     }
