@@ -4,7 +4,7 @@
 //! A step's `look` lines are parsed into *scene specs*. Each selects tables, stores and layers, and
 //! has a sentence, either for one release or for all. A *panel* (or side) shows one cluster.
 
-use scenario::story::SceneSpec;
+use scenario::story::{SceneSpec, StatedHealth};
 use scenario::{Scenario, Step};
 use sim::Release;
 use text::{Lang, text};
@@ -77,9 +77,18 @@ pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
     Some(Scene {
         is_tour: scenario.is_tour(),
         shows_decisions: !scenario.is_tour(),
+        is_other_region: opens_other_region(scenario, step),
         command_words: command_words(scenario),
         ..scene_from_looks(&step.scenes)?
     })
+}
+
+/// Whether a step shows another Region from close by than the step before it did.
+fn opens_other_region(scenario: &Scenario, step: &Step) -> bool {
+    let open_region = |step: &Step| step.scenes.iter().find_map(|spec| spec.open_region);
+    let pair = scenario.steps.windows(2).find(|pair| pair[1] == *step);
+    let earlier = pair.and_then(|pair| open_region(&pair[0]));
+    !step.optional && earlier.zip(open_region(step)).is_some_and(|(earlier, now)| earlier != now)
 }
 
 /// The scene of a story's step. A step without a `look` line shows the whole cluster.
@@ -169,7 +178,8 @@ pub fn panel_heading(
         Some(cluster_release) => release_label_in(scenario, cluster_release, lang),
         None => text!(lang, "release-custom"),
     };
-    Heading { release: name, role: role.to_owned() }
+    let is_broken = matches!(stated_outcome, Some((StatedHealth::Broken, _)));
+    Heading { release: name, role: role.to_owned(), is_broken }
 }
 
 /// The narrator's sentence for a step, from the scene specs of its panels. If their sentences

@@ -480,8 +480,10 @@ impl ReleasePanel {
         let store = *spec.stores.first()?;
         match spec.subject {
             SceneSubject::Tables(_) => {
-                let (region, store, worst) =
-                    self.mentioned_replicas().max_by_key(|(.., status)| *status)?;
+                let drawn = self
+                    .mentioned_replicas()
+                    .filter(|(region, ..)| spec.open_region.is_none_or(|open| open == *region));
+                let (region, store, worst) = drawn.max_by_key(|(.., status)| *status)?;
                 Some(match worst {
                     ReplicaStatus::Dead => Question::Member(region, store),
                     // A blacklisted store, if there is one, is the more specific cause to explain.
@@ -496,7 +498,10 @@ impl ReleasePanel {
                 })
             }
             SceneSubject::States => Some(Question::Record(store)),
-            SceneSubject::Routes => None,
+            SceneSubject::Routes => {
+                let row = self.view.matrix.row(spec.open_region?)?;
+                self.view.missing_record(row).map(|_| Question::NotInPd(row.region))
+            }
             SceneSubject::Lookups => {
                 let summary = self.replicas.stores.iter().find(|summary| summary.store == store)?;
                 match summary.failing_lookups.first() {

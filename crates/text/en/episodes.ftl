@@ -504,6 +504,10 @@ episode-recovered-dead-learner = { $count ->
     [one] writes work again, but a dead learner stays listed
    *[other] writes work again, but { $count } dead learners stay listed
 }
+episode-learner-left-unreported = { $count ->
+    [one] The learner on { $stores } was ahead of the new leader, so the recovery destroyed it. The leader still lists it.
+   *[other] The learners on { $stores } were ahead of the new leader, so the recovery destroyed them. The leader still lists them.
+}
 episode-learner-left-listed = { $count ->
     [one] The learner on { $stores } was ahead of the new leader, so the recovery destroyed it. PD still counts it.
    *[other] The learners on { $stores } were ahead of the new leader, so the recovery destroyed them. PD still counts them.

@@ -62,6 +62,15 @@ picture-entries-behind = { $count ->
     [one] { $count } entry behind
    *[other] { $count } entries behind
 }
+picture-on-stores = on { $count } stores
+picture-and-followers = { $count ->
+    [one] and a follower
+   *[other] and { $count } followers
+}
+picture-and-replicas = { $count ->
+    [one] and another
+   *[other] and { $count } others
+}
 picture-term = term { $term }
 picture-asleep = { $term }, hibernating
 picture-member = { $role } on { $store }
@@ -128,6 +137,7 @@ picture-tidb-is = your app connects here
 picture-tidb-is-short = runs SQL
 picture-pd-recovery = Recovery: { $stage }
 picture-pd-recovery-failed = Unsafe recovery failed
+picture-pd-recovery-timed-out = Unsafe recovery timed out
 picture-pd-awaits-report = Recovery waits for a report from store { $store }
 picture-pd-awaits-report-short = Recovery waits for store { $store }
 picture-pd-found-nothing = “Recovery finished: I found nothing to repair”
@@ -229,6 +239,17 @@ picture-stage-force = force a leader
 picture-stage-demote = demote the failed voters
 picture-stage-create = create empty Regions
 picture-stage-exit = end the forced leadership
+picture-pd-unreported = No record of Region { $region }: waits for a leader's report
+picture-pd-unreported-medium = No record: waits for a leader's report
+picture-pd-unreported-short = Waits for a leader's report
+picture-pd-lacks = has no record of Region { $region }
+picture-pd-lacks-short = has no record
+picture-pd-lacks-what = of this Region
+picture-pd-stored = From storage: newer Region { $region }
+picture-pd-stored-medium = Stored, newer Region { $region }
+picture-pd-stored-short = Newer Region { $region }
+picture-pd-rejected = ✕ Report rejected
+picture-pd-rejected-short = ✕ Rejected
 picture-not-listed = not listed
 picture-no-record = No record
 picture-no-record-of = No record of { $stores }
@@ -362,7 +383,7 @@ picture-was-not-found = Was not found
 picture-no-answer = No answer
 picture-answered-once = { $answer }: { $state }
 picture-answered-times = { $answer }, { $count } times
-picture-log-this-line = this line: { $repeats }
+picture-log-for-store = for { $store }: { $repeats }
 picture-log-repeats = { $count ->
     [one] once
    *[other] { $count } times
@@ -396,6 +417,7 @@ measure-dead-learners = { $count ->
     [one] dead learner
    *[other] dead learners
 }
+measure-in-all = { $measure } in all
 measure-of-table = { $measure } of { $table }
 measure-of-tables = { $measure } of { $count } tables
 measure-in-region = { $measure } in Region { $region }

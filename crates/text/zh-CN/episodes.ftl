@@ -430,6 +430,7 @@ episode-recovery-unfinished = 恢复没有完成。
 episode-recovered-empty = 写入已恢复，但 { $count } 个 Region 的数据已丢失
 episode-recreated-empty = 一些数据已没有任何副本，恢复流程便在原处创建了空 Region。
 episode-recovered-dead-learner = 写入已恢复，但 { $count } 个已销毁的 Learner 仍在成员列表中
+episode-learner-left-unreported = { $stores } 上的 { $count } 个 Learner 领先于新 Leader，所以被恢复流程销毁了，但 Leader 仍将其列为成员。
 episode-learner-left-listed = { $stores } 上的 { $count } 个 Learner 领先于新 Leader，所以被恢复流程销毁了，但 PD 仍将其算作副本。
 episode-recovered-clean = 写入已恢复，列表中没有残留的 Learner
 episode-learner-unlisted = { $stores } 上的 { $count } 个 Learner 领先于新 Leader，恢复流程将其销毁，并移出了列表。

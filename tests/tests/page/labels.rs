@@ -438,6 +438,7 @@ fn a_failed_store_is_darker_than_a_running_one_and_readable_in_every_theme() {
         assert!(level("card") > 1.3 * level("dark"), "store, {place}");
         assert!(level("sunk") > 1.15 * level("dark"), "zone, {place}");
         assert!(contrast("on-dark", "dark") >= 4.5, "{place}");
+        assert!(contrast("dim", "paper") >= 3.0, "a failed store's outline, {place}");
         assert!(
             contrast("kv", "kv-tint") >= 4.5 && contrast("flash", "flash-tint") >= 4.5,
             "{place}"
@@ -449,7 +450,7 @@ fn a_failed_store_is_darker_than_a_running_one_and_readable_in_every_theme() {
 
     // The cards have these colours.
     let drawing = Play::after("stop store 1").drawing(CLOSE);
-    for (is_running, color) in [(false, Color::Dark), (true, Color::Card)] {
+    for (is_running, color) in [(false, Color::Dark), (false, Color::Dim), (true, Color::Card)] {
         let switch =
             drawing.controls.iter().find(|control| control.role == ControlRole::Switch(is_running));
         let switch = switch.expect("a store is in this state").area;

@@ -62,6 +62,58 @@ fn no_vote_is_refused_under_an_elected_leader() {
     assert!(refusals > 0);
 }
 
+/// The area of a message's label after `ms` of the browser's animation, if it is visible then.
+fn label_area_after(message: &DrawnMessage, ms: f64) -> Option<Area> {
+    let [Shape::Box(pill, _), Shape::Text(_)] =
+        [&message.shapes[0].shape, &message.shapes.get(1)?.shape]
+    else {
+        return None;
+    };
+    let leg = message.leg?;
+    let share = (ms - leg.delay_ms) / leg.duration_ms;
+    if !(0.0..=1.0).contains(&share) {
+        return None;
+    }
+    let poses = message.poses_to(leg.to);
+    let place = share * (poses.len() - 1) as f64;
+    let (from, to) = (poses[place.floor() as usize].offset, poses[place.ceil() as usize].offset);
+    let x = from.0 + (to.0 - from.0) * place.fract();
+    let y = from.1 + (to.1 - from.1) * place.fract();
+    // The rounded ends of two labels may touch.
+    let (width, height) = (0.7 * pill.span.width, 0.7 * pill.band.height);
+    Some(Area {
+        span: Span { left: x - width / 2.0, width },
+        band: Band { top: y - height / 2.0, height },
+    })
+}
+
+#[test]
+fn the_labels_of_an_election_do_not_meet_on_their_way() {
+    let scene = Scene::with_zoom(ZoomLevel::Region(sim::RegionId(52973)));
+    let mut play = Play::with_eight_stores();
+    play.enter("load tpcc.stock 1/s; wait 5s; stop store 1");
+    let mut traffic = Traffic::default();
+    let mut most_labels = 0;
+    for _ in 0..250 {
+        play.wait(100);
+        let picture = play.picture(&scene, DESKTOP);
+        traffic.advance(play.cluster(), 100.0, &picture.panels[0], scene.layers);
+        let dots = traffic.dots(&picture.panels[0], scene.layers);
+        let messages = Drawing::from_picture(&picture, Lang::En).draw_messages(&[&dots], Lang::En);
+
+        // These times miss the instants at which a request turns into its answer.
+        for ms in (7..3_000).step_by(50).map(f64::from) {
+            let areas: Vec<Area> =
+                messages.iter().filter_map(|message| label_area_after(message, ms)).collect();
+            most_labels = most_labels.max(areas.len());
+            for (index, area) in areas.iter().enumerate() {
+                assert!(!areas[..index].iter().any(|other| other.overlaps(*area)), "after {ms} ms");
+            }
+        }
+    }
+    assert!(most_labels > 1);
+}
+
 const PHONE: Size = Size::new(364, 474);
 
 /// The picture of the front page's cluster, and the messages of the next five seconds.

@@ -18,6 +18,7 @@ mod judgement;
 mod labels;
 mod message_labels;
 mod messages;
+mod pd_records;
 mod playground;
 mod playing;
 mod precheck;

@@ -147,3 +147,15 @@ fn a_survivor_lacks_the_same_writes_after_the_disks_that_had_them_are_lost() {
     let is_missing = |block: &DrawingItem| block.colors().any(|color| color == Color::Warn);
     assert!(blocks(&play, 5).iter().any(is_missing));
 }
+
+#[test]
+fn many_missing_entries_are_one_gap_with_their_number() {
+    let play = Play::after("cut 2 1,5; wait 10s");
+    let is_missing = |block: &&DrawingItem| block.colors().any(|color| color == Color::Warn);
+    let drawing = play.drawing(CLOSE);
+    let behind = drawing.texts().find_map(|text| text.strip_suffix(" entries behind"));
+
+    assert_eq!(blocks(&play, 2).iter().filter(is_missing).count(), 1);
+    let label = format!("×{}", behind.expect("TiKV 2 is behind"));
+    assert!(drawing.texts().any(|text| text == label), "{}", play.texts(CLOSE));
+}

@@ -1,9 +1,12 @@
 //! The stories keep their drawing, and it shows what their texts name.
 
+use figure::drawing::Color;
 use figure::moment::SceneFormat;
 use figure::{Moment, Story};
 use scenario::{Scenario, Step, library};
 use view::Lang;
+use view::guide::Health;
+use view::picture::Panel;
 use view::scene::{Grade, SceneSubject};
 
 fn play_story(id: &str) -> Story {
@@ -20,6 +23,13 @@ fn assert_drawn(moment: &Moment, format: SceneFormat, expected: &[&str]) {
     for part in expected {
         assert!(words.contains(part), "{format:?} has no “{part}”: {words}");
     }
+}
+
+/// The number of shapes of one kind in each of two panels.
+fn count_parts(moment: &Moment, part: &str) -> [usize; 2] {
+    let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
+    let items = || drawing.items.iter().filter(|item| item.part() == part);
+    [0, 1].map(|panel| items().filter(|item| item.panel_index() == panel).count())
 }
 
 #[derive(Debug, PartialEq)]
@@ -116,6 +126,49 @@ fn learners_that_are_left_over_from_lost_regions_are_no_outage() {
     assert!(!words(&story.moments[3], SceneFormat::Wide).contains("Writes fail"));
 }
 
+#[test]
+fn an_outcome_that_is_marked_broken_is_never_green() {
+    let file = "scenario vanishing\nreleases 5.4.3 8.5.8\nstore 1,2,3 tikv\n\
+        table shop.orders regions 3\n\nstep\ntitle en A store is added\n\
+        look 5.4.3 all on 3 by state\nbroken en Store 3 vanishes\n\
+        look 8.5.8 all on 3\nwhole en Four stores\n\
+        wait 20s\npd-ctl store delete 3\nadd store 4 tikv\nwait 5m\n";
+    let story = Story::from_scenario(&Scenario::parse("talk.scn", file).expect("it is sound"));
+    let moment = &story.moments[0];
+    assert!(moment.panels.iter().all(|panel| panel.verdict.health == Health::Healthy));
+
+    let picture = moment.picture(SceneFormat::Wide.size(), Lang::En);
+
+    let grades = |panel: &Panel| (panel.measurement.map(|value| value.grade), panel.tint);
+    assert_eq!(grades(&picture.panels[0]), (Some(Grade::Neutral), Some(Grade::Broken)));
+    assert_eq!(grades(&picture.panels[1]), (Some(Grade::Good), Some(Grade::Good)));
+}
+
+#[test]
+fn a_halt_that_both_releases_share_is_not_told_of_one_alone() {
+    let file = |last_lines: &str| {
+        format!(
+            "scenario halted\nreleases 8.5.2 8.5.8\nstore 1,2,3 tikv\ntable shop.orders\n\n\
+             step\ntitle en A halt\nlook 8.5.2 all on 1\nlook 8.5.8 all on 2\n\
+             wait 20s\npd-ctl config set halt-scheduling true\n{last_lines}"
+        )
+    };
+    let play = |last_lines| {
+        Story::from_scenario(&Scenario::parse("halt.scn", &file(last_lines)).expect("it is sound"))
+    };
+    let halts =
+        |moment: &Moment| words(moment, SceneFormat::Wide).matches("Scheduling is halted").count();
+    let mut moment = play("").moments.remove(0);
+    assert_eq!(halts(&moment), 2);
+
+    // The first release now has a more important remark.
+    let recovering = play("stop store 3\nwait 30s\npd-ctl unsafe remove-failed-stores 3\n");
+    moment.panels[0] = recovering.moments[0].panels[0].clone();
+
+    assert!(moment.panels[0].view.is_recovering());
+    assert_eq!(halts(&moment), 0);
+}
+
 mod slow {
     use super::*;
 
@@ -161,18 +214,66 @@ mod slow {
     }
 
     #[test]
-    fn a_shared_card_on_a_phone_counts_its_replicas() {
-        let picture = words(&play_story("tikv-18440").moments[1], SceneFormat::Narrow);
-        // The three followers in dc2: once in PD's bar, and once in their symbol.
-        assert!(picture.matches("×3").count() >= 2, "{picture}");
+    fn a_phone_explains_its_shared_cards_and_names_the_region() {
+        let story = play_story("tikv-18440");
+        let phone = SceneFormat::Narrow;
+        // The three followers in dc2 are counted in their symbol, and named in PD's bar.
+        assert_drawn(&story.moments[1], phone, &["×3 ", "and 2 followers"]);
+        assert_drawn(&story.moments[3], phone, &["on 3 stores", "No record"]);
+        assert_eq!(words(&story.moments[1], phone).matches("5,6,8").count(), 2);
+        assert!(!words(&story.moments[3], phone).contains('?'));
+        assert_drawn(&story.moments[4], phone, &["Region 52973"]);
+        assert_drawn(&story.moments[5], phone, &["Region 52808"]);
     }
 
     #[test]
-    fn two_lists_show_a_member_that_pd_has_forgotten_above_its_tombstone() {
-        let moment = &play_story("live-store-tombstone").moments[2];
-        for format in SceneFormat::ALL {
-            assert_drawn(moment, format, &["not listed Tombstone"]);
-        }
+    fn the_main_story_marks_another_region_and_explains_its_counts() {
+        let story = play_story("tikv-18440");
+        let is_marked = story.moments.iter().map(|moment| moment.scene.is_other_region);
+        let marked: Vec<usize> =
+            (1..).zip(is_marked).filter(|(_, is)| *is).map(|(step, _)| step).collect();
+        assert_eq!(marked, [6, 7]);
+        assert_drawn(&story.moments[5], SceneFormat::Wide, &["Region 52808 of table item"]);
+        assert_drawn(&story.moments[7], SceneFormat::Wide, &["lookups in all"]);
+        assert_eq!(words(&story.moments[7], SceneFormat::Wide).matches("502: ").count(), 2);
+        assert_eq!(count_parts(&story.moments[8], "leads"), [0, 0]);
+    }
+
+    #[test]
+    fn the_followers_do_not_seem_to_get_the_write_of_a_destroyed_learner() {
+        let story = play_story("tikv-18440");
+        let blocks = |moment: &Moment| {
+            let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
+            let blocks = drawing.items.iter().filter(|item| item.part() == "block");
+            blocks.filter(|block| block.colors().any(|color| color == Color::KvTint)).count()
+        };
+
+        // Step 3 has the learner ahead, and in step 5 it is destroyed.
+        assert!(blocks(&story.moments[2]) > 0);
+        assert_eq!(blocks(&story.moments[4]), blocks(&story.moments[2]));
+    }
+
+    #[test]
+    fn only_a_leader_that_waits_for_a_dead_learner_has_a_line_to_it() {
+        let story = play_story("tikv-18197");
+        let red_links = |moment: &Moment| {
+            let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
+            let links = drawing.items.iter().filter(|item| item.part() == "link");
+            links.filter(|link| link.colors().any(|color| color == Color::Broken)).count()
+        };
+
+        assert_eq!([red_links(&story.moments[2]), red_links(&story.moments[3])], [1, 0]);
+    }
+
+    #[test]
+    fn why_names_no_other_region_than_the_one_that_is_drawn() {
+        let story = play_story("tikv-18197");
+        let panels = story.moments.iter().flat_map(|moment| &moment.panels);
+        let causes: Vec<&str> =
+            panels.flat_map(|panel| &panel.cause_chain).map(|cause| cause.en.as_str()).collect();
+
+        assert!(causes.iter().any(|cause| cause.contains("Region 140")), "{causes:?}");
+        assert!(!causes.iter().any(|cause| cause.contains("Region 150")), "{causes:?}");
     }
 
     #[test]

@@ -160,15 +160,17 @@ fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: Replic
     // Each line is a font, and alternative texts from long to short.
     let mut lines = Vec::new();
     if !pen.picture.scene.shows_both_pd_lists() {
-        lines.push((Font::small(Color::Soft), vec![labels::region_name(&detail.row, lang)]));
+        let scene = &pen.picture.scene;
+        let font = Font::small_label(if scene.is_other_region { Color::Ink } else { Color::Soft });
+        lines.push((font, vec![labels::region_name(&detail.row, lang)]));
         // Name the table, because the narrator refers to it. An authored scene's text does that.
-        if detail.table.tables.len() == 1 && !pen.picture.scene.is_authored {
+        if detail.table.tables.len() == 1 && (!scene.is_authored || scene.is_other_region) {
             let table = labels::table_name(&detail.table, lang);
             let wordings = vec![
                 text!(lang, "picture-of-table", table),
                 text!(lang, "picture-of-table-short", table),
             ];
-            lines.push((Font::small(Color::Soft), wordings));
+            lines.push((font, wordings));
         }
         // Lost writes are listed here only if no replica's card shows them.
         let shows_losses = region_detail::lost_writes_member(pen, detail, body).is_none();

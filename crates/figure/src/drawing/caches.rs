@@ -14,7 +14,7 @@ use view::picture::{
     Band, CacheEntry, CacheState, ClickTarget, Column, Grid, LookupLogLine, PanelLayout,
     ShownLookup, Span,
 };
-use view::scene::{ContrastMeasure, SceneSubject};
+use view::scene::{Amount, ContrastMeasure, SceneSubject};
 use view::state::cluster_view::StatusInPd;
 
 use super::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
@@ -371,6 +371,14 @@ fn draw_failure_count(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     pen.draw_first_fitting(("failures", 0, 1), &[label], below, label_font, max_width);
 }
 
+/// Whether the large value of some panel counts more failed lookups than those that it draws.
+pub(super) fn counts_undrawn_lookups(pen: &Pen<'_>) -> bool {
+    pen.picture.panels.iter().any(|panel| {
+        let (Some(value), Some(lookup)) = (panel.measurement, &panel.lookup) else { return false };
+        value.measure == ContrastMeasure::Lookups && value.amount != Amount::Count(lookup.failures)
+    })
+}
+
 /// Draws the line that the lookup leaves in the store's log, in a box below the cards.
 fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let Some(LookupLogLine { level, message, count }) = lookup.log else { return };
@@ -399,13 +407,19 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     ];
     let text = pen.fitting_or_ellipsized(&wordings, font, max_width);
 
-    // Beside the total of all log lines, the number says what it counts if there is room left.
-    let has_total =
-        pen.panel.measurement.is_some_and(|value| value.measure == ContrastMeasure::LogLines);
-    let explained = text!(pen.lang, "picture-log-this-line", repeats = repeats.as_str());
+    // Beside a total of all stores, the number says what it counts if there is room left.
+    let has_total = counts_undrawn_lookups(pen)
+        || pen.panel.measurement.is_some_and(|value| value.measure == ContrastMeasure::LogLines);
+    let store = lookup.target;
+    let explained = [
+        text!(pen.lang, "picture-log-for-store", store, repeats = repeats.as_str()),
+        text!(pen.lang, "picture-state-of", stores = store, state = repeats.as_str()),
+    ];
     let free_width = span.width - pen.text_width(&text, font) - 1.4 * em;
-    let fits = pen.text_width(&explained, repeats_font) <= free_width;
-    let repeats = if has_total && fits { explained } else { repeats };
+    let repeats = match pen.first_fitting(&explained, repeats_font, free_width) {
+        Some(explained) if has_total => explained.to_owned(),
+        Some(_) | None => repeats,
+    };
     pen.draw_text(("log", 0, 1), &repeats, (span.right() - 0.5 * em, band.middle()), repeats_font);
     pen.draw_text(("log", 0, 2), &text, (span.left + 0.5 * em, band.middle()), font);
 }

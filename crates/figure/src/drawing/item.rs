@@ -262,7 +262,8 @@ pub(super) enum Stroke {
 impl Paint {
     /// The box of something that is stopped. Its outline sets it off from a dark page.
     pub(super) fn stopped() -> Paint {
-        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Dark)
+        // In the dark theme, only the outline sets the black apart from the page.
+        Paint::outline(Color::Dim, Stroke::Thin).with_fill(Color::Dark)
     }
 
     pub(super) fn fill(color: Color) -> Paint {

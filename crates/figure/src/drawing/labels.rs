@@ -17,6 +17,7 @@ use view::picture::{
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement};
 use view::state::cluster_view::StatusInPd;
 use view::state::links::LinkFault;
+use view::state::missing_record::MissingRecord;
 use view::state::participation::Participation;
 pub(super) use view::words::faults::{fault_badge, link_fault};
 use view::words::faults::{status_name, texts};
@@ -181,6 +182,7 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
             (Color::Broken, &["picture-pd-found-nothing", "picture-pd-found-nothing-short"])
         }
         PdActivity::RecoveryFailed => (Color::Broken, &["picture-pd-recovery-failed"]),
+        PdActivity::RecoveryTimedOut => (Color::Broken, &["picture-pd-recovery-timed-out"]),
         PdActivity::ChangeHeld { unknown: Some(store), dead: Some(dead) } => {
             let long = text!(lang, "picture-pd-gap-and-dead", store, dead);
             let short = text!(lang, "picture-pd-gap-and-dead-short", store, dead);
@@ -271,6 +273,20 @@ pub(super) fn describe_pd(panel: &Panel, lang: Lang) -> String {
     if let Some(activity) = panel.pd_activity {
         let (_, wordings) = pd_remark(activity, lang);
         description += &format!(": {}", wordings[0]);
+    }
+    if let Some(detail) = &panel.region_detail
+        && let Some(reason) = detail.missing_record
+    {
+        let said = match reason {
+            MissingRecord::Unreported => {
+                text!(lang, "picture-pd-unreported", region = detail.row.regions[0])
+            }
+            MissingRecord::RejectedFor(region) => {
+                let stored = text!(lang, "picture-pd-stored", region);
+                format!("{stored}. {}", lang.text("picture-pd-rejected"))
+            }
+        };
+        return format!("{description}. {said}");
     }
     if let Some(detail) = &panel.region_detail
         && detail.pd_entries.iter().any(|entry| panel.columns[entry.column].stores.len() > 1)
@@ -514,6 +530,23 @@ pub(super) fn role_note(
     };
     let is_warning = log_offset.is_some();
     Some((is_warning, texts(keys, lang)))
+}
+
+/// The note for the other replicas that the symbol of `member` stands for, if its card has any.
+pub(super) fn shared_card_note(row: &Row, member: &RowMember, lang: Lang) -> Option<String> {
+    let on_card = row.members.iter().filter(|other| other.column == member.column);
+    let others: Vec<&RowMember> = on_card.filter(|other| other.store != member.store).collect();
+    let count = others.len();
+    let are_all = |state: ReplicaState| others.iter().all(|other| other.state == state);
+    if others.is_empty() {
+        None
+    } else if are_all(member.state) {
+        Some(text!(lang, "picture-on-stores", count = count + 1))
+    } else if are_all(ReplicaState::Follower) {
+        Some(text!(lang, "picture-and-followers", count))
+    } else {
+        Some(text!(lang, "picture-and-replicas", count))
+    }
 }
 
 /// Whether a member's leadership is only its own belief, because it is cut off or replaced.

@@ -26,7 +26,9 @@ pub(super) fn draw(
     radius: f64,
     opacity: f64,
 ) {
-    if leads_some(member) {
+    // A contrast has no room for the legend, and a story compares releases, not their elections.
+    let is_unexplained = pen.is_contrast() && pen.picture.scene.is_authored;
+    if leads_some(member) && !is_unexplained {
         let name = ("leads", row.regions[0].0, member.store.0);
         let paint = Paint::fill(Color::Kv);
         pen.draw_glyph(name, sector(row, member), center, SECTOR_RADIUS * radius, paint).opacity =

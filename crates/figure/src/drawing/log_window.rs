@@ -28,6 +28,15 @@ pub(super) fn block_indexes(
         let empty_places = lost_count.saturating_sub(new_count);
         indexes.truncate(capacity.saturating_sub(empty_places) as usize);
     }
+    // The same holds for a write that was never committed, and that only a destroyed member had.
+    // A stack that ends in missing entries shows such a place already.
+    let mut survivors = detail.row.members.iter().filter(|member| !member.state.is_unresponsive());
+    if detail.has_unfilled_place
+        && !shows_internal
+        && survivors.any(|member| member.log.is_some_and(|log| log.last_index >= top_index))
+    {
+        indexes.truncate(capacity.saturating_sub(1).max(1) as usize);
+    }
     indexes.reverse();
     indexes
 }

@@ -13,7 +13,7 @@ use view::scene::{Grade, Measurement, SubjectName};
 
 use super::item::{Area, Color, ControlRole, Depth, Paint};
 use super::pen::{Font, ItemName, Pen};
-use super::{application, labels, verdict};
+use super::{application, caches, labels, verdict};
 
 /// A footer with less room has only the release and the verdict.
 const MIN_EMS_FOR_QUIET_NOTE: f64 = 16.0;
@@ -108,6 +108,7 @@ fn draw_value_label(pen: &mut Pen<'_>, measure: String) -> f64 {
         Some(SubjectName::Table(table)) => text!(lang, "measure-of-table", measure, table),
         Some(SubjectName::Tables(count)) => text!(lang, "measure-of-tables", measure, count),
         Some(SubjectName::Region(region)) => text!(lang, "measure-in-region", measure, region),
+        None if caches::counts_undrawn_lookups(pen) => text!(lang, "measure-in-all", measure),
         None => measure.clone(),
     } + arrow;
     let role_width = layout.content.width - pen.text_width(&named, font) - 0.5 * em;

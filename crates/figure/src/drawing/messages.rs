@@ -29,6 +29,11 @@ const MAX_LABELS: u32 = 4;
 /// A narrow panel has fewer labels, which would pile up there: one for so many ems of its width.
 const EMS_PER_LABEL: f64 = 15.0;
 
+/// The flights of labels are compared at these intervals, for as long as an election's exchange
+/// of four messages takes.
+const LOOKAHEAD_STEP_MS: f64 = 40.0;
+const LOOKAHEAD_STEPS: u32 = 90;
+
 /// The radius of a message that is neither a block nor a label, in ems.
 const DOT_RADIUS: f64 = 0.24;
 
@@ -180,9 +185,36 @@ impl MessagePaths {
 
 /// A label in flight, which later ones must neither cover nor repeat on its route.
 struct ShownLabel {
-    route: DotRoute,
+    dot: Dot,
     text: String,
-    area: Area,
+    /// Its background, around the origin.
+    pill: Area,
+    curve: [Point; 3],
+}
+
+impl ShownLabel {
+    /// Its area after `ms` of wall time; `None` before it sets out, and after it has arrived.
+    fn area_after(&self, ms: f64) -> Option<Area> {
+        let mut progress = self.dot.progress;
+        if let Some(motion) = self.dot.motion {
+            let share = (ms - motion.delay_ms.max(0.0)) / motion.duration_ms.max(1.0);
+            if share < 0.0 || (share >= 1.0 && motion.to >= 1.0) {
+                return None;
+            }
+            progress += (motion.to - progress) * share.min(1.0);
+        }
+        Some(self.pill.moved(point_on_curve(self.curve, progress)))
+    }
+
+    /// Whether the two labels will cover each other. The browser flies them without another
+    /// drawing, so it is not enough that they are apart now.
+    fn meets(&self, other: &ShownLabel) -> bool {
+        let mut times = (0..LOOKAHEAD_STEPS).map(|step| f64::from(step) * LOOKAHEAD_STEP_MS);
+        times.any(|ms| match (self.area_after(ms), other.area_after(ms)) {
+            (Some(own), Some(others)) => own.overlaps(others),
+            _ => false,
+        })
+    }
 }
 
 /// Appends the messages of one panel, except those whose route the panel does not show.
@@ -214,16 +246,16 @@ pub(super) fn draw(
         {
             // Use this curve even while the label is hidden, or the message would jump.
             curve = clear_part;
-            let area = pill.moved(point_on_curve(curve, dot.progress));
-            let is_in_the_way = |other: &ShownLabel| {
-                other.area.overlaps(area) || (other.route == dot.route && other.text == text)
-            };
-            if dot.is_waiting() {
-                // The message is still invisible, so its label does not count.
-                label = Some(text);
-            } else if shown_labels.len() < max_labels && !shown_labels.iter().any(is_in_the_way) {
-                label = Some(text.clone());
-                shown_labels.push(ShownLabel { route: dot.route, text, area });
+            let new = ShownLabel { dot: *dot, text, pill, curve };
+
+            // A message that waits is still invisible, so its label does not count yet.
+            let visible = || shown_labels.iter().filter(|other| !other.dot.is_waiting());
+            let is_repeated =
+                visible().any(|other| other.dot.route == dot.route && other.text == new.text);
+            let has_room = dot.is_waiting() || (visible().count() < max_labels && !is_repeated);
+            if has_room && !shown_labels.iter().any(|other| other.meets(&new)) {
+                label = Some(new.text.clone());
+                shown_labels.push(new);
             }
         }
 

@@ -33,6 +33,7 @@ mod movement;
 mod region_detail;
 mod pd;
 mod pd_caption;
+mod pd_missing_record;
 mod pen;
 mod pointer;
 mod pd_records;
@@ -134,6 +135,8 @@ impl Drawing {
         for (paths, dots) in self.message_paths.iter().zip(dots) {
             messages::draw(&mut messages, self, paths, dots, lang);
         }
+        // A message with a label has more shapes. It is painted later, so that no dot covers it.
+        messages.stable_sort_by_key(|message| message.shapes.len());
         messages
     }
 

@@ -5,17 +5,20 @@
 //! card (or *column*) may stand for several stores. Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
+use sim::StoreId;
 use sim::store::Engine;
 use text::text;
 use view::EntityRef;
-use view::picture::{ClickTarget, Panel, PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span};
+use view::picture::{
+    ClickTarget, Panel, PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span, ids_or_count,
+};
 use view::scene::SceneSubject;
 
 use super::item::{Area, Color, ControlRole, Depth, ExitAnimation, Paint, Point, Stroke};
 use super::pen::{BOX_ROUNDING, Font, Pen};
 use super::replica_symbols::engine_color;
 use super::stores::card_id;
-use super::{labels, pd_caption, pd_lists, pd_records, region_detail};
+use super::{labels, pd_caption, pd_lists, pd_missing_record, pd_records, region_detail};
 
 /// Draws PD's bar, with the contents that the scene calls for. It is dark if PD does not answer.
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -93,16 +96,23 @@ pub(super) fn place_without_overlap(
 /// An entry in PD's list of a Region's members.
 enum ListEntry<'a> {
     Member(&'a PdEntry),
-    /// Members in a card of several stores, which are only counted.
-    Count {
+    /// Members in a card of several stores, which share a text.
+    Summary {
         column: usize,
-        count: usize,
+        text: String,
     },
 }
 
 /// Draws PD's list of the Region's members, each entry as close as possible above its store's card.
 fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let em = pen.em;
+    let y = pen.layout.pd.middle();
+    let height = (0.74 * pen.layout.pd.height).max(1.4 * em);
+    if let Some(reason) = detail.missing_record {
+        let room = Area::centered_at((available.middle(), y), available.width, height);
+        pd_missing_record::draw(pen, detail, reason, room);
+        return;
+    }
     let entries = list_entries(pen, detail, available);
 
     // Each entry may take an equal slot of the bar. Narrow slots get a smaller font.
@@ -115,7 +125,7 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     // The entries with a status share the width that the others leave.
     let has_status = |entry: &ListEntry<'_>| match entry {
         ListEntry::Member(listed) => status_wordings(pen, listed).is_some(),
-        ListEntry::Count { .. } => false,
+        ListEntry::Summary { .. } => false,
     };
     let place = |entry, slot_width| preferred_place(pen, detail, entry, font, slot_width, gap);
     let plain = entries.iter().filter(|entry| !has_status(entry));
@@ -130,13 +140,11 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let preferred: Vec<_> =
         entries.iter().zip(&slots).map(|(entry, slot)| place(entry, *slot)).collect();
 
-    let y = pen.layout.pd.middle();
-    let height = (0.74 * pen.layout.pd.height).max(1.4 * em);
     let spans = place_without_overlap(&preferred, available, gap);
     for ((entry, span), slot) in entries.iter().zip(spans).zip(slots) {
         let center = (span.middle(), y);
         match entry {
-            ListEntry::Count { column, count } => draw_member_count(pen, *column, *count, center),
+            ListEntry::Summary { column, text } => draw_summary(pen, *column, text, center),
             ListEntry::Member(listed) => {
                 let area = Area::centered_at(center, span.width, height);
                 let text = entry_text(pen, listed, font, slot - gap);
@@ -146,18 +154,16 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     }
 }
 
-/// Draws the number of a card's members that have no entry of their own: "×3", as in the card's
-/// symbol. Those of a lost zone, which has no symbol, are a gray "+3".
-fn draw_member_count(pen: &mut Pen<'_>, column_index: usize, count: usize, center: Point) {
+/// Draws the text for a card's members that have no entry of their own.
+fn draw_summary(pen: &mut Pen<'_>, column_index: usize, text: &str, center: Point) {
     let column = &pen.panel.columns[column_index];
-    let text = if column.is_lost_zone { format!("+{count}") } else { format!("×{count}") };
     let color = if column.is_running { Color::Kv } else { Color::Soft };
-    pen.draw_text(("quiet", card_id(column), 0), &text, center, Font::small(color));
+    pen.draw_text(("quiet", card_id(column), 0), text, center, Font::small(color));
 }
 
 /// The entries of PD's list, card by card. Usually each member has an entry. But the members in a
-/// card of several stores are *summarized* to save room: its TiKV members are only counted, and so
-/// are its TiFlash members if the card has more than four members.
+/// card of several stores are *summarized* to save room: its TiKV members share a text, and so
+/// do its TiFlash members if the card has more than four members.
 fn list_entries<'a>(
     pen: &Pen<'_>,
     detail: &'a RegionDetail,
@@ -179,9 +185,16 @@ fn list_entries<'a>(
             is_summarized && (listed.engine == Engine::TiKv || members.len() > 4)
         };
         let counted = members.iter().filter(is_counted);
-        let count = counted.filter(|listed| listed.status != PdEntryStatus::StruckOut).count();
-        if count > 0 {
-            entries.push(ListEntry::Count { column, count });
+        let in_list = counted.filter(|listed| listed.status != PdEntryStatus::StruckOut);
+        let stores: Vec<StoreId> = in_list.map(|listed| listed.store).collect();
+        if !stores.is_empty() {
+            // A lost zone names no stores on its card, so its members are a quiet "+3".
+            let text = if card.is_lost_zone {
+                format!("+{}", stores.len())
+            } else {
+                ids_or_count(&stores)
+            };
+            entries.push(ListEntry::Summary { column, text });
         }
         entries.extend(members.iter().filter(|listed| !is_counted(listed)).map(ListEntry::Member));
     }
@@ -200,11 +213,11 @@ fn preferred_place(
     let em = pen.em;
     let listed = match entry {
         ListEntry::Member(listed) => listed,
-        // A count is centered above a running card, and at the left edge of a stopped one.
-        ListEntry::Count { column, .. } => {
+        // A summary is centered above its card, and at the left edge of a lost zone's.
+        ListEntry::Summary { column, text } => {
             let card = pen.layout.cards[*column];
-            let x = if pen.panel.columns[*column].is_running { card.middle() } else { card.left };
-            return (x, 1.4 * em);
+            let x = if pen.panel.columns[*column].is_lost_zone { card.left } else { card.middle() };
+            return (x, pen.text_width(text, Font::small(Color::Soft)).max(1.4 * em));
         }
     };
 
@@ -351,6 +364,9 @@ fn draw_remark(pen: &mut Pen<'_>) {
             *wording = text!(pen.lang, "picture-in-member-list", remark = wording.as_str());
         }
     }
+    // Like the panels of a comparison, their remarks judge nothing until the step has ended.
+    let color =
+        if pen.is_contrast() && pen.picture.scene.awaits_result { Color::Soft } else { color };
     let left = layout.gutter.right();
     let right = layout.content.right();
     let font = Font::small(color).bold();

@@ -6,6 +6,7 @@
 use text::text;
 use view::picture::{Band, Span};
 use view::scene::SceneSubject;
+use view::state::missing_record::MissingRecord;
 
 use super::item::{Area, Color};
 use super::pen::{Font, Pen};
@@ -25,10 +26,20 @@ impl Caption {
     fn new(pen: &Pen<'_>) -> Caption {
         let lang = pen.lang;
         if let Some(detail) = &pen.panel.region_detail {
+            let region = detail.row.regions[0];
+            // The bar then shows another Region, so it has no room to say this.
+            if let Some(MissingRecord::RejectedFor(_)) = detail.missing_record {
+                let in_gutter =
+                    [text!(lang, "picture-pd-lacks-short"), text!(lang, "picture-pd-lacks-what")];
+                let wordings = vec![text!(lang, "picture-pd-lacks", region), in_gutter[0].clone()];
+                return Caption { in_gutter, wordings };
+            }
+
             let in_gutter = [text!(lang, "picture-pd-is"), text!(lang, "picture-pd-lists")];
-            // Only a single panel introduces PD. A comparison comes after one.
-            let longest = if pen.is_contrast() {
-                text!(lang, "picture-pd-lists-members-of", region = detail.row.regions[0])
+            // Only a panel without a release introduces PD. Any other comes after such a panel, and
+            // its footer has the release in place of the Region's name.
+            let longest = if pen.panel.heading.is_some() {
+                text!(lang, "picture-pd-lists-members-of", region)
             } else {
                 in_gutter.join(" ")
             };
@@ -66,6 +77,12 @@ pub(super) fn draw(pen: &mut Pen<'_>, bar: Span, is_unavailable: bool) -> Span {
         let y = layout.pd_caption.middle() - 0.05 * em;
         pen.draw_text(("pd", 0, 1), "PD", (bar.left, y), name_font);
         let left = bar.left + NAME_WIDTH * em;
+        // Without a gutter, this line names the Region.
+        let caption_font = if pen.picture.scene.is_other_region {
+            Font::small(Color::Ink).align_left()
+        } else {
+            caption_font
+        };
         // Side by side, the label of the large value ends the same line.
         let fits = |text: &&String| {
             let span = Span { left, width: pen.text_width(text, caption_font) + 0.3 * em };

@@ -3,32 +3,30 @@
 //! Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
+use sim::StoreId;
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
 use text::{Lang, text};
-use view::picture::{PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span};
+use view::picture::{PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span, ids_or_count};
 use view::state::cluster_view::StatusInPd;
 
 use super::item::{Area, Color, Depth, ExitAnimation, Paint, Stroke};
-use super::pd::place_without_overlap;
+use super::pd::{place_without_overlap, strike_out};
+use super::pd_missing_record;
 use super::pen::{Font, Pen};
 use super::replica_symbols::engine_color;
 
 /// The upper box of a pair: one member, or several alike whose stores share a card.
 struct Member<'a> {
     entry: &'a PdEntry,
-    /// The store's ID, or the number of members, as in "×3".
+    /// The IDs of the stores, or their number.
     label: String,
 }
 
 impl<'a> Member<'a> {
     fn from_alike(entries: &[&'a PdEntry]) -> Member<'a> {
-        let entry = entries[0];
-        let label = match entries.len() {
-            1 => entry.store.to_string(),
-            count => format!("×{count}"),
-        };
-        Member { entry, label }
+        let stores: Vec<StoreId> = entries.iter().map(|entry| entry.store).collect();
+        Member { entry: entries[0], label: ids_or_count(&stores) }
     }
 
     /// The long and the short text of its box, which say so if PD's list lacks it.
@@ -71,12 +69,21 @@ pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let is_large = bar.height > 5.0 * em && entries.width > 5.5 * em * members.len() as f64;
     let font = if is_large { Font::normal(Color::Ink) } else { Font::small(Color::Ink) }.bold();
     let min_width = if is_large { 4.0 * em } else { 0.0 };
-    let (texts, spans) = lay_out_pairs(pen, &members, entries, font, min_width);
+    let (texts, spans) = lay_out_pairs(pen, detail, &members, entries, font, min_width);
 
     let height = (0.3 * bar.height).max(1.3 * em);
     for ((member, texts), span) in members.iter().zip(texts).zip(spans) {
-        let areas = row_ys.map(|y| Area::centered_at((span.middle(), y), span.width, height));
-        draw_pair(pen, member.entry, &texts, areas, font);
+        let [upper, lower] =
+            row_ys.map(|y| Area::centered_at((span.middle(), y), span.width, height));
+        let [member_text, record_text] = &texts;
+        if detail.missing_record.is_none() {
+            draw_member(pen, member.entry, member_text, [upper, lower], font);
+        }
+        draw_record(pen, member, record_text, lower, font);
+    }
+    if let Some(reason) = detail.missing_record {
+        let room = Area::centered_at((entries.middle(), row_ys[0]), entries.width, height);
+        pd_missing_record::draw(pen, detail, reason, room);
     }
 }
 
@@ -84,12 +91,14 @@ pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
 /// wordings while there is width to spare.
 fn lay_out_pairs(
     pen: &Pen<'_>,
+    detail: &RegionDetail,
     members: &[Member<'_>],
     available: Span,
     font: Font,
     min_width: f64,
 ) -> (Vec<[String; 2]>, Vec<Span>) {
-    let gap = 0.4 * pen.em;
+    // On a phone, smaller gaps make room for one long wording.
+    let gap = if available.width < 16.0 * pen.em { 0.2 * pen.em } else { 0.4 * pen.em };
     let box_width = |text: &str| pen.text_width(text, font) + 0.7 * pen.em;
 
     // Each pair needs at least the width of its short wordings. The rest is spare.
@@ -97,8 +106,11 @@ fn lay_out_pairs(
     let mut short_pairs = Vec::new();
     let mut long_pairs = Vec::new();
     for member in members {
-        let [long_member, short_member] = member.wordings(pen.lang);
-        let [long_record, short_record] = record_wordings(member, pen);
+        let [long_member, short_member] = match detail.missing_record {
+            Some(_) => [String::new(), String::new()],
+            None => member.wordings(pen.lang),
+        };
+        let [long_record, short_record] = record_wordings(member, pen.lang);
         short_pairs.push([short_member, short_record]);
         long_pairs.push([long_member, long_record]);
     }
@@ -146,13 +158,19 @@ fn draw_names(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span, row_ys:
     }
 }
 
-/// The long and the short text for the record of a member's store.
-fn record_wordings(member: &Member<'_>, pen: &Pen<'_>) -> [String; 2] {
-    match member.entry.store_status {
-        StatusInPd::Known(StoreStatus::Up) => [member.label.clone(), member.label.clone()],
-        StatusInPd::Known(status) => [status.name().to_owned(), "!".to_owned()],
-        StatusInPd::Unknown => [pen.lang.text("picture-no-record").to_owned(), "?".to_owned()],
-    }
+/// The long and the short text for the record of a member's store. A pair may stand beside its
+/// card, so each record names its store, unless the member above it does.
+fn record_wordings(member: &Member<'_>, lang: Lang) -> [String; 2] {
+    let stores = member.label.as_str();
+    let is_named_above = member.entry.status != PdEntryStatus::Unlisted;
+    let long = match member.entry.store_status {
+        StatusInPd::Known(StoreStatus::Up) => stores.to_owned(),
+        StatusInPd::Known(status) if is_named_above => status.name().to_owned(),
+        StatusInPd::Known(status) => text!(lang, "picture-state-of", stores, state = status.name()),
+        StatusInPd::Unknown if is_named_above => text!(lang, "picture-no-record"),
+        StatusInPd::Unknown => text!(lang, "picture-no-record-of", stores),
+    };
+    [long, stores.to_owned()]
 }
 
 /// The look of a pair. Each box has a paint and a text color.
@@ -188,40 +206,62 @@ fn pair_style(listed: &PdEntry, is_running: bool) -> PairStyle {
     PairStyle { member, record, connector }
 }
 
-/// Draws a member's box above the box of its store's record, and joins them to the store's card.
-fn draw_pair(
+/// Draws one box of a pair. `part` and `store` identify it from one frame to the next.
+fn draw_box(
+    pen: &mut Pen<'_>,
+    (part, store): (&'static str, u64),
+    text: &str,
+    area: Area,
+    (paint, color): (Paint, Color),
+    font: Font,
+) {
+    let font = Font::normal(color).sized(font.ems).bold();
+    pen.draw_rect((part, store, 0), Depth::Mark, area, 0.4, paint).exit = ExitAnimation::StrikeOut;
+    pen.draw_text((part, store, 1), text, area.center(), font).exit = ExitAnimation::StrikeOut;
+}
+
+/// Draws the box of a store's record, and joins it to the store's card.
+fn draw_record(pen: &mut Pen<'_>, member: &Member<'_>, text: &str, area: Area, font: Font) {
+    let listed = member.entry;
+    let store = listed.store.0;
+    let is_running = pen.panel.columns[listed.column].is_running;
+    draw_box(pen, ("record", store), text, area, pair_style(listed, is_running).record, font);
+
+    // As in PD's list of addresses, the bare ID of a store that is gone is struck out.
+    let is_gone = matches!(
+        listed.store_status,
+        StatusInPd::Unknown | StatusInPd::Known(StoreStatus::Tombstone)
+    );
+    if is_gone && text == member.label {
+        strike_out(pen, store, area.center(), pen.text_width(text, font));
+    }
+
+    // A stopped store gets the line only if its record would seem to be that of another card.
+    let x = area.span.middle();
+    let card = pen.layout.cards[listed.column];
+    let is_above_card = (card.left..card.right()).contains(&x);
+    if listed.store_status != StatusInPd::Unknown && (is_running || !is_above_card) {
+        let card_top = (card.middle(), pen.layout.body.top);
+        let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
+        pen.draw_line(("list-joint", store, 1), (x, area.band.bottom()), card_top, thin_line);
+    }
+}
+
+/// Draws a member's box into the `upper` area, and joins it to its store's record in the `lower`.
+fn draw_member(
     pen: &mut Pen<'_>,
     listed: &PdEntry,
-    [member, record]: &[String; 2],
+    text: &str,
     [upper, lower]: [Area; 2],
     font: Font,
 ) {
-    let is_running = pen.panel.columns[listed.column].is_running;
-    let PairStyle { member: member_style, record: record_style, connector } =
-        pair_style(listed, is_running);
-
     let store = listed.store.0;
-    let boxes = [("listed", upper, member, member_style), ("record", lower, record, record_style)];
-    for (part, area, text, (paint, color)) in boxes {
-        let font = Font::normal(color).sized(font.ems).bold();
-        pen.draw_rect((part, store, 0), Depth::Mark, area, 0.4, paint).exit =
-            ExitAnimation::StrikeOut;
-        pen.draw_text((part, store, 1), text, area.center(), font).exit = ExitAnimation::StrikeOut;
-    }
+    let style = pair_style(listed, pen.panel.columns[listed.column].is_running);
+    draw_box(pen, ("listed", store), text, upper, style.member, font);
 
     let x = upper.span.middle();
-    pen.draw_line(
-        ("list-joint", store, 0),
-        (x, upper.band.bottom()),
-        (x, lower.band.top),
-        connector,
-    );
-    // A second line leads down to the card, but only if PD has a record and the store runs.
-    if is_running && listed.store_status != StatusInPd::Unknown {
-        let card_top = (pen.column_x(listed.column), pen.layout.body.top);
-        let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
-        pen.draw_line(("list-joint", store, 1), (x, lower.band.bottom()), card_top, thin_line);
-    }
+    let (from, to) = ((x, upper.band.bottom()), (x, lower.band.top));
+    pen.draw_line(("list-joint", store, 0), from, to, style.connector);
 
     // Frame the pair in which PD's health check has found the record missing, or the member dead.
     if let Some(PdActivity::ChangeHeld { unknown, dead }) = pen.panel.pd_activity

@@ -329,7 +329,7 @@ fn draw_note(
         Some(warning) if !shows_terms => Some((true, warning)),
         Some(_) | None => labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang),
     };
-    let Some((is_warning, wordings)) = note else { return };
+    let Some((is_warning, mut wordings)) = note else { return };
 
     // A contrast omits the explanations of roles. So does a leader that takes no writes, because
     // its disk is full or clients get no timestamps.
@@ -338,6 +338,11 @@ fn draw_note(
         member.state == ReplicaState::Leader && (member.is_disk_full || !pen.panel.has_timestamps);
     if is_explanation && (pen.is_contrast() || is_idle_leader) {
         return;
+    }
+
+    // On a shared card, the count in the symbol needs the explanation more than the role does.
+    if is_explanation && let Some(note) = labels::shared_card_note(&detail.row, member, pen.lang) {
+        wordings.insert(0, note);
     }
 
     let font = if is_warning { Font::small(Color::Warn).bold() } else { Font::small(Color::Soft) };
@@ -590,6 +595,12 @@ fn draw_leader_link(
         return;
     }
 
+    // A line to a dead member can mean that the leader waits for it. A leader that takes writes
+    // does not, so it gets the line only if the scene is about that member.
+    if member.state == ReplicaState::Dead && detail.can_write && columns[member.column].is_dimmed {
+        return;
+    }
+
     let lacks_snapshot = detail.canceled_snapshots.iter().any(|(store, _)| *store == member.store);
     let paint = match member.link_fault {
         Some(LinkFault::Cut | LinkFault::DropsAll(_)) => return,
@@ -714,7 +725,8 @@ fn draw_legend_in_gutter(pen: &mut Pen<'_>, body: ReplicaLayout, lines: [&str; 2
     let right = layout.gutter.right() - 0.8 * em;
     // The legend must not cover the Region's name and table below the application's box.
     let app_bottom = application::box_area(pen, body).map_or(0.0, |area| area.band.bottom());
-    let notes_ems = if pen.picture.scene.is_authored { 2.6 } else { 3.9 };
+    let scene = &pen.picture.scene;
+    let notes_ems = if scene.is_authored && !scene.is_other_region { 2.6 } else { 3.9 };
     let y = block_y.max(app_bottom + notes_ems * em).min(layout.body.bottom() - 1.2 * em);
     pen.draw_text(("block-note", 0, 0), lines[0], (right, y - 0.55 * em), font);
     pen.draw_text(("block-note", 1, 0), lines[1], (right, y + 0.55 * em), font);

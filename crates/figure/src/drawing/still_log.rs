@@ -1,12 +1,14 @@
 //! Draws the Raft log of a replica that does not follow its leader. The other stacks move up with
-//! the leader's log. This one shows the end of the replica's own log, and above it a few dashed
-//! blocks for all that it lacks.
+//! the leader's log. This one shows the end of the replica's own log, and above it dashed blocks for
+//! what it lacks, or one gap with their number if they are many.
+
+use std::ops::Range;
 
 use text::text;
 use view::picture::{RegionDetail, ReplicaLog, RowMember};
 use view::scene::Layer;
 
-use super::item::{Color, Depth, ExitAnimation, Paint, Stroke};
+use super::item::{Area, Color, Depth, ExitAnimation, Paint, Stroke};
 use super::log_summary::{LogOffset, LogSummary, MAX_STRANDED_BLOCKS};
 use super::log_window::INIT_LOG_INDEX;
 use super::pen::{Font, Pen};
@@ -16,7 +18,7 @@ use super::replica_symbols;
 /// A replica that lacks no more entries than this may merely be behind a slow link.
 const MAX_ENTRIES_IN_FLIGHT: u64 = 5;
 
-/// The most dashed blocks on a stack. The replica's note has the true number.
+/// The most places of a stack that stand for missing entries.
 const MAX_MISSING_BLOCKS: u64 = 2;
 
 #[derive(Clone, Copy)]
@@ -32,7 +34,7 @@ pub(super) struct StillLog {
 struct Stack {
     /// The entries that get a block, from the top down.
     indexes: Vec<u64>,
-    /// The number of dashed blocks above them.
+    /// The number of places above them that stand for missing entries.
     missing: u64,
     /// Whether the number of uncommitted entries stands above them.
     has_label: bool,
@@ -147,12 +149,8 @@ impl StillLog {
             }
         }
 
-        for offset in 0..missing {
-            let name = ("block", member.store.0, entry_id(detail, log.last_index + 1 + offset));
-            let area = block_area(pen, member, body, indexes.len() as u64 + offset, pitch);
-            let paint = Paint::outline(Color::Warn, Stroke::Dashed);
-            pen.draw_rect(name, Depth::Mark, area, 0.25, paint).opacity = MISSING_OPACITY;
-        }
+        let first_free = indexes.len() as u64;
+        self.draw_missing(pen, detail, member, body, first_free..first_free + missing);
 
         if has_label {
             let above_stack = block_area(pen, member, body, indexes.len() as u64, pitch);
@@ -171,6 +169,39 @@ impl StillLog {
                 Font::small(Color::Warn),
                 max_width,
             );
+        }
+    }
+
+    /// Draws a dashed block for each missing entry at these `levels` of the stack. If they are too
+    /// few, they form one gap with the number, because a reader would count the blocks.
+    fn draw_missing(
+        self,
+        pen: &mut Pen<'_>,
+        detail: &RegionDetail,
+        member: &RowMember,
+        body: ReplicaLayout,
+        levels: Range<u64>,
+    ) {
+        let (_, pitch) = stack_size(pen, body);
+        let mut areas: Vec<Area> =
+            levels.map(|level| block_area(pen, member, body, level, pitch)).collect();
+        if self.behind > areas.len() as u64
+            && let (Some(lowest), Some(highest)) = (areas.first(), areas.last())
+        {
+            let gap = Area::new(lowest.span, highest.band.through(lowest.band));
+            areas = vec![gap];
+            if gap.band.height >= 0.95 * pen.em {
+                let count = [format!("×{}", self.behind)];
+                let name = ("block-label", member.store.0, 2);
+                let font = Font::small(Color::Warn);
+                pen.draw_first_fitting(name, &count, gap.center(), font, gap.span.width);
+            }
+        }
+
+        for (index, area) in (self.log.last_index + 1..).zip(areas) {
+            let name = ("block", member.store.0, entry_id(detail, index));
+            let paint = Paint::outline(Color::Warn, Stroke::Dashed);
+            pen.draw_rect(name, Depth::Mark, area, 0.25, paint).opacity = MISSING_OPACITY;
         }
     }
 }

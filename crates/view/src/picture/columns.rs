@@ -134,13 +134,7 @@ impl Column {
     /// The IDs of its stores if they are short. Otherwise their count, which is easily misread as
     /// an ID.
     pub fn id_label(&self) -> String {
-        // Four IDs are already too long, so the rest need not be formatted.
-        let ids = List(&self.stores[..self.stores.len().min(4)]).to_string();
-        if self.stores.len() == 1 || ids.len() <= "5,6,8".len() {
-            ids
-        } else {
-            format!("×{}", self.stores.len())
-        }
+        ids_or_count(&self.stores)
     }
 
     /// Whether a network partition separates this card from its neighbor.
@@ -312,13 +306,24 @@ impl<'a> PanelStores<'a> {
 }
 
 /// The stores for whose reports unsafe recovery has waited unusually long.
-pub(super) fn overdue_reports(view: &ClusterView) -> impl Iterator<Item = StoreId> {
+pub(crate) fn overdue_reports(view: &ClusterView) -> impl Iterator<Item = StoreId> {
     let recovery = &view.pd.recovery;
     let is_late = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
     let reports = recovery.stores.iter();
     reports
         .filter(move |report| is_late && report.progress != PlanProgress::Reported)
         .map(|report| report.store)
+}
+
+/// The IDs of stores, as in "5,6,8", or their number if that is too long, as in "×4".
+pub fn ids_or_count(stores: &[StoreId]) -> String {
+    // Four IDs are already too long, so the rest need not be formatted.
+    let ids = List(&stores[..stores.len().min(4)]).to_string();
+    if stores.len() == 1 || ids.len() <= "5,6,8".len() {
+        ids
+    } else {
+        format!("×{}", stores.len())
+    }
 }
 
 /// The value that all items have, if they agree.

@@ -43,6 +43,7 @@ use crate::scene::{
     ContrastMeasure, Grade, Layer, Measurement, Scene, SceneSubject, ValueSubject, ZoomLevel,
     differing_measure, panel_grade,
 };
+use crate::state::cluster_view::RepairsOff;
 use crate::{ClusterView, EntityRef};
 pub use arrangement::Arrangement;
 use arrangement::{CardArrangement, CardSharing, RowArrangement};
@@ -50,7 +51,8 @@ pub use badges::FaultBadge;
 pub(crate) use badges::badges_of;
 pub use beliefs::PdBelief;
 pub use caches::{CacheEntry, CacheState, LookupLogLine, ShownLookup};
-pub use columns::{Column, Presence};
+pub(crate) use columns::overdue_reports;
+pub use columns::{Column, Presence, ids_or_count};
 use columns::{PanelColumns, PanelStores};
 pub use components::Components;
 use groups::RegionGrouper;
@@ -137,6 +139,8 @@ pub struct Heading {
     pub release: String,
     /// A few words on its role or outcome, such as `with the bug`; may be empty.
     pub role: String,
+    /// Whether the role is an outcome that its author has marked as `broken`.
+    pub is_broken: bool,
 }
 
 /// The data from which one panel is laid out.
@@ -178,6 +182,8 @@ pub struct RaftDetail {
     logs: SortedMap<RegionId, Vec<ReplicaLog>>,
     /// The acknowledged writes that the Region of a close view has lost.
     lost_writes: u64,
+    /// See [`RegionDetail::has_unfilled_place`].
+    has_unfilled_place: bool,
     /// The log index of that Region's last acknowledged write.
     acknowledged_index: Option<u64>,
     /// In a contrast of TiFlash replicas: the store on which unsafe recovery last destroyed a
@@ -207,6 +213,10 @@ impl RaftDetail {
             lost_writes: scene
                 .region()
                 .map_or(0, |region| cluster.client_stats().lost_in_region(region)),
+            has_unfilled_place: scene
+                .region()
+                .and_then(|region| view.matrix.row(region))
+                .is_some_and(|row| region_detail::has_unfilled_place(cluster, row)),
             acknowledged_index: scene
                 .region()
                 .and_then(|region| cluster.client_stats().last_acknowledged_index(region)),
@@ -236,6 +246,13 @@ impl RaftDetail {
 }
 
 impl Picture {
+    /// The y at which the cards of the last panel begin. All large values and remarks are above it.
+    pub fn last_cards_top(&self) -> f64 {
+        let last = self.panels.len() - 1;
+        let (_, panel_top) = self.grid.corners[last];
+        panel_top + self.panels[last].layout.body.top
+    }
+
     /// Whether a card or a row only keeps the place of something that no panel has.
     pub fn has_vacant_place(&self) -> bool {
         let is_vacant_card = |index: usize| {
@@ -384,7 +401,10 @@ fn compose_fitting(
         let region =
             scene.region().map(|region| region_detail::region_in_panel(region, view, &views));
         let region_detail = region.and_then(|region| RegionDetail::new(&source, region, &views));
-        let measurement = measurements.get(index).copied();
+        let mut measurement = measurements.get(index).copied();
+        if input.heading.as_ref().is_some_and(|heading| heading.is_broken) {
+            measurement = measurement.map(Measurement::of_broken_outcome);
+        }
         let tint = match measurement {
             Some(value) => Some(value.panel_grade),
             None => (views.len() > 1).then(|| panel_grade(Grade::Neutral, view, &scene)),
@@ -416,6 +436,7 @@ fn compose_fitting(
         };
         panels.push(panel);
     }
+    hide_shared_halt(&mut panels, &views);
     bubble::add_bubbles(&mut panels, &views, &scene);
     for (panel, PanelInput { detail, .. }) in panels.iter_mut().zip(inputs) {
         panel.messages = traffic::still_dots(&detail.messages, detail.at, panel, scene.layers);
@@ -427,6 +448,19 @@ fn compose_fitting(
         selected: focus.hovered.or(focus.selected),
         arrangement: Some(Rc::new(Arrangement { cards, rows, has_badge_room: bands.has_badges })),
         is_from_files: false,
+    }
+}
+
+/// Removes the remark that scheduling is halted if that holds in all clusters, but some panel has a
+/// more important remark. In the others, it would read as the difference between the releases.
+fn hide_shared_halt(panels: &mut [Panel], views: &[&ClusterView]) {
+    let says_halted = |panel: &Panel| panel.pd_activity == Some(PdActivity::Halted);
+    let is_shared = views.iter().all(|view| view.pd.repairs_off == Some(RepairsOff::Halted));
+    if !is_shared || panels.iter().all(says_halted) {
+        return;
+    }
+    for panel in panels.iter_mut().filter(|panel| says_halted(panel)) {
+        panel.pd_activity = None;
     }
 }
 

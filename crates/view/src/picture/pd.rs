@@ -25,6 +25,8 @@ pub enum PdActivity {
     RecoveryFoundNothing,
     /// Unsafe recovery has failed, and Regions are not repaired yet.
     RecoveryFailed,
+    /// The same, because it has missed its deadline.
+    RecoveryTimedOut,
     /// It holds a change of TiFlash replicas back until the table is healthy. The health check may
     /// have found a member on a store that is `unknown` to PD, and a `dead` one on a running store.
     ChangeHeld {
@@ -82,6 +84,9 @@ impl PdActivity {
         let is_unrepaired = view.totals.leaderless_regions > 0
             || (view.totals.dead_peers > 0 && operators.is_empty());
         if pd.recovery.stage == RecoveryStage::Failed && is_unrepaired {
+            if pd.recovery.has_timed_out {
+                return Some(PdActivity::RecoveryTimedOut);
+            }
             return Some(PdActivity::RecoveryFailed);
         }
         // Stores that have failed only after the recovery are no failure of it.

@@ -16,6 +16,7 @@ use super::rows::RowSource;
 use super::{Row, TableBlock};
 use crate::ClusterView;
 use crate::state::cluster_view::{Cell, RegionRow, StatusInPd, StoreView};
+use crate::state::missing_record::MissingRecord;
 use crate::state::participation::Participation;
 
 /// The number of entries at the end of a log whose kind is read.
@@ -29,6 +30,8 @@ pub struct RegionDetail {
     pub table: TableBlock,
     /// PD's list of its members, from left to right.
     pub pd_entries: Vec<PdEntry>,
+    /// Why PD has no such list. The entries then only have the status of the members' stores.
+    pub missing_record: Option<MissingRecord>,
     /// Whether a running voter reaches a majority, and so could lead.
     pub can_elect: bool,
     /// Whether the application can write to it.
@@ -47,6 +50,8 @@ pub struct RegionDetail {
     pub lost_writes: u64,
     /// The indexes of the log entries that its latest recovery has lost.
     pub lost_entries: Option<RangeInclusive<u64>>,
+    /// Whether a recovery has destroyed a member that was ahead, and nothing was written since.
+    pub has_unfilled_place: bool,
     /// Whether its keys were created empty, in place of a table's data.
     pub has_lost_rows: bool,
     /// The members that still wait for a snapshot, each with the number of its canceled ones.
@@ -178,6 +183,7 @@ impl RegionDetail {
             row: source.row(&[row]),
             table: source.table_status(&SortedSet::from_iter([row.table_id])),
             pd_entries: entries,
+            missing_record: source.view.missing_record(row),
             can_elect: matrix.can_elect(row),
             can_write: source.view.do_writes_work(row),
             commits_slowly: matrix.commits_slowly(row),
@@ -192,6 +198,7 @@ impl RegionDetail {
             blocked_leader: ReplicaLog::blocked_leader(logs, row, source.view),
             lost_writes: source.detail.lost_writes,
             lost_entries: source.view.lost_entries.get(&region).cloned(),
+            has_unfilled_place: source.detail.has_unfilled_place,
         })
     }
 }
@@ -228,6 +235,45 @@ pub(super) fn last_destroyed_on(cluster: &Cluster, wanted: RegionId) -> Option<S
         }
         _ => None,
     })
+}
+
+/// See [`RegionDetail::has_unfilled_place`].
+pub(super) fn has_unfilled_place(cluster: &Cluster, row: &RegionRow) -> bool {
+    // Few Regions have a destroyed member, so few need the search through the events.
+    if !row.cells.iter().any(Cell::is_destroyed) {
+        return false;
+    }
+
+    // A later write has the term of a leader that came after the member was destroyed.
+    let mut first_term = u64::MAX;
+    for event in cluster.events().iter().rev() {
+        match event.kind {
+            EventKind::BecameLeader { region, term, .. } if region == row.region => {
+                first_term = term;
+            }
+            EventKind::PeerDestroyed { region, why: DestroyReason::Recovery, .. }
+                if region == row.region =>
+            {
+                let mut peers = cluster.stores().filter_map(|store| store.peer(region));
+                return !peers.any(|peer| has_write_since(peer, first_term));
+            }
+            _ => {}
+        }
+    }
+    false
+}
+
+/// Whether a peer's log has a client's write of this term or a later one. An entry that was
+/// compacted away may have been one.
+fn has_write_since(peer: &PeerFsm, first_term: u64) -> bool {
+    for index in (1..=peer.last_index()).rev() {
+        match peer.term_at(index) {
+            Some(term) if term < first_term => return false,
+            Some(_) if !peer.is_write(index) => {}
+            Some(_) | None => return true,
+        }
+    }
+    false
 }
 
 /// The Region's cell on a store, if PD's entry for it is stale.

@@ -60,6 +60,9 @@ pub struct Scene {
     /// Whether each side says in a bubble what it has decided, as in a story. The tour has PD's
     /// remarks instead.
     pub shows_decisions: bool,
+    /// Whether its close-up takes the place of another Region's. The name then stands out, or the
+    /// replicas would seem to have changed.
+    pub is_other_region: bool,
     /// Whether an author has asked for TiDB. It then stands beside the rows with its way to their
     /// leaders, in place of the tables' names. Trouble with PD adds TiDB above PD's bar instead.
     pub shows_data_path: bool,
@@ -104,6 +107,7 @@ impl Scene {
             is_authored: false,
             is_tour: false,
             shows_decisions: false,
+            is_other_region: false,
             shows_data_path: false,
             marks_menus: false,
             command_words: Vec::new(),

@@ -198,6 +198,16 @@ impl Measurement {
         measurements
     }
 
+    /// The same value beside an outcome that its author calls broken. A healthy cluster may still
+    /// have done the wrong thing, such as removing a store that was meant to stay.
+    pub(crate) fn of_broken_outcome(mut self) -> Measurement {
+        self.grade = self.grade.max(Grade::Neutral);
+        if self.panel_grade == Grade::Good {
+            self.panel_grade = Grade::Broken;
+        }
+        self
+    }
+
     /// Whether the amounts show the difference, and not only their colours.
     fn differs_clearly_from(self, other: Measurement) -> bool {
         const CLEAR_RATIO: u64 = 4;

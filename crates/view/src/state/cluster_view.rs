@@ -464,6 +464,8 @@ pub struct PdView {
     pub operators: Rc<[OperatorView]>,
     /// Regions that violate their placement rules, and for which PD can create no operator.
     pub blocked_repairs: Rc<[BlockedRepair]>,
+    /// The Regions from PD's storage for which it has rejected the reports of another Region.
+    pub regions_in_the_way: Rc<[Arc<Region>]>,
     /// The setting that keeps PD from repairing Regions, if there is one.
     pub repairs_off: Option<RepairsOff>,
     /// Whether no placement rule for voters has location labels or label constraints.
@@ -535,6 +537,8 @@ pub struct RecoveryView {
     /// Whether the latest recovery's command has named the failed stores, unlike `--auto-detect`.
     pub has_named_stores: bool,
     pub stage: RecoveryStage,
+    /// Whether it has missed its deadline.
+    pub has_timed_out: bool,
     /// When the stage began.
     pub since: Millis,
     /// All stages of this recovery, in order.

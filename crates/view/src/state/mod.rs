@@ -18,6 +18,7 @@ pub mod timeline;
 pub mod write_bars;
 pub mod flags;
 pub mod links;
+pub mod missing_record;
 mod obstacles;
 pub mod participation;
 mod service;

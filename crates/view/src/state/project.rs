@@ -180,6 +180,8 @@ struct EventCounts {
     healed_at: Option<Millis>,
     /// When PD last reported that it cannot repair each Region.
     blocked_at: SortedMap<RegionId, Millis>,
+    /// The Regions for which PD has ever rejected the reports of another one.
+    rejected_for: SortedSet<RegionId>,
     /// The entries that each Region lost in its latest recovery. The views share this map.
     lost_entries: Rc<SortedMap<RegionId, RangeInclusive<u64>>>,
     /// See `ClusterView::emptied_ranges`. The views share this list.
@@ -240,6 +242,8 @@ impl EventCounts {
             self.healed_at = Some(event.at);
         } else if let EventKind::RepairBlocked { region, .. } = event.kind {
             self.blocked_at.insert(region, event.at);
+        } else if let EventKind::HeartbeatRefused { by, .. } = event.kind {
+            self.rejected_for.insert(by);
         } else if let EventKind::EntriesLost { region, from, to } = event.kind {
             Rc::make_mut(&mut self.lost_entries).insert(region, from..=to);
         } else if let EventKind::EmptyRegionCreated(region) = &event.kind {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use sim::command::Halt;
 use sim::pd::steps::OpStep;
+use sim::pd::unsafe_recovery::RecoveryError;
 use sim::region::PeerRole;
 use sim::release::{FailedStoresFrom, OnlineRecovery};
 use sim::{Cluster, PdMemberId, RegionId, StoreId};
@@ -38,6 +39,9 @@ pub(super) fn pd_view(
     let blocked: Vec<_> =
         pd.blocked_regions().filter_map(|region| blocked_repair(cluster, region, counts)).collect();
     let members: Vec<_> = pd.members().all().map(|id| member_view(cluster, id)).collect();
+    let once_in_the_way = counts.rejected_for.iter().filter_map(|region| pd.region(*region));
+    let in_the_way: Vec<_> =
+        once_in_the_way.filter(|info| info.has_refused).map(|info| info.region.clone()).collect();
 
     let repairs_off = if pd.halt() == Halt::Halted {
         Some(RepairsOff::Halted)
@@ -61,6 +65,10 @@ pub(super) fn pd_view(
         recovery: recovery_view(cluster, counts, previous),
         operators: reuse_slice_if_equal(previous.map(|view| &view.operators), &operators),
         blocked_repairs: reuse_slice_if_equal(previous.map(|view| &view.blocked_repairs), &blocked),
+        regions_in_the_way: reuse_slice_if_equal(
+            previous.map(|view| &view.regions_in_the_way),
+            &in_the_way,
+        ),
     };
     reuse_if_equal(previous, new)
 }
@@ -125,6 +133,7 @@ fn recovery_view(
         can_auto_detect: behaviors.failed_stores_from != FailedStoresFrom::Command,
         has_named_stores: recovery.failed_stores().next().is_some(),
         stage: recovery.stage(),
+        has_timed_out: matches!(recovery.error(), Some(RecoveryError::Timeout { .. })),
         since: counts.stage_since,
         stages: reuse_slice_if_equal(previous.map(|recovery| &recovery.stages), &counts.stages),
         stores: reuse_slice_if_equal(previous.map(|recovery| &recovery.stores), &stores),

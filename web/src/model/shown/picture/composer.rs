@@ -107,6 +107,7 @@ impl Composer<'_> {
             heading.release += &cluster_suffix(&releases, cluster);
             if !scene.compares_releases {
                 heading.role = lang.text("cluster-own-commands").to_owned();
+                heading.is_broken = false;
             }
             // A panel that stands for all clusters names no release.
             let heading = (self.focus.sides != ShownPanels::Shared).then_some(heading);
@@ -198,5 +199,9 @@ impl Composer<'_> {
 /// The heading of the faulty release with a fix: "TiKV 8.5.0 + patch", "with only tikv#18211".
 fn patched_heading(scenario: &Scenario, fix: &Fix, lang: Lang) -> Heading {
     let release = staging::panel_heading(scenario, None, Some(fix.faulty), lang).release;
-    Heading { release: text!(lang, "release-patched", release), role: fix.patched_role(lang) }
+    Heading {
+        release: text!(lang, "release-patched", release),
+        role: fix.patched_role(lang),
+        is_broken: false,
+    }
 }

@@ -113,9 +113,14 @@ fn dead_learner_stage(episode: &Episode<'_>) -> Option<Statement> {
     let (row, store) = *dead.first()?;
     let count = dead.len();
     let stores = distinct_store_names(episode, dead.iter().map(|(_, store)| *store));
+    // PD clears its Region cache when a recovery ends, and counts no member until the next report.
+    let sentence = match episode.view.missing_record(row) {
+        Some(_) => text!(lang, "episode-learner-left-unreported", stores, count),
+        None => text!(lang, "episode-learner-left-listed", stores, count),
+    };
     let stage = Statement::stuck(
         text!(lang, "episode-recovered-dead-learner", count),
-        text!(lang, "episode-learner-left-listed", stores, count),
+        sentence,
         Mechanism::DeadLearner,
     );
     Some(
