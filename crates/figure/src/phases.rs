@@ -1,12 +1,21 @@
 //! Divides a step into *phases*, each with one line that says what is running while the step plays:
 //! "Now: TiKV 1 and 2 stop", then "Now: waiting 30 minutes". Queries change nothing, and have none.
+//! While time passes in a phase, a [`WorkNarrator`] replaces that line with what the clusters do.
 
 use scenario::{ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, Step, Wait};
-use sim::Command;
 use sim::ids::{MINUTE, SECOND};
+use sim::{Command, Millis};
 use text::{Lang, text};
 use view::ClusterView;
-use view::guide::{are_of_one_kind, running_clause};
+use view::guide::{ClusterWork, are_of_one_kind, running_clause};
+use view::scene::Scene;
+
+/// The most lines about the clusters' work in one phase. Time stands still while each is read, so
+/// work that keeps changing would make the step endless.
+const MAX_WORK_LINES: usize = 8;
+
+/// PD's work on replicas still counts as going on during a pause of this length.
+const MAX_WORK_PAUSE_MS: u64 = 30 * SECOND;
 
 /// A part of a step that has one line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,22 +75,34 @@ impl StepPhase {
         phases
     }
 
-    /// The phase's line, once `run` has executed its commands. `view` names the stores.
+    /// Whether it only lets time pass.
+    pub fn is_wait(&self) -> bool {
+        !matches!(self.activity, PhaseActivity::Commands(_))
+    }
+
+    /// The line with which it begins, once `run` has executed its commands. `view` names the stores.
     pub fn line(&self, run: &Run, view: &ClusterView, lang: Lang) -> String {
-        let clause = match &self.activity {
-            PhaseActivity::Commands(commands) => {
-                let clause = running_clause(&commands.iter().collect::<Vec<_>>(), view, lang);
-                with_refusal(clause, &self.issued_commands(commands.len(), run), run, lang)
-            }
-            PhaseActivity::WaitUntil => text!(lang, "running-wait"),
-            PhaseActivity::WaitFor(ms) if ms % MINUTE == 0 => {
+        let PhaseActivity::Commands(commands) = &self.activity else {
+            return self.waiting_line(None, lang);
+        };
+        let clause = running_clause(&commands.iter().collect::<Vec<_>>(), view, lang);
+        let clause = with_refusal(clause, &self.issued_commands(commands.len(), run), run, lang);
+        text!(lang, "running-line", clause).replace('`', "")
+    }
+
+    /// The line while time passes, and the clusters do this `work`, or none.
+    pub fn waiting_line(&self, work: Option<ClusterWork>, lang: Lang) -> String {
+        let clause = match (work, &self.activity) {
+            (Some(work), _) => work.clause(lang),
+            (None, PhaseActivity::WaitFor(ms)) if ms % MINUTE == 0 => {
                 text!(lang, "running-wait-minutes", count = ms / MINUTE)
             }
-            PhaseActivity::WaitFor(ms) => {
+            (None, PhaseActivity::WaitFor(ms)) => {
                 text!(lang, "running-wait-seconds", count = ms.div_ceil(SECOND))
             }
+            (None, _) => text!(lang, "running-wait"),
         };
-        text!(lang, "running-line", clause).replace('`', "")
+        text!(lang, "running-line", clause)
     }
 
     /// The first `count` commands that `run` has issued since the phase began.
@@ -92,6 +113,49 @@ impl StepPhase {
         };
         let since = run.issued().iter().skip_while(|issued| !begins_phase(issued));
         since.filter(|issued| matches!(issued.request, Request::Command(_))).take(count).collect()
+    }
+}
+
+/// Decides which work of the clusters the line tells, during one phase.
+#[derive(Debug, Default)]
+pub struct WorkNarrator {
+    told: Option<ClusterWork>,
+    /// When that work was last seen.
+    seen_at: Millis,
+    line_count: usize,
+}
+
+impl WorkNarrator {
+    pub fn told(&self) -> Option<ClusterWork> {
+        self.told
+    }
+
+    /// Looks at the `views` of the shown clusters. Returns whether the line has to change. It names
+    /// no release, so it tells only the work that all of them do.
+    pub fn follow(&mut self, views: &[&ClusterView], scene: &Scene) -> bool {
+        let Some(first) = views.first() else { return false };
+        let mut work = ClusterWork::from_view(first, scene);
+        let is_shared = views[1..].iter().all(|view| ClusterWork::from_view(view, scene) == work);
+        if !is_shared {
+            work = None;
+        }
+        if work == self.told {
+            self.seen_at = first.at;
+            return false;
+        }
+
+        let is_pause = is_shared
+            && work.is_none()
+            && self.told.is_some_and(ClusterWork::has_pauses)
+            && first.at.since(self.seen_at) <= MAX_WORK_PAUSE_MS;
+        if is_pause {
+            return false;
+        }
+        if self.line_count >= MAX_WORK_LINES {
+            return self.told.take().is_some();
+        }
+        *self = WorkNarrator { told: work, seen_at: first.at, line_count: self.line_count + 1 };
+        true
     }
 }
 

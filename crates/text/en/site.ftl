@@ -159,6 +159,20 @@ running-wait-minutes = { $count ->
    *[other] waiting { $count } minutes
 }
 running-wait = waiting
+work-awaits = recovery waits for a report from store { $store }
+work-collect = recovery collects the stores' reports
+work-destroy = recovery destroys the TiFlash learners that have the newest log
+work-force = recovery forces a surviving replica to lead
+work-demote = recovery takes the votes from the failed members
+work-create-empty = recovery creates empty Regions for the rows that are lost
+work-exit = recovery ends the forced leadership
+work-pd-election = PD elects its leader
+work-lookups = address lookups fail, and are retried
+work-election = the voters elect a leader
+work-reports = PD waits for a leader's report
+work-adding = PD is adding replicas
+work-moving = PD is moving replicas
+work-removing = PD is removing replicas
 figure-replay = Replay
 figure-replay-key = Replay (R)
 story-in-simulation = In the simulation: { $clause }

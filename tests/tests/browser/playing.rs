@@ -64,7 +64,9 @@ fn a_playing_step_names_what_runs_in_both_releases_and_then_gives_its_result() -
     let first_with_both = "return samples.find(sample => sample.picture.includes('PD 6.1.0'))";
     let playing = browser.execute(first_with_both, &[])?;
     ensure!(playing["isGray"] == true && playing["canReplay"] == false, "{playing}");
-    ensure!(has(&playing, "words", "Now: waiting 2 minutes."), "{playing}");
+    ensure!(has(&playing, "words", "Now: "), "{playing}");
+    let last = browser.execute("return samples.at(-1)", &[])?;
+    ensure!(has(&last, "words", "Now: waiting 2 minutes."), "{last}");
     for (text, is_shown) in [("before 6.1.0", true), ("100%", false)] {
         ensure!(has(&playing, "picture", text) == is_shown, "{text}: {playing}");
     }

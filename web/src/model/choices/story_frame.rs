@@ -11,10 +11,10 @@
 //!
 //! The app answers `loaded` once it listens, and `ready` when it has drawn what was asked for.
 //! While a step plays, it sends `now` with the number of the phase that begins, the count of all
-//! phases, and the phase's line.
+//! phases, and the phase's line. It sends `now` again whenever that line changes.
 //! While the reader has taken over, it sends `say` with the narrator's lines, and `back` to return.
 
-use figure::phases::StepPhase;
+use figure::phases::{StepPhase, WorkNarrator};
 use figure::staging::ShownPanels;
 use view::picture::Size;
 
@@ -40,6 +40,8 @@ pub(crate) struct StepPlay {
     pub(crate) phases: Vec<StepPhase>,
     /// The number of phases that have begun. The script pauses before the next one.
     pub(crate) begun_count: usize,
+    /// The clusters' work that the line of the present phase tells.
+    pub(crate) work: WorkNarrator,
     /// How much longer the shown line is being read. Simulated time stands still meanwhile.
     pub(crate) reading_ms: f64,
     /// The `now` line that the story has not got yet.

@@ -1,7 +1,9 @@
 //! A step of a story, as the frame over the story's scene plays it.
 
 use figure::Story;
-use view::picture::{DotRoute, FaultBadge, Picture, Traffic};
+use figure::drawing::{Color, Drawing, DrawingItem, Shape};
+use sim::event::RecoveryStage;
+use view::picture::{DotRoute, FaultBadge, PdActivity, Picture, Traffic};
 use view::scene::Grade;
 
 use super::tour::front_page;
@@ -88,6 +90,49 @@ fn each_line_of_a_step_is_true_of_the_picture_and_stays_long_enough_to_be_read()
     for (line, expected) in lines.iter().zip(expected) {
         assert!(line.pictures.iter().all(|picture| state(picture) == expected), "{}", line.text);
     }
+}
+
+#[test]
+fn a_wait_says_what_the_cluster_in_the_picture_is_doing() {
+    let (mut model, story) = playing("tikv-18440", 4);
+
+    let lines = lines_until_ready(&mut model);
+
+    let texts: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
+    assert!(texts.len() <= 12, "{texts:#?}");
+    for (words, stage) in [
+        ("destroys the TiFlash learners", RecoveryStage::TombstoneTiFlashLearner),
+        ("forces a surviving replica", RecoveryStage::ForceLeader),
+        ("takes the votes", RecoveryStage::DemoteFailedVoter),
+    ] {
+        let line = lines.iter().find(|line| line.text.contains(words));
+        let line = line.unwrap_or_else(|| panic!("no “{words}” in {texts:#?}"));
+        assert!(line.pictures.len() as f64 * FRAME_MS >= 1_400.0, "{words}");
+        for picture in &line.pictures {
+            assert_eq!(picture.panels[0].pd_activity, Some(PdActivity::Recovery(stage)), "{words}");
+        }
+    }
+    let played = model.runs.run().clusters()[0].cluster.fingerprint();
+    assert_eq!(played, story.moments[4].panels[0].view.fingerprint);
+}
+
+#[test]
+fn a_wait_tells_only_shared_work_and_no_remark_is_red_before_the_result() {
+    let (mut model, _) = playing("pd-6107", 2);
+
+    let lines = lines_until_ready(&mut model);
+
+    // Both wait for store 3, until the release with the fix gives up.
+    assert_eq!(lines[0].text, "Now: recovery waits for a report from store 3.");
+    assert_eq!(lines[1].text, "Now: waiting 15 minutes.");
+    let timed_out = lines
+        .iter()
+        .flat_map(|line| &line.pictures)
+        .find(|picture| picture.panels[1].pd_activity == Some(PdActivity::RecoveryTimedOut));
+    let drawing = Drawing::from_picture(timed_out.expect("the timeout is drawn"), Lang::En);
+    let is_timeout = |item: &&DrawingItem| matches!(&item.shape, Shape::Text(text) if text.content == "Unsafe recovery timed out");
+    let remark = drawing.items.iter().find(is_timeout).expect("PD says why it has ended");
+    assert_eq!(remark.colors().collect::<Vec<_>>(), [Color::Soft]);
 }
 
 #[test]

@@ -275,6 +275,9 @@ impl Model {
         if self.runs.playback.cursor.is_none() {
             if self.is_view_due() {
                 self.show_newest_view();
+                if !self.is_reading_phase() {
+                    self.tell_cluster_work();
+                }
             }
             if is_playing && self.report_limit() {
                 return self.pause();

@@ -1,10 +1,10 @@
 //! Talks to the story page around this frame. `choices::story_frame` lists the lines.
 
-use figure::phases::StepPhase;
+use figure::phases::{StepPhase, WorkNarrator};
 use figure::staging::ShownPanels;
 use scenario::RunInput;
-use view::Projector;
 use view::picture::Size;
+use view::{ClusterView, Projector};
 
 use crate::model::Model;
 use crate::model::choices::screen::ScreenMsg;
@@ -82,8 +82,14 @@ impl Model {
         if let Some(frame) = &mut self.choices.screen.story_frame {
             // The story shows this frame when it gets `now`, also for a step without any phase.
             let unsent_line = Some(now_line(0, phases.len(), ""));
-            frame.play =
-                Some(StepPlay { panels, phases, begun_count: 0, reading_ms: 0.0, unsent_line });
+            frame.play = Some(StepPlay {
+                panels,
+                phases,
+                begun_count: 0,
+                work: WorkNarrator::default(),
+                reading_ms: 0.0,
+                unsent_line,
+            });
         }
         // An embedded cluster saves nothing, so the step is performed at once.
         let effects = self.perform_saved(RunInput::StartStep(step)).effects;
@@ -117,12 +123,44 @@ impl Model {
         let run = self.runs.run();
         let view = Projector::default().project(&run.clusters()[0].cluster);
         let line = phase.line(run, &view, self.choices.lang);
-        play.unsent_line = Some(now_line(play.begun_count, play.phases.len(), &line));
+        let is_wait = phase.is_wait();
+        play.work = WorkNarrator::default();
+        self.show_phase_line(&line);
+        self.show_newest_view();
+        if is_wait {
+            // The scene of a step's first phase has not been derived yet.
+            self.refresh();
+            self.tell_cluster_work();
+        }
+    }
+
+    /// Lets the line of the playing step say what the clusters do in the view that is shown.
+    pub(super) fn tell_cluster_work(&mut self) {
+        let frame = self.choices.screen.story_frame.as_mut();
+        let Some(play) = frame.and_then(|frame| frame.play.as_mut()) else { return };
+        let Some(phase) = play.phases[..play.begun_count].last() else { return };
+        if self.runs.pace.is_hurried || self.runs.run().is_idle() {
+            return;
+        }
+
+        let focus = self.shown.focus();
+        let views: Vec<&ClusterView> =
+            focus.panels.iter().map(|cluster| self.runs.cluster_view(*cluster)).collect();
+        if play.work.follow(&views, &focus.scene) {
+            let line = phase.waiting_line(play.work.told(), self.choices.lang);
+            self.show_phase_line(&line);
+        }
+    }
+
+    /// Sends a line of the playing step to the story, and stops time while it is read.
+    fn show_phase_line(&mut self, line: &str) {
+        let frame = self.choices.screen.story_frame.as_mut();
+        let Some(play) = frame.and_then(|frame| frame.play.as_mut()) else { return };
+        play.unsent_line = Some(now_line(play.begun_count, play.phases.len(), line));
         play.reading_ms = PHASE_READING_MS;
 
         // After this hold, the step's speed begins low again.
         self.runs.pace.hold_ms = PHASE_READING_MS;
-        self.show_newest_view();
         self.has_undrawn_work = true;
     }
 

@@ -1,0 +1,112 @@
+//! What a cluster is doing by itself, for the line of a story's step while it waits.
+
+use sim::StoreId;
+use sim::event::{OperatorName, RecoveryStage};
+use text::text;
+
+use super::situation::{Situation, WaitReason};
+use crate::picture::overdue_reports;
+use crate::scene::{Scene, SceneSubject};
+use crate::state::cluster_view::{LookupState, OperatorView, RegionRow};
+use crate::state::missing_record::MissingRecord;
+use crate::{ClusterView, Lang};
+
+/// Work that goes on without a command. Of several, the first in this order is told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ClusterWork {
+    /// Unsafe recovery has waited unusually long for this store's report.
+    RecoveryAwaits(StoreId),
+    Recovery(RecoveryStage),
+    PdElection,
+    /// Stores retry a failed address lookup.
+    Lookups,
+    Election,
+    /// PD has no record of a Region whose leader has yet to report.
+    Reports,
+    AddingReplica,
+    MovingReplica,
+    RemovingReplica,
+}
+
+impl ClusterWork {
+    /// The work on what `scene` draws. `None` if nothing happens there.
+    pub fn from_view(view: &ClusterView, scene: &Scene) -> Option<ClusterWork> {
+        let open_row = scene.region().and_then(|region| view.matrix.row(region));
+        let waits_for = Situation::new(view, open_row.map(|row| &**row)).waits_for;
+        if waits_for == Some(WaitReason::Recovery) {
+            return Some(match overdue_reports(view).next() {
+                Some(store) => ClusterWork::RecoveryAwaits(store),
+                None => ClusterWork::Recovery(view.pd.recovery.stage),
+            });
+        }
+        if waits_for == Some(WaitReason::PdElection) {
+            return Some(ClusterWork::PdElection);
+        }
+
+        // A scene about lookups draws no Regions.
+        if scene.subject == SceneSubject::Lookups {
+            let mut lookups = view.matrix.failed_lookups.iter();
+            let is_retrying = lookups.any(|lookup| lookup.state == LookupState::Retrying);
+            return is_retrying.then_some(ClusterWork::Lookups);
+        }
+        if waits_for == Some(WaitReason::Election) {
+            return Some(ClusterWork::Election);
+        }
+        if !view.pd.is_serving {
+            return None;
+        }
+
+        let is_unreported = |row: &RegionRow| {
+            row.leader.is_some() && view.missing_record(row) == Some(MissingRecord::Unreported)
+        };
+        if view.matrix.rows.iter().any(|row| scene.is_about(row) && is_unreported(row)) {
+            return Some(ClusterWork::Reports);
+        }
+        let is_shown = |region| view.matrix.row(region).is_some_and(|row| scene.is_about(row));
+        view.pd
+            .operators
+            .iter()
+            .filter(|operator| is_shown(operator.region) && view.matrix.can_proceed(operator))
+            .filter_map(ClusterWork::from_operator)
+            .min()
+    }
+
+    /// `None` for an operator that neither adds nor removes a replica.
+    fn from_operator(operator: &OperatorView) -> Option<ClusterWork> {
+        use OperatorName::{AdminTransferLeader, BalanceLeader, EvictLeader, FixLeaderRole};
+        let store = operator.store?;
+        match (operator.name, operator.source) {
+            (AdminTransferLeader | BalanceLeader | EvictLeader | FixLeaderRole, _) => None,
+            (_, None) => Some(ClusterWork::AddingReplica),
+            (_, Some(source)) if source == store => Some(ClusterWork::RemovingReplica),
+            (_, Some(_)) => Some(ClusterWork::MovingReplica),
+        }
+    }
+
+    /// Whether PD does it in turns, with pauses that its store limits impose.
+    pub fn has_pauses(self) -> bool {
+        self >= ClusterWork::AddingReplica
+    }
+
+    /// Says what goes on, as a clause without a full stop.
+    pub fn clause(self, lang: Lang) -> String {
+        use RecoveryStage as S;
+        let key = match self {
+            ClusterWork::RecoveryAwaits(store) => return text!(lang, "work-awaits", store),
+            ClusterWork::Recovery(S::Idle | S::CollectReport) => "work-collect",
+            ClusterWork::Recovery(S::TombstoneTiFlashLearner) => "work-destroy",
+            ClusterWork::Recovery(S::ForceLeaderForCommitMerge | S::ForceLeader) => "work-force",
+            ClusterWork::Recovery(S::DemoteFailedVoter) => "work-demote",
+            ClusterWork::Recovery(S::CreateEmptyRegion) => "work-create-empty",
+            ClusterWork::Recovery(S::ExitForceLeader | S::Finished | S::Failed) => "work-exit",
+            ClusterWork::PdElection => "work-pd-election",
+            ClusterWork::Lookups => "work-lookups",
+            ClusterWork::Election => "work-election",
+            ClusterWork::Reports => "work-reports",
+            ClusterWork::AddingReplica => "work-adding",
+            ClusterWork::MovingReplica => "work-moving",
+            ClusterWork::RemovingReplica => "work-removing",
+        };
+        lang.text(key).to_owned()
+    }
+}
