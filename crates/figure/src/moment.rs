@@ -113,10 +113,13 @@ pub fn scenes(
     let scene = |format: SceneFormat| {
         let size = scene_size(format);
         let Size { width, height, font } = size;
+        let picture = moment.picture(size, lang);
+        let drawing = Rc::new(Drawing::with_still_messages(&picture, lang));
         html! {
             <div class={classes!("scene", format.class())}
-                data-size={format!("{width} {height} {font}")}>
-                <SceneView drawing={Rc::new(moment.drawing(size, lang))} {interactive} />
+                data-size={format!("{width} {height} {font}")}
+                data-cards-top={drawing::px(picture.last_cards_top())}>
+                <SceneView {drawing} {interactive} />
             </div>
         }
     };

@@ -243,9 +243,21 @@ const begin = () => {
       if (unseen > 1) scroller.scrollBy({ top: Math.min(unseen + 12, 0.7 * innerHeight), behavior: "instant" });
       return scroller.scrollTop > before;
     };
+    // "Why?" opens upward from its link. In a comparison it ends where the cards of the last panel
+    // begin, so that it covers no large value, no list of PD and no bubble.
+    const limitExplanation = () => {
+      const scene = all(".now .scene").find((format) => format.clientWidth > 0);
+      const toScreen = scene?.querySelector(":scope > .picture").getScreenCTM();
+      if (!toScreen) return;
+      const cardsTop = new DOMPoint(0, Number(scene.dataset.cardsTop)).matrixTransform(toScreen).y;
+      story.style.setProperty("--below-bubbles", `${find(".now .doors").getBoundingClientRect().top - cardsTop}px`);
+    };
+    story.addEventListener("click", (event) => event.target.closest(".doors summary") && limitExplanation());
+    story.addEventListener("step", limitExplanation);
     addEventListener("resize", () => {
       chooseLayout();
       reserveRoom();
+      limitExplanation();
       if (story.matches(".ended")) return;
       divideProcedure();
       showPart(Math.min(part, parts.length - 1));

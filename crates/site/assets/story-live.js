@@ -44,6 +44,9 @@ addEventListener("DOMContentLoaded", () => {
   let leadIn;
   /** @type {number | undefined} The timer after which a due step gives up. */
   let deadline;
+  /** In the speaker's notes: whether the stage plays a step. Next then ends that play, as on the stage. */
+  let isStagePlaying = false;
+  const channel = new BroadcastChannel("regionscope");
   /** Whether the frame has drawn what it was last asked for. */
   let isReady = false;
   /** Whether the frame could not load the simulation, and says why. */
@@ -113,6 +116,7 @@ addEventListener("DOMContentLoaded", () => {
   const makeStepDue = ({ hasLeadIn, maxDueMs }) => {
     isStepDue = true;
     story.dataset.playing = "";
+    channel.postMessage({ playOf: story.dataset.story, isPlaying: true });
     story.style.setProperty("--played", "0%");
     showEarlierPicture();
     if (hasLeadIn) {
@@ -150,6 +154,7 @@ addEventListener("DOMContentLoaded", () => {
   /** Ends the step that is due or playing, if any, and shows its title, sentence and static scene. */
   const showResult = () => {
     if (isPlaying() && !isStepDue && !isReady) tell("skip");
+    if (isPlaying()) channel.postMessage({ playOf: story.dataset.story, isPlaying: false });
     isStepDue = false;
     clearTimeout(deadline);
     clearTimeout(leadIn);
@@ -285,20 +290,32 @@ addEventListener("DOMContentLoaded", () => {
   story.querySelector(".moments")?.addEventListener("scroll", align);
 
   /**
-   * Skips to the end of the playing step, and keeps the key from also turning the page.
-   * @param {KeyboardEvent} event
+   * Skips to the end of the playing step, and keeps the key or click from also turning the page.
+   * @param {Event} event
    */
   const complete = (event) => {
     event.preventDefault();
     event.stopPropagation();
+    if (isStagePlaying) channel.postMessage({ playOf: story.dataset.story, wantsResult: true });
+    isStagePlaying = false;
     showResult();
     prepare();
   };
 
+  controls.addEventListener("click", (event) => {
+    const isNext = event.target instanceof Element && event.target.closest(".go");
+    if (isNext && (isPlaying() || isStagePlaying)) complete(event);
+  }, true);
+  channel.addEventListener("message", (event) => {
+    if (event.data.playOf !== story.dataset.story) return;
+    if (isNotes) isStagePlaying = event.data.isPlaying === true;
+    else if (event.data.wantsResult && isPlaying()) complete(event);
+  });
+
   // The key that returns must not also turn the page, so this listener captures it.
   addEventListener("keydown", (event) => {
     if (!live && ["ArrowRight", "PageDown"].includes(event.key)) {
-      if (isPlaying()) return complete(event);
+      if (isPlaying() || isStagePlaying) return complete(event);
       setTimeout(prepare);
     }
     const isTyping = event.target instanceof Element && event.target.matches("input, textarea, select");

@@ -431,3 +431,41 @@ fn a_playing_step_keeps_its_title_and_page_down_first_completes_it() -> Result<(
     ensure!(states == expected, "{states}");
     browser.wait_for_rest()
 }
+
+#[test]
+fn the_first_click_on_next_ends_a_playing_step_and_the_second_goes_on() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.allow_motion()?;
+    browser.visit(&format!("{STORY}?step=3"))?;
+    browser.find(".live")?;
+    browser.execute(NO_SIMULATION, &[])?;
+    let click_three_times = "const story = document.querySelector('.story');
+        return [1, 2, 3].map(() => {
+            story.querySelector('.steps .go').click();
+            return [story.querySelector('.now .moment').id, 'playing' in story.dataset];
+        });";
+    let states = browser.execute(click_three_times, &[])?;
+    ensure!(states == json!([["step-4", true], ["step-4", false], ["step-5", true]]), "{states}");
+    Ok(())
+}
+
+#[test]
+fn why_covers_only_the_cards_of_a_comparison() -> Result<()> {
+    let browser = Browser::blank()?;
+    // A panel has its large value above PD's bar, and its bubble right below it.
+    let covered = "const why = document.querySelector('.now details[open] > div');
+        const box = why.getBoundingClientRect();
+        const bars = [...document.querySelectorAll('.now .scene [data-target=pd]')]
+            .map(bar => bar.getBoundingClientRect()).filter(bar => bar.height > 0);
+        const bubblesEnd = Math.max(...bars.map(bar => bar.bottom + 0.6 * bar.height));
+        return [bars.length, box.top >= bubblesEnd, box.height >= 110, box.left >= 0];";
+    for (width, height) in SIZES {
+        browser.resize(width, height)?;
+        let folder = if width == 700 { "embed" } else { "incidents" };
+        browser.visit(&format!("../{folder}/tikv-18197.html?step=4"))?;
+        browser.find(".live .now .doors summary")?.click()?;
+        let found = browser.execute(covered, &[])?;
+        ensure!(found == json!([2, true, true, true]), "at {width} px: {found}");
+    }
+    Ok(())
+}

@@ -55,9 +55,13 @@ const WATCH_PLAYS: &str = "const story = document.querySelector('.story');
         if (story.dataset.detour === 'playing') played.push(story.querySelector('.now h2').id);
     }).observe(story, { attributeFilter: ['data-detour'] });";
 
-/// Clicks Next several times, faster than the simulation can follow.
-const CLICK_NEXT: &str = "for (let click = 0; click < arguments[0]; click++)
-    document.querySelector('.steps .go').click();";
+/// Goes several steps on, faster than the simulation can follow. A step that plays takes one more
+/// click on Next, which ends it.
+const CLICK_NEXT: &str = "const next = document.querySelector('.steps .go');
+    for (let step = 0; step < arguments[0]; step++) {
+        if (document.querySelector('[data-playing]')) next.click();
+        next.click();
+    }";
 
 fn story(file: &str) -> Result<Story> {
     Ok(Story::from_scenario(&Scenario::parse("talk.scn", file)?))

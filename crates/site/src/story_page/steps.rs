@@ -210,13 +210,19 @@ fn step_links(story: &Story, step: usize, place: PageContext<'_>) -> Html {
                         { lang.text(if has_reasons { "figure-why" } else { "figure-more" }) }
                     </summary>
                     <div tabindex="0">
-                        <p>{ place.glossary().link_text_with_code(explanation) }</p>
-                        if has_commands { { procedure::list(moment.procedure.lines(lang), lang) } }
+                        <div>
+                            <p>{ place.glossary().link_text_with_code(explanation) }</p>
+                            if has_commands {
+                                { procedure::list(moment.procedure.lines(lang), lang) }
+                            }
+                        </div>
                         if let Some(causes) = causes {
-                            <h3>{ lang.text("figure-what-happened") }</h3>
-                            <ol>
-                                { for causes.iter().map(cause) }
-                            </ol>
+                            <div>
+                                <h3>{ lang.text("figure-what-happened") }</h3>
+                                <ol>
+                                    { for causes.iter().map(cause) }
+                                </ol>
+                            </div>
                         }
                     </div>
                 </details>
