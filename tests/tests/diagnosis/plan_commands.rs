@@ -115,7 +115,7 @@ fn stores_without_a_record_are_detected() {
             DeployTask::FindLost.into_step(&Snapshot::default()),
             PlannedCommand::ShowOperators,
             PlannedCommand::AutoDetect(gate, Default::default()),
-            PlannedCommand::AwaitRecovery(ShowWords::Capitals),
+            PlannedCommand::AwaitRecovery(ShowWords::CreatedRegions),
             DeployTask::CheckTopology.into_step(&Snapshot::default()),
         ]
     );
@@ -144,9 +144,9 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
             DeployTask::FindLost.into_step(&before),
             PlannedCommand::ShowOperators,
             named,
-            PlannedCommand::AwaitRecovery(ShowWords::Capitals),
+            PlannedCommand::AwaitRecovery(ShowWords::CreatedRegions),
             PlannedCommand::AutoDetect(gate, Default::default()),
-            PlannedCommand::AwaitRecovery(ShowWords::Capitals),
+            PlannedCommand::AwaitRecovery(ShowWords::CreatedRegions),
             DeployTask::Remove { stores: listed, members: Vec::new(), gate: node_gate }
                 .into_step(&before),
             DeployTask::CheckTopology.into_step(&before),

@@ -171,7 +171,7 @@ fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
           ShowOperators
           Silent([StoreId(2), StoreId(3)])
           pd-ctl unsafe remove-failed-stores 2,3
-          AwaitRecovery(Capitals)
+          AwaitRecovery(CreatedRegions)
           Silent([StoreId(2), StoreId(3)])
           AddressesUnused(["10.0.1.2:20160", "10.0.1.3:20160"])
           tiup cluster scale-in CLUSTER_NAME -N 10.0.1.2:20160,10.0.1.3:20160 --force

@@ -1347,6 +1347,11 @@ mod tests {
             ("7.1.2", DisconnectedPeers::Healthy),
             ("7.1.3", DisconnectedPeers::Unhealthy),
         );
+        // pd#7342
+        assert_change(
+            ("7.5.8", DisconnectedPeers::Unhealthy),
+            ("8.0.0", DisconnectedPeers::ReplacedIfPending),
+        );
         // pd#6574
         assert_change(("6.5.2", SecondOrphan::Kept), ("6.5.3", SecondOrphan::Removed));
         // pd#7581
@@ -1357,7 +1362,7 @@ mod tests {
         assert_change(("7.1.3", SecondOrphan::Removed), ("7.1.4", SecondOrphan::Kept));
         assert_change(("7.5.0", SecondOrphan::Removed), ("7.5.1", SecondOrphan::Kept));
         // PD: `isolationFilter.Target`
-        assert_change(("6.1.7", SingleReplica::Replaced), ("6.2.0", SingleReplica::Stuck));
+        assert_change(("6.1.7", SingleReplica::ReplacedAnywhere), ("6.2.0", SingleReplica::Stuck));
         // pd#7996
         assert_change(("6.5.9", SingleReplica::Stuck), ("6.5.10", SingleReplica::Replaced));
         assert_change(("7.1.5", SingleReplica::Stuck), ("7.1.6", SingleReplica::Replaced));

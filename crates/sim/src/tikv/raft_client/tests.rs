@@ -111,9 +111,9 @@ fn the_questions_of_one_process_wait_for_one_another() {
     let (mut client, mut out) = (RaftClient::new(ME), Vec::new());
     client.send(message(10, GONE), &mut ctx, &mut out);
     client.send(message(10, StoreId(2)), &mut ctx, &mut out);
-    run(&mut client, &mut ctx, 8 * SECOND, &Err(GetStoreError::NotFound));
+    run(&mut client, &mut ctx, 4 * SECOND, &Err(GetStoreError::NotFound));
     assert_eq!(client.metrics().resolves.failed, 0, "the first question is still being asked");
-    run(&mut client, &mut ctx, 10 * SECOND, &Err(GetStoreError::NotFound));
+    run(&mut client, &mut ctx, 6 * SECOND, &Err(GetStoreError::NotFound));
     assert_eq!(client.metrics().resolves.failed, 1, "now it is the second's turn");
 }
 
