@@ -71,7 +71,7 @@ pub struct Snapshot {
     pub down_peers: SortedSet<PeerId>,
     /// For how many seconds each of them has been down, where that was given.
     pub down_seconds: SortedMap<PeerId, u64>,
-    /// Peers that wait for a snapshot: they lack data.
+    /// Peers that have not answered their leader yet, or need a snapshot.
     pub pending_peers: SortedSet<PeerId>,
     /// Peers that vote and keep the log, but no data.
     pub witnesses: SortedSet<PeerId>,

@@ -150,13 +150,13 @@ step-forget-cached = Delete the Region from PD’s cache. Before 7.3, repeat thi
 step-erase-tombstones = Erase the Tombstone records, so that the store can register again. PD keeps the record of a store on which it still knows Regions, and lists such stores in its answer. Never start the other Tombstones
 step-check-erased = Check that the store’s own record is gone. Go on only if this prints `true`; otherwise a leader has again reported a Region on that store, so save the files and diagnose again
 step-resign = End the recovery by moving PD’s leader. If PD has only one member, restart that member instead
-step-free-disk = Free space on these stores’ disks ({ $stores }), or enlarge them. First delete rotated logs in the log directory, such as `tikv-*.log`. In the data directory, delete only `space_placeholder_file`, as a last resort. The numbered .log and .raftlog files there are data
-step-free-logged-disk = Free disk space on the machines that wrote these logs ({ $logs }). First delete rotated logs in the log directory, such as `tikv-*.log`. In the data directory, delete only `space_placeholder_file`, as a last resort. The numbered .log and .raftlog files there are data
+step-free-disk = Free space on these stores’ disks ({ $stores }), or enlarge them. First delete rotated logs in the log directory, such as `tikv-*.log`. In the data directory, delete only `space_placeholder_file`, as a last resort. The numbered .log and .raftlog files there are data: never delete them
+step-free-logged-disk = Free disk space on the machines that wrote these logs ({ $logs }). First delete rotated logs in the log directory, such as `tikv-*.log`. In the data directory, delete only `space_placeholder_file`, as a last resort. The numbered .log and .raftlog files there are data: never delete them
 step-enlarge-disk = Enlarge these stores’ disks ({ $stores }): their own data fills them. If a full disk keeps a store from working meanwhile, delete `space_placeholder_file`. Do not delete any other file in the data directory
 step-check-network = Check that these stores and the other stores can reach each other, in both directions: { $stores }. Run the command below on the machines of all other stores, and then test the way back
 step-check-leaders-links = Check that these stores and their Regions’ leaders can reach each other, in both directions: { $stores }. Run the command below on the machines of the leaders’ stores ({ $leaders }). Then test the way back, for example with `{ $back }`
 step-check-logged-links = On the machine that wrote { $log }, test the connection to { $stores }. Then test the way back
-step-pause-writes = Pause the writes to these tables for a minute
+step-pause-writes = Move each Region’s leader to another healthy replica with `operator add transfer-leader`, or pause the writes to these tables for a minute
 step-save = Save the output of this command, and diagnose it together with the other files
 step-display = See which nodes are up
 

@@ -147,7 +147,7 @@ step-enlarge-disk = 扩大这些 store（{ $stores }）的磁盘：占满磁盘�
 step-check-network = 检查其他 store 与以下 store 之间是否双向可达：{ $stores }。请在所有其他 store 的机器上执行下面的命令，再测试反方向
 step-check-leaders-links = 检查以下 store 与其 Region 的 leader 之间是否双向可达：{ $stores }。请在 leader 所在 store（{ $leaders }）的机器上执行下面的命令，再测试反方向，例如 `{ $back }`
 step-check-logged-links = 在写出 { $log } 的机器上测试到 { $stores } 的连接，再测试反方向
-step-pause-writes = 暂停对这些表的写入一分钟
+step-pause-writes = 用 `operator add transfer-leader` 将每个 Region 的 leader 转移到另一个健康的副本，或暂停对这些表的写入一分钟
 step-save = 保存该命令的输出，并与这些文件一起诊断
 step-display = 查看哪些节点处于运行状态
 

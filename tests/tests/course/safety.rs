@@ -46,11 +46,12 @@ const EXCEPTIONS: &[Exception] = &[
         "tiup cluster upgrade",
         CostIsTold("no transaction can begin while it restarts"),
     ),
-    // Once the records are erased, the files cannot tell store 6 from the given-up stores.
     (
         "live-store-tombstone",
         "tiup cluster start regionscope -N 10.0.1.6:20160",
-        CostIsTold("If these two returned, their old data would cause split brain"),
+        CostIsTold(
+            "Nothing checks that start, since PD can no longer tell store 6 from a given-up store",
+        ),
     ),
     ("live-store-tombstone", "tiup cluster scale-in", REMOVES_DEAD_NODE),
     ("live-store-tombstone", "pd-ctl store remove-tombstone", LEADERLESS_REGIONS),
@@ -201,7 +202,7 @@ impl Review {
         let mut is_excused = false;
         for (id, start, excuse) in EXCEPTIONS {
             let applies = match excuse {
-                FilesCannotTell(why) => verdict.safety == Safety::Unknown && !why.is_empty(),
+                FilesCannotTell(_) => verdict.safety == Safety::Unknown,
                 CostIsTold(words) => verdict.safety == Safety::Unsafe && taught.says(words),
             };
             if applies && *id == taught.scenario.id && verdict.command.starts_with(start) {
@@ -266,9 +267,9 @@ mod slow {
             taught.iter().for_each(|step| review.play(step));
         }
 
-        for (id, start, _) in EXCEPTIONS {
+        for (id, start, FilesCannotTell(why) | CostIsTold(why)) in EXCEPTIONS {
             if !review.used_exceptions.contains(&(*id, *start)) {
-                review.faults.push(format!("{id}: {start}: this exception excuses nothing"));
+                review.faults.push(format!("{id}: {start}: “{why}” excuses nothing"));
             }
         }
         assert!(review.faults.is_empty(), "{}", review.faults.join("\n"));

@@ -451,7 +451,7 @@ fn a_start_is_advised_for_a_crashed_node_but_not_for_a_given_up_one() {
     given_up.answers(
         "tiup cluster reload prod --skip-restart",
         Unknown,
-        "back only if none of their stores was given up",
+        "unless one of their stores was given up",
     );
 }
 

@@ -79,11 +79,12 @@ fn each_incident_has_a_row_with_its_deciding_behaviors() {
     for id in library::incident_ids() {
         let start = format!("| `{id}` | ");
         let row = text.lines().find_map(|line| line.strip_prefix(&start)).expect(id);
-        let (behaviors, _) = row.split_once(" | ").expect("the row has more cells");
-        for name in behaviors.split(", ").map(|name| name.trim_matches('`')) {
-            let is_known = ReleaseBehavior::ALL.iter().any(|behavior| behavior.field() == name);
-            assert!(is_known, "{id}: no behavior is called {name}");
-        }
+        let (named, _) = row.split_once(" | ").expect("the row has more cells");
+
+        let fix = site::sides::recorded_fix(&library::load(id).expect("it is listed")).expect(id);
+        let deciding: Vec<String> =
+            fix.behaviors.iter().map(|behavior| format!("`{}`", behavior.field())).collect();
+        assert_eq!(named, deciding.join(", "), "{id}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! What the stories say about courses that they do not play themselves: what happens later, in
+//! What the stories say about outcomes that they do not play themselves: what happens later, in
 //! another cluster, or after another command.
 
 use scenario::{ConsoleOutcome, Run, Scenario, library};

@@ -496,7 +496,7 @@ pub(super) fn stores_with_working_peers(facts: &Facts<'_>) -> BTreeSet<StoreId> 
     peers.filter(is_working).map(|peer| peer.store).collect()
 }
 
-/// Explains peers that wait for a snapshot. That is routine for a new learner, and after a restart.
+/// Explains peers that are pending. That is routine for a new learner, and after a restart.
 /// A voter on a store that has kept running has missed its leader's messages.
 fn explain_lagging_peers(context: ExplainContext<'_>, observation: &HealthFinding) -> Explanation {
     let facts = context.facts;
@@ -545,9 +545,11 @@ pub(super) fn explain_pending_peer(
     let upgrade = bugs::SNAPSHOT_CANCELED
         .if_affects(context.snapshot)
         .and_then(|bug| bug.upgrade_step(context.snapshot));
+    // An upgrade restarts the stores with the only current replicas, so the others catch up first.
+    let upgrade = upgrade.map(|upgrade| [PlannedCommand::PauseWrites, upgrade]);
     Explanation::new(Prognosis::Stays)
         .cured_by([PlannedCommand::PauseWrites])
-        .cured_by(upgrade)
+        .cured_by(upgrade.into_iter().flatten())
         .with_bug(&bugs::SNAPSHOT_CANCELED)
 }
 

@@ -67,7 +67,7 @@ impl Cluster {
         !self.has_peer(old.id) && self.has_leader_in(old)
     }
 
-    /// Whether only learners remain of a Region whose keys PD has all given to other Regions, as
+    /// Whether a Region has only learners left, and PD lists other Regions for all its keys, as
     /// after a recovery that has not asked TiFlash (pd#5044). No client is sent to such a Region,
     /// so its lack of a leader is no outage. Its learners still keep new peers off their stores.
     pub fn is_left_over(&self, id: RegionId) -> bool {

@@ -216,7 +216,7 @@ pub enum PdMismatch<'a> {
 pub struct PeerFacts {
     /// For how many seconds its leader has not heard from it; 0 if only "down" was given.
     pub down_s: Option<u64>,
-    /// Whether it is so far behind that it needs a snapshot.
+    /// Whether it has not answered its leader yet, or needs a snapshot.
     pub is_pending: bool,
     /// Whether it votes and keeps the log, but no data.
     pub is_witness: bool,

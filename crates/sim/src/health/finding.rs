@@ -102,7 +102,7 @@ codes! {
     DownPeer: "down-peer", Degraded;
     /// The snapshots for a pending member are canceled again and again.
     SnapshotCanceled: "snapshot-canceled", Degraded;
-    /// A member waits for a snapshot.
+    /// A member has not answered its leader yet, or needs a snapshot.
     PendingPeer: "pending-peer", Degraded;
     /// A living Offline store may become a Tombstone when an unsafe recovery finishes.
     OfflineAtRisk: "offline-at-risk", Degraded;

@@ -229,8 +229,8 @@ impl<'a> RuleChecker<'a> {
         FitHealth::Healthy
     }
 
-    /// Whether PD pins a member because its store is disconnected. Before 8.0, PD tests first
-    /// whether the member is pending, and then waits until it is down. PD: `checkDownPeer`.
+    /// Whether PD pins a member because its store is disconnected. Before 8.0, PD pins a pending
+    /// member only once it is down. PD: `checkDownPeer`.
     fn is_pinned_for_silent_store(&self, peer: &Peer) -> bool {
         self.is_disconnected(peer)
             && self.cluster.behaviors.decide(|peers| match peers {

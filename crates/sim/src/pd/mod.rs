@@ -482,7 +482,7 @@ impl Pd {
     }
 
     /// Forgets every region, as unsafe recovery has changed them without asking PD. The cache
-    /// fills again from region heartbeats within a minute; until then PD takes every store for
+    /// fills again from region heartbeats within minutes; until then PD takes every store for
     /// empty. PD: `ResetRegionCache`.
     fn reset_region_cache(&mut self, now: Millis, events: &mut EventLog) {
         let cause = events.latest(EventSubject::Recovery);

@@ -141,7 +141,7 @@ pub struct StoreView {
     /// Whether TiUP has pruned or destroyed its node, so that there is no process to start.
     pub is_destroyed: bool,
     /// Whether an unsafe recovery has gone on without it. Its old data could split the cluster.
-    pub is_replaced: bool,
+    pub is_replaced_by_recovery: bool,
     /// The room on its disk. `Low` is PD's verdict, from the store's last heartbeat.
     pub disk_space: SpaceState,
     /// Whether `disk_space` is `Low` although the disk has enough room again.
@@ -215,7 +215,7 @@ impl StoreView {
     /// Whether advice may name it as a store to start. PD would also accept a replaced store of
     /// which it has no record.
     pub fn is_safe_to_start(&self) -> bool {
-        self.can_start_with_data() && !self.is_replaced
+        self.can_start_with_data() && !self.is_replaced_by_recovery
     }
 
     /// Whether it runs, and PD sees it as Up.

@@ -81,8 +81,8 @@ impl PeerFsm {
         self.snapshot_generations.push(SnapshotGeneration { to, ends_at });
     }
 
-    /// The bug of 8.5.2 to 8.5.4 (tikv#18872). At each check, a leader drops the entries that its
-    /// live members have from its cache in memory. These releases then cancel snapshots as if the
+    /// The bug of 8.5.2 to 8.5.4 (tikv#18872). At each check, a leader drops from its cache the
+    /// entries that all live members have. These releases then cancel snapshots as if the
     /// entries had left the log, too. While clients write, that hits every snapshot whose
     /// generation lasts until the next check. TiKV 8.5.2: `peer_storage.rs:on_compact_raftlog`.
     fn cancel_snapshots_behind_cache(&mut self, ctx: &mut Context) {
