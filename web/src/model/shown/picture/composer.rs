@@ -94,7 +94,7 @@ impl Composer<'_> {
             step.is_done && !scene.awaits_result && !self.state.is_scenario_altered()
         });
         let ended_step = ended_step.map(|step| step.step_in(session));
-        let panel_input = |(&cluster, detail)| {
+        let panel_input = |(&cluster, detail): (&usize, _)| {
             let release = releases[cluster];
             let spec = ended_step.and_then(|step| staging::spec_for_release(step, release));
             let lang = self.state.choices.lang;
