@@ -222,6 +222,7 @@ impl ExpectationResult {
             (0, _) => return unchecked_note(run),
             (1, 0) => "The expectation is met.".to_owned(),
             (1, _) => "The expectation is not met.".to_owned(),
+            (2, 0) => "Both expectations are met.".to_owned(),
             (count, 0) => format!("All {count} expectations are met."),
             (count, 1) => format!("1 of {count} expectations is not met."),
             (count, _) => format!("{unmet_count} of {count} expectations are not met."),

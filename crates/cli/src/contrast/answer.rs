@@ -94,7 +94,7 @@ fn statement(facts: &[&OutcomeFact]) -> String {
         HarmKind::TiflashMissing if facts.len() == 1 => {
             format!("{subjects} lacks a TiFlash replica")
         }
-        HarmKind::TiflashMissing => format!("{subjects} lack a TiFlash replica"),
+        HarmKind::TiflashMissing => format!("{subjects} lack TiFlash replicas"),
         HarmKind::StuckStore => "A store is still Offline".to_owned(),
         HarmKind::LaggingMembers => "A replica is still behind its leader".to_owned(),
         HarmKind::DeadMembers if first.is_about_members_on_lost_stores() => {

@@ -21,6 +21,7 @@ pub(super) struct DecidingFix {
     /// The index of the cluster that runs the faulty release.
     faulty_index: usize,
     /// For each behavior of the fix, the first decision that the faulty release made with it.
+    /// There may be none: in pd-9624, PD names no learner, so TiKV has none to keep.
     decisions: Vec<Option<Decision>>,
 }
 
@@ -61,7 +62,8 @@ impl DecidingFix {
     ) -> io::Result<()> {
         let changes = self.fix.changes(Lang::En);
         for (index, (change, decision)) in changes.iter().zip(&self.decisions).enumerate() {
-            let intro = if index == 0 { "What the fix changes" } else { "It also has to change" };
+            let intro =
+                if index == 0 { "What the fix changes" } else { "What it also has to change" };
             let question = with_first_letter(change.question, char::to_ascii_lowercase);
             let heading = format!("{BOLD}{intro}:{BOLD:#} {question}{}", self.source(change));
             writeln!(out, "\n{}", fill("", &heading, width))?;
@@ -73,7 +75,8 @@ impl DecidingFix {
                 writeln!(out, "{}", fill(prefix, &answer, width))?;
             }
             if let Some(decision) = decision {
-                writeln!(out, "{}", fill("", &describe_decision(decision), width))?;
+                let sentence = describe_decision(decision, &names[self.faulty_index]);
+                writeln!(out, "{}", fill("", &sentence, width))?;
             }
         }
         Ok(())
@@ -88,7 +91,7 @@ impl DecidingFix {
     }
 }
 
-fn describe_decision(decision: &Decision) -> String {
+fn describe_decision(decision: &Decision, cluster: &ClusterName) -> String {
     // Every recorded behavior of a store is one of TiKV.
     let actor = match decision.actor {
         Node::Store(store) => format!("TiKV {store}"),
@@ -98,7 +101,9 @@ fn describe_decision(decision: &Decision) -> String {
         DecisionSubject::Region(region) => format!("Region {region}"),
         DecisionSubject::Store(store) => format!("store {store}"),
     };
-    format!("{actor} first decided that at {}, for {subject}.", format_minutes(decision.at.0))
+    let place = with_first_letter(&cluster.place, char::to_ascii_uppercase);
+    let at = format_minutes(decision.at.0);
+    format!("{place}, {actor} first decided that at {at}, for {subject}.")
 }
 
 fn with_first_letter(text: &str, change_case: fn(&char) -> char) -> String {

@@ -36,6 +36,7 @@ fn the_full_report_has_equal_values_causes_and_met_expectations() {
 
 mod slow {
     use scenario::library;
+    use view::Lang;
 
     use super::*;
 
@@ -50,8 +51,11 @@ mod slow {
             assert!(!answer.contains("both"), "{id} ends alike in its releases:\n{report}");
             let story = library::load(id).expect("it is in the library");
             let fix = site::sides::recorded_fix(&story).expect("each incident has one");
-            let decisions = report.matches("first decided that at").count();
-            assert_eq!(decisions, fix.behaviors.len(), "{id}:\n{report}");
+            for change in fix.changes(Lang::En) {
+                let source = change.pull_request.unwrap_or("proposal");
+                assert!(report.contains(source), "{id} does not name {source}:\n{report}");
+            }
+            assert!(report.contains("first decided that at"), "{id}:\n{report}");
         }
     }
 
