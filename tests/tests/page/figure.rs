@@ -212,8 +212,11 @@ mod slow {
     #[test]
     fn the_label_of_a_snapshot_covers_no_replica() {
         let story = story("tikv-18872");
+        // Beside the fixed release, a bubble takes the label's place.
+        let mut moment = story.moments[1].clone();
+        moment.panels.truncate(1);
         for format in SceneFormat::ALL {
-            let drawing = story.moments[1].drawing(format.size(), Lang::En);
+            let drawing = moment.drawing(format.size(), Lang::En);
             let mut labels = Vec::new();
             let mut symbols = Vec::new();
             for item in &drawing.items {
