@@ -80,7 +80,7 @@ impl StepPhase {
         !matches!(self.activity, PhaseActivity::Commands(_))
     }
 
-    /// The line with which it begins, once `run` has executed its commands. `view` names the stores.
+    /// Its first line, once `run` has executed its commands. `view` names the stores.
     pub fn line(&self, run: &Run, view: &ClusterView, lang: Lang) -> String {
         let PhaseActivity::Commands(commands) = &self.activity else {
             return self.waiting_line(None, lang);

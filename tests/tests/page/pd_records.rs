@@ -75,7 +75,7 @@ fn pds_bar_has_the_stored_region_for_which_it_rejects_a_report() {
 
     for format in SceneFormat::ALL {
         let words = words(&last.drawing(format.size(), Lang::En)).to_lowercase();
-        for part in ["has no record", "newer region 1001", "rejected"] {
+        for part in ["has no record", "newer region 1001", "✕ re"] {
             assert_eq!(words.matches(part).count(), 1, "{format:?}, {part}: {words}");
         }
         assert!(!words.contains("not listed"), "{format:?}: {words}");

@@ -157,14 +157,28 @@ pub(super) fn write_path(
 /// Draws the Region's name and the table's other problems below the box, as far as they fit.
 fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: ReplicaLayout) {
     let Pen { em, lang, layout, .. } = *pen;
+    let line_y =
+        |index: usize| area.band.bottom() + (0.85 + index as f64 * PanelLayout::LINE_HEIGHT) * em;
+    // Stop above the address caches, whose label is in the gutter too.
+    let next_band = if layout.caches.height > 0.0 { layout.caches } else { layout.names };
+    let bottom = next_band.top - 0.8 * em;
+
     // Each line is a font, and alternative texts from long to short.
     let mut lines = Vec::new();
     if !pen.picture.scene.shows_both_pd_lists() {
         let scene = &pen.picture.scene;
         let font = Font::small_label(if scene.is_other_region { Color::Ink } else { Color::Soft });
         lines.push((font, vec![labels::region_name(&detail.row, lang)]));
-        // Name the table, because the narrator refers to it. An authored scene's text does that.
-        if detail.table.tables.len() == 1 && (!scene.is_authored || scene.is_other_region) {
+        // Lost writes are listed here only if no replica's card shows them.
+        let shows_losses = region_detail::lost_writes_member(pen, detail, body).is_none();
+        // Skip the first status, about writes, which is in the box.
+        let statuses = labels::table_status(&detail.table, shows_losses, lang).into_iter().skip(1);
+        let problems: Vec<_> = statuses.filter(|status| status.grade != Grade::Good).collect();
+
+        // Name the table, because the narrator refers to it. An authored scene's text does that, so
+        // there the name only marks another Region, and never takes the room of a problem.
+        let marks_change = scene.is_other_region && line_y(1 + problems.len()) < bottom;
+        if detail.table.tables.len() == 1 && (!scene.is_authored || marks_change) {
             let table = labels::table_name(&detail.table, lang);
             let wordings = vec![
                 text!(lang, "picture-of-table", table),
@@ -172,23 +186,16 @@ fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: Replic
             ];
             lines.push((font, wordings));
         }
-        // Lost writes are listed here only if no replica's card shows them.
-        let shows_losses = region_detail::lost_writes_member(pen, detail, body).is_none();
-        // Skip the first status, about writes, which is in the box.
-        for status in labels::table_status(&detail.table, shows_losses, lang).into_iter().skip(1) {
-            if status.grade != Grade::Good {
-                lines.push((Font::small(status.grade.into()).bold(), status.wordings));
-            }
+        for problem in problems {
+            lines.push((Font::small(problem.grade.into()).bold(), problem.wordings));
         }
     }
 
-    // Stop above the address caches, whose label is in the gutter too.
-    let next_band = if layout.caches.height > 0.0 { layout.caches } else { layout.names };
     // A note may be a little wider than the box, but must not leave the picture on the left.
     let max_width = (area.span.width + em).min(2.0 * area.span.middle());
     for (index, (font, wordings)) in lines.iter().enumerate() {
-        let y = area.band.bottom() + (0.85 + index as f64 * PanelLayout::LINE_HEIGHT) * em;
-        if y < next_band.top - 0.8 * em {
+        let y = line_y(index);
+        if y < bottom {
             let name = ("app-note", index as u64, 0);
             pen.draw_first_fitting(name, wordings, (area.span.middle(), y), *font, max_width);
         }

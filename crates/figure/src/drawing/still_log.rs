@@ -1,6 +1,6 @@
 //! Draws the Raft log of a replica that does not follow its leader. The other stacks move up with
-//! the leader's log. This one shows the end of the replica's own log, and above it dashed blocks for
-//! what it lacks, or one gap with their number if they are many.
+//! the leader's log. This one shows the end of the replica's own log, and above it dashed blocks
+//! for what it lacks, or one gap with their number if they are many.
 
 use std::ops::Range;
 

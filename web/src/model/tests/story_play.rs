@@ -130,7 +130,10 @@ fn a_wait_tells_only_shared_work_and_no_remark_is_red_before_the_result() {
         .flat_map(|line| &line.pictures)
         .find(|picture| picture.panels[1].pd_activity == Some(PdActivity::RecoveryTimedOut));
     let drawing = Drawing::from_picture(timed_out.expect("the timeout is drawn"), Lang::En);
-    let is_timeout = |item: &&DrawingItem| matches!(&item.shape, Shape::Text(text) if text.content == "Unsafe recovery timed out");
+    let is_timeout = |item: &&DrawingItem| {
+        let Shape::Text(text) = &item.shape else { return false };
+        text.content == "Unsafe recovery timed out"
+    };
     let remark = drawing.items.iter().find(is_timeout).expect("PD says why it has ended");
     assert_eq!(remark.colors().collect::<Vec<_>>(), [Color::Soft]);
 }
