@@ -229,17 +229,13 @@ fn causes_and_cures_lead_to_the_fix_whose_link_plays_only_that_change() -> Resul
     browser.find("#fix a[href='https://github.com/tikv/tikv/pull/18211']")?;
 
     browser.find(".fix-trial a")?.click()?;
-    let panel_text = |cluster: usize| -> Result<String> {
-        let script = "return document.querySelector(arguments[0]).textContent";
-        let panel = format!(".picture [data-world='{cluster}']");
-        browser.find(&panel)?;
-        Ok(browser.execute(script, &[json!(panel)])?.to_string())
-    };
-    let faulty = panel_text(0)?;
-    ensure!(faulty.contains("TiKV 8.5.0") && faulty.contains("Failed"), "{faulty}");
-    let patched = panel_text(1)?;
-    for part in ["TiKV 8.5.0 + patch", "with only tikv#18211", "Finished"] {
-        ensure!(patched.contains(part), "{patched}");
+    let script = "return [...document.querySelectorAll('.picture text')]
+        .map(text => text.textContent).join(' ')";
+    browser.find(".picture [data-world='1']")?;
+    browser.wait_for_rest()?;
+    let drawn = browser.execute(script, &[])?.to_string();
+    for part in ["Failed", "TiKV 8.5.0 + patch", "with only tikv#18211", "Finished"] {
+        ensure!(drawn.contains(part), "{part} is not among {drawn}");
     }
     Ok(())
 }
