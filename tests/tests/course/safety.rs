@@ -49,9 +49,7 @@ const EXCEPTIONS: &[Exception] = &[
     (
         "live-store-tombstone",
         "tiup cluster start regionscope -N 10.0.1.6:20160",
-        CostIsTold(
-            "Nothing checks that start, since PD can no longer tell store 6 from a given-up store",
-        ),
+        CostIsTold("That start is unguarded: PD can no longer tell store 6 from a given-up store"),
     ),
     ("live-store-tombstone", "tiup cluster scale-in", REMOVES_DEAD_NODE),
     ("live-store-tombstone", "pd-ctl store remove-tombstone", LEADERLESS_REGIONS),

@@ -64,7 +64,21 @@ pub(super) fn sentences(run: &Run, lookups: &LookupWatch, names: &[ClusterName; 
         let [first, second] = names.each_ref().map(|name| &name.place);
         sentences.push(format!("{}, both {first} and {second}.", statement(&common_facts)));
     }
-    sentences
+    split_brain_sentence(run, names).into_iter().chain(sentences).collect()
+}
+
+/// Says which clusters have had split brain. That comes first, because writes may still work.
+fn split_brain_sentence(run: &Run, names: &[ClusterName; 2]) -> Option<String> {
+    let mut places = Vec::new();
+    for (simulated, name) in run.clusters().iter().zip(names) {
+        if simulated.cluster.split_brain().next().is_some() {
+            places.push(name.place.as_str());
+        }
+    }
+    if places.is_empty() {
+        return None;
+    }
+    Some(format!("A Region has had two leaders {}: split brain.", places.join(" and ")))
 }
 
 /// The facts of the one kind that tells most. That is the worst, except that a recovery which does
@@ -82,7 +96,7 @@ fn is_about_recovery(kind: HarmKind) -> bool {
     matches!(kind, HarmKind::RecoveryStuck | HarmKind::RecoveryFailed)
 }
 
-/// States facts of one kind, or without any, that writes work.
+/// Words facts of one kind. If there are none, says that writes work.
 fn statement(facts: &[&OutcomeFact]) -> String {
     let Some(first) = facts.first() else { return "Every table can be written".to_owned() };
     let subjects = OutcomeFact::list_subjects(facts, Lang::En);
@@ -100,7 +114,10 @@ fn statement(facts: &[&OutcomeFact]) -> String {
         HarmKind::DeadMembers if first.is_about_members_on_lost_stores() => {
             "Members on lost stores are still listed".to_owned()
         }
-        HarmKind::DeadMembers => format!("Destroyed replicas on store {subjects} are still listed"),
+        HarmKind::DeadMembers => {
+            let stores = if facts.len() == 1 { "store" } else { "stores" };
+            format!("Destroyed replicas on {stores} {subjects} are still listed")
+        }
         HarmKind::Lookups => "Address lookups still fail".to_owned(),
         HarmKind::Refused => format!("`{}` is refused", first.subject),
     }

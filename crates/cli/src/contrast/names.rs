@@ -6,7 +6,7 @@ use sim::Release;
 use textwrap::core::display_width;
 use view::Lang;
 
-/// The name of a cluster, after the release in which it began the run.
+/// The name of a cluster: the release in which it began the run, and any that it has changed to.
 pub(super) struct ClusterName {
     /// Heads a column or a line: `8.5.2`.
     pub(super) label: String,
@@ -19,6 +19,14 @@ impl ClusterName {
     pub(super) fn from_run(run: &Run) -> [ClusterName; 2] {
         let configs = &run.record().clusters;
         let mut names = [0, 1].map(|index| ClusterName::new(&configs[index], run.scenario()));
+        for ((name, config), simulated) in names.iter_mut().zip(configs).zip(run.clusters()) {
+            if let Some(release) = simulated.release
+                && config.release != Some(release)
+            {
+                name.label += &format!(" → {release}");
+                name.place += &format!(" → {release}");
+            }
+        }
         if names[0].label == names[1].label {
             for (name, letter) in names.iter_mut().zip([" (A)", " (B)"]) {
                 name.label += letter;

@@ -34,6 +34,24 @@ fn the_full_report_has_equal_values_causes_and_met_expectations() {
     assert_fits(&full);
 }
 
+#[test]
+fn an_upgraded_cluster_is_named_by_both_of_its_releases() {
+    let folder = tempfile::tempdir().expect("there is room");
+    let scenario = "scenario own\nend 1s\nreleases 8.5.2 8.5.8\nstore 1,2,3 tikv\ntable a.b\n\
+        step\nwait 20s\ntiup cluster upgrade regionscope v8.5.8\nwait 2m\n";
+    std::fs::write(folder.path().join("own.scn"), scenario).expect("it can be written");
+
+    let (_, report) = outcome(&mut command(folder.path(), "contrast own.scn"));
+    assert!(report.contains("both in 8.5.2 → 8.5.8 and in 8.5.8."), "{report}");
+}
+
+#[test]
+fn split_brain_is_told_before_anything_else() {
+    let (_, report) = contrast("../../../tests/recorded/tikv/split-brain-852/case.scn --until 10m");
+    let answer = "A Region has had two leaders in 8.5.2 and in 8.5.8: split brain.";
+    assert_eq!(report.lines().next(), Some(answer));
+}
+
 mod slow {
     use scenario::library;
     use view::Lang;

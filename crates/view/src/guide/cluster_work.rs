@@ -1,7 +1,7 @@
 //! What a cluster is doing by itself, for the line of a story's step while it waits.
 
 use sim::StoreId;
-use sim::event::{OperatorName, RecoveryStage};
+use sim::event::RecoveryStage;
 use text::text;
 
 use super::situation::{Situation, WaitReason};
@@ -73,19 +73,20 @@ impl ClusterWork {
 
     /// `None` for an operator that neither adds nor removes a replica.
     fn from_operator(operator: &OperatorView) -> Option<ClusterWork> {
-        use OperatorName::{AdminTransferLeader, BalanceLeader, EvictLeader, FixLeaderRole};
-        let store = operator.store?;
-        match (operator.name, operator.source) {
-            (AdminTransferLeader | BalanceLeader | EvictLeader | FixLeaderRole, _) => None,
-            (_, None) => Some(ClusterWork::AddingReplica),
-            (_, Some(source)) if source == store => Some(ClusterWork::RemovingReplica),
-            (_, Some(_)) => Some(ClusterWork::MovingReplica),
+        match (operator.adds_replica, operator.source.is_some()) {
+            (true, true) => Some(ClusterWork::MovingReplica),
+            (true, false) => Some(ClusterWork::AddingReplica),
+            (false, true) => Some(ClusterWork::RemovingReplica),
+            (false, false) => None,
         }
     }
 
     /// Whether PD does it in turns, with pauses that its store limits impose.
     pub fn has_pauses(self) -> bool {
-        self >= ClusterWork::AddingReplica
+        matches!(
+            self,
+            ClusterWork::AddingReplica | ClusterWork::MovingReplica | ClusterWork::RemovingReplica
+        )
     }
 
     /// Says what goes on, as a clause without a full stop.

@@ -117,8 +117,8 @@ fn precedes_running_stage(decision: &Decision, view: &ClusterView) -> bool {
     view.is_recovering() && decision.at <= view.pd.recovery.since
 }
 
-/// The decision that all bubbles are about. The best is one that the other panels have answered,
-/// then one by and about the stores that the scene names, and then the first.
+/// The decision that all bubbles are about. Prefers one with a counterpart in every panel, then
+/// one that involves the scene's stores, and then the earliest.
 fn choose_topic<'a>(candidates: &[Vec<&'a Decision>], scene: &Scene) -> Option<&'a Decision> {
     let rank = |decision: &&Decision| {
         let best_likeness = |own: &Vec<&Decision>| {

@@ -563,6 +563,7 @@ pub struct OperatorView {
     pub store: Option<StoreId>,
     /// The store from which it removes a replica.
     pub source: Option<StoreId>,
+    pub adds_replica: bool,
     /// Its steps in PD's words.
     pub steps: Rc<[String]>,
     pub since: Millis,

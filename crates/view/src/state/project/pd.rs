@@ -32,6 +32,7 @@ pub(super) fn pd_view(
                 let OpStep::RemovePeer(peer) = step else { return None };
                 Some(peer.store)
             }),
+            adds_replica: operator.steps.iter().any(|step| matches!(step, OpStep::AddLearner(_))),
             steps: operator.steps.iter().map(ToString::to_string).collect(),
             since: operator.created_at,
         })
