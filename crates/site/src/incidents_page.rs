@@ -124,7 +124,7 @@ mod tests {
     fn a_thumbnail_shows_what_its_title_names() {
         for (id, words) in [
             ("pd-5044", "TiFlash"),
-            ("tikv-12644", "Unsafe recovery failed"),
+            ("tikv-12644", "Unsafe recovery timed out"),
             ("tikv-17875", "Not found"),
             ("tikv-18197", "Recovery waits"),
             ("live-store-tombstone", "Tombstone"),
