@@ -24,11 +24,12 @@ fn is_solved(run: &mut Run) -> bool {
 
 /// Whether the exercise may be solved without this command. TiKV's documentation asks for
 /// `tikv-ctl unsafe-recover` on every store, and a majority is enough to elect a leader. Removing a
-/// dead node from TiUP only makes the next command safe, which the module `safety` tests.
+/// dead node from TiUP only makes the next command safe, which the module `safety` tests. After one
+/// leader is transferred, PD's balancing may happen to move another.
 fn is_spare(request: &Request) -> bool {
     let line = request.to_string();
     let removes_dead_node = line.starts_with("tiup cluster scale-in") && line.ends_with("--force");
-    line.starts_with("tikv-ctl") || removes_dead_node
+    line.starts_with("tikv-ctl") || removes_dead_node || line.contains("transfer-leader")
 }
 
 /// Carries out the step without one of its lines.

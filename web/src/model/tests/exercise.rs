@@ -281,7 +281,7 @@ mod slow {
         send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
         replay(&mut model);
         assert_eq!((model.runs.run().now(), model.runs.frame.clusters.len()), (Millis(10_000), 1));
-        assert_eq!(model.state().attempt().expect("it begins here").goals_met, [false, true]);
+        assert_eq!(model.state().attempt().expect("it begins here").goals_met, [false, true, true]);
         let cure = offered(&model, "three zones");
         send(&mut model, Msg::PlayStep(Some(cure)));
         play(&mut model);
