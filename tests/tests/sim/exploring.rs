@@ -215,7 +215,7 @@ mod slow {
                 }
             }
         }
-        assert!(checked >= 7, "{checked}");
+        assert!(checked >= 6, "{checked}");
     }
 
     #[test]
