@@ -205,7 +205,7 @@ fn read_text(input: impl io::Read) -> Result<String> {
     let bytes = limited::read(input)?;
     let is_image = bytes.starts_with(b"\x89PNG") || bytes.starts_with(b"GIF89a");
     ensure!(!is_image, "it is an image, and holds no run. Open it in a browser");
-    cluster_files::decode(&bytes).context("the encoding is unknown; save the text as UTF-8")
+    Ok(limited::decode(&bytes)?)
 }
 
 /// Whether `name` stands for an existing file. An incident of that name comes first.

@@ -14,6 +14,7 @@ input-exponent = { $place }：某个 ID 或 key 写成了科学计数法，可�
 input-garbled = { $place }：某个表名的编码未知或含有控制字符，因此命令中不会出现该表。请将结果另存为 UTF-8
 input-export-empty = { $file } 是空文件，对应的命令很可能执行失败了。请重新保存，或不要提供该文件
 input-export-cut = { $file } 被截断了。请重新保存
+input-export-mixed-encodings = { $file } 的编码在中途发生了变化，其后的内容未被读取。Windows PowerShell 的 `>>` 可能导致这种情况。请将每份输出单独保存为一个文件
 input-export-error = { $file } 中只有报错，没有结果。请重新保存，或不要提供该文件
 input-export-other-form = { $file } 的文件名像是导出结果，但其中没有可读取的内容。请用 `>` 将命令输出保存为纯文本（SQL 结果需带表头），或去掉该文件
 input-scale-in-ended = 这些 store 的缩容在保存文件期间结束：{ $stores }。Region 列表保存得更早，因此这里仍将它们视为 Offline。请重新保存文件

@@ -207,9 +207,19 @@ pub(super) fn binary_kind(head: &[u8]) -> Option<ContentKind> {
     if head.starts_with(b"\xD0\xCF\x11\xE0") {
         return Some(ContentKind::Office);
     }
-    // Text has no zero bytes.
+    // These begin with a line of text, and can have metadata in UTF-16.
+    if head.starts_with(b"%PDF-") || head.starts_with(b"\x89PNG") {
+        return Some(ContentKind::Binary);
+    }
+
+    // Text has no zero bytes, except in UTF-16, which may also have been appended to the first line.
     let first_line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    first_line.contains(&0).then_some(ContentKind::Binary)
+    let first_zero = first_line.iter().position(|byte| *byte == 0)?;
+    let is_utf16_at = |start: usize| text::Encoding::utf16(&head[start..]).is_some();
+    if is_utf16_at(0) || is_utf16_at(first_zero.saturating_sub(1)) {
+        return None;
+    }
+    Some(ContentKind::Binary)
 }
 
 #[cfg(test)]
