@@ -3,7 +3,7 @@
 use std::{
     collections::BTreeSet,
     fs,
-    path::{Path, PathBuf},
+    path::{MAIN_SEPARATOR, Path, PathBuf},
     process::Command,
 };
 
@@ -18,7 +18,7 @@ pub fn root() -> &'static Path {
 }
 
 pub struct File {
-    /// Its path from the project's root.
+    /// Its path from the project's root, with forward slashes on every system.
     pub path: String,
     pub text: String,
 }
@@ -35,7 +35,7 @@ pub fn files(folder: &str, ending: &str) -> Result<Vec<File>> {
 fn read(path: &Path) -> Result<File> {
     let text = fs::read_to_string(path).with_context(|| format!("no {}", path.display()))?;
     let path = path.strip_prefix(root()).context("a file outside the project")?;
-    Ok(File { path: path.display().to_string(), text })
+    Ok(File { path: path.to_string_lossy().replace(MAIN_SEPARATOR, "/"), text })
 }
 
 fn collect(folder: &Path, ending: &str, paths: &mut Vec<PathBuf>) -> Result<()> {

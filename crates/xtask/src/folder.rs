@@ -1,7 +1,7 @@
 //! Lists, copies and removes folders.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 use anyhow::{Context, Result};
 
@@ -19,6 +19,11 @@ pub(crate) fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     }
     paths.sort();
     Ok(paths)
+}
+
+/// The path of `file` below `folder`, with forward slashes on every system.
+pub(crate) fn relative_path(file: &Path, folder: &Path) -> Result<String> {
+    Ok(file.strip_prefix(folder)?.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
 }
 
 /// Copies the content of `from` into `to`, recursively.
