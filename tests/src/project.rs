@@ -24,7 +24,7 @@ pub struct File {
 }
 
 /// The files below `folder`, a path from the root, that end in `ending`, in the order of their
-/// paths. Build output and hidden folders are left out. Errors where something cannot be read.
+/// paths. Build output and hidden files are left out. Errors where something cannot be read.
 pub fn files(folder: &str, ending: &str) -> Result<Vec<File>> {
     let mut paths = Vec::new();
     collect(&root().join(folder), ending, &mut paths)?;
@@ -42,8 +42,11 @@ fn collect(folder: &Path, ending: &str, paths: &mut Vec<PathBuf>) -> Result<()> 
     for entry in fs::read_dir(folder).with_context(|| format!("no {}", folder.display()))? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
+        if name.starts_with('.') {
+            continue;
+        }
         if path.is_dir() {
-            if !name.starts_with('.') && name != "target" && name != "node_modules" {
+            if name != "target" && name != "node_modules" {
                 collect(&path, ending, paths)?;
             }
         } else if name.ends_with(ending) {

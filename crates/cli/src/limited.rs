@@ -25,18 +25,21 @@ pub(crate) fn read(input: impl Read) -> io::Result<Vec<u8>> {
 /// The next line with its line break, so that a command from a pipe runs before the next arrives.
 /// `None` at the end of `input`. Fails at the limit.
 ///
-/// Text in UTF-16 is read to its end instead, because the byte of a line feed also occurs inside
-/// its characters.
+/// Text in UTF-16 or GBK is read to its end instead. In UTF-16, the byte of a line feed also occurs
+/// inside characters, and a single line of GBK can pass for UTF-8.
 pub(crate) fn read_next_lines(input: &mut impl BufRead) -> io::Result<Option<String>> {
-    let mut bytes = Vec::new();
-    if input.take(MAX_READ_BYTES).read_until(b'\n', &mut bytes)? == 0 {
+    let arrived = input.fill_buf()?;
+    if arrived.is_empty() {
         return Ok(None);
     }
-    check_length(bytes.len(), "a line")?;
-    if Encoding::utf16(&bytes).is_some() {
-        bytes = read(bytes.as_slice().chain(input))?;
+    if Encoding::detect(arrived) != Some(Encoding::Utf8) {
+        return decode(&read(input)?).map(Some);
     }
-    decode(&bytes).map(Some)
+
+    let mut line = Vec::new();
+    input.take(MAX_READ_BYTES).read_until(b'\n', &mut line)?;
+    check_length(line.len(), "a line")?;
+    decode(&line).map(Some)
 }
 
 /// Decodes UTF-8, UTF-16 or GBK.

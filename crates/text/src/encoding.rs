@@ -60,6 +60,13 @@ impl Encoding {
     }
 }
 
+/// The number of suspect bytes that prove a part in UTF-16: four characters.
+const PROOF_OF_UTF16: usize = 7;
+
+/// The number of suspect bytes that prove a part in ASCII. It is higher, because both bytes of a
+/// Chinese character in UTF-16 can look like ASCII.
+const PROOF_OF_ASCII: usize = 32;
+
 /// Notices that only a part of a file is in UTF-16, as after Windows PowerShell's `>>` has appended
 /// to a file in UTF-8. A decoder does not notice: the other part becomes valid nonsense.
 ///
@@ -81,13 +88,12 @@ impl MixedEncodingDetector {
     }
 
     pub fn is_mixed(&self) -> bool {
-        // Both bytes of a Chinese character in UTF-16 can look like ASCII, so that takes more proof.
-        self.suspect_bytes >= if self.begins_in_utf16 { 32 } else { 7 }
+        self.suspect_bytes >= if self.begins_in_utf16 { PROOF_OF_ASCII } else { PROOF_OF_UTF16 }
     }
 
     /// Scans the next bytes of the file.
     pub fn scan(&mut self, mut bytes: &[u8]) {
-        // Logs have gigabytes, and nearly never a zero byte. Then only the end can begin a stretch.
+        // Without a zero byte, only the last two bytes matter. That keeps large logs quick.
         if !self.begins_in_utf16 && !bytes.contains(&0) {
             bytes = &bytes[bytes.len().saturating_sub(2)..];
         }
@@ -112,6 +118,9 @@ impl MixedEncodingDetector {
 
         if !is_text(byte) {
             0
+        } else if [last, byte] == *b"\r\n" {
+            // A line break of Windows without zero bytes gives even a short line away.
+            PROOF_OF_ASCII
         } else if byte == before_last {
             // A repeated character is no proof: the bytes of `═══` read as `P%P%P%`.
             self.suspect_bytes

@@ -78,8 +78,8 @@ const CHECKS: [Check; 23] = {
 /// The README's command, `cargo xtask test`.
 const USUAL: [&str; 6] = ["chromium", "compile", "quick", "doctests", "page", "journeys"];
 
-/// The [`USUAL`] checks that are skipped without a browser.
-const NEED_BROWSER: [&str; 2] = ["page", "journeys"];
+/// The [`USUAL`] checks that serve only the tests in the browser.
+const SKIPPED_WITHOUT_BROWSER: [&str; 2] = ["page", "journeys"];
 
 /// The README's command prints this after its result.
 const LEFT_TO_CI: &str = "\
@@ -166,9 +166,9 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     Ok(())
 }
 
-/// Whether a run may pass without a browser. Only the README's bare command may, and not in CI.
+/// Whether a run may pass without a browser. It may outside CI, if it names no check or test.
 fn may_skip_browser(arguments: &[&str], is_ci: bool) -> bool {
-    arguments.is_empty() && !is_ci
+    matches!(arguments, [] | ["--release"]) && !is_ci
 }
 
 /// The checks with these names, in the order of [`CHECKS`]. Fails on an unknown name.
@@ -210,7 +210,7 @@ impl Check {
 
 impl CheckRun<'_> {
     fn skips(&self, check: &Check) -> bool {
-        self.missing_browser.get().is_some() && NEED_BROWSER.contains(&check.name)
+        self.missing_browser.get().is_some() && SKIPPED_WITHOUT_BROWSER.contains(&check.name)
     }
 
     /// The native test programs, compiled at the first call.

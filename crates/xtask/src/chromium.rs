@@ -26,7 +26,7 @@ pub(crate) struct Chromium {
 }
 
 impl Chromium {
-    /// Fails with a [`BrowserMissing`] if a program is neither there nor can be installed.
+    /// Fails with a [`BrowserMissing`] if a program is missing and cannot be installed.
     pub(crate) fn find_or_install(workspace: &Workspace) -> Result<Chromium> {
         let mut packages = Vec::new();
         if find_browser()?.is_none() {
@@ -48,11 +48,11 @@ impl Chromium {
             println!("   a Chinese font or DejaVu Sans is missing; the layout's tests need both");
         }
 
-        // The shell comes with the system's Chromium, and must not replace the user's own choice.
+        // The headless shell has the version of the system's Chromium, so it replaces only that.
         let is_chosen = env::var_os(BROWSER_VARIABLE).is_some();
         let is_system_chromium = browser.ends_with("chromium") && !is_chosen;
         let headless_shell =
-            if is_system_chromium { find_or_install_shell(workspace) } else { None };
+            if is_system_chromium { find_or_install_headless_shell(workspace) } else { None };
         Ok(Chromium { browser, driver, headless_shell })
     }
 
@@ -77,7 +77,7 @@ fn find_driver() -> Result<Option<PathBuf>> {
     Ok(chosen.or_else(|| workspace::find_on_path(&["chromedriver"])))
 }
 
-fn find_or_install_shell(workspace: &Workspace) -> Option<PathBuf> {
+fn find_or_install_headless_shell(workspace: &Workspace) -> Option<PathBuf> {
     if workspace::find_on_path(&[HEADLESS_SHELL]).is_none() {
         browsers::install(workspace, &[HEADLESS_SHELL]).ok()?;
     }
@@ -160,10 +160,7 @@ impl Display for BrowserMissing {
         for command in self.install_commands() {
             writeln!(f, "  {command}")?;
         }
-        write!(
-            f,
-            "If you have both programs, set {BROWSER_VARIABLE} and {DRIVER_VARIABLE} to their paths."
-        )
+        write!(f, "If you have both, set {BROWSER_VARIABLE} and {DRIVER_VARIABLE} to their paths.")
     }
 }
 

@@ -5,12 +5,17 @@ use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 use anyhow::{Context, Result};
 
-/// The files in `folder` and its subfolders, sorted by path.
+/// The files in `folder` and its subfolders, sorted by path. Hidden ones, such as the
+/// `.DS_Store` of macOS, are left out.
 pub(crate) fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
     let entries = fs::read_dir(folder).with_context(|| format!("no {}", folder.display()))?;
     for entry in entries {
-        let path = entry?.path();
+        let entry = entry?;
+        if entry.file_name().to_string_lossy().starts_with('.') {
+            continue;
+        }
+        let path = entry.path();
         if path.is_dir() {
             paths.extend(files(&path)?);
         } else {

@@ -3,7 +3,7 @@
 use anyhow::Result;
 
 use crate::{
-    browser_tests,
+    browser_tests, browsers,
     chromium::Chromium,
     page::{self, BuildOptions},
     workspace::{self, Workspace},
@@ -15,6 +15,7 @@ const ANIMATION: &str = "docs/playground.gif";
 /// Builds the page and takes pictures of it.
 pub(crate) fn screenshots(workspace: &Workspace) -> Result<()> {
     let chromium = Chromium::find_or_install(workspace)?;
+    browsers::ensure_fonts(workspace)?;
     page::build(workspace, BuildOptions::QUICK)?;
     let server = page::serve(&workspace.dist(), 0)?;
     let lab = page::lab_url(&server);

@@ -10,7 +10,7 @@ use anyhow::Result;
 /// refuses any whose version is not 3.x. The vendored one works, but reports 31.1, so a shim
 /// answers `--version` for it. Linux takes the shim too, so that every run of CI tests it.
 /// Windows cannot run the shim, and protobuf-build has a `protoc` for it.
-pub(crate) fn provide_natively(cargo: &mut Command, root: &Path) {
+pub(crate) fn provide_for_native_build(cargo: &mut Command, root: &Path) {
     if cfg!(unix)
         && env::var_os("PROTOC").is_none()
         && let Ok(vendored) = protoc_bin_vendored::protoc_bin_path()

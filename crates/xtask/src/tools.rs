@@ -1,4 +1,4 @@
-//! Installs what the checks need of Rust: the toolchain's targets, and programs from crates.io.
+//! Installs the Rust targets and the programs from crates.io that the checks need.
 
 use std::env;
 use std::path::{Path, PathBuf};

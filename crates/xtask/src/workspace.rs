@@ -55,13 +55,14 @@ impl Workspace {
 
     /// A command for the Cargo that runs this task, in the workspace's root.
     pub(crate) fn cargo(&self, arguments: &[&str]) -> Command {
-        let mut cargo = self.build_command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        let mut cargo =
+            self.command_with_build_env(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
         cargo.args(arguments);
         cargo
     }
 
     /// A command for Cargo or a wrapper of it, with the environment that the builds need.
-    pub(crate) fn build_command(&self, program: impl AsRef<OsStr>) -> Command {
+    pub(crate) fn command_with_build_env(&self, program: impl AsRef<OsStr>) -> Command {
         let mut cargo = self.command(program);
         // These variables describe the package xtask. If they were passed on, build scripts that
         // watch them would run again whenever Cargo is called in another way.
@@ -71,7 +72,7 @@ impl Workspace {
                 cargo.env_remove(&*name);
             }
         }
-        protoc::provide_natively(&mut cargo, &self.root);
+        protoc::provide_for_native_build(&mut cargo, &self.root);
         cargo.env("CARGO_TERM_COLOR", "never");
         cargo
     }

@@ -40,7 +40,7 @@ impl ZigToolchain {
         let mut search_path = vec![self.folder.join("bin"), self.folder.join("ziglang")];
         search_path.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
 
-        let mut cargo = workspace.build_command(self.folder.join("bin/cargo-zigbuild"));
+        let mut cargo = workspace.command_with_build_env(self.folder.join("bin/cargo-zigbuild"));
         cargo.args([subcommand, "--target", target]);
         cargo.env("PATH", env::join_paths(search_path)?);
         Ok(cargo)

@@ -3,14 +3,15 @@
 use diagnosis::cure::cost::describe_cost;
 use diagnosis::report::script::script;
 use sim::health::Code;
+#[cfg(unix)]
 use tests::operator::cluster;
 #[cfg(unix)]
 use tests::terminal::run_script;
 use view::Lang;
 
+use super::situation::Situation;
 #[cfg(unix)]
-use super::plan_scripts::filled_in;
-use super::situation::{FIVE, Situation};
+use super::{plan_scripts::filled_in, situation::FIVE};
 
 /// Stores 1 to 3 have all of `db.small`, and one Region of `db.large`.
 const UNEVEN: &str = "\

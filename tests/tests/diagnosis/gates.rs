@@ -14,10 +14,10 @@ use tests::terminal::run_script;
 use tests::{exam, operator};
 use view::Lang;
 
-use super::give_up::{FOUR, THREE, after, assert_in_order, cure_if_lost, type_all};
-#[cfg(unix)]
-use super::plan_scripts::filled_in;
+use super::give_up::{FOUR, after, assert_in_order, cure_if_lost, type_all};
 use super::situation::{FIVE, Situation};
+#[cfg(unix)]
+use super::{give_up::THREE, plan_scripts::filled_in};
 
 const STORE_1: &str = r#"{"id":1,"address":"tikv-1:20160"}"#;
 

@@ -4,8 +4,8 @@
 //! file of standard input after `<`, as in a shell. With `UPDATE_EXPECT` the answers are recorded
 //! anew.
 
-use std::fs;
 use std::path::Path;
+use std::{fs, io};
 
 use crate::{command, outcome};
 
@@ -39,5 +39,8 @@ fn answer(call: &str, folder: &Path) -> String {
     }
     command.envs(variables.split_whitespace().filter_map(|word| word.split_once('=')));
     let (status, text) = outcome(&mut command);
+    // Each system has its own words for a missing file.
+    let not_found = io::Error::from_raw_os_error(2).to_string();
+    let text = text.replace(&not_found, "No such file or directory (os error 2)");
     format!("{}[exit {}]", text.replace('\x1b', "ESC"), status.expect("it exits by itself"))
 }

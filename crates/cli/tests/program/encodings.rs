@@ -23,13 +23,19 @@ fn mixtures(first: &str, second: &str) -> [Vec<u8>; 4] {
 
 /// Calls the program beside a file `saved.txt` with this content.
 fn call_with_file(line: &str, content: &[u8]) -> (Option<i32>, String) {
+    outcome(&mut command(folder_with(content).path(), line))
+}
+
+fn folder_with(content: &[u8]) -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a folder can be made");
     fs::write(folder.path().join("saved.txt"), content).expect("a file can be written");
-    outcome(command(folder.path(), line).env("COLUMNS", "1000"))
+    folder
 }
 
 fn diagnose_healthy_cluster_with(content: &[u8]) -> (Option<i32>, String) {
-    call_with_file(&format!("diagnose '{TESTS}/plans/healthy-tiflash' saved.txt"), content)
+    let folder = folder_with(content);
+    let mut diagnose = command(folder.path(), "diagnose saved.txt");
+    outcome(diagnose.arg(format!("{TESTS}/plans/healthy-tiflash")).env("COLUMNS", "1000"))
 }
 
 #[test]
@@ -43,6 +49,15 @@ fn a_log_that_changes_its_encoding_is_named_and_never_healthy() {
             assert_eq!(status, Some(2), "{text}");
             assert!(text.contains("saved.txt changes its encoding in the middle"), "{text}");
         }
+    }
+}
+
+#[test]
+fn a_short_line_in_another_encoding_is_noticed() {
+    for content in mixtures(LOG_LINE, "[]\r\n") {
+        let (status, text) = diagnose_healthy_cluster_with(&content);
+
+        assert_eq!(status, Some(2), "{text}");
     }
 }
 
@@ -73,7 +88,7 @@ fn verify_drops_no_answer_that_was_appended_in_another_encoding() {
 #[test]
 fn the_console_reads_commands_in_every_encoding() {
     // One byte of 上 in UTF-16 is that of a line feed.
-    let script = "stop store 1\r\n# 上线\r\nwait 1s\r\n";
+    let script = "\r\nstop store 1\r\n# 上线\r\nwait 1s\r\n";
     let expected = call_with_file("console < saved.txt", script.as_bytes());
     assert!(expected.0 == Some(0) && expected.1.contains("> wait 1s\n"), "{expected:?}");
 

@@ -212,7 +212,7 @@ pub(super) fn binary_kind(head: &[u8]) -> Option<ContentKind> {
         return Some(ContentKind::Binary);
     }
 
-    // Text has no zero bytes, except in UTF-16, which may also have been appended to the first line.
+    // Text has no zero bytes, except in UTF-16, which may also begin inside the first line.
     let first_line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
     let first_zero = first_line.iter().position(|byte| *byte == 0)?;
     let is_utf16_at = |start: usize| text::Encoding::utf16(&head[start..]).is_some();
