@@ -229,12 +229,6 @@ impl SceneOverrides {
         self.hidden = self.hidden.with(layer, !is_on);
     }
 
-    /// Lets each scene decide again whether a layer is shown.
-    pub fn reset_layer(&mut self, layer: Layer) {
-        self.shown = self.shown.with(layer, false);
-        self.hidden = self.hidden.with(layer, false);
-    }
-
     /// Returns the scene with the user's zoom level and layers.
     pub fn apply_to(self, mut scene: Scene) -> Scene {
         if let Some(zoom) = self.zoom
