@@ -320,6 +320,7 @@ picture-link-slow-short = slow
 
 picture-tables = { $count } tables
 picture-no-table = other data
+picture-table-and-other = { $table } + other
 picture-writes = Writes
 picture-writes-to = Writes to { $table }
 picture-writes-to-region = Writes to Region { $region }

@@ -297,6 +297,7 @@ picture-link-slow-short = 慢
 
 picture-tables = { $count } 张表
 picture-no-table = 其他数据
+picture-table-and-other = { $table } 及其他
 picture-writes = 写入
 picture-writes-to = 写入 { $table }
 picture-writes-to-region = 写入 Region { $region }

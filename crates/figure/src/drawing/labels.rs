@@ -603,7 +603,14 @@ pub(super) fn table_name(block: &TableBlock, lang: Lang) -> String {
     }
     match &block.tables[..] {
         [] => lang.text("picture-no-table").to_owned(),
-        [(_, name)] => name.split_once('.').map_or(&**name, |(_, name)| name).to_owned(),
+        [(_, name)] => {
+            let table = name.split_once('.').map_or(&**name, |(_, table)| table);
+            if block.has_other_data {
+                text!(lang, "picture-table-and-other", table)
+            } else {
+                table.to_owned()
+            }
+        }
         tables => text!(lang, "picture-tables", count = tables.len()),
     }
 }

@@ -25,6 +25,8 @@ use crate::{ClusterView, EntityRef};
 pub struct TableBlock {
     /// The tables, each with its `db.name`.
     pub tables: Vec<(TableId, Rc<str>)>,
+    /// Whether the Regions outside all tables have their rows here.
+    pub has_other_data: bool,
     /// Whether its tables were dropped, or do not exist yet. The block only keeps their place.
     pub is_vacant: bool,
     /// Whether clients can write to all their Regions, including those without a row here.
@@ -159,6 +161,7 @@ impl RowSource<'_> {
 
         TableBlock {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
+            has_other_data: ids.contains(&None),
             is_vacant: !ids.contains(&None) && tables().next().is_none(),
             partial_tiflash_copies: only_table.and_then(|table| self.partial_tiflash_copies(table)),
             has_all_tiflash_copies: only_table
