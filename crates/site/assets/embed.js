@@ -1,4 +1,4 @@
-// For a page of documentation: a picture that links to an incident becomes its story, and a link to
+// For a page of documentation: a picture that links to a story becomes that story, and a link to
 // live.html becomes a live cluster, as soon as it is in view. Without this script both stay links.
 "use strict";
 (() => {
@@ -11,6 +11,15 @@
     link.origin === origin &&
     /\/live(\/[^/]+)?\.html$/.test(link.pathname) &&
     (link.querySelector("img") || link.closest("p")?.textContent.trim() === link.textContent.trim());
+  /**
+   * Whether a picture links to a story's page for frames. Other sites have a folder `embed` too, so
+   * the page has to be on this script's host, or beside the folder of the picture.
+   * @param {HTMLImageElement} picture
+   * @returns {boolean}
+   */
+  const linksToEmbed = ({ parentElement: link, src }) =>
+    /\/embed\/[^/]+\.html$/.test(link.pathname) &&
+    (link.origin === origin || src.startsWith(new URL("../pictures/", link.href).href));
   // Tools name their dark themes as they like, but on each of them the letters are light.
   const theme = (frame) => {
     const [red, green, blue] = getComputedStyle(frame).color.match(/[\d.]+/g).map(Number);
@@ -54,6 +63,7 @@
   addEventListener("resize", () => frames.forEach(fit));
   const show = (shown) => {
     const link = shown.closest("a");
+    const isStory = !isLive(link);
     const frame = document.createElement("iframe");
     const width = link.parentElement.clientWidth;
     // The page's own rules for frames must not reach this one.
@@ -77,7 +87,7 @@
       address.hash = "";
     }
     address.searchParams.set("theme", theme(frame));
-    if (release && address.pathname !== link.pathname) address.searchParams.set("release", release);
+    if (release && isStory) address.searchParams.set("release", release);
     frame.src = address;
     adopt(frame);
   };
@@ -91,6 +101,9 @@
   // Some tools change pages without loading them, and all let readers change the theme.
   const update = () => {
     document.querySelectorAll('a[href*="incidents/"] > img').forEach((picture) => seen.observe(picture));
+    for (const picture of document.querySelectorAll('a[href*="embed/"] > img')) {
+      if (linksToEmbed(picture)) seen.observe(picture);
+    }
     for (const link of document.querySelectorAll('a[href*="live.html"], a[href*="live/"]')) {
       if (isLive(link)) seen.observe(link.querySelector("img") ?? link);
     }
