@@ -27,6 +27,7 @@ mod setup_steps;
 pub(crate) mod site;
 mod still_logs;
 mod story_pictures;
+mod talk;
 mod tour;
 mod verdicts;
 mod why;
