@@ -19,7 +19,7 @@ use super::{Search, SearchGoal, SearchHit, step_title};
 use crate::outcome::LONGEST_SETTLING_MS;
 use crate::script::ScriptAction;
 use crate::shrink::stores_of;
-use crate::{DecidingBehaviors, HarmKind, OutcomeFact};
+use crate::{DecidingBehaviors, FINDING_ID_PREFIX, HarmKind, OutcomeFact};
 
 impl Search {
     /// Returns the hit's scenario and, if the harm is a missing TiFlash replica, the table's
@@ -79,7 +79,7 @@ impl Search {
             None => text!(lang, "found-damage", fact = fact.text(lang), release),
         });
         Some(Scenario {
-            id: format!("found-{}-{}", fact.kind.name(), hit.try_number),
+            id: format!("{FINDING_ID_PREFIX}{}-{}", fact.kind.name(), hit.try_number),
             title: harm,
             opening,
             seed: self.seed,
