@@ -245,7 +245,9 @@ fn ensure_in_sight(browser: &Browser, selectors: &[&str]) -> Result<()> {
 fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(1366, 768)?;
-    browser.visit("../course/?drill=101")?;
+    browser.visit("../course/?drill=101&class")?;
+    // Only a learner with a name can hand in.
+    browser.test_id("learner")?.send_keys(&format!("Ann{ENTER}"))?;
     ensure_in_sight(
         &browser,
         &[&id("exercise-hint"), &id("finish-drill"), ".what-next", &id("cause"), &id("cause-rule")],
@@ -274,7 +276,6 @@ fn tab_enters_a_lessons_picture_at_the_part_to_select() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../course/?lesson=majority")?;
     wait_for_learner(&browser)?;
-    browser.test_id("choice-0")?.click()?;
     press(&browser, ".picture [data-target^='peer:']")?;
     browser.test_id("menu").map(drop)
 }

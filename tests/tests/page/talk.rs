@@ -53,7 +53,7 @@ fn long_answers_keep_the_lines_that_differ() -> Result<()> {
 
     let (old, new) = answer.split_once("TiKV 8.5.8, lines that differ:").expect(&answer);
     assert!(old.contains("Offline") && new.contains("\"Up\""), "{answer}");
-    assert!(!answer.contains("tikv-3:20160"), "{answer}");
+    assert!(!answer.contains("\"address\""), "{answer}");
     Ok(())
 }
 
@@ -79,13 +79,15 @@ fn backticks_mark_code_in_titles_and_causes() -> Result<()> {
 
 #[test]
 fn a_low_picture_does_not_pass_other_data_off_as_a_table() -> Result<()> {
-    let story = talk("")?;
+    let file = "scenario low\nreleases 8.5.8\nstore 1,2,3,4 tikv\ntable pay.ledger regions 6\n\
+                step\nlook all on 2\nwait 1m\n";
+    let story = Story::from_scenario(&Scenario::parse("low.scn", file)?);
     let mut shared_count = 0;
     for height in (150..300).step_by(5) {
         let size = Size::new(900, height);
         if story.moments[0].picture(size, Lang::En).panels[0].blocks.len() == 1 {
             let items = format!("{:?}", story.moments[0].drawing(size, Lang::En).items);
-            assert!(items.contains("orders +"), "at a height of {height}");
+            assert!(items.contains("other"), "at a height of {height}");
             shared_count += 1;
         }
     }

@@ -172,15 +172,16 @@ fn a_reload_keeps_the_labs_inspector() {
 #[test]
 fn a_reload_keeps_the_learners_step_and_predictions() {
     let mut model = opened("?lesson=majority", "");
-    for msg in
-        [LessonMsg::Predict(1), LessonMsg::Continue, LessonMsg::Continue, LessonMsg::Predict(0)]
-    {
-        lesson(&mut model, msg);
+    // Twice, a step is played and read, and the next one is predicted.
+    for choice in [1, 0] {
+        for msg in [LessonMsg::Continue, LessonMsg::Continue, LessonMsg::Predict(choice)] {
+            lesson(&mut model, msg);
+        }
     }
 
     let reloaded = load_course(&mut model, "?lesson=majority");
 
-    assert_eq!(reloaded.state().lesson_stage(), Some(LessonStage::Before(2)));
+    assert_eq!(reloaded.state().lesson_stage(), Some(LessonStage::Before(3)));
     let place = reloaded.choices.classroom.lesson().expect("it is open").place();
-    assert_eq!(place.predictions, [(1, 1), (2, 0)]);
+    assert_eq!(place.predictions, [(2, 1), (3, 0)]);
 }
