@@ -223,7 +223,7 @@ fn a_remote_works_whatever_is_left_open_in_the_live_cluster() -> Result<()> {
     for (opener, overlay) in overlays {
         go_live(&browser)?;
         let size = browser.within(".detour-frame", || {
-            browser.click_at(opener)?;
+            browser.find(opener)?.click()?;
             browser.find(overlay)?;
             browser.execute(font_size, &[json!(overlay)])
         })?;
