@@ -31,6 +31,3 @@ pub use host::{ComparisonProgress, ComparisonStage, ExploreProgress, Host, OneCo
 pub use outcome::{HarmKind, OutcomeFact, RunOutcome, Settling};
 pub use rerun::{Rerun, current_facts};
 pub use search::{Search, SearchFinding, SearchGoal, step_title};
-
-/// The start of the ID of each scenario that a search writes.
-pub const FINDING_ID_PREFIX: &str = "found-";

@@ -160,8 +160,10 @@ pub fn panel_heading(
     // for them, or if it is the playground or a tour. Only those two have a warm-up.
     let is_playground_or_tour = scenario.warm_up_end().is_some();
     // A search can find a harm that only the newer release has. The older one has no fix for it.
-    let is_older_first = scenario.releases.is_sorted();
-    let has_bug = is_older_first && (!scenario.expectations.is_empty() || is_playground_or_tour);
+    let is_found_in_newer =
+        scenario.id.starts_with(scenario::FINDING_ID_PREFIX) && !scenario.releases.is_sorted();
+    let has_bug =
+        !is_found_in_newer && (!scenario.expectations.is_empty() || is_playground_or_tour);
     let stated_outcome = spec.and_then(|spec| spec.outcome.as_ref());
     let role = match (stated_outcome, scenario.releases.pair()) {
         (Some((_, outcome)), _) => outcome.get(lang),

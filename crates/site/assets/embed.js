@@ -5,7 +5,7 @@
   const frames = [];
   // `data-release="8.5"` on the script's element: the release that the documentation is for.
   const { release } = document.currentScript.dataset;
-  const { origin } = new URL(document.currentScript.src || location);
+  const { origin, href: scriptFolder } = new URL(".", document.currentScript.src || location);
   // A link within a sentence stays a link.
   const isLive = (link) =>
     link.origin === origin &&
@@ -13,13 +13,14 @@
     (link.querySelector("img") || link.closest("p")?.textContent.trim() === link.textContent.trim());
   /**
    * Whether a picture links to a story's page for frames. Other sites have a folder `embed` too, so
-   * the page has to be on this script's host, or beside the folder of the picture.
+   * the page has to be beside this script, or beside the folder of the picture.
    * @param {HTMLImageElement} picture
    * @returns {boolean}
    */
   const linksToEmbed = ({ parentElement: link, src }) =>
     /\/embed\/[^/]+\.html$/.test(link.pathname) &&
-    (link.origin === origin || src.startsWith(new URL("../pictures/", link.href).href));
+    (["embed/", "zh/embed/"].some((folder) => link.href.startsWith(scriptFolder + folder)) ||
+      src.startsWith(new URL("../pictures/", link.href).href));
   // Tools name their dark themes as they like, but on each of them the letters are light.
   const theme = (frame) => {
     const [red, green, blue] = getComputedStyle(frame).color.match(/[\d.]+/g).map(Number);

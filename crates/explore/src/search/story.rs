@@ -6,7 +6,9 @@ use std::rc::Rc;
 
 use commands::{Bound, ClusterMeasure, Condition, holds, measure_value};
 use scenario::story::{Expectation, IncidentCause, SceneSpec, SceneSubject, StatedHealth};
-use scenario::{ConditionCheck, Releases, Request, Run, Scenario, Step, StepLine, Text};
+use scenario::{
+    ConditionCheck, FINDING_ID_PREFIX, Releases, Request, Run, Scenario, Step, StepLine, Text,
+};
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreState};
 use sim::{Cluster, RegionId, Release, StoreId};
@@ -19,7 +21,7 @@ use super::{Search, SearchGoal, SearchHit, step_title};
 use crate::outcome::LONGEST_SETTLING_MS;
 use crate::script::ScriptAction;
 use crate::shrink::stores_of;
-use crate::{DecidingBehaviors, FINDING_ID_PREFIX, HarmKind, OutcomeFact};
+use crate::{DecidingBehaviors, HarmKind, OutcomeFact};
 
 impl Search {
     /// Returns the hit's scenario and, if the harm is a missing TiFlash replica, the table's

@@ -82,7 +82,7 @@ impl<'a> State<'a> {
         let releases = session.releases();
         let [first, second] = session.scenario.releases.comparison_pair().map(Some);
         let is_only_swapped = releases[..] == [second, first]
-            && session.scenario.id.starts_with(explore::FINDING_ID_PREFIX);
+            && session.scenario.id.starts_with(scenario::FINDING_ID_PREFIX);
         has_acted || (releases[0] != first && !is_only_swapped)
     }
 

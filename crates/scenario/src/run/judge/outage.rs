@@ -115,13 +115,15 @@ impl Outages {
         let Some(failed_part) = self.find_failed_part(cluster) else { return };
         // An outage that continues keeps its cause, unless the Region was electing a leader, and
         // has lost its majority since.
-        let has_got_worse = |previous: &OutageSample| {
+        let has_lost_majority_since = |previous: &OutageSample| {
             previous.blame.is_some_and(Blame::is_for_election)
                 && matches!(&failed_part, FailedPart::Region(region)
                     if !has_working_majority(cluster, region))
         };
         let blame = match previous {
-            Some(previous) if previous.part == failed_part && !has_got_worse(&previous) => {
+            Some(previous)
+                if previous.part == failed_part && !has_lost_majority_since(&previous) =>
+            {
                 previous.blame
             }
             Some(_) | None => find_blame(cluster, &failed_part, commands),
