@@ -1,6 +1,7 @@
 //! The contents and actions of the pages, checked without a browser.
 
 mod actions;
+mod address_caches;
 mod advice;
 mod arrangement;
 mod beliefs;
