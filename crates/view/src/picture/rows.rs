@@ -13,6 +13,7 @@ use super::columns::PanelColumns;
 use super::files::Caption;
 use super::groups::RegionGroup;
 use super::{PictureFocus, RaftDetail, RegionHealth, ReplicaLog, ReplicaState, region_health};
+use crate::guide::OutageCause;
 use crate::state::cluster_view::{
     CellRole, PeerCondition, RegionRow, SpaceState, StoreView, TableView,
 };
@@ -361,10 +362,15 @@ impl RowSource<'_> {
             // The Regions of a group look alike, so the first one's health applies to all.
             let Some(first) = regions.first() else { continue };
             hidden.regions += regions.len();
-            match region_health(first, &self.view.matrix) {
-                RegionHealth::Healthy => {}
-                RegionHealth::AtRisk => hidden.at_risk += regions.len(),
-                RegionHealth::Broken => hidden.broken += regions.len(),
+            let health = region_health(first, &self.view.matrix);
+            for row in regions {
+                // The large value also counts a Region whose majority waits for a snapshot.
+                if health == RegionHealth::Broken || OutageCause::from_row(row, self.view).is_some()
+                {
+                    hidden.broken += 1;
+                } else if health == RegionHealth::AtRisk {
+                    hidden.at_risk += 1;
+                }
             }
         }
         (hidden.regions > 0).then_some(hidden)

@@ -21,11 +21,11 @@ use crate::why::event_subject;
 use crate::{ClusterView, EntityRef};
 pub use failed_service::FailedService;
 pub use faults::FAULT_LAYERS;
-pub(crate) use value::panel_grade;
 pub use value::{
     Amount, Grade, Measurement, contrast_measure, dead_learner_stores, differing_measure,
     diverging_measure,
 };
+pub(crate) use value::{is_unavailable, panel_grade, tiflash_tables};
 pub use value_subject::{SubjectName, ValueSubject};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
