@@ -73,6 +73,7 @@ fn end_line(snapshot: &Snapshot) -> EndLine {
         settings: ParsedSettings::from_snapshot(snapshot),
         pd_members: snapshot.pd_members.clone(),
         listed_pd_members: snapshot.listed_pd_members.clone(),
+        pd_member_ids: snapshot.pd_member_ids.clone(),
         unstarted_pd_members: snapshot.unstarted_pd_members.clone(),
         shared_pd_addresses: snapshot.shared_pd_addresses.clone(),
         shows_pd_leader: snapshot.shows_pd_leader,

@@ -168,6 +168,8 @@ impl Snapshot {
         }
         self.pd_members = members;
         self.listed_pd_members = listed;
+        self.pd_member_ids =
+            self.pd_member_ids.iter().map(|(address, id)| (mask(address), *id)).collect();
         self.pd_uses_tls = false;
         self.shared_pd_addresses = shared;
         self.nodes = nodes;
@@ -224,7 +226,7 @@ impl Snapshot {
             let masked = if name.starts_with("scatter-range") { "scatter-range" } else { name };
             masked.to_owned()
         };
-        if let Some(names) = &mut self.schedulers {
+        for names in self.schedulers.iter_mut().chain(&mut self.paused_schedulers) {
             *names = names.iter().map(|name| mask(name)).collect();
         }
         for name in self.operators.iter_mut().flat_map(BTreeMap::values_mut) {

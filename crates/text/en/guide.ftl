@@ -105,6 +105,8 @@ reason-crashed = a store crashed
 reason-halted = PD is halted
 reason-limit-zero = a PD limit is 0
 reason-evicted = leaders evicted
+reason-members-differ = PD lists differ
+reason-stuck = copying is stuck
 
 ## The headline
 

@@ -75,6 +75,8 @@ reason-crashed = store 崩溃
 reason-halted = 调度已暂停
 reason-limit-zero = 调度限额为 0
 reason-evicted = leader 被驱逐
+reason-members-differ = PD 列表不一致
+reason-stuck = 复制已卡住
 
 ## The headline
 

@@ -496,14 +496,16 @@ impl FileParser<'_> {
 
         // PD members of known health, members of unknown health, and those that never started.
         for (address, is_up) in end.pd_members {
+            let id = end.pd_member_ids.get(&address).copied();
             let member =
-                PdMemberEntry::Started { address, id: None, is_up: Some(is_up), uses_tls: false };
+                PdMemberEntry::Started { address, id, is_up: Some(is_up), uses_tls: false };
             self.reader.pd_members.add(member);
         }
         for address in end.listed_pd_members {
+            let id = end.pd_member_ids.get(&address).copied();
             self.reader.pd_members.add(PdMemberEntry::Started {
                 address,
-                id: None,
+                id,
                 is_up: None,
                 uses_tls: false,
             });

@@ -26,6 +26,8 @@ pub enum StepCheck {
     MembersDown(Vec<String>),
     /// The same for the member with this ID, which has no address yet.
     MemberUnstarted(u64),
+    /// Each member of PD has a client address, and none has one of these.
+    NoMembers(Vec<String>),
     /// PD has no Tombstones but these.
     NoOtherTombstones(Vec<StoreId>),
     /// PD has erased the Tombstones of these stores.
@@ -96,6 +98,13 @@ impl StepCheck {
             StepCheck::MemberUnstarted(id) => {
                 unhealthy_members_query(&format!(".member_id == {id}"), 1)
             }
+            StepCheck::NoMembers(addresses) => {
+                let quoted = addresses.iter().map(|address| format!(r#""{address}""#));
+                let has_address = jq_is_any_of(".", quoted);
+                let is_member = format!(r#"any(.client_urls[]? | split("/")[2]; {has_address})"#);
+                let members = format!("map(select((.client_urls | length == 0) or {is_member}))[]");
+                format!("pd-ctl health | jq -c '({members} | {{name, client_urls}}) // true'")
+            }
             StepCheck::NoOtherTombstones(stores) => {
                 let are_known = format!("all(.stores[]?.store; {})", jq_is_any_of(".id", stores));
                 format!("pd-ctl store --state Tombstone --jq='{are_known}'")
@@ -121,6 +130,7 @@ impl StepCheck {
             | StepCheck::AddressesUnused { .. }
             | StepCheck::MembersDown(_)
             | StepCheck::MemberUnstarted(_)
+            | StepCheck::NoMembers(_)
             | StepCheck::NoOtherTombstones(_)
             | StepCheck::Scheduling
             | StepCheck::Erased(_) => ExpectedAnswer::True,
@@ -139,6 +149,7 @@ impl StepCheck {
             StepCheck::MembersDown(_) | StepCheck::MemberUnstarted(_) => {
                 note!("step-check-members")
             }
+            StepCheck::NoMembers(_) => note!("step-check-no-members"),
             StepCheck::NoOtherTombstones(_) => note!("step-check-tombstones"),
             StepCheck::Erased(_) => note!("step-check-erased"),
             StepCheck::PdIsEmpty(_) => note!("step-check-pd-empty"),

@@ -77,6 +77,12 @@ impl Gate {
         Gate { checks: vec![StepCheck::MembersDown(addresses)], nodes }
     }
 
+    /// The gate of a step that removes TiUP's PD nodes at these addresses, which are no members.
+    pub fn for_former_members(nodes: &[String]) -> Gate {
+        let addresses = nodes.iter().map(|id| shell::member_address(id)).collect();
+        Gate { checks: vec![StepCheck::NoMembers(addresses)], ..Gate::for_members(nodes) }
+    }
+
     /// The gate of a step that deletes a member of PD that has never started.
     pub fn for_unstarted_member(id: u64) -> Gate {
         Gate { checks: vec![StepCheck::MemberUnstarted(id)], nodes: vec![format!("PD {id}")] }

@@ -319,6 +319,7 @@ fn check_program(check: &StepCheck) -> StepProgram {
         | StepCheck::Silent(_)
         | StepCheck::MembersDown(_)
         | StepCheck::MemberUnstarted(_)
+        | StepCheck::NoMembers(_)
         | StepCheck::NoOtherTombstones(_)
         | StepCheck::Scheduling
         | StepCheck::Erased(_) => StepProgram::PdCtlWithJq,

@@ -2,6 +2,7 @@
 //! uneven: a scheduler is missing, or the Regions are empty.
 
 use cluster_snapshot::{Snapshot, Store};
+use sim::disk::GIB;
 use sim::health::{Facts, RegionFacts};
 use sim::region::{Peer, PeerRole};
 use sim::sorted::SortedSet;
@@ -28,7 +29,7 @@ pub(crate) fn missing_balancers(snapshot: &Snapshot) -> Vec<&'static str> {
 }
 
 /// The TiKV stores that may take replicas, and have less than a tenth of the average.
-pub(crate) fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
+fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
     let takes_replicas = |store: &&Store| {
         let is_admitted =
             !snapshot.has_all_rules || snapshot.rules.iter().any(|rule| rule.admits(&store.meta));
@@ -41,6 +42,34 @@ pub(crate) fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
     let total = counts.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
     let average = total / counts.len().max(1) as u64;
     counts.into_iter().filter(|(_, count)| *count < average / 10).map(|(id, _)| id).collect()
+}
+
+/// Below this free space, PD scores a store as fuller than any other. PD: `regionScoreV2`.
+const MIN_FREE_MIB: u64 = 50 * GIB;
+
+/// The unfilled stores that PD should fill: the Regions have data, the store's disk is not the
+/// reason, and the placement rules let it take far more replicas than it has.
+pub(crate) fn stores_due_to_fill(snapshot: &Snapshot) -> Vec<StoreId> {
+    let mut stores = unfilled_stores(snapshot);
+    if stores.is_empty() || !stores_left_empty(snapshot).is_empty() {
+        return Vec::new();
+    }
+
+    let facts = crate::facts::from_snapshot(snapshot);
+    let up_stores = || facts.up_stores(Engine::TiKv).map(|store| store.meta.id);
+    let free_mib = |id: StoreId| {
+        snapshot.stores[&id].space.map_or(MIN_FREE_MIB, |disk| disk.available_mib.min(MIN_FREE_MIB))
+    };
+    let least_free_mib = up_stores().filter(|id| !stores.contains(id)).map(free_mib).min();
+    stores.retain(|id| {
+        let store = &snapshot.stores[id];
+        let rules = snapshot.regions.iter().flat_map(|region| facts.rules.at(&region.start));
+        let admitted: u64 =
+            rules.filter(|rule| rule.admits(&store.meta)).map(|rule| rule.count).sum();
+        let share = admitted / up_stores().count().max(1) as u64;
+        store.region_count < Some(share / 10) && Some(free_mib(*id)) >= least_free_mib
+    });
+    stores
 }
 
 /// From so many Regions on, PD does not balance the empty ones. PD: `isEmptyRegionAllowBalance`,

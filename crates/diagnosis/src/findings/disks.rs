@@ -110,7 +110,7 @@ pub(crate) fn was_full(snapshot: &Snapshot, id: StoreId) -> bool {
 
 /// A new store for each of the `full` ones. It has the same labels on another host, so that the
 /// placement rules let it take that store's replicas.
-fn stores_beside(context: ExplainContext<'_>, full: &[StoreId]) -> Vec<NewStore> {
+pub(super) fn stores_beside(context: ExplainContext<'_>, full: &[StoreId]) -> Vec<NewStore> {
     let full = full.iter().filter_map(|id| context.facts.stores.get(id));
     let mut stores = Vec::new();
     for (store, number) in full.filter(|store| !store.is_compute).zip(1..) {
@@ -148,6 +148,7 @@ pub(super) fn explain_slow_store(
         let leads =
             facts.regions.iter().any(|region| region.leader == LeaderState::Reported(*store));
         facts.scheduling.evicted_stores.contains(store)
+            || facts.scheduling.slow_evicted_stores.contains(store)
             || (facts.scheduling.has_evict_leader == Some(true) && !leads)
     };
     let may_lead =

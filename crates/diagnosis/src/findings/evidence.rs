@@ -118,6 +118,7 @@ pub(crate) enum Evidence {
     LeftoverRule(TableId),
     EvictLeaderScheduler,
     MissingScheduler(&'static str),
+    PausedSchedulers(Vec<String>),
 
     DownMember(String),
     /// A member answers TiUP only while PD has a leader, so some of these may run.
@@ -180,7 +181,7 @@ fn store_fact(context: ExplainContext<'_>, code: Code, id: StoreId) -> Option<St
         Code::DiskFull | Code::LowSpace | Code::WritesRefused => {
             disk_figures(snapshot, id).map(StoreFact::Disk)
         }
-        Code::StoreSlow => store?.slow_score.map(StoreFact::SlowScore),
+        Code::StoreSlow | Code::SlowStoreEvicted => store?.slow_score.map(StoreFact::SlowScore),
         Code::StoreRestarted => {
             let ms = snapshot.now_ms?.saturating_sub(store?.started_ms?);
             Some(StoreFact::Uptime { ms: as_printed(ms) })
@@ -297,6 +298,9 @@ fn general_evidence(context: ExplainContext<'_>, observation: &HealthFinding) ->
             first_few(tables.map(Evidence::LeftoverRule), MAX_LISTED)
         }
         Code::EvictLeader => vec![Evidence::EvictLeaderScheduler],
+        Code::SchedulerPaused => {
+            vec![Evidence::PausedSchedulers(facts.scheduling.paused_schedulers.clone())]
+        }
         Code::BalancerMissing => {
             let names = facts.scheduling.missing_balancers.iter().copied();
             names.map(Evidence::MissingScheduler).collect()

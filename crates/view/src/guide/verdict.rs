@@ -63,7 +63,9 @@ pub fn short_reason(code: Code, lang: Lang) -> &'static str {
         Code::StorePanic | Code::FatalError => "reason-crashed",
         Code::SchedulingHalted => "reason-halted",
         Code::LimitZero => "reason-limit-zero",
-        Code::EvictLeader => "reason-evicted",
+        Code::EvictLeader | Code::SlowStoreEvicted => "reason-evicted",
+        Code::WorkStuck => "reason-stuck",
+        Code::PdMembersDiffer => "reason-members-differ",
         // The other codes are notes, which never decide a verdict.
         _ => return diagnosis::words::code_name(code, lang),
     })
