@@ -41,7 +41,7 @@ const KINDS: &str = "AddLearner AddressesUnused AllRegions AutoDetect AwaitRecov
     Removed RepairOffline Repaired ResignLeader Restart RestartAll RetainVolumes SaveOutput \
     ScaleOut ScaleOutPd SetConfig SetTiflashReplica ShowOperators Start StartPd Stop StopLost \
     StopTiflash TiflashReady Tombstone Up UpCount Upgrade Majority MembersDown MemberUnstarted \
-    SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling EnlargeDisk";
+    SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling EnlargeDisk NoMembers";
 
 /// A block of the file.
 struct Case(String);
@@ -87,6 +87,9 @@ impl Case {
     fn cure(&self, run: &mut Run) -> Result<Cure, String> {
         let mut files = operator::files(run);
         files.retain(|(name, _)| !self.values("without").any(|end| name.ends_with(end)));
+        for command in self.values("saves") {
+            files.push(("saved.txt".to_owned(), type_line(run, command)));
+        }
         for added in self.values("with") {
             let (name, text) = added.split_once(' ').expect("a file has a name");
             files.push((name.to_owned(), text.replace("\\n", "\n").replace("\\t", "\t")));
