@@ -235,6 +235,12 @@ impl<'a> FileParser<'a> {
         if !is_at_start {
             // Only a JSON value can end in the middle of a line.
             line::classify_after_value(next_byte)
+        } else if next_byte == b'n'
+            && source.peek_line().trim_ascii() == b"null"
+            && self.origin.mentions_word("paused")
+        {
+            // Older releases of PD print this if no scheduler is paused.
+            LineKind::Json(0)
         } else if !is_query && table.claims_line(source.peek_line(), is_last) {
             LineKind::Row
         } else {

@@ -155,9 +155,13 @@ pub(super) fn without_colours(line: &str) -> String {
     parts.fold(first, |text, part| text + part.split_once(is_end).map_or("", |(_, rest)| rest))
 }
 
-/// Whether a line is PD's 404 or 412: the release lacks the feature, or it is switched off.
+/// Whether a line is PD's 404 or 412: the release lacks the feature, or it is switched off. A
+/// scheduler that cannot show its configuration answers `not implements`.
 pub(super) fn is_missing_feature(line: &str) -> bool {
-    line.contains("[404]") || line.contains("[412]") || line.contains("404 page not found")
+    line.contains("[404]")
+        || line.contains("[412]")
+        || line.contains("404 page not found")
+        || line.trim() == "not implements"
 }
 
 /// Whether a line is an error message of a tool. A missing feature counts as an answer instead.

@@ -66,7 +66,7 @@ impl RestartHistory {
 
         let pattern = pattern(line);
         let repeats_previous = self.last_crash.as_ref().is_some_and(|last| {
-            // An excerpt may lack the starts. The process may then have served since the last crash.
+            // An excerpt may lack the starts. The process may have served since the last crash.
             let since_ms = if self.has_started_since_crash {
                 serving_ms
             } else {
