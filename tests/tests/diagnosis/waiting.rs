@@ -122,12 +122,20 @@ fn a_move_that_is_stuck_is_a_fault() {
         (1..=5).map(StoreId).find(|id| region.peer_on(*id).is_none()).expect("two are free");
     let learner = Peer { id: sim::PeerId(90_000), store, role: PeerRole::Learner };
     region.peers.push(learner);
+    later.operators = Some([(region.id, "balance-region".to_owned())].into());
     later.pending_peers.insert(learner.id);
     assert_eq!(exam::report(&later).health, Health::Healthy);
 
-    let earlier = Snapshot { now_ms: later.now_ms.map(|ms| ms - 2 * MINUTE), ..later.clone() };
-    let report = compare(&earlier, &later);
+    let earlier_by = |minutes: u64| Snapshot {
+        now_ms: later.now_ms.map(|ms| ms - minutes * MINUTE),
+        ..later.clone()
+    };
+    let report = compare(&earlier_by(2), &later);
+    assert_eq!((paces(&report), report.health), (vec![ChangePace::Unknown], Health::Healthy));
+
+    let report = compare(&earlier_by(7), &later);
     assert_eq!((paces(&report), report.health), (vec![ChangePace::Stuck], Health::Degraded));
+    assert_eq!(report.findings[0].code, Code::WorkStuck);
     assert_eq!(report.findings[0].stores, [store]);
 }
 
@@ -204,6 +212,11 @@ fn a_store_without_leaders_leads_to_the_source_that_its_release_has() {
         .with("evict-slow-store.json", r#"{"recovery-duration":1800,"evict-stores":null}"#);
     assert_eq!(old.health(), Health::Healthy);
     assert!(old.short().contains("Search the logs of all PD members"), "{}", old.short());
+
+    let older = without_leaders()
+        .with("evict-slow-store.json", "not implements")
+        .with("schedulers-paused.json", "null\n");
+    assert_eq!(older.health(), Health::Healthy, "{}", older.short());
 
     let new = without_leaders().with_version("8.5.5").short();
     assert!(new.contains("pd-ctl scheduler config evict-slow-store-scheduler"), "{new}");

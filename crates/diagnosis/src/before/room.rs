@@ -19,6 +19,9 @@ use crate::facts::low_space_ratio;
 /// Assumed for a Region whose size the files lack: the default `region-max-size` from 8.4 on.
 const MAX_REGION_MIB: u64 = 384;
 
+/// Of more Regions with pending copies than this, an even sample stands for all.
+const MAX_SAMPLED_REGIONS: usize = 10_000;
+
 /// A store that would get more data than it has room for.
 pub(crate) struct Overflow {
     pub(crate) store: StoreId,
@@ -120,8 +123,11 @@ pub(crate) fn shortage_for_pending_copies<'a>(
         facts.stores.values().filter(is_leaving).map(|store| store.meta.id).collect();
     let usage = DiskShares::new(snapshot, facts);
 
+    let regions: Vec<_> = regions.collect();
+    let stride = 1 + regions.len() / MAX_SAMPLED_REGIONS;
+
     let mut replicas = Vec::new();
-    for listed in regions {
+    for listed in regions.into_iter().step_by(stride) {
         let region = listed.region;
         for rule in facts.rules.at(&region.start).iter().filter(|rule| rule.engine() == engine) {
             let holders = region.peers.iter().filter_map(|peer| facts.stores.get(&peer.store));
@@ -136,7 +142,7 @@ pub(crate) fn shortage_for_pending_copies<'a>(
             if count > 0
                 && let Some(mib) = usage.new_replica_mib(facts, region, engine)
             {
-                replicas.push(NewReplicas { mib, count, candidates });
+                replicas.push(NewReplicas { mib: mib * stride as u64, count, candidates });
             }
         }
     }

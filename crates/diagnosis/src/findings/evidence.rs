@@ -11,6 +11,7 @@ use sim::sorted::SortedSet;
 use sim::store::StoreStatus;
 use sim::{StoreId, TableId};
 
+use super::failed_starts::loop_of_store;
 use super::{
     ExplainContext, contradictions, disks, down_nodes, given_up, key_gaps, pd_members, settings,
 };
@@ -460,6 +461,13 @@ fn last_errors_of_silent_stores(snapshot: &Snapshot) -> impl Iterator<Item = &La
                 log_match.file == error.file && log_match.message == LogMessage::ConnectFailed(id)
             })
         };
-        silent.iter().any(|id| snapshot.stores[id].meta.engine == error.engine && !connects_to(*id))
+        // The finding about a crash loop quotes its error.
+        let is_quoted = |id: StoreId| {
+            loop_of_store(snapshot, id)
+                .is_some_and(|crashes| crashes.quote.as_ref() == Some(&error.quote))
+        };
+        silent.iter().any(|id| {
+            snapshot.stores[id].meta.engine == error.engine && !connects_to(*id) && !is_quoted(*id)
+        })
     })
 }

@@ -210,6 +210,7 @@ impl<'a> Report<'a> {
         }
 
         let mut diagnosis = Diagnosis::from_facts(&facts);
+        diff.allow_for_moves(&diagnosis, lang);
         facts.stores_with_stuck_work = diff.unreported_stuck_stores(earlier, snapshot, &diagnosis);
         // A recovery halts scheduling by design.
         if !facts.stores_with_stuck_work.is_empty() && !facts.is_recovering() {

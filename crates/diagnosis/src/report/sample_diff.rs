@@ -158,6 +158,20 @@ impl SampleDiff {
         vec![ChangePace::estimate(before.len() as u64, left as u64, self.elapsed_ms)]
     }
 
+    /// Takes back that peers are stuck, if the cluster has no fault and the samples are close. A
+    /// routine move can keep its new peer pending for some minutes.
+    pub(crate) fn allow_for_moves(&mut self, diagnosis: &Diagnosis, lang: Lang) {
+        if self.is_conclusive() || diagnosis.health >= Health::Degraded {
+            return;
+        }
+        for change in &mut self.changes {
+            if change.kind == OngoingChangeKind::PeersBehind && change.pace == ChangePace::Stuck {
+                change.pace = ChangePace::Unknown;
+                change.text = text!(lang, "motion-maybe-move", what = change.description);
+            }
+        }
+    }
+
     /// The stores with stuck work that the diagnosis of the `later` sample does not report.
     pub(crate) fn unreported_stuck_stores(
         &self,
