@@ -408,7 +408,7 @@ mod slow {
         let regions = damaged["regions"].as_array_mut().expect("PD lists them");
         regions.push(json!({"start_key": "FF", "end_key": 7}));
         for (regions, status, files) in
-            [(damaged, 2, 0), (json!({"regions": []}), 2, 0), (recorded("region.json"), 0, 9)]
+            [(damaged, 2, 0), (json!({"regions": []}), 2, 0), (recorded("region.json"), 0, 11)]
         {
             let (address, _) = serve(recorded("store.json"), regions);
             let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
