@@ -1,6 +1,6 @@
 //! The causes and cures for disks that are full, slow or unevenly filled.
 
-use cluster_snapshot::Snapshot;
+use cluster_snapshot::{Placeholder, Snapshot};
 use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::placement::crowded_stores;
@@ -12,7 +12,7 @@ use sim::store::Engine;
 use super::silent_stores::can_come_back;
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::before::has_healthy_majority;
-use crate::cure::commands::{NEW_HOST, NewStore, PlannedCommand};
+use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::note::{NoteValue, note};
 use crate::facts::{is_past_space_ratio, space_state};
 
@@ -114,12 +114,11 @@ pub(super) fn stores_beside(context: ExplainContext<'_>, full: &[StoreId]) -> Ve
     let full = full.iter().filter_map(|id| context.facts.stores.get(id));
     let mut stores = Vec::new();
     for (store, number) in full.filter(|store| !store.is_compute).zip(1..) {
-        let mut new = NewStore {
-            engine: store.meta.engine,
-            labels: store.meta.labels.clone().into_iter().collect(),
-        };
+        let labels = store.meta.labels.iter();
+        let labels = labels.map(|(key, value)| (key.clone(), value.as_str().into())).collect();
+        let mut new = NewStore { engine: store.meta.engine, labels };
         if let Some(host) = new.labels.get_mut("host") {
-            *host = format!("{NEW_HOST}{number}");
+            *host = Placeholder::NewHost(number).into();
         }
         stores.push(new);
     }

@@ -421,7 +421,7 @@ impl SectionBuilder<'_> {
     /// The commands that delete a stale Region from PD: from its storage since 7.3, and from its
     /// cache before. If the version is unknown, both are given. PD: `server/api/router.go`.
     fn delete_region_lines(&self) -> Vec<SectionLine> {
-        let api = shell::pd_api(self.snapshot);
+        let api = shell::pd_api(self.snapshot).into_string();
         let line = |key, place: &str| SectionLine {
             text: self.lang.text(key).to_owned(),
             rest: Vec::new(),
