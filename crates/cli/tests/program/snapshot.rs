@@ -380,7 +380,7 @@ mod slow {
         let of_cluster = plan_of_recorded(&["--save-masked", &path]);
         let masked = fs::read_to_string(&path).expect("it was saved");
         assert!(masked.starts_with("# Addresses, names and keys are masked"), "{masked}");
-        assert!(!masked.contains("10.0.1."), "{masked}");
+        assert!(!masked.contains("10.0."), "{masked}");
         let of_masked = regionscope(&["plan", &path, "--json"]);
         let counts = |output: &Output| -> Value {
             let mut plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
