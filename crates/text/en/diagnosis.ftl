@@ -295,6 +295,7 @@ step-check-unmanaged-member = Find out whether these members should run. If not,
 step-separate-addresses = Give each store an address of its own, and restart the ones that you change. For TiFlash’s `peer_address`, set `advertise-addr` in the configuration of its proxy. Never start the node of a store that was given up
 step-find-keys = List the Regions of each store, and search the resulting files for a Region that has the missing keys. An empty file means that the command has failed
 step-find-keys-destroyed = The lists include destroyed replicas, whose `raft_local_state` is null. Those have no data
+step-find-keys-offline = Search each store for a Region that has the missing keys. In this release, `tikv-ctl raft region` can list the Regions only from the data of a stopped store. Stop one store at a time, and check each stop with `--before` first
 step-repair-keys = If a store has such a Region, keep its data: it may have the only copy of these rows, and needs an offline repair. The lists cover only the running TiKV stores. Stopped stores, TiFlash and the disks of given-up stores may still have the rows. Only if none of those has them either, create an empty Region for the keys. Both repairs are done with tikv-ctl ({ $link })
 step-read-store-logs = Read the logs of these stores, whose peers stay pending or down: { $stores }. Look for snapshots that fail or are never applied
 step-read-operators = Check whether PD has operators for these Regions. If so, PD’s log shows why they do not finish. If not, check `pd-ctl store limit` and the schedule limits

@@ -274,6 +274,7 @@ step-check-unmanaged-member = 请确认这些成员是否应当运行。如果�
 step-separate-addresses = 请为每个 store 配置各自的地址，并重启修改过的 store。TiFlash 的 `peer_address` 由其 proxy 配置中的 `advertise-addr` 决定。切勿启动已被放弃的 store 的节点
 step-find-keys = 列出每个 store 上的 Region，并在这些文件中查找包含缺失 key 的 Region。文件为空说明命令执行失败
 step-find-keys-destroyed = 列表中也包含已销毁的副本，其 `raft_local_state` 为 null，这些副本没有数据
+step-find-keys-offline = 在每个 store 上查找包含缺失 key 的 Region。该版本的 `tikv-ctl raft region` 只能从已停止的 store 的数据中列出 Region。请每次只停止一个 store，并先用 `--before` 检查
 step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它可能是这些行仅存的副本，需要离线修复。这些文件只涵盖正在运行的 TiKV store：已停止的 store、TiFlash 以及已放弃的 store 的磁盘上仍可能有这些行。只有这些地方也都没有时，才为这些 key 创建空 Region。两种修复都用 tikv-ctl 完成（{ $link }）
 step-read-store-logs = 查看这些 store 的日志，其上的 peer 一直处于 pending 或 down 状态：{ $stores }。重点查找失败或始终未应用的快照
 step-read-operators = 查看 PD 是否有针对这些 Region 的 operator。如果有，PD 的日志会说明它们为何无法完成；如果没有，请检查 `pd-ctl store limit` 和各项调度限制

@@ -149,20 +149,19 @@ pub(crate) fn find_region_command(
 }
 
 /// The command that saves the Regions and log positions of a running store. From 6.5 on, tikv-ctl
-/// stops after 16 Regions unless it has `--limit`.
-pub(crate) fn dump_logs_command(snapshot: &Snapshot, store: &StoreMeta) -> String {
-    let flags = if !dumps_regions_as_json(snapshot) {
-        ""
-    } else if dumps_destroyed_replicas(snapshot) {
+/// stops after 16 Regions unless it has `--limit`. `None` for a release without `--all-regions`,
+/// whose tikv-ctl panics when it is asked for the Regions of a running store.
+pub(crate) fn dump_logs_command(snapshot: &Snapshot, store: &StoreMeta) -> Option<String> {
+    if !dumps_regions_as_json(snapshot) {
+        return None;
+    }
+    let flags = if dumps_destroyed_replicas(snapshot) {
         " --all-regions"
     } else {
         " --all-regions --skip-tombstone --limit 0"
     };
-    format!(
-        "tikv-ctl --host {} raft region{flags} > {}.json",
-        debug_address(snapshot, store).as_str(),
-        store.id
-    )
+    let host = debug_address(snapshot, store).into_string();
+    Some(format!("tikv-ctl --host {host} raft region{flags} > {}.json", store.id))
 }
 
 /// Whether a dump has to include destroyed replicas. Before 6.5, `--skip-tombstone` makes tikv-ctl
@@ -184,10 +183,6 @@ pub fn version(snapshot: &Snapshot) -> Option<&str> {
 /// missing or incomplete. TiFlash answers too, at the address for its peers. tidb-engine-ext:
 /// `proxy_server/src/run.rs:create_debug`.
 pub fn log_command(snapshot: &Snapshot) -> Option<String> {
-    // Only a dump in JSON can be read.
-    if !dumps_regions_as_json(snapshot) {
-        return None;
-    }
     let has_logs = |id: StoreId| snapshot.log_positions.keys().any(|(_, store)| *store == id);
     let is_up = |store: &&Store| store.status == Some(StoreStatus::Up);
     let running = snapshot.stores.values().filter(is_up).filter(|store| !store.is_compute);
@@ -203,5 +198,5 @@ pub fn log_command(snapshot: &Snapshot) -> Option<String> {
     let candidates = running.filter(|meta| !has_logs(meta.id) || is_incomplete(meta.id));
     let next =
         candidates.min_by_key(|meta| (is_incomplete(meta.id), meta.engine == Engine::TiFlash))?;
-    Some(dump_logs_command(snapshot, next))
+    dump_logs_command(snapshot, next)
 }

@@ -292,9 +292,10 @@ pub fn explain_tiflash_repairs(
     // Name the deciding stores, with the command that dumps the logs of the first.
     let deciding: BTreeSet<StoreId> =
         forecasts.iter().flat_map(|forecast| &forecast.deciding_tiflash_stores).copied().collect();
-    if let Some(first) = deciding.first().and_then(|store| snapshot.stores.get(store)) {
+    if let Some(first) = deciding.first().and_then(|store| snapshot.stores.get(store))
+        && let Some(command) = shell::dump_logs_command(snapshot, &first.meta)
+    {
         let stores: Vec<String> = deciding.iter().map(|store| format!("TiFlash {store}")).collect();
-        let command = shell::dump_logs_command(snapshot, &first.meta);
         lines.push(text!(
             lang,
             "report-tiflash-depends",
