@@ -21,7 +21,7 @@ use super::log_line::{LogLevel, LogLine};
 use super::log_restarts::RestartHistory;
 use super::log_unexplained::UnexplainedErrors;
 use super::{ContentKind, to_printable};
-use crate::errors::{KnownError, separate_store_zero};
+use crate::errors::{DISK_FULL_MESSAGE, KnownError, separate_store_zero};
 use crate::{LastError, LogMatch, LogMessage};
 
 // The subjects in a message's kind. No real store, Region or table has the ID 0.
@@ -495,6 +495,9 @@ impl LogScanner {
         } else if is_fatal(parsed) || starts_with("Welcome to ") {
             // Look for known errors only in FATAL and start-up lines. Other lines repeat the errors
             // of clients, which the files exported from PD explain better.
+            self.add_known_error(parsed)?;
+        } else if parsed.error_field().is_some_and(|error| error.starts_with(DISK_FULL_MESSAGE)) {
+            // Unlike a timeout, this error of a client never occurs in a healthy cluster.
             self.add_known_error(parsed)?;
         } else {
             return None;
