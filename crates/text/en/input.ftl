@@ -28,7 +28,7 @@ input-missing-rows = { $count ->
    *[other] The stores have { $count } peers more than `tikv_region_peers` has rows. The result is cut off or filtered, or the cluster changed between the queries. Run both queries again
 }
 input-unchecked-rows = The stores were given without `REGION_COUNT`, so nothing shows whether `tikv_region_peers` has all its rows. Select all columns of `tikv_store_status`
-input-filtered-stores = The command above the list of stores filters it, so stores may be missing. Add the whole output of `pd-ctl store`
+input-filtered-stores = The command above the list of stores may have left some out. Add the whole output of `pd-ctl store`
 input-regions-differ = These Regions were described more than once, with different peers: { $regions }. Only one description is used
 input-keyspaces = { $count ->
     [one] One Region belongs to a keyspace, and other tables belong to none. Table IDs repeat across keyspaces, so its table is shown by keyspace and ID

@@ -29,6 +29,7 @@ mod cut_peers;
 mod pd_members;
 mod new_leader;
 mod origin;
+mod list_command;
 mod pd;
 mod regions;
 mod rows;

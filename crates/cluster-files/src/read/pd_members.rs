@@ -24,6 +24,10 @@ pub(super) enum PdMemberEntry {
 }
 
 impl PdMemberEntry {
+    pub(super) fn is_down(&self) -> bool {
+        matches!(self, Self::Started { is_up: Some(false), .. } | Self::Unstarted(_))
+    }
+
     /// Parses an entry. `None` if it has neither a client URL nor an ID.
     pub(super) fn parse(value: Value<'_>) -> Option<PdMemberEntry> {
         let id = value.get("member_id").and_then(Value::number);

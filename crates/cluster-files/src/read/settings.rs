@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
 
 use super::json::Value;
+use super::list_command::PdList;
 use super::origin::AnswerOrigin;
 use super::units;
 use crate::errors::{KnownError, REJECT_LEADER};
@@ -291,14 +292,19 @@ fn parse_schedulers(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<
             .iter()
             .all(|name| names.contains(*name));
     let is_filtered = ["status", "paused", "disabled"].iter().any(|word| origin.mentions(word));
-    let is_full_list = (is_asked_for || looks_unfiltered) && !is_filtered;
+    let is_full_list = (is_asked_for || looks_unfiltered)
+        && !is_filtered
+        && !origin.may_filter(PdList::Schedulers);
     (names.iter().all(|name| is_scheduler_name(name)) && is_full_list).then_some(names)
 }
 
 /// Parses the answer of `scheduler show --status paused`. With `--timestamp`, each entry is an
 /// object. PD: `handler.go:GetSchedulerByStatus`.
 fn parse_paused_schedulers(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<String>> {
-    if !origin.mentions_word("paused") || !is_complete_list(value) {
+    if !origin.mentions_word("paused")
+        || !is_complete_list(value)
+        || origin.may_filter(PdList::Schedulers)
+    {
         return None;
     }
     let names = value.children().map(|entry| entry.get("name").unwrap_or(entry).string());
@@ -323,8 +329,8 @@ fn parse_operators(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeMap<u
     let operators: BTreeMap<_, _> =
         complete_string_list(value)?.iter().map(region_and_name).collect::<Option<_>>()?;
 
-    let is_filtered =
-        origin.command_contains_any(&["show admin", "show leader", "show region", "kind="]);
+    let is_filtered = origin.may_filter(PdList::Operators)
+        || origin.command_contains_any(&["show admin", "show leader", "show region", "kind="]);
     let is_operator_list = !operators.is_empty() || origin.mentions("operator");
     (is_operator_list && !is_filtered).then_some(operators)
 }
