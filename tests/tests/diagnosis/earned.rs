@@ -1,7 +1,9 @@
 //! A safe answer of `--before` has no conditions, and any other answer names its cause.
 
-use diagnosis::before::{ProposedCommand, Safety};
+use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
+use sim::StoreId;
 use sim::health::Code;
+use tests::{exam, operator};
 use view::Lang;
 
 use super::situation::{FIVE, Situation};
@@ -40,6 +42,33 @@ fn a_rolling_restart_needs_a_store_that_takes_the_leaders() {
         .answers("tiup cluster reload prod -N tikv-2:20160", Safety::Safe, "keeps a majority")
         .answers("tiup cluster reload prod -R tikv", Safety::Unknown, "move only to TiKV 2");
     two.without("evict-leader.json").answers(reload, Safety::Unknown, "move only to TiKV 2");
+}
+
+#[test]
+fn a_voter_that_no_rule_admits_cannot_take_the_leaders() {
+    let setup = "store 1 tikv zone east\nstore 2,3 tikv zone west\ntable shop.orders regions 4";
+    let confined_to = |zone: &str| {
+        let constraint = format!(r#"{{"key": "zone", "op": "in", "values": ["{zone}"]}}"#);
+        let role = r#""role": "voter""#;
+        Situation::after(setup, "wait 1s")
+            .edit(role, &format!(r#"{role}, "label_constraints": [{constraint}]"#))
+    };
+    let reload = "tiup cluster reload prod -N tikv-1:20160";
+    confined_to("east").answers(reload, Safety::Unsafe, "cannot leave TiKV 1");
+    confined_to("west").answers(reload, Safety::Safe, "keeps a majority");
+}
+
+#[test]
+fn a_witness_cannot_take_the_leaders() {
+    let evict = "pd-ctl scheduler add evict-leader-scheduler 2; wait 1m";
+    let mut input = operator::read(&Situation::after(THREE, evict).files);
+    let on_third = input.regions.iter().filter_map(|region| region.peer_on(StoreId(3)));
+    input.witnesses = on_third.map(|peer| peer.id).collect();
+
+    let reload = ProposedCommand::parse("tiup cluster reload prod -N tikv-1:20160", Lang::En);
+    let verdict = SafetyVerdict::new(&exam::report(&input), &reload.expect("it is supported"));
+    assert_eq!(verdict.safety, Safety::Unsafe, "{verdict:#?}");
+    assert_eq!(verdict.reasons[0].stores, [StoreId(2)]);
 }
 
 #[test]
