@@ -117,6 +117,7 @@ caution-maybe-auto-detected = Caution: the recovery with `--auto-detect` may hav
 caution-unlisted = Caution: PD does not list at least one of these stores, so an earlier recovery may have given it up. Never start a store that was given up: that would split the cluster in two
 caution-other-nodes = If a machine is gone for good, add its other nodes, such as TiDB servers, to the command. Never add a node that is still running
 caution-start-others = Start the nodes without this error at once
+caution-upgrade-path = PingCAP’s guide does not cover a direct upgrade from the cluster’s release, so upgrade to the next LTS release first
 commands-wait = Do not run the commands that are commented out all at once. They are SQL, delete data, or depend on an earlier step. Run them one by one, as their notes say
 step-await-regions = Wait until all leaders have reported to PD again, which takes up to six minutes if Regions hibernate. The command fetches all Regions, so run it at most once a minute
 step-restart = Restart these stores at the same time. Their Regions are unavailable for some seconds

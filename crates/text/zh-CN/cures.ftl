@@ -108,6 +108,7 @@ caution-maybe-auto-detected = 注意：使用 `--auto-detect` 的那次恢复可
 caution-unlisted = 注意：其中至少有一个 store 不在 PD 的列表中，可能已被之前的恢复放弃。切勿启动已被放弃的 store，否则集群会脑裂
 caution-other-nodes = 如果某台机器已永久丢失，请把其上的其他节点（如 TiDB）也加入命令。切勿加入仍在运行的节点
 caution-start-others = 没有该错误的节点请立即启动
+caution-upgrade-path = PingCAP 的升级文档不包含从集群当前版本直接升级的路径，请先升级到下一个 LTS 版本
 commands-wait = 以 # 开头的行是 SQL、会删除数据，或依赖之前的步骤，不要一次性粘贴。请按注释逐条执行
 step-await-regions = 等待所有 Leader 重新向 PD 上报；如果 Region 处于静默状态，最多需要六分钟。每次查询都会拉取全部 Region，请间隔一分钟
 step-restart = 同时重启这些 store。其上的 Region 会有数秒不可用

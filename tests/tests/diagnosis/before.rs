@@ -92,7 +92,7 @@ fn usual_spellings_get_an_answer() {
         ("pd-ctl unsafe remove-failed-stores 1,2", Unsafe, "nothing to repair"),
         ("pd-ctl store delete addr tikv-4:20160", Safe, "TiKV 4"),
         ("tiup cluster restart prod -R tikv,tidb", Unsafe, "no majority"),
-        ("tiup cluster reload prod -R tikv,tidb", Safe, "TiDB servers are not checked"),
+        ("tiup cluster reload prod -R tikv,tidb", Safe, "one at a time"),
         ("tiup cluster reload prod -R tidb", Unknown, "TiDB servers are not checked"),
         ("tiup cluster patch prod tikv.tar.gz -R tikv --overwrite", Safe, "one at a time"),
         ("tiup cluster upgrade prod v6.5.0", Unsafe, "refuses an older release"),

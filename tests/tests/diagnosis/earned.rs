@@ -105,17 +105,6 @@ fn an_unchecked_restriction_of_leaders_makes_a_rolling_restart_unknown() {
 }
 
 #[test]
-fn an_answer_says_when_it_has_used_the_default_settings() {
-    sound()
-        .without("config.json")
-        .without("scheduler.json")
-        .without("evict-leader.json")
-        .answers("tiup cluster reload prod -R tikv", Safety::Safe, "lack PD’s schedulers")
-        .answers("tiup cluster reload prod -R tikv", Safety::Safe, "uses the defaults")
-        .answers("pd-ctl store delete 5", Safety::Safe, "uses the defaults");
-}
-
-#[test]
 fn no_statement_is_safe_while_the_schema_metadata_cannot_be_written() {
     let statement = "ALTER TABLE shop.orders SET TIFLASH REPLICA 0";
     Situation::after(THREE, "stop store 1; wait 3m").answers(statement, Safety::Safe, "queries");

@@ -3,8 +3,8 @@
 use diagnosis::before::Safety;
 use diagnosis::findings::Prognosis;
 use diagnosis::report::lines;
+use sim::clients::SqlError;
 use sim::health::{Code, Health};
-use sim::request::SqlError;
 use tests::console::type_line;
 use tests::{exam, operator};
 

@@ -15,7 +15,7 @@ use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
 use super::selection::NodeSelection;
-use super::{NO_REGIONS, Safety, SafetyCheck, stop, topology};
+use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, stop, topology};
 use crate::facts::regions_on;
 
 /// Why a leader may be unable to leave its store.
@@ -87,10 +87,10 @@ fn check_settings(check: &mut SafetyCheck<'_>) {
         check.add_reason(Safety::Unsafe, text!(lang, "before-leaders-stay", setting));
     }
     if facts.scheduling.leader_limit.is_none() {
-        check.mention_default_settings();
+        check.not_checked.insert(Unchecked::Settings);
     }
     if facts.scheduling.has_evict_leader.is_none() {
-        check.add_reason(Safety::Safe, text!(lang, "before-default-schedulers"));
+        check.not_checked.insert(Unchecked::Schedulers);
     }
 
     // The stores that `grant-leader` and `reject-leader` apply to are not read from the files.
@@ -108,7 +108,7 @@ fn check_settings(check: &mut SafetyCheck<'_>) {
 /// Checks that each Region on the `restarted` stores has another store that can take its leader.
 /// PD gives none to an evicted, Offline or unhealthy store. PD: `filter/filters.go:leaderTarget`.
 fn check_successors(check: &mut SafetyCheck<'_>, restarted: &[StoreId]) {
-    let SafetyCheck { facts, lang, .. } = *check;
+    let facts = check.facts;
     let evicted = &facts.scheduling.evicted_stores;
     let likely_evicted = likely_evicted_stores(check);
     let can_take_over = |peer: &Peer| {

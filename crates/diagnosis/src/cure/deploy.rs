@@ -7,7 +7,7 @@ use cluster_snapshot::{Placeholder, Snapshot};
 use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::host_and_port;
-use sim::{Release, StoreId};
+use sim::{Release, StoreId, Version};
 
 use super::command_text::{CommandText, command_text};
 use super::commands::PlannedCommand;
@@ -16,6 +16,7 @@ use super::shell;
 use super::waits::StepWait;
 use crate::cure::note::{NoteValue, StepNote, note};
 use crate::findings::given_up::{GivenUp, GivenUpStores, UnrecordedGiveUp};
+use crate::releases::intermediate_line;
 
 /// How long an upgrade waits for each node. TiUP's default is 120 s, but a TiFlash store with a
 /// learner of a Region without a leader waits 240 s before it serves. TiFlash v7.5.7:
@@ -178,6 +179,13 @@ impl DeployTask {
                 GivenUp::No if is_unlisted(store) => Some("caution-unlisted"),
                 GivenUp::Yes | GivenUp::No => None,
             });
+        }
+        if let DeployTask::Upgrade(release) = self
+            && let Some(current) = snapshot.version().and_then(Version::parse)
+            && let Some(target) = Version::parse(release.name())
+            && intermediate_line(current, target).is_some()
+        {
+            return Some("caution-upgrade-path");
         }
         if let DeployTask::Remove { stores, members, .. } = self
             && !is_kubernetes(snapshot)
