@@ -72,6 +72,34 @@ fn a_witness_cannot_take_the_leaders() {
 }
 
 #[test]
+fn a_store_that_pd_has_evicted_as_slow_cannot_take_the_leaders() {
+    let after =
+        |setup, lines| Situation::after(setup, lines).with("slow.json", r#"{"evict-stores": [3]}"#);
+    let reload = "tiup cluster reload prod -N tikv-1:20160";
+    after(THREE, "wait 1s").answers(reload, Safety::Safe, "keeps a majority");
+    after(THREE, "pd-ctl scheduler add evict-leader-scheduler 2; wait 1m").answers(
+        reload,
+        Safety::Unknown,
+        "move only to TiKV 2",
+    );
+
+    let single = "max-replicas 1\nstore 1,2,3 tikv\ntable shop.orders regions 9";
+    after(single, "wait 1s").answers("pd-ctl store delete 2", Safety::Unknown, "leaders: TiKV 3");
+}
+
+#[test]
+fn only_the_pause_of_evict_leader_holds_up_a_rolling_restart() {
+    for (scheduler, safety, words) in [
+        ("evict-leader", Safety::Unsafe, "is paused"),
+        ("balance-region", Safety::Safe, "keeps a majority"),
+    ] {
+        Situation::after(FIVE, "pd-ctl scheduler add evict-leader-scheduler 2; wait 1m")
+            .with("paused.json", &format!(r#"["{scheduler}-scheduler"]"#))
+            .answers("tiup cluster reload prod -R tikv", safety, words);
+    }
+}
+
+#[test]
 fn a_silent_store_cannot_take_the_leaders() {
     let setup = "max-replicas 5\nstore 1,2,3,4,5 tikv\ntable shop.orders regions 4";
     let evict = "pd-ctl scheduler add evict-leader-scheduler";

@@ -10,7 +10,10 @@ use super::situation::{FIVE, Situation};
 const RELOAD: &str = "tiup cluster reload prod -R tikv";
 
 fn complete() -> Situation {
-    Situation::after(FIVE, "wait 1s").with_display("")
+    Situation::after(FIVE, "wait 1s")
+        .with_display("")
+        .with("paused.json", "» scheduler show --status paused\n[]")
+        .with("slow.json", r#"{"evict-stores": []}"#)
 }
 
 /// The answer and the codes of `not_checked` in JSON, whose texts must be one line of the report.
@@ -61,8 +64,14 @@ fn a_missing_file_is_named_only_where_it_matters() {
 
     let no_schedulers = complete().without("scheduler.json").without("evict-leader.json");
     assert_eq!(answer(&no_schedulers, RELOAD), "safe [new-configuration, schedulers]");
-    assert_eq!(
-        answer(&complete().without("display.txt"), RELOAD),
-        "safe [new-configuration, cluster-name]"
-    );
+    for (file, code) in [
+        ("display.txt", "cluster-name"),
+        ("paused.json", "paused-schedulers"),
+        ("slow.json", "slow-store-eviction"),
+    ] {
+        assert_eq!(
+            answer(&complete().without(file), RELOAD),
+            format!("safe [new-configuration, {code}]")
+        );
+    }
 }

@@ -17,6 +17,7 @@ use text::{short_list, text};
 use super::selection::NodeSelection;
 use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, stop, topology};
 use crate::facts::regions_on;
+use crate::findings::slow_eviction;
 
 /// Why a leader may be unable to leave its store.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -92,6 +93,17 @@ fn check_settings(check: &mut SafetyCheck<'_>) {
     if facts.scheduling.has_evict_leader.is_none() {
         check.not_checked.insert(Unchecked::Schedulers);
     }
+    if snapshot.paused_schedulers.is_none() {
+        check.not_checked.insert(Unchecked::PausedSchedulers);
+    }
+    if slow_eviction::is_unchecked(snapshot) {
+        check.not_checked.insert(Unchecked::SlowStoreEviction);
+    }
+
+    // PD has one evict-leader scheduler for all stores, so its pause also holds for TiUP's.
+    if facts.scheduling.paused_schedulers.iter().any(|name| name.starts_with("evict-leader")) {
+        check.add_reason(Safety::Unsafe, text!(lang, "before-eviction-paused"));
+    }
 
     // The stores that `grant-leader` and `reject-leader` apply to are not read from the files.
     let mut schedulers = snapshot.schedulers.iter().flatten();
@@ -114,6 +126,7 @@ fn check_successors(check: &mut SafetyCheck<'_>, restarted: &[StoreId]) {
     let can_take_over = |peer: &Peer| {
         stop::is_healthy(facts, *peer)
             && !likely_evicted.contains(&peer.store)
+            && !facts.scheduling.slow_evicted_stores.contains(&peer.store)
             && facts.stores[&peer.store].status() != Some(StoreStatus::Offline)
     };
     // Only an evicted store that is not restarted is sure to refuse leaders. TiUP ends the eviction
