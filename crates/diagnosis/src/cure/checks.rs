@@ -6,7 +6,7 @@
 
 use sim::StoreId;
 
-use super::command_text::{CommandText, command_text};
+use super::command_text::{CommandText, format_command};
 use super::shell::jq_is_any_of;
 use super::waits::ExpectedAnswer;
 use crate::cure::note::{StepNote, note};
@@ -85,51 +85,51 @@ impl StepCheck {
             StepCheck::AddressesUnused { addresses, lost } => {
                 let has_address = jq_is_any_address(".address", addresses);
                 let is_lost = jq_is_any_of(".id", lost);
-                let others = command_text!(
+                let others = format_command!(
                     ".stores[].store | select({has_address}) | select({is_lost} | not)",
                     has_address
                 );
-                command_text!(
+                format_command!(
                     "pd-ctl store --jq='[{others} | {{id, address}}] | .[] // true'",
                     others
                 )
             }
             StepCheck::MembersDown(addresses) => {
                 let has_address = jq_is_any_address(".", addresses);
-                let is_member = command_text!(
+                let is_member = format_command!(
                     r#"any(.client_urls[]? | split("/")[2]; {has_address})"#,
                     has_address
                 );
                 unhealthy_members_query(&is_member, addresses.len())
             }
             StepCheck::MemberUnstarted(id) => {
-                unhealthy_members_query(&command_text!(".member_id == {id}"), 1)
+                unhealthy_members_query(&format_command!(".member_id == {id}"), 1)
             }
             StepCheck::NoMembers(addresses) => {
                 let has_address = jq_is_any_address(".", addresses);
-                let is_member = command_text!(
+                let is_member = format_command!(
                     r#"any(.client_urls[]? | split("/")[2]; {has_address})"#,
                     has_address
                 );
-                let members = command_text!(
+                let members = format_command!(
                     "map(select((.client_urls | length == 0) or {is_member}))[]",
                     is_member
                 );
-                command_text!(
+                format_command!(
                     "pd-ctl health | jq -c '({members} | {{name, client_urls}}) // true'",
                     members
                 )
             }
             StepCheck::NoOtherTombstones(stores) => {
                 let are_known = format!("all(.stores[]?.store; {})", jq_is_any_of(".id", stores));
-                command_text!("pd-ctl store --state Tombstone --jq='{are_known}'")
+                format_command!("pd-ctl store --state Tombstone --jq='{are_known}'")
             }
             StepCheck::Erased(stores) => {
                 let are_gone =
                     format!("all(.stores[]?.store; {} | not)", jq_is_any_of(".id", stores));
-                command_text!("pd-ctl store --state Tombstone --jq='{are_gone}'")
+                format_command!("pd-ctl store --state Tombstone --jq='{are_gone}'")
             }
-            StepCheck::PdIsEmpty(url) => command_text!("pd-ctl -u {url} store", url),
+            StepCheck::PdIsEmpty(url) => format_command!("pd-ctl -u {url} store", url),
             StepCheck::Scheduling => concat!(
                 r#"pd-ctl config show | jq '.schedule | .["replica-schedule-limit"] > 0 "#,
                 r#"and .["halt-scheduling"] != "true"'"#
@@ -234,7 +234,7 @@ impl SurvivingStore {
 
 /// A condition of jq: whether the `field` has one of the `addresses`.
 fn jq_is_any_address(field: &str, addresses: &[CommandText]) -> CommandText {
-    let test = |address: &CommandText| command_text!(r#"{field} == "{address}""#, address);
+    let test = |address: &CommandText| format_command!(r#"{field} == "{address}""#, address);
     CommandText::join(addresses.iter().map(test), " or ")
 }
 
@@ -242,7 +242,7 @@ fn jq_is_any_address(field: &str, addresses: &[CommandText]) -> CommandText {
 /// whether PD lists them all: one that it knows under another address may be running.
 fn unhealthy_members_query(is_member: &CommandText, count: usize) -> CommandText {
     let healthy = "map(select(.health != false) | {name, client_urls})[]";
-    command_text!(
+    format_command!(
         "pd-ctl health | jq -c 'map(select({is_member})) | {healthy} // (length >= {count})'",
         is_member
     )

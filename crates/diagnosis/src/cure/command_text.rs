@@ -5,7 +5,7 @@ use std::fmt;
 
 use cluster_snapshot::Placeholder;
 
-/// It has no `Display`, so that `format!` cannot lose its placeholders. Use `command_text!`.
+/// It has no `Display`, so that `format!` cannot lose its placeholders. Use `format_command!`.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct CommandText {
     text: String,
@@ -13,8 +13,8 @@ pub struct CommandText {
 }
 
 /// Like `format!`, for a [`CommandText`]. The variables that are `CommandText`s themselves follow
-/// the format: `command_text!("curl {api}/store/{store}", api)`.
-macro_rules! command_text {
+/// the format: `format_command!("curl {api}/store/{store}", api)`.
+macro_rules! format_command {
     ($format:literal $(, $part:ident)*) => {
         $crate::cure::command_text::CommandText::from_parts(
             format!($format $(, $part = $part.as_str())*),
@@ -22,10 +22,10 @@ macro_rules! command_text {
         )
     };
 }
-pub(crate) use command_text;
+pub(crate) use format_command;
 
 impl CommandText {
-    /// For `command_text!`: the formatted text, and the placeholders of each of its parts.
+    /// For `format_command!`: the formatted text, and the placeholders of each of its parts.
     pub(crate) fn from_parts(text: String, placeholders: &[&[Placeholder]]) -> CommandText {
         CommandText { text, placeholders: placeholders.concat() }
     }

@@ -14,7 +14,7 @@ use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, text};
 
 use crate::cure::checks::StepCheck;
-use crate::cure::command_text::{CommandText, command_text};
+use crate::cure::command_text::{CommandText, format_command};
 use crate::cure::cost::{EmptiedData, emptied_data};
 use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
@@ -446,21 +446,21 @@ impl PlannedCommand {
             | Self::ByHand { command, .. }
             | Self::CheckNetwork { command, .. } => command.as_str().into(),
             Self::CancelDelete { store, has_command: true, .. } => {
-                command_text!("pd-ctl store cancel-delete {store}")
+                format_command!("pd-ctl store cancel-delete {store}")
             }
             Self::CancelDelete { store, has_command: false, api, .. } => {
-                command_text!("curl -X POST '{api}/store/{store}/state?state=Up'", api)
+                format_command!("curl -X POST '{api}/store/{store}/state?state=Up'", api)
             }
-            Self::DeleteStore(store, _) => command_text!("pd-ctl store delete {store}"),
+            Self::DeleteStore(store, _) => format_command!("pd-ctl store delete {store}"),
             // pd-ctl has no command for it. PD: `server/api/store.go:DeleteStore`.
             Self::DestroyStore { store, api, .. } | Self::FreeAddress { store, api, .. } => {
-                command_text!("curl -X DELETE '{api}/store/{store}?force=true'", api)
+                format_command!("curl -X DELETE '{api}/store/{store}?force=true'", api)
             }
             Self::RemoveTombstones(_) => "pd-ctl store remove-tombstone".into(),
             Self::ShowOperators => "pd-ctl operator show".into(),
             Self::RemoveFailedStores(stores, ..) => {
                 let stores = List(stores);
-                command_text!("pd-ctl unsafe remove-failed-stores {stores}")
+                format_command!("pd-ctl unsafe remove-failed-stores {stores}")
             }
             Self::AutoDetect(..) => "pd-ctl unsafe remove-failed-stores --auto-detect".into(),
             Self::AwaitRecovery(_) => "pd-ctl unsafe remove-failed-stores show".into(),
@@ -468,21 +468,21 @@ impl PlannedCommand {
             Self::DescribeStores(stores) => write_topology(stores),
             Self::DescribeMember(number) => {
                 let host = CommandText::from(Placeholder::NewPdHost(*number));
-                command_text!("echo 'pd_servers: [{{host: {host}}}]' > scale-out.yml", host)
+                format_command!("echo 'pd_servers: [{{host: {host}}}]' > scale-out.yml", host)
             }
-            Self::DeleteMember(id, _) => command_text!("pd-ctl member delete id {id}"),
+            Self::DeleteMember(id, _) => format_command!("pd-ctl member delete id {id}"),
             Self::RecoverPd { cluster_id, url, .. } => {
                 let alloc_id = CommandText::from(Placeholder::AllocId);
                 let ids =
-                    command_text!("--cluster-id {cluster_id} --alloc-id {alloc_id}", alloc_id);
-                command_text!("pd-recover --endpoints {url} {ids}", url, ids)
+                    format_command!("--cluster-id {cluster_id} --alloc-id {alloc_id}", alloc_id);
+                format_command!("pd-recover --endpoints {url} {ids}", url, ids)
             }
             Self::RepairOffline { failed, has_data_dir, data_dir, address, .. } => {
                 // Older releases take the RocksDB directory inside the data directory.
                 let (flag, subdirectory) =
                     if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
                 let failed = List(failed);
-                command_text!(
+                format_command!(
                     "tikv-ctl {flag} {data_dir}{subdirectory} unsafe-recover \
                      remove-fail-stores -s {failed} --all-regions # {address}",
                     data_dir,
@@ -490,32 +490,32 @@ impl PlannedCommand {
                 )
             }
             Self::DeleteTiflashRule { table, api } => {
-                command_text!("curl -X DELETE {api}/config/rule/tiflash/table-{table}-r", api)
+                format_command!("curl -X DELETE {api}/config/rule/tiflash/table-{table}-r", api)
             }
             Self::RemovePeer(region, store) => {
-                command_text!("pd-ctl operator add remove-peer {region} {store}")
+                format_command!("pd-ctl operator add remove-peer {region} {store}")
             }
             Self::AddLearner(region, store) => {
-                command_text!("pd-ctl operator add add-learner {region} {store}")
+                format_command!("pd-ctl operator add add-learner {region} {store}")
             }
             Self::ForgetRegion { region, from_storage, api } => {
                 let place = if *from_storage { "storage" } else { "cache" };
-                command_text!("curl -X DELETE {api}/admin/{place}/region/{region}", api)
+                format_command!("curl -X DELETE {api}/admin/{place}/region/{region}", api)
             }
             Self::SetConfig(setting) => {
                 Request::Command(setting.command().into()).to_string().into()
             }
             Self::EvictLeader(store) => {
-                command_text!("pd-ctl scheduler add evict-leader-scheduler {store}")
+                format_command!("pd-ctl scheduler add evict-leader-scheduler {store}")
             }
             Self::RemoveEvictLeader(store) => {
                 let store = store.map(|store| format!("-{store}")).unwrap_or_default();
-                command_text!("pd-ctl scheduler remove evict-leader-scheduler{store}")
+                format_command!("pd-ctl scheduler remove evict-leader-scheduler{store}")
             }
             Self::SetTiflashReplica { table, count, labels, .. } => {
                 let table = CommandText::from_files(table);
                 let labels = location_labels_clause(labels);
-                command_text!(
+                format_command!(
                     "ALTER TABLE {table} SET TIFLASH REPLICA {count}{labels};",
                     table,
                     labels
@@ -523,11 +523,11 @@ impl PlannedCommand {
             }
             Self::RemoveTiflashReplicas { table, .. } => {
                 let table = CommandText::from_files(table);
-                command_text!("ALTER TABLE {table} SET TIFLASH REPLICA 0;", table)
+                format_command!("ALTER TABLE {table} SET TIFLASH REPLICA 0;", table)
             }
             Self::CheckTable(table) => {
                 let table = CommandText::from_files(table);
-                command_text!("ADMIN CHECK TABLE {table};", table)
+                format_command!("ADMIN CHECK TABLE {table};", table)
             }
             Self::Await(wait) => wait.query().into(),
             Self::Check(check) => check.query(),
@@ -681,10 +681,10 @@ fn location_labels_clause(labels: &[String]) -> CommandText {
         let is_odd = label.contains(|c: char| c.is_control() || "\"\\\u{fffd}".contains(c));
         let label: CommandText =
             if is_odd { Placeholder::LabelKey.into() } else { label.as_str().into() };
-        command_text!("\"{label}\"", label)
+        format_command!("\"{label}\"", label)
     };
     let labels = CommandText::join(labels.iter().map(quoted), ", ");
-    command_text!(" LOCATION LABELS {labels}", labels)
+    format_command!(" LOCATION LABELS {labels}", labels)
 }
 
 /// A label from the files, or a placeholder if it has characters that PD allows in none.
@@ -708,17 +708,17 @@ fn write_topology(stores: &[NewStore]) -> CommandText {
     for (store, number) in stores.iter().zip(1..) {
         let host = CommandText::from(Placeholder::NewHost(number));
         let labels = labels_setting(store);
-        let node = command_text!("{{host: {host}{labels}}}", host, labels);
+        let node = format_command!("{{host: {host}{labels}}}", host, labels);
         nodes_by_role.entry(TiupRole::from_engine(store.engine)).or_default().push(node);
     }
 
     let section = |(role, nodes): (TiupRole, Vec<CommandText>)| {
         let role = role.name();
         let nodes = CommandText::join(nodes, ", ");
-        command_text!("{role}_servers: [{nodes}]", nodes)
+        format_command!("{role}_servers: [{nodes}]", nodes)
     };
     let sections = CommandText::join(nodes_by_role.into_iter().map(section), ", ");
-    command_text!("echo '{{{sections}}}' > scale-out.yml", sections)
+    format_command!("echo '{{{sections}}}' > scale-out.yml", sections)
 }
 
 /// The part of a node's entry in a TiUP topology that sets its labels, such as
@@ -728,11 +728,11 @@ fn labels_setting(store: &NewStore) -> CommandText {
         return CommandText::default();
     }
     let labels =
-        plain_labels(store).map(|(key, value)| command_text!("{key}: \"{value}\"", key, value));
+        plain_labels(store).map(|(key, value)| format_command!("{key}: \"{value}\"", key, value));
     let labels = CommandText::join(labels, ", ");
     // TiFlash's labels belong in the configuration of its Raft proxy.
     let section = if store.engine == Engine::TiKv { "config" } else { "learner_config" };
-    command_text!(", {section}: {{server.labels: {{{labels}}}}}", labels)
+    format_command!(", {section}: {{server.labels: {{{labels}}}}}", labels)
 }
 
 /// A table that SQL can name, with the IDs of its partitions.

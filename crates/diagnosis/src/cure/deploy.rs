@@ -9,7 +9,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::tiup::host_and_port;
 use sim::{Release, StoreId, Version};
 
-use super::command_text::{CommandText, command_text};
+use super::command_text::{CommandText, format_command};
 use super::commands::PlannedCommand;
 use super::gate::Gate;
 use super::shell;
@@ -202,7 +202,7 @@ impl DeployTask {
         // A command for single nodes: stores, and members of PD.
         let on_nodes = |verb: &str, stores: &[StoreId], members: &[String]| {
             let nodes = shell::node_ids(snapshot, stores, members);
-            command_text!("tiup cluster {verb} {name} -N {nodes}", name, nodes)
+            format_command!("tiup cluster {verb} {name} -N {nodes}", name, nodes)
         };
         match self {
             DeployTask::Start(stores) => on_nodes("start", stores, &[]),
@@ -212,24 +212,24 @@ impl DeployTask {
             | DeployTask::StopLost(stores) => on_nodes("stop", stores, &[]),
             DeployTask::Disable(stores) => on_nodes("disable", stores, &[]),
             DeployTask::Restart(stores) => on_nodes("restart", stores, &[]),
-            DeployTask::RestartAll => command_text!("tiup cluster restart {name}", name),
+            DeployTask::RestartAll => format_command!("tiup cluster restart {name}", name),
             DeployTask::Reload(_, stores) => on_nodes("reload", stores, &[]),
             DeployTask::Upgrade(release) => {
                 let version = release.last_patch();
-                command_text!(
+                format_command!(
                     "tiup cluster upgrade {name} v{version} --wait-timeout {UPGRADE_WAIT_S}",
                     name
                 )
             }
             DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd => {
-                command_text!("tiup cluster scale-out {name} scale-out.yml", name)
+                format_command!("tiup cluster scale-out {name} scale-out.yml", name)
             }
             DeployTask::Remove { stores, members, .. } => {
                 let scale_in = on_nodes("scale-in", stores, members);
-                command_text!("{scale_in} --force", scale_in)
+                format_command!("{scale_in} --force", scale_in)
             }
             DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => {
-                command_text!("tiup cluster display {name}", name)
+                format_command!("tiup cluster display {name}", name)
             }
         }
     }

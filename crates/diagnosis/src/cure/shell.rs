@@ -7,7 +7,7 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::tiup::{host_and_port, node_id};
 use sim::{RegionId, StoreId, Version};
 
-use super::command_text::{CommandText, command_text};
+use super::command_text::{CommandText, format_command};
 use super::deploy::is_kubernetes;
 use cluster_snapshot::{Placeholder, Problem, Snapshot, Store};
 
@@ -44,22 +44,22 @@ pub(super) fn member_address(address: &str) -> CommandText {
 pub fn pd_url(snapshot: &Snapshot) -> CommandText {
     let any_host = CommandText::from(Placeholder::AnyPdHost);
     if snapshot.pd_uses_tls {
-        return command_text!("https://{any_host}:2379", any_host);
+        return format_command!("https://{any_host}:2379", any_host);
     }
     let healthy = snapshot.pd_members.iter().find(|(address, is_up)| **is_up && is_plain(address));
     match healthy {
         Some((address, _)) if !is_kubernetes(snapshot) => {
             let address = member_address(address);
-            command_text!("http://{address}", address)
+            format_command!("http://{address}", address)
         }
-        Some(_) | None => command_text!("http://{any_host}:2379", any_host),
+        Some(_) | None => format_command!("http://{any_host}:2379", any_host),
     }
 }
 
 /// The URL below which PD's API is.
 pub fn pd_api(snapshot: &Snapshot) -> CommandText {
     let url = pd_url(snapshot);
-    command_text!("{url}/pd/api/v1", url)
+    format_command!("{url}/pd/api/v1", url)
 }
 
 /// A store's data directory, or a placeholder.
@@ -124,7 +124,7 @@ pub(crate) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[Strin
 pub(crate) fn start_nodes_command(snapshot: &Snapshot, ids: &[&String]) -> String {
     let name = cluster_name(snapshot);
     let ids = CommandText::join(ids.iter().map(|id| plain_or(id, Placeholder::NodeAddress)), ",");
-    command_text!("tiup cluster start {name} -N {ids}", name, ids).into_string()
+    format_command!("tiup cluster start {name} -N {ids}", name, ids).into_string()
 }
 
 /// The address at which a store answers other stores and tikv-ctl.
@@ -145,7 +145,7 @@ pub(crate) fn find_region_command(
     region: RegionId,
 ) -> CommandText {
     let host = debug_address(snapshot, store);
-    command_text!("tikv-ctl --host {host} raft region -r {region} --skip-tombstone", host)
+    format_command!("tikv-ctl --host {host} raft region -r {region} --skip-tombstone", host)
 }
 
 /// The command that saves the Regions and log positions of a running store. From 6.5 on, tikv-ctl
