@@ -55,6 +55,7 @@ fn a_list_of_stores_that_its_command_filters_gives_no_verdict() {
         ("./pd-ctl --pd=http://pd-1:2379 -d store | jq -c . | tee all.json", Health::Healthy),
         ("pd-ctl -u http://pd-1:2379 \\\n  store", Health::Healthy),
         ("ssh pd-1 'pd-ctl sto' > all.json # before the upgrade", Health::Healthy),
+        ("pd-ctl store; pd-ctl region", Health::Healthy),
         ("my-pd-ctl prod stores", Health::Healthy),
         ("./export.sh prod", Health::Healthy),
         ("curl http://pd-1:2379/pd/api/v1/stores?state=0", Health::Unknown),

@@ -11,7 +11,7 @@ const RELOAD: &str = "tiup cluster reload prod -R tikv";
 
 fn complete() -> Situation {
     Situation::after(FIVE, "wait 1s")
-        .with_display("")
+        .with("display.txt", "Cluster name: prod")
         .with("paused.json", "» scheduler show --status paused\n[]")
         .with("slow.json", r#"{"evict-stores": []}"#)
 }
@@ -46,7 +46,7 @@ fn each_command_names_what_no_file_shows() {
         ("tiup cluster:v1.16.5 stop prod -N tikv-1:20160", "safe [tool-version]"),
         ("tiup cluster patch prod a.tar.gz -R tikv", "safe [package]"),
         ("tiup cluster patch prod a.tar.gz -R tikv --offline", "safe [package]"),
-        ("tiup cluster upgrade prod v8.5.8", "safe [release-notes]"),
+        ("tiup cluster upgrade prod v8.5.8", "safe [release-notes, tidb-servers]"),
         ("tiup cluster upgrade prod v8.5.1", "unsafe []"),
         ("tiup cluster reload prod -R tikv,tidb", "safe [new-configuration, tidb-servers]"),
         ("ALTER TABLE shop.items SET TIFLASH REPLICA 1", "safe [table-definition]"),

@@ -34,6 +34,13 @@ fn an_upgrade_needs_a_supported_path_to_a_sound_release() {
 }
 
 #[test]
+fn every_store_counts_after_an_interrupted_upgrade() {
+    let with_one_store_on = |version| running(FIVE, "7.5.5").edit("7.5.5", version);
+    with_one_store_on("8.5.2").answers("tiup cluster upgrade prod v7.5.7", Unsafe, "runs 8.5.2");
+    with_one_store_on("5.4.3").answers("tiup cluster upgrade prod v8.5.8", Unknown, "from 5.4.3");
+}
+
+#[test]
 fn a_cure_warns_of_an_upgrade_that_the_guide_does_not_cover() {
     for (own, warns) in [("8.0.0", true), ("8.1.0", false)] {
         let input = operator::read(&running(FIVE, own).files);
@@ -51,6 +58,7 @@ fn a_package_must_not_be_named_for_another_line() {
         ("/tmp/pd_v8.1.tgz -R pd", Unsafe, "named for 8.1"),
         ("tikv-v8.5.7-linux-amd64.tar.gz -R tikv", Unsafe, "tikv#19980"),
         ("/v6.1.0/tikv-v8.5.3-hotfix.tar.gz -R tikv", Safe, ROLLS),
+        ("tikv-centos7.9.2009-v8.5.2.tar.gz -R tikv", Safe, ROLLS),
         ("tikv-2026.05.06-centos-7.9-v1.0.2.tar.gz -R tikv", Safe, ROLLS),
     ] {
         cluster.answers(&format!("tiup cluster patch prod {arguments}"), safety, words);

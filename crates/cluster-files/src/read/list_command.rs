@@ -114,7 +114,7 @@ fn pd_ctl_arguments(line: &str) -> Option<&str> {
     if let Some((_, rest)) = line.split_once("tiup ctl") {
         return Some(rest.split_once(" pd ")?.1);
     }
-    if let Some((before, arguments)) = line.rsplit_once("pd-ctl ") {
+    if let Some((before, arguments)) = line.split_once("pd-ctl ") {
         let has_longer_name = before.ends_with(|c: char| c.is_alphanumeric() || "-_".contains(c));
         return if has_longer_name { None } else { Some(arguments) };
     }

@@ -42,7 +42,7 @@ use text::{Lang, short_list, text};
 use crate::words::Wording;
 use sim::health::{Code, Facts};
 use sim::sorted::StableSort;
-use sim::tiup::TiupRole;
+use sim::tiup::{NodeSelector, TiupRole};
 use sim::{RegionId, StoreId, TableId};
 
 pub(crate) use self::capacity::capacity_by_group;
@@ -259,15 +259,17 @@ impl SafetyCheck<'_> {
                 // restarts nothing else, the answer is unknown.
                 let (stores, _unmatched) = nodes.resolve_stores(self.snapshot);
                 if stores.is_empty() {
-                    self.mention_tidb(nodes);
-                } else if nodes.names_tidb(self.snapshot) {
+                    self.check_tidb_servers(nodes);
+                } else if nodes.names_tidb(self.snapshot)
+                    || matches!(nodes, NodeSelection::Nodes(NodeSelector::All))
+                {
                     self.not_checked.insert(Unchecked::TidbServers);
                 }
                 services::check_rolling_restart(self, nodes);
             }
             CommandEffect::ScaleIn(nodes) => {
                 self.check_nodes(nodes, scale_in::check_scale_in, pd::mention_unchecked);
-                self.mention_tidb(nodes);
+                self.check_tidb_servers(nodes);
             }
             CommandEffect::UnsafeRecovery(stores) => {
                 recovery::check_recovery(self, stores, report.plan_verdict())
@@ -446,7 +448,7 @@ impl SafetyCheck<'_> {
     /// Checks a command that stops all its `nodes` at the same time.
     fn check_stop(&mut self, report: &Report<'_>, nodes: &NodeSelection) {
         self.check_nodes(nodes, stop::check_stop, pd::check_stop);
-        self.mention_tidb(nodes);
+        self.check_tidb_servers(nodes);
         services::check_stop(self, nodes);
         if settings::suspects_rolling_restart(&report.findings) {
             self.add_reason(Safety::Unknown, text!(self.lang, "before-rolling"));
@@ -468,7 +470,7 @@ impl SafetyCheck<'_> {
 
     /// Says that TiDB servers are not checked, if the command names any. The files do not tell
     /// whether clients can do without them.
-    fn mention_tidb(&mut self, nodes: &NodeSelection) {
+    fn check_tidb_servers(&mut self, nodes: &NodeSelection) {
         if nodes.names_tidb(self.snapshot) {
             self.add_reason(Safety::Unknown, text!(self.lang, "before-tidb"));
         }

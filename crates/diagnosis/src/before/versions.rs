@@ -2,7 +2,7 @@
 //! patch's package, and the version of the tool itself.
 
 use sim::release::ReleaseMatch;
-use sim::store::Engine;
+use sim::store::{Engine, StoreStatus};
 use sim::{Release, Version};
 use text::text;
 
@@ -44,14 +44,18 @@ fn check_upgrade(check: &mut SafetyCheck<'_>) {
     let Some((operand, target)) = intent.argument("VERSION").zip(target) else { return };
     let release = &operand.value;
 
-    let own = snapshot.version().unwrap_or_default();
-    let Some(current) = Version::parse(own) else {
+    // After an interrupted upgrade, the stores run different releases.
+    let in_service =
+        snapshot.stores.values().filter(|store| store.status != Some(StoreStatus::Tombstone));
+    let running: Vec<Version> =
+        in_service.filter_map(|store| Version::parse(&store.version)).collect();
+    let (Some(&oldest), Some(&newest)) = (running.iter().min(), running.iter().max()) else {
         return check.add_reason(Safety::Unknown, text!(lang, "before-own-version-unknown"));
     };
     // A pre-release, such as 7.5.5-rc.1, is older than the release with its numbers.
     let is_pre_release = release.contains('-');
-    if target < current || (target == current && is_pre_release) {
-        return check.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
+    if target < newest || (target == newest && is_pre_release) {
+        return check.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own = newest));
     }
 
     match Release::closest(release) {
@@ -60,7 +64,7 @@ fn check_upgrade(check: &mut SafetyCheck<'_>) {
         }
         Some((_, ReleaseMatch::Same)) if !is_pre_release => {
             check_known_harm(check, target);
-            check_upgrade_path(check, current, target);
+            check_upgrade_path(check, oldest, target);
         }
         Some(_) | None => {
             check.add_reason(Safety::Unknown, text!(lang, "before-unknown-release", release));
@@ -114,7 +118,7 @@ fn check_package(check: &mut SafetyCheck<'_>) {
     }
 }
 
-/// The first version of TiDB in a name such as `tikv-v8.5.2-linux-amd64.tar.gz` or `pd_v8.5.tgz`.
+/// The version of TiDB in a name such as `tikv-v8.5.2-linux-amd64.tar.gz` or `pd_v8.5.tgz`.
 fn version_in_file_name(path: &str) -> Option<Version> {
     let parse = |word: &str| {
         let word = word.trim_matches('.');
@@ -128,6 +132,12 @@ fn version_in_file_name(path: &str) -> Option<Version> {
     };
     let name = path.rsplit('/').next()?.to_ascii_lowercase();
     let words = name.split(|c: char| !c.is_ascii_digit() && !".v".contains(c));
+    // A number after a `v` goes first, as in `tikv-centos7.9.2009-v8.5.2`.
+    let (marked, bare): (Vec<&str>, Vec<&str>) = words.partition(|word| word.contains('v'));
     // Neither a hotfix's own number, such as 1.0.2, nor a date, such as 2026.05.06, is a release.
-    words.filter_map(parse).find(|version| (2..100).contains(&version.major))
+    marked
+        .into_iter()
+        .chain(bare)
+        .filter_map(parse)
+        .find(|version| (2..100).contains(&version.major))
 }
