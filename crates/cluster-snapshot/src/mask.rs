@@ -165,8 +165,8 @@ impl Snapshot {
         }
         self.pd_members = members;
         self.listed_pd_members = listed;
-        self.pd_member_ids =
-            self.pd_member_ids.iter().map(|(address, id)| (mask(address), *id)).collect();
+        // A member's ID is a hash of its peer URL, from which its address could be guessed.
+        self.pd_member_ids.clear();
         self.pd_uses_tls = false;
         self.shared_pd_addresses = shared;
         self.nodes = nodes;

@@ -117,6 +117,7 @@ before-prune-keeps = TiUP does not list these Tombstone nodes as ones to prune: 
 before-prune-may-fail = TiUP finds no store for these nodes: { $nodes }. If it has scaled in one of them, the command fails. First remove that node with `tiup cluster scale-in --force`
 before-start-failed = The last start of { $store } was refused, and the files do not show that the cause is gone
 before-crash-loop = In { $log }, repeated starts end in the same fatal error. The command may start that node, and the files do not show that the cause is gone
+before-skips-members = The command leaves out these members of PD, because TiUP does not list them: { $members }
 before-starts-former-member = The command starts these nodes, which are not members of PD: { $nodes }. A deleted member cannot return with its old data
 before-starts-forgotten = TiUP cannot start these nodes, because `tiup cluster display` does not list them: { $nodes }
 before-ends-at-store = These stores do not report to PD: { $stores }. Without `--force`, TiUP abandons a rolling restart at a stopped TiKV node. First start them, or remove their nodes

@@ -105,7 +105,7 @@ reason-crashed = a store crashed
 reason-halted = PD is halted
 reason-limit-zero = a PD limit is 0
 reason-evicted = leaders evicted
-reason-members-differ = PD lists differ
+reason-members-differ = PD nodes differ
 reason-stuck = copying is stuck
 
 ## The headline

@@ -111,6 +111,7 @@ before-prune-keeps = TiUP 没有将这些 Tombstone 节点列为可清理：{ $n
 before-prune-may-fail = TiUP 找不到这些节点对应的 store：{ $nodes }。如果其中有通过 TiUP 缩容的节点，该命令会失败。请先用 `tiup cluster scale-in --force` 移除该节点
 before-start-failed = { $store } 上次启动被拒绝，而文件没有表明原因已经消除
 before-crash-loop = { $log } 中多次启动都以同一个致命错误告终。该命令可能启动这个节点，而文件没有表明原因已经消除
+before-skips-members = TiUP 的列表中没有这些 PD 成员，因此该命令会漏掉它们：{ $members }
 before-starts-former-member = 该命令会启动这些节点，而它们不是 PD 的成员：{ $nodes }。已删除的成员无法带着旧数据重新加入
 before-starts-forgotten = TiUP 无法启动这些节点，因为 `tiup cluster display` 中没有它们：{ $nodes }
 before-ends-at-store = 这些 store 没有向 PD 上报：{ $stores }。不带 `--force` 时，TiUP 遇到已停止的 TiKV 节点就会中止滚动重启。请先启动它们，或移除其节点

@@ -29,7 +29,11 @@ fn failed_starts(program: &str, source: &str, errors: &[&str]) -> String {
 }
 
 fn tikv_loop() -> String {
-    failed_starts("TiKV", "lib.rs", &["cannot read entry 7", "cannot read entry 9"])
+    failed_starts(
+        "TiKV",
+        "lib.rs",
+        &["cannot read entry 7A", "port in use", "cannot read entry 9F"],
+    )
 }
 
 fn with_log(fault: &str, log: &str) -> Situation {
@@ -81,7 +85,7 @@ fn a_start_comes_first_unless_it_has_failed_twice_alike() {
         ("stop store 1", failed_starts("TiKV", "lib.rs", &["no such file", "port in use"])),
         // Two threads of one process panic.
         ("stop store 1", fatal(20) + &fatal(21)),
-        ("stop store 1", tikv_loop() + &ready(50)),
+        ("stop store 1", tikv_loop() + &ready(70)),
         // The store has served for long, between the crashes or after them.
         ("wait 20m; stop store 1", fatal(5) + &ready(20) + &fatal(1_215)),
         ("wait 20m; stop store 1", tikv_loop()),
@@ -109,10 +113,7 @@ fn an_outage_quotes_the_error_and_has_the_other_stores_started() {
 
     assert!(outage.causes(Code::NoMajority)[0].contains("cannot read entry 9"));
     let note = first_step(&outage, Code::NoMajority).note(Lang::En);
-    assert!(
-        note.starts_with(REMOVE_CAUSE) && note.contains("without this error at once"),
-        "{note}"
-    );
+    assert!(note.starts_with(REMOVE_CAUSE) && note.contains("other nodes now"), "{note}");
     let warnings = advice::warnings(&exam::report(&operator::read(&outage.files)));
     assert!(warnings.iter().any(|warning| warning.starts_with(REMOVE_CAUSE)), "{warnings:?}");
 }
@@ -135,7 +136,7 @@ fn lookups_that_survive_a_restart_lead_to_the_stale_replica() {
     .masked();
     assert!(!stale.printed().contains("restart ends them"));
     let note = first_step(&stale, Code::AddressLookup).note(Lang::En);
-    assert!(note.contains("tikv-ctl tombstone -p"), "{}", stale.printed());
+    assert!(note.contains("tombstone -p"), "{}", stale.printed());
 
     let tombstone = "tikv-ctl --data-dir /tikv/3/data tombstone -p pd-1:2379 -r 20";
     for command in ["stop store 3", tombstone, "start store 3", "wait 7m"] {

@@ -23,7 +23,9 @@ fn a_member_that_tiup_has_forgotten_is_deleted_with_pd_ctl() {
 
     let delete = [format!("pd-ctl member delete id {}", PdMemberId(3).etcd_id())];
     assert_eq!(commands(&forgotten, Code::PdMemberDown), delete);
-    assert_eq!(commands(&forgotten.masked(), Code::PdMemberDown), delete);
+    let masked = forgotten.masked();
+    assert!(!masked.files[0].1.contains(&PdMemberId(3).etcd_id().to_string()));
+    assert!(masked.short().contains("pd-ctl member delete name"), "{}", masked.short());
 }
 
 #[test]
@@ -52,6 +54,10 @@ fn a_filtered_list_or_another_address_is_no_difference() {
 
     let renamed = Situation::after(FIVE, "wait 1s").with_display("").edit("//pd-3:", "//10.0.1.3:");
     assert_eq!(renamed.health(), Health::Healthy);
+    let down = Situation::after(FIVE, "stop pd 3; wait 1m")
+        .with_display("")
+        .edit("//pd-3:", "//10.0.1.3:");
+    assert!(commands(&down, Code::PdMemberDown)[0].starts_with("tiup cluster start"));
 }
 
 #[test]
@@ -61,4 +67,14 @@ fn tiup_cannot_start_a_store_that_it_has_forgotten() {
     let forgotten = Situation::after(FIVE, forget).with_display("");
 
     forgotten.answers("tiup cluster start prod -N tikv-1:20160", Safety::Unsafe, "cannot start");
+}
+
+#[test]
+fn a_reload_that_would_leave_out_a_running_member_is_not_safe() {
+    let unlisted = Situation::after(FIVE, "wait 1s")
+        .with_display("")
+        .without_lines("display.txt", "pd-3")
+        .edit("Total nodes: 11", "Total nodes: 10");
+
+    unlisted.answers("tiup cluster reload prod", Safety::Unknown, "leaves out these members");
 }

@@ -115,6 +115,19 @@ fn a_scale_out_that_is_stuck_is_a_fault() {
 }
 
 #[test]
+fn a_scale_out_that_was_paused_halfway_is_stuck() {
+    let mut paused = Situation::after(
+        "store 1,2,3 tikv\ntable db.t regions 90",
+        "add store 4 tikv; wait 1m; \
+         pd-ctl scheduler pause balance-region-scheduler 3600; wait 1m",
+    );
+    let later = sample_after(&mut paused, "wait 2m");
+
+    assert!(later.stores[&StoreId(4)].region_count > Some(7));
+    assert_eq!(compare(&operator::read(&paused.files), &later).findings[0].code, Code::WorkStuck);
+}
+
+#[test]
 fn a_move_that_is_stuck_is_a_fault() {
     let mut later = operator::read(&Situation::after(FIVE, "wait 10m").files);
     let region = &mut later.regions[0];

@@ -102,16 +102,12 @@ const FAILED_STARTS: [LogMessage; 11] = [
 
 /// PD's messages when it begins to keep leaders off a slow store, and when it stops.
 /// PD: `evict_slow_store.go`, `evict_slow_trend.go`.
-const SLOW_EVICTION_BEGINS: [&str; 3] = [
+const SLOW_EVICTION_BEGINS: [&str; 2] = [
     "detected slow store, start to evict leaders",
     "detected slow store by trend, start to evict leaders",
-    "detected network slow store",
 ];
-const SLOW_EVICTION_ENDS: [&str; 3] = [
-    "slow store has been ",
-    "store evicted by slow trend has been ",
-    "deleting network slow store",
-];
+const SLOW_EVICTION_ENDS: [&str; 2] =
+    ["slow store has been ", "store evicted by slow trend has been "];
 
 impl LogScanner {
     /// Handles a line that is neither JSON data nor a table row: one of a log, of a program's

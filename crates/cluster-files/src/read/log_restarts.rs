@@ -9,7 +9,6 @@ use sim::tiup::TiupRole;
 
 use super::log::MAX_SUBJECTS;
 use super::log_line::LogLine;
-use super::log_unexplained::pattern;
 use crate::{LogMatch, LogMessage};
 
 /// Fatal lines within this time belong to one crash. systemd waits 15 s before the next start.
@@ -30,14 +29,14 @@ const PROGRAM_NAMES: [(&str, TiupRole); 4] = [
 pub(super) struct RestartHistory {
     role: Option<TiupRole>,
     last_crash: Option<Crash>,
+    /// The error of each crash since the last start that has worked.
+    errors: BTreeSet<String>,
     has_started_since_crash: bool,
     /// The messages that were active when an earlier process ended, and that nothing has cleared.
     before_restart: BTreeSet<LogMessage>,
 }
 
 struct Crash {
-    /// The text of its first fatal line, without IDs and times.
-    pattern: String,
     message: LogMessage,
     time_ms: Option<u64>,
     repeats_previous: bool,
@@ -64,18 +63,17 @@ impl RestartHistory {
             return;
         }
 
-        let pattern = pattern(line);
-        let repeats_previous = self.last_crash.as_ref().is_some_and(|last| {
-            // An excerpt may lack the starts. The process may have served since the last crash.
-            let since_ms = if self.has_started_since_crash {
-                serving_ms
-            } else {
-                serving_ms.max(last.time_ms)
-            };
-            let served_ms = line.time_ms.zip(since_ms).map(|(end, start)| end.abs_diff(start));
-            last.pattern == pattern && served_ms.is_none_or(|ms| ms <= BRIEF_RUN_MS)
-        });
-        self.last_crash = Some(Crash { pattern, message, time_ms: line.time_ms, repeats_previous });
+        // An excerpt may lack the starts. The process may have served since the last crash.
+        let last_crash_ms = self.last_crash.as_ref().and_then(|last| last.time_ms);
+        let since_ms =
+            if self.has_started_since_crash { serving_ms } else { serving_ms.max(last_crash_ms) };
+        let uptime_ms = line.time_ms.zip(since_ms).map(|(end, start)| end.abs_diff(start));
+        if uptime_ms > Some(BRIEF_RUN_MS) || self.errors.len() >= MAX_SUBJECTS {
+            self.errors.clear();
+        }
+
+        let repeats_previous = !self.errors.insert(error_words(line));
+        self.last_crash = Some(Crash { message, time_ms: line.time_ms, repeats_previous });
         self.has_started_since_crash = false;
     }
 
@@ -123,4 +121,18 @@ impl RestartHistory {
         let named = TiupRole::ALL.into_iter().find(|role| name.starts_with(role.name()));
         if named == Some(TiupRole::Tiflash) { named } else { self.role.or(named) }
     }
+}
+
+/// The message and the error of a fatal line, without the words that have digits: IDs and keys.
+fn error_words(line: &LogLine<'_>) -> String {
+    const MAX_CHARS: usize = 200;
+    let rest = line.message_and_fields().unwrap_or(&line.text);
+    let message_end = rest.find("] [").or_else(|| rest.find("\",\"")).unwrap_or(rest.len());
+    let texts = [&rest[..message_end], line.error_field().unwrap_or("")];
+    let words = texts.into_iter().flat_map(|text| text.split(|c: char| !c.is_alphanumeric()));
+    words
+        .filter(|word| !word.contains(char::is_numeric))
+        .flat_map(str::chars)
+        .take(MAX_CHARS)
+        .collect()
 }

@@ -123,7 +123,7 @@ fn most_frequent(
 
 /// The first letters of a line's message and of its error field. They are the same for errors that
 /// differ only in their IDs and times.
-pub(super) fn pattern(line: &LogLine<'_>) -> String {
+fn pattern(line: &LogLine<'_>) -> String {
     let letters = |text: &str| -> String {
         text.chars().filter(|c| c.is_alphabetic()).take(COMPARED_LETTERS).collect()
     };

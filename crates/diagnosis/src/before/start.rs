@@ -58,17 +58,22 @@ pub(super) fn check_started_nodes(
         }
     }
     check_unlisted_stores(check, nodes);
-    check_forgotten_nodes(check, nodes);
+    check_forgotten_nodes(check, nodes, mode);
     check_crash_loops(check, nodes);
 }
 
 /// Adds the reasons against starting nodes that only one of PD and TiUP lists. TiUP skips an ID
 /// that it does not know. TiUP: `operation.go:FilterInstance`.
-fn check_forgotten_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
+fn check_forgotten_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, mode: StartMode) {
     let SafetyCheck { snapshot, lang, .. } = *check;
     let NodeSelection::Nodes(selector) = nodes else { return };
     let (named, _roles) = selector.filters();
     let MemberDifferences { only_in_pd, only_in_tiup } = MemberDifferences::from_snapshot(snapshot);
+    if mode == StartMode::Rolling && nodes.is_all_of(TiupRole::Pd) && !only_in_pd.others.is_empty()
+    {
+        let members = short_list(lang, &only_in_pd.others);
+        check.add_reason(Safety::Unknown, text!(lang, "before-skips-members", members));
+    }
 
     let stores =
         snapshot.stores.values().filter(|store| snapshot.is_deployed(store) == Some(false));

@@ -5,6 +5,7 @@ use cluster_snapshot::{Snapshot, Store};
 use sim::disk::GIB;
 use sim::health::{Facts, RegionFacts};
 use sim::region::{Peer, PeerRole};
+use sim::setting::SchedulerKind;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::{PeerId, StoreId, Version};
@@ -28,8 +29,8 @@ pub(crate) fn missing_balancers(snapshot: &Snapshot) -> Vec<&'static str> {
     BALANCERS.into_iter().filter(|name| !running.contains(*name)).collect()
 }
 
-/// The TiKV stores that may take replicas, and have less than a tenth of the average.
-fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
+/// The TiKV stores that may take replicas, and have less than the average divided by `divisor`.
+fn unfilled_stores(snapshot: &Snapshot, divisor: u64) -> Vec<StoreId> {
     let takes_replicas = |store: &&Store| {
         let is_admitted =
             !snapshot.has_all_rules || snapshot.rules.iter().any(|rule| rule.admits(&store.meta));
@@ -41,7 +42,7 @@ fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
 
     let total = counts.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
     let average = total / counts.len().max(1) as u64;
-    counts.into_iter().filter(|(_, count)| *count < average / 10).map(|(id, _)| id).collect()
+    counts.into_iter().filter(|(_, count)| *count < average / divisor).map(|(id, _)| id).collect()
 }
 
 /// Below this free space, PD scores a store as fuller than any other. PD: `regionScoreV2`.
@@ -50,7 +51,13 @@ const MIN_FREE_MIB: u64 = 50 * GIB;
 /// The unfilled stores that PD should fill: the Regions have data, the store's disk is not the
 /// reason, and the placement rules let it take far more replicas than it has.
 pub(crate) fn stores_due_to_fill(snapshot: &Snapshot) -> Vec<StoreId> {
-    let mut stores = unfilled_stores(snapshot);
+    // Labels and disks can leave a store well below the average. But if the balancer does not run,
+    // that is the likelier reason.
+    let balancer = SchedulerKind::BalanceRegion.name();
+    let is_paused =
+        snapshot.paused_schedulers.as_ref().is_some_and(|names| names.contains(balancer));
+    let divisor = if is_paused || missing_balancers(snapshot).contains(&balancer) { 2 } else { 10 };
+    let mut stores = unfilled_stores(snapshot, divisor);
     if stores.is_empty() || !stores_left_empty(snapshot).is_empty() {
         return Vec::new();
     }
@@ -67,7 +74,7 @@ pub(crate) fn stores_due_to_fill(snapshot: &Snapshot) -> Vec<StoreId> {
         let admitted: u64 =
             rules.filter(|rule| rule.admits(&store.meta)).map(|rule| rule.count).sum();
         let share = admitted / up_stores().count().max(1) as u64;
-        store.region_count < Some(share / 10) && Some(free_mib(*id)) >= least_free_mib
+        store.region_count < Some(share / divisor) && Some(free_mib(*id)) >= least_free_mib
     });
     stores
 }
@@ -86,7 +93,7 @@ pub(crate) fn stores_left_empty(snapshot: &Snapshot) -> Vec<StoreId> {
     if all < empty_region_threshold(snapshot) || 10 * empty < 9 * all {
         return Vec::new();
     }
-    unfilled_stores(snapshot)
+    unfilled_stores(snapshot, 10)
 }
 
 /// The pending learners that look like those of a move, whose operator may have ended before the

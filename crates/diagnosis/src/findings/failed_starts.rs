@@ -6,12 +6,16 @@ use cluster_snapshot::{LogMatch, LogMessage, Snapshot};
 use sim::StoreId;
 use sim::health::log::QUIET_MS;
 use sim::health::{Code, HealthFinding, Severity};
+use sim::ids::HOUR;
 use sim::tiup::TiupRole;
 
 use super::{Cause, Explanation};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::note::note;
+
+/// No heartbeat shows whether PD or TiDB has run since a crash loop, so an old one does not count.
+const MAX_AGE_MS: u64 = 7 * 24 * HOUR;
 
 /// Whether these lines are a crash loop whose cause may still exist.
 fn is_crash_loop(snapshot: &Snapshot, lines: &LogMatch) -> bool {
@@ -44,9 +48,14 @@ pub(super) fn shows_crash_loop(snapshot: &Snapshot, observation: &HealthFinding)
 
 /// The latest crash loop that a stopped node of this role may be in.
 pub(crate) fn loop_of_role(snapshot: &Snapshot, role: TiupRole) -> Option<&LogMatch> {
+    let has_heartbeats = matches!(role, TiupRole::Tikv | TiupRole::Tiflash);
+    let is_outdated = |lines: &LogMatch| {
+        let age_ms = snapshot.now_ms.zip(lines.last_ms).map(|(now, last)| now.saturating_sub(last));
+        !has_heartbeats && age_ms > Some(MAX_AGE_MS)
+    };
     let loops = snapshot.log_matches.iter().filter(|lines| is_crash_loop(snapshot, lines));
     loops
-        .filter(|lines| lines.role.is_none_or(|own| own == role))
+        .filter(|lines| lines.role == Some(role) && !is_outdated(lines))
         .max_by_key(|lines| lines.last_ms.unwrap_or(u64::MAX))
 }
 

@@ -60,13 +60,20 @@ impl MemberDifferences {
             topology.nodes[id].is_down()
         });
 
-        // A node can advertise another address than the one that TiUP knows it by.
-        let may_be_renamed = !only_in_pd.others.is_empty() && !only_in_tiup.others.is_empty();
-        if may_be_renamed || members.is_disjoint(&nodes) {
-            return MemberDifferences::default();
-        }
         let has_all_pd_nodes = topology.scope == Some(DisplayScope::SomeRoles)
             || down_nodes::lists_all_nodes(snapshot);
+        // A node can advertise another address than the one that TiUP knows it by. Then only the
+        // counts can be compared, and no node is known to be down in both lists.
+        if !members.is_subset(&nodes) && !nodes.is_subset(&members) {
+            if members.len() == nodes.len() || !has_all_pd_nodes {
+                return MemberDifferences::default();
+            }
+            only_in_pd.others.append(&mut only_in_pd.down);
+            only_in_tiup.others.append(&mut only_in_tiup.down);
+        }
+        if members.is_disjoint(&nodes) {
+            return MemberDifferences::default();
+        }
         if !has_all_pd_nodes {
             only_in_pd = UnmatchedNodes::default();
         }
@@ -88,16 +95,15 @@ pub(super) fn forgotten_members(snapshot: &Snapshot) -> Vec<String> {
     MemberDifferences::from_snapshot(snapshot).only_in_pd.down
 }
 
-/// The steps that delete the forgotten members from PD, or else ask for their IDs.
+/// The steps that delete the forgotten members from PD, by hand if their IDs are unknown.
 pub(super) fn delete_forgotten_steps(snapshot: &Snapshot) -> Vec<PlannedCommand> {
     let delete = |address: String| {
-        let id = *snapshot.pd_member_ids.get(&address)?;
+        // An ID that ends in zeros was probably rounded by jq.
+        let id = *snapshot.pd_member_ids.get(&address).filter(|id| !id.is_multiple_of(100))?;
         Some(PlannedCommand::DeleteMember(id, Gate::for_members(&[address])))
     };
     let steps: Option<Vec<_>> = forgotten_members(snapshot).into_iter().map(delete).collect();
-    steps.unwrap_or_else(|| {
-        vec![PlannedCommand::SaveOutput("pd-ctl health > health.json".to_owned())]
-    })
+    steps.unwrap_or_else(|| vec![PlannedCommand::by_hand(note!("step-delete-member-by-name"))])
 }
 
 /// The draft that takes these PD `nodes`, which are down and no members, out of TiUP's topology.
