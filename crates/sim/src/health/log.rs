@@ -106,7 +106,7 @@ pub struct LogMatch {
     pub log_end_ms: Option<u64>,
     /// The details of the lines, sorted. Each [`LogMessage`] says what its details are.
     pub details: Vec<String>,
-    /// Whether the node's previous process ended with the same message, so a restart has not helped.
+    /// Whether an earlier process of the node ended with the same message.
     pub has_survived_restart: bool,
     /// The role of the node, if the message has survived a restart and the log shows the role.
     pub role: Option<TiupRole>,
