@@ -34,8 +34,8 @@ if (window.name === "stage") {
   };
   addEventListener("keydown", leave, true);
 
-  // The story tells its live cluster while it is in use on a stage. Menus are larger there, and the
-  // remote's key for a blank screen belongs to the story.
+  // The story tells this frame whether it is being presented. If so, menus are larger, and the
+  // remote's key for a blank screen is forwarded to the story.
   addEventListener("message", ({ data, source }) => {
     if (source !== parent || typeof data?.isPresented !== "boolean") return;
     document.documentElement.classList.toggle("presented", data.isPresented);

@@ -6,17 +6,18 @@ use std::fmt;
 use sim::tiup::host_and_port;
 use sim::{StoreId, TableId};
 
-/// The beginning of [`Placeholder::NewHost`], after which the simulation names new hosts too.
+/// The prefix of [`Placeholder::NewHost`]. The simulation uses it for its new hosts too.
 pub const NEW_HOST: &str = "NEW_HOST_";
 
-/// Masked files store the first five as text, so their spelling never changes.
+/// A value that the operator has to fill in. Masked files store the variants up to `Table` as
+/// text, so their spelling must not change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Placeholder {
     StoreAddress(StoreId),
     StoreHost(StoreId),
     /// A machine with a member of PD and no store, by its number.
     PdHost(u64),
-    /// A machine with neither, by its number.
+    /// A machine without a store or a member of PD, by its number.
     NodeHost(u64),
     Table(TableId),
 

@@ -68,7 +68,7 @@ pub enum ValueType {
 pub enum Treatment {
     /// The check of this name in `diagnosis/src/before` judges it.
     Judged(&'static str),
-    /// The check judges the value itself, but cannot see this part of what it stands for.
+    /// The named check judges only a part: a package's name, for example, but not its contents.
     PartlyJudged(&'static str, Unseen),
     /// No value changes what the command does to the cluster. The row's comment says why.
     Harmless,
@@ -79,7 +79,7 @@ pub enum Treatment {
     Unjudged,
 }
 
-/// Something behind an argument that no file of the cluster shows.
+/// The part of an argument that cannot be checked from the cluster's files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Unseen {
     Package,

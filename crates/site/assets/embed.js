@@ -13,7 +13,7 @@
     (link.querySelector("img") || link.closest("p")?.textContent.trim() === link.textContent.trim());
   /**
    * Whether a picture links to a story's page for frames. Other sites have a folder `embed` too, so
-   * the page has to be beside this script, or beside the folder of the picture.
+   * the page has to be beside this script, or the picture has to come from its `../pictures/`.
    * @param {HTMLImageElement} picture
    * @returns {boolean}
    */

@@ -99,7 +99,7 @@ addEventListener("DOMContentLoaded", () => {
     tell({ isPresented: live !== null && story.matches(".on-stage") });
   };
 
-  /** Lets the story get the keys, if the frame has them. */
+  /** Moves the keyboard focus from the frame back to the story. */
   const takeFocusFromFrame = () => {
     if (!frame || document.activeElement !== frame) return;
     frame.blur();

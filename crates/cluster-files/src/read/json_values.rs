@@ -93,7 +93,7 @@ impl FileParser<'_> {
             std::mem::take(&mut self.current_answer);
         // A partial list of PD members says nothing about their majority.
         if value.is_complete() && self.origin.may_filter(PdList::Members) {
-            // Its members are dropped, but one that is down must still rule out "healthy".
+            // A filtered list is ignored, but a member that is down still rules out "healthy".
             self.is_cut |= members.iter().any(PdMemberEntry::is_down);
         } else if value.is_complete() {
             self.reader.pd_members.add_answer(members);

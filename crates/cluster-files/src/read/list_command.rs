@@ -1,7 +1,7 @@
 //! Decides whether a command of pd-ctl or of PD's API is known to print a whole list. The answer
 //! itself does not tell: that of `label store zone east` looks like a cluster with fewer stores.
 
-/// A list in which the absence of an entry is taken for a fact.
+/// A list of PD that must be complete, because the diagnosis assumes that nothing else exists.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum PdList {
     /// All stores in the states that the command asks for.
@@ -38,7 +38,7 @@ impl PdList {
         }
     }
 
-    /// The same for the paths below `/pd/api/v1/`.
+    /// The paths below `/pd/api/v1/` that return the whole list.
     fn paths(self) -> &'static [&'static str] {
         match self {
             PdList::Stores => &["stores", "stores/check"],
@@ -104,7 +104,7 @@ impl PdList {
             subcommand.split(' ').count() == typed.len()
                 && subcommand.split(' ').zip(&typed).all(|(word, start)| word.starts_with(start))
         };
-        // Without a subcommand, pd-ctl has read one that the file does not show.
+        // Without a subcommand, pd-ctl reads one from its input, which the file does not show.
         typed.is_empty() || self.subcommands().iter().any(is_typed)
     }
 }
@@ -127,7 +127,7 @@ fn plain_words(command: &str) -> Vec<&str> {
     command.split_whitespace().take_while(is_argument).map(unquoted).collect()
 }
 
-/// A word without the quotes of a shell, or the marks around a command in a ticket.
+/// Strips shell quotes, and the backticks and colon around a command quoted in a ticket.
 fn unquoted(word: &str) -> &str {
     word.trim_matches(['\'', '"', '`', ':'])
 }

@@ -569,7 +569,7 @@ impl LogScanner {
         }
     }
 
-    /// Notes the failing lookups and connections to PD with which a process has ended.
+    /// Records the address lookups and PD connections that were still failing at a restart.
     fn remember_retry_loops(&mut self) {
         let lookups = LOOKUP_FAILURES.map(|kind| kind(ANY_STORE));
         let kinds = lookups.iter().chain([&LogMessage::PdConnectFailed]);

@@ -43,7 +43,7 @@ struct Crash {
 }
 
 impl RestartHistory {
-    /// Notes the first line of a process, which goes on with the name of the `program`.
+    /// Records the start of a process. `program` is the text after `Welcome to `.
     pub(super) fn add_start(&mut self, program: &str) {
         self.has_started_since_crash = true;
         let named = PROGRAM_NAMES.iter().find(|(name, _)| program.starts_with(name));
@@ -91,7 +91,7 @@ impl RestartHistory {
         }
     }
 
-    /// Notes the messages that a restart should end.
+    /// Records the messages that were active at a restart, to recognize those that return.
     pub(super) fn add_interrupted(&mut self, messages: impl Iterator<Item = LogMessage>) {
         let room = MAX_SUBJECTS.saturating_sub(self.before_restart.len());
         self.before_restart.extend(messages.take(room));

@@ -100,7 +100,7 @@ fn check_settings(check: &mut SafetyCheck<'_>) {
         check.not_checked.insert(Unchecked::SlowStoreEviction);
     }
 
-    // PD has one evict-leader scheduler for all stores, so its pause also holds for TiUP's.
+    // All stores share one evict-leader scheduler, so a pause also blocks TiUP's evictions.
     if facts.scheduling.paused_schedulers.iter().any(|name| name.starts_with("evict-leader")) {
         check.add_reason(Safety::Unsafe, text!(lang, "before-eviction-paused"));
     }

@@ -19,7 +19,7 @@ use crate::facts::low_space_ratio;
 /// Assumed for a Region whose size the files lack: the default `region-max-size` from 8.4 on.
 const MAX_REGION_MIB: u64 = 384;
 
-/// Of more Regions with pending copies than this, an even sample stands for all.
+/// Above this many Regions, only every nth is examined, and its size counts n times.
 const MAX_SAMPLED_REGIONS: usize = 10_000;
 
 /// A store that would get more data than it has room for.
@@ -147,8 +147,8 @@ pub(crate) fn shortage_for_pending_copies<'a>(
         }
     }
 
-    // An overflow may only come from the order of the choices. It is certain if the overflowing
-    // stores lack room together, or one of them alone.
+    // Another choice of targets might avoid an overflow. So count only the replicas that can go
+    // nowhere else: first for all overflowing stores together, then for each alone.
     let overflows = find_overflows(snapshot, replicas.clone());
     let full: Vec<StoreId> = overflows.iter().map(|overflow| overflow.store).collect();
     let mut groups = std::iter::once(&full[..]).chain(full.chunks(1));

@@ -93,7 +93,8 @@ fn check_forgotten_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, mod
     }
 }
 
-/// Adds a reason if one of the `nodes` may fail at every start. A reboot succeeds all the same.
+/// Adds a reason if one of the `nodes` may be in a crash loop. The reboot of a host is exempt,
+/// because it does not depend on the node's start.
 fn check_crash_loops(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     let SafetyCheck { snapshot, lang, .. } = *check;
     if matches!(nodes, NodeSelection::Host(_)) {

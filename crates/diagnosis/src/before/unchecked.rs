@@ -12,7 +12,7 @@ pub enum Unchecked {
     NewConfiguration,
     TidbServers,
 
-    // More files would show the rest.
+    // The following are missing inputs.
     ClusterName,
     Settings,
     Schedulers,
@@ -26,7 +26,7 @@ impl Unchecked {
         self.code_and_key().0
     }
 
-    /// Its words in the list, with the command whose output would show it.
+    /// The entry in the "Not checked" line.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(self.code_and_key().1)
     }

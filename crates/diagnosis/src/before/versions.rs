@@ -39,7 +39,7 @@ fn check_tool_version(check: &mut SafetyCheck<'_>) {
 /// Checks that an upgrade goes to a newer release that can be installed, on a supported path.
 fn check_upgrade(check: &mut SafetyCheck<'_>) {
     let SafetyCheck { snapshot, intent, lang, .. } = *check;
-    // `check_arguments` names a target that is no version.
+    // `check_arguments` reports a target that is not a valid version.
     let target = intent.tiup_call().and_then(|call| call.version);
     let Some((operand, target)) = intent.argument("VERSION").zip(target) else { return };
     let release = &operand.value;
@@ -72,7 +72,7 @@ fn check_upgrade(check: &mut SafetyCheck<'_>) {
     }
 }
 
-/// Checks that a release does not have the change of 8.5.7 that TiKV has reverted.
+/// Rejects a release with the bug tikv#19980, such as 8.5.7.
 fn check_known_harm(check: &mut SafetyCheck<'_>, release: Version) {
     let simulated = Release::from_name(&release.to_string());
     if simulated.is_some_and(|simulated| bugs::BLACKLIST.is_in_release(simulated)) {

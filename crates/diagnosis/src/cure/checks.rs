@@ -27,7 +27,7 @@ pub enum StepCheck {
     MembersDown(Vec<CommandText>),
     /// The same for the member with this ID, which has no address yet.
     MemberUnstarted(u64),
-    /// Each member of PD has a client address, and none has one of these.
+    /// No member of PD has one of these client addresses, and none is still joining.
     NoMembers(Vec<CommandText>),
     /// PD has no Tombstones but these.
     NoOtherTombstones(Vec<StoreId>),

@@ -78,7 +78,7 @@ impl Gate {
         Gate { checks: vec![StepCheck::MembersDown(addresses)], nodes }
     }
 
-    /// The gate of a step that removes TiUP's PD nodes at these addresses, which are no members.
+    /// The gate of a step that removes PD nodes that TiUP lists and PD does not.
     pub fn for_former_members(nodes: &[String]) -> Gate {
         let addresses = nodes.iter().map(|id| shell::member_address(id)).collect();
         Gate { checks: vec![StepCheck::NoMembers(addresses)], ..Gate::for_members(nodes) }

@@ -461,7 +461,7 @@ fn last_errors_of_silent_stores(snapshot: &Snapshot) -> impl Iterator<Item = &La
                 log_match.file == error.file && log_match.message == LogMessage::ConnectFailed(id)
             })
         };
-        // The finding about a crash loop quotes its error.
+        // Do not repeat an error that the finding about a crash loop already quotes.
         let is_quoted = |id: StoreId| {
             loop_of_store(snapshot, id)
                 .is_some_and(|crashes| crashes.quote.as_ref() == Some(&error.quote))

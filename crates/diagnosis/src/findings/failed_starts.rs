@@ -59,7 +59,7 @@ pub(crate) fn loop_of_role(snapshot: &Snapshot, role: TiupRole) -> Option<&LogMa
         .max_by_key(|lines| lines.last_ms.unwrap_or(u64::MAX))
 }
 
-/// The crash loop that a store may be in: it is silent, and has not run on after the last crash.
+/// The crash loop that a store may be in: it has been silent since about the last crash.
 pub(crate) fn loop_of_store(snapshot: &Snapshot, id: StoreId) -> Option<&LogMatch> {
     let store = snapshot.stores.get(&id)?;
     let crashes = loop_of_role(snapshot, TiupRole::from_engine(store.meta.engine))?;
@@ -70,7 +70,8 @@ pub(crate) fn loop_of_store(snapshot: &Snapshot, id: StoreId) -> Option<&LogMatc
     (!has_run_since && snapshot.silent_stores().contains(&id)).then_some(crashes)
 }
 
-/// The step that comes before the start of `node_count` nodes, of which one has these `crashes`.
+/// The manual step that removes the cause of the `crashes`. If the cure starts several nodes, the
+/// step says not to delay the others.
 pub(super) fn remove_cause_step(crashes: &LogMatch, node_count: usize) -> PlannedCommand {
     let caution = (node_count > 1).then_some("caution-start-others");
     PlannedCommand::by_hand(

@@ -42,7 +42,8 @@ impl UnmatchedNodes {
 }
 
 impl MemberDifferences {
-    /// There are none unless the files have both lists, and those use the same addresses.
+    /// Compares the lists. The result is empty if one is missing, or if PD and TiUP seem to know
+    /// the same nodes by different addresses.
     pub(crate) fn from_snapshot(snapshot: &Snapshot) -> MemberDifferences {
         let topology = &snapshot.topology;
         let nodes = topology.nodes.iter().filter(|(_, node)| node.role() == Some(TiupRole::Pd));
@@ -106,14 +107,14 @@ pub(super) fn delete_forgotten_steps(snapshot: &Snapshot) -> Vec<PlannedCommand>
     steps.unwrap_or_else(|| vec![PlannedCommand::by_hand(note!("step-delete-member-by-name"))])
 }
 
-/// The draft that takes these PD `nodes`, which are down and no members, out of TiUP's topology.
+/// The draft that removes these stopped `nodes`, which PD does not list, from TiUP's topology.
 pub(super) fn remove_nodes_draft(snapshot: &Snapshot, nodes: &[String]) -> CureDraft {
     let gate = Gate::for_former_members(nodes);
     let remove = DeployTask::Remove { stores: Vec::new(), members: nodes.to_vec(), gate };
     CureDraft::new(CureKind::FinishRemoval, vec![remove.into_step(snapshot)])
 }
 
-/// Explains the differences whose nodes may run. Only the operator knows whether they should.
+/// Explains the unmatched nodes that may be running. The operator decides whether to keep them.
 pub(super) fn explain_running_nodes(snapshot: &Snapshot) -> Explanation {
     let MemberDifferences { only_in_pd, only_in_tiup } = MemberDifferences::from_snapshot(snapshot);
     let (note, cause) = if only_in_pd.others.is_empty() {

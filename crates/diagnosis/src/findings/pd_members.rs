@@ -33,7 +33,7 @@ fn deployed_down_members(snapshot: &Snapshot) -> Vec<String> {
     down_members(snapshot).into_iter().filter(|address| !forgotten.contains(address)).collect()
 }
 
-/// The same members, if the others have the majority that it takes to replace them.
+/// The deployed members that are down, if PD has the majority that it takes to replace them.
 fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
     let down = down_members(snapshot);
     let up = snapshot.pd_members.len() - down.len();

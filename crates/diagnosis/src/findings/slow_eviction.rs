@@ -10,7 +10,7 @@ use crate::cure::note::note;
 
 const SCHEDULER: &str = "evict-slow-store-scheduler";
 
-/// Its configuration never lists its store, so only PD's log does.
+/// Only PD's log names the store that this scheduler evicts.
 const TREND_SCHEDULER: &str = "evict-slow-trend-scheduler";
 
 /// The stores in service that the scheduler's configuration or PD's log shows as evicted.

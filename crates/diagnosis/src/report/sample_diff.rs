@@ -158,7 +158,7 @@ impl SampleDiff {
         vec![ChangePace::estimate(before.len() as u64, left as u64, self.elapsed_ms)]
     }
 
-    /// Takes back that peers are stuck, if the cluster has no fault and the samples are close. A
+    /// Changes stuck peers to `Unknown`, if the cluster has no fault and the samples are close. A
     /// routine move can keep its new peer pending for some minutes.
     pub(crate) fn allow_for_moves(&mut self, diagnosis: &Diagnosis, lang: Lang) {
         if self.is_conclusive() || diagnosis.health >= Health::Degraded {
@@ -183,7 +183,7 @@ impl SampleDiff {
         for change in self.changes.iter().filter(|change| change.pace == ChangePace::Stuck) {
             match change.kind {
                 OngoingChangeKind::ScaleOut => stores.extend(change.store),
-                // Without any fault, these peers have passed for those of a routine move or split.
+                // No finding reports these peers: in one sample, they look like a routine move.
                 OngoingChangeKind::PeersBehind if diagnosis.health < Health::Degraded => {
                     let peers = later.regions.iter().flat_map(|region| &region.peers);
                     let stuck = peers

@@ -114,7 +114,7 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let mut entries: Vec<_> = column.cache.iter().collect();
     entries.stable_sort_by_key(|entry| Some(entry.target) != looked_up);
 
-    // If some entries do not fit, the last line counts them. An only line does so after its entry.
+    // The last line counts the hidden entries. If only one line fits, "+2" follows its entry.
     let line_center = |index: usize| (card.middle(), top + (index as f64 + 0.5) * line_height);
     let mut shown = max_lines;
     let hidden_count = if max_lines == 1 { entries.len().saturating_sub(1) } else { 0 };
@@ -146,7 +146,7 @@ struct EntryLine {
     max_width: f64,
     font: Font,
     is_first: bool,
-    /// The number of hidden entries that this line has to count.
+    /// The number of hidden entries, which is appended as "+2" unless it is 0.
     hidden_count: usize,
 }
 

@@ -766,8 +766,8 @@ pub(super) fn cache_name(column: &Column, lang: Lang) -> String {
 /// The wordings of an address cache's entry, from `502 → host` down to `502 ✓`.
 pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
     let host = entry.host.as_str();
-    // The state in words, and as a short sign. A colored entry gives up its address before the
-    // words that explain its color.
+    // The state in words, and as a short sign. If room is short, a colored entry drops its
+    // address, and keeps the words that explain its color.
     let (long, short) = match entry.state {
         CacheState::Retrying(seconds) => {
             let retry = text!(lang, "picture-cache-retry", seconds);

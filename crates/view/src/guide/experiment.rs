@@ -115,7 +115,7 @@ impl ExperimentKind {
                 Some(ExperimentKind::FillDisk)
             }
             Command::Pd(PdCommand::StopPd) => Some(ExperimentKind::StopPd),
-            // The stores register with a PD that knows none of them, and a stopped one is left out.
+            // A restart after `pd-recover`: the stores register again, except the stopped one.
             Command::Machine(MachineCommand::Restart(_)) => {
                 let stores = &before.matrix.stores;
                 let is_forgotten = stores.iter().all(StoreView::is_gone)
@@ -244,7 +244,7 @@ fn forget_follower(view: &ClusterView, row: &RegionRow, lang: Lang) -> Option<Qu
     )
 }
 
-/// The layer without which the experiment that has these `requests` cannot be watched.
+/// The layer to open so that the effect of an experiment's `requests` is visible.
 pub fn layer_for_experiment(requests: &[&Request]) -> Option<Layer> {
     match requests {
         [

@@ -455,8 +455,8 @@ pub(super) fn rebuild_pd(view: &ClusterView, lang: Lang) -> Option<QuickAction> 
     Some(QuickAction::new(text!(lang, "choice-rebuild-pd"), ActionKind::Pd, requests))
 }
 
-/// A command of `pd-recover`, and the restarts that have to follow it, except that of the store
-/// that is `left_out`. `None` if no other store runs.
+/// A command of `pd-recover`, and the restarts that have to follow it. The store `left_out` is
+/// not restarted. `None` if no other store runs.
 pub(super) fn pd_recover_requests(
     view: &ClusterView,
     command: PdCommand,

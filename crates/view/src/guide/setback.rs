@@ -29,8 +29,8 @@ impl Setback<'_> {
     }
 }
 
-/// Only a wait between two commands makes another repair of them. In tikv#18440, setting 0 TiFlash
-/// replicas and then 1 helps only with such a wait.
+/// Trims leading and trailing waits. A wait between commands matters: in tikv#18440, setting 0
+/// TiFlash replicas and then 1 helps only with such a wait.
 fn without_outer_waits<'a>(mut requests: &'a [&'a Request]) -> &'a [&'a Request] {
     while let [Request::Wait(_), rest @ ..] | [rest @ .., Request::Wait(_)] = requests {
         requests = rest;
@@ -41,7 +41,7 @@ fn without_outer_waits<'a>(mut requests: &'a [&'a Request]) -> &'a [&'a Request]
 fn is_same_repair(tried: &[&Request], next: &[&Request]) -> bool {
     use PdCommand::RemoveFailedStores;
     match (tried, next) {
-        // Whatever its options are, a recovery is another one only if it gives up further stores.
+        // A second recovery counts as a new repair only if it gives up more stores.
         (
             [Request::Command(Command::Pd(RemoveFailedStores { stores, auto_detect, .. }))],
             [Request::Command(Command::Pd(RemoveFailedStores { stores: named, .. }))],

@@ -63,7 +63,7 @@ pub(crate) struct DifferenceSearch {
     pub(crate) scenario: Scenario,
     /// The releases from left to right, whichever of them a finding harms.
     pub(crate) releases: [Release; 2],
-    /// Whether the search ends the story of `scenario`.
+    /// Whether the search was started from the last slide of a story.
     pub(crate) follows_story: bool,
     pub(crate) seed: u64,
     pub(crate) phase: SearchPhase,

@@ -105,12 +105,14 @@ impl Runs {
         Some(self.on_screen().timeline().frame_at(Millis(action.at.0.checked_sub(1)?))?)
     }
 
-    /// The visitor's latest requests that have not helped these `clusters`, numbered from 0.
+    /// The visitor's latest requests that have not helped these `clusters`. Each
+    /// `cluster_index` is relative to the start of that range.
     pub(crate) fn setbacks(&self, clusters: Range<usize>) -> Vec<Setback<'_>> {
         let mut setbacks: Vec<_> =
             self.refused_requests().into_iter().map(Setback::Refused).collect();
         for (cluster_index, cluster) in clusters.enumerate() {
-            // All actions since the faults last changed count, or two repairs could take turns.
+            // Include each action since the faults last changed. Otherwise the filled button
+            // could alternate between two useless repairs.
             let actions = self.on_screen().actions().list.iter().rev();
             for action in actions.skip_while(|action| action.at > self.shown_at()) {
                 let is_unchanged = self.frame_before(action).is_some_and(|before| {

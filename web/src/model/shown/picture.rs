@@ -260,7 +260,7 @@ fn is_worth_animating(state: State<'_>, old: &PictureInputs, new: &PictureInputs
     if is_opening && state.choices.screen.is_driven_by_story() {
         return false;
     }
-    // Another run's panels are not these panels at a later time. Their values would float across.
+    // Do not animate into another run's panels: the old values would slide across the picture.
     let is_other_run =
         old.options.session != new.options.session || state.runs.current.is_replaying();
     if is_other_run && old.options.clusters != new.options.clusters {

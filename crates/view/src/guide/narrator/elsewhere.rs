@@ -32,7 +32,7 @@ impl TroubleElsewhere {
             return Some(trouble);
         }
 
-        // A stopped store may have led other Regions in each release. That is chance.
+        // Which Regions a stopped store has led differs by chance, so no release is named.
         let cause = cause_elsewhere(&accounts[0]);
         if cause.is_some() && accounts.iter().all(|other| cause_elsewhere(other) == cause) {
             trouble.text = text!(lang, "elsewhere-in-each-release");

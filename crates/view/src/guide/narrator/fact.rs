@@ -1,5 +1,5 @@
-//! A [`Fact`] is the state of one cluster in a short clause. Under a release's name, only a fact
-//! that sets this release apart may stand. Start at [`Fact::distinguishing`].
+//! A [`Fact`] is the state of one cluster in a short clause. A fact gets a release's name only if
+//! it sets that release apart. Start at [`Fact::distinguishing`].
 
 use sim::RegionId;
 use sim::health::Code;

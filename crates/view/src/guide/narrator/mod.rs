@@ -174,7 +174,7 @@ impl<'a> Account<'a> {
         let symptom = self.cluster.symptom?;
         let is_due = match (symptom.trend, self.stage.writes) {
             (Trend::Gone, writes) => writes == Writes::Work,
-            // An incident's goals may ask for something else than its large value shows.
+            // The headline reports a repair, which "the problem remains" would contradict.
             _ if self.shows_repair() => false,
             (_, Writes::Paused(_) | Writes::Unconfirmed { .. }) => false,
             // An action that meets an obstacle may never reach its outcome.

@@ -87,7 +87,7 @@ pub(super) fn words(
     let headline = text!(lang, "headline", clause = capitalized(&clause, told.cluster.view, lang));
 
     let sentence = match symptoms(accounts, lang) {
-        // Beside a symptom, a reaction that all share would seem to be the other release's alone.
+        // Omit a shared reaction: it would appear only under the release without the symptom.
         Some(symptoms) if is_shared || *kind == HeadlineKind::Alike => symptoms,
         Some(symptoms) => {
             let whole = symptoms_and_others(kind, accounts, lang);
@@ -99,8 +99,8 @@ pub(super) fn words(
     (headline, sentence)
 }
 
-/// Whether one cluster's own headline can stand for all. That of clusters which have reacted alike
-/// cannot if it names a detail in which they differ, such as the new leader.
+/// Whether one cluster's own headline can stand for all. Even clusters that react alike can have
+/// different headlines, for example if they elect different leaders.
 pub(super) fn is_headline_shared(kind: &HeadlineKind, accounts: &[Account<'_>]) -> bool {
     !matches!(kind, HeadlineKind::Repaired(_) | HeadlineKind::BetterOff(..))
         && have_same_clause(accounts)

@@ -45,8 +45,8 @@ pub(super) enum Extent {
 }
 
 impl Extent {
-    /// The extent that `value` shows in `view`. `None` if the value is neither the symptom nor its
-    /// good end, such as the progress of a TiFlash replica that nobody wants any more.
+    /// The extent that `value` shows in `view`. `None` if the value says nothing about the
+    /// symptom, as after the number of TiFlash replicas is set to 0.
     pub(super) fn new(
         value: Measurement,
         view: &ClusterView,
@@ -160,8 +160,8 @@ fn replicas_needing_snapshots(view: &ClusterView) -> Vec<(RegionId, StoreId)> {
     replicas
 }
 
-/// Any stopped store makes the verdict Degraded. So the replicas that the story has left behind are
-/// followed instead of the verdict.
+/// Any stopped store makes the verdict Degraded. So the symptom is measured by the replicas that
+/// were lagging at the story's end.
 fn lagging_replicas(view: &ClusterView, at_story_end: &ClusterView) -> Extent {
     let mut replicas = replicas_needing_snapshots(at_story_end);
     replicas.retain(|&(region, id)| {

@@ -43,7 +43,7 @@ pub struct SymptomHistory<'a> {
 impl Symptom {
     /// The symptom of each cluster, by the large value of `scene`. A cluster gets `None` if it did
     /// not have the symptom, or if its value now says nothing about it. So do all clusters while
-    /// the user's own failure of writes or queries matters more.
+    /// writes or queries fail because of the user's actions.
     pub fn for_each_cluster(scene: &Scene, history: SymptomHistory<'_>) -> Vec<Option<Symptom>> {
         let moments = [history.at_story_end, history.before_action, history.now]
             .map(|views| views.iter().collect::<Vec<_>>());
