@@ -228,6 +228,7 @@ fn status_json(store: &Store) -> Value {
         "leader_count": store.leader_count,
         "region_count": store.region_count,
         "slow_score": store.slow_score,
+        "region_weight": store.region_weight_percent.map(|percent| percent as f64 / 100.0),
     })
 }
 

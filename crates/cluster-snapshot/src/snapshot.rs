@@ -166,6 +166,8 @@ pub struct Store {
     pub started_ms: Option<u64>,
     /// TiKV's measure of its disk's latency, from 1 to 100.
     pub slow_score: Option<u64>,
+    /// Its `region_weight` in percent, unless that is the default of 1.
+    pub region_weight_percent: Option<u64>,
     /// Whether it has not reported to PD's present leader, which then shows the capacity `0B`.
     pub is_unreported: bool,
     /// PD's `is_busy`: it is catching up on its logs after a start, or is overloaded.
@@ -190,6 +192,7 @@ impl Store {
             space: None,
             started_ms: None,
             slow_score: None,
+            region_weight_percent: None,
             is_unreported: false,
             is_busy: false,
         }

@@ -128,6 +128,21 @@ fn a_scale_out_that_was_paused_halfway_is_stuck() {
 }
 
 #[test]
+fn a_store_that_its_weight_keeps_empty_is_not_stuck() {
+    let mut weightless = Situation::after(
+        THREE,
+        "pd-ctl scheduler pause balance-region-scheduler 3600; add store 4 tikv; wait 1m; \
+         pd-ctl store weight 4 1 0; wait 1m",
+    );
+    let earlier = operator::read(&weightless.files);
+    let mut later = sample_after(&mut weightless, "wait 2m");
+    assert_eq!(compare(&earlier, &later).health, Health::Healthy);
+
+    later.stores.get_mut(&StoreId(4)).expect("it was added").region_weight_percent = None;
+    assert_eq!(compare(&earlier, &later).findings[0].code, Code::WorkStuck);
+}
+
+#[test]
 fn a_move_that_is_stuck_is_a_fault() {
     let mut later = operator::read(&Situation::after(FIVE, "wait 10m").files);
     let region = &mut later.regions[0];

@@ -49,7 +49,7 @@ fn unfilled_stores(snapshot: &Snapshot, divisor: u64) -> Vec<StoreId> {
 const MIN_FREE_MIB: u64 = 50 * GIB;
 
 /// The unfilled stores that PD should fill: the Regions have data, the store's disk is not the
-/// reason, and the placement rules let it take far more replicas than it has.
+/// reason, and its weight and the placement rules let it take far more replicas than it has.
 pub(crate) fn stores_due_to_fill(snapshot: &Snapshot) -> Vec<StoreId> {
     // Labels and disks can leave a store well below the average. But if the balancer does not run,
     // that is the likelier reason.
@@ -68,12 +68,14 @@ pub(crate) fn stores_due_to_fill(snapshot: &Snapshot) -> Vec<StoreId> {
         snapshot.stores[&id].space.map_or(MIN_FREE_MIB, |disk| disk.available_mib.min(MIN_FREE_MIB))
     };
     let least_free_mib = up_stores().filter(|id| !stores.contains(id)).map(free_mib).min();
+    let weight = |id: StoreId| snapshot.stores[&id].region_weight_percent.unwrap_or(100);
+    let total_weight: u64 = up_stores().map(weight).sum();
     stores.retain(|id| {
         let store = &snapshot.stores[id];
         let rules = snapshot.regions.iter().flat_map(|region| facts.rules.at(&region.start));
         let admitted: u64 =
             rules.filter(|rule| rule.admits(&store.meta)).map(|rule| rule.count).sum();
-        let share = admitted / up_stores().count().max(1) as u64;
+        let share = admitted.saturating_mul(weight(*id)) / total_weight.max(1);
         store.region_count < Some(share / divisor) && Some(free_mib(*id)) >= least_free_mib
     });
     stores
