@@ -501,7 +501,6 @@ impl App {
                 Effect::ShowDialog(id) => share::show_dialog(id),
                 Effect::CloseDialog(id) => share::close_dialog(id),
                 Effect::CloseSheet => effects::close_sheet(),
-                Effect::CloseDropdowns => effects::close_dropdowns(),
             }
         }
         redraw

@@ -13,5 +13,4 @@ pub use cluster_snapshot::{
     TiflashProgress, errors, problem, topology,
 };
 pub use read::{Reader, decode, is_unprintable, to_printable};
-pub use text::Encoding;
 pub use write::write;

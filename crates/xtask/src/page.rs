@@ -15,8 +15,7 @@ use crate::{
     folder,
     quiet::{self, OnProgress},
     test_program::TESTED_PACKAGES,
-    tools,
-    workspace::{WASM, Workspace},
+    workspace::Workspace,
 };
 
 /// The options of a build.
@@ -55,7 +54,7 @@ pub(crate) fn build_with_progress(
     on_stage: &dyn Fn(BuildStage) -> Result<()>,
     on_progress: OnProgress,
 ) -> Result<()> {
-    tools::add_target(workspace, WASM)?;
+    bundle::add_wasm_target(workspace)?;
     let _lock = lock_page(workspace)?;
     let bundle = workspace.bundle();
     bundle::collect_sources(workspace, &bundle)?;

@@ -6,28 +6,40 @@
 
 mod command_line;
 mod compat;
-mod console;
 mod contrast;
-mod course;
-mod course_claims;
-// This needs the terminal that Linux's `script` provides.
-#[cfg(target_os = "linux")]
-mod ctrl_c;
-mod diagnose;
-mod diagnose_flags;
-mod encodings;
-mod exploring;
-mod failed_output;
-mod images;
-mod jq_limits;
-mod limits;
 mod own_files;
 mod plan_advice;
-mod save;
-mod scenarios;
-mod shell;
 mod site;
 mod snapshot;
+
+// These rely on Linux's `/dev/full`, resource limits and tools.
+#[cfg(target_os = "linux")]
+mod console;
+mod course;
+#[cfg(target_os = "linux")]
+mod course_claims;
+#[cfg(target_os = "linux")]
+mod ctrl_c;
+#[cfg(target_os = "linux")]
+mod diagnose;
+#[cfg(target_os = "linux")]
+mod diagnose_flags;
+#[cfg(target_os = "linux")]
+mod exploring;
+#[cfg(target_os = "linux")]
+mod failed_output;
+#[cfg(target_os = "linux")]
+mod images;
+#[cfg(target_os = "linux")]
+mod jq_limits;
+#[cfg(target_os = "linux")]
+mod limits;
+#[cfg(target_os = "linux")]
+mod save;
+#[cfg(target_os = "linux")]
+mod scenarios;
+#[cfg(target_os = "linux")]
+mod shell;
 
 use std::fs::File;
 use std::path::Path;
@@ -41,11 +53,7 @@ const TESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests");
 /// The program with `ARGUMENT… [< FILE]`, in a folder. An argument with spaces stands in single
 /// quotes.
 fn command(folder: &Path, line: &str) -> Command {
-    with_arguments(Command::new(PROGRAM), folder, line)
-}
-
-/// Gives `command` the folder, the arguments and the input, as described for [`command`].
-fn with_arguments(mut command: Command, folder: &Path, line: &str) -> Command {
+    let mut command = Command::new(PROGRAM);
     command.current_dir(folder);
     let (arguments, input) = line.split_once(" < ").unwrap_or((line, ""));
     if !input.is_empty() {

@@ -6,7 +6,6 @@
 
 use sim::StoreId;
 
-use super::command_text::{CommandText, format_command};
 use super::shell::jq_is_any_of;
 use super::waits::ExpectedAnswer;
 use crate::cure::note::{StepNote, note};
@@ -20,22 +19,20 @@ pub enum StepCheck {
     Silent(SilenceCheck),
     /// PD has no store at these addresses but the lost ones.
     AddressesUnused {
-        addresses: Vec<CommandText>,
+        addresses: Vec<String>,
         lost: Vec<StoreId>,
     },
     /// PD lists members with these client addresses, and shows them as unhealthy.
-    MembersDown(Vec<CommandText>),
+    MembersDown(Vec<String>),
     /// The same for the member with this ID, which has no address yet.
     MemberUnstarted(u64),
-    /// No member of PD has one of these client addresses, and none is still joining.
-    NoMembers(Vec<CommandText>),
     /// PD has no Tombstones but these.
     NoOtherTombstones(Vec<StoreId>),
     /// PD has erased the Tombstones of these stores.
     Erased(Vec<StoreId>),
     /// The PD at this URL serves no cluster. `pd-recover` overwrites any cluster ID other than the
     /// one that it is given. PD: `pd-recover/main.go:recoverFromNewPDCluster`.
-    PdIsEmpty(CommandText),
+    PdIsEmpty(String),
     /// No setting keeps PD from adding and removing replicas.
     Scheduling,
 }
@@ -78,63 +75,42 @@ pub(super) struct SurvivingStore {
 
 impl StepCheck {
     /// The command that has to give the answer of [`StepCheck::expected`].
-    pub fn query(&self) -> CommandText {
+    pub fn query(&self) -> String {
         match self {
-            StepCheck::Silent(silence) => silence.query().into(),
+            StepCheck::Silent(silence) => silence.query(),
             // `pd-ctl store` leaves out the Tombstones.
             StepCheck::AddressesUnused { addresses, lost } => {
-                let has_address = jq_is_any_address(".address", addresses);
+                let quoted = addresses.iter().map(|address| format!(r#""{address}""#));
+                let has_address = jq_is_any_of(".address", quoted);
                 let is_lost = jq_is_any_of(".id", lost);
-                let others = format_command!(
-                    ".stores[].store | select({has_address}) | select({is_lost} | not)",
-                    has_address
-                );
-                format_command!(
-                    "pd-ctl store --jq='[{others} | {{id, address}}] | .[] // true'",
-                    others
-                )
+                let others =
+                    format!(".stores[].store | select({has_address}) | select({is_lost} | not)");
+                format!("pd-ctl store --jq='[{others} | {{id, address}}] | .[] // true'")
             }
             StepCheck::MembersDown(addresses) => {
-                let has_address = jq_is_any_address(".", addresses);
-                let is_member = format_command!(
-                    r#"any(.client_urls[]? | split("/")[2]; {has_address})"#,
-                    has_address
-                );
+                let quoted = addresses.iter().map(|address| format!(r#""{address}""#));
+                let has_address = jq_is_any_of(".", quoted);
+                let is_member = format!(r#"any(.client_urls[]? | split("/")[2]; {has_address})"#);
                 unhealthy_members_query(&is_member, addresses.len())
             }
             StepCheck::MemberUnstarted(id) => {
-                unhealthy_members_query(&format_command!(".member_id == {id}"), 1)
-            }
-            StepCheck::NoMembers(addresses) => {
-                let has_address = jq_is_any_address(".", addresses);
-                let is_member = format_command!(
-                    r#"any(.client_urls[]? | split("/")[2]; {has_address})"#,
-                    has_address
-                );
-                let members = format_command!(
-                    "map(select((.client_urls | length == 0) or {is_member}))[]",
-                    is_member
-                );
-                format_command!(
-                    "pd-ctl health | jq -c '({members} | {{name, client_urls}}) // true'",
-                    members
-                )
+                unhealthy_members_query(&format!(".member_id == {id}"), 1)
             }
             StepCheck::NoOtherTombstones(stores) => {
                 let are_known = format!("all(.stores[]?.store; {})", jq_is_any_of(".id", stores));
-                format_command!("pd-ctl store --state Tombstone --jq='{are_known}'")
+                format!("pd-ctl store --state Tombstone --jq='{are_known}'")
             }
             StepCheck::Erased(stores) => {
                 let are_gone =
                     format!("all(.stores[]?.store; {} | not)", jq_is_any_of(".id", stores));
-                format_command!("pd-ctl store --state Tombstone --jq='{are_gone}'")
+                format!("pd-ctl store --state Tombstone --jq='{are_gone}'")
             }
-            StepCheck::PdIsEmpty(url) => format_command!("pd-ctl -u {url} store", url),
+            StepCheck::PdIsEmpty(url) => format!("pd-ctl -u {url} store"),
             StepCheck::Scheduling => concat!(
                 r#"pd-ctl config show | jq '.schedule | .["replica-schedule-limit"] > 0 "#,
                 r#"and .["halt-scheduling"] != "true"'"#
             )
-            .into(),
+            .to_owned(),
         }
     }
 
@@ -145,7 +121,6 @@ impl StepCheck {
             | StepCheck::AddressesUnused { .. }
             | StepCheck::MembersDown(_)
             | StepCheck::MemberUnstarted(_)
-            | StepCheck::NoMembers(_)
             | StepCheck::NoOtherTombstones(_)
             | StepCheck::Scheduling
             | StepCheck::Erased(_) => ExpectedAnswer::True,
@@ -164,7 +139,6 @@ impl StepCheck {
             StepCheck::MembersDown(_) | StepCheck::MemberUnstarted(_) => {
                 note!("step-check-members")
             }
-            StepCheck::NoMembers(_) => note!("step-check-no-members"),
             StepCheck::NoOtherTombstones(_) => note!("step-check-tombstones"),
             StepCheck::Erased(_) => note!("step-check-erased"),
             StepCheck::PdIsEmpty(_) => note!("step-check-pd-empty"),
@@ -232,18 +206,9 @@ impl SurvivingStore {
     }
 }
 
-/// A condition of jq: whether the `field` has one of the `addresses`.
-fn jq_is_any_address(field: &str, addresses: &[CommandText]) -> CommandText {
-    let test = |address: &CommandText| format_command!(r#"{field} == "{address}""#, address);
-    CommandText::join(addresses.iter().map(test), " or ")
-}
-
 /// The command that prints the healthy ones among `count` members of PD. Without any, it prints
 /// whether PD lists them all: one that it knows under another address may be running.
-fn unhealthy_members_query(is_member: &CommandText, count: usize) -> CommandText {
+fn unhealthy_members_query(is_member: &str, count: usize) -> String {
     let healthy = "map(select(.health != false) | {name, client_urls})[]";
-    format_command!(
-        "pd-ctl health | jq -c 'map(select({is_member})) | {healthy} // (length >= {count})'",
-        is_member
-    )
+    format!("pd-ctl health | jq -c 'map(select({is_member})) | {healthy} // (length >= {count})'")
 }

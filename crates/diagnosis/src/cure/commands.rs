@@ -14,7 +14,6 @@ use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, text};
 
 use crate::cure::checks::StepCheck;
-use crate::cure::command_text::{CommandText, format_command};
 use crate::cure::cost::{EmptiedData, emptied_data};
 use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
@@ -24,7 +23,10 @@ use crate::cure::shell;
 use crate::cure::traits::StepProgram;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
 use crate::recovery::forecast::FailureRisk;
-use cluster_snapshot::{Placeholder, Snapshot};
+use cluster_snapshot::Snapshot;
+
+/// The placeholder for the host of a new store, which its number follows.
+pub const NEW_HOST: &str = "NEW_HOST_";
 
 /// How PD is rebuilt, from a surviving member or from none.
 const PD_RECOVER_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/pd-recover";
@@ -42,14 +44,14 @@ pub enum PlannedCommand {
         has_command: bool,
         /// Whether TiDB Operator would delete the store again.
         is_kubernetes: bool,
-        api: CommandText,
+        api: String,
     },
     /// Takes a dead store offline.
     DeleteStore(StoreId, Gate),
     /// Takes a dead store offline for good. PD marks it as physically destroyed.
-    DestroyStore { store: StoreId, api: CommandText, gate: Gate },
+    DestroyStore { store: StoreId, api: String, gate: Gate },
     /// The request of `DestroyStore`, as an optional step: it lets a new store take the address.
-    FreeAddress { store: StoreId, api: CommandText, gate: Gate },
+    FreeAddress { store: StoreId, api: String, gate: Gate },
     /// Warns that TiDB Operator v2 deletes the volumes of a Tombstone, and says how to keep them.
     RetainVolumes,
     /// Erases the records of the Tombstones.
@@ -81,7 +83,7 @@ pub enum PlannedCommand {
     /// Checks that PD has not merely started on another directory.
     CheckPdData,
     /// Gives an empty PD the cluster ID that the stores hold.
-    RecoverPd { cluster_id: u64, url: CommandText, gate: Gate },
+    RecoverPd { cluster_id: u64, url: String, gate: Gate },
     /// Points to the guide for a PD of which most members have lost their data.
     RebuildPd,
     /// Lets a stopped store forget these failed ones, as releases before 6.1 recover.
@@ -91,15 +93,15 @@ pub enum PlannedCommand {
         failed: Vec<StoreId>,
         /// Whether tikv-ctl has `--data-dir`, as it does from 5.1.
         has_data_dir: bool,
-        data_dir: CommandText,
+        data_dir: String,
         /// The store's address. Stores on different machines often have the same directory.
-        address: CommandText,
+        address: String,
         gate: Gate,
     },
     /// Asks a store whether it has a Region, by this command.
-    FindRegion(CommandText),
+    FindRegion(String),
     /// Deletes the placement rule for the TiFlash replicas of a table.
-    DeleteTiflashRule { table: TableId, api: CommandText },
+    DeleteTiflashRule { table: TableId, api: String },
     /// Removes a Region's peer on a store.
     RemovePeer(RegionId, StoreId),
     /// Adds a learner to a Region.
@@ -109,7 +111,7 @@ pub enum PlannedCommand {
         region: RegionId,
         /// Whether it is deleted from PD's storage too, as it can be from 7.3.
         from_storage: bool,
-        api: CommandText,
+        api: String,
     },
     /// Restores the default of a setting of PD.
     SetConfig(SchedulingSetting),
@@ -181,7 +183,7 @@ pub(crate) enum ResetReason {
 pub struct NewStore {
     pub engine: Engine,
     /// The labels that it needs.
-    pub labels: BTreeMap<String, CommandText>,
+    pub labels: BTreeMap<String, String>,
 }
 
 /// Where a step is typed.
@@ -434,102 +436,82 @@ impl PlannedCommand {
 
     /// The command line; empty for a manual step.
     pub fn command(&self) -> String {
-        self.command_text().into_string()
-    }
-
-    /// The command line, with the placeholders that keep a script from running it.
-    pub fn command_text(&self) -> CommandText {
         match self {
-            Self::Deploy(DeployStep { command, .. }) | Self::FindRegion(command) => command.clone(),
-            // No script runs these.
-            Self::SaveOutput(command)
+            Self::Deploy(DeployStep { command, .. })
+            | Self::SaveOutput(command)
             | Self::ByHand { command, .. }
-            | Self::CheckNetwork { command, .. } => command.as_str().into(),
+            | Self::CheckNetwork { command, .. }
+            | Self::FindRegion(command) => command.clone(),
             Self::CancelDelete { store, has_command: true, .. } => {
-                format_command!("pd-ctl store cancel-delete {store}")
+                format!("pd-ctl store cancel-delete {store}")
             }
             Self::CancelDelete { store, has_command: false, api, .. } => {
-                format_command!("curl -X POST '{api}/store/{store}/state?state=Up'", api)
+                format!("curl -X POST '{api}/store/{store}/state?state=Up'")
             }
-            Self::DeleteStore(store, _) => format_command!("pd-ctl store delete {store}"),
+            Self::DeleteStore(store, _) => format!("pd-ctl store delete {store}"),
             // pd-ctl has no command for it. PD: `server/api/store.go:DeleteStore`.
             Self::DestroyStore { store, api, .. } | Self::FreeAddress { store, api, .. } => {
-                format_command!("curl -X DELETE '{api}/store/{store}?force=true'", api)
+                format!("curl -X DELETE '{api}/store/{store}?force=true'")
             }
-            Self::RemoveTombstones(_) => "pd-ctl store remove-tombstone".into(),
-            Self::ShowOperators => "pd-ctl operator show".into(),
+            Self::RemoveTombstones(_) => "pd-ctl store remove-tombstone".to_owned(),
+            Self::ShowOperators => "pd-ctl operator show".to_owned(),
             Self::RemoveFailedStores(stores, ..) => {
-                let stores = List(stores);
-                format_command!("pd-ctl unsafe remove-failed-stores {stores}")
+                format!("pd-ctl unsafe remove-failed-stores {}", List(stores))
             }
-            Self::AutoDetect(..) => "pd-ctl unsafe remove-failed-stores --auto-detect".into(),
-            Self::AwaitRecovery(_) => "pd-ctl unsafe remove-failed-stores show".into(),
-            Self::ResignLeader => "pd-ctl member leader resign".into(),
+            Self::AutoDetect(..) => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
+            Self::AwaitRecovery(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
+            Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
             Self::DescribeStores(stores) => write_topology(stores),
             Self::DescribeMember(number) => {
-                let host = CommandText::from(Placeholder::NewPdHost(*number));
-                format_command!("echo 'pd_servers: [{{host: {host}}}]' > scale-out.yml", host)
+                format!("echo 'pd_servers: [{{host: {NEW_HOST}PD_{number}}}]' > scale-out.yml")
             }
-            Self::DeleteMember(id, _) => format_command!("pd-ctl member delete id {id}"),
+            Self::DeleteMember(id, _) => format!("pd-ctl member delete id {id}"),
             Self::RecoverPd { cluster_id, url, .. } => {
-                let alloc_id = CommandText::from(Placeholder::AllocId);
-                let ids =
-                    format_command!("--cluster-id {cluster_id} --alloc-id {alloc_id}", alloc_id);
-                format_command!("pd-recover --endpoints {url} {ids}", url, ids)
+                let ids = format!("--cluster-id {cluster_id} --alloc-id ALLOC_ID");
+                format!("pd-recover --endpoints {url} {ids}")
             }
             Self::RepairOffline { failed, has_data_dir, data_dir, address, .. } => {
                 // Older releases take the RocksDB directory inside the data directory.
                 let (flag, subdirectory) =
                     if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
-                let failed = List(failed);
-                format_command!(
+                format!(
                     "tikv-ctl {flag} {data_dir}{subdirectory} unsafe-recover \
-                     remove-fail-stores -s {failed} --all-regions # {address}",
-                    data_dir,
-                    address
+                     remove-fail-stores -s {} --all-regions # {address}",
+                    List(failed)
                 )
             }
             Self::DeleteTiflashRule { table, api } => {
-                format_command!("curl -X DELETE {api}/config/rule/tiflash/table-{table}-r", api)
+                format!("curl -X DELETE {api}/config/rule/tiflash/table-{table}-r")
             }
             Self::RemovePeer(region, store) => {
-                format_command!("pd-ctl operator add remove-peer {region} {store}")
+                format!("pd-ctl operator add remove-peer {region} {store}")
             }
             Self::AddLearner(region, store) => {
-                format_command!("pd-ctl operator add add-learner {region} {store}")
+                format!("pd-ctl operator add add-learner {region} {store}")
             }
             Self::ForgetRegion { region, from_storage, api } => {
                 let place = if *from_storage { "storage" } else { "cache" };
-                format_command!("curl -X DELETE {api}/admin/{place}/region/{region}", api)
+                format!("curl -X DELETE {api}/admin/{place}/region/{region}")
             }
-            Self::SetConfig(setting) => {
-                Request::Command(setting.command().into()).to_string().into()
-            }
+            Self::SetConfig(setting) => Request::Command(setting.command().into()).to_string(),
             Self::EvictLeader(store) => {
-                format_command!("pd-ctl scheduler add evict-leader-scheduler {store}")
+                format!("pd-ctl scheduler add evict-leader-scheduler {store}")
             }
             Self::RemoveEvictLeader(store) => {
                 let store = store.map(|store| format!("-{store}")).unwrap_or_default();
-                format_command!("pd-ctl scheduler remove evict-leader-scheduler{store}")
+                format!("pd-ctl scheduler remove evict-leader-scheduler{store}")
             }
             Self::SetTiflashReplica { table, count, labels, .. } => {
-                let table = CommandText::from_files(table);
-                let labels = location_labels_clause(labels);
-                format_command!(
-                    "ALTER TABLE {table} SET TIFLASH REPLICA {count}{labels};",
-                    table,
-                    labels
+                format!(
+                    "ALTER TABLE {table} SET TIFLASH REPLICA {count}{};",
+                    location_labels_clause(labels)
                 )
             }
             Self::RemoveTiflashReplicas { table, .. } => {
-                let table = CommandText::from_files(table);
-                format_command!("ALTER TABLE {table} SET TIFLASH REPLICA 0;", table)
+                format!("ALTER TABLE {table} SET TIFLASH REPLICA 0;")
             }
-            Self::CheckTable(table) => {
-                let table = CommandText::from_files(table);
-                format_command!("ADMIN CHECK TABLE {table};", table)
-            }
-            Self::Await(wait) => wait.query().into(),
+            Self::CheckTable(table) => format!("ADMIN CHECK TABLE {table};"),
+            Self::Await(wait) => wait.query(),
             Self::Check(check) => check.query(),
             Self::FreeDisk(_)
             | Self::EnlargeDisk(_)
@@ -541,7 +523,7 @@ impl PlannedCommand {
             | Self::MayFail(_)
             | Self::RecoverAgain(_)
             | Self::CheckPdData
-            | Self::RebuildPd => CommandText::default(),
+            | Self::RebuildPd => String::new(),
         }
     }
 
@@ -672,67 +654,59 @@ pub(crate) fn pd_supports(snapshot: &Snapshot, commands: PdCommands) -> bool {
 
 /// The clause that keeps a table's `LOCATION LABELS`. A label that would need escapes, which depend
 /// on the SQL mode, becomes a placeholder.
-fn location_labels_clause(labels: &[String]) -> CommandText {
+fn location_labels_clause(labels: &[String]) -> String {
     if labels.is_empty() {
-        return CommandText::default();
+        return String::new();
     }
     let quoted = |label: &String| {
         // U+FFFD stands for bytes that could not be decoded, so the real label is unknown.
-        let is_odd = label.contains(|c: char| c.is_control() || "\"\\\u{fffd}".contains(c));
-        let label: CommandText =
-            if is_odd { Placeholder::LabelKey.into() } else { label.as_str().into() };
-        format_command!("\"{label}\"", label)
+        if label.contains(|c: char| c.is_control() || "\"\\\u{fffd}".contains(c)) {
+            "\"LABEL\"".to_owned()
+        } else {
+            format!("\"{label}\"")
+        }
     };
-    let labels = CommandText::join(labels.iter().map(quoted), ", ");
-    format_command!(" LOCATION LABELS {labels}", labels)
+    format!(" LOCATION LABELS {}", labels.iter().map(quoted).collect::<Vec<_>>().join(", "))
 }
 
 /// A label from the files, or a placeholder if it has characters that PD allows in none.
-fn plain_label_or(label: CommandText, placeholder: Placeholder) -> CommandText {
+fn plain_label_or<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
-    let text = label.as_str();
-    if !text.is_empty() && text.chars().all(is_allowed) { label } else { placeholder.into() }
+    if !text.is_empty() && text.chars().all(is_allowed) { text } else { placeholder }
 }
 
 /// The labels of a new store. They come from the files, so odd ones become placeholders.
-pub(super) fn plain_labels(store: &NewStore) -> impl Iterator<Item = (CommandText, CommandText)> {
-    store.labels.iter().map(|(key, value)| {
-        let key = plain_label_or(key.as_str().into(), Placeholder::LabelKey);
-        (key, plain_label_or(value.clone(), Placeholder::LabelValue))
-    })
+pub(super) fn plain_labels(store: &NewStore) -> impl Iterator<Item = (&str, &str)> {
+    let labels = store.labels.iter();
+    labels.map(|(key, value)| (plain_label_or(key, "LABEL"), plain_label_or(value, "VALUE")))
 }
 
 /// The command that writes a topology for TiUP on one line, with a placeholder for each host.
-fn write_topology(stores: &[NewStore]) -> CommandText {
-    let mut nodes_by_role: BTreeMap<TiupRole, Vec<CommandText>> = BTreeMap::new();
+fn write_topology(stores: &[NewStore]) -> String {
+    let mut nodes_by_role: BTreeMap<TiupRole, Vec<String>> = BTreeMap::new();
     for (store, number) in stores.iter().zip(1..) {
-        let host = CommandText::from(Placeholder::NewHost(number));
-        let labels = labels_setting(store);
-        let node = format_command!("{{host: {host}{labels}}}", host, labels);
+        let node = format!("{{host: {NEW_HOST}{number}{}}}", labels_setting(store));
         nodes_by_role.entry(TiupRole::from_engine(store.engine)).or_default().push(node);
     }
 
-    let section = |(role, nodes): (TiupRole, Vec<CommandText>)| {
-        let role = role.name();
-        let nodes = CommandText::join(nodes, ", ");
-        format_command!("{role}_servers: [{nodes}]", nodes)
+    let section = |(role, nodes): (TiupRole, Vec<String>)| {
+        format!("{}_servers: [{}]", role.name(), nodes.join(", "))
     };
-    let sections = CommandText::join(nodes_by_role.into_iter().map(section), ", ");
-    format_command!("echo '{{{sections}}}' > scale-out.yml", sections)
+    let sections = nodes_by_role.into_iter().map(section).collect::<Vec<_>>().join(", ");
+    format!("echo '{{{sections}}}' > scale-out.yml")
 }
 
 /// The part of a node's entry in a TiUP topology that sets its labels, such as
 /// `, config: {server.labels: {zone: "z1"}}`. Empty if the store needs no labels.
-fn labels_setting(store: &NewStore) -> CommandText {
+fn labels_setting(store: &NewStore) -> String {
     if store.labels.is_empty() {
-        return CommandText::default();
+        return String::new();
     }
-    let labels =
-        plain_labels(store).map(|(key, value)| format_command!("{key}: \"{value}\"", key, value));
-    let labels = CommandText::join(labels, ", ");
+    let labels = plain_labels(store).map(|(key, value)| format!("{key}: \"{value}\""));
+    let labels = labels.collect::<Vec<_>>().join(", ");
     // TiFlash's labels belong in the configuration of its Raft proxy.
     let section = if store.engine == Engine::TiKv { "config" } else { "learner_config" };
-    format_command!(", {section}: {{server.labels: {{{labels}}}}}", labels)
+    format!(", {section}: {{server.labels: {{{labels}}}}}")
 }
 
 /// A table that SQL can name, with the IDs of its partitions.

@@ -3,20 +3,18 @@
 //! The simulation has TiUP only, so no command changes anything through Operator. A step says what
 //! has to happen there, links Operator's documentation, and asks PD for the result.
 
-use cluster_snapshot::{Placeholder, Snapshot};
+use cluster_snapshot::Snapshot;
 use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::host_and_port;
-use sim::{Release, StoreId, Version};
+use sim::{Release, StoreId};
 
-use super::command_text::{CommandText, format_command};
 use super::commands::PlannedCommand;
 use super::gate::Gate;
 use super::shell;
 use super::waits::StepWait;
 use crate::cure::note::{NoteValue, StepNote, note};
 use crate::findings::given_up::{GivenUp, GivenUpStores, UnrecordedGiveUp};
-use crate::releases::intermediate_line;
 
 /// How long an upgrade waits for each node. TiUP's default is 120 s, but a TiFlash store with a
 /// learner of a Region without a leader waits 240 s before it serves. TiFlash v7.5.7:
@@ -77,7 +75,7 @@ pub(crate) enum Deployment {
 pub struct DeployStep {
     pub task: DeployTask,
     /// The line to type. With TiDB Operator it only shows something, or is empty.
-    pub command: CommandText,
+    pub command: String,
     /// `None` with TiUP.
     pub operator: Option<OperatorGuide>,
     /// The text key of a warning that the files call for, which follows the step's note.
@@ -100,9 +98,9 @@ pub struct OperatorGuide {
 
 /// The Kubernetes Pod in which TiDB Operator runs a node. Clusters in several namespaces can share
 /// one PD.
-struct Pod {
-    name: String,
-    namespace: String,
+struct Pod<'a> {
+    name: &'a str,
+    namespace: &'a str,
     is_operator_v2: bool,
 }
 
@@ -180,13 +178,6 @@ impl DeployTask {
                 GivenUp::Yes | GivenUp::No => None,
             });
         }
-        if let DeployTask::Upgrade(release) = self
-            && let Some(current) = snapshot.version().and_then(Version::parse)
-            && let Some(target) = Version::parse(release.name())
-            && intermediate_line(current, target).is_some()
-        {
-            return Some("caution-upgrade-path");
-        }
         if let DeployTask::Remove { stores, members, .. } = self
             && !is_kubernetes(snapshot)
             && !shares_machines(snapshot, stores, members)
@@ -197,12 +188,11 @@ impl DeployTask {
     }
 
     /// The TiUP command line for the task.
-    fn tiup_command(&self, snapshot: &Snapshot) -> CommandText {
+    fn tiup_command(&self, snapshot: &Snapshot) -> String {
         let name = shell::cluster_name(snapshot);
         // A command for single nodes: stores, and members of PD.
         let on_nodes = |verb: &str, stores: &[StoreId], members: &[String]| {
-            let nodes = shell::node_ids(snapshot, stores, members);
-            format_command!("tiup cluster {verb} {name} -N {nodes}", name, nodes)
+            format!("tiup cluster {verb} {name} -N {}", shell::node_ids(snapshot, stores, members))
         };
         match self {
             DeployTask::Start(stores) => on_nodes("start", stores, &[]),
@@ -212,24 +202,20 @@ impl DeployTask {
             | DeployTask::StopLost(stores) => on_nodes("stop", stores, &[]),
             DeployTask::Disable(stores) => on_nodes("disable", stores, &[]),
             DeployTask::Restart(stores) => on_nodes("restart", stores, &[]),
-            DeployTask::RestartAll => format_command!("tiup cluster restart {name}", name),
+            DeployTask::RestartAll => format!("tiup cluster restart {name}"),
             DeployTask::Reload(_, stores) => on_nodes("reload", stores, &[]),
             DeployTask::Upgrade(release) => {
                 let version = release.last_patch();
-                format_command!(
-                    "tiup cluster upgrade {name} v{version} --wait-timeout {UPGRADE_WAIT_S}",
-                    name
-                )
+                format!("tiup cluster upgrade {name} v{version} --wait-timeout {UPGRADE_WAIT_S}")
             }
             DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd => {
-                format_command!("tiup cluster scale-out {name} scale-out.yml", name)
+                format!("tiup cluster scale-out {name} scale-out.yml")
             }
             DeployTask::Remove { stores, members, .. } => {
-                let scale_in = on_nodes("scale-in", stores, members);
-                format_command!("{scale_in} --force", scale_in)
+                on_nodes("scale-in", stores, members) + " --force"
             }
             DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => {
-                format_command!("tiup cluster display {name}", name)
+                format!("tiup cluster display {name}")
             }
         }
     }
@@ -287,7 +273,7 @@ impl DeployTask {
         let caution = self.caution(snapshot);
         DeployStep {
             task: self,
-            command: commands.join("; ").into(),
+            command: commands.join("; "),
             operator: Some(operator),
             caution,
             may_fail_partly: false,
@@ -296,10 +282,10 @@ impl DeployTask {
 
     /// The kubectl commands that show the state of the `pods`, one for each namespace. Only the
     /// tasks that start or display nodes have any.
-    fn pod_state_commands(&self, pods: &[Pod]) -> Vec<String> {
+    fn pod_state_commands(&self, pods: &[Pod<'_>]) -> Vec<String> {
         let mut by_namespace: SortedMap<&str, Vec<&str>> = SortedMap::new();
         for pod in pods {
-            by_namespace.entry(pod.namespace.as_str()).or_default().push(&pod.name);
+            by_namespace.entry(pod.namespace).or_default().push(pod.name);
         }
 
         let mut commands = Vec::new();
@@ -314,11 +300,11 @@ impl DeployTask {
     }
 }
 
-impl Pod {
+impl<'a> Pod<'a> {
     /// The Pod behind a node's address, if it has the form that TiDB Operator uses:
     /// `POD.NAME-tikv-peer.NAMESPACE.svc` in v1, and the same without `.svc` in v2. tidb-operator
     /// v2.0.1: `pkg/apiutil/core/v1alpha1/tikv.go`.
-    fn from_address(address: &str) -> Option<Pod> {
+    fn from_address(address: &'a str) -> Option<Pod<'a>> {
         let (host, _port) = host_and_port(address);
         let parts: Vec<_> = host.split('.').collect();
         let ([name, service, namespace] | [name, service, namespace, "svc", ..]) = parts[..] else {
@@ -334,13 +320,13 @@ impl Pod {
         let suffix = name.rsplit('-').next().unwrap_or_default();
         let has_random_name = suffix.len() == 6;
         Some(Pod {
-            name: shell::plain_or(name, Placeholder::Pod).into_string(),
-            namespace: shell::plain_or(namespace, Placeholder::Namespace).into_string(),
+            name: shell::plain_or(name, "POD"),
+            namespace: shell::plain_or(namespace, "NAMESPACE"),
             is_operator_v2: !has_svc || has_random_name,
         })
     }
 
-    fn all(snapshot: &Snapshot) -> impl Iterator<Item = Pod> {
+    fn all(snapshot: &'a Snapshot) -> impl Iterator<Item = Pod<'a>> {
         let stores = snapshot.stores.values().map(|store| &store.meta.address);
         stores.chain(snapshot.pd_members.keys()).filter_map(|address| Pod::from_address(address))
     }

@@ -239,8 +239,7 @@ impl StepTranslator<'_> {
             let (_host, port) = host_and_port(&default_address);
             for (store, number) in stores.iter().zip(1..).filter(|(new, _)| new.engine == engine) {
                 let address = format!("{}{number}:{port}", self.host_prefix);
-                let labels = plain_labels(store)
-                    .map(|(key, value)| (key.into_string(), value.into_string()));
+                let labels = plain_labels(store).map(|(key, value)| (key.into(), value.into()));
                 nodes.push(NewNode { engine, address, labels: labels.collect() });
             }
         }

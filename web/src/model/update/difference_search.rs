@@ -38,10 +38,9 @@ impl Model {
             }
             (
                 SearchMsg::Play,
-                Some(DifferenceSearch { phase: SearchPhase::Found(difference), releases, .. }),
+                Some(DifferenceSearch { phase: SearchPhase::Found(difference), .. }),
             ) => {
-                let mut story = SavedRun::at_start(difference.story.clone());
-                story.record.clusters = releases.map(ClusterConfig::from_release).into();
+                let story = SavedRun::at_start(difference.story.clone());
                 self.choices.search = None;
                 effects.extend([Effect::CloseDialog(SEARCH_DIALOG_ID), Effect::ScrollToPicture]);
                 effects.extend(self.open_and_play(story).effects);
@@ -82,7 +81,6 @@ impl Model {
         self.choices.search = Some(DifferenceSearch {
             scenario,
             releases,
-            follows_story: self.choices.mode == LayoutMode::Embed,
             seed,
             phase: SearchPhase::Trying,
             tries: Vec::new(),

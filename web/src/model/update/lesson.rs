@@ -153,7 +153,8 @@ impl Model {
             self.choices.drawer = Drawer::default();
         }
 
-        self.choices.viewing.follow_lesson(stage, &scenario);
+        // The new stage may show the monitoring in place of the picture.
+        self.choices.viewing.follow_monitoring(stage, &scenario);
         self.has_undrawn_work = true;
         effects
     }
