@@ -33,6 +33,22 @@ if (window.name === "stage") {
     else parent.postMessage(isHome ? "home" : "back", "*");
   };
   addEventListener("keydown", leave, true);
+
+  // The story tells this frame whether it is being presented. If so, menus are larger, and the
+  // remote's key for a blank screen is forwarded to the story.
+  addEventListener("message", ({ data, source }) => {
+    if (source !== parent || typeof data?.isPresented !== "boolean") return;
+    document.documentElement.classList.toggle("presented", data.isPresented);
+  });
+  /** @param {KeyboardEvent} event */
+  const blankScreen = (event) => {
+    if (!document.documentElement.matches(".presented") || !["b", "."].includes(event.key)) return;
+    if (event.target.matches("input[type=text], textarea") || event.ctrlKey || event.metaKey || event.altKey) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    parent.postMessage("blank", "*");
+  };
+  addEventListener("keydown", blankScreen, true);
 }
 
 /** @type {Promise<string> | undefined} */

@@ -45,6 +45,17 @@ jobs:
           name: last-screens
           path: target/browser/*.png
 
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - run: cargo xtask quick
+
   install:
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest
@@ -96,24 +107,16 @@ jobs:
   archive:
     # A run that is started by hand on a branch tries the archives without publishing them.
     if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
-    needs: [test, install]
+    needs: [test, quick, install]
     strategy:
       matrix:
-        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest]
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     steps:
       - uses: actions/checkout@v7
-      # raft-proto's build needs a protoc that reports the version 3.x, and has none for Arm Macs.
-      - if: runner.os == 'macOS'
-        run: |
-          cd "$RUNNER_TEMP"
-          gh release download v21.12 --repo protocolbuffers/protobuf --pattern '*-osx-aarch_64.zip'
-          unzip -q protoc-*.zip -d protoc
-          echo "$PWD/protoc/bin" >> "$GITHUB_PATH"
-        env:
-          GH_TOKEN: ${{ github.token }}
       - run: cargo xtask dist
-      - run: bash .ci/try-archive target/archives/*.tar.gz
+      - run: bash .ci/try-archive target/archives/*
+        shell: bash
       - name: Run the archive on the oldest supported systems
         if: runner.os == 'Linux'
         run: |
@@ -124,7 +127,7 @@ jobs:
       - uses: actions/upload-artifact@v7
         with:
           name: archive-${{ matrix.os }}
-          path: target/archives/*.tar.gz
+          path: target/archives/*
           if-no-files-found: error
 
   release:
@@ -140,6 +143,6 @@ jobs:
     steps:
       - run: |
           gh run download "$GITHUB_RUN_ID" --pattern 'archive-*'
-          mv archive-*/*.tar.gz .
-          sha256sum -- *.tar.gz > SHA256SUMS
-          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes ./*.tar.gz SHA256SUMS
+          mv archive-*/regionscope-* .
+          sha256sum -- regionscope-* > SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes regionscope-* SHA256SUMS

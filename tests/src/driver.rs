@@ -3,18 +3,13 @@
 
 use std::io::{BufRead, BufReader};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
+#[cfg(unix)]
 use std::os::unix::process::CommandExt;
 use std::process::{self, Child, Command, Stdio};
 use std::sync::{Arc, Mutex};
 use std::{thread, time::Duration};
 
 use anyhow::{Context, Result, bail};
-
-/// A shell script that runs its arguments, and ends its process group when its stdin is closed.
-/// Idle browsers are in a static list, which is never dropped, but the system closes the pipe when
-/// the tests exit.
-const GUARD: &str =
-    "exec 3<&0; (read -r _ <&3; kill 0) >/dev/null 2>&1 & exec \"$@\" 3<&- </dev/null";
 
 /// Ports below those that systems hand out by themselves. A port of that range can be taken by an
 /// outgoing connection between finding it free and the driver's listening on it.
@@ -23,27 +18,31 @@ const PORTS: std::ops::Range<u16> = 20_000..30_000;
 /// A running driver. Dropping it ends it.
 pub struct Driver {
     process: Child,
+    /// A shell that ends the driver and its children when the shell's stdin is closed. Idle
+    /// browsers are in a static list, which is never dropped, but the system closes the pipe when
+    /// the tests exit.
+    guard: Child,
     port: u16,
     printed: Arc<Mutex<Vec<String>>>,
 }
 
 impl Driver {
     /// Starts `command` with the argument `--port=N`, and waits until it listens there.
-    pub fn start(command: &Command) -> Result<Driver> {
+    pub fn start(command: &mut Command) -> Result<Driver> {
         // One at a time, so that two drivers do not find the same port free.
         static STARTING: Mutex<()> = Mutex::new(());
-        let _guard = STARTING.lock().expect("nobody panics while starting a driver");
+        let _lock = STARTING.lock().expect("nobody panics while starting a driver");
         let port = free_port()?;
-        let name = command.get_program().display();
+        let name = command.get_program().display().to_string();
 
-        let mut guarded = Command::new("/bin/sh");
-        guarded.args(["-c", GUARD, "sh"]).arg(command.get_program()).args(command.get_args());
-        guarded.arg(format!("--port={port}")).process_group(0);
-        guarded.stdin(Stdio::piped()).stdout(Stdio::piped());
-        if let Some(folder) = command.get_current_dir() {
-            guarded.current_dir(folder);
-        }
-        let mut process = guarded.spawn().with_context(|| format!("{name} does not start"))?;
+        command.arg(format!("--port={port}")).stdin(Stdio::null()).stdout(Stdio::piped());
+        // The guard ends the whole group, which will include the browser.
+        #[cfg(unix)]
+        command.process_group(0);
+        let mut process = command.spawn().with_context(|| format!("{name} does not start"))?;
+        let mut guard = guard_command(process.id());
+        guard.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
+        let guard = guard.spawn().context("the driver's guard does not start")?;
 
         // The driver would stop when nobody reads its output and the pipe is full.
         let output = process.stdout.take().context("the driver's output is not ours")?;
@@ -55,7 +54,7 @@ impl Driver {
             }
         });
 
-        let mut driver = Driver { process, port, printed };
+        let mut driver = Driver { process, guard, port, printed };
         for _ in 0..3_000 {
             if TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_ok() {
                 return Ok(driver);
@@ -81,8 +80,26 @@ impl Driver {
 impl Drop for Driver {
     fn drop(&mut self) {
         // Waiting closes the input first, which the guard waits for.
+        let _status = self.guard.wait();
+        // The driver must end even if its guard has failed, or the wait would never return.
+        let _killed = self.process.kill();
         let _status = self.process.wait();
     }
+}
+
+#[cfg(unix)]
+fn guard_command(driver_id: u32) -> Command {
+    let mut shell = Command::new("/bin/sh");
+    // In a group of its own, the guard survives the Ctrl-C that ends the tests.
+    shell.args(["-c", &format!("read -r _; kill -s TERM -- -{driver_id}")]).process_group(0);
+    shell
+}
+
+#[cfg(windows)]
+fn guard_command(driver_id: u32) -> Command {
+    let mut shell = Command::new("cmd");
+    shell.args(["/c", &format!("set /p line=& taskkill /f /t /pid {driver_id}")]);
+    shell
 }
 
 /// Finds a free port. The search starts at an offset that depends on the process ID, so that test

@@ -61,31 +61,19 @@ impl Engine {
         }
     }
 
-    /// The names under which systems install it.
-    fn programs(self) -> &'static [&'static str] {
-        match self {
-            Engine::Chromium => {
-                &[HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "chrome"]
-            }
-            Engine::Firefox => &["firefox-esr", "firefox"],
-            Engine::WebKit => &["MiniBrowser"],
-        }
-    }
-
     /// Starts its driver; files go to `folder`.
     fn start_driver(self, folder: &Path) -> Result<Driver> {
         match self {
             Engine::Chromium => {
-                let mut command = Command::new("chromedriver");
+                let mut command = Command::new(program_from_xtask("CHROMEDRIVER")?);
                 let log = folder.join("driver.log");
                 Driver::start(command.arg(format!("--log-path={}", log.display())))
             }
             Engine::Firefox => {
-                // Where `cargo xtask test` has put it, if not on the PATH.
-                let program = env::var_os("GECKODRIVER").unwrap_or_else(|| "geckodriver".into());
+                let program = program_from_xtask("GECKODRIVER")?;
                 Driver::start(Command::new(program).arg("--profile-root").arg(folder))
             }
-            Engine::WebKit => Driver::start(&Command::new("WebKitWebDriver")),
+            Engine::WebKit => Driver::start(&mut Command::new("WebKitWebDriver")),
         }
     }
 
@@ -142,17 +130,18 @@ impl Engine {
 
     /// The path of the browser's executable.
     fn program(self) -> Result<PathBuf> {
-        // MiniBrowser is not on the PATH, so `cargo xtask test` passes its path.
-        if let (Engine::WebKit, Some(program)) = (self, env::var_os("MINIBROWSER")) {
-            return Ok(program.into());
-        }
-        let folders = env::var_os("PATH").context("no PATH")?;
-        let find = |name: &&str| {
-            env::split_paths(&folders).map(|folder| folder.join(name)).find(|path| path.is_file())
-        };
-        let program = self.programs().iter().find_map(find);
-        program.with_context(|| format!("no {} on the PATH", self.name()))
+        program_from_xtask(match self {
+            Engine::Chromium => "CHROME",
+            Engine::Firefox => "FIREFOX",
+            Engine::WebKit => "MINIBROWSER",
+        })
     }
+}
+
+/// The path of a browser or a driver, which xtask has found and put into this environment variable.
+fn program_from_xtask(variable: &str) -> Result<PathBuf> {
+    let path = env::var_os(variable).map(PathBuf::from);
+    path.with_context(|| format!("{variable} is not set: run this test with `cargo xtask`"))
 }
 
 /// A running browser. Dropping it ends the browser and its driver.

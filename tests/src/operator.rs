@@ -179,7 +179,7 @@ pub fn run_check(
     check: &StepCheck,
     mut pause: impl FnMut(&mut Run, u64),
 ) -> Result<(), StepError> {
-    let line = check.query();
+    let line = check.query().into_string();
     // The console has no groups of commands, so `{ …; } | jq -cs '…'` is taken apart.
     let answer = match line.strip_prefix("{ ").and_then(|rest| rest.split_once("; } | jq -cs ")) {
         None => type_line(run, &line),

@@ -3,7 +3,7 @@
 use std::{
     collections::BTreeSet,
     fs,
-    path::{Path, PathBuf},
+    path::{MAIN_SEPARATOR, Path, PathBuf},
     process::Command,
 };
 
@@ -18,13 +18,13 @@ pub fn root() -> &'static Path {
 }
 
 pub struct File {
-    /// Its path from the project's root.
+    /// Its path from the project's root, with forward slashes on every system.
     pub path: String,
     pub text: String,
 }
 
 /// The files below `folder`, a path from the root, that end in `ending`, in the order of their
-/// paths. Build output and hidden folders are left out. Errors where something cannot be read.
+/// paths. Build output and hidden files are left out. Errors where something cannot be read.
 pub fn files(folder: &str, ending: &str) -> Result<Vec<File>> {
     let mut paths = Vec::new();
     collect(&root().join(folder), ending, &mut paths)?;
@@ -35,15 +35,18 @@ pub fn files(folder: &str, ending: &str) -> Result<Vec<File>> {
 fn read(path: &Path) -> Result<File> {
     let text = fs::read_to_string(path).with_context(|| format!("no {}", path.display()))?;
     let path = path.strip_prefix(root()).context("a file outside the project")?;
-    Ok(File { path: path.display().to_string(), text })
+    Ok(File { path: path.to_string_lossy().replace(MAIN_SEPARATOR, "/"), text })
 }
 
 fn collect(folder: &Path, ending: &str, paths: &mut Vec<PathBuf>) -> Result<()> {
     for entry in fs::read_dir(folder).with_context(|| format!("no {}", folder.display()))? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
+        if name.starts_with('.') {
+            continue;
+        }
         if path.is_dir() {
-            if !name.starts_with('.') && name != "target" && name != "node_modules" {
+            if name != "target" && name != "node_modules" {
                 collect(&path, ending, paths)?;
             }
         } else if name.ends_with(ending) {

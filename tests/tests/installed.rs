@@ -9,16 +9,17 @@ fn regionscope(arguments: &str, folder: &Path) -> Result<Command> {
     let program = env::var_os("REGIONSCOPE_PROGRAM").context("run `cargo xtask try-install`")?;
     let mut command = Command::new(program);
     command.args(arguments.split(' ')).current_dir(folder).env_clear();
+    // Windows cannot open a socket without this variable.
+    if let Some(system_root) = env::var_os("SystemRoot") {
+        command.env("SystemRoot", system_root);
+    }
     Ok(command)
 }
 
 #[test]
 fn served_site_shows_the_bug_beside_its_fix_and_plans() -> Result<()> {
     let empty = tempfile::tempdir()?;
-    let serve = regionscope("serve", empty.path())?;
-    let mut bare = Command::new("env");
-    bare.arg("-i").arg(serve.get_program()).args(serve.get_args()).current_dir(empty.path());
-    let server = Driver::start(&bare)?;
+    let server = Driver::start(&mut regionscope("serve", empty.path())?)?;
     let site = format!("http://127.0.0.1:{}/", server.port());
     let browser = Browser::with_own_process()?;
     browser.go(&site)?;

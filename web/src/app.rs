@@ -501,6 +501,7 @@ impl App {
                 Effect::ShowDialog(id) => share::show_dialog(id),
                 Effect::CloseDialog(id) => share::close_dialog(id),
                 Effect::CloseSheet => effects::close_sheet(),
+                Effect::CloseDropdowns => effects::close_dropdowns(),
             }
         }
         redraw

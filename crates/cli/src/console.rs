@@ -178,10 +178,12 @@ impl Console {
     fn run_from_input(&mut self, mut input: impl BufRead) -> Result<ExitReason> {
         // Stop at the first read error, and report it after the lines before it have run.
         let mut read_result = Ok(());
-        let lines = std::iter::from_fn(|| limited::read_line(&mut input).transpose());
-        let lines = lines.map_while(|line| line.map_err(|error| read_result = Err(error)).ok());
-        // Old Mac programs end lines with a carriage return alone.
-        let lines = lines.flat_map(|line| line.split('\r').map(str::to_owned).collect::<Vec<_>>());
+        let texts = std::iter::from_fn(|| limited::read_next_lines(&mut input).transpose());
+        let texts = texts.map_while(|text| text.map_err(|error| read_result = Err(error)).ok());
+        let lines = texts.flat_map(|text| {
+            // Old Mac programs end lines with a carriage return alone.
+            text.lines().flat_map(|line| line.split('\r')).map(str::to_owned).collect::<Vec<_>>()
+        });
         // A script may have commented a command out on purpose, so this is a note and no failure.
         let lines = lines.inspect(|line| {
             if scenario::is_commented_command(line) {

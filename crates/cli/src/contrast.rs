@@ -21,7 +21,7 @@ use view::export::summary::ClusterSummary;
 
 use crate::ExitReason;
 use crate::report::ExpectationResult;
-use crate::source::{self, FinishedRun, Playback, ScenarioSource};
+use crate::source::{self, FinishedRun, ScenarioSource};
 use crate::terminal::{self, BOLD};
 use crate::wrap::fill;
 use answer::LookupWatch;
@@ -89,7 +89,7 @@ pub(crate) fn contrast(options: &Options) -> Result<ExitReason> {
     choose_releases(&mut saved, options);
 
     let mut lookups = LookupWatch::default();
-    let playback = Playback::begin(saved, options.until)?;
+    let playback = options.source.begin_playback(saved, options.until)?;
     let FinishedRun { run, cut_short } = playback.play_to_end(|run| lookups.observe(run));
     let contrast = Contrast::new(run, lookups);
 

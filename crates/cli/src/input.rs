@@ -2,7 +2,7 @@
 
 use std::fs::{self, DirEntry, File};
 use std::io::{self, BufReader, Read};
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 use anyhow::Result;
 use cluster_files::{Reader, Snapshot, to_printable};
@@ -119,7 +119,9 @@ fn read_file(reader: &mut Reader, path: &Path, reading: &mut ReadProgress) -> io
         return reader.read("standard input", io::stdin().lock());
     }
     let file = FileWithProgress { file: File::open(path)?, reading };
-    reader.read(&path.display().to_string(), BufReader::new(file))
+    // Reports name the file, and should read the same on every system.
+    let name = path.to_string_lossy().replace(MAIN_SEPARATOR, "/");
+    reader.read(&name, BufReader::new(file))
 }
 
 /// The progress of reading all input files.

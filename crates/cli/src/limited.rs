@@ -2,6 +2,7 @@
 
 use std::io::{self, BufRead, Read};
 
+use cluster_files::Encoding;
 use scenario::MAX_FILE_BYTES;
 
 /// The limit for a text. It is twice that of a scenario, because the text may be in UTF-16.
@@ -21,12 +22,30 @@ pub(crate) fn read(input: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// The next line without its line break; `None` at the end of `input`. Fails at the limit.
-pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<String>> {
-    let mut bytes = Vec::new();
-    input.take(MAX_READ_BYTES).read_until(b'\n', &mut bytes)?;
-    check_length(bytes.len(), "a line")?;
-    bytes.as_slice().lines().next().transpose()
+/// The next line with its line break, so that a command from a pipe runs before the next arrives.
+/// `None` at the end of `input`. Fails at the limit.
+///
+/// Text in UTF-16 or GBK is read to its end instead. In UTF-16, the byte of a line feed also occurs
+/// inside characters, and a single line of GBK can pass for UTF-8.
+pub(crate) fn read_next_lines(input: &mut impl BufRead) -> io::Result<Option<String>> {
+    let arrived = input.fill_buf()?;
+    if arrived.is_empty() {
+        return Ok(None);
+    }
+    if Encoding::detect(arrived) != Some(Encoding::Utf8) {
+        return decode(&read(input)?).map(Some);
+    }
+
+    let mut line = Vec::new();
+    input.take(MAX_READ_BYTES).read_until(b'\n', &mut line)?;
+    check_length(line.len(), "a line")?;
+    decode(&line).map(Some)
+}
+
+/// Decodes UTF-8, UTF-16 or GBK.
+pub(crate) fn decode(bytes: &[u8]) -> io::Result<String> {
+    let advice = "the encoding is unknown, or changes in the middle; save the text as UTF-8";
+    cluster_files::decode(bytes).ok_or_else(|| io::Error::other(advice))
 }
 
 fn check_length(length: usize, subject: &str) -> io::Result<()> {

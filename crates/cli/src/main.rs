@@ -51,6 +51,8 @@ use clap_complete::CompleteEnv;
 /// Simulate incidents of TiKV clusters, in one release or in two side by side
 #[derive(Parser)]
 #[command(name = "regionscope", version, after_help = help::examples(help::ALL))]
+// Without `bin_name`, the help would say `regionscope.exe` on Windows.
+#[command(bin_name = "regionscope")]
 #[command(after_long_help = help::examples_and_exit_codes(help::ALL))]
 struct Arguments {
     #[command(subcommand)]

@@ -13,7 +13,7 @@ use view::Lang;
 use view::export::summary::ClusterSummary;
 
 use crate::report::{self, ExpectationResult};
-use crate::source::{self, FinishedRun, Playback, ScenarioSource};
+use crate::source::{self, FinishedRun, ScenarioSource};
 use crate::terminal::{self, BAD, WARNING};
 use crate::transcript::{Exchange, Transcript};
 use crate::{ExitReason, checks};
@@ -79,8 +79,8 @@ struct RunJson<'a> {
 /// Plays the scenario, and prints the transcript, the final state, the expectations and failures.
 pub(crate) fn run(options: &Options) -> Result<ExitReason> {
     let release = options.tikv.as_ref().map(|(release, _)| *release);
-    let mut playback =
-        Playback::begin(options.source.load_single_cluster(release)?, options.until)?;
+    let saved = options.source.load_single_cluster(release)?;
+    let mut playback = options.source.begin_playback(saved, options.until)?;
     let transcript = Transcript::attach(&mut playback.run);
     let FinishedRun { run, cut_short } = playback.play_to_end(|_| {});
     let simulated = &run.clusters()[0];
@@ -120,6 +120,12 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
     }
     out.flush()?;
 
+    if options.until.is_none() && !run.is_idle() {
+        terminal::print_note(
+            "The run was saved in the middle of a wait, so commands may remain. To play on, give \
+             --until a later time",
+        );
+    }
     if source::has_played_whole_scenario(&run)
         && let Some(warning) = checks::unexpected_outage(&run)
     {

@@ -2,7 +2,7 @@
 //! the same [`Download`] for `--pd`.
 //!
 //! For a security review: every request is listed in [`HEALTH`], [`STORES`], [`OPTIONAL`],
-//! [`EVICT_LEADER`] and [`REGIONS`]. All are GET, and change nothing.
+//! [`SCHEDULER_CONFIGS`] and [`REGIONS`]. All are GET, and change nothing.
 
 use std::collections::VecDeque;
 use std::fs::{self, File};
@@ -32,7 +32,7 @@ const STORES: PdEndpoint = ("store.json", "/pd/api/v1/stores?state=0&state=1&sta
 
 /// The responses that a report can do without. PD refuses the rules if placement rules are off,
 /// and older releases do not know all of these paths.
-const OPTIONAL: [PdEndpoint; 10] = [
+const OPTIONAL: [PdEndpoint; 11] = [
     // Only an empty list shows that there are no Tombstones.
     ("tombstone.json", "/pd/api/v1/stores?state=2"),
     ("members.json", "/pd/api/v1/members"),
@@ -44,14 +44,22 @@ const OPTIONAL: [PdEndpoint; 10] = [
     ("config-replication.json", "/pd/api/v1/config/replicate"),
     ("config-replication-mode.json", "/pd/api/v1/config/replication-mode"),
     (SCHEDULERS_FILE, "/pd/api/v1/schedulers"),
+    ("schedulers-paused.json", "/pd/api/v1/schedulers?status=paused"),
     ("operators.json", "/pd/api/v1/operators"),
 ];
 
 const SCHEDULERS_FILE: &str = "schedulers.json";
 
-/// Requested only if the response in [`SCHEDULERS_FILE`] lists this scheduler.
-const EVICT_LEADER: PdEndpoint =
-    ("evict-leader.json", "/pd/api/v1/scheduler-config/evict-leader-scheduler/list");
+/// Requested only if the response in [`SCHEDULERS_FILE`] lists the scheduler after which the file
+/// is named.
+const SCHEDULER_CONFIGS: [PdEndpoint; 2] = [
+    ("evict-leader.json", "/pd/api/v1/scheduler-config/evict-leader-scheduler/list"),
+    ("evict-slow-store.json", "/pd/api/v1/scheduler-config/evict-slow-store-scheduler/list"),
+];
+
+/// The answer, with the status 200, of a scheduler that cannot show its configuration.
+/// PD: `base_scheduler.go:ServeHTTP`.
+const NO_SCHEDULER_CONFIG: &[u8] = b"not implements";
 
 /// The Regions, in pages of a thousand, so that PD never has to put all of them into one response.
 /// The start key of the page is appended to the path.
@@ -107,7 +115,8 @@ pub(crate) fn snapshot(Options { connection, folder }: &Options) -> Result<ExitR
 /// Regions, and its files would block the next attempt.
 fn save(pd: &PdHttpClient, folder: &Path) -> Result<Download> {
     // Never overwrite an earlier snapshot or mix with it: it may be all that is left of a cluster.
-    for (name, _) in OPTIONAL.into_iter().chain([HEALTH, STORES, EVICT_LEADER, REGIONS]) {
+    for (name, _) in OPTIONAL.into_iter().chain(SCHEDULER_CONFIGS).chain([HEALTH, STORES, REGIONS])
+    {
         output::ensure_absent(&folder.join(name))?;
     }
 
@@ -191,15 +200,23 @@ impl Download {
 
     /// Makes the requests that a report can do without. A failure is only noted for the user.
     fn fetch_optional(&mut self, pd: &PdHttpClient) {
-        let lists_evict_leader =
-            |body: &Vec<u8>| String::from_utf8_lossy(body).contains("evict-leader");
         let mut requests = VecDeque::from(OPTIONAL);
         while let Some((name, path)) = requests.pop_front() {
-            let response =
-                pd.get(path, RetryPolicy::SHORT).unwrap_or_else(|error| Err(error.to_string()));
-            // This scheduler's configuration can be requested only if the scheduler exists.
-            if name == SCHEDULERS_FILE && response.as_ref().is_ok_and(lists_evict_leader) {
-                requests.push_front(EVICT_LEADER);
+            let response = match pd.get(path, RetryPolicy::SHORT) {
+                Ok(Ok(body)) if body == NO_SCHEDULER_CONFIG => {
+                    Err("this release of PD does not show it".to_owned())
+                }
+                Ok(response) => response,
+                Err(error) => Err(error.to_string()),
+            };
+            // A scheduler's configuration can be requested only if the scheduler exists.
+            if name == SCHEDULERS_FILE
+                && let Ok(body) = &response
+            {
+                let listed = String::from_utf8_lossy(body);
+                let exists =
+                    |(file, _): &PdEndpoint| listed.contains(file.trim_end_matches(".json"));
+                requests.extend(SCHEDULER_CONFIGS.into_iter().filter(exists));
             }
             self.add_response(name, response);
         }

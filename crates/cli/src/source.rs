@@ -68,6 +68,19 @@ impl ScenarioSource {
     pub(crate) fn load_single_cluster(&self, release: Option<Release>) -> Result<SavedRun> {
         Ok(with_single_cluster(self.load()?, release))
     }
+
+    /// Starts to play `saved`, the run of this source. The short address of a cure names the moment
+    /// at which the cure begins. As in the lab, it plays on to the cure's end.
+    pub(crate) fn begin_playback(
+        &self,
+        saved: SavedRun,
+        until: Option<Millis>,
+    ) -> Result<Playback> {
+        let is_cure_address = saved.has_cure() && self.scenario.contains("cure=");
+        let mut playback = Playback::begin(saved, until)?;
+        playback.awaits_script |= is_cure_address && until.is_none();
+        Ok(playback)
+    }
 }
 
 /// Reduces a run to a single cluster: of this release, or else of its first one.
@@ -205,7 +218,7 @@ fn read_text(input: impl io::Read) -> Result<String> {
     let bytes = limited::read(input)?;
     let is_image = bytes.starts_with(b"\x89PNG") || bytes.starts_with(b"GIF89a");
     ensure!(!is_image, "it is an image, and holds no run. Open it in a browser");
-    cluster_files::decode(&bytes).context("the encoding is unknown; save the text as UTF-8")
+    Ok(limited::decode(&bytes)?)
 }
 
 /// Whether `name` stands for an existing file. An incident of that name comes first.

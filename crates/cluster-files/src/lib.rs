@@ -13,4 +13,5 @@ pub use cluster_snapshot::{
     TiflashProgress, errors, problem, topology,
 };
 pub use read::{Reader, decode, is_unprintable, to_printable};
+pub use text::Encoding;
 pub use write::write;

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
+use sim::tiup::TiupRole;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::errors::{KnownError, separate_store_zero};
@@ -12,7 +13,7 @@ use crate::topology::Topology;
 use crate::{LogMatch, LogMessage, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 8;
+pub(crate) const FORMAT_VERSION: u64 = 9;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -42,6 +43,8 @@ pub(crate) struct EndLine {
     pub(crate) pd_members: BTreeMap<String, bool>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) listed_pd_members: BTreeSet<String>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) pd_member_ids: BTreeMap<String, u64>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) unstarted_pd_members: BTreeSet<u64>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -78,11 +81,15 @@ pub(crate) struct StoredLogMatch {
     log_end_ms: Option<u64>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     details: Vec<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    has_survived_restart: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    role: Option<String>,
 }
 
 /// Each message with its stored name. Those about a store, Region or table get this ID. The common
 /// errors are not here: they are stored under their keys.
-fn named_messages(id: u64) -> [(&'static str, LogMessage); 34] {
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 35] {
     [
         ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
         ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
@@ -112,6 +119,7 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 34] {
         ("operator-timeout", LogMessage::OperatorTimeout(RegionId(id))),
         ("tombstone-kept", LogMessage::TombstoneKept(StoreId(id))),
         ("stays-offline", LogMessage::StaysOffline(StoreId(id))),
+        ("evicted-as-slow", LogMessage::EvictedAsSlow(StoreId(id))),
         ("tiflash-not-ready", LogMessage::TiflashNotReady(TableId(id))),
         ("voter-demoted", LogMessage::VoterDemoted(StoreId(id))),
         ("reachable-voter-demoted", LogMessage::ReachableVoterDemoted(StoreId(id))),
@@ -144,13 +152,25 @@ impl StoredLogMatch {
             None => KnownError::from_message(message).map(|error| error.key),
         };
         let message = name.expect("each message has a name").to_owned();
-        StoredLogMatch { message, id, file, count, since_ms, last_ms, log_end_ms, details }
+        StoredLogMatch {
+            message,
+            id,
+            file,
+            count,
+            since_ms,
+            last_ms,
+            log_end_ms,
+            details,
+            has_survived_restart: log_match.has_survived_restart,
+            role: log_match.role.map(|role| role.name().to_owned()),
+        }
     }
 
     /// `None` if the message's name is unknown.
     pub(crate) fn into_log_match(self) -> Option<LogMatch> {
-        let StoredLogMatch { message, id, file, count, since_ms, last_ms, log_end_ms, details } =
-            self;
+        let StoredLogMatch {
+            message, id, file, count, since_ms, last_ms, log_end_ms, details, ..
+        } = self;
         let message = match named_messages(id).into_iter().find(|(name, _)| *name == message) {
             Some((_, message)) => separate_store_zero(message),
             None => KnownError::from_key(&message)?.message(),
@@ -163,6 +183,8 @@ impl StoredLogMatch {
             last_ms,
             log_end_ms,
             details,
+            has_survived_restart: self.has_survived_restart,
+            role: TiupRole::ALL.into_iter().find(|role| Some(role.name()) == self.role.as_deref()),
             quote: None,
             frequent_errors: Vec::new(),
         })

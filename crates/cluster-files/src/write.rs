@@ -73,6 +73,7 @@ fn end_line(snapshot: &Snapshot) -> EndLine {
         settings: ParsedSettings::from_snapshot(snapshot),
         pd_members: snapshot.pd_members.clone(),
         listed_pd_members: snapshot.listed_pd_members.clone(),
+        pd_member_ids: snapshot.pd_member_ids.clone(),
         unstarted_pd_members: snapshot.unstarted_pd_members.clone(),
         shared_pd_addresses: snapshot.shared_pd_addresses.clone(),
         shows_pd_leader: snapshot.shows_pd_leader,
@@ -227,6 +228,7 @@ fn status_json(store: &Store) -> Value {
         "leader_count": store.leader_count,
         "region_count": store.region_count,
         "slow_score": store.slow_score,
+        "region_weight": store.region_weight_percent.map(|percent| percent as f64 / 100.0),
     })
 }
 

@@ -24,6 +24,8 @@ pub enum NextInput {
     Members,
     Stores,
     Regions,
+    Recovery,
+    TiflashReplicas,
     PdLog,
     TidbLog,
     TikvLog,
@@ -37,6 +39,9 @@ const DATA_LOCKED: &str = "pasted-data-locked";
 const TOOL_PANIC: &str = "pasted-tool-panic";
 const STORE_ZERO: &str = "pasted-store-zero";
 
+/// The error that a client gets for a write to a full store. client-go: `ErrTiKVDiskFull`.
+pub const DISK_FULL_MESSAGE: &str = "tikv disk full";
+
 const fn error(key: &'static str, words: &'static [&'static str], next: NextInput) -> KnownError {
     KnownError { key, phrases: words, next_input: Some(next) }
 }
@@ -47,7 +52,7 @@ const fn out_of_scope(key: &'static str, words: &'static [&'static str]) -> Know
 
 /// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
-static KNOWN_ERRORS: [KnownError; 25] = [
+static KNOWN_ERRORS: [KnownError; 29] = [
     error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"],
         NextInput::TikvLog),
     error("pasted-no-region-leader", &["build operator for region with no leader"],
@@ -76,6 +81,11 @@ static KNOWN_ERRORS: [KnownError; 25] = [
     error("pasted-pd-timeout", &["PD server timeout"], NextInput::Nodes),
     error("pasted-region-unavailable", &["Region is unavailable"], NextInput::Regions),
     error("pasted-tiflash-timeout", &["TiFlash server timeout"], NextInput::TiflashLog),
+    error("pasted-tikv-timeout", &["TiKV server timeout"], NextInput::Stores),
+    error("pasted-disk-full", &[DISK_FULL_MESSAGE], NextInput::Stores),
+    error("pasted-no-tiflash-replica", &["Please check tiflash replica"],
+        NextInput::TiflashReplicas),
+    error("pasted-recovering", &["region is being online unsafe recovered"], NextInput::Recovery),
     out_of_scope("outside-load", &["server is busy", "# Query_time:"]),
     out_of_scope("outside-tidb", &["Out Of Memory Quota", "Lost connection to MySQL server"]),
     out_of_scope("outside-backups", &["[BR:", "br backup", "br restore", "Welcome to Backup"]),

@@ -15,8 +15,10 @@ pub mod problem;
 mod content_kind;
 pub mod archive_limits;
 mod stored;
+mod placeholder;
 pub mod mask;
 
+pub use placeholder::{NEW_HOST, Placeholder};
 pub use problem::Problem;
 pub use sim::health::log::{LogMatch, LogMessage};
 pub use snapshot::{

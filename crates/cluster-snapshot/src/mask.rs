@@ -9,7 +9,7 @@ use sim::tiup::host_and_port;
 use sim::{StoreId, TableId};
 
 use crate::keys::{in_keyspace, keyspace_and_table};
-use crate::{LogMessage, Problem, Snapshot, Store};
+use crate::{LogMessage, Placeholder, Problem, Snapshot, Store};
 
 /// The words that PD and TiDB use in the IDs of rules and groups. Any other word is a user's.
 const SYSTEM_RULE_WORDS: [&str; 13] = [
@@ -34,11 +34,6 @@ const MIN_KEY_DIGITS: usize = 18;
 /// The bytes that stay of a key in a keyspace: `x`, the keyspace's ID, and the first byte in it.
 const KEYSPACE_PREFIX_BYTES: usize = 5;
 
-/// The placeholder for a store's address in a command, which obviously has to be replaced.
-pub fn address_placeholder(store: StoreId) -> String {
-    format!("ADDRESS_OF_STORE_{store}")
-}
-
 /// The masked address of each store, in the order of their IDs. Stores on one machine keep a
 /// common host, named after the first of them, since their labels may not show that.
 fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
@@ -49,10 +44,10 @@ fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
             && let Ok(port) = port.parse::<u16>()
         {
             let first_store = first_store_on.entry(host).or_insert(*id);
-            masked.push(format!("HOST_OF_STORE_{first_store}:{port}"));
+            masked.push(format!("{}:{port}", Placeholder::StoreHost(*first_store)));
         } else {
             // Without a valid `host:port`, there is no host to share.
-            masked.push(address_placeholder(*id));
+            masked.push(Placeholder::StoreAddress(*id).to_string());
         }
     }
     masked
@@ -60,11 +55,11 @@ fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
 
 /// The placeholder for each host. A store's machine is named after its first store. The others are
 /// numbered in their sorted order, as in `HOST_OF_PD_2` and `HOST_OF_NODE_1`.
-fn masked_hosts(snapshot: &Snapshot) -> BTreeMap<String, String> {
+fn masked_hosts(snapshot: &Snapshot) -> BTreeMap<String, Placeholder> {
     let host = |address: &String| host_and_port(address).0.to_owned();
     let mut masked = BTreeMap::new();
     for (id, store) in &snapshot.stores {
-        masked.entry(host(&store.meta.address)).or_insert_with(|| format!("HOST_OF_STORE_{id}"));
+        masked.entry(host(&store.meta.address)).or_insert(Placeholder::StoreHost(*id));
     }
 
     let members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
@@ -78,12 +73,14 @@ fn masked_hosts(snapshot: &Snapshot) -> BTreeMap<String, String> {
     let node_hosts =
         snapshot.nodes.keys().chain(snapshot.topology.nodes.keys()).map(host).collect();
 
-    for (role, mut hosts) in [("PD", pd_hosts), ("NODE", node_hosts)] {
+    let mut number_hosts = |mut hosts: BTreeSet<String>, placeholder: fn(u64) -> Placeholder| {
         hosts.retain(|host| !masked.contains_key(host));
         for (host, number) in hosts.into_iter().zip(1..) {
-            masked.insert(host, format!("HOST_OF_{role}_{number}"));
+            masked.insert(host, placeholder(number));
         }
-    }
+    };
+    number_hosts(pd_hosts, Placeholder::PdHost);
+    number_hosts(node_hosts, Placeholder::NodeHost);
     masked
 }
 
@@ -168,6 +165,8 @@ impl Snapshot {
         }
         self.pd_members = members;
         self.listed_pd_members = listed;
+        // A member's ID is a hash of its peer URL, from which its address could be guessed.
+        self.pd_member_ids.clear();
         self.pd_uses_tls = false;
         self.shared_pd_addresses = shared;
         self.nodes = nodes;
@@ -207,7 +206,7 @@ impl Snapshot {
         }
 
         for (id, id_in_name) in renames {
-            let mut name = format!("db.table_{id_in_name}");
+            let mut name = Placeholder::Table(id_in_name).to_string();
             if let Some(partition) = self.partitions.get_mut(&id) {
                 *partition = format!("partition_{id}");
                 name = format!("{name} {partition}");
@@ -224,7 +223,7 @@ impl Snapshot {
             let masked = if name.starts_with("scatter-range") { "scatter-range" } else { name };
             masked.to_owned()
         };
-        if let Some(names) = &mut self.schedulers {
+        for names in self.schedulers.iter_mut().chain(&mut self.paused_schedulers) {
             *names = names.iter().map(|name| mask(name)).collect();
         }
         for name in self.operators.iter_mut().flat_map(BTreeMap::values_mut) {

@@ -222,6 +222,8 @@ pub enum ExportFault {
     Error,
     /// Content in a form that is not read, such as a picture, XML, or rows without their header.
     OtherForm,
+    /// Text whose encoding changes in the middle, so that only its first part was read.
+    MixedEncodings,
 }
 
 /// Why an archive could not be read to its end.
@@ -272,6 +274,7 @@ impl Problem {
                 ExportFault::Cut => text!(lang, "input-export-cut", file),
                 ExportFault::Error => text!(lang, "input-export-error", file),
                 ExportFault::OtherForm => text!(lang, "input-export-other-form", file),
+                ExportFault::MixedEncodings => text!(lang, "input-export-mixed-encodings", file),
             },
             Problem::NoPeerStatus { count } => text!(lang, "input-no-marks", count),
             Problem::MissingRows { count } => text!(lang, "input-missing-rows", count),

@@ -31,6 +31,8 @@ pub struct Snapshot {
     pub pd_members: BTreeMap<String, bool>,
     /// The members of PD that were listed without their health, as `pd-ctl member` does.
     pub listed_pd_members: BTreeSet<String>,
+    /// The ID of each member of PD by its address, unless the files give several.
+    pub pd_member_ids: BTreeMap<String, u64>,
     /// The IDs of members of PD that were added and have never started. They have no address, and
     /// count for the majority all the same.
     pub unstarted_pd_members: BTreeSet<u64>,
@@ -103,6 +105,10 @@ pub struct Snapshot {
     pub schedulers: Option<BTreeSet<String>>,
     /// The stores of the evict-leader scheduler; empty if there is no such scheduler.
     pub evicted_stores: Option<BTreeSet<StoreId>>,
+    /// The output of `scheduler show --status paused`.
+    pub paused_schedulers: Option<BTreeSet<String>>,
+    /// The stores in the configuration of the evict-slow-store scheduler.
+    pub slow_evicted_stores: Option<BTreeSet<StoreId>>,
     /// The name of each running operator, such as `replace-rule-offline-peer`.
     pub operators: Option<BTreeMap<RegionId, String>>,
     /// The modeled messages in the logs, and the errors of tools, sorted.
@@ -160,6 +166,8 @@ pub struct Store {
     pub started_ms: Option<u64>,
     /// TiKV's measure of its disk's latency, from 1 to 100.
     pub slow_score: Option<u64>,
+    /// Its `region_weight` in percent, unless that is the default of 1.
+    pub region_weight_percent: Option<u64>,
     /// Whether it has not reported to PD's present leader, which then shows the capacity `0B`.
     pub is_unreported: bool,
     /// PD's `is_busy`: it is catching up on its logs after a start, or is overloaded.
@@ -184,6 +192,7 @@ impl Store {
             space: None,
             started_ms: None,
             slow_score: None,
+            region_weight_percent: None,
             is_unreported: false,
             is_busy: false,
         }

@@ -14,7 +14,7 @@ use self::RealCommand::{
     Console, Curl, Environment, Kubectl, Patch, PdCtl, Prune, Reload, ScaleIn, SetTiflashReplica,
     Ssh, StartOrStop, Sudo, Upgrade,
 };
-use self::Treatment::{Harmless, HarmlessFrom, HarmlessValues, Judged, Unjudged};
+use self::Treatment::{Harmless, HarmlessFrom, HarmlessValues, Judged, PartlyJudged, Unjudged};
 use self::ValueType::{ClusterName, Int, Name, OneOf, SemVer, Switch, Text, Uint};
 use crate::error::ParseError;
 use crate::flags::Flags;
@@ -68,6 +68,8 @@ pub enum ValueType {
 pub enum Treatment {
     /// The check of this name in `diagnosis/src/before` judges it.
     Judged(&'static str),
+    /// The named check judges only a part: a package's name, for example, but not its contents.
+    PartlyJudged(&'static str, Unseen),
     /// No value changes what the command does to the cluster. The row's comment says why.
     Harmless,
     /// A timeout in seconds, which is harmless unless it is shorter than this default.
@@ -75,6 +77,17 @@ pub enum Treatment {
     HarmlessValues(&'static [&'static str]),
     /// No check knows its effect.
     Unjudged,
+}
+
+/// The part of an argument that cannot be checked from the cluster's files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Unseen {
+    Package,
+    ReleaseNotes,
+    /// TiFlash supports neither temporary tables nor all character sets.
+    TableDefinition,
+    /// Whether this version of a component of TiUP was ever published.
+    ToolVersion,
 }
 
 /// A row of [`ARGUMENTS`].
@@ -110,7 +123,8 @@ const MAX_TIMEOUT_S: u64 = i64::MAX as u64 / 1_000_000_000;
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub static ARGUMENTS: &[ArgumentSpec] = &[
     // Where TiUP's versions differ, as in `prune`, the checks assume the worse behavior.
-    row(TIUP_COMMANDS, "cluster:VERSION", SemVer, Harmless, "cluster/main.go"),
+    row(TIUP_COMMANDS, "cluster:VERSION", SemVer,
+        PartlyJudged("check_tool_version", Unseen::ToolVersion), "cluster/main.go"),
     row(TIUP_COMMANDS, "NAME", ClusterName, Judged("check_cluster_name"),
         "cluster/command/root.go"),
     // It only answers TiUP's questions.
@@ -136,16 +150,18 @@ pub static ARGUMENTS: &[ArgumentSpec] = &[
         "cluster/command/upgrade.go"),
     // TiUP then restarts nodes with a configuration that their program has rejected.
     row(&[Reload, Upgrade], "--ignore-config-check", Switch, Unjudged, "cluster/command/reload.go"),
-    row(&[Upgrade], "VERSION", SemVer, Judged("check_version"), "cluster/command/upgrade.go"),
+    row(&[Upgrade], "VERSION", SemVer, PartlyJudged("check_upgrade", Unseen::ReleaseNotes),
+        "cluster/command/upgrade.go"),
     // It only permits a downgrade, which is unsafe with or without it.
     row(&[Upgrade], "--ignore-version-check", Switch, Harmless, "cluster/command/upgrade.go"),
-    // A bad package stops only one node: TiUP gives up at the first that does not start.
-    row(&[Patch], "PACKAGE", Name, Harmless, "cluster/command/patch.go"),
+    row(&[Patch], "PACKAGE", Name, PartlyJudged("check_package", Unseen::Package),
+        "cluster/command/patch.go"),
     // It affects only later scale-outs.
     row(&[Patch], "--overwrite", Switch, Harmless, "cluster/command/patch.go"),
 
     // Every version of pd-ctl sends the same request, but `tiup ctl` refuses to run without one.
-    row(&[PdCtl], "ctl:VERSION", SemVer, Harmless, "ctl/main.go"),
+    row(&[PdCtl], "ctl:VERSION", SemVer, PartlyJudged("check_tool_version", Unseen::ToolVersion),
+        "ctl/main.go"),
     row(&[PdCtl], "--pd|-u", Text, Judged("check_pd_urls"), "pdctl/ctl.go"),
     // Certificates only decide whether the request reaches PD.
     row(&[PdCtl], "--cacert|--cert|--key", Text, Harmless, "pdctl/ctl.go"),
@@ -177,7 +193,8 @@ pub static ARGUMENTS: &[ArgumentSpec] = &[
     // A user before the host does not change which machine reboots.
     row(&[Ssh, Console], "HOST", Name, Judged("check_nodes"), "ssh(1)"),
     row(&[Console], "STORES", Name, Judged("check_nodes"), "docs/console.md"),
-    row(&[SetTiflashReplica], "TABLE", Name, Judged("check_set_replica"), "TiDB: parser.y"),
+    row(&[SetTiflashReplica], "TABLE", Name,
+        PartlyJudged("check_set_replica", Unseen::TableDefinition), "TiDB: parser.y"),
     row(&[SetTiflashReplica], "COUNT", Uint, Judged("check_set_replica"), "TiDB: parser.y"),
     row(&[SetTiflashReplica], "LABELS", Text, Judged("check_set_replica"), "TiDB: parser.y"),
 
@@ -265,7 +282,7 @@ impl GivenArgument {
         }
 
         match treatment {
-            Judged(_) | Harmless => ArgumentStatus::Covered,
+            Judged(_) | PartlyJudged(..) | Harmless => ArgumentStatus::Covered,
             HarmlessValues(values) if values.contains(&value) => ArgumentStatus::Covered,
             HarmlessFrom(default) => match parse_go_uint(value) {
                 Some(seconds) if seconds < default => ArgumentStatus::ShortTimeout(default),

@@ -89,7 +89,11 @@ fn parse_line(line: &str, arguments: &mut Vec<GivenArgument>) -> Result<Invocati
         return Err(words.error_at_end(Problem::Empty));
     }
     if tables::is_sql(&words) {
-        return tables::parse_real_tiflash_replica(&words);
+        let invocation = tables::parse_real_tiflash_replica(&words)?;
+        if let Invocation::SetTiflashReplica { table, .. } = &invocation {
+            arguments.push(RealCommand::SetTiflashReplica.given("TABLE", table));
+        }
+        return Ok(invocation);
     }
     crate::check_hyphens(&words)?;
 

@@ -21,7 +21,8 @@ use sim::tidb::PROGRESS_FULL;
 use sim::{PeerId, Release, ScheduleConfig, StoreId, TableId};
 
 use crate::RecoveryProgress;
-use crate::findings::{balancing, contradictions, down_nodes, given_up, key_gaps};
+use crate::findings::member_lists::MemberDifferences;
+use crate::findings::{balancing, contradictions, down_nodes, given_up, key_gaps, slow_eviction};
 use crate::recovery::tables::TableIds;
 use cluster_snapshot::{Problem, Snapshot, Store};
 
@@ -82,6 +83,9 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         do_settings_disagree: !contradictions::disagreeing_settings(snapshot).is_empty(),
         leftover_tiflash_rules: contradictions::leftover_tiflash_rules(snapshot),
         stores_left_empty: balancing::stores_left_empty(snapshot),
+        // It takes a second sample to show this.
+        stores_with_stuck_work: Vec::new(),
+        do_pd_members_differ: MemberDifferences::from_snapshot(snapshot).may_any_run(),
         has_no_regions: has_no_regions(snapshot),
         regions: region_facts(snapshot),
         knows_regions: snapshot.is_complete(),
@@ -421,6 +425,8 @@ fn scheduling_facts(snapshot: &Snapshot) -> SchedulingFacts {
         has_evict_leader: is_eviction_listed.max(is_eviction_configured),
         evicted_stores: snapshot.evicted_stores.iter().flatten().copied().collect(),
         missing_balancers: balancing::missing_balancers(snapshot),
+        paused_schedulers: snapshot.paused_schedulers.iter().flatten().cloned().collect(),
+        slow_evicted_stores: slow_eviction::evicted_stores(snapshot),
     }
 }
 

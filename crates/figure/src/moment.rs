@@ -10,7 +10,7 @@ use yew::{Html, classes, html};
 use crate::drawing::{self, Drawing, SceneView};
 use crate::slides::rows_by_line;
 use crate::story::{Moment, Story};
-use crate::terms::Glossary;
+use crate::terms::{Glossary, with_code};
 
 /// The size that a static scene is laid out for. A page contains the scene in every format, and its
 /// style sheet shows one that fits without being scaled down.
@@ -95,7 +95,7 @@ pub fn moment_section(
     let lang = glossary.lang;
     html! {
         <section class="moment" id={id.to_owned()} aria-labelledby={title_id.clone()}>
-            <h2 id={title_id}>{ moment.title.get(lang) }</h2>
+            <h2 id={title_id}>{ with_code(moment.title.get(lang)) }</h2>
             <p class="say">{ glossary.link_text_with_code(&moment.sentence(lang)) }</p>
             { scenes(moment, scene_size, interactive, lang) }
             { procedure.unwrap_or_default() }

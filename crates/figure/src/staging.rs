@@ -159,7 +159,11 @@ pub fn panel_heading(
     // Not every pair of releases is a bug and its fix. It is one if the scenario has `expect` lines
     // for them, or if it is the playground or a tour. Only those two have a warm-up.
     let is_playground_or_tour = scenario.warm_up_end().is_some();
-    let has_bug = !scenario.expectations.is_empty() || is_playground_or_tour;
+    // A search can find a harm that only the newer release has. The older one is not "fixed".
+    let is_found_in_newer =
+        scenario.id.starts_with(scenario::FINDING_ID_PREFIX) && !scenario.releases.is_sorted();
+    let has_bug =
+        !is_found_in_newer && (!scenario.expectations.is_empty() || is_playground_or_tour);
     let stated_outcome = spec.and_then(|spec| spec.outcome.as_ref());
     let role = match (stated_outcome, scenario.releases.pair()) {
         (Some((_, outcome)), _) => outcome.get(lang),

@@ -152,8 +152,10 @@ impl Story {
         let start_address = addresses.remove(0);
 
         clear_redundant_causes(&mut moments);
-        // The answers come from the first release, so they would mislead if the releases differ.
-        if moments.iter().any(|moment| moment.panels.len() > 1) {
+        // Only a talk has the answers of both releases. Those of the first alone would mislead.
+        if scenario.layout != StoryLayout::Talk
+            && moments.iter().any(|moment| moment.panels.len() > 1)
+        {
             for moment in &mut moments {
                 moment.procedure.remove_answers();
             }

@@ -57,9 +57,11 @@ pub struct Glossary {
 }
 
 impl Glossary {
-    /// Renders a sentence, with its first two distinct terms as links.
+    /// Renders a sentence, with its first two distinct terms as links. Parts in backquotes become
+    /// code.
     pub fn link_sentence(&self, sentence: &str) -> Html {
-        self.link_terms(sentence, 2, &mut Vec::new())
+        let mut linked = Vec::new();
+        render_with_code(sentence, |part| self.link_terms(part, 2, &mut linked))
     }
 
     /// Renders a longer text, with a link at the first use of each term. Parts in backquotes

@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use cluster_snapshot::NEW_HOST;
 use diagnosis::Report;
-use diagnosis::cure::commands::{NEW_HOST, PlannedCommand};
+use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::play::{StepTranslator, Translation};
 use diagnosis::findings::{CodeTraits, Cure};

@@ -61,3 +61,6 @@ pub use run::{
 pub use run::{
     AttemptSettler, Blame, Harm, PdSettings, StartMismatch, changes_cluster, holds, measure_value,
 };
+
+/// The start of the ID of each scenario that a search writes.
+pub const FINDING_ID_PREFIX: &str = "found-";

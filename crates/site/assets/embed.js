@@ -1,16 +1,26 @@
-// For a page of documentation: a picture that links to an incident becomes its story, and a link to
+// For a page of documentation: a picture that links to a story becomes that story, and a link to
 // live.html becomes a live cluster, as soon as it is in view. Without this script both stay links.
 "use strict";
 (() => {
   const frames = [];
   // `data-release="8.5"` on the script's element: the release that the documentation is for.
   const { release } = document.currentScript.dataset;
-  const { origin } = new URL(document.currentScript.src || location);
+  const { origin, href: scriptFolder } = new URL(".", document.currentScript.src || location);
   // A link within a sentence stays a link.
   const isLive = (link) =>
     link.origin === origin &&
     /\/live(\/[^/]+)?\.html$/.test(link.pathname) &&
     (link.querySelector("img") || link.closest("p")?.textContent.trim() === link.textContent.trim());
+  /**
+   * Whether a picture links to a story's page for frames. Other sites have a folder `embed` too, so
+   * the page has to be beside this script, or the picture has to come from its `../pictures/`.
+   * @param {HTMLImageElement} picture
+   * @returns {boolean}
+   */
+  const linksToEmbed = ({ parentElement: link, src }) =>
+    /\/embed\/[^/]+\.html$/.test(link.pathname) &&
+    (["embed/", "zh/embed/"].some((folder) => link.href.startsWith(scriptFolder + folder)) ||
+      src.startsWith(new URL("../pictures/", link.href).href));
   // Tools name their dark themes as they like, but on each of them the letters are light.
   const theme = (frame) => {
     const [red, green, blue] = getComputedStyle(frame).color.match(/[\d.]+/g).map(Number);
@@ -54,6 +64,7 @@
   addEventListener("resize", () => frames.forEach(fit));
   const show = (shown) => {
     const link = shown.closest("a");
+    const isStory = !isLive(link);
     const frame = document.createElement("iframe");
     const width = link.parentElement.clientWidth;
     // The page's own rules for frames must not reach this one.
@@ -77,7 +88,7 @@
       address.hash = "";
     }
     address.searchParams.set("theme", theme(frame));
-    if (release && address.pathname !== link.pathname) address.searchParams.set("release", release);
+    if (release && isStory) address.searchParams.set("release", release);
     frame.src = address;
     adopt(frame);
   };
@@ -91,6 +102,9 @@
   // Some tools change pages without loading them, and all let readers change the theme.
   const update = () => {
     document.querySelectorAll('a[href*="incidents/"] > img').forEach((picture) => seen.observe(picture));
+    for (const picture of document.querySelectorAll('a[href*="embed/"] > img')) {
+      if (linksToEmbed(picture)) seen.observe(picture);
+    }
     for (const link of document.querySelectorAll('a[href*="live.html"], a[href*="live/"]')) {
       if (isLive(link)) seen.observe(link.querySelector("img") ?? link);
     }

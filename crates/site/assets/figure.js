@@ -351,7 +351,8 @@ const begin = () => {
     if (side !== undefined && isComparison) {
       const note = Object.assign(document.createElement("p"), { className: "your-release" });
       const like = story.dataset.sides.split("|")[side];
-      note.textContent = document.body.dataset.like.replace("%1", asked.get("release")).replace("%2", like);
+      const lineNote = JSON.parse(story.dataset.lineNotes)[asked.get("release").replace(/^v/, "")];
+      note.textContent = lineNote ?? document.body.dataset.like.replace("%1", asked.get("release")).replace("%2", like);
       story.dataset.side = side;
       headline.before(note);
     }

@@ -1,5 +1,5 @@
 // A picture is one stop of the Tab key, and the arrow keys move between its parts. This holds for
-// live and static pictures alike. Only the first part has `tabindex="0"`.
+// live and static pictures alike. Only one part has `tabindex="0"`.
 "use strict";
 (() => {
   /** @typedef {{ x: number, y: number }} Vector */
@@ -51,8 +51,8 @@
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const parts = [...(target.ownerSVGElement?.querySelectorAll(PARTS) ?? [])].filter((part) => part instanceof SVGElement);
 
-    // The browser then goes back from the first part, and so leaves the picture.
-    if (key === "Tab" && event.shiftKey) parts[0].focus({ preventScroll: true });
+    // The browser then goes on from the picture's only stop, and so leaves the picture.
+    if (key === "Tab") parts.find((part) => part.tabIndex === 0)?.focus({ preventScroll: true });
 
     const direction = DIRECTIONS[key];
     if (!direction) return;

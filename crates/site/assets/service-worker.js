@@ -168,13 +168,29 @@ const openUnkeptPage = async (request, page) => {
 };
 
 /**
+ * Answers with a kept page. Like a host, it first redirects `lab` to `lab/`, because the page's
+ * addresses are relative to its folder.
+ * @param {Request} request
+ * @param {string} page
+ * @returns {Promise<Response | undefined>}
+ */
+const openKeptPage = async (request, page) => {
+  const kept = await caches.match(ROOT + page, { cacheName: CACHE }).catch(() => undefined);
+  const address = new URL(request.url);
+  const lacksSlash = `${address.origin}${address.pathname}/index.html` === ROOT + page;
+  if (!kept || !lacksSlash) return kept;
+  address.pathname += "/";
+  return Response.redirect(address);
+};
+
+/**
  * Answers with the host's current page, or with the kept one if the host fails or stalls.
  * @param {Request} request
  * @param {string} page
  * @returns {Promise<Response>}
  */
 const openPage = async (request, page) => {
-  const kept = await caches.match(ROOT + page, { cacheName: CACHE }).catch(() => undefined);
+  const kept = await openKeptPage(request, page);
   if (!kept) return openUnkeptPage(request, page);
   // A page from the HTTP cache may name assets that an update has removed.
   const complete = fetch(request, { cache: "no-cache" }).then(async (response) => {

@@ -57,6 +57,8 @@ addEventListener("DOMContentLoaded", () => {
    * @type {{ opener: HTMLElement | SVGElement, isByPointer: boolean, touched: Set<string>, timer: number, words: [Element, Node[]][] } | null}
    */
   let live = null;
+  /** @type {HTMLElement | SVGElement | null} The control that got the focus back after the last takeover. */
+  let returnedTo = null;
 
   /** The page is not at rest while a step is due, or its frame loads or replays. */
   const updateBusy = () => story.toggleAttribute("data-busy", isStepDue || (frame !== null && !isReady && !hasFailed));
@@ -94,6 +96,15 @@ addEventListener("DOMContentLoaded", () => {
     frame.style.height = `${own.height + below}px`;
     frame.style.setProperty("--below", `${below}px`);
     tell(`size ${scene.dataset.size} ${below}`);
+    tell({ isPresented: live !== null && story.matches(".on-stage") });
+  };
+
+  /** Moves the keyboard focus from the frame back to the story. */
+  const takeFocusFromFrame = () => {
+    if (!frame || document.activeElement !== frame) return;
+    frame.blur();
+    window.focus();
+    if (!live) returnedTo?.focus({ preventScroll: true });
   };
 
   /** Covers the shown step's picture, which is its result, with the picture before the step. */
@@ -255,6 +266,7 @@ addEventListener("DOMContentLoaded", () => {
     opener.focus({ preventScroll: true });
     // After a click in the picture, the arrow keys go on turning the pages.
     if (isByPointer && opener instanceof SVGElement) opener.blur();
+    returnedTo = document.activeElement === opener ? opener : null;
     prepare();
   };
 
@@ -312,15 +324,25 @@ addEventListener("DOMContentLoaded", () => {
     else if (event.data.wantsResult && isPlaying()) complete(event);
   });
 
+  // A menu or a dialog that closes in the hidden frame moves the focus there, although the frame is
+  // inert. A presentation remote would then reach nothing.
+  addEventListener("blur", () => {
+    setTimeout(() => {
+      if (!live) takeFocusFromFrame();
+    });
+  });
+
   // The key that returns must not also turn the page, so this listener captures it.
   addEventListener("keydown", (event) => {
+    // On a blank screen, any key only brings the picture back.
+    if (story.matches(".black")) return;
     if (!live && ["ArrowRight", "PageDown"].includes(event.key)) {
       if (isPlaying() || isStagePlaying) return complete(event);
       setTimeout(prepare);
     }
     const isTyping = event.target instanceof Element && event.target.matches("input, textarea, select");
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
-    if (event.key.toLowerCase() === "r" && !isTyping && !hasModifier && !story.matches(".black")) replay();
+    if (event.key.toLowerCase() === "r" && !isTyping && !hasModifier) replay();
     if (!live || !["Escape", "PageUp", "PageDown"].includes(event.key)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -346,6 +368,9 @@ addEventListener("DOMContentLoaded", () => {
       if (live) reveal();
     } else if (data === "back") {
       stop();
+    } else if (data === "blank") {
+      takeFocusFromFrame();
+      story.classList.add("black");
     } else if (data.startsWith("now\n")) {
       showPhase(data.split("\n").slice(1));
     } else if (data.startsWith("say\n")) {

@@ -229,6 +229,8 @@ impl Poster {
             open_region: scene.region(),
             action: None,
             view_before_action: None,
+            shown_tables: &[],
+            symptom: None,
             allows_advice: scenario.exercise.is_none(),
             has_met_goals: false,
         };

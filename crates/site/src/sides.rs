@@ -15,6 +15,7 @@ use scenario::{SavedRun, Scenario, library};
 use serde_json::json;
 use sim::release::ReleaseMatch;
 use sim::{Release, Version};
+use text::{Lang, text};
 
 /// The comparison of each incident, after a line with its ID.
 const TABLE: &str = include_str!("../sides.txt");
@@ -100,16 +101,50 @@ pub fn is_like_second(
 /// shows first, or `null` for neither. A series such as `8.5` stands for its newest patch release.
 pub(crate) fn sides_json(scenario: &Scenario, comparison: &Comparison) -> String {
     let mut indexes = BTreeMap::new();
-    let question = comparison.question(scenario);
-    for release in Release::ALL {
-        let pair = scenario.releases.pair();
-        let index = u8::from(pair.is_some_and(|pair| is_like_second(comparison, pair, release)));
-        // A release whose fix was reverted ends this run well, but is like neither side.
-        let index =
-            if question.answer(release) == ReleaseAnswer::Reverted { None } else { Some(index) };
+    for (release, index) in release_sides(scenario, comparison) {
         indexes.extend(release_names(release).into_iter().map(|name| (name, index)));
     }
     json!(indexes).to_string()
+}
+
+/// The JSON for `data-line-notes`: a note for each series, such as `8.5`, that has patch releases
+/// on both sides. The side of its newest patch alone would reassure readers who are affected.
+pub(crate) fn line_notes_json(scenario: &Scenario, comparison: &Comparison, lang: Lang) -> String {
+    let mut patches_by_line: BTreeMap<String, Vec<(Release, usize)>> = BTreeMap::new();
+    for (release, side) in release_sides(scenario, comparison) {
+        if let (Some(version), Some(side)) = (Version::parse_plain(release.name()), side) {
+            patches_by_line.entry(version.line_name()).or_default().push((release, side));
+        }
+    }
+
+    let has_fix = comparison.fix(scenario).is_some();
+    let mut notes = BTreeMap::new();
+    for (line, patches) in &patches_by_line {
+        let stretches = patches.chunk_by(|(_, side), (_, next_side)| side == next_side);
+        let Some(&[(patch, side), ..]) = stretches.skip(1).last() else { continue };
+        let note = if has_fix && side == 1 {
+            text!(lang, "figure-line-fixed", line, patch)
+        } else {
+            let release = figure::release_label_in(scenario, scenario.releases[side], lang);
+            text!(lang, "figure-line-changes", line, patch, release)
+        };
+        notes.insert(line, note);
+    }
+    json!(notes).to_string()
+}
+
+/// Each release, oldest first, with the index of the side that it behaves like.
+fn release_sides(scenario: &Scenario, comparison: &Comparison) -> Vec<(Release, Option<usize>)> {
+    let question = comparison.question(scenario);
+    let pair = scenario.releases.pair();
+    let side = |release| {
+        // A release whose fix was reverted ends this run well, but is like neither side.
+        if question.answer(release) == ReleaseAnswer::Reverted {
+            return None;
+        }
+        Some(usize::from(pair.is_some_and(|pair| is_like_second(comparison, pair, release))))
+    };
+    Release::ALL.into_iter().map(|release| (release, side(release))).collect()
 }
 
 /// The names that select a release: its own, those of the following patch releases that behave the
@@ -129,6 +164,24 @@ fn release_names(release: Release) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_series_with_both_outcomes_names_the_patch_with_the_fix() {
+        for (id, line, patch) in [
+            ("tikv-18440", "8.5", Some("8.5.5")),
+            ("tikv-18197", "7.5", Some("7.5.7")),
+            ("tikv-18197", "8.1", None),
+            ("tikv-19980", "8.5", Some("8.5.8")),
+            ("tikv-17875", "8.5", None),
+        ] {
+            let story = library::load(id).expect("it is in the library");
+            let json = line_notes_json(&story, &comparison_for(&story), Lang::En);
+            let notes: BTreeMap<String, String> = serde_json::from_str(&json).expect("it is JSON");
+            let expected = patch
+                .map(|patch| format!("In your release, {line}, this is fixed from {patch} on."));
+            assert_eq!(notes.get(line), expected.as_ref(), "{id}");
+        }
+    }
 
     #[test]
     fn a_release_whose_fix_was_taken_back_is_like_neither_side() {

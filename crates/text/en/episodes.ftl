@@ -179,6 +179,70 @@ compared-unreported = { $count ->
     [one] your app waits for Region { $region } to report to PD
    *[other] your app waits for { $count } Regions to report to PD
 }
+compared-rejected = PD rejects the reports of Region { $region }, so your app cannot find its leader
+compared-writes-work = writes go on
+compared-analytics-work = writes and analytics work
+
+## What has become of an incident's symptom: the answer, and then what is left of it
+
+symptom-answer = { $answer } { $details }
+symptom-gone = The problem is gone.
+symptom-gone-with-loss = The problem is gone, but so is the data of some Regions.
+symptom-only-on-record = The problem remains only on record: every Region takes writes again.
+symptom-smaller = The problem is smaller.
+symptom-stays = The problem remains.
+symptom-stays-so-far = The problem remains so far.
+symptom-tiflash = { $percent ->
+    [0] TiFlash cannot serve { $tables }
+    [100] TiFlash serves { $tables }
+   *[other] TiFlash has only { $percent }% of { $tables }
+}
+symptom-unavailable = { $count ->
+    [0] every Region takes writes
+    [one] one Region takes no writes
+   *[other] { $count } Regions take no writes
+}
+symptom-records = { $count ->
+    [0] PD lists every Region correctly
+    [one] PD has no correct record of one Region
+   *[other] PD has no correct record of { $count } Regions
+}
+symptom-lookups = { $count ->
+    [0] no lookup fails any more, so the count has stopped growing
+    [one] { $stores } still asks for the address of { $targets }
+   *[other] { $stores } still ask for the address of { $targets }
+}
+symptom-askers-stopped = { $count ->
+    [one] the lookups have ended, but only because { $stores } is stopped
+   *[other] the lookups have ended, but only because { $stores } are stopped
+}
+symptom-recovery-running = the recovery has not ended
+symptom-recovery-failed = the last recovery has failed
+symptom-offline = { $store } is still Offline
+symptom-up = PD lists { $store } as Up again
+symptom-lagging = { $count ->
+    [0] no replica waits for its snapshot any more
+    [one] one replica on { $stores } is still behind
+   *[other] { $count } replicas on { $stores } are still behind
+}
+
+## Why a symptom stays
+
+obstacle-dead-learner = { $clause }, because PD still counts a dead learner on { $store }
+obstacle-old-learners = { $clause }, because old learners on { $store } block the new one
+obstacle-earlier-move = { $clause }, because PD first waits for a move to { $store }
+obstacle-blacklist = { $clause }. Only a restart clears a blacklist, and { $from } still blacklists { $to }
+obstacle-tombstone = { $clause }. A majority needs { $store }, which is a Tombstone and cannot start
+obstacle-no-majority = { $clause }, for lack of a majority
+obstacle-stored-region = { $clause }: it rejects the leader's reports in favor of its stored Region { $region }
+obstacle-retries = { $clause }, because a store retries until it restarts
+obstacle-stopped-reporter = { $clause }, because it waits for { $store }, which is stopped
+obstacle-awaited-learner = { $clause }, because a forced leader needs the dead learner on { $store }
+obstacle-silent-reporter = { $clause }, because { $store } has not reported
+obstacle-old-result = { $clause }, and PD keeps that result
+obstacle-no-spare-store = { $clause }, because no other store of its kind can take its replicas
+obstacle-canceled-snapshots = { $clause }, because the leader keeps canceling snapshots
+obstacle-stopped-store = { $clause }, because { $store } is stopped
 
 ## Sentences for actions without stages of their own
 episode-unharmed = Each Region has a leader and all its replicas.
@@ -411,6 +475,8 @@ episode-gets-learners-when = PD gives a TiFlash store replicas when a table asks
 episode-needed-but-unused = PD has not begun to add the missing replicas there.
 episode-moving-to = PD is moving replicas to { $stores }
 episode-adding-on = PD is adding the missing replicas on { $stores }
+episode-adding-others-on = PD is adding the missing replicas on { $stores }, for other Regions
+episode-balanced-and-waits = PD evened out the stores, and still waits for { $store }
 episode-scale-in-finished = { $store } is empty now, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
 episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
 episode-only-balances = So far PD moves only a few replicas, to even out the stores. It replaces all those on { $store } once that store is Down.
@@ -669,6 +735,7 @@ elsewhere-no-writes = { $count ->
    *[other] { $count } other Regions take no writes.
 }
 elsewhere-dead-learner = Region { $region } lists a dead learner.
+elsewhere-in-each-release = In each release, other Regions take no writes.
 elsewhere-show = Show Region { $region }
 
 ## The large value after an action has made writes or queries fail

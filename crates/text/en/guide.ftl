@@ -80,6 +80,7 @@ reason-no-majority = no majority
 reason-no-leader = no leader
 reason-gap = Region missing
 reason-unreported = PD lacks reports
+reason-rejected = reports rejected
 reason-disk-full = disk full
 reason-low-space = low disk space
 reason-given-up = old store runs
@@ -104,6 +105,8 @@ reason-crashed = a store crashed
 reason-halted = PD is halted
 reason-limit-zero = a PD limit is 0
 reason-evicted = leaders evicted
+reason-members-differ = PD nodes differ
+reason-stuck = copying is stuck
 
 ## The headline
 
@@ -207,7 +210,7 @@ now-election = No write succeeds without a leader. A follower asks for votes onc
 now-first-write = The outage is over for your app only when one of its writes is confirmed. It keeps trying.
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
-now-pd-silent = Raft goes on without PD. But writes and most reads need a timestamp from PD, and only PD repairs Regions.
+now-pd-silent = Writes and most reads need a timestamp from PD, and only PD repairs Regions. Raft itself goes on in every Region.
 now-pd-silent-too = Writes and most reads need a timestamp from PD, and only PD repairs Regions.
 now-collect = PD marks the failed stores as Tombstone (removed for good), and asks the others which replicas they have.
 now-collect-detected = PD asks the stores that it knows which replicas they have. Unknown and removed stores count as failed.
@@ -264,6 +267,7 @@ choice-start-pd = Start PD
 choice-stop-pd = Stop PD
 choice-stop-pd-member = Stop { $member }
 choice-recover = Run unsafe recovery
+choice-upgrade-and-recover = Upgrade, then recover
 choice-tiflash-for = { $count ->
     [one] Set { $count } TiFlash replica for { $tables }
    *[other] Set { $count } TiFlash replicas for { $tables }
@@ -293,6 +297,8 @@ experiment-stop-tiflash-question = Do analytics go on?
 experiment-fill-disk = Fill the disk of { $store }
 experiment-fill-disk-question = Can a store be Up and refuse writes?
 experiment-stop-pd-question = Does the cluster need its scheduler to write?
+experiment-forget-store = Stop { $store }, and make PD forget it
+experiment-forget-store-question = How do stores find each other's addresses?
 experiment-lose-majority-question = What is left without a majority?
 experiment-tried = ✓ Tried
 disabled-store-stopped = The store is stopped.
@@ -304,6 +310,7 @@ disabled-disk-filled = The disk is already filled.
 disabled-pd-silent = PD does not respond.
 disabled-no-leader = The Region has no working leader.
 disabled-no-majority = The Region has already lost its majority.
+disabled-no-spare-voter = The Region would lose its majority.
 disabled-replica-absent = This replica is not running.
 disabled-last-member = It is the last member of its Region.
 disabled-few-tiflash = Each replica needs a TiFlash store of its own, and too few are in service.
@@ -411,6 +418,7 @@ choice-reset-tiflash-with-wait = Set 0 TiFlash replicas, wait, set them again
 choice-resume-scheduling = Resume scheduling
 choice-give-up = Give up { $stores }
 choice-cure = Repair: { $finding }
+choice-in-release = { $action } (only { $release })
 
 ## The view of a scene
 

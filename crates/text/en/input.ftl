@@ -14,6 +14,7 @@ input-exponent = { $place }: an ID or key has an exponent, as a spreadsheet writ
 input-garbled = { $place }: the name of a table has an unknown encoding or a control character, so no command names that table. Save the result as UTF-8
 input-export-empty = { $file } is empty, so its command has probably failed. Save it again, or leave it out
 input-export-cut = { $file } is cut off. Save it again
+input-export-mixed-encodings = { $file } changes its encoding in the middle, so the rest was not read. `>>` in Windows PowerShell can cause that. Save each output in a file of its own
 input-export-error = { $file } contains an error message instead of the command’s output. Save it again, or leave it out
 input-export-other-form = { $file } has the name of a known export, but nothing in it can be read. Save the command’s output as plain text with `>`, and include the header of an SQL result. Or leave the file out
 input-scale-in-ended = The scale-in of these stores ended while the files were saved: { $stores }. They count as Offline here, since the list of Regions is older. Save the files again
@@ -27,7 +28,7 @@ input-missing-rows = { $count ->
    *[other] The stores have { $count } peers more than `tikv_region_peers` has rows. The result is cut off or filtered, or the cluster changed between the queries. Run both queries again
 }
 input-unchecked-rows = The stores were given without `REGION_COUNT`, so nothing shows whether `tikv_region_peers` has all its rows. Select all columns of `tikv_store_status`
-input-filtered-stores = The command above the list of stores filters it, so stores may be missing. Add the whole output of `pd-ctl store`
+input-filtered-stores = The command above the list of stores may have left some out. Add the whole output of `pd-ctl store`
 input-regions-differ = These Regions were described more than once, with different peers: { $regions }. Only one description is used
 input-keyspaces = { $count ->
     [one] One Region belongs to a keyspace, and other tables belong to none. Table IDs repeat across keyspaces, so its table is shown by keyspace and ID

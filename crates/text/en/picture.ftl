@@ -320,6 +320,7 @@ picture-link-slow-short = slow
 
 picture-tables = { $count } tables
 picture-no-table = other data
+picture-table-and-other = { $table } + other
 picture-writes = Writes
 picture-writes-to = Writes to { $table }
 picture-writes-to-region = Writes to Region { $region }
@@ -376,6 +377,13 @@ picture-cache-given-up = given up
 picture-cache-stale = { $host }, outdated
 picture-cache-stale-short = old
 picture-cache-dialing = { $host }, no answer
+picture-cache-no-answer = no answer
+picture-cache-silent = silent
+picture-cache-outdated = outdated
+picture-cache-failed = failed
+picture-cache-failed-retry = failed, { $retry }
+picture-cache-origin = from PD, valid 60 s
+picture-cache-origin-short = from PD
 picture-where = Where is store { $store }?
 picture-where-short = Where is { $store }?
 picture-not-found = Not found
@@ -383,7 +391,7 @@ picture-was-not-found = Was not found
 picture-no-answer = No answer
 picture-answered-once = { $answer }: { $state }
 picture-answered-times = { $answer }, { $count } times
-picture-log-for-store = for { $store }: { $repeats }
+picture-log-of-store = store { $from } about { $to }: { $repeats }
 picture-log-repeats = { $count ->
     [one] once
    *[other] { $count } times

@@ -37,6 +37,7 @@ hunt-shrinking-how = The simulator checks that this is no luck, and leaves out e
 hunt-found = The simulator found a difference by itself.
 hunt-found-issue = The simulator found { $issue } by itself.
 hunt-found-how = It tried random failures on both releases, then left out every step that was not needed.
+hunt-other-case = This case comes from random failures, not from the story. It harms { $release }.
 hunt-nothing = No difference in { $count } tries.
 hunt-nothing-how = That does not show that { $a } and { $b } are alike. The next search tries other failures.
 hunt-failed = The search could not start.

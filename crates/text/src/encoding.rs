@@ -14,9 +14,14 @@ pub enum Encoding {
 }
 
 impl Encoding {
-    /// Detects the encoding of a whole file.
-    pub fn detect(bytes: &[u8]) -> Encoding {
-        Encoding::utf16(bytes).unwrap_or_else(|| Encoding::utf8_or_gbk(bytes))
+    /// Detects the encoding of a whole file. `None` if only a part of it is in UTF-16.
+    pub fn detect(bytes: &[u8]) -> Option<Encoding> {
+        let mut detector = MixedEncodingDetector::new(bytes);
+        detector.scan(bytes);
+        if detector.is_mixed() {
+            return None;
+        }
+        Some(Encoding::utf16(bytes).unwrap_or_else(|| Encoding::utf8_or_gbk(bytes)))
     }
 
     /// Detects UTF-16 at the start of a file, by its byte order mark or by the zero byte in each of
@@ -51,6 +56,76 @@ impl Encoding {
             Encoding::Utf16Le => "utf-16le",
             Encoding::Utf16Be => "utf-16be",
             Encoding::Gb18030 => "gb18030",
+        }
+    }
+}
+
+/// The number of suspect bytes that prove a part in UTF-16: four characters.
+const PROOF_OF_UTF16: usize = 7;
+
+/// The number of suspect bytes that prove a part in ASCII. It is higher, because both bytes of a
+/// Chinese character in UTF-16 can look like ASCII.
+const PROOF_OF_ASCII: usize = 32;
+
+/// Notices that only a part of a file is in UTF-16, as after Windows PowerShell's `>>` has appended
+/// to a file in UTF-8. A decoder does not notice: the other part becomes valid nonsense.
+///
+/// The detector looks for ASCII characters of the wrong width. They have a zero byte each in
+/// UTF-16, and none in UTF-8 or GBK.
+pub struct MixedEncodingDetector {
+    begins_in_utf16: bool,
+    /// The last two bytes, the latest first.
+    last_bytes: [u8; 2],
+    /// The length of the current stretch of bytes that look like the other encoding.
+    suspect_bytes: usize,
+}
+
+impl MixedEncodingDetector {
+    /// Creates a detector for the file that begins with `head`. It does not scan `head`.
+    pub fn new(head: &[u8]) -> MixedEncodingDetector {
+        let begins_in_utf16 = Encoding::utf16(head).is_some();
+        MixedEncodingDetector { begins_in_utf16, last_bytes: [0; 2], suspect_bytes: 0 }
+    }
+
+    pub fn is_mixed(&self) -> bool {
+        self.suspect_bytes >= if self.begins_in_utf16 { PROOF_OF_ASCII } else { PROOF_OF_UTF16 }
+    }
+
+    /// Scans the next bytes of the file.
+    pub fn scan(&mut self, mut bytes: &[u8]) {
+        // Without a zero byte, only the last two bytes matter. That keeps large logs quick.
+        if !self.begins_in_utf16 && !bytes.contains(&0) {
+            bytes = &bytes[bytes.len().saturating_sub(2)..];
+        }
+        for &byte in bytes {
+            if self.is_mixed() {
+                return;
+            }
+            self.suspect_bytes = self.suspect_bytes_with(byte);
+            self.last_bytes = [byte, self.last_bytes[0]];
+        }
+    }
+
+    /// The length of the suspect stretch once `byte` has followed.
+    fn suspect_bytes_with(&self, byte: u8) -> usize {
+        let is_text = |byte: u8| byte.is_ascii_graphic() || byte.is_ascii_whitespace();
+        let [last, before_last] = self.last_bytes;
+        if !self.begins_in_utf16 {
+            // Text and zeros must alternate, because a crash can leave a row of zeros in a log.
+            let alternates = (byte == 0 && is_text(last)) || (last == 0 && is_text(byte));
+            return if alternates { self.suspect_bytes + 1 } else { 0 };
+        }
+
+        if !is_text(byte) {
+            0
+        } else if [last, byte] == *b"\r\n" {
+            // A line break of Windows without zero bytes gives even a short line away.
+            PROOF_OF_ASCII
+        } else if byte == before_last {
+            // A repeated character is no proof: the bytes of `═══` read as `P%P%P%`.
+            self.suspect_bytes
+        } else {
+            self.suspect_bytes + 1
         }
     }
 }

@@ -25,7 +25,7 @@ use std::fmt::Display;
 use std::sync::OnceLock;
 
 pub use brief::{rough_duration, short_list};
-pub use encoding::Encoding;
+pub use encoding::{Encoding, MixedEncodingDetector};
 
 /// The Fluent files of one language, joined into one string at compile time.
 macro_rules! files_in {

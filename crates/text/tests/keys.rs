@@ -174,7 +174,8 @@ fn no_sentence_stands_in_the_code_of_the_page() {
         "web",
     ];
     for path in of_page.iter().flat_map(|part| sources_in(root().join(part).join("src"))) {
-        let name = path.strip_prefix(root()).unwrap_or(&path).display().to_string();
+        let name = path.strip_prefix(root()).unwrap_or(&path).to_string_lossy();
+        let name = name.replace(std::path::MAIN_SEPARATOR, "/");
         if name.contains("test") || READERS_OF_PROSE.iter().any(|part| name.contains(part)) {
             continue;
         }

@@ -166,6 +166,66 @@ compared-unreported = { $count ->
     [one] 应用在等待 Region { $region } 向 PD 上报
    *[other] 应用在等待 { $count } 个 Region 向 PD 上报
 }
+compared-rejected = PD 拒绝 Region { $region } 的上报，应用找不到它的 Leader
+compared-writes-work = 写入继续
+compared-analytics-work = 写入和分析查询都正常
+
+## What has become of an incident's symptom: the answer, and then what is left of it
+
+symptom-answer = { $answer }{ $details }
+symptom-gone = 问题已消失。
+symptom-gone-with-loss = 问题已消失，但部分 Region 的数据也丢失了。
+symptom-only-on-record = 问题只留在记录中：所有 Region 都已恢复写入。
+symptom-smaller = 问题有所缓解。
+symptom-stays = 问题仍然存在。
+symptom-stays-so-far = 问题目前仍然存在。
+symptom-tiflash = { $percent ->
+    [0] 无法通过 TiFlash 查询 { $tables }
+    [100] 可以通过 TiFlash 查询 { $tables }
+   *[other] { $tables } 的 TiFlash 副本只完成了 { $percent }%
+}
+symptom-unavailable = { $count ->
+    [0] 所有 Region 都可以写入
+   *[other] { $count } 个 Region 无法写入
+}
+symptom-records = { $count ->
+    [0] PD 中所有 Region 的记录都正确
+   *[other] PD 中 { $count } 个 Region 的记录缺失或有误
+}
+symptom-lookups = { $count ->
+    [0] 地址查询不再失败，计数已停止增长
+   *[other] { $stores } 仍在查询 { $targets } 的地址
+}
+symptom-askers-stopped = { $count ->
+    [one] 地址查询已经停止，但只是因为 { $stores } 已停止
+   *[other] 地址查询已经停止，但只是因为 { $stores } 都已停止
+}
+symptom-recovery-running = 恢复尚未结束
+symptom-recovery-failed = 上一次恢复失败了
+symptom-offline = { $store } 仍处于 Offline 状态
+symptom-up = { $store } 在 PD 中恢复为 Up
+symptom-lagging = { $count ->
+    [0] 不再有副本等待快照
+   *[other] { $stores } 上的 { $count } 个副本仍然落后
+}
+
+## Why a symptom stays
+
+obstacle-dead-learner = { $clause }，因为 PD 仍把 { $store } 上残留的 Learner 算作副本
+obstacle-old-learners = { $clause }，因为 { $store } 上的旧 Learner 挡住了新的 Learner
+obstacle-earlier-move = { $clause }，因为 PD 要先等副本迁到 { $store }
+obstacle-blacklist = { $clause }。只有重启才能清空黑名单，而 { $to } 仍在 { $from } 的黑名单中
+obstacle-tombstone = { $clause }。多数派需要 { $store }，但它已是 Tombstone，无法启动
+obstacle-no-majority = { $clause }，因为缺少多数派
+obstacle-stored-region = { $clause }，因为 PD 仍以 Region { $region } 的旧记录为准，拒绝 Leader 的上报
+obstacle-retries = { $clause }，因为 store 会一直重试，直到重启
+obstacle-stopped-reporter = { $clause }，因为它在等待已停止的 { $store }
+obstacle-awaited-learner = { $clause }，因为强制 Leader 要等待 { $store } 上残留的 Learner
+obstacle-silent-reporter = { $clause }，因为 { $store } 还没有上报
+obstacle-old-result = { $clause }，PD 仍保留这个结果
+obstacle-no-spare-store = { $clause }，因为没有其他同类 store 能接收它的副本
+obstacle-canceled-snapshots = { $clause }，因为 Leader 不断取消快照
+obstacle-stopped-store = { $clause }，因为 { $store } 已停止
 
 ## Sentences for actions without stages of their own
 episode-unharmed = 每个 Region 都有 Leader，副本也齐全。
@@ -366,6 +426,8 @@ episode-gets-learners-when = 当某张表需要更多副本，或其他 TiFlash 
 episode-needed-but-unused = PD 还没有开始在那里添加缺少的副本。
 episode-moving-to = PD 正在向 { $stores } 迁移副本
 episode-adding-on = PD 正在 { $stores } 上补齐缺少的副本
+episode-adding-others-on = PD 正在 { $stores } 上补齐其他 Region 缺少的副本
+episode-balanced-and-waits = PD 均衡了各个 store，仍在等待 { $store } 恢复
 episode-scale-in-finished = { $store } 已经清空，缩容完成。PD 把永久下线的 store 标记为 Tombstone。
 episode-moving-others-to = PD 正在把其他 Region 的副本迁移到 { $stores }
 episode-only-balances = 目前 PD 只迁移少量副本来均衡各个 store。等 { $store } 变为 Down，它才会替换那里的全部副本。
@@ -555,6 +617,7 @@ elsewhere-no-writes = { $count ->
    *[other] 另有 { $count } 个 Region 无法写入。
 }
 elsewhere-dead-learner = Region { $region } 有残留的 Learner。
+elsewhere-in-each-release = 每个版本都有其他 Region 无法写入。
 elsewhere-show = 查看 Region { $region }
 
 ## The large value after an action has made writes or queries fail

@@ -50,6 +50,7 @@ reason-no-majority = 失去多数派
 reason-no-leader = 没有 leader
 reason-gap = 缺少 Region
 reason-unreported = 缺少上报
+reason-rejected = 上报被拒绝
 reason-disk-full = 磁盘已满
 reason-low-space = 磁盘空间不足
 reason-given-up = 旧 store 在运行
@@ -74,6 +75,8 @@ reason-crashed = store 崩溃
 reason-halted = 调度已暂停
 reason-limit-zero = 调度限额为 0
 reason-evicted = leader 被驱逐
+reason-members-differ = PD 列表不一致
+reason-stuck = 复制已卡住
 
 ## The headline
 
@@ -155,7 +158,7 @@ now-election = 没有 Leader，写入就不会成功。Follower 连续 10 到 20
 now-first-write = 只有当一次写入得到确认，故障对应用来说才算结束。应用会继续尝试。
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
-now-pd-silent = 没有 PD 时 Raft 照常工作。但写入和大多数读取都需要 PD 的时间戳，修复 Region 也要靠 PD。
+now-pd-silent = 写入和大多数读取都需要 PD 的时间戳，修复 Region 也要靠 PD。每个 Region 的 Raft 本身照常工作。
 now-pd-silent-too = 写入和大多数读取都需要 PD 的时间戳，修复 Region 也要靠 PD。
 now-collect = PD 把故障的 store 标记为 Tombstone（永久下线），并询问其余 store 有哪些副本。
 now-collect-detected = PD 询问有记录的 store 有哪些副本。没有记录或已移除的 store 被视为故障。
@@ -212,6 +215,7 @@ choice-start-pd = 启动 PD
 choice-stop-pd = 停止 PD
 choice-stop-pd-member = 停止 { $member }
 choice-recover = 执行 unsafe recovery
+choice-upgrade-and-recover = 先升级，再恢复
 choice-tiflash-for = 将 { $tables } 的 TiFlash 副本数设为 { $count }
 choice-tiflash-again = 重新设置 { $tables } 的 TiFlash 副本
 choice-tiflash-fewer = 把 { $tables } 的 TiFlash 副本重置为 { $count } 个
@@ -235,6 +239,8 @@ experiment-stop-tiflash-question = 分析查询还能继续吗？
 experiment-fill-disk = 写满 { $store } 的磁盘
 experiment-fill-disk-question = 状态为 Up 的 store 也会拒绝写入吗？
 experiment-stop-pd-question = 没有调度器，集群还能写入吗？
+experiment-forget-store = 停止 { $store }，并让 PD 忘记它
+experiment-forget-store-question = store 如何找到彼此的地址？
 experiment-lose-majority-question = 失去多数派后还剩下什么？
 experiment-tried = ✓ 已试过
 disabled-store-stopped = 该 store 已停止。
@@ -246,6 +252,7 @@ disabled-disk-filled = 磁盘已经写满。
 disabled-pd-silent = PD 没有响应。
 disabled-no-leader = 该 Region 没有可用的 Leader。
 disabled-no-majority = 该 Region 已经失去多数派。
+disabled-no-spare-voter = 该 Region 会失去多数派。
 disabled-replica-absent = 该副本没有运行。
 disabled-last-member = 这是该 Region 的最后一个成员。
 disabled-few-tiflash = 每个副本都需要单独的 TiFlash store，但可用的 TiFlash store 不足。
@@ -340,6 +347,7 @@ choice-reset-tiflash-with-wait = TiFlash 副本数设为 0，等待后再设回
 choice-resume-scheduling = 恢复调度
 choice-give-up = 放弃 { $stores }
 choice-cure = 修复：{ $finding }
+choice-in-release = { $action }（仅 { $release }）
 
 ## The view of a scene
 

@@ -297,6 +297,7 @@ picture-link-slow-short = 慢
 
 picture-tables = { $count } 张表
 picture-no-table = 其他数据
+picture-table-and-other = { $table } 及其他
 picture-writes = 写入
 picture-writes-to = 写入 { $table }
 picture-writes-to-region = 写入 Region { $region }
@@ -341,6 +342,13 @@ picture-cache-given-up = 已放弃
 picture-cache-stale = { $host }，已过时
 picture-cache-stale-short = 过时
 picture-cache-dialing = { $host }，无响应
+picture-cache-no-answer = 无响应
+picture-cache-silent = 无响应
+picture-cache-outdated = 已过时
+picture-cache-failed = 失败
+picture-cache-failed-retry = 失败，{ $retry }
+picture-cache-origin = 来自 PD，60 秒有效
+picture-cache-origin-short = 来自 PD
 picture-where = store { $store } 在哪里？
 picture-where-short = { $store } 在哪？
 picture-not-found = 找不到
@@ -348,7 +356,7 @@ picture-was-not-found = 当时找不到
 picture-no-answer = 无响应
 picture-answered-once = { $answer }：{ $state }
 picture-answered-times = { $answer }（已 { $count } 次）
-picture-log-for-store = 查询 { $store }：{ $repeats }
+picture-log-of-store = store { $from } 查询 { $to }：{ $repeats }
 picture-log-repeats = { $count } 次
 
 ## The large value of a contrast

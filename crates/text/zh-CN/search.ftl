@@ -34,6 +34,7 @@ hunt-shrinking-how = 模拟器正在确认这不是偶然，并去掉所有多�
 hunt-found = 模拟器自己找到了一个差异
 hunt-found-issue = 模拟器自己找到了 { $issue }
 hunt-found-how = 它在两个版本上随机制造故障，然后去掉了所有多余的步骤。
+hunt-other-case = 这种情况来自随机故障，而不是刚才的案例。受影响的是 { $release }。
 hunt-nothing = { $count } 次尝试均未发现差异
 hunt-nothing-how = 这不代表 { $a } 和 { $b } 行为相同。再次搜索会尝试其他故障。
 hunt-failed = 搜索无法启动

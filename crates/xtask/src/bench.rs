@@ -12,8 +12,9 @@ use std::process::{Child, Command, Stdio};
 use anyhow::{Context, Result, ensure};
 
 use crate::{
-    browser_tests, browsers,
+    browser_tests,
     bundle::Profile,
+    chromium::Chromium,
     lighthouse,
     page::{self, BuildOptions},
     quiet, sizes,
@@ -183,9 +184,10 @@ fn fetch_front_page(program: &mut Child) -> Result<()> {
 
 /// The measurements of the test `page_bench` in a browser, by row.
 fn measure_in_browser(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
-    browsers::ensure_chromium(workspace)?;
+    let chromium = Chromium::find_or_install(workspace)?;
     let server = page::serve(&page::copy_for_tests(workspace, Some(Profile::Release))?, 0)?;
-    let mut page_bench = browser_tests::command(workspace, "page_bench", &page::lab_url(&server));
+    let mut page_bench =
+        browser_tests::command(workspace, &chromium, "page_bench", &page::lab_url(&server));
     page_bench.arg("--quiet");
     medians(|| run_bench(&mut page_bench))
 }

@@ -5,6 +5,7 @@ use std::process::Command;
 
 use anyhow::{Result, ensure};
 
+use crate::chromium::Chromium;
 use crate::test_program::{TESTED_PACKAGES, TestCounts, TestProgram};
 use crate::{browsers, bundle::Profile, folder, page, workspace::Workspace};
 
@@ -79,11 +80,12 @@ impl BrowserRun<'_> {
     fn ensure_tools(&self, workspace: &Workspace) -> Result<Vec<(&'static str, PathBuf)>> {
         let mut tools = Vec::new();
         match self.browser {
-            "firefox" => tools.push(("GECKODRIVER", browsers::ensure_firefox(workspace)?)),
+            "firefox" => tools.extend(browsers::ensure_firefox(workspace)?),
             "webkit" => tools.push(("MINIBROWSER", browsers::ensure_webkit(workspace)?)),
-            _ => browsers::ensure_chromium(workspace)?,
+            _ => tools.extend(Chromium::find_or_install(workspace)?.test_variables()),
         }
         if self.needs_extras {
+            browsers::ensure_fonts(workspace)?;
             tools.push(("AXE", browsers::ensure_axe(workspace)?));
             tools.push(("REVEAL", browsers::ensure_reveal(workspace)?));
         }
@@ -106,8 +108,13 @@ fn on_own_display(workspace: &Workspace, tests: &Command) -> Command {
 }
 
 /// The command that runs the test program `name` of the package `tests` on the page at `address`.
-pub(crate) fn command(workspace: &Workspace, name: &str, address: &str) -> Command {
+pub(crate) fn command(
+    workspace: &Workspace,
+    chromium: &Chromium,
+    name: &str,
+    address: &str,
+) -> Command {
     let mut tests = workspace.cargo(&["test", "--test", name]);
-    tests.args(TESTED_PACKAGES).env("REGIONSCOPE_PAGE", address);
+    tests.args(TESTED_PACKAGES).env("REGIONSCOPE_PAGE", address).envs(chromium.test_variables());
     tests
 }

@@ -1,5 +1,6 @@
 //! Finds or installs the programs that the tests need: browsers, their drivers, fonts, axe-core and
 //! a few other tools. Missing Debian packages are installed with apt-get, where that is permitted.
+//! Chromium has a module of its own.
 
 use std::{path::PathBuf, sync::Mutex};
 
@@ -15,14 +16,6 @@ struct RequiredProgram {
     programs: &'static [&'static str],
     package: &'static str,
 }
-
-const CHROMIUM: [RequiredProgram; 2] = [
-    RequiredProgram {
-        programs: &["chromium", "chromium-browser", "google-chrome", "chrome"],
-        package: "chromium",
-    },
-    RequiredProgram { programs: &["chromedriver"], package: "chromium-driver" },
-];
 
 /// Installs axe-core and Lighthouse.
 const NPM: [RequiredProgram; 1] = [RequiredProgram { programs: &["npm"], package: "npm" }];
@@ -62,19 +55,10 @@ const AXE_VERSION: &str = "4.14.1";
 /// The version of reveal.js.
 const REVEAL_VERSION: &str = "5.2.1";
 
-/// Finds or installs Chromium, chromedriver and their fonts. The headless shell is optional.
-pub(crate) fn ensure_chromium(workspace: &Workspace) -> Result<()> {
-    find_or_install(workspace, &CHROMIUM)?;
+/// Installs the fonts that the tests of the layout rely on.
+pub(crate) fn ensure_fonts(workspace: &Workspace) -> Result<()> {
     ensure_chinese_font(workspace)?;
-    ensure_font(workspace, "DejaVu Sans", WIDE_FONT)?;
-    let shell = RequiredProgram {
-        programs: &["chromium-headless-shell"],
-        package: "chromium-headless-shell",
-    };
-    if find_or_install(workspace, &[shell]).is_err() {
-        println!("no chromium-headless-shell: the tests use the full browser, which starts slower");
-    }
-    Ok(())
+    ensure_font(workspace, "DejaVu Sans", WIDE_FONT)
 }
 
 pub(crate) fn ensure_chinese_font(workspace: &Workspace) -> Result<()> {
@@ -102,16 +86,13 @@ pub(crate) fn ensure_shellcheck(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &SHELLCHECK)
 }
 
-/// The path of Chromium, if it is on the PATH.
-pub(crate) fn chromium_program() -> Option<PathBuf> {
-    workspace::find_on_path(CHROMIUM[0].programs)
-}
-
-/// Finds or installs Firefox and geckodriver, and returns the path of geckodriver.
-pub(crate) fn ensure_firefox(workspace: &Workspace) -> Result<PathBuf> {
+/// Finds or installs Firefox and geckodriver, and returns the variables with their paths.
+pub(crate) fn ensure_firefox(workspace: &Workspace) -> Result<[(&'static str, PathBuf); 2]> {
     find_or_install(workspace, &FIREFOX)?;
     ensure_chinese_font(workspace)?;
-    tools::find_or_install(workspace, "geckodriver", GECKODRIVER_VERSION)
+    let firefox = workspace::find_on_path(FIREFOX[0].programs).context("no Firefox on the PATH")?;
+    let driver = tools::find_or_install(workspace, "geckodriver", GECKODRIVER_VERSION)?;
+    Ok([("FIREFOX", firefox), ("GECKODRIVER", driver)])
 }
 
 /// Finds or installs WebKit, and returns the path of MiniBrowser.
@@ -155,7 +136,7 @@ fn find_or_install(workspace: &Workspace, needs: &[RequiredProgram]) -> Result<(
 }
 
 /// Installs Debian packages. Without the privilege to do so, the error gives the command.
-fn install(workspace: &Workspace, packages: &[&str]) -> Result<()> {
+pub(crate) fn install(workspace: &Workspace, packages: &[&str]) -> Result<()> {
     // Checks run side by side, and apt-get does not wait for its own lock.
     static APT: Mutex<()> = Mutex::new(());
     let _guard = APT.lock().expect("nobody panics while installing");

@@ -15,8 +15,9 @@ use wasm_bindgen_cli_support::Bindgen;
 use crate::{
     folder, manual,
     optimise::WasmOpt,
+    protoc,
     quiet::{self, OnProgress},
-    workspace::{self, WASM, Workspace},
+    workspace::{WASM, Workspace},
 };
 
 /// The module of the playground, the lab and the course.
@@ -120,10 +121,7 @@ pub(crate) fn build_modules(
 pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> Result<Command> {
     let mut cargo = workspace.cargo(&[command, "--package", "wasm"]);
     cargo.args(["--target", WASM, "--target-dir"]).arg(workspace.target());
-    // In wasm, raft-rs uses prost, whose build script runs `protoc`.
-    if env::var_os("PROTOC").is_none() {
-        cargo.env("PROTOC", protoc_bin_vendored::protoc_bin_path()?);
-    }
+    protoc::provide_for_wasm(&mut cargo)?;
 
     let (profile_name, flags) = match profile {
         Profile::Quick => ("dev", QUICK_FLAGS.map(String::from).into()),
@@ -141,19 +139,6 @@ pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> R
     // Cargo separates encoded flags by this control character.
     cargo.args(["--profile", profile_name]).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\u{1f}"));
     Ok(cargo)
-}
-
-/// Adds the wasm target to the toolchain where it is missing.
-pub(crate) fn add_wasm_target(workspace: &Workspace) -> Result<()> {
-    let mut rustc = workspace.command(env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
-    rustc.args(["--print", "target-libdir", "--target", WASM]);
-    if workspace::stdout_of(&mut rustc).is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
-        return Ok(());
-    }
-    println!("adding the target {WASM}");
-    quiet::run(workspace.command("rustup").args(["target", "add", WASM]), "downloading the target")
-        .map(drop)
-        .with_context(|| format!("the target {WASM} is missing, and rustup could not add it"))
 }
 
 /// Flags that keep this machine's folders out of the panic messages in a published module.

@@ -2,17 +2,19 @@
 //! group of tests. [`USUAL`] and [`REMAINING`] list the checks that run by default and in CI.
 
 use std::sync::OnceLock;
-use std::thread;
+use std::{env, thread};
 
 use anyhow::{Context, Result, bail, ensure};
 
 use crate::browser_tests::{BrowserRun, JOURNEYS, SMOKE};
 use crate::bundle::{self, Profile};
+use crate::chromium::{BrowserMissing, Chromium};
 use crate::page::{self, BuildOptions};
 use crate::stopwatch::Stopwatch;
 use crate::test_program::{TestCounts, TestProgram};
-use crate::workspace::Workspace;
-use crate::{browsers, javascript, licences, native_tests, quiet};
+use crate::workspace::{WASM, Workspace};
+use crate::zig::ZigToolchain;
+use crate::{browsers, javascript, licences, native_tests, quiet, tools};
 
 struct Check {
     /// The name by which the command line selects it.
@@ -29,7 +31,7 @@ enum CheckFn {
 }
 
 /// All checks, in the order in which they run.
-const CHECKS: [Check; 22] = {
+const CHECKS: [Check; 23] = {
     use CheckFn::{Plain, Tests};
     const fn check(name: &'static str, claim: &'static str, run: CheckFn) -> Check {
         Check { name, claim, run }
@@ -40,8 +42,9 @@ const CHECKS: [Check; 22] = {
         check("licences", "cargo-deny accepts each licence", Plain(licences)),
         check("lint", "clippy has nothing to say", Plain(lint)),
         check("lint-wasm", "nor has it in the page for wasm32", Plain(lint_wasm)),
+        check("systems", "everything type-checks for macOS and Windows", Plain(systems)),
         check("doc", "the documentation builds, and its links lead somewhere", Plain(doc)),
-        check("chromium", "Chromium, its driver and their fonts are there", Plain(chromium)),
+        check("chromium", "Chrome or Chromium is there, with its driver", Plain(chromium)),
         check("compile", "the native tests compile", Plain(compile)),
         check("quick", "the native tests pass, without the slow and random ones", Tests(quick)),
         check("doctests", "the examples in the documentation work", Tests(doctests)),
@@ -75,7 +78,10 @@ const CHECKS: [Check; 22] = {
 /// The README's command, `cargo xtask test`.
 const USUAL: [&str; 6] = ["chromium", "compile", "quick", "doctests", "page", "journeys"];
 
-/// The last lines that the README's command prints.
+/// The [`USUAL`] checks that serve only the tests in the browser.
+const SKIPPED_WITHOUT_BROWSER: [&str; 2] = ["page", "journeys"];
+
+/// The README's command prints this after its result.
 const LEFT_TO_CI: &str = "\
 Left to CI: the slow and the random tests, the other browser tests, and the linters.
 `cargo xtask test remaining` runs them all, and `cargo xtask test slow` only the native ones.";
@@ -102,6 +108,9 @@ struct CheckRun<'a> {
     /// The arguments after `--`, which choose tests by name.
     filters: &'a [&'a str],
     native_programs: OnceLock<Vec<TestProgram>>,
+    may_skip_browser: bool,
+    /// Why the browser's tests are skipped, once the check `chromium` has found that out.
+    missing_browser: OnceLock<BrowserMissing>,
 }
 
 /// Runs the checks that `arguments` name, or the [`USUAL`] ones, up to the first that fails.
@@ -112,7 +121,14 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     let filters = parts.next().unwrap_or_default();
     let profile = if names.contains(&"--release") { Profile::Release } else { Profile::Quick };
     names.retain(|word| *word != "--release");
-    let checks = CheckRun { workspace, profile, filters, native_programs: OnceLock::new() };
+    let checks = CheckRun {
+        workspace,
+        profile,
+        filters,
+        native_programs: OnceLock::new(),
+        may_skip_browser: may_skip_browser(arguments, env::var_os("CI").is_some()),
+        missing_browser: OnceLock::new(),
+    };
 
     let run_in_parallel = |check: &&Check, next: &&Check| {
         PARALLEL_GROUPS
@@ -123,8 +139,8 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     let mut total = TestCounts::default();
     for group in select_checks(&names)?.chunk_by(run_in_parallel) {
         thread::scope(|scope| {
-            let threads: Vec<_> =
-                group.iter().map(|check| scope.spawn(|| check.run(&checks))).collect();
+            let due = group.iter().filter(|check| !checks.skips(check));
+            let threads: Vec<_> = due.map(|check| scope.spawn(|| check.run(&checks))).collect();
             for thread in threads {
                 total.add(thread.join().expect("a check does not panic")?);
             }
@@ -139,12 +155,20 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     if total != TestCounts::default() {
         println!("{} passed, {} failed", total.passed, total.failed.len());
     }
-    ensure!(total.failed.is_empty(), "not all tests pass");
-    ensure!(total.passed > 0 || checks.filters.is_empty(), "no test has such a name");
-    if names.is_empty() && filters.is_empty() {
+    if names.is_empty() && filters.is_empty() && total.failed.is_empty() {
         println!("\n{LEFT_TO_CI}");
     }
+    if let Some(missing) = checks.missing_browser.get() {
+        println!("\nThe browser's tests were skipped, and are not counted above.\n{missing}");
+    }
+    ensure!(total.failed.is_empty(), "not all tests pass");
+    ensure!(total.passed > 0 || checks.filters.is_empty(), "no test has such a name");
     Ok(())
+}
+
+/// Whether a run may pass without a browser. It may outside CI, if it names no check or test.
+fn may_skip_browser(arguments: &[&str], is_ci: bool) -> bool {
+    matches!(arguments, [] | ["--release"]) && !is_ci
 }
 
 /// The checks with these names, in the order of [`CHECKS`]. Fails on an unknown name.
@@ -185,6 +209,10 @@ impl Check {
 }
 
 impl CheckRun<'_> {
+    fn skips(&self, check: &Check) -> bool {
+        self.missing_browser.get().is_some() && SKIPPED_WITHOUT_BROWSER.contains(&check.name)
+    }
+
     /// The native test programs, compiled at the first call.
     fn native_programs(&self) -> Result<&[TestProgram]> {
         if let Some(programs) = self.native_programs.get() {
@@ -235,10 +263,22 @@ const LINTED: [&str; 4] =
     ["--workspace", "--locked", "--features", "wasm/site,wasm/probes,xtask/brotli"];
 
 fn lint_wasm(checks: &CheckRun) -> Result<()> {
-    bundle::add_wasm_target(checks.workspace)?;
+    tools::add_target(checks.workspace, WASM)?;
     let mut clippy = bundle::cargo(checks.workspace, "clippy", Profile::Quick)?;
     clippy.args(["--features=site", "--examples", "--locked", "--", "-D", "warnings"]);
     quiet::run(&mut clippy, "linting").map(drop)
+}
+
+/// Type-checks all packages and their tests for the other systems. That needs Zig although nothing
+/// is linked, because the build scripts of dependencies compile C for the target.
+fn systems(checks: &CheckRun) -> Result<()> {
+    let zig = ZigToolchain::ensure_installed(checks.workspace)?;
+    for target in ["aarch64-apple-darwin", "x86_64-pc-windows-gnu"] {
+        tools::add_target(checks.workspace, target)?;
+        let mut cargo = zig.cargo(checks.workspace, "check", target)?;
+        quiet::run(cargo.arg("--all-targets").args(LINTED), &format!("checking for {target}"))?;
+    }
+    Ok(())
 }
 
 fn doc(checks: &CheckRun) -> Result<()> {
@@ -247,7 +287,16 @@ fn doc(checks: &CheckRun) -> Result<()> {
 }
 
 fn chromium(checks: &CheckRun) -> Result<()> {
-    browsers::ensure_chromium(checks.workspace)
+    match Chromium::find_or_install(checks.workspace) {
+        Err(error) if checks.may_skip_browser => {
+            // Any other error, such as a mistyped path, still fails the check.
+            let missing = error.downcast::<BrowserMissing>()?;
+            println!("   the browser's tests will be skipped");
+            checks.missing_browser.get_or_init(|| missing);
+            Ok(())
+        }
+        result => result.map(drop),
+    }
 }
 
 fn compile(checks: &CheckRun) -> Result<()> {
@@ -320,4 +369,20 @@ fn access(checks: &CheckRun) -> Result<TestCounts> {
     let filters = checks.filters_or(&["overlays::axe"]);
     BrowserRun { filters, checks_all_appearances: true, ..checks.browser_run("chromium") }
         .run(checks.workspace)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::may_skip_browser;
+
+    #[test]
+    fn a_missing_browser_fails_ci_and_whatever_is_asked_for_by_name() {
+        assert!(may_skip_browser(&[], false));
+
+        assert!(!may_skip_browser(&[], true));
+        for arguments in [&["chromium"][..], &["page", "journeys"], &["remaining"], &["--", "tour"]]
+        {
+            assert!(!may_skip_browser(arguments, false), "{arguments:?}");
+        }
+    }
 }

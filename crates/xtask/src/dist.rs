@@ -6,11 +6,13 @@ use std::{env, fs, process::Command};
 use anyhow::{Context, Result};
 
 use crate::{
-    browser_tests, browsers,
+    browser_tests,
     bundle::{self, Profile},
-    folder, licences,
-    old_glibc::{self, ZigToolchain},
-    workspace::{self, Workspace},
+    chromium::Chromium,
+    folder, licences, old_glibc, tools,
+    workspace::{self, WASM, Workspace},
+    zig::ZigToolchain,
+    zip,
 };
 
 const PROGRAM: &str = "regionscope";
@@ -21,19 +23,24 @@ const COMPLETIONS: [(&str, &str); 3] =
 
 /// Builds the program with the site inside, and prints the path of its archive.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
-    bundle::add_wasm_target(workspace)?;
+    tools::add_target(workspace, WASM)?;
     let mut notices = licences::notices(workspace)?;
     let program = if cfg!(all(target_os = "linux", target_env = "gnu")) {
         old_glibc::require_readelf(workspace)?;
         let zig = ZigToolchain::ensure_installed(workspace)?;
         notices += &zig.notices()?;
-        build_program(workspace, zig.cargo_build(workspace)?)?;
+        build_program(workspace, old_glibc::cargo_build(workspace, &zig)?)?;
         let built = workspace.target().join(old_glibc::target_triple());
         let program = program_in(&built.join("release"));
         old_glibc::check_program(workspace, &program)?;
         program
     } else {
-        build_program(workspace, workspace.cargo(&["build"]))?;
+        let mut cargo = workspace.cargo(&["build"]);
+        if cfg!(target_env = "msvc") {
+            // Otherwise the program needs the runtime of Visual C++, which is no part of Windows.
+            cargo.arg("--config=build.rustflags=['-Ctarget-feature=+crt-static']");
+        }
+        build_program(workspace, cargo)?;
         program_in(&workspace.target().join("release"))
     };
 
@@ -54,8 +61,8 @@ fn build_program(workspace: &Workspace, mut cargo_build: Command) -> Result<()> 
 /// Installs the last commit with Cargo into an empty folder outside the checkout, packs and unpacks
 /// that program, and runs the test `installed` on both copies.
 pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
-    browsers::ensure_chromium(workspace)?;
-    bundle::add_wasm_target(workspace)?;
+    let chromium = Chromium::find_or_install(workspace)?;
+    tools::add_target(workspace, WASM)?;
     let scratch = tempfile::tempdir()?;
     let [installed, unpacked] = ["installed", "unpacked"].map(|name| scratch.path().join(name));
     let repository = format!("file://{}", workspace.root().display());
@@ -68,11 +75,11 @@ pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
     let archive = pack(workspace, &program, &licences::notices(workspace)?, scratch.path())?;
     fs::create_dir(&unpacked)?;
     let mut tar = workspace.command("tar");
-    workspace::run(tar.args(["--strip-components=1", "-xzf"]).arg(archive).current_dir(&unpacked))?;
+    workspace::run(tar.args(["--strip-components=1", "-xf"]).arg(archive).current_dir(&unpacked))?;
 
     for program in [program, program_in(&unpacked)] {
         println!("\n== {}", program.display());
-        let mut test = browser_tests::command(workspace, "installed", "about:blank");
+        let mut test = browser_tests::command(workspace, &chromium, "installed", "about:blank");
         workspace::run(test.env("REGIONSCOPE_PROGRAM", program))?;
     }
     Ok(())
@@ -114,10 +121,21 @@ fn pack(workspace: &Workspace, program: &Path, notices: &str, out: &Path) -> Res
     }
     fs::write(manual.join(format!("{PROGRAM}.1")), main_page)?;
 
-    let archive = format!("{name}.tar.gz");
-    workspace::run(workspace.command("tar").args(["-czf", &archive, &name]).current_dir(out))?;
+    let archive = compress_folder(workspace, out, &name)?;
     folder::remove(&content)?;
-    Ok(out.join(archive))
+    Ok(archive)
+}
+
+/// Packs the folder `name` of `parent` in this system's usual format. Returns the archive's path.
+fn compress_folder(workspace: &Workspace, parent: &Path, name: &str) -> Result<PathBuf> {
+    if cfg!(windows) {
+        let archive = parent.join(format!("{name}.zip"));
+        zip::pack(parent, name, &archive)?;
+        return Ok(archive);
+    }
+    let archive = format!("{name}.tar.gz");
+    workspace::run(workspace.command("tar").args(["-czf", &archive, name]).current_dir(parent))?;
+    Ok(parent.join(archive))
 }
 
 fn program_in(folder: &Path) -> PathBuf {

@@ -11,7 +11,9 @@ use std::{
 use anyhow::{Context, Result};
 
 use crate::{
-    browser_tests, browsers, checks, folder, npm,
+    browser_tests, browsers, checks,
+    chromium::Chromium,
+    folder, npm,
     page::{self, BuildOptions},
     tools,
     workspace::{self, Workspace},
@@ -41,7 +43,7 @@ type Tool = fn(&Workspace, &Path, &Path) -> Result<()>;
 
 /// Builds the sites and tests them.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
-    browsers::ensure_chromium(workspace)?;
+    let chromium = Chromium::find_or_install(workspace)?;
     let folder = workspace.target().join("embedding");
     let sites = folder.join("sites");
     // The figures have an address of their own, as they have for most authors.
@@ -62,7 +64,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     let host = page::serve_with(&sites, 0, move |_, response| {
         response.with_header("Content-Security-Policy", &policy)
     })?;
-    let mut tests = browser_tests::command(workspace, "embed", &host.url());
+    let mut tests = browser_tests::command(workspace, &chromium, "embed", &host.url());
     workspace::run(tests.env("REGIONSCOPE_FIGURES", address))?;
     checks::run(workspace, &["browser", "--", "deck::"])
 }

@@ -1,16 +1,21 @@
 //! Lists, copies and removes folders.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 use anyhow::{Context, Result};
 
-/// The files in `folder` and its subfolders, sorted by path.
+/// The files in `folder` and its subfolders, sorted by path. Hidden ones, such as the
+/// `.DS_Store` of macOS, are left out.
 pub(crate) fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
     let entries = fs::read_dir(folder).with_context(|| format!("no {}", folder.display()))?;
     for entry in entries {
-        let path = entry?.path();
+        let entry = entry?;
+        if entry.file_name().to_string_lossy().starts_with('.') {
+            continue;
+        }
+        let path = entry.path();
         if path.is_dir() {
             paths.extend(files(&path)?);
         } else {
@@ -19,6 +24,11 @@ pub(crate) fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     }
     paths.sort();
     Ok(paths)
+}
+
+/// The path of `file` below `folder`, with forward slashes on every system.
+pub(crate) fn relative_path(file: &Path, folder: &Path) -> Result<String> {
+    Ok(file.strip_prefix(folder)?.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
 }
 
 /// Copies the content of `from` into `to`, recursively.

@@ -7,7 +7,9 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 use crate::{
-    browsers, npm, page,
+    browsers,
+    chromium::Chromium,
+    npm, page,
     workspace::{self, Workspace},
 };
 
@@ -29,13 +31,13 @@ const CATEGORIES: [&str; 4] = ["performance", "accessibility", "best-practices",
 
 /// Serves `dist/`, and prints the median of each score beside its target.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
-    browsers::ensure_chromium(workspace)?;
+    let chromium = Chromium::find_or_install(workspace)?;
     browsers::ensure_npm(workspace)?;
     let package = npm::ensure_package(workspace, "lighthouse", LIGHTHOUSE)?;
     let runner = LighthouseRunner {
         node: workspace::find_on_path(&["node"]).context("no node on the PATH")?,
         script: package.join("cli").join("index.js"),
-        chromium: browsers::chromium_program().context("no Chromium on the PATH")?,
+        chromium: chromium.browser,
         // Web hosts compress, and the scores depend on it.
         server: page::serve_with(&workspace.dist(), 0, |request, response| {
             server::Compressor::default().compress(request, response)

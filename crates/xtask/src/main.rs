@@ -10,6 +10,7 @@ mod browser_tests;
 mod browsers;
 mod bundle;
 mod checks;
+mod chromium;
 mod dist;
 mod embed;
 mod folder;
@@ -24,6 +25,7 @@ mod old_glibc;
 mod optimise;
 mod page;
 mod pictures;
+mod protoc;
 mod quiet;
 mod serve;
 mod sizes;
@@ -32,6 +34,8 @@ mod sweep;
 mod test_program;
 mod tools;
 mod workspace;
+mod zig;
+mod zip;
 
 use std::process::ExitCode;
 
@@ -48,6 +52,7 @@ cargo xtask quick [-- TEST…]     run the native tests that are neither slow no
 cargo xtask test                 run the same, the doctests, and the main journeys in Chromium
 cargo xtask test remaining       run what CI adds: the slow and the random tests, the other browser
                                  tests, and the linters
+cargo xtask test systems         type-check everything for macOS and Windows
 cargo xtask test CHECK… [--release] [-- TEST…]
                                  run only the named checks and tests; with --release on the page as
                                  it is published

@@ -19,7 +19,7 @@ pub(crate) fn pack(root: &Path, bundle: &Path) -> Result<()> {
     files.extend(TOP_PAGES.map(|page| root.join(page)));
     let mut texts = BTreeMap::new();
     for file in files {
-        let path = file.strip_prefix(root)?.to_string_lossy().replace('\\', "/");
+        let path = folder::relative_path(&file, root)?;
         let text = fs::read_to_string(&file).with_context(|| format!("cannot read {path}"))?;
         texts.insert(path, text);
     }

@@ -5,13 +5,12 @@
 //! Cargo's linker and C compiler. Unlike a static program, the result still resolves host names
 //! through NSS, and has glibc's allocator.
 
-use std::path::{Path, PathBuf};
-use std::{env, fs, process::Command};
+use std::{env, path::Path, process::Command};
 
 use anyhow::{Context, Result, ensure};
 
-use crate::quiet;
 use crate::workspace::{self, Workspace};
+use crate::zig::ZigToolchain;
 
 /// The glibc of RHEL 8. Ubuntu 20.04 has 2.31.
 const GLIBC_VERSION: &str = "2.28";
@@ -20,54 +19,9 @@ const GLIBC_VERSION: &str = "2.28";
 const GLIBC_LIBRARIES: [&str; 7] =
     ["ld-linux", "libc.so", "libdl.so", "libm.so", "libpthread.so", "librt.so", "libutil.so"];
 
-const ZIGBUILD_VERSION: &str = "0.24.1";
-const ZIG_VERSION: &str = "0.17.1";
-
-/// Zig and cargo-zigbuild, installed below the target folder.
-pub(crate) struct ZigToolchain {
-    folder: PathBuf,
-}
-
-impl ZigToolchain {
-    /// Installs both tools on first use. Their makers publish them on PyPI.
-    pub(crate) fn ensure_installed(workspace: &Workspace) -> Result<ZigToolchain> {
-        let folder = workspace.target().join(format!("zigbuild-{ZIGBUILD_VERSION}-{ZIG_VERSION}"));
-        if !["bin/cargo-zigbuild", "ziglang/zig"].iter().all(|tool| folder.join(tool).is_file()) {
-            println!("   installing cargo-zigbuild {ZIGBUILD_VERSION} and Zig {ZIG_VERSION}");
-            let mut pip = workspace.command("python3");
-            pip.args(["-m", "pip", "install", "--upgrade", "--target"]).arg(&folder);
-            pip.arg(format!("cargo-zigbuild=={ZIGBUILD_VERSION}"));
-            pip.arg(format!("ziglang=={ZIG_VERSION}"));
-            quiet::run(&mut pip, "downloading the linker")
-                .context("cannot install Zig with pip, which Debian has as python3-pip")?;
-        }
-        Ok(ZigToolchain { folder })
-    }
-
-    /// The counterpart of `cargo build`. It writes into the subfolder [`target_triple`].
-    pub(crate) fn cargo_build(&self, workspace: &Workspace) -> Result<Command> {
-        let mut search_path = vec![self.folder.join("bin"), self.folder.join("ziglang")];
-        search_path.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
-
-        let target = format!("{}.{GLIBC_VERSION}", target_triple());
-        let mut cargo = workspace.cargo(&["zigbuild", "--target", &target]);
-        cargo.env("PATH", env::join_paths(search_path)?);
-        Ok(cargo)
-    }
-
-    /// The licences of the runtime code that Zig links into the program in place of libgcc.
-    pub(crate) fn notices(&self) -> Result<String> {
-        let mut notices = String::new();
-        for (name, file) in [
-            ("Zig's compiler runtime", "ziglang/LICENSE"),
-            ("LLVM's libunwind", "ziglang/lib/libunwind/LICENSE.TXT"),
-        ] {
-            let text = fs::read_to_string(self.folder.join(file))
-                .with_context(|| format!("cannot read {file}"))?;
-            notices += &format!("\n==== {name}\n\n{text}");
-        }
-        Ok(notices)
-    }
+/// The counterpart of `cargo build`. It writes into the subfolder [`target_triple`].
+pub(crate) fn cargo_build(workspace: &Workspace, zig: &ZigToolchain) -> Result<Command> {
+    zig.cargo(workspace, "zigbuild", &format!("{}.{GLIBC_VERSION}", target_triple()))
 }
 
 pub(crate) fn target_triple() -> String {

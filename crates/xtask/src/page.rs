@@ -15,7 +15,8 @@ use crate::{
     folder,
     quiet::{self, OnProgress},
     test_program::TESTED_PACKAGES,
-    workspace::Workspace,
+    tools,
+    workspace::{WASM, Workspace},
 };
 
 /// The options of a build.
@@ -54,7 +55,7 @@ pub(crate) fn build_with_progress(
     on_stage: &dyn Fn(BuildStage) -> Result<()>,
     on_progress: OnProgress,
 ) -> Result<()> {
-    bundle::add_wasm_target(workspace)?;
+    tools::add_target(workspace, WASM)?;
     let _lock = lock_page(workspace)?;
     let bundle = workspace.bundle();
     bundle::collect_sources(workspace, &bundle)?;

@@ -4,6 +4,7 @@ use anyhow::Result;
 
 use crate::{
     browser_tests, browsers,
+    chromium::Chromium,
     page::{self, BuildOptions},
     workspace::{self, Workspace},
 };
@@ -13,18 +14,16 @@ const ANIMATION: &str = "docs/playground.gif";
 
 /// Builds the page and takes pictures of it.
 pub(crate) fn screenshots(workspace: &Workspace) -> Result<()> {
-    let server = build_and_serve(workspace)?;
-    workspace::run(&mut browser_tests::command(workspace, "screenshots", &page::lab_url(&server)))
+    let chromium = Chromium::find_or_install(workspace)?;
+    browsers::ensure_fonts(workspace)?;
+    page::build(workspace, BuildOptions::QUICK)?;
+    let server = page::serve(&workspace.dist(), 0)?;
+    let lab = page::lab_url(&server);
+    workspace::run(&mut browser_tests::command(workspace, &chromium, "screenshots", &lab))
 }
 
 /// Renders the first act of the tour.
 pub(crate) fn animation(workspace: &Workspace) -> Result<()> {
     let mut render = workspace.cargo(&["run", "--locked", "--bin", "regionscope", "--"]);
     workspace::run(render.args(["render", "tour-replica", "--format", "gif", "--out", ANIMATION]))
-}
-
-fn build_and_serve(workspace: &Workspace) -> Result<server::Server> {
-    browsers::ensure_chromium(workspace)?;
-    page::build(workspace, BuildOptions::QUICK)?;
-    page::serve(&workspace.dist(), 0)
 }

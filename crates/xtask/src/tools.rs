@@ -1,6 +1,7 @@
-//! Programs from crates.io that the checks run.
+//! Installs the Rust targets and the programs from crates.io that the checks need.
 
-use std::path::PathBuf;
+use std::env;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 
@@ -15,7 +16,7 @@ pub(crate) fn find_or_install(workspace: &Workspace, name: &str, version: &str) 
         return Ok(program);
     }
     let root = workspace.target().join(format!("{name}-{version}"));
-    let program = root.join("bin").join(name);
+    let program = root.join("bin").join(name).with_extension(env::consts::EXE_EXTENSION);
 
     if !program.is_file()
         && let Some(micromamba) = workspace::find_on_path(&["micromamba"])
@@ -38,4 +39,20 @@ pub(crate) fn find_or_install(workspace: &Workspace, name: &str, version: &str) 
             .with_context(|| format!("{name} cannot be built"))?;
     }
     Ok(program)
+}
+
+/// Adds a target to the toolchain where it is missing.
+pub(crate) fn add_target(workspace: &Workspace, target: &str) -> Result<()> {
+    let mut rustc = workspace.command(env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
+    rustc.args(["--print", "target-libdir", "--target", target]);
+    if workspace::stdout_of(&mut rustc).is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
+        return Ok(());
+    }
+    println!("adding the target {target}");
+    quiet::run(
+        workspace.command("rustup").args(["target", "add", target]),
+        "downloading the target",
+    )
+    .map(drop)
+    .with_context(|| format!("the target {target} is missing, and rustup could not add it"))
 }

@@ -9,6 +9,8 @@ use std::{
 
 use anyhow::{Context, Result, bail};
 
+use crate::protoc;
+
 /// The target that the page is compiled for.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
@@ -53,7 +55,15 @@ impl Workspace {
 
     /// A command for the Cargo that runs this task, in the workspace's root.
     pub(crate) fn cargo(&self, arguments: &[&str]) -> Command {
-        let mut cargo = self.command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        let mut cargo =
+            self.command_with_build_env(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        cargo.args(arguments);
+        cargo
+    }
+
+    /// A command for Cargo or a wrapper of it, with the environment that the builds need.
+    pub(crate) fn command_with_build_env(&self, program: impl AsRef<OsStr>) -> Command {
+        let mut cargo = self.command(program);
         // These variables describe the package xtask. If they were passed on, build scripts that
         // watch them would run again whenever Cargo is called in another way.
         for (name, _) in env::vars_os() {
@@ -62,7 +72,8 @@ impl Workspace {
                 cargo.env_remove(&*name);
             }
         }
-        cargo.args(arguments).env("CARGO_TERM_COLOR", "never");
+        protoc::provide_for_native_build(&mut cargo, &self.root);
+        cargo.env("CARGO_TERM_COLOR", "never");
         cargo
     }
 
@@ -90,13 +101,23 @@ pub(crate) fn stdout_of(command: &mut Command) -> Option<String> {
     String::from_utf8(output.stdout).ok()
 }
 
+/// The endings of a program's file. On Windows, npm and the programs that it installs are scripts.
+const PROGRAM_ENDINGS: &[&str] = if cfg!(windows) { &[".exe", ".cmd"] } else { &[""] };
+
 /// The path of the first of `programs` that is on the PATH.
 pub(crate) fn find_on_path(programs: &[&str]) -> Option<PathBuf> {
     let folders = env::var_os("PATH")?;
-    let candidates = |name: &&str| -> Vec<PathBuf> {
-        env::split_paths(&folders).map(|folder| folder.join(name)).collect()
-    };
-    programs.iter().flat_map(candidates).find(|path| path.is_file())
+    for program in programs {
+        for folder in env::split_paths(&folders) {
+            for ending in PROGRAM_ENDINGS {
+                let path = folder.join(format!("{program}{ending}"));
+                if path.is_file() {
+                    return Some(path);
+                }
+            }
+        }
+    }
+    None
 }
 
 /// The command as one would type it.

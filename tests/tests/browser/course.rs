@@ -245,13 +245,39 @@ fn ensure_in_sight(browser: &Browser, selectors: &[&str]) -> Result<()> {
 fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(1366, 768)?;
-    browser.visit("../course/?drill=101")?;
+    browser.visit("../course/?drill=101&class")?;
+    // Only a learner with a name can hand in.
+    browser.test_id("learner")?.send_keys(&format!("Ann{ENTER}"))?;
     ensure_in_sight(
         &browser,
         &[&id("exercise-hint"), &id("finish-drill"), ".what-next", &id("cause"), &id("cause-rule")],
     )?;
     browser.click_at(&id("finish-drill"))?;
-    ensure_in_sight(&browser, &[&id("debrief"), ".go-on"])
+    ensure_in_sight(&browser, &[&id("debrief"), &id("exercise-link"), ".go-on"])
+}
+
+#[test]
+fn a_drill_shows_a_whole_sql_table_on_a_laptop_and_again_after_a_reload() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.resize(1366, 768)?;
+    browser.visit("../course/?ticket=29")?;
+    enter(&browser, "SELECT * FROM information_schema.tiflash_replica;")?;
+    let cut_off = "const table = document.querySelector('.answer .columns');
+        return table.scrollWidth - table.clientWidth";
+    let cut_off = browser.execute(cut_off, &[])?;
+    ensure!(cut_off == 0, "{cut_off} px of the table are cut off");
+
+    reload(&browser)?;
+    wait_for_text(&browser, ".answer .columns", "PROGRESS")
+}
+
+#[test]
+fn tab_enters_a_lessons_picture_at_the_part_to_select() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../course/?lesson=majority")?;
+    wait_for_learner(&browser)?;
+    press(&browser, ".picture [data-target^='peer:']")?;
+    browser.test_id("menu").map(drop)
 }
 
 #[test]

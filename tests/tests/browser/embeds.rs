@@ -202,3 +202,40 @@ fn wrong_parameters_are_reported_before_the_simulation_loads() -> Result<()> {
     }
     Ok(())
 }
+
+#[test]
+fn a_picture_becomes_a_story_with_each_of_its_addresses_and_other_links_stay() -> Result<()> {
+    let browser = Browser::blank()?;
+    let documentation = Site::start(&browser)?;
+    browser.visit("../404.html")?;
+    let root = browser.execute("return new URL('.', location).href", &[])?;
+    let root = root.as_str().context("it is an address")?;
+    let picture = format!("<img src={root}pictures/tikv-18440-7.svg alt=Story height=40>");
+
+    for (index, (address, shown)) in [
+        ("embed/tikv-18440.html", ".opening"),
+        ("embed/tikv-18440.html#step-7", ".now #step-7"),
+        ("zh/embed/tikv-18440.html?step=7", ".now #step-7:lang(zh)"),
+        ("incidents/tikv-18440.html", ".opening"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let page = format!(
+            "<!doctype html><link rel=icon href=data:,>
+            <script src={root}embed.js data-release=8.5 defer></script>
+            <p><a href=embed/video.html>{picture}</a>
+            <p><a href='{root}{address}'>The story</a>
+            <p><a href='{root}{address}'>{picture}</a>"
+        );
+        documentation.publish(Files::from([(format!("{index}.html"), page.into())]));
+        browser.go(&format!("{}{index}.html", documentation.address()))?;
+
+        browser.within("iframe", || {
+            browser.find(shown)?;
+            wait_for_text(&browser, ".your-release", "8.5.5")
+        })?;
+        ensure!(browser.count("a")? == 2, "beside {address}, another link became a frame");
+    }
+    Ok(())
+}

@@ -105,7 +105,10 @@ fn journey_offline_page_that_was_loaded_once_is_loaded_again_without_a_network()
         tests::page::reload(browser)?;
         browser.test_id("notice")?;
         browser.wait_until("the run as it was", || Ok(state(browser)? == before))?;
-        browser.go(&format!("{root}lab/?incident=pd-9624"))?;
+        // Without the host, the worker has to add the folder's slash.
+        browser.go(&format!("{root}lab?incident=pd-9624"))?;
+        let has_slash = "return location.pathname.endsWith('/lab/')";
+        ensure!(browser.execute(has_slash, &[])? == true, "the address lacks its slash");
         browser.wait_until("the incident of the address", || {
             Ok(browser.test_id("incident")?.property("value")?.as_str() == Some("pd-9624"))
         })?;

@@ -228,13 +228,15 @@ fn files_are_decoded_as_the_program_does() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit(WRITE)?;
     let titled = |title: &[u8]| [b"scenario x\ntitle en ", title, b"\n"].concat();
-    let cases: [&[u8]; 4] = [
+    let cases: [&[u8]; 5] = [
         // Windows-1252, which happens to be valid GBK.
         b"store\x92s disk, Gr\xF6\xDFe",
         // GBK.
         b"\xC0\xA9\xC8\xDD store",
         b"caf\xE9 ",
         "\u{FFFD} stays".as_bytes(),
+        // A line in UTF-16 follows.
+        b"mixed\ns\0t\0e\0p\0\r\0\n\0",
     ];
     for (bytes, number) in cases.map(titled).iter().zip(1..) {
         choose_file(&browser, "open-lesson", &format!("encoding-{number}.scn"), bytes)?;

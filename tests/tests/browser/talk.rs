@@ -1,13 +1,14 @@
 //! A story as it is presented: each step plays, and the picture stays in its box.
 
 use std::fs;
+use std::path::Path;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::Scenario;
 use serde_json::json;
 use site::Bundle;
-use tests::keys::{HOME, PAGE_DOWN};
+use tests::keys::{HOME, PAGE_DOWN, PAGE_UP};
 use tests::{browser::Browser, project, site::Site};
 use view::Lang;
 
@@ -174,4 +175,80 @@ fn the_picture_of_a_talk_or_a_runbook_has_one_box() -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Opens the talk as a single file in `folder`, on the slide of its first step.
+fn open_on_stage(folder: &Path) -> Result<Browser> {
+    let file = folder.join("talk.html");
+    fs::write(&file, site::single_file(&story(TALK)?, Lang::En, &bundle()?)?)?;
+    let browser = Browser::blank()?;
+    browser.resize(1280, 720)?;
+    browser.go(&format!("file://{}#step-2", file.display()))?;
+    Ok(browser)
+}
+
+fn go_live(browser: &Browser) -> Result<()> {
+    browser.find(".now .to-live")?.click()?;
+    browser.find("[data-detour=shown]").map(drop)
+}
+
+/// Errors unless a remote leads from the live cluster to the story, to its next step, and back.
+fn ensure_remote_works(browser: &Browser) -> Result<()> {
+    browser.press(PAGE_DOWN)?;
+    browser.find(".story:not([data-detour]) .now #step-2")?;
+    browser.wait_for_rest()?;
+    browser.press(PAGE_DOWN)?;
+    browser.find(".now #step-3")?;
+    browser.press(PAGE_UP)?;
+    browser.find(".now #step-2").map(drop)
+}
+
+#[test]
+fn a_remote_works_whatever_is_left_open_in_the_live_cluster() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let browser = open_on_stage(folder.path())?;
+    let font_size =
+        "return parseFloat(getComputedStyle(document.querySelector(arguments[0])).fontSize)";
+    let mut overlays = vec![
+        ("[data-target='store:1']", ".menu-box"),
+        ("[data-touch='action:fail']", ".menu-box"),
+        ("[data-testid=layers]", ".layers[open] > div"),
+        ("#why-sentence", "[data-testid=why]"),
+    ];
+    // Otherwise the list is the browser's own, and the page gets no key while it is open.
+    if browser.execute("return CSS.supports('appearance', 'base-select')", &[])? == true {
+        overlays.push(("[data-testid=release-0]", "select:open"));
+    }
+
+    for (opener, overlay) in overlays {
+        go_live(&browser)?;
+        let size = browser.within(".detour-frame", || {
+            browser.find(opener)?.click()?;
+            browser.find(overlay)?;
+            browser.execute(font_size, &[json!(overlay)])
+        })?;
+        ensure!(size.as_f64() >= Some(20.0), "{overlay} has text of {size} px");
+        ensure_remote_works(&browser).context(opener)?;
+        browser.within(".detour-frame", || browser.wait_for_count(overlay, 0))?;
+    }
+
+    go_live(&browser)?;
+    browser.press('?')?;
+    browser.within(".detour-frame", || browser.wait_for_count("dialog[open]", 1))?;
+    ensure_remote_works(&browser).context("the list of keys")?;
+    browser.within(".detour-frame", || browser.wait_for_count("dialog[open]", 0))
+}
+
+#[test]
+fn a_remote_blanks_the_screen_over_the_live_cluster() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let browser = open_on_stage(folder.path())?;
+    go_live(&browser)?;
+
+    browser.press('.')?;
+    browser.find(".story.black")?;
+    browser.press(PAGE_DOWN)?;
+
+    browser.find("[data-detour=shown]:not(.black)")?;
+    ensure_remote_works(&browser)
 }

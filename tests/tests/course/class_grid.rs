@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 use course::class::AnswerGrade::{Assisted, NotChecked, NotSolved, Solved};
 use course::class::{
     AcceptedLessons, AnswerBundle, Assessment, BestAttempts, ClassGrid, GridCell, ResultRow,
-    ResultsTable, Submission, find_submissions,
+    ResultsTable, Submission, counted_answers, find_submissions,
 };
 use course::drill::FINAL_DRILLS;
 use course::{Course, Drill, Lesson, Progress, ProgressStatus};
@@ -31,6 +31,23 @@ fn hand_in_all(lessons: &[Lesson], progress: &Progress, runs: &[&Run]) -> Answer
         }
         attempts.work_slice();
     }
+}
+
+#[test]
+fn the_total_counts_a_learners_best_answer_to_each_exercise() {
+    let rows = [
+        row("Ann", "a", Assessment::Solved),
+        row("ann", "a", Assessment::Solved),
+        row("Ann", "a", Assessment::NotSolved),
+        row("Ann", "b", Assessment::NotSolved),
+        row("", "a", Assessment::Solved),
+        row("", "a", Assessment::Solved),
+    ];
+
+    let counted = counted_answers(rows.iter());
+
+    let solved = counted.iter().filter(|row| row.result == Assessment::Solved).count();
+    assert_eq!((solved, counted.len()), (3, 4));
 }
 
 #[test]

@@ -204,3 +204,23 @@ fn conditions_count_replicas_zones_starts_operators_and_evictions() -> Result<()
     }
     Ok(())
 }
+
+#[test]
+fn a_verdict_names_the_lost_majority_and_not_the_election_beside_it() {
+    for variant in 0..3 {
+        let scenario = library::load_variant("zones-and-labels", variant).expect("it is a lesson");
+        // The last two stores stand in one zone.
+        let [first, second] = [4, 5].map(|index| scenario.setup.stores[index].meta.id);
+        for stops in [
+            format!("stop store {first},{second}"),
+            format!("stop store {first} / wait 25s / stop store {second}"),
+            format!("tiup cluster stop regionscope -N tikv-{first}:20160,tikv-{second}:20160"),
+        ] {
+            let mut run = answer(scenario.clone(), &stops);
+            run.settle_attempt(0);
+
+            let reason = course::failure_reason(&run).expect("the attempt fails").en;
+            assert!(reason.ends_with("40 without a majority."), "{stops}: {reason}");
+        }
+    }
+}

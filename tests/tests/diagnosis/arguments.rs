@@ -101,7 +101,7 @@ fn boundary_values(value_type: ValueType) -> (&'static [&'static str], &'static 
 /// Whether a valid value leaves a safe command safe; `None` if a check decides that.
 fn is_harmless(treatment: Treatment, value: &str) -> Option<bool> {
     match treatment {
-        Treatment::Judged(_) => None,
+        Treatment::Judged(_) | Treatment::PartlyJudged(..) => None,
         Treatment::Harmless => Some(true),
         Treatment::HarmlessFrom(least) => Some(value.parse::<u64>().expect(value) >= least),
         Treatment::HarmlessValues(values) => Some(values.contains(&value)),
@@ -162,7 +162,7 @@ fn each_judged_word_names_a_check_that_exists() {
     };
     let source: String = fs::read_dir(&folder).expect(&folder).map(read).collect();
     for spec in ARGUMENTS {
-        if let Treatment::Judged(check) = spec.treatment {
+        if let Treatment::Judged(check) | Treatment::PartlyJudged(check, _) = spec.treatment {
             assert!(source.contains(&format!("fn {check}(")), "{}: {check}", spec.names);
         }
     }

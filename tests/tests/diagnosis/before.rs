@@ -92,7 +92,7 @@ fn usual_spellings_get_an_answer() {
         ("pd-ctl unsafe remove-failed-stores 1,2", Unsafe, "nothing to repair"),
         ("pd-ctl store delete addr tikv-4:20160", Safe, "TiKV 4"),
         ("tiup cluster restart prod -R tikv,tidb", Unsafe, "no majority"),
-        ("tiup cluster reload prod -R tikv,tidb", Safe, "TiDB servers are not checked"),
+        ("tiup cluster reload prod -R tikv,tidb", Safe, "one at a time"),
         ("tiup cluster reload prod -R tidb", Unknown, "TiDB servers are not checked"),
         ("tiup cluster patch prod tikv.tar.gz -R tikv --overwrite", Safe, "one at a time"),
         ("tiup cluster upgrade prod v6.5.0", Unsafe, "refuses an older release"),
@@ -219,7 +219,7 @@ fn a_prompt_before_the_command_is_ignored() {
 #[test]
 fn only_a_rolling_restart_of_tidb_is_safe_beside_stores() {
     Situation::after(FIVE, "wait 1s")
-        .answers("tiup cluster reload prod -R tikv,tidb", Safe, "TiDB servers")
+        .answers("tiup cluster reload prod -R tikv,tidb", Safe, "one at a time")
         .answers("tiup cluster stop prod -N tikv-1:20160,tidb-1:4000", Unknown, "TiDB servers")
         .answers("tiup cluster scale-in prod -N tikv-1:20160,tidb-1:4000", Unknown, "TiDB servers");
 }
@@ -464,7 +464,7 @@ fn a_node_that_tiup_lists_is_answered_for_by_its_role() {
         .with("nodes", &rows)
         .answers("tiup cluster restart prod -N a:3379", Unknown, "TiDB servers are not checked")
         .answers("tiup cluster scale-in prod -N a:3379", Unknown, "TiDB servers are not checked")
-        .answers("tiup cluster reload prod -N a:3379,tikv-1:20160", Safe, "TiDB servers")
+        .answers("tiup cluster reload prod -N a:3379,tikv-1:20160", Safe, "one at a time")
         .answers("tiup cluster stop prod -N c:3379", Unknown, "`grafana`, which is not checked")
         .answers("tiup cluster stop prod -N c:3379 -R tikv", Unknown, "`-R` leaves out c:3379")
         .answers("tiup cluster stop prod -N d:3379", Unknown, "No store in these files");

@@ -46,6 +46,18 @@ fn a_list_of_stores_that_its_command_filters_gives_no_verdict() {
     for (command, health) in [
         ("pd-ctl store --state Up", Health::Unknown),
         ("pd-ctl store check Up", Health::Unknown),
+        ("tiup ctl:v8.5.2 pd -u http://pd-1:2379 label store zone east", Health::Unknown),
+        ("pd-ctl -u http://pd-1:2379 \\\n  label store zone east", Health::Unknown),
+        ("pd-ctl store --state Up,Offline --jq='.stores |= .[:7]'", Health::Unknown),
+        ("pd-ctl store 2>&1 | ./east-only", Health::Unknown),
+        ("pd-ctl store --new-flag", Health::Unknown),
+        ("curl 'http://pd-1:2379/pd/api/v1/labels/stores?name=zone&value=east'", Health::Unknown),
+        ("./pd-ctl --pd=http://pd-1:2379 -d store | jq -c . | tee all.json", Health::Healthy),
+        ("pd-ctl -u http://pd-1:2379 \\\n  store", Health::Healthy),
+        ("ssh pd-1 'pd-ctl sto' > all.json # before the upgrade", Health::Healthy),
+        ("pd-ctl store; pd-ctl region", Health::Healthy),
+        ("my-pd-ctl prod stores", Health::Healthy),
+        ("./export.sh prod", Health::Healthy),
         ("curl http://pd-1:2379/pd/api/v1/stores?state=0", Health::Unknown),
         ("pd-ctl store --state Up,Offline,Tombstone", Health::Healthy),
         ("curl 'http://pd-1:2379/pd/api/v1/stores?state=0&state=1'", Health::Healthy),
@@ -54,6 +66,40 @@ fn a_list_of_stores_that_its_command_filters_gives_no_verdict() {
         assert_eq!(listed.health(), health, "{command}");
         assert_eq!(listed.masked().health(), health, "{command}, masked");
     }
+}
+
+#[test]
+fn no_list_is_complete_below_an_unknown_filter() {
+    let known_lists = |situation: &Situation| {
+        let input = tests::operator::read(&situation.files);
+        [
+            !input.pd_members.is_empty(),
+            input.has_all_rules,
+            input.schedulers.is_some(),
+            input.operators.is_some(),
+        ]
+    };
+    let lists = [
+        ("health.json", "health"),
+        ("rules.json", "config placement-rules show"),
+        ("scheduler.json", "scheduler show"),
+        ("operator.json", "operator show"),
+    ];
+    for (index, (file, subcommand)) in lists.into_iter().enumerate() {
+        for (program, is_complete) in [(".", true), (".[:3]", false)] {
+            let command = format!("$ pd-ctl {subcommand} | jq '{program}'");
+            let saved = below_command(Situation::after(FIVE, "wait 1s"), file, &command);
+            assert_eq!(known_lists(&saved)[index], is_complete, "{command}");
+        }
+    }
+}
+
+#[test]
+fn some_members_are_not_taken_for_all_of_pd() {
+    let down = r#"[{"member_id": 3, "client_urls": ["http://pd-3:2379"], "health": false}]"#;
+    let paste = format!("$ pd-ctl health | jq '.[2:]'\n{down}");
+    let saved = Situation::after(FIVE, "wait 1s").without("health.json").with("paste", &paste);
+    assert_eq!(saved.health(), Health::Unknown);
 }
 
 #[test]

@@ -3,12 +3,15 @@
 use diagnosis::cure::cost::describe_cost;
 use diagnosis::report::script::script;
 use sim::health::Code;
+#[cfg(unix)]
 use tests::operator::cluster;
+#[cfg(unix)]
 use tests::terminal::run_script;
 use view::Lang;
 
-use super::plan_scripts::filled_in;
-use super::situation::{FIVE, Situation};
+use super::situation::Situation;
+#[cfg(unix)]
+use super::{plan_scripts::filled_in, situation::FIVE};
 
 /// Stores 1 to 3 have all of `db.small`, and one Region of `db.large`.
 const UNEVEN: &str = "\
@@ -52,6 +55,7 @@ fn no_region_is_said_to_be_emptied_while_it_keeps_a_replica() {
     assert!(cost.is_some_and(|cost| cost.ends_with("exist only on them are lost")));
 }
 
+#[cfg(unix)]
 #[test]
 fn a_script_asks_before_it_removes_a_working_tiflash_replica() {
     for (fault, code, is_folded) in [

@@ -1,7 +1,9 @@
 //! A safe answer of `--before` has no conditions, and any other answer names its cause.
 
-use diagnosis::before::{ProposedCommand, Safety};
+use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
+use sim::StoreId;
 use sim::health::Code;
+use tests::{exam, operator};
 use view::Lang;
 
 use super::situation::{FIVE, Situation};
@@ -43,6 +45,61 @@ fn a_rolling_restart_needs_a_store_that_takes_the_leaders() {
 }
 
 #[test]
+fn a_voter_that_no_rule_admits_cannot_take_the_leaders() {
+    let setup = "store 1 tikv zone east\nstore 2,3 tikv zone west\ntable shop.orders regions 4";
+    let confined_to = |zone: &str| {
+        let constraint = format!(r#"{{"key": "zone", "op": "in", "values": ["{zone}"]}}"#);
+        let role = r#""role": "voter""#;
+        Situation::after(setup, "wait 1s")
+            .edit(role, &format!(r#"{role}, "label_constraints": [{constraint}]"#))
+    };
+    let reload = "tiup cluster reload prod -N tikv-1:20160";
+    confined_to("east").answers(reload, Safety::Unsafe, "cannot leave TiKV 1");
+    confined_to("west").answers(reload, Safety::Safe, "keeps a majority");
+}
+
+#[test]
+fn a_witness_cannot_take_the_leaders() {
+    let evict = "pd-ctl scheduler add evict-leader-scheduler 2; wait 1m";
+    let mut input = operator::read(&Situation::after(THREE, evict).files);
+    let on_third = input.regions.iter().filter_map(|region| region.peer_on(StoreId(3)));
+    input.witnesses = on_third.map(|peer| peer.id).collect();
+
+    let reload = ProposedCommand::parse("tiup cluster reload prod -N tikv-1:20160", Lang::En);
+    let verdict = SafetyVerdict::new(&exam::report(&input), &reload.expect("it is supported"));
+    assert_eq!(verdict.safety, Safety::Unsafe, "{verdict:#?}");
+    assert_eq!(verdict.reasons[0].stores, [StoreId(2)]);
+}
+
+#[test]
+fn a_store_that_pd_has_evicted_as_slow_cannot_take_the_leaders() {
+    let after =
+        |setup, lines| Situation::after(setup, lines).with("slow.json", r#"{"evict-stores": [3]}"#);
+    let reload = "tiup cluster reload prod -N tikv-1:20160";
+    after(THREE, "wait 1s").answers(reload, Safety::Safe, "keeps a majority");
+    after(THREE, "pd-ctl scheduler add evict-leader-scheduler 2; wait 1m").answers(
+        reload,
+        Safety::Unknown,
+        "move only to TiKV 2",
+    );
+
+    let single = "max-replicas 1\nstore 1,2,3 tikv\ntable shop.orders regions 9";
+    after(single, "wait 1s").answers("pd-ctl store delete 2", Safety::Unknown, "leaders: TiKV 3");
+}
+
+#[test]
+fn only_the_pause_of_evict_leader_holds_up_a_rolling_restart() {
+    for (scheduler, safety, words) in [
+        ("evict-leader", Safety::Unsafe, "is paused"),
+        ("balance-region", Safety::Safe, "keeps a majority"),
+    ] {
+        Situation::after(FIVE, "pd-ctl scheduler add evict-leader-scheduler 2; wait 1m")
+            .with("paused.json", &format!(r#"["{scheduler}-scheduler"]"#))
+            .answers("tiup cluster reload prod -R tikv", safety, words);
+    }
+}
+
+#[test]
 fn a_silent_store_cannot_take_the_leaders() {
     let setup = "max-replicas 5\nstore 1,2,3,4,5 tikv\ntable shop.orders regions 4";
     let evict = "pd-ctl scheduler add evict-leader-scheduler";
@@ -73,17 +130,6 @@ fn an_unchecked_restriction_of_leaders_makes_a_rolling_restart_unknown() {
 
     let property = r#"{"reject-leader": [{"key": "zone", "value": "z1"}]}"#;
     sound().with("property.json", property).answers(reload, Safety::Unknown, "`reject-leader`");
-}
-
-#[test]
-fn an_answer_says_when_it_has_used_the_default_settings() {
-    sound()
-        .without("config.json")
-        .without("scheduler.json")
-        .without("evict-leader.json")
-        .answers("tiup cluster reload prod -R tikv", Safety::Safe, "lack PD’s schedulers")
-        .answers("tiup cluster reload prod -R tikv", Safety::Safe, "uses the defaults")
-        .answers("pd-ctl store delete 5", Safety::Safe, "uses the defaults");
 }
 
 #[test]

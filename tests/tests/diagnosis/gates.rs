@@ -9,13 +9,15 @@ use scenario::{Run, library};
 use serde_json::{Value, json};
 use sim::health::Code;
 use sim::{Release, StoreId};
+#[cfg(unix)]
 use tests::terminal::run_script;
 use tests::{exam, operator};
 use view::Lang;
 
-use super::give_up::{FOUR, THREE, after, assert_in_order, cure_if_lost, type_all};
-use super::plan_scripts::filled_in;
+use super::give_up::{FOUR, after, assert_in_order, cure_if_lost, type_all};
 use super::situation::{FIVE, Situation};
+#[cfg(unix)]
+use super::{give_up::THREE, plan_scripts::filled_in};
 
 const STORE_1: &str = r#"{"id":1,"address":"tikv-1:20160"}"#;
 
@@ -99,6 +101,7 @@ fn no_gate_passes_on_a_missing_or_empty_answer() {
     assert_eq!(answer(&gate, &member("http://pd-2:23790")), "false");
 }
 
+#[cfg(unix)]
 #[test]
 fn a_store_that_returns_while_the_script_asks_is_kept() {
     for (cluster, stores, command) in [
@@ -128,6 +131,7 @@ fn a_store_that_returns_while_the_script_asks_is_kept() {
     }
 }
 
+#[cfg(unix)]
 #[test]
 fn a_declined_removal_leaves_the_node_alone() {
     let mut run = after(THREE, Release::V8_5_8, "stop store 1; wait 40s");
@@ -212,12 +216,14 @@ fn no_gate_passes_in_another_cluster() {
 }
 
 /// A cluster with a stopped store, and the script that gives it up.
+#[cfg(unix)]
 fn script_for_lost_store() -> (Run, String) {
     let mut run = after(THREE, Release::V8_5_8, "stop store 1; wait 40s");
     let script = filled_in(&exam::diagnose(&mut run).1[0].cures[1]);
     (run, script)
 }
 
+#[cfg(unix)]
 #[test]
 fn no_question_lies_between_the_gate_and_the_stop() {
     let (mut run, script) = script_for_lost_store();
@@ -230,6 +236,7 @@ fn no_question_lies_between_the_gate_and_the_stop() {
     assert!(ended.output.contains("Stopped cluster"), "{}", ended.output);
 }
 
+#[cfg(unix)]
 #[test]
 fn a_declined_optional_step_is_skipped() {
     let (mut run, script) = script_for_lost_store();
@@ -241,6 +248,7 @@ fn a_declined_optional_step_is_skipped() {
     assert!(ended.status == 0 && ended.output.contains("force=true"), "{}", ended.output);
 }
 
+#[cfg(unix)]
 #[test]
 fn a_failed_query_passes_no_check() {
     let (mut run, script) = script_for_lost_store();
@@ -311,6 +319,7 @@ fn a_store_that_has_registered_again_has_returned() {
     }
 }
 
+#[cfg(unix)]
 #[test]
 fn a_script_stops_only_for_the_survivors_that_its_cure_needs() {
     for (lost, dying, is_needed) in

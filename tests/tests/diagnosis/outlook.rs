@@ -195,7 +195,9 @@ fn a_stores_copy_of_the_missing_region_does_not_hide_the_gap() {
 fn the_search_for_lost_rows_dumps_regions_as_the_release_can() {
     let earlier = archives::read(Reader::default(), "reported/region-lost-earlier");
     for (version, ending, has_destroyed_replicas) in [
-        ("5.2.4", "raft region > 3.json", true),
+        ("5.0.3", "", false),
+        ("5.0.4", "raft region --all-regions > 3.json", true),
+        ("5.2.4", "", false),
         ("6.1.7", "raft region --all-regions > 3.json", true),
         ("6.4.0", "raft region --all-regions > 3.json", true),
         ("6.5.0", "raft region --all-regions --skip-tombstone --limit 0 > 3.json", false),
@@ -209,6 +211,8 @@ fn the_search_for_lost_rows_dumps_regions_as_the_release_can() {
 
         let dump = &report.findings[0].cures[0].steps[0];
         assert!(dump.command().ends_with(ending), "{version}: {}", dump.command());
+        assert_eq!(dump.command().is_empty(), ending.is_empty(), "{version}");
+        assert_eq!(dump.note(Lang::En).contains("a stopped store"), ending.is_empty(), "{version}");
         let warns = dump.note(Lang::En).contains("include destroyed replicas");
         assert_eq!(warns, has_destroyed_replicas, "{version}");
     }

@@ -56,6 +56,8 @@ fn logged(message: LogMessage, time_ms: u64) -> LogMatch {
         log_end_ms: Some(time_ms),
         details: Vec::new(),
         quote: None,
+        has_survived_restart: false,
+        role: None,
         frequent_errors: Vec::new(),
     }
 }

@@ -3,6 +3,7 @@
 use diagnosis::before::Safety;
 use diagnosis::findings::Prognosis;
 use diagnosis::report::lines;
+use sim::clients::SqlError;
 use sim::health::{Code, Health};
 use tests::console::type_line;
 use tests::{exam, operator};
@@ -67,6 +68,17 @@ fn a_common_error_is_explained_and_gets_the_one_file_to_save() {
             "> store.json",
         ),
         ("ERROR 9005 (HY000): Region is unavailable", "error 9005", "> region.json"),
+        ("ERROR 9002 (HY000): TiKV server timeout", "error 9002", "> store.json"),
+        ("ERROR 1105 (HY000): tikv disk full", "free disk space", "> store.json"),
+        (r#"[err="tikv disk full"]"#, "free disk space", "> store.json"),
+        (
+            log("INFO", "conn.go", r#"["command dispatched failed"] [err="tikv disk full"]"#)
+                .as_str(),
+            "free disk space",
+            "> store.json",
+        ),
+        (SqlError::NoAccessPath.to_string().as_str(), "error 1815", "> tiflash_replica.txt"),
+        (SqlError::RecoveryInProgress.to_string().as_str(), "repairing it", "> recovery.json"),
         ("ERROR 9012 (HY000): TiFlash server timeout", "catching up", "> tiflash-tail.log"),
     ] {
         let (health, text) = alone(paste);

@@ -8,7 +8,7 @@ use std::path::Path;
 use cluster_files::Snapshot;
 use diagnosis::cure::commands::{PlannedCommand, StepTool};
 use diagnosis::cure::deploy::DeployTask;
-use diagnosis::cure::gate::with_gates;
+use diagnosis::cure::gate::{Gate, with_gates};
 use diagnosis::cure::waits::StepWait;
 use diagnosis::findings::{Cure, CureDraft, CureKind};
 use diagnosis::report::script::script;
@@ -22,6 +22,8 @@ use tests::project;
 use tests::script::cluster_of;
 use tests::terminal::{ScriptResult, run_script};
 use view::Lang;
+
+use super::situation::{FIVE, Situation};
 
 /// What an operator puts in for the placeholders.
 const REPLACEMENTS: [(&str, &str); 4] = [
@@ -41,7 +43,7 @@ const KINDS: &str = "AddLearner AddressesUnused AllRegions AutoDetect AwaitRecov
     Removed RepairOffline Repaired ResignLeader Restart RestartAll RetainVolumes SaveOutput \
     ScaleOut ScaleOutPd SetConfig SetTiflashReplica ShowOperators Start StartPd Stop StopLost \
     StopTiflash TiflashReady Tombstone Up UpCount Upgrade Majority MembersDown MemberUnstarted \
-    SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling EnlargeDisk";
+    SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling EnlargeDisk NoMembers";
 
 /// A block of the file.
 struct Case(String);
@@ -87,6 +89,9 @@ impl Case {
     fn cure(&self, run: &mut Run) -> Result<Cure, String> {
         let mut files = operator::files(run);
         files.retain(|(name, _)| !self.values("without").any(|end| name.ends_with(end)));
+        for command in self.values("saves") {
+            files.push(("saved.txt".to_owned(), type_line(run, command)));
+        }
         for added in self.values("with") {
             let (name, text) = added.split_once(' ').expect("a file has a name");
             files.push((name.to_owned(), text.replace("\\n", "\n").replace("\\t", "\t")));
@@ -242,6 +247,27 @@ fn no_placeholder_reaches_a_cluster() {
         let script = script(&cure_of(vec![set("tpcc.NEW_ORDER", label)]), Lang::En);
         assert!(script.contains(&format!("LABELS \"{label}\";'")) && !script.contains("left="));
     }
+}
+
+#[test]
+fn a_real_name_is_no_placeholder() {
+    let saved = || {
+        Situation::after(FIVE, "wait 1s")
+            .with("name.txt", "Cluster name: NEW_SHOP")
+            .edit("tikv-5:20160", "HOST_OF_SHOP_5:20160")
+    };
+    let start = |input: &Snapshot| DeployTask::Start(vec![StoreId(5)]).into_step(input);
+    let gate = |input: &Snapshot| Gate::for_stores(input, &[StoreId(1)]).steps()[0].command();
+
+    let real = operator::read(&saved().files);
+    assert!(gate(&real).contains(r#".address == "HOST_OF_SHOP_5:20160""#), "{}", gate(&real));
+    let text = script(&cure_of(vec![start(&real)]), Lang::En);
+    assert!(text.contains("start NEW_SHOP -N HOST_OF_SHOP_5") && !text.contains("left="), "{text}");
+
+    let masked = operator::read(&saved().masked().files);
+    assert!(!gate(&masked).contains(".address =="), "{}", gate(&masked));
+    let text = script(&cure_of(vec![start(&masked)]), Lang::En);
+    assert!(text.contains("'[C]LUSTER_NAME|[H]OST_OF_STORE_5'"), "{text}");
 }
 
 #[test]

@@ -11,6 +11,7 @@ fn each_recorded_recovery_has_its_verdicts() {
     let root = project::root().join("tests/recorded/recoveries");
     let mut folders: Vec<_> =
         fs::read_dir(root).expect("it is there").map(|it| it.expect("it is").path()).collect();
+    folders.retain(|folder| folder.is_dir());
     folders.sort();
     let mut verdicts = String::new();
     for folder in folders {

@@ -269,7 +269,7 @@ fn what_is_not_checked_is_not_safe() {
     use Safety::{Safe, Unknown, Unsafe};
     for (name, command, safety, reasons) in [
         ("second-scale-in", "pd-ctl store delete 4", Unsafe, "have to move"),
-        ("leader-rule", "tiup cluster reload prod -R tikv", Unsafe, "allow only TiKV 1"),
+        ("leader-rule", "tiup cluster reload prod -R tikv", Unsafe, "cannot leave TiKV 1"),
         ("routine-split", "tiup cluster reload prod -R tikv --force", Unsafe, "moves no leaders"),
         ("busy-store", "restart store 1", Unknown, "busy"),
         ("compute-node", "stop store 9", Unknown, "compute node"),

@@ -71,6 +71,8 @@ fn narrated_sentence(run: &Run) -> String {
         open_region: None,
         action: None,
         view_before_action: None,
+        shown_tables: &[],
+        symptom: None,
         allows_advice: true,
         has_met_goals: false,
     };

@@ -1,6 +1,7 @@
 //! The contents and actions of the pages, checked without a browser.
 
 mod actions;
+mod address_caches;
 mod advice;
 mod arrangement;
 mod beliefs;
@@ -27,6 +28,7 @@ mod setup_steps;
 pub(crate) mod site;
 mod still_logs;
 mod story_pictures;
+mod talk;
 mod tour;
 mod verdicts;
 mod why;

@@ -134,7 +134,7 @@ impl Visit {
             &cures.collect::<Vec<_>>(),
             AllowedActions::ALL,
             is_busy,
-            refused,
+            &refused.iter().copied().map(view::guide::Setback::Refused).collect::<Vec<_>>(),
             Lang::En,
         )
         .or_experiment(&views, || self.experiment_towards_bug())
@@ -199,6 +199,8 @@ impl Visit {
             release: "it",
             open_region,
             action,
+            shown_tables: &[],
+            symptom: None,
             allows_advice: true,
             has_met_goals: false,
             view_before_action: self.views_before_action.get(world),

@@ -216,7 +216,11 @@ fn translations_follow_their_originals() {
 fn the_architecture_draws_every_crate_and_names_only_files_that_exist() -> anyhow::Result<()> {
     let mut faults = Vec::new();
     for folder in fs::read_dir(project::root().join("crates"))? {
-        let name = folder?.file_name().display().to_string();
+        let folder = folder?;
+        if !folder.path().is_dir() {
+            continue;
+        }
+        let name = folder.file_name().display().to_string();
         if !SOURCES["docs/pictures/crates.svg"].contains(&format!(">{name}</text>")) {
             faults.push(format!("docs/pictures/crates.svg lacks {name}"));
         }

@@ -244,7 +244,7 @@ fn console_entry(entry: &ConsoleEntry, why_id: String, lang: Lang, send: &Callba
             if let Some(hint) = entry.hint {
                 <p class="right">{ with_inline_code(&hint.text(true, lang)) }</p>
             }
-            if let Some(note) = &entry.note { <p class="right">{ note }</p> }
+            if let Some(note) = &entry.note { <p class="right">{ with_inline_code(note) }</p> }
             { for entry.why.map(|asked| why_button(why_id, asked, &entry.line, lang, send)) }
             if entry.is_last_of_run {
                 <p class="divider">{ lang.text("console-other-run") }</p>

@@ -52,7 +52,16 @@ fn headline_and_sentence(search: &DifferenceSearch, lang: Lang) -> (String, Stri
                 Some((issue, _)) => text!(lang, "hunt-found-issue", issue),
                 None => text!(lang, "hunt-found"),
             };
-            (headline, text!(lang, "hunt-found-how"))
+            let sentence = if search.is_other_case(found) {
+                text!(
+                    lang,
+                    "hunt-other-case",
+                    release = figure::release_label(found.story.releases[0], lang)
+                )
+            } else {
+                text!(lang, "hunt-found-how")
+            };
+            (headline, sentence)
         }
         SearchPhase::NothingFound => (
             text!(lang, "hunt-nothing", count = search.tries.len()),
@@ -86,7 +95,7 @@ fn dialog_content(search: &DifferenceSearch, lang: Lang, send: &Callback<Msg>) -
             { try_marks(search, lang) }
             if !search.steps.is_empty() { { step_cards(search, lang) } }
             if let SearchPhase::Found(found) = &search.phase {
-                { release_outcomes(found, lang) }
+                { release_outcomes(search, found, lang) }
                 <footer>
                     { button("hunt-play", true, SearchMsg::Play) }
                     { button("hunt-again", false, SearchMsg::Again) }
@@ -157,9 +166,9 @@ fn step_cards(search: &DifferenceSearch, lang: Lang) -> Html {
     }
 }
 
-/// How the run ends in the affected release (the first) and in the one that is spared the harm (the
-/// second), and the known incident and fixes that match the difference.
-fn release_outcomes(found: &FoundDifference, lang: Lang) -> Html {
+/// How the run ends in the affected release and in the one that is spared the harm, each on the
+/// side that it had before, and the known incident and fixes that match the difference.
+fn release_outcomes(search: &DifferenceSearch, found: &FoundDifference, lang: Lang) -> Html {
     // The spared release's text says which harm it avoids. Other kinds of harm get a general text.
     let spared_keys = [
         (HarmKind::LostWrites, "hunt-spared-lost-writes"),
@@ -182,14 +191,18 @@ fn release_outcomes(found: &FoundDifference, lang: Lang) -> Html {
             </section>
         }
     };
+    let panels = search.releases.map(|release| {
+        if release == found.story.releases[0] {
+            release_panel(0, "affected", found.story.title.get(lang))
+        } else {
+            release_panel(1, "spared", spared_outcome)
+        }
+    });
     let incident =
         library::incident_titles().find(|(id, _)| found.incident.as_deref() == Some(*id));
     html! {
         <>
-            <div class="hunt-sides">
-                { release_panel(0, "affected", found.story.title.get(lang)) }
-                { release_panel(1, "spared", spared_outcome) }
-            </div>
+            <div class="hunt-sides">{ for panels }</div>
             <p class="hunt-cause">
                 if let Some((_, title)) = incident {
                     { text!(lang, "hunt-incident", title = title.get(lang)) }{ " " }

@@ -185,7 +185,8 @@ extern "C" {
 fn decode(bytes: &Uint8Array) -> Result<String, JsValue> {
     let options = Object::new();
     Reflect::set(&options, &"fatal".into(), &JsValue::TRUE)?;
-    TextDecoder::new(Encoding::detect(&bytes.to_vec()).label(), &options)?.decode(bytes)
+    let encoding = Encoding::detect(&bytes.to_vec()).ok_or(JsValue::NULL)?;
+    TextDecoder::new(encoding.label(), &options)?.decode(bytes)
 }
 
 /// The value of the `<textarea>` that fired `event`.

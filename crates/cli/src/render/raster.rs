@@ -147,14 +147,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_missing_font_or_character_is_an_error() {
+    fn a_missing_font_is_an_error() {
         let error = Painter::with_fonts(Database::new(), Lang::En).err().expect("there is no font");
         assert!(error.to_string().starts_with("no font was found"), "{error}");
+    }
 
-        // Unicode will never assign this code point.
-        let svg = "<svg xmlns='http://www.w3.org/2000/svg'><text y='20'>a\u{fdd0}</text></svg>";
-        let painter = Painter::new(Lang::En).expect("the machine has a font");
-        let error = painter.paint(svg, 16).expect_err("no font has it");
-        assert!(error.to_string().contains("“\u{fdd0}”"), "{error}");
+    mod slow {
+        use super::*;
+
+        #[test]
+        fn a_missing_character_is_an_error() {
+            // Unicode will never assign this code point.
+            let svg = "<svg xmlns='http://www.w3.org/2000/svg'><text y='20'>a\u{fdd0}</text></svg>";
+            let painter = Painter::new(Lang::En).expect("the machine has a font");
+            let error = painter.paint(svg, 16).expect_err("no font has it");
+            assert!(error.to_string().contains("“\u{fdd0}”"), "{error}");
+        }
     }
 }

@@ -4,8 +4,8 @@
 //! file of standard input after `<`, as in a shell. With `UPDATE_EXPECT` the answers are recorded
 //! anew.
 
-use std::fs;
 use std::path::Path;
+use std::{fs, io};
 
 use crate::{command, outcome};
 
@@ -39,5 +39,22 @@ fn answer(call: &str, folder: &Path) -> String {
     }
     command.envs(variables.split_whitespace().filter_map(|word| word.split_once('=')));
     let (status, text) = outcome(&mut command);
+    // Each system has its own words for a missing file.
+    let not_found = io::Error::from_raw_os_error(2).to_string();
+    let text = text.replace(&not_found, "No such file or directory (os error 2)");
     format!("{}[exit {}]", text.replace('\x1b', "ESC"), status.expect("it exits by itself"))
+}
+
+#[test]
+fn run_plays_a_linked_cure_to_its_end_and_says_when_a_link_ends_midway() {
+    let run = |query: &str| {
+        let line = format!("run https://example.org/lab/?incident=live-store-tombstone&{query}");
+        outcome(&mut command(Path::new("."), &line)).1
+    };
+
+    let cure = run("a=8.5.2&at=518200&cure=1");
+    assert!(cure.contains("> start store 3,4,5,6") && !cure.contains("--until"), "{cure}");
+
+    let midway = run("a=8.5.2&at=1000");
+    assert!(midway.contains("--until"), "{midway}");
 }

@@ -410,7 +410,7 @@ fn the_masked_file_of_bf3e6be5_remembers_that_its_stores_are_filtered() -> Resul
 
     assert_eq!(finding_codes(&report), ["down-peer", "few-replicas"]);
     let problems = report["read"]["problems"].to_string();
-    assert!(problems.contains("filters it") && problems.contains("4, 5"), "{problems}");
+    assert!(problems.contains("left some out") && problems.contains("4, 5"), "{problems}");
     Ok(())
 }
 

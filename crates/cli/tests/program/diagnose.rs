@@ -38,8 +38,9 @@ fn output(case: &str, arguments: &str, status: i32) -> String {
 
 /// The exit status, and the text on a terminal with so many columns.
 fn on_screen(case: &str, arguments: &str, columns: usize) -> (Option<i32>, String) {
-    let setup = format!("cd ../../../tests/plans/{case}; export COLUMNS={columns}");
-    outcome(&mut regionscope(&setup, &format!("diagnose {arguments}"), ""))
+    let mut diagnose = regionscope("true", &format!("diagnose {arguments}"), "");
+    diagnose.current_dir(format!("{TESTS}/plans/{case}")).env("COLUMNS", columns.to_string());
+    outcome(&mut diagnose)
 }
 
 /// The short report on a terminal of 80 columns.

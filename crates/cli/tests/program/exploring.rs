@@ -1,11 +1,9 @@
 //! `regionscope releases` and `search`: their JSON, their exit statuses, and real clusters.
 
-use std::process::Command;
-
 use serde_json::Value;
 
+use crate::outcome;
 use crate::shell::{CAPS, regionscope};
-use crate::{PROGRAM, outcome};
 
 const SCALE_IN: &str = "scenario three\nend 1m\nstore 1,2,3 tikv\ntable a.b\n\
                         step\n    wait 20s\n    pd-ctl store delete 3\n";
@@ -44,12 +42,13 @@ mod slow {
         assert!(!text.contains("Provisional"), "a pipe gets only the final answer: {text}");
     }
 
+    #[cfg(target_os = "linux")]
     #[test]
     fn releases_gives_a_terminal_a_provisional_answer_on_standard_error() {
         let call = r#"echo "$SCENARIO" | "$PROGRAM" releases - --tikv 5.4.3 > /dev/null"#;
-        let mut terminal = Command::new("script");
+        let mut terminal = std::process::Command::new("script");
         terminal.args(["--quiet", "--command", &format!("{CAPS}; {call}"), "/dev/null"]);
-        terminal.envs([("SHELL", "/bin/sh"), ("PROGRAM", PROGRAM), ("SCENARIO", SCALE_IN)]);
+        terminal.envs([("SHELL", "/bin/sh"), ("PROGRAM", crate::PROGRAM), ("SCENARIO", SCALE_IN)]);
 
         let (_, screen) = outcome(&mut terminal);
 
@@ -58,6 +57,7 @@ mod slow {
         assert!(!screen.contains("8.5"), "{screen}");
     }
 
+    #[cfg(target_os = "linux")]
     #[test]
     fn releases_says_at_once_that_a_long_run_takes_long() {
         let month = SCALE_IN.replace("wait 20s", "load all 10/s\n    wait 720h");
@@ -81,13 +81,14 @@ mod slow {
     #[test]
     fn a_finding_is_written_as_a_scenario_that_meets_its_expectations() {
         let folder = tempfile::tempdir().expect("a folder can be made");
-        let call = format!("search - --a 8.5.8 --tries 8 --json --out {}", folder.path().display());
+        let call =
+            format!("search - --a 8.5.8 --tries 8 --json --out '{}'", folder.path().display());
         let (status, report) = json(&call, SCALE_IN);
         assert_eq!((status, &report["tries"]), (Some(1), &8.into()));
         let file =
             std::fs::read_dir(&folder).expect("it exists").flatten().next().expect("it has one");
         let (status, text) =
-            outcome(&mut regionscope(CAPS, &format!("run {}", file.path().display()), ""));
+            outcome(&mut regionscope(CAPS, &format!("run '{}'", file.path().display()), ""));
         assert!(status == Some(0) && text.contains("as expected"), "{text}");
 
         // The same search keeps an edited file, and writes each finding only once.
@@ -103,7 +104,7 @@ mod slow {
 
     #[test]
     fn the_files_of_a_real_cluster_are_reduced() {
-        let call = "search \"$CLUSTER\" --a 8.5.8 --b 8.5.8 --tries 2";
+        let call = "search $CLUSTER --a 8.5.8 --b 8.5.8 --tries 2";
         let (status, text) = outcome(&mut regionscope(CAPS, call, ""));
         assert!(status == Some(0) && text.contains("distinct kinds of Region"), "{text}");
     }

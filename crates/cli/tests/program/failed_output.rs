@@ -46,6 +46,7 @@ fn a_closed_pipe_ends_a_console_that_has_commands_left() {
     assert_eq!(ended, (Some(141), String::new()));
 }
 
+#[cfg(target_os = "linux")]
 #[test]
 fn a_full_disk_is_reported() {
     for (call, _) in CALLS {
@@ -55,6 +56,7 @@ fn a_full_disk_is_reported() {
     }
 }
 
+#[cfg(target_os = "linux")]
 #[test]
 fn a_failure_of_standard_error_keeps_the_status() {
     for (call, status) in [("run wrong.scn", 64), ("run --wrong", 64)] {

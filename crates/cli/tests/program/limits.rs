@@ -14,7 +14,7 @@ const CAPS: &str = "ulimit -v 2000000; ulimit -t 120";
 fn program(subcommand: &str, scenario: &str, typed: &str) -> (bool, String) {
     let folder = tempfile::tempdir().expect("there is a temporary folder");
     fs::write(folder.path().join("case.scn"), scenario).expect("it is writable");
-    let arguments = format!("{subcommand} case.scn 2>&1");
+    let arguments = format!("{subcommand} case.scn");
     let (status, text) = outcome(regionscope(CAPS, &arguments, typed).current_dir(&folder));
     let has_crashed = status.is_none_or(|code| code == 101);
     assert!(!has_crashed, "{status:?}\n{text}");
@@ -195,6 +195,7 @@ mod slow {
     }
 }
 
+#[cfg(unix)]
 #[test]
 fn endless_input_is_refused_at_the_limit() {
     for command in ["run", "check", "verify", "verify a --exercise", "conform"] {

@@ -6,40 +6,28 @@
 
 mod command_line;
 mod compat;
-mod contrast;
-mod own_files;
-mod plan_advice;
-mod site;
-mod snapshot;
-
-// These rely on Linux's `/dev/full`, resource limits and tools.
-#[cfg(target_os = "linux")]
 mod console;
+mod contrast;
 mod course;
-#[cfg(target_os = "linux")]
 mod course_claims;
+// This needs the terminal that Linux's `script` provides.
 #[cfg(target_os = "linux")]
 mod ctrl_c;
-#[cfg(target_os = "linux")]
 mod diagnose;
-#[cfg(target_os = "linux")]
 mod diagnose_flags;
-#[cfg(target_os = "linux")]
+mod encodings;
 mod exploring;
-#[cfg(target_os = "linux")]
 mod failed_output;
-#[cfg(target_os = "linux")]
 mod images;
-#[cfg(target_os = "linux")]
 mod jq_limits;
-#[cfg(target_os = "linux")]
 mod limits;
-#[cfg(target_os = "linux")]
+mod own_files;
+mod plan_advice;
 mod save;
-#[cfg(target_os = "linux")]
 mod scenarios;
-#[cfg(target_os = "linux")]
 mod shell;
+mod site;
+mod snapshot;
 
 use std::fs::File;
 use std::path::Path;
@@ -53,7 +41,11 @@ const TESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests");
 /// The program with `ARGUMENT… [< FILE]`, in a folder. An argument with spaces stands in single
 /// quotes.
 fn command(folder: &Path, line: &str) -> Command {
-    let mut command = Command::new(PROGRAM);
+    with_arguments(Command::new(PROGRAM), folder, line)
+}
+
+/// Gives `command` the folder, the arguments and the input, as described for [`command`].
+fn with_arguments(mut command: Command, folder: &Path, line: &str) -> Command {
     command.current_dir(folder);
     let (arguments, input) = line.split_once(" < ").unwrap_or((line, ""));
     if !input.is_empty() {

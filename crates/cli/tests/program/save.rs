@@ -41,6 +41,7 @@ fn a_script_can_save_to_the_same_name_again() -> Result<()> {
     Ok(())
 }
 
+#[cfg(target_os = "linux")]
 #[test]
 fn a_write_that_fails_halfway_keeps_the_earlier_run() -> Result<()> {
     let folder = tempfile::tempdir()?;

@@ -169,7 +169,13 @@ fn answer_one(
                 |n| json!({"client_urls": [format!("http://pd-{n}:2379")], "health": n <= 3});
             (200, Value::from_iter((1..=5).map(member)).to_string())
         }
-        (path, query) if path.starts_with("/split/") || path.starts_with("/hangs/") => {
+        // As 7.5 does.
+        ("/older/pd/api/v1/scheduler-config/evict-slow-store-scheduler/list", _) => {
+            (200, "not implements".into())
+        }
+        (path, query)
+            if ["/split/", "/hangs/", "/older/"].iter().any(|mode| path.starts_with(mode)) =>
+        {
             drop(asked);
             let request = format!("GET {}?{query}", &path["/split".len()..]);
             return answer_one(stream, request, stores, regions, all);
@@ -180,7 +186,13 @@ fn answer_one(
         ("/pd/api/v1/stores", "state=2") => (200, r#"{"count":0,"stores":[]}"#.into()),
         ("/pd/api/v1/config/schedule", _) => (200, r#"{"leader-schedule-limit":0}"#.into()),
         ("/pd/api/v1/config/replicate", _) => (200, r#"{"max-replicas":3}"#.into()),
-        ("/pd/api/v1/schedulers", _) => (200, r#"["evict-leader-scheduler"]"#.into()),
+        ("/pd/api/v1/schedulers", "status=paused") => (200, r#"["evict-leader-scheduler"]"#.into()),
+        ("/pd/api/v1/schedulers", _) => {
+            (200, r#"["evict-leader-scheduler","evict-slow-store-scheduler"]"#.into())
+        }
+        ("/pd/api/v1/scheduler-config/evict-slow-store-scheduler/list", _) => {
+            (200, r#"{"recovery-duration":1800,"evict-stores":[]}"#.into())
+        }
         ("/pd/api/v1/scheduler-config/evict-leader-scheduler/list", _) => {
             (200, r#"{"store-id-ranges":{"2":[{"start-key":"","end-key":""}]}}"#.into())
         }
@@ -260,7 +272,8 @@ mod slow {
             // Problems name their files.
             plan["read"]["problems"].take();
             // Only the snapshot has PD's settings.
-            let settings = ["schedule-limit-zero", "evict-leader", "balancer-missing"];
+            let settings =
+                ["schedule-limit-zero", "evict-leader", "balancer-missing", "scheduler-paused"];
             let findings = plan["findings"].as_array_mut().expect("it is a list");
             findings.retain(|finding| !settings.iter().any(|code| finding["code"] == *code));
             plan
@@ -288,8 +301,19 @@ mod slow {
             (Some(0), Some(3))
         );
         assert_eq!(snapshot.evicted_stores, Some([sim::StoreId(2)].into()));
+        assert_eq!(snapshot.paused_schedulers, Some(["evict-leader-scheduler".to_owned()].into()));
+        assert_eq!(snapshot.slow_evicted_stores, Some([].into()));
         assert_eq!(snapshot.operators, Some([].into()));
         assert!(Path::new(&folder.path()).join("recovery.json").exists(), "a 503 is asked again");
+    }
+
+    #[test]
+    fn a_scheduler_that_cannot_show_its_configuration_leaves_no_file() {
+        let folder = Folder::new("older");
+        let (address, _) = serve(recorded("store.json"), recorded("region.json"));
+        let saved = regionscope(&["snapshot", "--pd", &format!("{address}/older"), &folder.path()]);
+        let text = String::from_utf8_lossy(&saved.stdout);
+        assert!(saved.status.success() && text.contains("without evict-slow-store.json"), "{text}");
     }
 
     #[test]
@@ -356,7 +380,7 @@ mod slow {
         let of_cluster = plan_of_recorded(&["--save-masked", &path]);
         let masked = fs::read_to_string(&path).expect("it was saved");
         assert!(masked.starts_with("# Addresses, names and keys are masked"), "{masked}");
-        assert!(!masked.contains("10.0.1."), "{masked}");
+        assert!(!masked.contains("10.0."), "{masked}");
         let of_masked = regionscope(&["plan", &path, "--json"]);
         let counts = |output: &Output| -> Value {
             let mut plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
@@ -384,7 +408,7 @@ mod slow {
         let regions = damaged["regions"].as_array_mut().expect("PD lists them");
         regions.push(json!({"start_key": "FF", "end_key": 7}));
         for (regions, status, files) in
-            [(damaged, 2, 0), (json!({"regions": []}), 2, 0), (recorded("region.json"), 0, 9)]
+            [(damaged, 2, 0), (json!({"regions": []}), 2, 0), (recorded("region.json"), 0, 11)]
         {
             let (address, _) = serve(recorded("store.json"), regions);
             let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);

@@ -3,7 +3,7 @@
 use std::io::{self, Read};
 
 use encoding_rs::{Decoder, GB18030, UTF_8, UTF_16BE, UTF_16LE};
-use text::Encoding;
+use text::{Encoding, MixedEncodingDetector};
 
 /// How many bytes are decoded at a time, and examined to tell GBK from UTF-8.
 const CHUNK_BYTES: u64 = 1 << 16;
@@ -13,10 +13,10 @@ const NO_BREAK_SPACES: [char; 3] = ['\u{A0}', '\u{2007}', '\u{202F}'];
 /// A byte order mark, also in the middle of joined files, and a zero-width space.
 const INVISIBLE: [char; 2] = ['\u{FEFF}', '\u{200B}'];
 
-/// Decodes a whole text in UTF-8, UTF-16 or GBK. `None` if it is valid in none of them.
+/// Decodes a whole text in UTF-8, UTF-16 or GBK. `None` unless all of it is in one of them.
 pub fn decode(bytes: &[u8]) -> Option<String> {
     let (text, has_errors) =
-        encoding_tables(Encoding::detect(bytes)).decode_with_bom_removal(bytes);
+        encoding_tables(Encoding::detect(bytes)?).decode_with_bom_removal(bytes);
     (!has_errors).then(|| text.into_owned())
 }
 
@@ -40,6 +40,7 @@ fn new_decoder(encoding: Encoding) -> Decoder {
 pub(super) struct DecodingReader<'a> {
     input: &'a mut dyn Read,
     decoder: Option<Decoder>,
+    detector: MixedEncodingDetector,
     /// Decoded text that has not been read yet.
     text: io::Cursor<String>,
     has_ended: bool,
@@ -59,10 +60,16 @@ impl DecodingReader<'_> {
         DecodingReader {
             input,
             decoder,
+            detector: MixedEncodingDetector::new(head),
             text: io::Cursor::default(),
             has_ended: false,
             has_bare_returns,
         }
+    }
+
+    /// Whether the encoding has changed in the input so far, which makes the rest nonsense.
+    pub(super) fn has_mixed_encodings(&self) -> bool {
+        self.detector.is_mixed()
     }
 
     /// Decodes `bytes` and the next chunk of the input into `self.text`. Unless the input is
@@ -70,6 +77,7 @@ impl DecodingReader<'_> {
     fn decode_chunk(&mut self, mut bytes: Vec<u8>) -> io::Result<()> {
         let bytes_read = self.input.take(CHUNK_BYTES).read_to_end(&mut bytes)?;
         self.has_ended = bytes_read < CHUNK_BYTES as usize;
+        self.detector.scan(&bytes);
 
         let decoder =
             self.decoder.get_or_insert_with(|| new_decoder(Encoding::utf8_or_gbk(&bytes)));
@@ -95,6 +103,7 @@ impl Read for DecodingReader<'_> {
         if self.decoder.is_none() {
             let length = self.input.read(buffer)?;
             if buffer[..length].is_ascii() {
+                self.detector.scan(&buffer[..length]);
                 if self.has_bare_returns {
                     for byte in buffer.iter_mut().filter(|byte| **byte == b'\r') {
                         *byte = b'\n';

@@ -43,6 +43,8 @@ pub(super) struct FileParser<'a> {
     display_scope: DisplayScope,
     /// How many rows of that table were read.
     node_rows: usize,
+    /// Whether a part of it could not be read, because it is in another encoding.
+    has_mixed_encodings: bool,
     /// Whether a line is a tool's error.
     has_error: bool,
     /// Whether a line is PD's answer that it lacks a feature.
@@ -88,13 +90,13 @@ pub(super) fn read(
     match line::binary_kind(head) {
         // A crash or a rotation can leave zero bytes in a log, whose other lines still count.
         Some(ContentKind::Binary) if name.ends_with(".log") => file.read_lines(&mut source),
-        // UTF-16 looks binary because of its zero bytes.
-        Some(kind) if text::Encoding::utf16(head).is_none() => file.note_unused(kind),
-        Some(_) | None => file.read_lines(&mut source),
+        Some(kind) => file.note_unused(kind),
+        None => file.read_lines(&mut source),
     }
 
     let last_line = source.line();
     let result = source.finish();
+    file.has_mixed_encodings = text.has_mixed_encodings();
     // After a read error, the rest of the file is missing.
     if result.is_err() {
         file.note_cut(last_line);
@@ -130,6 +132,7 @@ impl<'a> FileParser<'a> {
             is_in_node_table: false,
             display_scope: DisplayScope::All,
             node_rows: 0,
+            has_mixed_encodings: false,
             has_error: false,
             has_missing_feature: false,
             unused_counts: BTreeMap::new(),
@@ -232,6 +235,12 @@ impl<'a> FileParser<'a> {
         if !is_at_start {
             // Only a JSON value can end in the middle of a line.
             line::classify_after_value(next_byte)
+        } else if next_byte == b'n'
+            && source.peek_line().trim_ascii() == b"null"
+            && self.origin.mentions_word("paused")
+        {
+            // Older releases of PD print this if no scheduler is paused.
+            LineKind::Json(0)
         } else if !is_query && table.claims_line(source.peek_line(), is_last) {
             LineKind::Row
         } else {
@@ -411,7 +420,9 @@ impl<'a> FileParser<'a> {
     /// Why the file lacks the answer that it was meant to have. `None` if it has the answer, or
     /// seems to be an unrelated file.
     fn export_fault(&self) -> Option<ExportFault> {
-        if self.is_cut || self.is_in_node_table {
+        if self.has_mixed_encodings {
+            Some(ExportFault::MixedEncodings)
+        } else if self.is_cut || self.is_in_node_table {
             Some(ExportFault::Cut)
         } else if self.is_used || !self.damage_lines.is_empty() {
             // Damage is reported as a problem of its own.

@@ -12,6 +12,7 @@ use sim::store::StoreStatus;
 
 use super::file::FileParser;
 use super::json::Value;
+use super::list_command::PdList;
 use super::pd_members::PdMemberEntry;
 use super::regions::ParsedRegion;
 use super::table::PrintedRow;
@@ -91,7 +92,10 @@ impl FileParser<'_> {
         let AnswerContents { has_rows, members, rules, .. } =
             std::mem::take(&mut self.current_answer);
         // A partial list of PD members says nothing about their majority.
-        if value.is_complete() {
+        if value.is_complete() && self.origin.may_filter(PdList::Members) {
+            // A filtered list is ignored, but a member that is down still rules out "healthy".
+            self.is_cut |= members.iter().any(PdMemberEntry::is_down);
+        } else if value.is_complete() {
             self.reader.pd_members.add_answer(members);
         } else {
             // A cut list of members is a failed export. So is a file with an export's name that
@@ -109,8 +113,8 @@ impl FileParser<'_> {
         }
 
         // Only an unfiltered array whose elements were all consumed can be the list of all rules.
-        let is_filtered =
-            self.origin.command_contains_any(&["--group", "--region", "--id", "/rules/"]);
+        let is_filtered = self.origin.may_filter(PdList::Rules)
+            || self.origin.command_contains_any(&["--group", "--region", "--id", "/rules/"]);
         let are_all_consumed = value.children().next().is_none();
         if value.is_array() && are_all_consumed && !is_filtered {
             self.listed_rules.extend(rules);
@@ -275,6 +279,7 @@ impl FileParser<'_> {
         let filters = ["check", "peer", "store", "key", "sibling", "empty", "jq"];
         value.children().any(|member| member.name() == b"regions")
             && self.masked_state == MaskedState::Unmasked
+            && !self.origin.may_filter(PdList::Regions)
             && !filters.iter().any(|filter| self.origin.mentions(filter))
     }
 
@@ -287,6 +292,7 @@ impl FileParser<'_> {
         let names_other_state = other_states.iter().any(|state| self.origin.mentions(state));
         value.children().any(|member| member.name() == b"stores")
             && self.masked_state == MaskedState::Unmasked
+            && !self.origin.may_filter(PdList::Stores)
             && (self.origin.mentions("tomb") || !names_other_state)
     }
 
@@ -307,8 +313,10 @@ impl FileParser<'_> {
         self.reader.stores.has_complete_list |= has_store_up && is_complete && !is_filtered;
         self.reader.stores.has_filtered_list |= has_store_up && is_filtered;
         // A masked file says in its end line, instead, whether it has all Tombstones.
-        self.reader.snapshot.has_tombstones |=
-            has_tombstone && is_complete && self.masked_state == MaskedState::Unmasked;
+        self.reader.snapshot.has_tombstones |= has_tombstone
+            && is_complete
+            && !self.origin.may_filter(PdList::Stores)
+            && self.masked_state == MaskedState::Unmasked;
     }
 
     /// Adds an element of tikv-ctl's `region_infos`: a Region as one store knows it, and its log.
@@ -496,14 +504,16 @@ impl FileParser<'_> {
 
         // PD members of known health, members of unknown health, and those that never started.
         for (address, is_up) in end.pd_members {
+            let id = end.pd_member_ids.get(&address).copied();
             let member =
-                PdMemberEntry::Started { address, id: None, is_up: Some(is_up), uses_tls: false };
+                PdMemberEntry::Started { address, id, is_up: Some(is_up), uses_tls: false };
             self.reader.pd_members.add(member);
         }
         for address in end.listed_pd_members {
+            let id = end.pd_member_ids.get(&address).copied();
             self.reader.pd_members.add(PdMemberEntry::Started {
                 address,
-                id: None,
+                id,
                 is_up: None,
                 uses_tls: false,
             });

@@ -155,9 +155,13 @@ pub(super) fn without_colours(line: &str) -> String {
     parts.fold(first, |text, part| text + part.split_once(is_end).map_or("", |(_, rest)| rest))
 }
 
-/// Whether a line is PD's 404 or 412: the release lacks the feature, or it is switched off.
+/// Whether a line is PD's 404 or 412: the release lacks the feature, or it is switched off. A
+/// scheduler that cannot show its configuration answers `not implements`.
 pub(super) fn is_missing_feature(line: &str) -> bool {
-    line.contains("[404]") || line.contains("[412]") || line.contains("404 page not found")
+    line.contains("[404]")
+        || line.contains("[412]")
+        || line.contains("404 page not found")
+        || line.trim() == "not implements"
 }
 
 /// Whether a line is an error message of a tool. A missing feature counts as an answer instead.
@@ -207,9 +211,19 @@ pub(super) fn binary_kind(head: &[u8]) -> Option<ContentKind> {
     if head.starts_with(b"\xD0\xCF\x11\xE0") {
         return Some(ContentKind::Office);
     }
-    // Text has no zero bytes.
+    // These begin with a line of text, and can have metadata in UTF-16.
+    if head.starts_with(b"%PDF-") || head.starts_with(b"\x89PNG") {
+        return Some(ContentKind::Binary);
+    }
+
+    // Text has no zero bytes, except in UTF-16, which may also begin inside the first line.
     let first_line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    first_line.contains(&0).then_some(ContentKind::Binary)
+    let first_zero = first_line.iter().position(|byte| *byte == 0)?;
+    let is_utf16_at = |start: usize| text::Encoding::utf16(&head[start..]).is_some();
+    if is_utf16_at(0) || is_utf16_at(first_zero.saturating_sub(1)) {
+        return None;
+    }
+    Some(ContentKind::Binary)
 }
 
 #[cfg(test)]

@@ -18,9 +18,10 @@ use super::log_details::{
 };
 use super::log_errors::{self, is_crash_trace, is_fatal};
 use super::log_line::{LogLevel, LogLine};
+use super::log_restarts::RestartHistory;
 use super::log_unexplained::UnexplainedErrors;
 use super::{ContentKind, to_printable};
-use crate::errors::{KnownError, separate_store_zero};
+use crate::errors::{DISK_FULL_MESSAGE, KnownError, separate_store_zero};
 use crate::{LastError, LogMatch, LogMessage};
 
 // The subjects in a message's kind. No real store, Region or table has the ID 0.
@@ -75,6 +76,9 @@ pub(super) struct LogScanner {
     last_error: Option<(Engine, String)>,
     /// Whether an active `Fatal` is of PD or TiDB, so that the start of a store does not clear it.
     has_pd_or_tidb_fatal: bool,
+    /// Whether TiKV has logged the beginning of a start, and not yet its end.
+    is_tikv_starting: bool,
+    restarts: RestartHistory,
 }
 
 /// The messages about a failed lookup of a store's address.
@@ -96,6 +100,15 @@ const FAILED_STARTS: [LogMessage; 11] = [
     LogMessage::Panic,
 ];
 
+/// PD's messages when it begins to keep leaders off a slow store, and when it stops.
+/// PD: `evict_slow_store.go`, `evict_slow_trend.go`.
+const SLOW_EVICTION_BEGINS: [&str; 2] = [
+    "detected slow store, start to evict leaders",
+    "detected slow store by trend, start to evict leaders",
+];
+const SLOW_EVICTION_ENDS: [&str; 2] =
+    ["slow store has been ", "store evicted by slow trend has been "];
+
 impl LogScanner {
     /// Handles a line that is neither JSON data nor a table row: one of a log, of a program's
     /// standard error, or of a tool. Returns whether the line was understood.
@@ -111,7 +124,10 @@ impl LogScanner {
             let may_continue = is_fatal || !text.trim_end().ends_with([']', '}']);
             self.continued_line_ms = if may_continue { line.time_ms } else { None };
         }
-        if line.message_and_fields().is_some_and(|message| message.starts_with("Welcome to ")) {
+        if let Some(program) =
+            line.message_and_fields().and_then(|message| message.strip_prefix("Welcome to "))
+        {
+            self.restarts.add_start(program);
             self.started_ms = None;
         }
 
@@ -212,10 +228,12 @@ impl LogScanner {
         }
         if is_fatal && engine.is_some() {
             self.active.remove(&LogMessage::Starting);
-            self.add_fatal(&line.text, line.time_ms);
+            let message = self.add_fatal(&line.text, line.time_ms);
+            self.restarts.add_fatal(line, message, engine, self.started_ms);
         } else if is_fatal {
             self.has_pd_or_tidb_fatal |= !log_errors::may_be_of_store(&line.text);
             self.add_without_subject(LogMessage::Fatal, line.time_ms);
+            self.restarts.add_fatal(line, LogMessage::Fatal, None, self.started_ms);
         }
         is_fatal || has_no_space
     }
@@ -329,14 +347,21 @@ impl LogScanner {
             let address = pd_member_address(line)?;
             self.add_with_detail(LogMessage::PdConnectFailed, Some(address), time_ms);
         } else if starts_with("connected to PD leader") {
-            self.active.remove(&LogMessage::PdConnectFailed);
+            self.clear(LogMessage::PdConnectFailed, LogMessage::PdConnectFailed);
         } else if starts_with("Welcome to TiKV") {
+            self.remember_retry_loops();
+            self.is_tikv_starting = true;
             self.clear_on_restart();
             self.add_without_subject(LogMessage::Starting, time_ms);
         } else if starts_with("listening on addr") {
             // Older releases do not say that they are ready.
             self.active.remove(&LogMessage::Starting);
         } else if starts_with("TiKV is ready to serve") {
+            // In an excerpt, this line may be the only sign of the restart.
+            if !self.is_tikv_starting {
+                self.remember_retry_loops();
+            }
+            self.is_tikv_starting = false;
             self.clear_on_restart();
             self.clear_on_successful_start();
         } else if starts_with("Unsafe recovery, demoting failed voters") {
@@ -395,9 +420,9 @@ impl LogScanner {
         }
     }
 
-    /// Records the cause of a store's FATAL line. The detail is the name of a damaged SST file, or
-    /// the store's own cluster ID after a mismatch.
-    fn add_fatal(&mut self, line: &str, time_ms: Option<u64>) {
+    /// Records and returns the cause of a store's FATAL line. The detail is the name of a damaged
+    /// SST file, or the store's own cluster ID after a mismatch.
+    fn add_fatal(&mut self, line: &str, time_ms: Option<u64>) -> LogMessage {
         if line.contains("duplicated store address") {
             return self.add_duplicate_address(line, time_ms);
         }
@@ -417,6 +442,7 @@ impl LogScanner {
             None
         };
         self.add_with_detail(message, detail, time_ms);
+        message
     }
 
     /// Records or clears the message that a line of PD or TiDB stands for.
@@ -435,6 +461,12 @@ impl LogScanner {
         } else if starts_with("store may not turn into Tombstone") {
             let (_, rest) = line.split_once("id:")?;
             self.add(LogMessage::StaysOffline, StoreId(leading_number(rest)?), ANY_STORE, time_ms);
+        } else if SLOW_EVICTION_BEGINS.into_iter().any(starts_with) {
+            let store = StoreId(number_field(line, "store-id")?);
+            self.add(LogMessage::EvictedAsSlow, store, ANY_STORE, time_ms);
+        } else if SLOW_EVICTION_ENDS.into_iter().any(starts_with) {
+            let store = StoreId(number_field(line, "store-id")?);
+            self.clear(LogMessage::EvictedAsSlow(ANY_STORE), LogMessage::EvictedAsSlow(store));
         } else if starts_with("tikv reports `DiskFull`") {
             let (_, rest) = line.split_once("store_id:")?;
             let store = StoreId(leading_number(rest)?);
@@ -459,6 +491,9 @@ impl LogScanner {
         } else if is_fatal(parsed) || starts_with("Welcome to ") {
             // Look for known errors only in FATAL and start-up lines. Other lines repeat the errors
             // of clients, which the files exported from PD explain better.
+            self.add_known_error(parsed)?;
+        } else if parsed.error_field().is_some_and(|error| error.starts_with(DISK_FULL_MESSAGE)) {
+            // Unlike a timeout, this error of a client never occurs in a healthy cluster.
             self.add_known_error(parsed)?;
         } else {
             return None;
@@ -486,11 +521,17 @@ impl LogScanner {
 
     /// Records that PD refused a store's address as a duplicate. The refusal names the store that
     /// holds the address, unless the line was cut before that.
-    fn add_duplicate_address(&mut self, line: &str, time_ms: Option<u64>) {
+    fn add_duplicate_address(&mut self, line: &str, time_ms: Option<u64>) -> LogMessage {
         let holder = line.split_once("already registered by id:");
         match holder.and_then(|(_, rest)| leading_number(rest)) {
-            Some(holder) => self.add(LogMessage::AddressHeld, StoreId(holder), ANY_STORE, time_ms),
-            None => self.add_without_subject(LogMessage::DuplicateAddress, time_ms),
+            Some(holder) => {
+                self.add(LogMessage::AddressHeld, StoreId(holder), ANY_STORE, time_ms);
+                LogMessage::AddressHeld(StoreId(holder))
+            }
+            None => {
+                self.add_without_subject(LogMessage::DuplicateAddress, time_ms);
+                LogMessage::DuplicateAddress
+            }
         }
     }
 
@@ -522,9 +563,19 @@ impl LogScanner {
     }
 
     fn clear(&mut self, kind: LogMessage, message: LogMessage) {
+        self.restarts.forget(message);
         if let Some(seen) = self.active.get_mut(&kind) {
             seen.remove(&message);
         }
+    }
+
+    /// Records the address lookups and PD connections that were still failing at a restart.
+    fn remember_retry_loops(&mut self) {
+        let lookups = LOOKUP_FAILURES.map(|kind| kind(ANY_STORE));
+        let kinds = lookups.iter().chain([&LogMessage::PdConnectFailed]);
+        let active = kinds.filter_map(|kind| self.active.get(kind)).flat_map(BTreeMap::keys);
+        let hinted = self.lookup_hints.keys().copied().map(LogMessage::StoreNotFound);
+        self.restarts.add_interrupted(active.copied().chain(hinted));
     }
 
     /// Clears the messages that a restart ends. A new process has no connections and no cached
@@ -574,7 +625,9 @@ impl LogScanner {
 
         let mut matches = self.unexplained.finish(file, self.end_ms);
         for (message, lines) in active {
-            matches.push(lines.into_match(separate_store_zero(message), file, self.end_ms));
+            let mut log_match = lines.into_match(separate_store_zero(message), file, self.end_ms);
+            self.restarts.mark_survivor(&mut log_match);
+            matches.push(log_match);
         }
         matches
     }

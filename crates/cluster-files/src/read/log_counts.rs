@@ -44,6 +44,8 @@ impl MatchingLines {
             last_ms: self.last_ms,
             log_end_ms,
             details: self.details.into_iter().collect(),
+            has_survived_restart: false,
+            role: None,
             quote: self.quote,
             frequent_errors: Vec::new(),
         }

@@ -106,7 +106,12 @@ fn as_unexplained_error(mut crash: LogMatch) -> LogMatch {
             quote,
         });
     }
-    LogMatch { message: LogMessage::UnexplainedError, ..crash }
+    LogMatch {
+        message: LogMessage::UnexplainedError,
+        has_survived_restart: false,
+        role: None,
+        ..crash
+    }
 }
 
 /// The `errors` of a client as a failed connection to the store at `address`, if that store may

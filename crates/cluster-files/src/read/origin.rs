@@ -1,6 +1,8 @@
 //! Tracks which command printed the next answer in a file. `[]`, `Empty set` and filtered lists do
 //! not say what they list, so the prompt before them decides, or else the name of the file.
 
+use super::list_command::{CONNECTION_FLAGS, PdList};
+
 /// How much of a command is kept.
 const MAX_COMMAND_BYTES: usize = 1 << 11;
 
@@ -16,10 +18,15 @@ impl AnswerOrigin {
         AnswerOrigin { file_name: file, command: String::new() }
     }
 
-    /// Handles a line outside any answer, which may begin a command or continue an SQL query.
+    /// Handles a line outside any answer, which may begin a command or continue one.
     pub(super) fn handle_line(&mut self, line: &str) {
         let line = line.to_lowercase();
-        if is_command(&line) {
+        if let Some(start) = self.command.trim_end().strip_suffix('\\')
+            && start.len() < MAX_COMMAND_BYTES
+        {
+            // A shell's prompt for a continued line is `>`.
+            self.command = format!("{start} {}", line.trim_start_matches('>'));
+        } else if is_command(&line) {
             self.command = line;
         } else if self.is_in_query() && self.command.len() < MAX_COMMAND_BYTES {
             self.command = format!("{} {line}", self.command);
@@ -52,8 +59,16 @@ impl AnswerOrigin {
         if request.is_empty() { self.file_name.clone() } else { request }
     }
 
+    /// Whether the command calls pd-ctl or PD's API, and is not known to print all of a list.
+    pub(super) fn may_filter(&self, list: PdList) -> bool {
+        list.may_be_filtered_by(&self.command)
+    }
+
     /// Whether the command asks PD for only some of the stores that are in service or Offline.
     pub(super) fn filters_stores(&self) -> bool {
+        if self.may_filter(PdList::Stores) {
+            return true;
+        }
         let request = request_in(&self.command);
         if let Some((_, states)) = request.split_once("--state") {
             let states: Vec<_> = states.split(|c: char| !c.is_alphanumeric()).collect();
@@ -93,8 +108,6 @@ impl AnswerOrigin {
 fn request_in(line: &str) -> String {
     const PROMPT_ENDS: [&str; 3] = ["]$", "]#", "]>"];
     const PROGRAMS: [&str; 6] = ["pd-ctl ", "tiup ctl", "tikv-ctl ", "curl ", "mysql ", "select "];
-    const CONNECTION_FLAGS: [&str; 8] =
-        ["-u", "--pd", "-h", "--host", "--user", "--cacert", "--cert", "--key"];
 
     let prompt_end = PROMPT_ENDS.iter().filter_map(|end| Some(line.find(end)? + end.len())).min();
     let line = &line[prompt_end.unwrap_or(0)..];

@@ -34,6 +34,13 @@ fn string_field(value: Value<'_>, names: &[&str]) -> String {
     first_field(value, names).and_then(Value::string).unwrap_or_default()
 }
 
+/// A store's `region_weight` in percent. `None` if it is missing, or the default.
+fn changed_region_weight(status: Value<'_>) -> Option<u64> {
+    let weight: f64 = string_field(status, &["region_weight"]).parse().ok()?;
+    let percent = (weight * 100.0).round() as u32;
+    (percent != 100).then_some(u64::from(percent))
+}
+
 /// Parses an element of `stores`, or the answer about one store. It needs an ID and an address.
 pub(super) fn parse_store(value: Value<'_>) -> Option<Store> {
     // PD nests the fields under `store` and `status`, and `--jq` may have flattened them.
@@ -63,6 +70,7 @@ pub(super) fn parse_store(value: Value<'_>) -> Option<Store> {
         region_count: number_field(status, &["region_count"]),
         leader_count: number_field(status, &["leader_count"]),
         slow_score: number_field(status, &["slow_score"]),
+        region_weight_percent: changed_region_weight(status),
         // PD shows this capacity until the store's first heartbeat to the current leader.
         is_unreported: string_field(status, &["capacity"]) == "0B",
         is_busy: is_true(status, "is_busy"),

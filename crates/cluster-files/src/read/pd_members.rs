@@ -24,6 +24,10 @@ pub(super) enum PdMemberEntry {
 }
 
 impl PdMemberEntry {
+    pub(super) fn is_down(&self) -> bool {
+        matches!(self, Self::Started { is_up: Some(false), .. } | Self::Unstarted(_))
+    }
+
     /// Parses an entry. `None` if it has neither a client URL nor an ID.
     pub(super) fn parse(value: Value<'_>) -> Option<PdMemberEntry> {
         let id = value.get("member_id").and_then(Value::number);
@@ -49,6 +53,8 @@ pub(super) struct PdMemberMerger {
     /// The members that were listed without their health.
     listed: BTreeSet<String>,
     unstarted: BTreeSet<u64>,
+    /// Every ID that any answer gives for an address.
+    ids: BTreeMap<String, BTreeSet<u64>>,
     /// The IDs of the members that share an address.
     shared: BTreeMap<String, BTreeSet<u64>>,
     /// Whether each PD node is Up, from `tiup cluster display`.
@@ -86,6 +92,9 @@ impl PdMemberMerger {
     /// Records an entry of pd-ctl. A member counts as Up only while all its entries say so.
     pub(super) fn add(&mut self, member: PdMemberEntry) {
         self.uses_tls |= matches!(member, PdMemberEntry::Started { uses_tls: true, .. });
+        if let PdMemberEntry::Started { address, id: Some(id), .. } = &member {
+            self.ids.entry(to_printable(address)).or_default().insert(*id);
+        }
         match member {
             PdMemberEntry::Started { address, is_up: Some(is_up), .. } => {
                 *self.health.entry(to_printable(&address)).or_insert(true) &= is_up;
@@ -122,6 +131,11 @@ impl PdMemberMerger {
                 if tiup_rows.get(address) == Some(&false) {
                     *is_up = false;
                 }
+            }
+        }
+        for (address, ids) in self.ids {
+            if let (Some(id), 1) = (ids.first(), ids.len()) {
+                snapshot.pd_member_ids.insert(address, *id);
             }
         }
         snapshot.pd_members = health;

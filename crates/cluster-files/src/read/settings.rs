@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
 
 use super::json::Value;
+use super::list_command::PdList;
 use super::origin::AnswerOrigin;
 use super::units;
 use crate::errors::{KnownError, REJECT_LEADER};
@@ -25,27 +26,33 @@ pub(super) struct SettingsMerger {
     configs: Vec<Config>,
     schedulers: Option<BTreeSet<String>>,
     evicted: Option<BTreeSet<u64>>,
+    paused: Option<BTreeSet<String>>,
+    slow_evicted: Option<BTreeSet<u64>>,
     operators: Option<BTreeMap<u64, String>>,
 }
 
 /// The settings from one answer, or of one snapshot. Masked files store these field names.
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct ParsedSettings {
     config: Config,
     schedulers: Option<BTreeSet<String>>,
     evicted: Option<BTreeSet<u64>>,
+    paused: Option<BTreeSet<String>>,
+    slow_evicted: Option<BTreeSet<u64>>,
     operators: Option<BTreeMap<u64, String>>,
 }
 
 impl ParsedSettings {
     pub(crate) fn from_snapshot(snapshot: &Snapshot) -> ParsedSettings {
         let operator = |(RegionId(id), name): (&RegionId, &String)| (*id, name.clone());
-        let evicted = snapshot.evicted_stores.as_ref();
+        let numbers = |stores: &BTreeSet<StoreId>| stores.iter().map(|StoreId(id)| *id).collect();
         let operators = snapshot.operators.as_ref();
         ParsedSettings {
             config: snapshot.config.clone(),
             schedulers: snapshot.schedulers.clone(),
-            evicted: evicted.map(|stores| stores.iter().map(|StoreId(id)| *id).collect()),
+            evicted: snapshot.evicted_stores.as_ref().map(numbers),
+            paused: snapshot.paused_schedulers.clone(),
+            slow_evicted: snapshot.slow_evicted_stores.as_ref().map(numbers),
             operators: operators.map(|by_region| by_region.iter().map(operator).collect()),
         }
     }
@@ -53,10 +60,9 @@ impl ParsedSettings {
 
 impl SettingsMerger {
     /// Adds the settings from one answer. Lists are joined, so that no file hides another's entry.
-    pub(super) fn add(
-        &mut self,
-        ParsedSettings { config, schedulers, evicted, operators }: ParsedSettings,
-    ) {
+    pub(super) fn add(&mut self, settings: ParsedSettings) {
+        let ParsedSettings { config, schedulers, evicted, paused, slow_evicted, operators } =
+            settings;
         if !self.configs.contains(&config) && self.configs.len() < MAX_CONFIGS {
             self.configs.push(config);
         }
@@ -65,6 +71,13 @@ impl SettingsMerger {
         }
         if let Some(stores) = evicted {
             self.evicted.get_or_insert_default().extend(stores);
+        }
+        if let Some(names) = paused {
+            let printable = names.iter().map(|name| super::to_printable(name));
+            self.paused.get_or_insert_default().extend(printable);
+        }
+        if let Some(stores) = slow_evicted {
+            self.slow_evicted.get_or_insert_default().extend(stores);
         }
         if let Some(operators) = operators {
             let merged = self.operators.get_or_insert_default();
@@ -81,6 +94,9 @@ impl SettingsMerger {
         let evicted = known_evicted_stores(self.evicted, self.schedulers.as_ref());
         snapshot.evicted_stores = evicted.map(|ids| ids.into_iter().map(StoreId).collect());
         snapshot.schedulers = self.schedulers;
+        snapshot.paused_schedulers = self.paused;
+        snapshot.slow_evicted_stores =
+            self.slow_evicted.map(|ids| ids.into_iter().map(StoreId).collect());
         snapshot.operators = self.operators.map(|operators| {
             operators.into_iter().map(|(region, name)| (RegionId(region), name)).collect()
         });
@@ -133,15 +149,17 @@ fn unanimous<T: PartialEq>(mut values: impl Iterator<Item = T>) -> Option<T> {
 /// Parses a top-level JSON value as an answer about the configuration, schedulers or operators.
 /// `None` if it is none of these.
 pub(super) fn parse_settings(value: Value<'_>, origin: &AnswerOrigin) -> Option<ParsedSettings> {
-    let config = parse_config(value);
-    let evicted = parse_evicted_stores(value, origin);
-    let schedulers = parse_schedulers(value, origin);
-    let operators = parse_operators(value, origin);
-    let is_empty = config == Config::default()
-        && evicted.is_none()
-        && schedulers.is_none()
-        && operators.is_none();
-    (!is_empty).then_some(ParsedSettings { config, schedulers, evicted, operators })
+    let settings = ParsedSettings {
+        config: parse_config(value),
+        schedulers: parse_schedulers(value, origin),
+        evicted: parse_evicted_stores(value, origin),
+        paused: parse_paused_schedulers(value, origin),
+        slow_evicted: parse_slow_evicted_stores(value),
+        operators: parse_operators(value, origin),
+    };
+    // Before 8.5.5, the configuration of evict-slow-store is a valid answer that names no stores.
+    let is_slow_store_config = value.is_complete() && value.get("recovery-duration").is_some();
+    (settings != ParsedSettings::default() || is_slow_store_config).then_some(settings)
 }
 
 /// The subject to name as not checked, if `config show all` or `config show label-property` forbids
@@ -158,8 +176,9 @@ pub(super) fn parse_no_evict_leader(line: &str, origin: &AnswerOrigin) -> Option
     let line = line.trim().trim_start_matches("[404] ");
     // PD gives the same answer for any missing scheduler, so ignore it after a command that asks
     // about another one.
-    let is_other_scheduler = origin.command_contains_any(&["scheduler"])
-        && !origin.command_contains_any(&[EVICT_LEADER]);
+    let is_other_scheduler = origin.mentions("evict-slow")
+        || (origin.command_contains_any(&["scheduler"])
+            && !origin.command_contains_any(&[EVICT_LEADER]));
     (line == "scheduler not found" && !is_other_scheduler)
         .then(|| ParsedSettings { evicted: Some(BTreeSet::new()), ..ParsedSettings::default() })
 }
@@ -233,10 +252,28 @@ fn parse_evicted_stores(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTree
     ranges.children().map(|store| str::from_utf8(store.name()).ok()?.parse().ok()).collect()
 }
 
-/// The strings of a list from which nothing was cut or consumed. Go prints an empty one as `null`.
+/// Parses the stores with a slow disk or network in the configuration of the evict-slow-store
+/// scheduler. Up to 8.1, `config show all` has that too. A list that is `null` says nothing: see
+/// [`sim::Version::LISTS_SLOW_STORES`].
+fn parse_slow_evicted_stores(value: Value<'_>) -> Option<BTreeSet<u64>> {
+    let payload = value.get("schedule").and_then(|section| section.get("schedulers-payload"));
+    let config = payload.and_then(|all| all.get("evict-slow-store-scheduler")).unwrap_or(value);
+    if !config.is_complete() || !config.get("evict-stores")?.is_array() {
+        return None;
+    }
+    let fields = ["evict-stores", "evicted-network-slow-stores", "paused-network-slow-stores"];
+    let lists = fields.into_iter().filter_map(|name| config.get(name));
+    lists.flat_map(Value::children).map(Value::number).collect()
+}
+
+/// Whether this is a list from which nothing was cut or consumed. Go prints an empty one as `null`.
+fn is_complete_list(value: Value<'_>) -> bool {
+    (value.is_array() && value.is_complete() && value.consumed_count() == 0)
+        || value.text() == Some(b"null")
+}
+
 fn complete_string_list(value: Value<'_>) -> Option<Vec<String>> {
-    let is_complete_list = value.is_array() && value.is_complete() && value.consumed_count() == 0;
-    if !is_complete_list && value.text() != Some(b"null") {
+    if !is_complete_list(value) {
         return None;
     }
     value.children().map(|child| if child.is_complete() { child.string() } else { None }).collect()
@@ -247,9 +284,6 @@ fn complete_string_list(value: Value<'_>) -> Option<Vec<String>> {
 /// evict-leader, or both balancing schedulers.
 fn parse_schedulers(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<String>> {
     let names: BTreeSet<String> = complete_string_list(value)?.into_iter().collect();
-    let is_scheduler_name = |name: &String| {
-        !name.contains(' ') && (name.contains("-scheduler") || name.starts_with("scatter-range"))
-    };
     // `scheduler config …` and files about evict-leader mention schedulers, but are not this list.
     let is_asked_for =
         origin.mentions("scheduler") && !origin.mentions("evict") && !origin.mentions("config");
@@ -258,8 +292,27 @@ fn parse_schedulers(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<
             .iter()
             .all(|name| names.contains(*name));
     let is_filtered = ["status", "paused", "disabled"].iter().any(|word| origin.mentions(word));
-    let is_full_list = (is_asked_for || looks_unfiltered) && !is_filtered;
-    (names.iter().all(is_scheduler_name) && is_full_list).then_some(names)
+    let is_full_list = (is_asked_for || looks_unfiltered)
+        && !is_filtered
+        && !origin.may_filter(PdList::Schedulers);
+    (names.iter().all(|name| is_scheduler_name(name)) && is_full_list).then_some(names)
+}
+
+/// Parses the answer of `scheduler show --status paused`. With `--timestamp`, each entry is an
+/// object. PD: `handler.go:GetSchedulerByStatus`.
+fn parse_paused_schedulers(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<String>> {
+    if !origin.mentions_word("paused")
+        || !is_complete_list(value)
+        || origin.may_filter(PdList::Schedulers)
+    {
+        return None;
+    }
+    let names = value.children().map(|entry| entry.get("name").unwrap_or(entry).string());
+    names.map(|name| name.filter(|name| is_scheduler_name(name))).collect()
+}
+
+fn is_scheduler_name(name: &str) -> bool {
+    !name.contains(' ') && (name.contains("-scheduler") || name.starts_with("scatter-range"))
 }
 
 /// Parses `operator show` into the name of each Region's operator. `None` for a list of only one
@@ -276,8 +329,8 @@ fn parse_operators(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeMap<u
     let operators: BTreeMap<_, _> =
         complete_string_list(value)?.iter().map(region_and_name).collect::<Option<_>>()?;
 
-    let is_filtered =
-        origin.command_contains_any(&["show admin", "show leader", "show region", "kind="]);
+    let is_filtered = origin.may_filter(PdList::Operators)
+        || origin.command_contains_any(&["show admin", "show leader", "show region", "kind="]);
     let is_operator_list = !operators.is_empty() || origin.mentions("operator");
     (is_operator_list && !is_filtered).then_some(operators)
 }

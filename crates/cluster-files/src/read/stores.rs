@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cluster_snapshot::Placeholder;
 use sim::StoreId;
 use sim::ids::MINUTE;
 use sim::region::{PeerRole, Region};
@@ -93,7 +94,7 @@ impl StoreMerger {
         // depend on the order of the files.
         self.descriptions.sort_by_cached_key(|(store, local_heartbeat)| {
             // An anonymised export has placeholders for addresses. Prefer a real description.
-            let is_masked = store.meta.address.contains("_OF_STORE_");
+            let is_masked = Placeholder::from_masked(&store.meta.address).is_some();
             (store.last_heartbeat, *local_heartbeat, store.status, !is_masked, format!("{store:?}"))
         });
         snapshot.now_ms =

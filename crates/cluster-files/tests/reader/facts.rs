@@ -228,3 +228,24 @@ fn only_missing_regions_contradict_a_store() {
     );
     assert_eq!(with("2, \"region_count\": 0"), []);
 }
+
+#[test]
+fn paused_schedulers_and_slow_stores_are_read_in_the_forms_of_each_release() {
+    let paused = |answer: &str| {
+        of(&format!("» scheduler show --status paused\n{answer}\n")).paused_schedulers
+    };
+    assert_eq!(paused("[]"), Some([].into()));
+    assert_eq!(paused("null"), Some([].into()));
+    let with_times = r#"[{"name": "label-scheduler", "resume_at": "2025-05-06T10:00:00+08:00"}]"#;
+    assert_eq!(paused(with_times), Some(["label-scheduler".to_owned()].into()));
+    assert_eq!(paused(r#"["label-scheduler", "#), None);
+    assert_eq!(of(SCHEDULERS).paused_schedulers, None);
+
+    assert_eq!(
+        of(r#"{"recovery-duration": 1800, "evict-stores": null}"#).slow_evicted_stores,
+        None
+    );
+    let whole_config = r#"{"schedule": {"schedulers-payload":
+        {"evict-slow-store-scheduler": {"evict-stores": [2]}}}}"#;
+    assert_eq!(of(whole_config).slow_evicted_stores, Some([StoreId(2)].into()));
+}

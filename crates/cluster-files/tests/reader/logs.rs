@@ -41,6 +41,8 @@ fn each_format_gives_the_count_and_the_times() {
         log_end_ms: Some(1_746_497_082_000),
         details: Vec::new(),
         quote: None,
+        has_survived_restart: false,
+        role: None,
         frequent_errors: Vec::new(),
     };
     for text in [TIKV, JSON, &of_kubernetes] {

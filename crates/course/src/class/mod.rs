@@ -29,7 +29,7 @@ pub use chat::{find_links_in_file, find_submissions};
 pub use export::{COLUMNS, headings};
 pub use grid::{ClassGrid, ExerciseColumn, GridCell, LearnerRow};
 pub use original::AcceptedLessons;
-pub use row::{AnswerGrade, Assessment, ResultRow};
+pub use row::{AnswerGrade, Assessment, ResultRow, counted_answers};
 pub use submission::Submission;
 
 /// The [`scenario::Run::work`] that one answer may take. A lesson needs hours to use it up.

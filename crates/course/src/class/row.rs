@@ -3,7 +3,10 @@
 use std::cmp::Reverse;
 
 use scenario::{RunRecord, SavedRun, Scenario, Text};
+use sim::sorted::SortedMap;
 use text::Lang;
+
+use crate::learner_key;
 
 /// The verdict on an answer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -128,4 +131,20 @@ pub(super) fn best_answer<'a>(
         let has_tried = !row.commands.is_empty();
         (row.grade(), has_tried, Reverse(row.hints))
     })
+}
+
+/// The answers that count in a class's total: each learner's best one to each exercise. Answers
+/// without a name may be anybody's, so all of them count.
+pub fn counted_answers<'a>(answers: impl Iterator<Item = &'a ResultRow>) -> Vec<&'a ResultRow> {
+    let mut counted = Vec::new();
+    let mut attempts: SortedMap<_, Vec<&ResultRow>> = SortedMap::new();
+    for row in answers {
+        if row.learner.is_empty() || row.grade().is_none() {
+            counted.push(row);
+        } else {
+            attempts.entry((learner_key(&row.learner), &row.exercise_key)).or_default().push(row);
+        }
+    }
+    counted.extend(attempts.values().filter_map(|rows| best_answer(rows.iter().copied())));
+    counted
 }

@@ -60,7 +60,7 @@ impl ReportPage<'_> {
         let cures = self.report.findings.iter().flat_map(|finding| &finding.cures);
         let steps = cures.flat_map(|cure| &cure.steps).chain(self.report.recovery_steps());
         let note = |note| html! { <p class="aside">{ sentence(note, self.lang) }</p> };
-        let url = shell::pd_url(self.snapshot);
+        let url = shell::pd_url(self.snapshot).into_string();
         html! {
             <>
                 { for general_notes(steps, self.lang).into_iter().map(note) }

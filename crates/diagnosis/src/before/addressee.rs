@@ -9,7 +9,7 @@ use sim::tiup::{host_and_port, is_pd_node_id};
 use text::{short_list, text};
 
 use super::selection::is_on_host;
-use super::{Safety, SafetyCheck};
+use super::{Safety, SafetyCheck, Unchecked};
 
 pub(super) fn check_addressee(check: &mut SafetyCheck<'_>) {
     let invocation = &check.intent.invocation;
@@ -28,7 +28,11 @@ fn check_cluster_name(check: &mut SafetyCheck<'_>, named: Option<&str>) {
         (Some(other), Some(name)) if other != name => {
             text!(check.lang, "before-other-cluster", name, other)
         }
-        (Some(_), _) => return,
+        (Some(_), Some(_)) => return,
+        (Some(_), None) => {
+            check.not_checked.insert(Unchecked::ClusterName);
+            return;
+        }
     };
     check.add_reason(Safety::Unknown, text);
 }

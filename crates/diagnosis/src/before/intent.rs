@@ -83,6 +83,11 @@ impl ProposedCommand {
         if let Invocation::Tiup(call) = &self.invocation { Some(call) } else { None }
     }
 
+    /// The flag or operand that was given under this name.
+    pub(super) fn argument(&self, name: &str) -> Option<&GivenArgument> {
+        self.arguments.iter().find(|argument| argument.name == name)
+    }
+
     /// Whether it has TiUP's `--force`, or `force` of PD's API.
     pub(super) fn is_forced(&self) -> bool {
         if let Invocation::Console { request, .. } = &self.invocation {

@@ -7,15 +7,28 @@ use cluster_snapshot::Store;
 use cluster_snapshot::errors::REJECT_LEADER;
 use sim::health::log::LogMessage;
 use sim::health::{Code, LeaderState};
+use sim::placement::{Rule, RuleRole};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::Rolling;
 use sim::{RegionId, StoreId};
-use text::text;
+use text::{short_list, text};
 
 use super::selection::NodeSelection;
-use super::{NO_REGIONS, Safety, SafetyCheck, stop, topology};
+use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, stop, topology};
 use crate::facts::regions_on;
+use crate::findings::slow_eviction;
+
+/// Why a leader may be unable to leave its store.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Obstacle {
+    /// No other voter is allowed to lead.
+    NoCandidate,
+    /// All other candidates stay evicted.
+    Evicted,
+    /// No other candidate is sure to be ready.
+    InDoubt,
+}
 
 /// The Regions whose leaders may be unable to leave one store.
 #[derive(Default)]
@@ -75,10 +88,21 @@ fn check_settings(check: &mut SafetyCheck<'_>) {
         check.add_reason(Safety::Unsafe, text!(lang, "before-leaders-stay", setting));
     }
     if facts.scheduling.leader_limit.is_none() {
-        check.mention_default_settings();
+        check.not_checked.insert(Unchecked::Settings);
     }
     if facts.scheduling.has_evict_leader.is_none() {
-        check.add_reason(Safety::Safe, text!(lang, "before-default-schedulers"));
+        check.not_checked.insert(Unchecked::Schedulers);
+    }
+    if snapshot.paused_schedulers.is_none() {
+        check.not_checked.insert(Unchecked::PausedSchedulers);
+    }
+    if slow_eviction::is_unchecked(snapshot) {
+        check.not_checked.insert(Unchecked::SlowStoreEviction);
+    }
+
+    // All stores share one evict-leader scheduler, so a pause also blocks TiUP's evictions.
+    if facts.scheduling.paused_schedulers.iter().any(|name| name.starts_with("evict-leader")) {
+        check.add_reason(Safety::Unsafe, text!(lang, "before-eviction-paused"));
     }
 
     // The stores that `grant-leader` and `reject-leader` apply to are not read from the files.
@@ -96,12 +120,13 @@ fn check_settings(check: &mut SafetyCheck<'_>) {
 /// Checks that each Region on the `restarted` stores has another store that can take its leader.
 /// PD gives none to an evicted, Offline or unhealthy store. PD: `filter/filters.go:leaderTarget`.
 fn check_successors(check: &mut SafetyCheck<'_>, restarted: &[StoreId]) {
-    let SafetyCheck { facts, lang, .. } = *check;
+    let facts = check.facts;
     let evicted = &facts.scheduling.evicted_stores;
     let likely_evicted = likely_evicted_stores(check);
     let can_take_over = |peer: &Peer| {
         stop::is_healthy(facts, *peer)
             && !likely_evicted.contains(&peer.store)
+            && !facts.scheduling.slow_evicted_stores.contains(&peer.store)
             && facts.stores[&peer.store].status() != Some(StoreStatus::Offline)
     };
     // Only an evicted store that is not restarted is sure to refuse leaders. TiUP ends the eviction
@@ -109,38 +134,69 @@ fn check_successors(check: &mut SafetyCheck<'_>, restarted: &[StoreId]) {
     let stays_evicted =
         |peer: &Peer| evicted.contains(&peer.store) && !restarted.contains(&peer.store);
 
-    let mut stuck: BTreeMap<(StoreId, Safety), StuckLeaders> = BTreeMap::new();
+    let mut stuck: BTreeMap<(StoreId, Obstacle), StuckLeaders> = BTreeMap::new();
     for listed in regions_on(facts, restarted) {
-        let candidates = topology::peers_for_rules(facts, listed, topology::allows_leaders);
-        // The checks of majorities and placement rules cover a Region with one possible leader.
-        if candidates.len() < 2 {
-            continue;
-        }
-        for peer in candidates.iter().filter(|peer| restarted.contains(&peer.store)) {
+        let mut candidates = topology::peers_for_rules(facts, listed, allows_leaders);
+        // A witness votes, but has no data to serve as a leader.
+        candidates.retain(|peer| !facts.peer_facts(peer.id).is_witness);
+        for peer in listed.region.peers.iter().filter(|peer| restarted.contains(&peer.store)) {
             let leads = listed.leader == LeaderState::Reported(peer.store);
-            let may_lead_at_restart = leads || can_take_over(peer);
+            let may_lead_at_restart = leads || (candidates.contains(peer) && can_take_over(peer));
             let others = || candidates.iter().filter(|other| other.store != peer.store);
             if !may_lead_at_restart || others().any(can_take_over) {
                 continue;
             }
-            let safety = if others().all(stays_evicted) { Safety::Unsafe } else { Safety::Unknown };
-            let leaders = stuck.entry((peer.store, safety)).or_default();
+            let obstacle = if others().next().is_none() {
+                Obstacle::NoCandidate
+            } else if others().all(stays_evicted) {
+                Obstacle::Evicted
+            } else {
+                Obstacle::InDoubt
+            };
+            let leaders = stuck.entry((peer.store, obstacle)).or_default();
             leaders.regions.push(listed.region.id);
             leaders.other_stores.extend(others().map(|other| other.store));
         }
     }
 
-    for ((id, safety), StuckLeaders { regions, other_stores }) in stuck {
-        let other_stores: Vec<_> = other_stores.into_iter().collect();
-        let store = check.describe_stores(&[id]);
-        let others = check.describe_stores(&other_stores);
-        let text = if safety == Safety::Unsafe {
-            text!(lang, "before-no-successor", store, others)
-        } else {
-            text!(lang, "before-maybe-no-successor", store, others)
-        };
-        check.add_reason_about(safety, text, &other_stores, &regions);
+    for ((store, obstacle), leaders) in stuck {
+        report_stuck_leaders(check, store, obstacle, leaders);
     }
+}
+
+/// Whether PD may move a leader to the stores that this rule admits.
+/// PD: `operator/builder.go:allowLeader`.
+fn allows_leaders(rule: &Rule) -> bool {
+    matches!(rule.role, RuleRole::Leader | RuleRole::Voter)
+}
+
+fn report_stuck_leaders(
+    check: &mut SafetyCheck<'_>,
+    id: StoreId,
+    obstacle: Obstacle,
+    leaders: StuckLeaders,
+) {
+    let SafetyCheck { snapshot, facts, lang, .. } = *check;
+    let other_stores: Vec<_> = leaders.other_stores.into_iter().collect();
+    let store = check.describe_stores(&[id]);
+    let others = check.describe_stores(&other_stores);
+    let (safety, text, stores) = match obstacle {
+        Obstacle::NoCandidate => {
+            // A rule or a label that the files lack may admit another voter.
+            let is_certain =
+                facts.knows_rules && snapshot.stores.values().all(|store| store.has_labels);
+            let safety = if is_certain { Safety::Unsafe } else { Safety::Unknown };
+            let regions = short_list(lang, &leaders.regions);
+            (safety, text!(lang, "before-only-leader", store, regions), vec![id])
+        }
+        Obstacle::Evicted => {
+            (Safety::Unsafe, text!(lang, "before-no-successor", store, others), other_stores)
+        }
+        Obstacle::InDoubt => {
+            (Safety::Unknown, text!(lang, "before-maybe-no-successor", store, others), other_stores)
+        }
+    };
+    check.add_reason_about(safety, text, &stores, &leaders.regions);
 }
 
 /// The stores that the files show as evicted, or whose lack of leaders suggests that they are.

@@ -5,7 +5,8 @@
 //! and the worst reason is the verdict. A safe reason states a fact, and never a condition. "Safe"
 //! needs complete files from the cluster; "unsafe" needs only what they do show.
 //!
-//! "Safe" is also earned word by word: see the module `arguments`.
+//! "Safe" is also earned word by word: see the module `arguments`. It comes with a list of
+//! everything that the checks could not see: [`Unchecked`].
 //!
 //! A command with `--force` first gets all checks of the command without it. `check_force` can
 //! then only add reasons, so the flag never improves an answer.
@@ -31,6 +32,8 @@ mod tiflash;
 mod tiup;
 mod tombstones;
 mod topology;
+mod unchecked;
+mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,7 +42,7 @@ use text::{Lang, short_list, text};
 use crate::words::Wording;
 use sim::health::{Code, Facts};
 use sim::sorted::StableSort;
-use sim::tiup::TiupRole;
+use sim::tiup::{NodeSelector, TiupRole};
 use sim::{RegionId, StoreId, TableId};
 
 pub(crate) use self::capacity::capacity_by_group;
@@ -48,6 +51,7 @@ pub use self::intent::ProposedCommand;
 use self::selection::{NodeSelection, store_mistaken_for_node};
 use self::start::StartMode;
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
+pub use self::unchecked::Unchecked;
 use crate::Report;
 use crate::cure::deploy::is_kubernetes;
 use crate::findings::given_up::{GivenUp, GivenUpStores};
@@ -79,6 +83,8 @@ pub struct SafetyVerdict {
     pub safety: Safety,
     /// The reasons, the worst first.
     pub reasons: Vec<SafetyReason>,
+    /// Empty unless the command is safe: the checks stop early at a danger.
+    pub not_checked: Vec<Unchecked>,
 }
 
 /// The result of one check.
@@ -120,6 +126,7 @@ impl SafetyVerdict {
             findings: &report.findings,
             lang,
             reasons: Vec::new(),
+            not_checked: BTreeSet::new(),
             has_asked_for_deployment: false,
         };
 
@@ -148,7 +155,22 @@ impl SafetyVerdict {
         // Unless the verdict is safe, drop the safe reasons: they would read as reassurance.
         reasons.retain(|reason| reason.safety != Safety::Safe || safety == Safety::Safe);
         reasons.stable_sort_by_key(|reason| std::cmp::Reverse(reason.safety));
-        SafetyVerdict { command: intent.text.clone(), safety, reasons }
+        let not_checked = if safety == Safety::Safe {
+            check.not_checked.into_iter().collect()
+        } else {
+            Vec::new()
+        };
+        SafetyVerdict { command: intent.text.clone(), safety, reasons, not_checked }
+    }
+
+    /// The line below the reasons; `None` if there is nothing to list.
+    pub fn not_checked_line(&self, lang: Lang) -> Option<String> {
+        if self.not_checked.is_empty() {
+            return None;
+        }
+        let subjects: Vec<_> =
+            self.not_checked.iter().map(|subject| subject.text(lang).to_owned()).collect();
+        Some(text!(lang, "before-not-checked", subjects = lang.list(&subjects)))
     }
 
     /// The answer in one line.
@@ -173,12 +195,13 @@ struct SafetyCheck<'a> {
     findings: &'a [Finding],
     lang: Lang,
     reasons: Vec<SafetyReason>,
+    not_checked: BTreeSet<Unchecked>,
     has_asked_for_deployment: bool,
 }
 
 impl SafetyCheck<'_> {
     /// Runs the checks that apply to every command: that the files are complete and of this
-    /// cluster, that no recovery runs, that it is no downgrade, and that PD has a majority.
+    /// cluster, that no recovery runs, that its versions fit, and that PD has a majority.
     fn check_preconditions(&mut self, report: &Report<'_>) {
         let SafetyCheck { snapshot, facts, intent, lang, .. } = *self;
         let knows_liveness = facts.stores.values().all(|store| store.is_running().is_some());
@@ -206,9 +229,8 @@ impl SafetyCheck<'_> {
             self.add_reason(Safety::Unknown, text!(lang, "before-disputed", nodes));
         }
 
-        // The command must be for the cluster of the files, and must not downgrade it.
         addressee::check_addressee(self);
-        arguments::check_version(self);
+        versions::check_versions(self);
 
         if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) && !only_starts
         {
@@ -236,13 +258,18 @@ impl SafetyCheck<'_> {
                 // TiDB servers restart one by one, so the answer only mentions them. If the command
                 // restarts nothing else, the answer is unknown.
                 let (stores, _unmatched) = nodes.resolve_stores(self.snapshot);
-                let safety = if stores.is_empty() { Safety::Unknown } else { Safety::Safe };
-                self.mention_tidb(nodes, safety);
+                if stores.is_empty() {
+                    self.check_tidb_servers(nodes);
+                } else if nodes.names_tidb(self.snapshot)
+                    || matches!(nodes, NodeSelection::Nodes(NodeSelector::All))
+                {
+                    self.not_checked.insert(Unchecked::TidbServers);
+                }
                 services::check_rolling_restart(self, nodes);
             }
             CommandEffect::ScaleIn(nodes) => {
                 self.check_nodes(nodes, scale_in::check_scale_in, pd::mention_unchecked);
-                self.mention_tidb(nodes, Safety::Unknown);
+                self.check_tidb_servers(nodes);
             }
             CommandEffect::UnsafeRecovery(stores) => {
                 recovery::check_recovery(self, stores, report.plan_verdict())
@@ -421,7 +448,7 @@ impl SafetyCheck<'_> {
     /// Checks a command that stops all its `nodes` at the same time.
     fn check_stop(&mut self, report: &Report<'_>, nodes: &NodeSelection) {
         self.check_nodes(nodes, stop::check_stop, pd::check_stop);
-        self.mention_tidb(nodes, Safety::Unknown);
+        self.check_tidb_servers(nodes);
         services::check_stop(self, nodes);
         if settings::suspects_rolling_restart(&report.findings) {
             self.add_reason(Safety::Unknown, text!(self.lang, "before-rolling"));
@@ -443,9 +470,9 @@ impl SafetyCheck<'_> {
 
     /// Says that TiDB servers are not checked, if the command names any. The files do not tell
     /// whether clients can do without them.
-    fn mention_tidb(&mut self, nodes: &NodeSelection, safety: Safety) {
+    fn check_tidb_servers(&mut self, nodes: &NodeSelection) {
         if nodes.names_tidb(self.snapshot) {
-            self.add_reason(safety, text!(self.lang, "before-tidb"));
+            self.add_reason(Safety::Unknown, text!(self.lang, "before-tidb"));
         }
     }
 
@@ -472,12 +499,7 @@ impl SafetyCheck<'_> {
             let cause = cause.text(Wording::full(self.snapshot, self.lang));
             self.add_reason(Safety::Unsafe, text!(self.lang, "before-never-ends", cause));
         } else if self.facts.scheduling.replica_limit.is_none() {
-            self.mention_default_settings();
+            self.not_checked.insert(Unchecked::Settings);
         }
-    }
-
-    /// Says that the files lack PD's settings. That does not change the verdict.
-    fn mention_default_settings(&mut self) {
-        self.add_reason(Safety::Safe, text!(self.lang, "before-default-settings"));
     }
 }

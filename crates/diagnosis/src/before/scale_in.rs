@@ -10,10 +10,12 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
-use super::{NO_REGIONS, Safety, SafetyCheck, capacity_by_group, has_healthy_majority, room, stop};
+use super::{
+    NO_REGIONS, Safety, SafetyCheck, Unchecked, capacity_by_group, has_healthy_majority, room, stop,
+};
 use crate::facts::regions_on;
-use crate::findings::Cause;
 use crate::findings::placement::{PlacementBlockers, evicted_targets, with_status};
+use crate::findings::{Cause, slow_eviction};
 use crate::words::Wording;
 
 /// Checks that the `stores` would become Tombstone if they were taken offline.
@@ -116,7 +118,7 @@ fn mention_blockers(check: &mut SafetyCheck<'_>, facts: &Facts<'_>, stores: &[St
     true
 }
 
-/// Checks that no evict-leader scheduler keeps a replica from moving off the `stores`.
+/// Checks that no eviction of leaders keeps a replica from moving off the `stores`.
 fn check_evicted_targets(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let SafetyCheck { snapshot, facts, lang, .. } = *check;
     let evicted = evicted_targets(facts, stores);
@@ -135,8 +137,23 @@ fn check_evicted_targets(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
         let mut voters = listed.region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
         voters.all(|peer| stores.contains(&peer.store))
     };
-    if hides_stores && regions_on(facts, stores).any(loses_all_voters) {
+    if !regions_on(facts, stores).any(loses_all_voters) {
+        return;
+    }
+    if hides_stores {
         check.add_reason(Safety::Unknown, text!(lang, "before-evicted-unknown"));
+    }
+
+    // A new voter has to take the leader, which it cannot on a store that PD has evicted as slow.
+    let mut slow = facts.scheduling.slow_evicted_stores.clone();
+    slow.retain(|store| !stores.contains(store));
+    if !slow.is_empty() {
+        let text = text!(lang, "before-doubtful-targets", stores = check.describe_stores(&slow));
+        check.add_reason_about(Safety::Unknown, text, &slow, NO_REGIONS);
+    } else if slow_eviction::is_unchecked(snapshot) {
+        check.not_checked.insert(Unchecked::SlowStoreEviction);
+    } else if facts.scheduling.has_evict_leader.is_none() {
+        check.not_checked.insert(Unchecked::Schedulers);
     }
 }
 

@@ -9,9 +9,11 @@ use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
 use text::{short_list, text};
 
-use super::selection::NodeSelection;
+use super::selection::{NodeSelection, tiup_node_id};
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
+use crate::findings::failed_starts::{loop_of_role, loop_of_store};
 use crate::findings::given_up::{GivenUp, UnrecordedGiveUp};
+use crate::findings::member_lists::MemberDifferences;
 
 /// How a command starts its nodes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -56,6 +58,62 @@ pub(super) fn check_started_nodes(
         }
     }
     check_unlisted_stores(check, nodes);
+    check_forgotten_nodes(check, nodes, mode);
+    check_crash_loops(check, nodes);
+}
+
+/// Adds the reasons against starting nodes that only one of PD and TiUP lists. TiUP skips an ID
+/// that it does not know. TiUP: `operation.go:FilterInstance`.
+fn check_forgotten_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, mode: StartMode) {
+    let SafetyCheck { snapshot, lang, .. } = *check;
+    let NodeSelection::Nodes(selector) = nodes else { return };
+    let (named, _roles) = selector.filters();
+    let MemberDifferences { only_in_pd, only_in_tiup } = MemberDifferences::from_snapshot(snapshot);
+    if mode == StartMode::Rolling && nodes.is_all_of(TiupRole::Pd) && !only_in_pd.others.is_empty()
+    {
+        let members = short_list(lang, &only_in_pd.others);
+        check.add_reason(Safety::Unknown, text!(lang, "before-skips-members", members));
+    }
+
+    let stores =
+        snapshot.stores.values().filter(|store| snapshot.is_deployed(store) == Some(false));
+    let mut forgotten: Vec<String> =
+        stores.map(tiup_node_id).chain(only_in_pd.down).chain(only_in_pd.others).collect();
+    forgotten.retain(|id| named.contains(id) && !snapshot.topology.nodes.contains_key(id));
+    if !forgotten.is_empty() {
+        let nodes = short_list(lang, &forgotten);
+        check.add_reason(Safety::Unsafe, text!(lang, "before-starts-forgotten", nodes));
+    }
+
+    let mut former_members = only_in_tiup.down;
+    former_members.retain(|id| nodes.has_pd_member(id));
+    if !former_members.is_empty() {
+        let nodes = short_list(lang, &former_members);
+        check.add_reason(Safety::Unknown, text!(lang, "before-starts-former-member", nodes));
+    }
+}
+
+/// Adds a reason if one of the `nodes` may be in a crash loop. The reboot of a host is exempt,
+/// because it does not depend on the node's start.
+fn check_crash_loops(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
+    let SafetyCheck { snapshot, lang, .. } = *check;
+    if matches!(nodes, NodeSelection::Host(_)) {
+        return;
+    }
+    let stores = snapshot.stores.values().filter(|store| nodes.has_store(store));
+    let mut loops: Vec<_> =
+        stores.filter_map(|store| loop_of_store(snapshot, store.meta.id)).collect();
+    if snapshot.pd_members.iter().any(|(id, is_up)| !is_up && nodes.has_pd_member(id)) {
+        loops.extend(loop_of_role(snapshot, TiupRole::Pd));
+    }
+    for (id, node) in &snapshot.topology.nodes {
+        if node.is_down() && node.engine().is_none() && nodes.has_node(id, node) {
+            loops.extend(node.component().and_then(|role| loop_of_role(snapshot, role)));
+        }
+    }
+    if let Some(crashes) = loops.first() {
+        check.add_reason(Safety::Unknown, text!(lang, "before-crash-loop", log = crashes.file));
+    }
 }
 
 /// Adds the reasons against starting nodes that run no store that PD lists.

@@ -10,7 +10,7 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
-use super::{NO_REGIONS, Safety, SafetyCheck, topology};
+use super::{NO_REGIONS, Safety, SafetyCheck};
 
 /// The effect of some stores' absence on a Region.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -63,7 +63,6 @@ pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, stores: &[Store
     }
     for store in stores {
         check_last_tikv(check, &[*store]);
-        topology::check_leader_transfer(check, *store);
     }
     check_unreported_regions(check, stores);
 

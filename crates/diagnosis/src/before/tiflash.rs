@@ -19,6 +19,10 @@ use crate::words::issue_text;
 /// How many issues of a table are spelled out.
 const MAX_LISTED_ISSUES: usize = 10;
 
+/// The databases whose tables can have no TiFlash replica. TiDB: `isTableTiFlashSupported`.
+const SYSTEM_DATABASES: [&str; 4] =
+    ["mysql", "information_schema", "performance_schema", "metrics_schema"];
+
 impl SafetyCheck<'_> {
     /// Checks `ALTER TABLE table SET TIFLASH REPLICA count LOCATION LABELS labels`.
     pub(super) fn check_set_replica(&mut self, table: &str, count: u64, labels: &[String]) {
@@ -34,6 +38,12 @@ impl SafetyCheck<'_> {
                 Safety::Unknown,
                 text!(lang, "before-no-such-table", table, query = TABLE_NAMES_QUERY),
             );
+        }
+
+        if let Some((database, _)) = snapshot.database_and_name(ids[0])
+            && SYSTEM_DATABASES.contains(&database.to_lowercase().as_str())
+        {
+            return self.add_reason(Safety::Unsafe, text!(lang, "before-system-table", table));
         }
 
         self.check_schema_metadata(&ids);

@@ -8,12 +8,12 @@ use ::commands::TiupVerb;
 use cluster_snapshot::Store;
 use cluster_snapshot::topology::TiupNode;
 use sim::store::StoreStatus;
-use sim::tiup::{NodeSelector, TiupRole, host_and_port};
+use sim::tiup::{NodeSelector, TiupAction, TiupRole, host_and_port};
 use text::{short_list, text};
 
 use super::intent::CommandEffect;
 use super::selection::{NodeSelection, store_mistaken_for_node, tiup_node_id};
-use super::{NO_REGIONS, Safety, SafetyCheck, leaders, start};
+use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, leaders, start};
 use crate::findings::down_nodes::down_by_address;
 use crate::findings::given_up::GivenUp;
 
@@ -30,6 +30,9 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, verb: &TiupVerb) {
         CommandEffect::RollingRestart(nodes) | CommandEffect::CopyFiles(nodes) => {
             if let TiupVerb::Patch(_) = verb {
                 check_patched_roles(check, nodes);
+            }
+            if let TiupVerb::Action(TiupAction::Reload(_)) = verb {
+                check.not_checked.insert(Unchecked::NewConfiguration);
             }
             if let Some(rolling) = verb.rolling() {
                 leaders::check_leader_eviction(check, nodes, rolling);

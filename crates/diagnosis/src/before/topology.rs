@@ -1,6 +1,6 @@
 //! The safety checks for everything that depends on a set of stores besides the Regions' majorities
-//! and TiFlash replicas: DR Auto-Sync, busy stores, compute nodes, and placement rules for leaders
-//! and learners.
+//! and TiFlash replicas: DR Auto-Sync, busy stores, compute nodes, and placement rules for
+//! learners.
 
 use sim::health::{Facts, RegionFacts};
 use sim::placement::{Rule, RuleRole};
@@ -50,27 +50,6 @@ pub(super) fn check_special_roles(check: &mut SafetyCheck<'_>, away: &[StoreId])
         let text = text!(lang, "before-last-learner", regions = short_list(lang, &regions));
         check.add_reason_about(Safety::Unknown, text, away, &regions);
     }
-}
-
-/// Checks that the placement rules let leaders leave a store before it restarts.
-pub(super) fn check_leader_transfer(check: &mut SafetyCheck<'_>, store: StoreId) {
-    // Only a rule for followers can keep a voter from leading.
-    if check.facts.rules.all().iter().all(|rule| rule.role != RuleRole::Follower) {
-        return;
-    }
-    let regions = regions_depending_on(check, &[store], allows_leaders);
-    if !regions.is_empty() {
-        let stores = check.describe_stores(&[store]);
-        let ids = short_list(check.lang, &regions);
-        let text = text!(check.lang, "before-only-leader", stores, regions = ids);
-        check.add_reason_about(Safety::Unsafe, text, &[store], &regions);
-    }
-}
-
-/// Whether PD may move a leader to the stores that this rule admits.
-/// PD: `operator/builder.go:allowLeader`.
-pub(super) fn allows_leaders(rule: &Rule) -> bool {
-    matches!(rule.role, RuleRole::Leader | RuleRole::Voter)
 }
 
 /// The Regions that have peers for the placement rules that `is_relevant` selects, but only on the

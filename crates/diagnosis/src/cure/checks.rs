@@ -6,6 +6,7 @@
 
 use sim::StoreId;
 
+use super::command_text::{CommandText, format_command};
 use super::shell::jq_is_any_of;
 use super::waits::ExpectedAnswer;
 use crate::cure::note::{StepNote, note};
@@ -19,20 +20,22 @@ pub enum StepCheck {
     Silent(SilenceCheck),
     /// PD has no store at these addresses but the lost ones.
     AddressesUnused {
-        addresses: Vec<String>,
+        addresses: Vec<CommandText>,
         lost: Vec<StoreId>,
     },
     /// PD lists members with these client addresses, and shows them as unhealthy.
-    MembersDown(Vec<String>),
+    MembersDown(Vec<CommandText>),
     /// The same for the member with this ID, which has no address yet.
     MemberUnstarted(u64),
+    /// No member of PD has one of these client addresses, and none is still joining.
+    NoMembers(Vec<CommandText>),
     /// PD has no Tombstones but these.
     NoOtherTombstones(Vec<StoreId>),
     /// PD has erased the Tombstones of these stores.
     Erased(Vec<StoreId>),
     /// The PD at this URL serves no cluster. `pd-recover` overwrites any cluster ID other than the
     /// one that it is given. PD: `pd-recover/main.go:recoverFromNewPDCluster`.
-    PdIsEmpty(String),
+    PdIsEmpty(CommandText),
     /// No setting keeps PD from adding and removing replicas.
     Scheduling,
 }
@@ -75,42 +78,63 @@ pub(super) struct SurvivingStore {
 
 impl StepCheck {
     /// The command that has to give the answer of [`StepCheck::expected`].
-    pub fn query(&self) -> String {
+    pub fn query(&self) -> CommandText {
         match self {
-            StepCheck::Silent(silence) => silence.query(),
+            StepCheck::Silent(silence) => silence.query().into(),
             // `pd-ctl store` leaves out the Tombstones.
             StepCheck::AddressesUnused { addresses, lost } => {
-                let quoted = addresses.iter().map(|address| format!(r#""{address}""#));
-                let has_address = jq_is_any_of(".address", quoted);
+                let has_address = jq_is_any_address(".address", addresses);
                 let is_lost = jq_is_any_of(".id", lost);
-                let others =
-                    format!(".stores[].store | select({has_address}) | select({is_lost} | not)");
-                format!("pd-ctl store --jq='[{others} | {{id, address}}] | .[] // true'")
+                let others = format_command!(
+                    ".stores[].store | select({has_address}) | select({is_lost} | not)",
+                    has_address
+                );
+                format_command!(
+                    "pd-ctl store --jq='[{others} | {{id, address}}] | .[] // true'",
+                    others
+                )
             }
             StepCheck::MembersDown(addresses) => {
-                let quoted = addresses.iter().map(|address| format!(r#""{address}""#));
-                let has_address = jq_is_any_of(".", quoted);
-                let is_member = format!(r#"any(.client_urls[]? | split("/")[2]; {has_address})"#);
+                let has_address = jq_is_any_address(".", addresses);
+                let is_member = format_command!(
+                    r#"any(.client_urls[]? | split("/")[2]; {has_address})"#,
+                    has_address
+                );
                 unhealthy_members_query(&is_member, addresses.len())
             }
             StepCheck::MemberUnstarted(id) => {
-                unhealthy_members_query(&format!(".member_id == {id}"), 1)
+                unhealthy_members_query(&format_command!(".member_id == {id}"), 1)
+            }
+            StepCheck::NoMembers(addresses) => {
+                let has_address = jq_is_any_address(".", addresses);
+                let is_member = format_command!(
+                    r#"any(.client_urls[]? | split("/")[2]; {has_address})"#,
+                    has_address
+                );
+                let members = format_command!(
+                    "map(select((.client_urls | length == 0) or {is_member}))[]",
+                    is_member
+                );
+                format_command!(
+                    "pd-ctl health | jq -c '({members} | {{name, client_urls}}) // true'",
+                    members
+                )
             }
             StepCheck::NoOtherTombstones(stores) => {
                 let are_known = format!("all(.stores[]?.store; {})", jq_is_any_of(".id", stores));
-                format!("pd-ctl store --state Tombstone --jq='{are_known}'")
+                format_command!("pd-ctl store --state Tombstone --jq='{are_known}'")
             }
             StepCheck::Erased(stores) => {
                 let are_gone =
                     format!("all(.stores[]?.store; {} | not)", jq_is_any_of(".id", stores));
-                format!("pd-ctl store --state Tombstone --jq='{are_gone}'")
+                format_command!("pd-ctl store --state Tombstone --jq='{are_gone}'")
             }
-            StepCheck::PdIsEmpty(url) => format!("pd-ctl -u {url} store"),
+            StepCheck::PdIsEmpty(url) => format_command!("pd-ctl -u {url} store", url),
             StepCheck::Scheduling => concat!(
                 r#"pd-ctl config show | jq '.schedule | .["replica-schedule-limit"] > 0 "#,
                 r#"and .["halt-scheduling"] != "true"'"#
             )
-            .to_owned(),
+            .into(),
         }
     }
 
@@ -121,6 +145,7 @@ impl StepCheck {
             | StepCheck::AddressesUnused { .. }
             | StepCheck::MembersDown(_)
             | StepCheck::MemberUnstarted(_)
+            | StepCheck::NoMembers(_)
             | StepCheck::NoOtherTombstones(_)
             | StepCheck::Scheduling
             | StepCheck::Erased(_) => ExpectedAnswer::True,
@@ -139,6 +164,7 @@ impl StepCheck {
             StepCheck::MembersDown(_) | StepCheck::MemberUnstarted(_) => {
                 note!("step-check-members")
             }
+            StepCheck::NoMembers(_) => note!("step-check-no-members"),
             StepCheck::NoOtherTombstones(_) => note!("step-check-tombstones"),
             StepCheck::Erased(_) => note!("step-check-erased"),
             StepCheck::PdIsEmpty(_) => note!("step-check-pd-empty"),
@@ -206,9 +232,18 @@ impl SurvivingStore {
     }
 }
 
+/// A condition of jq: whether the `field` has one of the `addresses`.
+fn jq_is_any_address(field: &str, addresses: &[CommandText]) -> CommandText {
+    let test = |address: &CommandText| format_command!(r#"{field} == "{address}""#, address);
+    CommandText::join(addresses.iter().map(test), " or ")
+}
+
 /// The command that prints the healthy ones among `count` members of PD. Without any, it prints
 /// whether PD lists them all: one that it knows under another address may be running.
-fn unhealthy_members_query(is_member: &str, count: usize) -> String {
+fn unhealthy_members_query(is_member: &CommandText, count: usize) -> CommandText {
     let healthy = "map(select(.health != false) | {name, client_urls})[]";
-    format!("pd-ctl health | jq -c 'map(select({is_member})) | {healthy} // (length >= {count})'")
+    format_command!(
+        "pd-ctl health | jq -c 'map(select({is_member})) | {healthy} // (length >= {count})'",
+        is_member
+    )
 }

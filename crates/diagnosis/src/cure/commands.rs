@@ -14,6 +14,7 @@ use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, text};
 
 use crate::cure::checks::StepCheck;
+use crate::cure::command_text::{CommandText, format_command};
 use crate::cure::cost::{EmptiedData, emptied_data};
 use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
@@ -23,10 +24,7 @@ use crate::cure::shell;
 use crate::cure::traits::StepProgram;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
 use crate::recovery::forecast::FailureRisk;
-use cluster_snapshot::Snapshot;
-
-/// The placeholder for the host of a new store, which its number follows.
-pub const NEW_HOST: &str = "NEW_HOST_";
+use cluster_snapshot::{Placeholder, Snapshot};
 
 /// How PD is rebuilt, from a surviving member or from none.
 const PD_RECOVER_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/pd-recover";
@@ -44,14 +42,14 @@ pub enum PlannedCommand {
         has_command: bool,
         /// Whether TiDB Operator would delete the store again.
         is_kubernetes: bool,
-        api: String,
+        api: CommandText,
     },
     /// Takes a dead store offline.
     DeleteStore(StoreId, Gate),
     /// Takes a dead store offline for good. PD marks it as physically destroyed.
-    DestroyStore { store: StoreId, api: String, gate: Gate },
+    DestroyStore { store: StoreId, api: CommandText, gate: Gate },
     /// The request of `DestroyStore`, as an optional step: it lets a new store take the address.
-    FreeAddress { store: StoreId, api: String, gate: Gate },
+    FreeAddress { store: StoreId, api: CommandText, gate: Gate },
     /// Warns that TiDB Operator v2 deletes the volumes of a Tombstone, and says how to keep them.
     RetainVolumes,
     /// Erases the records of the Tombstones.
@@ -83,7 +81,7 @@ pub enum PlannedCommand {
     /// Checks that PD has not merely started on another directory.
     CheckPdData,
     /// Gives an empty PD the cluster ID that the stores hold.
-    RecoverPd { cluster_id: u64, url: String, gate: Gate },
+    RecoverPd { cluster_id: u64, url: CommandText, gate: Gate },
     /// Points to the guide for a PD of which most members have lost their data.
     RebuildPd,
     /// Lets a stopped store forget these failed ones, as releases before 6.1 recover.
@@ -93,15 +91,15 @@ pub enum PlannedCommand {
         failed: Vec<StoreId>,
         /// Whether tikv-ctl has `--data-dir`, as it does from 5.1.
         has_data_dir: bool,
-        data_dir: String,
+        data_dir: CommandText,
         /// The store's address. Stores on different machines often have the same directory.
-        address: String,
+        address: CommandText,
         gate: Gate,
     },
     /// Asks a store whether it has a Region, by this command.
-    FindRegion(String),
+    FindRegion(CommandText),
     /// Deletes the placement rule for the TiFlash replicas of a table.
-    DeleteTiflashRule { table: TableId, api: String },
+    DeleteTiflashRule { table: TableId, api: CommandText },
     /// Removes a Region's peer on a store.
     RemovePeer(RegionId, StoreId),
     /// Adds a learner to a Region.
@@ -111,7 +109,7 @@ pub enum PlannedCommand {
         region: RegionId,
         /// Whether it is deleted from PD's storage too, as it can be from 7.3.
         from_storage: bool,
-        api: String,
+        api: CommandText,
     },
     /// Restores the default of a setting of PD.
     SetConfig(SchedulingSetting),
@@ -183,7 +181,7 @@ pub(crate) enum ResetReason {
 pub struct NewStore {
     pub engine: Engine,
     /// The labels that it needs.
-    pub labels: BTreeMap<String, String>,
+    pub labels: BTreeMap<String, CommandText>,
 }
 
 /// Where a step is typed.
@@ -436,82 +434,102 @@ impl PlannedCommand {
 
     /// The command line; empty for a manual step.
     pub fn command(&self) -> String {
+        self.command_text().into_string()
+    }
+
+    /// The command line, with the placeholders that keep a script from running it.
+    pub fn command_text(&self) -> CommandText {
         match self {
-            Self::Deploy(DeployStep { command, .. })
-            | Self::SaveOutput(command)
+            Self::Deploy(DeployStep { command, .. }) | Self::FindRegion(command) => command.clone(),
+            // No script runs these.
+            Self::SaveOutput(command)
             | Self::ByHand { command, .. }
-            | Self::CheckNetwork { command, .. }
-            | Self::FindRegion(command) => command.clone(),
+            | Self::CheckNetwork { command, .. } => command.as_str().into(),
             Self::CancelDelete { store, has_command: true, .. } => {
-                format!("pd-ctl store cancel-delete {store}")
+                format_command!("pd-ctl store cancel-delete {store}")
             }
             Self::CancelDelete { store, has_command: false, api, .. } => {
-                format!("curl -X POST '{api}/store/{store}/state?state=Up'")
+                format_command!("curl -X POST '{api}/store/{store}/state?state=Up'", api)
             }
-            Self::DeleteStore(store, _) => format!("pd-ctl store delete {store}"),
+            Self::DeleteStore(store, _) => format_command!("pd-ctl store delete {store}"),
             // pd-ctl has no command for it. PD: `server/api/store.go:DeleteStore`.
             Self::DestroyStore { store, api, .. } | Self::FreeAddress { store, api, .. } => {
-                format!("curl -X DELETE '{api}/store/{store}?force=true'")
+                format_command!("curl -X DELETE '{api}/store/{store}?force=true'", api)
             }
-            Self::RemoveTombstones(_) => "pd-ctl store remove-tombstone".to_owned(),
-            Self::ShowOperators => "pd-ctl operator show".to_owned(),
+            Self::RemoveTombstones(_) => "pd-ctl store remove-tombstone".into(),
+            Self::ShowOperators => "pd-ctl operator show".into(),
             Self::RemoveFailedStores(stores, ..) => {
-                format!("pd-ctl unsafe remove-failed-stores {}", List(stores))
+                let stores = List(stores);
+                format_command!("pd-ctl unsafe remove-failed-stores {stores}")
             }
-            Self::AutoDetect(..) => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
-            Self::AwaitRecovery(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
-            Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
+            Self::AutoDetect(..) => "pd-ctl unsafe remove-failed-stores --auto-detect".into(),
+            Self::AwaitRecovery(_) => "pd-ctl unsafe remove-failed-stores show".into(),
+            Self::ResignLeader => "pd-ctl member leader resign".into(),
             Self::DescribeStores(stores) => write_topology(stores),
             Self::DescribeMember(number) => {
-                format!("echo 'pd_servers: [{{host: {NEW_HOST}PD_{number}}}]' > scale-out.yml")
+                let host = CommandText::from(Placeholder::NewPdHost(*number));
+                format_command!("echo 'pd_servers: [{{host: {host}}}]' > scale-out.yml", host)
             }
-            Self::DeleteMember(id, _) => format!("pd-ctl member delete id {id}"),
+            Self::DeleteMember(id, _) => format_command!("pd-ctl member delete id {id}"),
             Self::RecoverPd { cluster_id, url, .. } => {
-                let ids = format!("--cluster-id {cluster_id} --alloc-id ALLOC_ID");
-                format!("pd-recover --endpoints {url} {ids}")
+                let alloc_id = CommandText::from(Placeholder::AllocId);
+                let ids =
+                    format_command!("--cluster-id {cluster_id} --alloc-id {alloc_id}", alloc_id);
+                format_command!("pd-recover --endpoints {url} {ids}", url, ids)
             }
             Self::RepairOffline { failed, has_data_dir, data_dir, address, .. } => {
                 // Older releases take the RocksDB directory inside the data directory.
                 let (flag, subdirectory) =
                     if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
-                format!(
+                let failed = List(failed);
+                format_command!(
                     "tikv-ctl {flag} {data_dir}{subdirectory} unsafe-recover \
-                     remove-fail-stores -s {} --all-regions # {address}",
-                    List(failed)
+                     remove-fail-stores -s {failed} --all-regions # {address}",
+                    data_dir,
+                    address
                 )
             }
             Self::DeleteTiflashRule { table, api } => {
-                format!("curl -X DELETE {api}/config/rule/tiflash/table-{table}-r")
+                format_command!("curl -X DELETE {api}/config/rule/tiflash/table-{table}-r", api)
             }
             Self::RemovePeer(region, store) => {
-                format!("pd-ctl operator add remove-peer {region} {store}")
+                format_command!("pd-ctl operator add remove-peer {region} {store}")
             }
             Self::AddLearner(region, store) => {
-                format!("pd-ctl operator add add-learner {region} {store}")
+                format_command!("pd-ctl operator add add-learner {region} {store}")
             }
             Self::ForgetRegion { region, from_storage, api } => {
                 let place = if *from_storage { "storage" } else { "cache" };
-                format!("curl -X DELETE {api}/admin/{place}/region/{region}")
+                format_command!("curl -X DELETE {api}/admin/{place}/region/{region}", api)
             }
-            Self::SetConfig(setting) => Request::Command(setting.command().into()).to_string(),
+            Self::SetConfig(setting) => {
+                Request::Command(setting.command().into()).to_string().into()
+            }
             Self::EvictLeader(store) => {
-                format!("pd-ctl scheduler add evict-leader-scheduler {store}")
+                format_command!("pd-ctl scheduler add evict-leader-scheduler {store}")
             }
             Self::RemoveEvictLeader(store) => {
                 let store = store.map(|store| format!("-{store}")).unwrap_or_default();
-                format!("pd-ctl scheduler remove evict-leader-scheduler{store}")
+                format_command!("pd-ctl scheduler remove evict-leader-scheduler{store}")
             }
             Self::SetTiflashReplica { table, count, labels, .. } => {
-                format!(
-                    "ALTER TABLE {table} SET TIFLASH REPLICA {count}{};",
-                    location_labels_clause(labels)
+                let table = CommandText::from_files(table);
+                let labels = location_labels_clause(labels);
+                format_command!(
+                    "ALTER TABLE {table} SET TIFLASH REPLICA {count}{labels};",
+                    table,
+                    labels
                 )
             }
             Self::RemoveTiflashReplicas { table, .. } => {
-                format!("ALTER TABLE {table} SET TIFLASH REPLICA 0;")
+                let table = CommandText::from_files(table);
+                format_command!("ALTER TABLE {table} SET TIFLASH REPLICA 0;", table)
             }
-            Self::CheckTable(table) => format!("ADMIN CHECK TABLE {table};"),
-            Self::Await(wait) => wait.query(),
+            Self::CheckTable(table) => {
+                let table = CommandText::from_files(table);
+                format_command!("ADMIN CHECK TABLE {table};", table)
+            }
+            Self::Await(wait) => wait.query().into(),
             Self::Check(check) => check.query(),
             Self::FreeDisk(_)
             | Self::EnlargeDisk(_)
@@ -523,7 +541,7 @@ impl PlannedCommand {
             | Self::MayFail(_)
             | Self::RecoverAgain(_)
             | Self::CheckPdData
-            | Self::RebuildPd => String::new(),
+            | Self::RebuildPd => CommandText::default(),
         }
     }
 
@@ -654,59 +672,67 @@ pub(crate) fn pd_supports(snapshot: &Snapshot, commands: PdCommands) -> bool {
 
 /// The clause that keeps a table's `LOCATION LABELS`. A label that would need escapes, which depend
 /// on the SQL mode, becomes a placeholder.
-fn location_labels_clause(labels: &[String]) -> String {
+fn location_labels_clause(labels: &[String]) -> CommandText {
     if labels.is_empty() {
-        return String::new();
+        return CommandText::default();
     }
     let quoted = |label: &String| {
         // U+FFFD stands for bytes that could not be decoded, so the real label is unknown.
-        if label.contains(|c: char| c.is_control() || "\"\\\u{fffd}".contains(c)) {
-            "\"LABEL\"".to_owned()
-        } else {
-            format!("\"{label}\"")
-        }
+        let is_odd = label.contains(|c: char| c.is_control() || "\"\\\u{fffd}".contains(c));
+        let label: CommandText =
+            if is_odd { Placeholder::LabelKey.into() } else { label.as_str().into() };
+        format_command!("\"{label}\"", label)
     };
-    format!(" LOCATION LABELS {}", labels.iter().map(quoted).collect::<Vec<_>>().join(", "))
+    let labels = CommandText::join(labels.iter().map(quoted), ", ");
+    format_command!(" LOCATION LABELS {labels}", labels)
 }
 
 /// A label from the files, or a placeholder if it has characters that PD allows in none.
-fn plain_label_or<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
+fn plain_label_or(label: CommandText, placeholder: Placeholder) -> CommandText {
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
-    if !text.is_empty() && text.chars().all(is_allowed) { text } else { placeholder }
+    let text = label.as_str();
+    if !text.is_empty() && text.chars().all(is_allowed) { label } else { placeholder.into() }
 }
 
 /// The labels of a new store. They come from the files, so odd ones become placeholders.
-pub(super) fn plain_labels(store: &NewStore) -> impl Iterator<Item = (&str, &str)> {
-    let labels = store.labels.iter();
-    labels.map(|(key, value)| (plain_label_or(key, "LABEL"), plain_label_or(value, "VALUE")))
+pub(super) fn plain_labels(store: &NewStore) -> impl Iterator<Item = (CommandText, CommandText)> {
+    store.labels.iter().map(|(key, value)| {
+        let key = plain_label_or(key.as_str().into(), Placeholder::LabelKey);
+        (key, plain_label_or(value.clone(), Placeholder::LabelValue))
+    })
 }
 
 /// The command that writes a topology for TiUP on one line, with a placeholder for each host.
-fn write_topology(stores: &[NewStore]) -> String {
-    let mut nodes_by_role: BTreeMap<TiupRole, Vec<String>> = BTreeMap::new();
+fn write_topology(stores: &[NewStore]) -> CommandText {
+    let mut nodes_by_role: BTreeMap<TiupRole, Vec<CommandText>> = BTreeMap::new();
     for (store, number) in stores.iter().zip(1..) {
-        let node = format!("{{host: {NEW_HOST}{number}{}}}", labels_setting(store));
+        let host = CommandText::from(Placeholder::NewHost(number));
+        let labels = labels_setting(store);
+        let node = format_command!("{{host: {host}{labels}}}", host, labels);
         nodes_by_role.entry(TiupRole::from_engine(store.engine)).or_default().push(node);
     }
 
-    let section = |(role, nodes): (TiupRole, Vec<String>)| {
-        format!("{}_servers: [{}]", role.name(), nodes.join(", "))
+    let section = |(role, nodes): (TiupRole, Vec<CommandText>)| {
+        let role = role.name();
+        let nodes = CommandText::join(nodes, ", ");
+        format_command!("{role}_servers: [{nodes}]", nodes)
     };
-    let sections = nodes_by_role.into_iter().map(section).collect::<Vec<_>>().join(", ");
-    format!("echo '{{{sections}}}' > scale-out.yml")
+    let sections = CommandText::join(nodes_by_role.into_iter().map(section), ", ");
+    format_command!("echo '{{{sections}}}' > scale-out.yml", sections)
 }
 
 /// The part of a node's entry in a TiUP topology that sets its labels, such as
 /// `, config: {server.labels: {zone: "z1"}}`. Empty if the store needs no labels.
-fn labels_setting(store: &NewStore) -> String {
+fn labels_setting(store: &NewStore) -> CommandText {
     if store.labels.is_empty() {
-        return String::new();
+        return CommandText::default();
     }
-    let labels = plain_labels(store).map(|(key, value)| format!("{key}: \"{value}\""));
-    let labels = labels.collect::<Vec<_>>().join(", ");
+    let labels =
+        plain_labels(store).map(|(key, value)| format_command!("{key}: \"{value}\"", key, value));
+    let labels = CommandText::join(labels, ", ");
     // TiFlash's labels belong in the configuration of its Raft proxy.
     let section = if store.engine == Engine::TiKv { "config" } else { "learner_config" };
-    format!(", {section}: {{server.labels: {{{labels}}}}}")
+    format_command!(", {section}: {{server.labels: {{{labels}}}}}", labels)
 }
 
 /// A table that SQL can name, with the IDs of its partitions.

@@ -3,18 +3,20 @@
 //! The simulation has TiUP only, so no command changes anything through Operator. A step says what
 //! has to happen there, links Operator's documentation, and asks PD for the result.
 
-use cluster_snapshot::Snapshot;
+use cluster_snapshot::{Placeholder, Snapshot};
 use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::host_and_port;
-use sim::{Release, StoreId};
+use sim::{Release, StoreId, Version};
 
+use super::command_text::{CommandText, format_command};
 use super::commands::PlannedCommand;
 use super::gate::Gate;
 use super::shell;
 use super::waits::StepWait;
 use crate::cure::note::{NoteValue, StepNote, note};
 use crate::findings::given_up::{GivenUp, GivenUpStores, UnrecordedGiveUp};
+use crate::releases::intermediate_line;
 
 /// How long an upgrade waits for each node. TiUP's default is 120 s, but a TiFlash store with a
 /// learner of a Region without a leader waits 240 s before it serves. TiFlash v7.5.7:
@@ -75,7 +77,7 @@ pub(crate) enum Deployment {
 pub struct DeployStep {
     pub task: DeployTask,
     /// The line to type. With TiDB Operator it only shows something, or is empty.
-    pub command: String,
+    pub command: CommandText,
     /// `None` with TiUP.
     pub operator: Option<OperatorGuide>,
     /// The text key of a warning that the files call for, which follows the step's note.
@@ -98,9 +100,9 @@ pub struct OperatorGuide {
 
 /// The Kubernetes Pod in which TiDB Operator runs a node. Clusters in several namespaces can share
 /// one PD.
-struct Pod<'a> {
-    name: &'a str,
-    namespace: &'a str,
+struct Pod {
+    name: String,
+    namespace: String,
     is_operator_v2: bool,
 }
 
@@ -178,6 +180,13 @@ impl DeployTask {
                 GivenUp::Yes | GivenUp::No => None,
             });
         }
+        if let DeployTask::Upgrade(release) = self
+            && let Some(current) = snapshot.version().and_then(Version::parse)
+            && let Some(target) = Version::parse(release.name())
+            && intermediate_line(current, target).is_some()
+        {
+            return Some("caution-upgrade-path");
+        }
         if let DeployTask::Remove { stores, members, .. } = self
             && !is_kubernetes(snapshot)
             && !shares_machines(snapshot, stores, members)
@@ -188,11 +197,12 @@ impl DeployTask {
     }
 
     /// The TiUP command line for the task.
-    fn tiup_command(&self, snapshot: &Snapshot) -> String {
+    fn tiup_command(&self, snapshot: &Snapshot) -> CommandText {
         let name = shell::cluster_name(snapshot);
         // A command for single nodes: stores, and members of PD.
         let on_nodes = |verb: &str, stores: &[StoreId], members: &[String]| {
-            format!("tiup cluster {verb} {name} -N {}", shell::node_ids(snapshot, stores, members))
+            let nodes = shell::node_ids(snapshot, stores, members);
+            format_command!("tiup cluster {verb} {name} -N {nodes}", name, nodes)
         };
         match self {
             DeployTask::Start(stores) => on_nodes("start", stores, &[]),
@@ -202,20 +212,24 @@ impl DeployTask {
             | DeployTask::StopLost(stores) => on_nodes("stop", stores, &[]),
             DeployTask::Disable(stores) => on_nodes("disable", stores, &[]),
             DeployTask::Restart(stores) => on_nodes("restart", stores, &[]),
-            DeployTask::RestartAll => format!("tiup cluster restart {name}"),
+            DeployTask::RestartAll => format_command!("tiup cluster restart {name}", name),
             DeployTask::Reload(_, stores) => on_nodes("reload", stores, &[]),
             DeployTask::Upgrade(release) => {
                 let version = release.last_patch();
-                format!("tiup cluster upgrade {name} v{version} --wait-timeout {UPGRADE_WAIT_S}")
+                format_command!(
+                    "tiup cluster upgrade {name} v{version} --wait-timeout {UPGRADE_WAIT_S}",
+                    name
+                )
             }
             DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd => {
-                format!("tiup cluster scale-out {name} scale-out.yml")
+                format_command!("tiup cluster scale-out {name} scale-out.yml", name)
             }
             DeployTask::Remove { stores, members, .. } => {
-                on_nodes("scale-in", stores, members) + " --force"
+                let scale_in = on_nodes("scale-in", stores, members);
+                format_command!("{scale_in} --force", scale_in)
             }
             DeployTask::Display | DeployTask::CheckTopology | DeployTask::FindLost => {
-                format!("tiup cluster display {name}")
+                format_command!("tiup cluster display {name}", name)
             }
         }
     }
@@ -273,7 +287,7 @@ impl DeployTask {
         let caution = self.caution(snapshot);
         DeployStep {
             task: self,
-            command: commands.join("; "),
+            command: commands.join("; ").into(),
             operator: Some(operator),
             caution,
             may_fail_partly: false,
@@ -282,10 +296,10 @@ impl DeployTask {
 
     /// The kubectl commands that show the state of the `pods`, one for each namespace. Only the
     /// tasks that start or display nodes have any.
-    fn pod_state_commands(&self, pods: &[Pod<'_>]) -> Vec<String> {
+    fn pod_state_commands(&self, pods: &[Pod]) -> Vec<String> {
         let mut by_namespace: SortedMap<&str, Vec<&str>> = SortedMap::new();
         for pod in pods {
-            by_namespace.entry(pod.namespace).or_default().push(pod.name);
+            by_namespace.entry(pod.namespace.as_str()).or_default().push(&pod.name);
         }
 
         let mut commands = Vec::new();
@@ -300,11 +314,11 @@ impl DeployTask {
     }
 }
 
-impl<'a> Pod<'a> {
+impl Pod {
     /// The Pod behind a node's address, if it has the form that TiDB Operator uses:
     /// `POD.NAME-tikv-peer.NAMESPACE.svc` in v1, and the same without `.svc` in v2. tidb-operator
     /// v2.0.1: `pkg/apiutil/core/v1alpha1/tikv.go`.
-    fn from_address(address: &'a str) -> Option<Pod<'a>> {
+    fn from_address(address: &str) -> Option<Pod> {
         let (host, _port) = host_and_port(address);
         let parts: Vec<_> = host.split('.').collect();
         let ([name, service, namespace] | [name, service, namespace, "svc", ..]) = parts[..] else {
@@ -320,13 +334,13 @@ impl<'a> Pod<'a> {
         let suffix = name.rsplit('-').next().unwrap_or_default();
         let has_random_name = suffix.len() == 6;
         Some(Pod {
-            name: shell::plain_or(name, "POD"),
-            namespace: shell::plain_or(namespace, "NAMESPACE"),
+            name: shell::plain_or(name, Placeholder::Pod).into_string(),
+            namespace: shell::plain_or(namespace, Placeholder::Namespace).into_string(),
             is_operator_v2: !has_svc || has_random_name,
         })
     }
 
-    fn all(snapshot: &'a Snapshot) -> impl Iterator<Item = Pod<'a>> {
+    fn all(snapshot: &Snapshot) -> impl Iterator<Item = Pod> {
         let stores = snapshot.stores.values().map(|store| &store.meta.address);
         stores.chain(snapshot.pd_members.keys()).filter_map(|address| Pod::from_address(address))
     }

@@ -7,6 +7,7 @@ use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
 
 use super::checks::{SilenceCheck, StepCheck, SurvivingStore};
+use super::command_text::CommandText;
 use super::commands::PlannedCommand;
 use super::shell;
 use crate::findings::given_up::GivenUpStores;
@@ -72,9 +73,15 @@ impl Gate {
 
     /// The gate of a step that removes the members of PD with these client addresses.
     pub fn for_members(members: &[String]) -> Gate {
-        let addresses: Vec<String> = members.iter().map(|id| shell::member_address(id)).collect();
-        let nodes = addresses.iter().map(|address| format!("PD {address}")).collect();
+        let addresses: Vec<_> = members.iter().map(|id| shell::member_address(id)).collect();
+        let nodes = addresses.iter().map(|address| format!("PD {}", address.as_str())).collect();
         Gate { checks: vec![StepCheck::MembersDown(addresses)], nodes }
+    }
+
+    /// The gate of a step that removes PD nodes that TiUP lists and PD does not.
+    pub fn for_former_members(nodes: &[String]) -> Gate {
+        let addresses = nodes.iter().map(|id| shell::member_address(id)).collect();
+        Gate { checks: vec![StepCheck::NoMembers(addresses)], ..Gate::for_members(nodes) }
     }
 
     /// The gate of a step that deletes a member of PD that has never started.
@@ -83,10 +90,10 @@ impl Gate {
     }
 
     /// The gate of `pd-recover` for the PD at this URL.
-    pub fn for_empty_pd(url: &str) -> Gate {
+    pub fn for_empty_pd(url: &CommandText) -> Gate {
         Gate {
-            checks: vec![StepCheck::PdIsEmpty(url.to_owned())],
-            nodes: vec![format!("PD {url}")],
+            checks: vec![StepCheck::PdIsEmpty(url.clone())],
+            nodes: vec![format!("PD {}", url.as_str())],
         }
     }
 
@@ -169,10 +176,9 @@ fn survivor(snapshot: &Snapshot, lost: &[StoreId]) -> Option<SurvivingStore> {
     })?;
 
     let address = shell::store_address(&store.meta);
-    let is_placeholder = address.contains("_OF_");
     Some(SurvivingStore {
         id: store.meta.id,
-        address: if is_placeholder { None } else { Some(address) },
+        address: if address.placeholders().is_empty() { Some(address.into_string()) } else { None },
     })
 }
 
@@ -180,7 +186,8 @@ fn survivor(snapshot: &Snapshot, lost: &[StoreId]) -> Option<SurvivingStore> {
 fn store_names(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<String> {
     let name = |id: &StoreId| match snapshot.stores.get(id) {
         Some(store) => {
-            format!("{} {id} ({})", store.meta.engine.name(), shell::store_address(&store.meta))
+            let address = shell::store_address(&store.meta);
+            format!("{} {id} ({})", store.meta.engine.name(), address.as_str())
         }
         None => format!("store {id}"),
     };

@@ -6,9 +6,10 @@
 //! [`settings`] the settings of PD that cures restore, [`shell`] the quoting of text from the
 //! files, and [`play`] the translation of steps for a simulated cluster. [`traits`] classifies
 //! every step, and [`gate`] guards those that cannot be undone. [`listing`] prepares steps for
-//! reading.
+//! reading. [`command_text`] keeps track of the placeholders in a command.
 
 pub mod checks;
+pub mod command_text;
 pub mod commands;
 pub mod cost;
 pub mod deploy;

@@ -239,7 +239,8 @@ impl StepTranslator<'_> {
             let (_host, port) = host_and_port(&default_address);
             for (store, number) in stores.iter().zip(1..).filter(|(new, _)| new.engine == engine) {
                 let address = format!("{}{number}:{port}", self.host_prefix);
-                let labels = plain_labels(store).map(|(key, value)| (key.into(), value.into()));
+                let labels = plain_labels(store)
+                    .map(|(key, value)| (key.into_string(), value.into_string()));
                 nodes.push(NewNode { engine, address, labels: labels.collect() });
             }
         }

@@ -7,8 +7,9 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::tiup::{host_and_port, node_id};
 use sim::{RegionId, StoreId, Version};
 
+use super::command_text::{CommandText, format_command};
 use super::deploy::is_kubernetes;
-use cluster_snapshot::{Problem, Snapshot, Store, mask};
+use cluster_snapshot::{Placeholder, Problem, Snapshot, Store};
 
 /// The end of a TiFlash store's address in PD, if it has the default port.
 const TIFLASH_DEFAULT_PORT_SUFFIX: &str = ":3930";
@@ -19,61 +20,68 @@ fn is_plain(text: &str) -> bool {
     !text.is_empty() && !text.starts_with('-') && text.chars().all(is_allowed)
 }
 
-fn address_or_placeholder(store: StoreId, address: &str) -> String {
-    if is_plain(address) { address.to_owned() } else { mask::address_placeholder(store) }
+fn address_or_placeholder(store: StoreId, address: &str) -> CommandText {
+    plain_or(address, Placeholder::StoreAddress(store))
 }
 
 /// A store's address in PD, or a placeholder.
-pub(super) fn store_address(store: &StoreMeta) -> String {
+pub(super) fn store_address(store: &StoreMeta) -> CommandText {
     address_or_placeholder(store.id, &store.address)
 }
 
 /// The text if a shell takes it for one word, or else a placeholder.
-pub(super) fn plain_or<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
-    if is_plain(text) { text } else { placeholder }
+pub(super) fn plain_or(text: &str, placeholder: Placeholder) -> CommandText {
+    if is_plain(text) { CommandText::from_files(text) } else { placeholder.into() }
 }
 
 /// The client address of a member of PD, or a placeholder.
-pub(super) fn member_address(address: &str) -> String {
-    plain_or(address, "ADDRESS_OF_MEMBER").to_owned()
+pub(super) fn member_address(address: &str) -> CommandText {
+    plain_or(address, Placeholder::MemberAddress)
 }
 
 /// The URL of a healthy member of PD, or one with a placeholder. A Pod's address resolves only
 /// inside Kubernetes, and with TLS the operator has to add certificates to the command.
-pub fn pd_url(snapshot: &Snapshot) -> String {
+pub fn pd_url(snapshot: &Snapshot) -> CommandText {
+    let any_host = CommandText::from(Placeholder::AnyPdHost);
     if snapshot.pd_uses_tls {
-        return "https://PD_ADDRESS:2379".to_owned();
+        return format_command!("https://{any_host}:2379", any_host);
     }
     let healthy = snapshot.pd_members.iter().find(|(address, is_up)| **is_up && is_plain(address));
     match healthy {
-        Some((address, _)) if !is_kubernetes(snapshot) => format!("http://{address}"),
-        Some(_) | None => "http://PD_ADDRESS:2379".to_owned(),
+        Some((address, _)) if !is_kubernetes(snapshot) => {
+            let address = member_address(address);
+            format_command!("http://{address}", address)
+        }
+        Some(_) | None => format_command!("http://{any_host}:2379", any_host),
     }
 }
 
 /// The URL below which PD's API is.
-pub fn pd_api(snapshot: &Snapshot) -> String {
-    format!("{}/pd/api/v1", pd_url(snapshot))
+pub fn pd_api(snapshot: &Snapshot) -> CommandText {
+    let url = pd_url(snapshot);
+    format_command!("{url}/pd/api/v1", url)
 }
 
 /// A store's data directory, or a placeholder.
-pub(crate) fn data_dir(snapshot: &Snapshot, store: StoreId) -> String {
+pub(crate) fn data_dir(snapshot: &Snapshot, store: StoreId) -> CommandText {
     let node = snapshot.stores.get(&store).and_then(|store| store.node.as_ref());
     let path = node.and_then(|id| snapshot.topology.nodes.get(id)?.data_dir.as_ref());
     match path {
-        Some(path) if is_plain(&path.replace('/', "")) => path.clone(),
-        Some(_) | None => format!("DATA_DIR_OF_STORE_{store}"),
+        Some(path) if is_plain(&path.replace('/', "")) => path.as_str().into(),
+        Some(_) | None => Placeholder::DataDir(store).into(),
     }
 }
 
 /// The command that tries to connect to the port at which a store answers other stores.
 pub(crate) fn connect_command(snapshot: &Snapshot, id: StoreId) -> String {
     let address = snapshot.stores.get(&id).map(|store| debug_address(snapshot, &store.meta));
-    let (host, port) = host_and_port(address.as_deref().unwrap_or_default());
+    let (host, port) = host_and_port(address.as_ref().map_or("", CommandText::as_str));
     let host = host.trim_matches(['[', ']']);
     match port.parse::<u16>() {
         Ok(port) if is_plain(host) => format!("nc -zv -w 5 {host} {port}"),
-        Ok(_) | Err(_) => format!("nc -zv -w 5 HOST_OF_STORE_{id} PORT"),
+        Ok(_) | Err(_) => {
+            format!("nc -zv -w 5 {} {}", Placeholder::StoreHost(id), Placeholder::Port)
+        }
     }
 }
 
@@ -85,14 +93,16 @@ pub(super) fn jq_is_any_of(field: &str, values: impl IntoIterator<Item = impl Di
 }
 
 /// The name from `tiup cluster display`, or a placeholder.
-pub(super) fn cluster_name(snapshot: &Snapshot) -> &str {
-    plain_or(snapshot.cluster_name.as_deref().unwrap_or_default(), "CLUSTER_NAME")
+pub(super) fn cluster_name(snapshot: &Snapshot) -> CommandText {
+    plain_or(snapshot.cluster_name.as_deref().unwrap_or_default(), Placeholder::ClusterName)
 }
 
 /// TiUP's IDs of these stores and members of PD, as `-N` takes them.
-pub(crate) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> String {
-    let node = |id: &StoreId| {
-        let Some(store) = snapshot.stores.get(id) else { return mask::address_placeholder(*id) };
+pub(crate) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> CommandText {
+    let node = |id: &StoreId| -> CommandText {
+        let Some(store) = snapshot.stores.get(id) else {
+            return Placeholder::StoreAddress(*id).into();
+        };
         if let Some(node) = &store.node {
             return address_or_placeholder(*id, node);
         }
@@ -103,21 +113,22 @@ pub(crate) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[Strin
         if meta.engine == Engine::TiKv || meta.address.ends_with(TIFLASH_DEFAULT_PORT_SUFFIX) {
             address_or_placeholder(*id, &node_id(meta.engine, &meta.address))
         } else {
-            mask::address_placeholder(*id)
+            Placeholder::StoreAddress(*id).into()
         }
     };
     let members = members.iter().map(|id| member_address(id));
-    stores.iter().map(node).chain(members).collect::<Vec<_>>().join(",")
+    CommandText::join(stores.iter().map(node).chain(members), ",")
 }
 
 /// The command that starts the nodes with these IDs of TiUP.
 pub(crate) fn start_nodes_command(snapshot: &Snapshot, ids: &[&String]) -> String {
-    let ids: Vec<&str> = ids.iter().map(|id| plain_or(id, "ADDRESS_OF_NODE")).collect();
-    format!("tiup cluster start {} -N {}", cluster_name(snapshot), ids.join(","))
+    let name = cluster_name(snapshot);
+    let ids = CommandText::join(ids.iter().map(|id| plain_or(id, Placeholder::NodeAddress)), ",");
+    format_command!("tiup cluster start {name} -N {ids}", name, ids).into_string()
 }
 
 /// The address at which a store answers other stores and tikv-ctl.
-fn debug_address(snapshot: &Snapshot, store: &StoreMeta) -> String {
+fn debug_address(snapshot: &Snapshot, store: &StoreMeta) -> CommandText {
     let given = snapshot.stores.get(&store.id).and_then(|store| store.peer_address.as_deref());
     match given {
         Some(given) if store.engine == Engine::TiFlash => address_or_placeholder(store.id, given),
@@ -132,26 +143,25 @@ pub(crate) fn find_region_command(
     snapshot: &Snapshot,
     store: &StoreMeta,
     region: RegionId,
-) -> String {
+) -> CommandText {
     let host = debug_address(snapshot, store);
-    format!("tikv-ctl --host {host} raft region -r {region} --skip-tombstone")
+    format_command!("tikv-ctl --host {host} raft region -r {region} --skip-tombstone", host)
 }
 
 /// The command that saves the Regions and log positions of a running store. From 6.5 on, tikv-ctl
-/// stops after 16 Regions unless it has `--limit`.
-pub(crate) fn dump_logs_command(snapshot: &Snapshot, store: &StoreMeta) -> String {
-    let flags = if !dumps_regions_as_json(snapshot) {
-        ""
-    } else if dumps_destroyed_replicas(snapshot) {
+/// stops after 16 Regions unless it has `--limit`. `None` for a release without `--all-regions`,
+/// whose tikv-ctl panics when it is asked for the Regions of a running store.
+pub(crate) fn dump_logs_command(snapshot: &Snapshot, store: &StoreMeta) -> Option<String> {
+    if !dumps_regions_as_json(snapshot) {
+        return None;
+    }
+    let flags = if dumps_destroyed_replicas(snapshot) {
         " --all-regions"
     } else {
         " --all-regions --skip-tombstone --limit 0"
     };
-    format!(
-        "tikv-ctl --host {} raft region{flags} > {}.json",
-        debug_address(snapshot, store),
-        store.id
-    )
+    let host = debug_address(snapshot, store).into_string();
+    Some(format!("tikv-ctl --host {host} raft region{flags} > {}.json", store.id))
 }
 
 /// Whether a dump has to include destroyed replicas. Before 6.5, `--skip-tombstone` makes tikv-ctl
@@ -173,10 +183,6 @@ pub fn version(snapshot: &Snapshot) -> Option<&str> {
 /// missing or incomplete. TiFlash answers too, at the address for its peers. tidb-engine-ext:
 /// `proxy_server/src/run.rs:create_debug`.
 pub fn log_command(snapshot: &Snapshot) -> Option<String> {
-    // Only a dump in JSON can be read.
-    if !dumps_regions_as_json(snapshot) {
-        return None;
-    }
     let has_logs = |id: StoreId| snapshot.log_positions.keys().any(|(_, store)| *store == id);
     let is_up = |store: &&Store| store.status == Some(StoreStatus::Up);
     let running = snapshot.stores.values().filter(is_up).filter(|store| !store.is_compute);
@@ -192,5 +198,5 @@ pub fn log_command(snapshot: &Snapshot) -> Option<String> {
     let candidates = running.filter(|meta| !has_logs(meta.id) || is_incomplete(meta.id));
     let next =
         candidates.min_by_key(|meta| (is_incomplete(meta.id), meta.engine == Engine::TiFlash))?;
-    Some(dump_logs_command(snapshot, next))
+    dump_logs_command(snapshot, next)
 }

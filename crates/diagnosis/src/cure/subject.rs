@@ -100,9 +100,9 @@ fn check_has_subject(check: &StepCheck) -> bool {
     match check {
         StepCheck::Silent(silence) => !silence.stores.is_empty(),
         StepCheck::Erased(stores) => !stores.is_empty(),
-        StepCheck::AddressesUnused { addresses, .. } | StepCheck::MembersDown(addresses) => {
-            !addresses.is_empty()
-        }
+        StepCheck::AddressesUnused { addresses, .. }
+        | StepCheck::MembersDown(addresses)
+        | StepCheck::NoMembers(addresses) => !addresses.is_empty(),
         StepCheck::MemberUnstarted(_)
         | StepCheck::NoOtherTombstones(_)
         | StepCheck::PdIsEmpty(_)

@@ -287,7 +287,7 @@ fn deploy_traits(step: &DeployStep) -> StepTraits<'_> {
     let (program, script_mode) = match (&step.operator, tiup_mode) {
         (Some(operator), _) => match &operator.result {
             Some(wait) => (wait_program(wait), AskAndRun(Answer)),
-            None => (shell_or_manual(&step.command), Show),
+            None => (shell_or_manual(step.command.as_str()), Show),
         },
         (None, Run(success)) if step.caution.is_some() => (StepProgram::Tiup, AskAndRun(success)),
         (None, mode) => (StepProgram::Tiup, mode),
@@ -319,6 +319,7 @@ fn check_program(check: &StepCheck) -> StepProgram {
         | StepCheck::Silent(_)
         | StepCheck::MembersDown(_)
         | StepCheck::MemberUnstarted(_)
+        | StepCheck::NoMembers(_)
         | StepCheck::NoOtherTombstones(_)
         | StepCheck::Scheduling
         | StepCheck::Erased(_) => StepProgram::PdCtlWithJq,

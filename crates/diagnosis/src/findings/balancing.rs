@@ -2,8 +2,10 @@
 //! uneven: a scheduler is missing, or the Regions are empty.
 
 use cluster_snapshot::{Snapshot, Store};
+use sim::disk::GIB;
 use sim::health::{Facts, RegionFacts};
 use sim::region::{Peer, PeerRole};
+use sim::setting::SchedulerKind;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::{PeerId, StoreId, Version};
@@ -27,8 +29,8 @@ pub(crate) fn missing_balancers(snapshot: &Snapshot) -> Vec<&'static str> {
     BALANCERS.into_iter().filter(|name| !running.contains(*name)).collect()
 }
 
-/// The TiKV stores that may take replicas, and have less than a tenth of the average.
-pub(crate) fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
+/// The TiKV stores that may take replicas, and have less than the average divided by `divisor`.
+fn unfilled_stores(snapshot: &Snapshot, divisor: u64) -> Vec<StoreId> {
     let takes_replicas = |store: &&Store| {
         let is_admitted =
             !snapshot.has_all_rules || snapshot.rules.iter().any(|rule| rule.admits(&store.meta));
@@ -40,7 +42,43 @@ pub(crate) fn unfilled_stores(snapshot: &Snapshot) -> Vec<StoreId> {
 
     let total = counts.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
     let average = total / counts.len().max(1) as u64;
-    counts.into_iter().filter(|(_, count)| *count < average / 10).map(|(id, _)| id).collect()
+    counts.into_iter().filter(|(_, count)| *count < average / divisor).map(|(id, _)| id).collect()
+}
+
+/// Below this free space, PD scores a store as fuller than any other. PD: `regionScoreV2`.
+const MIN_FREE_MIB: u64 = 50 * GIB;
+
+/// The unfilled stores that PD should fill: the Regions have data, the store's disk is not the
+/// reason, and its weight and the placement rules let it take far more replicas than it has.
+pub(crate) fn stores_due_to_fill(snapshot: &Snapshot) -> Vec<StoreId> {
+    // Labels and disks can leave a store well below the average. But if the balancer does not run,
+    // that is the likelier reason.
+    let balancer = SchedulerKind::BalanceRegion.name();
+    let is_paused =
+        snapshot.paused_schedulers.as_ref().is_some_and(|names| names.contains(balancer));
+    let divisor = if is_paused || missing_balancers(snapshot).contains(&balancer) { 2 } else { 10 };
+    let mut stores = unfilled_stores(snapshot, divisor);
+    if stores.is_empty() || !stores_left_empty(snapshot).is_empty() {
+        return Vec::new();
+    }
+
+    let facts = crate::facts::from_snapshot(snapshot);
+    let up_stores = || facts.up_stores(Engine::TiKv).map(|store| store.meta.id);
+    let free_mib = |id: StoreId| {
+        snapshot.stores[&id].space.map_or(MIN_FREE_MIB, |disk| disk.available_mib.min(MIN_FREE_MIB))
+    };
+    let least_free_mib = up_stores().filter(|id| !stores.contains(id)).map(free_mib).min();
+    let weight = |id: StoreId| snapshot.stores[&id].region_weight_percent.unwrap_or(100);
+    let total_weight: u64 = up_stores().map(weight).sum();
+    stores.retain(|id| {
+        let store = &snapshot.stores[id];
+        let rules = snapshot.regions.iter().flat_map(|region| facts.rules.at(&region.start));
+        let admitted: u64 =
+            rules.filter(|rule| rule.admits(&store.meta)).map(|rule| rule.count).sum();
+        let share = admitted.saturating_mul(weight(*id)) / total_weight.max(1);
+        store.region_count < Some(share / divisor) && Some(free_mib(*id)) >= least_free_mib
+    });
+    stores
 }
 
 /// From so many Regions on, PD does not balance the empty ones. PD: `isEmptyRegionAllowBalance`,
@@ -57,7 +95,7 @@ pub(crate) fn stores_left_empty(snapshot: &Snapshot) -> Vec<StoreId> {
     if all < empty_region_threshold(snapshot) || 10 * empty < 9 * all {
         return Vec::new();
     }
-    unfilled_stores(snapshot)
+    unfilled_stores(snapshot, 10)
 }
 
 /// The pending learners that look like those of a move, whose operator may have ended before the

@@ -1,6 +1,7 @@
 //! The *causes* of findings, as values. A report compares and selects these values, and words them
 //! last. Each variant means what its text `cause-…` in `diagnosis.ftl` says.
 
+use sim::disk::GIB;
 use sim::health::recovery::RecoveryObstacle;
 use sim::placement::LabelConstraint;
 use sim::store::Engine;
@@ -8,6 +9,7 @@ use sim::{RegionId, StoreId, TableId};
 use text::{Lang, short_list, text};
 
 use super::CureRefusal;
+use crate::before::room::RoomShortage;
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::recovery::warning::PlanWarning;
 use crate::words::{Wording, obstacle_text};
@@ -40,6 +42,9 @@ pub enum Cause {
     MovesTimeOut,
     EpochBehind { region: RegionId, log: String },
     StoreLimit,
+    NoRoom(RoomShortage),
+    BalancerPaused,
+    BalancerMissing,
     NoProgress,
     Lasts,
 
@@ -51,6 +56,7 @@ pub enum Cause {
     FoundNoData { store: StoreId, log: String },
     DamagedData { store: StoreId, log: String },
     NeedsReplacing,
+    CrashLoop { log: String, quote: String },
     Starting(StoreId),
     StalePdAddresses(Vec<String>),
     AddressInUse(StoreId),
@@ -93,6 +99,7 @@ pub enum Cause {
     RulesAdmitComputeNodes(Vec<String>),
     PeersOnRemovedStores(Vec<RegionId>),
     HarmlessLookups,
+    LookupsSurvivedRestart { log: String },
     RestartUnsafe,
 
     // Disks and leaders.
@@ -104,9 +111,12 @@ pub enum Cause {
     EvictsSlowStore,
     RollingRestart,
     MaybeEvicted,
+    MaybeEvictedAsSlow,
 
     // PD's own members, and TiUP's nodes.
     UnstartedMember(u64),
+    MembersWithoutNode(Vec<String>),
+    NodesWithoutMember(Vec<String>),
     NoStoreJoined,
     NoClusterId,
     PdLostData { cluster_id: u64 },
@@ -182,6 +192,14 @@ impl Cause {
                 text!(lang, "cause-epoch-behind", region, log = wording.log(log))
             }
             Self::StoreLimit => text!(lang, "cause-store-limit"),
+            Self::NoRoom(shortage) => {
+                let stores = short_list(lang, &shortage.stores);
+                let room = shortage.room_mib / GIB;
+                let needed = shortage.needed_mib.div_ceil(GIB);
+                text!(lang, "cause-no-room", stores, room, needed)
+            }
+            Self::BalancerPaused => text!(lang, "cause-balancer-paused"),
+            Self::BalancerMissing => text!(lang, "cause-balancer-missing"),
             Self::NoProgress => text!(lang, "cause-no-progress"),
             Self::Lasts => text!(lang, "cause-lasts"),
             Self::Drained(stores) => {
@@ -207,6 +225,9 @@ impl Cause {
                 log = wording.log(log)
             ),
             Self::NeedsReplacing => text!(lang, "cause-replace"),
+            Self::CrashLoop { log, quote } => {
+                text!(lang, "cause-crash-loop", log = wording.log(log), quote)
+            }
             Self::Starting(id) => text!(lang, "cause-starting", store = wording.stores(&[*id])),
             Self::StalePdAddresses(addresses) => {
                 text!(lang, "cause-old-pd", addresses = short_list(lang, addresses))
@@ -283,6 +304,9 @@ impl Cause {
                 text!(lang, "cause-members-left", regions = short_list(lang, regions))
             }
             Self::HarmlessLookups => text!(lang, "cause-harmless-lookups"),
+            Self::LookupsSurvivedRestart { log } => {
+                text!(lang, "cause-lookups-survived", log = wording.log(log))
+            }
             Self::RestartUnsafe => text!(lang, "cause-restart-unsafe"),
             Self::FilledByOtherFiles => text!(lang, "cause-other-files"),
             Self::FilledByOwnData => text!(lang, "cause-own-data"),
@@ -292,6 +316,13 @@ impl Cause {
             Self::EvictsSlowStore => text!(lang, "cause-evicts-slow"),
             Self::RollingRestart => text!(lang, "cause-rolling"),
             Self::MaybeEvicted => text!(lang, "cause-maybe-evicted"),
+            Self::MaybeEvictedAsSlow => text!(lang, "cause-maybe-evicted-as-slow"),
+            Self::MembersWithoutNode(members) => {
+                text!(lang, "cause-member-without-node", members = short_list(lang, members))
+            }
+            Self::NodesWithoutMember(nodes) => {
+                text!(lang, "cause-node-without-member", nodes = short_list(lang, nodes))
+            }
             Self::UnstartedMember(id) => text!(lang, "cause-unstarted", id),
             Self::NoStoreJoined => text!(lang, "cause-no-store-joined"),
             Self::NoClusterId => text!(lang, "cause-no-cluster-id"),

@@ -1,6 +1,6 @@
 //! The causes and cures for disks that are full, slow or unevenly filled.
 
-use cluster_snapshot::Snapshot;
+use cluster_snapshot::{Placeholder, Snapshot};
 use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::placement::crowded_stores;
@@ -12,7 +12,7 @@ use sim::store::Engine;
 use super::silent_stores::can_come_back;
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::before::has_healthy_majority;
-use crate::cure::commands::{NEW_HOST, NewStore, PlannedCommand};
+use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::note::{NoteValue, note};
 use crate::facts::{is_past_space_ratio, space_state};
 
@@ -110,16 +110,15 @@ pub(crate) fn was_full(snapshot: &Snapshot, id: StoreId) -> bool {
 
 /// A new store for each of the `full` ones. It has the same labels on another host, so that the
 /// placement rules let it take that store's replicas.
-fn stores_beside(context: ExplainContext<'_>, full: &[StoreId]) -> Vec<NewStore> {
+pub(super) fn stores_beside(context: ExplainContext<'_>, full: &[StoreId]) -> Vec<NewStore> {
     let full = full.iter().filter_map(|id| context.facts.stores.get(id));
     let mut stores = Vec::new();
     for (store, number) in full.filter(|store| !store.is_compute).zip(1..) {
-        let mut new = NewStore {
-            engine: store.meta.engine,
-            labels: store.meta.labels.clone().into_iter().collect(),
-        };
+        let labels = store.meta.labels.iter();
+        let labels = labels.map(|(key, value)| (key.clone(), value.as_str().into())).collect();
+        let mut new = NewStore { engine: store.meta.engine, labels };
         if let Some(host) = new.labels.get_mut("host") {
-            *host = format!("{NEW_HOST}{number}");
+            *host = Placeholder::NewHost(number).into();
         }
         stores.push(new);
     }
@@ -148,6 +147,7 @@ pub(super) fn explain_slow_store(
         let leads =
             facts.regions.iter().any(|region| region.leader == LeaderState::Reported(*store));
         facts.scheduling.evicted_stores.contains(store)
+            || facts.scheduling.slow_evicted_stores.contains(store)
             || (facts.scheduling.has_evict_leader == Some(true) && !leads)
     };
     let may_lead =

@@ -10,7 +10,8 @@ use sim::tiup::{TiupRole, host_and_port};
 use sim::{StoreId, Version};
 use text::{short_list, text};
 
-use super::{Cause, ExplainContext, Explanation, Prognosis};
+use super::member_lists::{MemberDifferences, remove_nodes_draft};
+use super::{Cause, ExplainContext, Explanation, Prognosis, failed_starts};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::note::{NoteValue, note};
@@ -118,14 +119,19 @@ pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
         }
     }
 
+    let former_members = MemberDifferences::from_snapshot(snapshot).only_in_tiup.down;
     let mut stateless = Vec::new();
     let mut others = Vec::new();
-    for (id, node) in nodes() {
+    for (id, node) in nodes().filter(|(id, _)| !former_members.contains(id)) {
         let is_stateless = matches!(node.role_name.as_str(), "tidb" | "tiproxy" | TSO_ROLE);
         if is_stateless { stateless.push(id) } else { others.push(id) }
     }
 
     let mut steps = Vec::new();
+    let mut components = stateless.iter().filter_map(|id| snapshot.topology.nodes[*id].component());
+    if let Some(crashes) = components.find_map(|role| failed_starts::loop_of_role(snapshot, role)) {
+        steps.push(failed_starts::remove_cause_step(crashes, stateless.len()));
+    }
     if !stateless.is_empty() {
         let note = note!("step-start-nodes", count = stateless.len());
         let command = shell::start_nodes_command(snapshot, &stateless);
@@ -135,7 +141,13 @@ pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
         let note = note!("step-read-node-logs", nodes = NoteValue::short_list(&others));
         steps.push(PlannedCommand::by_hand(note));
     }
-    explanation.cured_by(steps)
+    explanation = explanation.cured_by(steps);
+    if former_members.is_empty() {
+        return explanation;
+    }
+    explanation
+        .with_draft(remove_nodes_draft(snapshot, &former_members))
+        .because([Cause::NodesWithoutMember(former_members)])
 }
 
 /// For the address of each node, whether it is down. Tombstones are left out, since PD does not

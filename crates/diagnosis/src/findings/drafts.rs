@@ -26,6 +26,8 @@ pub enum CureKind {
     GiveUp,
     /// It finishes giving up stores for which an earlier recovery has begun that.
     Resume,
+    /// It finishes removing a PD node that only one of PD and TiUP still lists.
+    FinishRemoval,
     /// Any other way to end a finding, or to learn its cause.
     Repair,
 }

@@ -11,6 +11,7 @@ use sim::sorted::SortedSet;
 use sim::store::StoreStatus;
 use sim::{StoreId, TableId};
 
+use super::failed_starts::loop_of_store;
 use super::{
     ExplainContext, contradictions, disks, down_nodes, given_up, key_gaps, pd_members, settings,
 };
@@ -118,6 +119,7 @@ pub(crate) enum Evidence {
     LeftoverRule(TableId),
     EvictLeaderScheduler,
     MissingScheduler(&'static str),
+    PausedSchedulers(Vec<String>),
 
     DownMember(String),
     /// A member answers TiUP only while PD has a leader, so some of these may run.
@@ -180,7 +182,7 @@ fn store_fact(context: ExplainContext<'_>, code: Code, id: StoreId) -> Option<St
         Code::DiskFull | Code::LowSpace | Code::WritesRefused => {
             disk_figures(snapshot, id).map(StoreFact::Disk)
         }
-        Code::StoreSlow => store?.slow_score.map(StoreFact::SlowScore),
+        Code::StoreSlow | Code::SlowStoreEvicted => store?.slow_score.map(StoreFact::SlowScore),
         Code::StoreRestarted => {
             let ms = snapshot.now_ms?.saturating_sub(store?.started_ms?);
             Some(StoreFact::Uptime { ms: as_printed(ms) })
@@ -297,6 +299,9 @@ fn general_evidence(context: ExplainContext<'_>, observation: &HealthFinding) ->
             first_few(tables.map(Evidence::LeftoverRule), MAX_LISTED)
         }
         Code::EvictLeader => vec![Evidence::EvictLeaderScheduler],
+        Code::SchedulerPaused => {
+            vec![Evidence::PausedSchedulers(facts.scheduling.paused_schedulers.clone())]
+        }
         Code::BalancerMissing => {
             let names = facts.scheduling.missing_balancers.iter().copied();
             names.map(Evidence::MissingScheduler).collect()
@@ -456,6 +461,13 @@ fn last_errors_of_silent_stores(snapshot: &Snapshot) -> impl Iterator<Item = &La
                 log_match.file == error.file && log_match.message == LogMessage::ConnectFailed(id)
             })
         };
-        silent.iter().any(|id| snapshot.stores[id].meta.engine == error.engine && !connects_to(*id))
+        // Do not repeat an error that the finding about a crash loop already quotes.
+        let is_quoted = |id: StoreId| {
+            loop_of_store(snapshot, id)
+                .is_some_and(|crashes| crashes.quote.as_ref() == Some(&error.quote))
+        };
+        silent.iter().any(|id| {
+            snapshot.stores[id].meta.engine == error.engine && !connects_to(*id) && !is_quoted(*id)
+        })
     })
 }

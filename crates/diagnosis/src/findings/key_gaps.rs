@@ -32,10 +32,12 @@ pub(super) fn explain_gaps(context: ExplainContext<'_>) -> Explanation {
     let note = note!("step-find-keys").with_caution(caution);
     let mut steps = Vec::new();
     for store in context.running_stores(Engine::TiKv) {
-        steps.push(PlannedCommand::ByHand {
-            note: note.clone(),
-            command: shell::dump_logs_command(snapshot, &snapshot.stores[&store].meta),
-        });
+        let Some(command) = shell::dump_logs_command(snapshot, &snapshot.stores[&store].meta)
+        else {
+            steps.push(PlannedCommand::by_hand(note!("step-find-keys-offline")));
+            break;
+        };
+        steps.push(PlannedCommand::ByHand { note: note.clone(), command });
     }
     steps.push(PlannedCommand::by_hand(note!("step-repair-keys", link = TIKV_CTL_GUIDE)));
     explanation.because([Cause::RegionSkipped, Cause::MaybeSplit]).cured_by(steps)

@@ -15,9 +15,11 @@ pub(crate) mod disks;
 pub(crate) mod down_nodes;
 mod drafts;
 pub mod evidence;
+pub(crate) mod failed_starts;
 pub(crate) mod give_up;
 pub(crate) mod given_up;
 pub(crate) mod key_gaps;
+pub(crate) mod member_lists;
 mod network;
 mod pd_members;
 mod ordering;
@@ -27,11 +29,14 @@ mod tool_errors;
 pub(crate) mod placement;
 pub mod rebuild;
 mod replicas;
+mod room;
 mod safeguards;
 pub(crate) mod settings;
 pub(crate) mod silent_stores;
 mod refused_starts;
+pub(crate) mod slow_eviction;
 mod stores;
+mod stuck_work;
 mod traits;
 mod unexplained_errors;
 
@@ -146,6 +151,14 @@ impl Finding {
             Prognosis::Stays => "ends-not",
             Prognosis::WithOthers => "ends-with-others",
             Prognosis::Unknown if self.code == Code::NetworkFault => "ends-unknown-if-dead",
+            Prognosis::Unknown
+                if matches!(
+                    self.code,
+                    Code::WorkStuck | Code::SlowStoreEvicted | Code::SchedulerPaused
+                ) =>
+            {
+                "ends-unknown-when"
+            }
             Prognosis::Unknown => "ends-unknown",
         }
     }
@@ -197,6 +210,8 @@ impl Cure {
 
         Some(if self.kind == CureKind::Resume {
             text!(lang, "cure-again", stores)
+        } else if self.kind == CureKind::FinishRemoval {
+            text!(lang, "cure-if-pd-removed")
         } else if self.steps.iter().any(|step| matches!(step, PlannedCommand::RecoverPd { .. })) {
             text!(lang, "cure-if-pd-empty")
         } else if given_up_count > 0 && replaces_pd_members {
@@ -297,8 +312,10 @@ impl<'a> ExplainContext<'a> {
 
     /// Explains an observation without evidence, as for a simulated cluster, which has no files.
     pub(crate) fn explain_without_evidence(self, observation: &HealthFinding) -> Finding {
-        let mut explanation = compute_nodes::explain(self, observation)
+        let explanation = compute_nodes::explain(self, observation)
             .unwrap_or_else(|| self.explanation(observation));
+        let mut explanation = room::require_room(self, observation, explanation);
+        failed_starts::put_errors_first(self.snapshot, observation, &mut explanation);
         explanation.prognosis = outlook::require_evidence(self, observation, explanation.prognosis);
         let explanation = outlook::follow_course(self, observation, explanation);
         let Explanation { mut causes, mut prognosis, follows_from, mut drafts, bug } = explanation;
@@ -367,7 +384,9 @@ impl<'a> ExplainContext<'a> {
     /// The words for an observation, if its code's name would say too little or mislead.
     fn specific_summary(self, observation: &HealthFinding) -> Option<String> {
         let HealthFinding { code, stores, .. } = observation;
-        if *code == Code::StoreDown {
+        if failed_starts::shows_crash_loop(self.snapshot, observation) {
+            Some(text!(self.lang, "summary-crash-loop"))
+        } else if *code == Code::StoreDown {
             silent_stores::lost_location(self, stores)
         } else if *code == Code::NodeDown {
             let role = down_nodes::lost_role(self.snapshot)?;
@@ -392,6 +411,8 @@ impl<'a> ExplainContext<'a> {
             facts.knows_stores && facts.stores.values().all(|store| store.is_running().is_some());
         if code == Code::NetworkFault && !network::are_unreachable_stores_alive(facts) {
             lang.text("meaning-dead-or-cut-off")
+        } else if code == Code::AddressLookup && stores::lookups_despite_restart(self).is_some() {
+            lang.text("meaning-lookups-despite-restart")
         } else if code == Code::NoLeader && !facts.knows_stores {
             lang.text("meaning-no-leader-without-stores")
         } else if code == Code::FewReplicas && !knows_liveness {
@@ -471,9 +492,14 @@ impl<'a> ExplainContext<'a> {
             Code::EvictLeader => settings::explain_evict_leader(self, observation),
             Code::StoreWithoutLeaders => settings::explain_store_without_leaders(self),
             Code::TombstoneKept => Explanation::new(Prognosis::WithOthers),
+            Code::SlowStoreEvicted => Explanation::new(Prognosis::Unknown)
+                .cured_by([PlannedCommand::by_hand(note!("step-check-slow-store"))]),
+            Code::WorkStuck => stuck_work::explain(self, observation),
+            Code::PdMembersDiffer => member_lists::explain_running_nodes(self.snapshot),
             Code::OperatorTimeout
             | Code::TiflashBehind
             | Code::MixedReleases
+            | Code::SchedulerPaused
             | Code::SharedMachine
             | Code::PdLeaderNew
             | Code::FatalError

@@ -7,12 +7,16 @@ use sim::region::Peer;
 use sim::sorted::StableSort;
 use sim::store::Engine;
 
-use super::{CureKind, ExplainContext, Finding, Prognosis, down_nodes, silent_stores};
+use super::{
+    CureKind, ExplainContext, Finding, Prognosis, down_nodes, failed_starts, silent_stores,
+};
 use crate::facts::regions_on;
 
 /// A fault's cost to users, the highest first. It ranks the faults of one severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Impact {
+    /// An error ends every start of a node. The cures that start nodes depend on it.
+    PreventsStart,
     /// Every node of a role that all clients need is down.
     FailsClients,
     /// Regions have no TiFlash learner on a running store.
@@ -26,6 +30,9 @@ impl Impact {
     pub(super) fn of(context: ExplainContext<'_>, observation: &HealthFinding) -> Impact {
         let ExplainContext { snapshot, facts, .. } = context;
         let HealthFinding { code, stores, .. } = observation;
+        if failed_starts::shows_crash_loop(snapshot, observation) {
+            return Impact::PreventsStart;
+        }
         if *code == Code::NodeDown && down_nodes::lost_role(snapshot).is_some() {
             return Impact::FailsClients;
         }
@@ -86,7 +93,7 @@ fn possible_causes(code: Code) -> &'static [Code] {
         &[Code::PdNoRegions]
     } else if code == Code::RemovedStoreErrors {
         &[Code::AddressLookup]
-    } else if code == Code::EvictLeader {
+    } else if [Code::EvictLeader, Code::SlowStoreEvicted].contains(&code) {
         &[StoreSlow]
     } else if code == Code::StoreWithoutLeaders {
         &[Code::EvictLeader]
@@ -139,7 +146,11 @@ fn link_to_causes(findings: &mut [Finding]) {
         // scale-in, whose moves make peers pending on any store.
         let needs_same_store = matches!(
             finding.code,
-            Code::DownPeer | Code::PendingPeer | Code::EvictLeader | Code::StoreDown
+            Code::DownPeer
+                | Code::PendingPeer
+                | Code::EvictLeader
+                | Code::SlowStoreEvicted
+                | Code::StoreDown
         );
         let explains = |cause: &Finding| {
             // A scale-in covers a store that is down only if the advice is to wait for it.

@@ -25,7 +25,7 @@ pub(crate) enum Course {
 }
 
 /// The findings that PD's checkers repair with operators.
-const REPAIRED_BY_PD: [Code; 5] =
+pub(super) const REPAIRED_BY_PD: [Code; 5] =
     [Code::FewReplicas, Code::RuleUnmet, Code::DeadPeer, Code::TiflashMissing, Code::StoreOffline];
 
 /// The findings whose progress two samples can show.
@@ -84,11 +84,12 @@ impl Finding {
 
     /// Whether the report asks for a second sample to judge the finding.
     fn awaits_second_sample(&self) -> bool {
-        // A start and a rolling restart may take an hour. Whether an unreachable store has died is
-        // settled by the later files alone.
-        let has_own_test =
-            matches!(self.code, Code::StoreDown | Code::EvictLeader | Code::NetworkFault)
-                || self.cures.iter().any(|cure| cure.kind == CureKind::Start);
+        // A start, a rolling restart and an eviction may take an hour. Whether an unreachable store
+        // has died is settled by the later files alone.
+        let has_own_test = matches!(
+            self.code,
+            Code::StoreDown | Code::EvictLeader | Code::SlowStoreEvicted | Code::NetworkFault
+        ) || self.cures.iter().any(|cure| cure.kind == CureKind::Start);
         let is_judged = self.code.severity() > Severity::Note || self.code == Code::SurplusPeers;
         is_judged
             && !has_own_test

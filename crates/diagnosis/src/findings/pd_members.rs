@@ -2,10 +2,11 @@
 
 use cluster_snapshot::Snapshot;
 use sim::StoreId;
-use sim::health::Code;
+use sim::health::{Code, has_pd_majority};
 use sim::tiup::host_and_port;
 
-use super::{Cause, ExplainContext, Explanation, Prognosis};
+use super::member_lists::{delete_forgotten_steps, forgotten_members};
+use super::{Cause, CureDraft, CureKind, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
@@ -26,14 +27,20 @@ pub(super) fn only_share_addresses(snapshot: &Snapshot) -> bool {
         && !snapshot.shared_pd_addresses.is_empty()
 }
 
-/// The members that are down, if the others have the majority that it takes to replace them.
+/// The members that are down, and still have a node to start or to remove.
+fn deployed_down_members(snapshot: &Snapshot) -> Vec<String> {
+    let forgotten = forgotten_members(snapshot);
+    down_members(snapshot).into_iter().filter(|address| !forgotten.contains(address)).collect()
+}
+
+/// The deployed members that are down, if PD has the majority that it takes to replace them.
 fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
     let down = down_members(snapshot);
     let up = snapshot.pd_members.len() - down.len();
     // Members without an address of their own count towards the size of the cluster, but may have
     // no vote to give.
     let not_up = down.len() + snapshot.hidden_pd_member_count();
-    if up > not_up { down } else { Vec::new() }
+    if up > not_up { deployed_down_members(snapshot) } else { Vec::new() }
 }
 
 /// The replaceable members that share a host with one of the `lost` stores, and the others.
@@ -45,18 +52,22 @@ pub(super) fn split_by_host(snapshot: &Snapshot, lost: &[StoreId]) -> (Vec<Strin
 }
 
 /// Advises starting the members that are down, or else replacing them: one that has lost its data
-/// cannot join again while PD lists it. One that never started has no node to start, and is
-/// deleted. PD: `server/join/join.go`.
+/// cannot join again while PD lists it. One that never started, or that TiUP has forgotten, has no
+/// node to start, and is deleted. PD: `server/join/join.go`.
 pub(super) fn explain_down_members(context: ExplainContext<'_>) -> Explanation {
     let snapshot = context.snapshot;
-    let member_count = snapshot.pd_members.len();
-    let down = down_members(snapshot);
+    let forgotten = forgotten_members(snapshot);
+    let member_count = snapshot.pd_members.len() - forgotten.len();
+    let down = deployed_down_members(snapshot);
     let unstarted = snapshot.unstarted_pd_members.iter();
-    let causes = unstarted.map(|id| Cause::UnstartedMember(*id));
+    let mut causes: Vec<_> = unstarted.map(|id| Cause::UnstartedMember(*id)).collect();
+    if !forgotten.is_empty() {
+        causes.push(Cause::MembersWithoutNode(forgotten));
+    }
 
     // PD changes its members only while it has a majority, so the start comes first.
     let mut steps = Vec::new();
-    if !down.is_empty() {
+    if !down.is_empty() && has_pd_majority(member_count, snapshot.pd_members.len()) {
         steps = vec![
             DeployTask::StartPd(down.clone()).into_step(snapshot),
             StepWait::Members(member_count).into(),
@@ -68,10 +79,15 @@ pub(super) fn explain_down_members(context: ExplainContext<'_>) -> Explanation {
         let note = note!("step-check-shared-address");
         steps.push(PlannedCommand::ByHand { note, command: "pd-ctl member".to_owned() });
     }
-    Explanation::new(Prognosis::Stays)
+    let explanation = Explanation::new(Prognosis::Stays)
         .because(causes)
         .cured_by(steps)
-        .cured_by(lost_members_cure(context, &down))
+        .cured_by(lost_members_cure(context, &down));
+    if context.has_finding(Code::PdNoMajority) {
+        return explanation;
+    }
+    explanation
+        .with_draft(CureDraft::new(CureKind::FinishRemoval, delete_forgotten_steps(snapshot)))
 }
 
 /// The steps for the case that the `down` members are lost for good; none if this finding cannot
@@ -126,6 +142,7 @@ pub(super) fn add_member_steps(snapshot: &Snapshot, count: usize) -> Vec<Planned
         return Vec::new();
     }
     let mut steps = delete_unstarted_steps(snapshot);
+    steps.extend(delete_forgotten_steps(snapshot));
     for number in 1..=count {
         steps.push(PlannedCommand::DescribeMember(number));
         steps.push(DeployTask::ScaleOutPd.into_step(snapshot));

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster_snapshot::Snapshot;
+use cluster_snapshot::{Placeholder, Snapshot};
 use sim::health::placement::{Hindrance, RepairForecast, Shortfall};
 use sim::health::quorum::has_majority;
 use sim::health::{Code, Facts, RegionFacts, StoreRecordState};
@@ -16,6 +16,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, Release, StoreId, TableId};
 
 use super::{Cause, disks};
+use crate::cure::command_text::CommandText;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::note::note;
 use crate::facts::regions_on;
@@ -206,7 +207,7 @@ fn without_incoming_learners(facts: &Facts<'_>, listed: &RegionFacts<'_>) -> Opt
     Some(region)
 }
 
-type Labels = BTreeMap<String, String>;
+type Labels = BTreeMap<String, CommandText>;
 
 /// Returns the labels that the `nth` new store for a rule must have, and its other location labels.
 /// Values are taken from the store that it replaces, or else are placeholders.
@@ -215,8 +216,8 @@ fn labels_for_new_store(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) ->
     let replaced = shortfall.leaving.get(nth).and_then(|store| facts.stores.get(store));
     let location = |key: &String| {
         let value = replaced.map(|store| store.meta.label(key)).filter(|value| !value.is_empty());
-        let placeholder = || format!("NEW_{}_{}", key.to_ascii_uppercase(), nth + 1);
-        (key.clone(), value.map_or_else(placeholder, str::to_owned))
+        let placeholder = || Placeholder::NewLabel { key: key.clone(), number: nth + 1 }.into();
+        (key.clone(), value.map_or_else(placeholder, CommandText::from))
     };
 
     // The location labels from the widest down to the rule's isolation level are required. With
@@ -234,8 +235,8 @@ fn labels_for_new_store(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) ->
         let (key, default_value) = location(key);
         let value = match op {
             // The rule does not allow that value, so spread the new stores over those that it does.
-            LabelOp::In if !values.contains(&default_value) => {
-                values.get(nth).or(values.first()).cloned()
+            LabelOp::In if values.iter().all(|value| value != default_value.as_str()) => {
+                values.get(nth).or(values.first()).cloned().map(CommandText::from)
             }
             LabelOp::In | LabelOp::Exists => Some(default_value),
             LabelOp::NotIn | LabelOp::NotExists => None,

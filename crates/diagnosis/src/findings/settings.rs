@@ -2,7 +2,7 @@
 
 use sim::health::{Code, Facts, HealthFinding};
 
-use super::{Cause, ExplainContext, Explanation, Finding, Prognosis};
+use super::{Cause, ExplainContext, Explanation, Finding, Prognosis, slow_eviction};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::settings::SchedulingSetting;
 
@@ -46,9 +46,15 @@ pub(super) fn explain_evict_leader(
     explanation.cured_by(removals)
 }
 
-/// Asks for the schedulers, unless the files have them: an eviction is the likeliest cause.
+/// Asks for the schedulers and their stores, if the files lack them: an eviction is the likeliest
+/// cause.
 pub(super) fn explain_store_without_leaders(context: ExplainContext<'_>) -> Explanation {
     let explanation = Explanation::new(Prognosis::Unknown);
+    if slow_eviction::is_unchecked(context.snapshot) && !context.has_finding(Code::EvictLeader) {
+        return explanation
+            .because([Cause::MaybeEvictedAsSlow])
+            .cured_by([slow_eviction::look_step(context.snapshot)]);
+    }
     if context.facts.scheduling.has_evict_leader.is_some() {
         return explanation;
     }

@@ -16,6 +16,7 @@ use super::{
 };
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
+use crate::cure::note::note;
 use crate::cure::waits::StepWait;
 
 /// Why a start would not bring a store back.
@@ -30,8 +31,8 @@ enum StartObstacle<'a> {
     Damaged(&'a LogMatch),
     /// Its process is starting already.
     Starting,
-    /// Its process runs, and looks for PD at these addresses, where no member is.
-    StalePdAddresses(&'a [String]),
+    /// Its process runs, and looks for PD at addresses where no member is.
+    StalePdAddresses(&'a LogMatch),
 }
 
 /// How to bring silent stores back. Each is started, restarted, waited for, or left to the cure
@@ -44,6 +45,8 @@ pub(super) struct StartPlan {
     /// Those of `to_start` whose disks were full at their last heartbeat.
     full: Vec<StoreId>,
     must_check_mount: bool,
+    /// Whether a store has kept PD's old addresses through a restart.
+    must_correct_pd_addresses: bool,
     /// Whether the finding may end without any action.
     are_all_starting: bool,
     /// Why a mere start would not bring some of the stores back.
@@ -89,8 +92,9 @@ impl StartPlan {
                     plan.obstacles.push(Cause::Starting(store));
                     plan.to_await.push(store);
                 }
-                Some(StartObstacle::StalePdAddresses(addresses)) => {
-                    plan.obstacles.push(Cause::StalePdAddresses(addresses.to_vec()));
+                Some(StartObstacle::StalePdAddresses(failures)) => {
+                    plan.obstacles.push(Cause::StalePdAddresses(failures.details.clone()));
+                    plan.must_correct_pd_addresses |= failures.has_survived_restart;
                     plan.to_restart.push(store);
                 }
             }
@@ -156,6 +160,9 @@ impl StartPlan {
             steps.push(make_room);
             steps.extend(PlannedCommand::start_stores(snapshot, &self.full));
         }
+        if self.must_correct_pd_addresses {
+            steps.push(PlannedCommand::by_hand(note!("step-correct-pd-addresses")));
+        }
         if !self.to_restart.is_empty() {
             steps.push(DeployTask::Restart(self.to_restart.clone()).into_step(snapshot));
         }
@@ -213,11 +220,11 @@ fn start_obstacle<'a>(
     };
     // Check whether the store looks for PD only at addresses where PD has no member.
     let knows_members = !snapshot.pd_members.is_empty() || !snapshot.listed_pd_members.is_empty();
-    if let Some(LogMatch { details, .. }) = logged(LogMessage::PdConnectFailed)
+    if let Some(failures) = logged(LogMessage::PdConnectFailed)
         && knows_members
-        && !details.iter().any(is_member)
+        && !failures.details.iter().any(is_member)
     {
-        return Some(StartObstacle::StalePdAddresses(details));
+        return Some(StartObstacle::StalePdAddresses(failures));
     }
 
     // A log does not name its store, so these messages count only if this is the one silent TiKV

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use sim::health::log::LogMessage;
+use sim::health::log::{LogMatch, LogMessage};
 use sim::health::placement::Hindrance;
 use sim::health::{Code, HealthFinding, LeaderState, RegionFacts, StoreRecordState};
 use sim::ids::MINUTE;
@@ -17,11 +17,12 @@ use super::placement::{PlacementBlockers, evicted_targets, leftover_table};
 use super::silent_stores::{AfterStart, StartPlan};
 use super::{
     Cause, CureKind, ExplainContext, Explanation, Prognosis, bugs, down_nodes, give_up, replicas,
-    settings,
+    room, settings,
 };
 use crate::before;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::note::{NoteValue, note};
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
 
@@ -87,6 +88,7 @@ fn leave_unhindered(context: ExplainContext<'_>, dead: &[StoreId]) -> bool {
         || replicas::has_unfit_store(context)
         || replicas::has_outage(context)
         || context.course(Code::StoreOffline) == Some(Course::Stuck)
+        || room::find_shortage(context, scale_in).is_some()
     {
         return false;
     }
@@ -298,7 +300,13 @@ pub(super) fn explain_address_lookups(
             return explanation;
         }
     }
-    if are_lookups_harmless(context, observation) {
+
+    let mut steps = Vec::new();
+    if let Some(lookups) = lookups_despite_restart(context) {
+        explanation.causes.push(Cause::LookupsSurvivedRestart { log: lookups.file.clone() });
+        let stores = NoteValue::short_list(&observation.stores);
+        steps.push(PlannedCommand::by_hand(note!("step-find-stale-replica", stores)));
+    } else if are_lookups_harmless(context, observation) {
         explanation.causes.push(Cause::HarmlessLookups);
     }
     if !before::is_rolling_restart_safe(facts) || context.has_finding(Code::StoreSlow) {
@@ -306,7 +314,20 @@ pub(super) fn explain_address_lookups(
     }
     // Restart both engines: a log does not name its store, and TiFlash's proxy has the same
     // resolver.
-    explanation.cured_by(context.reload_steps(&[Engine::TiKv, Engine::TiFlash]))
+    steps.extend(context.reload_steps(&[Engine::TiKv, Engine::TiFlash]));
+    explanation.cured_by(steps)
+}
+
+/// Lookups of a removed store that went on after a restart, although no Region in PD has a peer
+/// there. A new process can only have the store's ID from a replica, as in tikv#18121.
+pub(super) fn lookups_despite_restart(context: ExplainContext<'_>) -> Option<&LogMatch> {
+    let observation = context.diagnosis.finding(Code::AddressLookup)?;
+    if !are_lookups_harmless(context, observation) {
+        return None;
+    }
+    let mut matches =
+        observation.log_matches.iter().map(|index| &context.snapshot.log_matches[*index]);
+    matches.find(|lookups| lookups.has_survived_restart)
 }
 
 /// Whether the failing lookups are only for removed stores, on which no Region has a peer.

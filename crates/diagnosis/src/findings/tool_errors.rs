@@ -31,6 +31,12 @@ pub(super) fn explain_tool_errors(
             NextInput::Members => save("pd-ctl health > health.json"),
             NextInput::Regions => save("pd-ctl region > region.json"),
             NextInput::Stores => save("pd-ctl store > store.json"),
+            NextInput::Recovery if !snapshot.recovery.is_empty() => continue,
+            NextInput::Recovery => save("pd-ctl unsafe remove-failed-stores show > recovery.json"),
+            NextInput::TiflashReplicas if snapshot.has_tiflash_replicas => continue,
+            NextInput::TiflashReplicas => save(
+                "mysql -e 'SELECT * FROM information_schema.tiflash_replica' > tiflash_replica.txt",
+            ),
             NextInput::PdLog => save("tail -n 10000 pd.log > pd-tail.log"),
             NextInput::TidbLog => save("tail -n 10000 tidb.log > tidb-tail.log"),
             NextInput::TikvLog => save("tail -n 10000 tikv.log > tikv-tail.log"),

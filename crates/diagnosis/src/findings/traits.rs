@@ -50,6 +50,10 @@ impl CodeTraits {
             | Code::NodeDown
             | Code::OtherNodeDown
             | Code::BalancerMissing
+            | Code::SchedulerPaused
+            | Code::SlowStoreEvicted
+            | Code::WorkStuck
+            | Code::PdMembersDiffer
             | Code::SettingsDisagree
             | Code::LeftoverRule
             | Code::NodeToPrune

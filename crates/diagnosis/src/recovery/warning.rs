@@ -9,7 +9,7 @@ use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::FailurePlan;
-use crate::findings::{bugs, disks};
+use crate::findings::{bugs, disks, failed_starts};
 use crate::recovery::bring_back::NoSetReason;
 use crate::recovery::plan::{PARTITION_NAMES_QUERY, TABLE_NAMES_QUERY};
 use cluster_snapshot::Snapshot;
@@ -32,6 +32,8 @@ pub enum PlanWarning {
     MayReturn(Vec<StoreId>),
     /// The disks of these stores, which could be started instead of a recovery, were full.
     WereFull(Vec<StoreId>),
+    /// This log shows that one of those stores may fail at every start.
+    CrashLoop(String),
     /// The running stores take a store without a record for a Tombstone (tikv#19980).
     RestartAfterReturn,
     /// These Regions may be unavailable despite their majority. See
@@ -78,6 +80,11 @@ impl PlanWarning {
         // Warnings about bringing failed stores back instead of recovering.
         let returnable = plan.bring_back.regained_by_store.iter().map(|(store, _)| *store);
         let to_start = returnable.chain(plan.assumed_to_return.iter().copied());
+        if let Some(crashes) =
+            to_start.clone().find_map(|id| failed_starts::loop_of_store(snapshot, id))
+        {
+            warnings.push(PlanWarning::CrashLoop(crashes.file.clone()));
+        }
         let full: Vec<StoreId> = to_start.filter(|id| disks::was_full(snapshot, *id)).collect();
         warn_if_any(&mut warnings, PlanWarning::WereFull, &full);
         match plan.bring_back.no_set_reason {
@@ -143,6 +150,7 @@ impl PlanWarning {
             PlanWarning::WereFull(stores) => {
                 text!(lang, "warn-were-full", stores = short_list(lang, stores))
             }
+            PlanWarning::CrashLoop(log) => text!(lang, "step-remove-crash-cause", log),
             PlanWarning::WithWitness(regions) => {
                 text!(lang, "warn-with-witness", regions = short_list(lang, regions))
             }

@@ -110,6 +110,9 @@ impl Evidence {
             Self::LeftoverRule(table) => text!(lang, "evidence-leftover-rule", table),
             Self::EvictLeaderScheduler => text!(lang, "evidence-scheduler"),
             Self::MissingScheduler(name) => text!(lang, "evidence-no-scheduler", name),
+            Self::PausedSchedulers(names) => {
+                text!(lang, "evidence-paused", names = short_list(lang, names))
+            }
             Self::DownMember(member) => text!(lang, "evidence-member-down", member),
             Self::NoMemberUp(members) => {
                 text!(lang, "evidence-no-member-up", members = short_list(lang, members))
@@ -214,6 +217,7 @@ fn describe_log_match(
         LogMessage::Panic | LogMessage::Fatal => text!(lang, "log-panic"),
         LogMessage::OperatorTimeout(region) => text!(lang, "log-operator-timeout", region),
         LogMessage::TombstoneKept(store) => text!(lang, "log-tombstone-kept", store),
+        LogMessage::EvictedAsSlow(store) => text!(lang, "log-evicted-as-slow", store),
         LogMessage::StaysOffline(store) => text!(lang, "log-stays-offline", store),
         LogMessage::TiflashNotReady(table) => {
             text!(lang, "log-tiflash-not-ready", table = snapshot.table_label(table, lang))

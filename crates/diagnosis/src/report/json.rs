@@ -50,7 +50,7 @@ pub fn diagnosis(report: &Report<'_>, safety: Option<&SafetyVerdict>) -> Value {
         output["motion"] = sample_diff_json(diff);
     }
     if let Some(verdict) = safety {
-        output["before"] = safety_json(verdict);
+        output["before"] = safety_json(verdict, report.lang);
     }
     output
 }
@@ -71,7 +71,7 @@ fn sample_diff_json(diff: &SampleDiff) -> Value {
 }
 
 /// Whether the command of `--before` is safe, with the reasons.
-fn safety_json(verdict: &SafetyVerdict) -> Value {
+fn safety_json(verdict: &SafetyVerdict, lang: Lang) -> Value {
     let reasons = verdict.reasons.iter().map(|reason| {
         json!({
             "answer": reason.safety.name(),
@@ -81,10 +81,15 @@ fn safety_json(verdict: &SafetyVerdict) -> Value {
             "tables": reason.tables,
         })
     });
+    let not_checked = verdict
+        .not_checked
+        .iter()
+        .map(|subject| json!({"code": subject.code(), "text": subject.text(lang)}));
     json!({
         "command": verdict.command,
         "answer": verdict.safety.name(),
         "reasons": Value::from_iter(reasons),
+        "not_checked": not_checked.collect::<Value>(),
     })
 }
 

@@ -475,6 +475,9 @@ pub fn verdict(verdict: &SafetyVerdict, report: &Report<'_>) -> Vec<Line> {
     for problem in report.problem_texts() {
         lines.bullet(BODY_INDENT, &problem);
     }
+    if let Some(line) = verdict.not_checked_line(lang) {
+        lines.add(BODY_INDENT, LineStyle::Prose, line);
+    }
 
     lines.blank();
     lines.add(NO_INDENT, LineStyle::Prose, report.headline());

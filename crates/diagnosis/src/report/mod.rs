@@ -197,7 +197,7 @@ impl<'a> Report<'a> {
     pub fn compare_with_earlier(&mut self, earlier: &Snapshot) {
         let Report { snapshot, lang, .. } = *self;
         self.sample_diff = SampleDiff::between(earlier, snapshot, lang);
-        let Some(diff) = &self.sample_diff else {
+        let Some(diff) = &mut self.sample_diff else {
             return self.problems.push(ReportProblem::SamplesIncomparable);
         };
 
@@ -209,7 +209,13 @@ impl<'a> Report<'a> {
             earlier_facts.routine.lagging_peers.retain(|id| !snapshot.pending_peers.contains(id));
         }
 
-        let diagnosis = Diagnosis::from_facts(&facts);
+        let mut diagnosis = Diagnosis::from_facts(&facts);
+        diff.allow_for_moves(&diagnosis, lang);
+        facts.stores_with_stuck_work = diff.unreported_stuck_stores(earlier, snapshot, &diagnosis);
+        // A recovery halts scheduling by design.
+        if !facts.stores_with_stuck_work.is_empty() && !facts.is_recovering() {
+            diagnosis = Diagnosis::from_facts(&facts);
+        }
 
         // Saving the Regions again would not help. The verdict stays unknown: without a finished
         // recovery, the files do not show whether some store still serves these keys.
@@ -234,6 +240,7 @@ impl<'a> Report<'a> {
         let earlier_diagnosis = Diagnosis::from_facts(&earlier_facts);
         let courses = outlook::courses(context, diff, earlier, &earlier_diagnosis);
         self.findings = ExplainContext { courses: &courses, ..context }.explain_all();
+        diff.withdraw_estimates(&self.findings, lang);
         self.health = self.health.max(diagnosis.health);
     }
 

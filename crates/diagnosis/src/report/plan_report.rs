@@ -292,9 +292,10 @@ pub fn explain_tiflash_repairs(
     // Name the deciding stores, with the command that dumps the logs of the first.
     let deciding: BTreeSet<StoreId> =
         forecasts.iter().flat_map(|forecast| &forecast.deciding_tiflash_stores).copied().collect();
-    if let Some(first) = deciding.first().and_then(|store| snapshot.stores.get(store)) {
+    if let Some(first) = deciding.first().and_then(|store| snapshot.stores.get(store))
+        && let Some(command) = shell::dump_logs_command(snapshot, &first.meta)
+    {
         let stores: Vec<String> = deciding.iter().map(|store| format!("TiFlash {store}")).collect();
-        let command = shell::dump_logs_command(snapshot, &first.meta);
         lines.push(text!(
             lang,
             "report-tiflash-depends",
@@ -421,7 +422,7 @@ impl SectionBuilder<'_> {
     /// The commands that delete a stale Region from PD: from its storage since 7.3, and from its
     /// cache before. If the version is unknown, both are given. PD: `server/api/router.go`.
     fn delete_region_lines(&self) -> Vec<SectionLine> {
-        let api = shell::pd_api(self.snapshot);
+        let api = shell::pd_api(self.snapshot).into_string();
         let line = |key, place: &str| SectionLine {
             text: self.lang.text(key).to_owned(),
             rest: Vec::new(),

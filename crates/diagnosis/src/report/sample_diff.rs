@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 
 use cluster_snapshot::{Snapshot, Store};
-use sim::health::{Code, Diagnosis, HIBERNATED_REPORT_MS};
+use sim::health::{Code, Diagnosis, HIBERNATED_REPORT_MS, Health};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
-use sim::{StoreId, TableId};
+use sim::{PeerId, StoreId, TableId};
 use text::{Lang, rough_duration, text};
 
 use crate::facts::{has_lasting_gaps, have_same_gaps};
@@ -23,6 +23,8 @@ pub struct OngoingChange {
     pub store: Option<StoreId>,
     /// The table whose TiFlash replicas are built.
     table: Option<TableId>,
+    /// The beginning of `text`, without the pace.
+    description: String,
     /// How it has gone between the samples.
     pub pace: ChangePace,
     /// The sentence that the operator reads, translated.
@@ -48,7 +50,8 @@ pub enum ChangePace {
     Moving(u64),
     /// It has not advanced, although there was time to.
     Stuck,
-    /// It has not advanced, and the samples are too close to call that stuck.
+    /// It has not advanced, and the samples are too close to call that stuck. Or it has
+    /// advanced, and lacks the room to finish.
     Unknown,
 }
 
@@ -61,6 +64,19 @@ pub struct SampleDiff {
     pub changes: Vec<OngoingChange>,
     /// Whether the same keys have lacked a Region for so long that no late report will fill them.
     pub(crate) do_gaps_last: bool,
+}
+
+impl OngoingChange {
+    fn is_part_of(&self, finding: &Finding) -> bool {
+        match self.kind {
+            OngoingChangeKind::ScaleIn => finding.code == Code::StoreOffline,
+            OngoingChangeKind::Tiflash => {
+                finding.code == Code::TiflashMissing
+                    && self.table.is_some_and(|table| finding.table_ids.contains(&table))
+            }
+            OngoingChangeKind::ScaleOut | OngoingChangeKind::PeersBehind => false,
+        }
+    }
 }
 
 impl OngoingChangeKind {
@@ -128,15 +144,8 @@ impl SampleDiff {
     /// The pace of each part of a finding of the later sample: of its scale-ins, of its tables'
     /// TiFlash replicas, or else of the Regions that it had in the `earlier` diagnosis.
     pub(crate) fn paces_of(&self, finding: &Finding, earlier: &Diagnosis) -> Vec<ChangePace> {
-        let is_part = |change: &&OngoingChange| match change.kind {
-            OngoingChangeKind::ScaleIn => finding.code == Code::StoreOffline,
-            OngoingChangeKind::Tiflash => {
-                finding.code == Code::TiflashMissing
-                    && change.table.is_some_and(|table| finding.table_ids.contains(&table))
-            }
-            OngoingChangeKind::ScaleOut | OngoingChangeKind::PeersBehind => false,
-        };
-        let paces: Vec<_> = self.changes.iter().filter(is_part).map(|change| change.pace).collect();
+        let parts = self.changes.iter().filter(|change| change.is_part_of(finding));
+        let paces: Vec<_> = parts.map(|change| change.pace).collect();
         if !paces.is_empty() {
             return paces;
         }
@@ -147,6 +156,61 @@ impl SampleDiff {
         }
         let left = before.iter().filter(|id| finding.regions.binary_search(id).is_ok()).count();
         vec![ChangePace::estimate(before.len() as u64, left as u64, self.elapsed_ms)]
+    }
+
+    /// Changes stuck peers to `Unknown`, if the cluster has no fault and the samples are close. A
+    /// routine move can keep its new peer pending for some minutes.
+    pub(crate) fn allow_for_moves(&mut self, diagnosis: &Diagnosis, lang: Lang) {
+        if self.is_conclusive() || diagnosis.health >= Health::Degraded {
+            return;
+        }
+        for change in &mut self.changes {
+            if change.kind == OngoingChangeKind::PeersBehind && change.pace == ChangePace::Stuck {
+                change.pace = ChangePace::Unknown;
+                change.text = text!(lang, "motion-maybe-move", what = change.description);
+            }
+        }
+    }
+
+    /// The stores with stuck work that the diagnosis of the `later` sample does not report.
+    pub(crate) fn unreported_stuck_stores(
+        &self,
+        earlier: &Snapshot,
+        later: &Snapshot,
+        diagnosis: &Diagnosis,
+    ) -> Vec<StoreId> {
+        let mut stores = Vec::new();
+        for change in self.changes.iter().filter(|change| change.pace == ChangePace::Stuck) {
+            match change.kind {
+                OngoingChangeKind::ScaleOut => stores.extend(change.store),
+                // No finding reports these peers: in one sample, they look like a routine move.
+                OngoingChangeKind::PeersBehind if diagnosis.health < Health::Degraded => {
+                    let peers = later.regions.iter().flat_map(|region| &region.peers);
+                    let stuck = peers
+                        .filter(|peer| is_behind(earlier, peer.id) && is_behind(later, peer.id));
+                    stores.extend(stuck.map(|peer| peer.store));
+                }
+                OngoingChangeKind::PeersBehind
+                | OngoingChangeKind::ScaleIn
+                | OngoingChangeKind::Tiflash => {}
+            }
+        }
+        stores
+    }
+
+    /// Withdraws the remaining time of each change that the `findings` show to lack room.
+    pub(crate) fn withdraw_estimates(&mut self, findings: &[Finding], lang: Lang) {
+        for finding in findings {
+            let Some(shortage) = finding.room_shortage() else { continue };
+            for change in &mut self.changes {
+                let lacks_room = change.is_part_of(finding)
+                    || change.store.is_some_and(|store| shortage.stores.contains(&store));
+                if lacks_room && matches!(change.pace, ChangePace::Moving(_)) {
+                    change.pace = ChangePace::Unknown;
+                    change.text = text!(lang, "motion-no-room", what = change.description);
+                }
+            }
+        }
     }
 
     /// Whether even hibernating leaders have reported between the samples, so that a state in both
@@ -161,7 +225,7 @@ impl SampleDiff {
         let earlier_counts = replica_counts(earlier);
         let later_counts = replica_counts(later);
         let count = |counts: &BTreeMap<StoreId, u64>, id| counts.get(&id).copied().unwrap_or(0);
-        let unfilled = balancing::unfilled_stores(later);
+        let unfilled = balancing::stores_due_to_fill(later);
         for (&id, store) in &later.stores {
             let before = count(&earlier_counts, id);
             let after = count(&later_counts, id);
@@ -219,9 +283,7 @@ impl SampleDiff {
         let only_pending =
             earlier.pending_peers.iter().filter(|peer| !earlier.down_peers.contains(peer));
         let were_behind: Vec<_> = only_pending.chain(earlier.down_peers.iter()).collect();
-        let is_still_behind =
-            |peer: &&_| later.pending_peers.contains(peer) || later.down_peers.contains(peer);
-        let left = were_behind.iter().copied().filter(is_still_behind).count();
+        let left = were_behind.iter().copied().filter(|peer| is_behind(later, **peer)).count();
         if left > 0 {
             let what = text!(lang, "motion-peers", before = were_behind.len(), left);
             let pace = ChangePace::estimate(were_behind.len() as u64, left as u64, self.elapsed_ms);
@@ -239,9 +301,20 @@ impl SampleDiff {
         lang: Lang,
     ) -> &mut OngoingChange {
         let text = text!(lang, "motion-change", what, pace = pace.text(lang));
-        self.changes.push(OngoingChange { kind, store, table: None, pace, text });
+        self.changes.push(OngoingChange {
+            kind,
+            store,
+            table: None,
+            description: what.to_owned(),
+            pace,
+            text,
+        });
         self.changes.last_mut().expect("it was just added")
     }
+}
+
+fn is_behind(snapshot: &Snapshot, peer: PeerId) -> bool {
+    snapshot.pending_peers.contains(&peer) || snapshot.down_peers.contains(&peer)
 }
 
 /// Whether a store is Up, and is not a compute node, which holds no replicas.

@@ -29,11 +29,6 @@ const MESSAGES: [(&str, &str); 11] = [
     ("waiting", "script-waiting"),
 ];
 
-/// The words that an operator has to replace in a shell command. Those that end in `_` go on with a
-/// number or a label's name.
-const PLACEHOLDERS: [&str; 8] =
-    ["CLUSTER_NAME", "ALLOC_ID", "PD_ADDRESS", "LABEL", "VALUE", "NEW_", "ADDRESS_OF_", "HOST_OF_"];
-
 /// The whole script. It asks before a step that deletes data or depends on what the operator sees.
 pub fn script(cure: &Cure, lang: Lang) -> String {
     // The script begins with `script.sh`, in which the translated messages replace a marker.
@@ -73,7 +68,10 @@ fn startup_checks(cure: &Cure, lang: Lang) -> Vec<String> {
     executed.retain(|step| success_if_run(step).is_some());
 
     // The script searches the text of its own function `cure` for the placeholders.
-    let unfilled: BTreeSet<_> = executed.iter().flat_map(placeholders).collect();
+    let mut unfilled: BTreeSet<String> = BTreeSet::new();
+    for step in &executed {
+        unfilled.extend(step.command_text().placeholders().iter().map(ToString::to_string));
+    }
     if !unfilled.is_empty() {
         // The pattern has `[C]LUSTER_NAME` for `CLUSTER_NAME`, so that it stays as it is when the
         // operator replaces that word throughout the script.
@@ -265,23 +263,6 @@ fn answer_pattern(answer: ExpectedAnswer) -> String {
         ExpectedAnswer::Row => ".",
         ExpectedAnswer::Says(words) => words,
     })
-}
-
-/// The placeholders in a step's command: words that stand for something that the files do not name.
-fn placeholders(step: &PlannedCommand) -> Vec<String> {
-    let command = step.command();
-    let is_placeholder = |word: &&str| {
-        // In SQL, look only for `LABEL` and for `db.table_N`, as masked files name their tables.
-        // Any other word may be a real name, even one such as `NEW_ORDER`.
-        if step.tool() == StepTool::Sql {
-            return word.starts_with("db.table_") || *word == "LABEL";
-        }
-        PLACEHOLDERS.iter().any(|placeholder| {
-            word == placeholder || (placeholder.ends_with('_') && word.starts_with(placeholder))
-        })
-    };
-    let words = command.split(|c: char| !c.is_ascii_alphanumeric() && !"_.".contains(c));
-    words.filter(is_placeholder).map(str::to_owned).collect()
 }
 
 /// Quotes a text as one word that the shell does not interpret.

@@ -165,7 +165,10 @@ impl CureAttempt {
             return;
         }
 
-        let mut cures = playable_cures(&self.cluster, self.stopped).into_iter();
+        let mut cures = self
+            .cure_for_forgotten_stores()
+            .into_iter()
+            .chain(playable_cures(&self.cluster, self.stopped));
         let is_next = |cure: &PlayableCure| {
             self.tried_cures.iter().all(|tried| tried.requests != cure.requests)
                 && self.concerns(cure, issues)
@@ -187,6 +190,29 @@ impl CureAttempt {
         self.pending_requests = cure.requests.iter().cloned().collect();
         self.tried_cures.push(cure);
         self.next_due = now;
+    }
+
+    /// The cure that starts stopped members of which a rebuilt PD has no record. The diagnosis has
+    /// no such cure: a real cluster's files do not tell these stores from removed ones.
+    fn cure_for_forgotten_stores(&self) -> Option<PlayableCure> {
+        let cluster = &self.cluster;
+        if self.stopped == StoppedStores::Lost || !cluster.pd().is_serving() {
+            return None;
+        }
+        let startable =
+            cluster.stores().filter(|store| !store.has_process() && !store.has_lost_disk());
+        let mut stores: Vec<StoreId> = startable.map(|store| store.id()).collect();
+        stores.retain(|id| {
+            !cluster.pd().stores().contains_key(id)
+                && cluster.given_up_stores().all(|given_up| given_up != *id)
+                && cluster.stores().any(|other| other.has_member_on(*id))
+        });
+
+        let command = Command::StartStores(stores.clone());
+        if stores.is_empty() || cluster.check_command(&command).is_err() {
+            return None;
+        }
+        Some(PlayableCure::simulation_only(Code::StoreDown, stores, command))
     }
 
     /// Whether the running recovery waits for no stopped store. One that does needs a cure itself.
@@ -211,9 +237,11 @@ impl CureAttempt {
 
     /// Whether a cure is likely to help with one particular health issue.
     fn is_cure_for(&self, cure: &PlayableCure, issue: &HealthIssue) -> bool {
-        // A store that keeps looking up an unknown address needs the cure for just that.
-        if let HealthIssue::LookedUpInVain { .. } = issue {
-            return cure.code == Code::AddressLookup;
+        // A store that keeps looking up an unknown address needs the cure for just that, unless the
+        // unknown store comes back.
+        if let HealthIssue::LookedUpInVain { store, .. } = issue {
+            return cure.code == Code::AddressLookup
+                || (cure.restores() && cure.stores.contains(store));
         }
         // That cure helps with no other issue, and ending a leader eviction helps with none at all.
         if matches!(cure.code, Code::AddressLookup | Code::EvictLeader) {

@@ -2,7 +2,7 @@
 //! steps, such as repairing the network, become commands that end the injected fault.
 
 use ::commands::Request;
-use cluster_snapshot::Snapshot;
+use cluster_snapshot::{NEW_HOST, Snapshot};
 use sim::command::MachineCommand;
 use sim::disk::GIB;
 use sim::fault::{Fault, Links, Node};
@@ -11,7 +11,7 @@ use sim::tiup::node_id;
 use sim::{Cluster, Command, StoreId, TableId};
 
 use super::StoppedStores;
-use crate::cure::commands::{NEW_HOST, PlannedCommand};
+use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::play::{StepTranslator, Translation};
 use crate::cure::waits::StepWait;

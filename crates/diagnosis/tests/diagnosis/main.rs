@@ -26,6 +26,7 @@ fn recoveries() -> Vec<String> {
     for entry in fs::read_dir(RECORDED).expect("they are part of the project") {
         names.push(entry.expect("a folder can be listed").file_name().display().to_string());
     }
+    names.retain(|name| !name.starts_with('.'));
     assert!(!names.is_empty());
     names.sort();
     names

@@ -6,7 +6,9 @@ use std::rc::Rc;
 
 use commands::{Bound, ClusterMeasure, Condition, holds, measure_value};
 use scenario::story::{Expectation, IncidentCause, SceneSpec, SceneSubject, StatedHealth};
-use scenario::{ConditionCheck, Releases, Request, Run, Scenario, Step, StepLine, Text};
+use scenario::{
+    ConditionCheck, FINDING_ID_PREFIX, Releases, Request, Run, Scenario, Step, StepLine, Text,
+};
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreState};
 use sim::{Cluster, RegionId, Release, StoreId};
@@ -79,7 +81,7 @@ impl Search {
             None => text!(lang, "found-damage", fact = fact.text(lang), release),
         });
         Some(Scenario {
-            id: format!("found-{}-{}", fact.kind.name(), hit.try_number),
+            id: format!("{FINDING_ID_PREFIX}{}-{}", fact.kind.name(), hit.try_number),
             title: harm,
             opening,
             seed: self.seed,

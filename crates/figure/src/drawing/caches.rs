@@ -37,6 +37,12 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         let position = (layout.gutter.left, layout.caches.top + 0.9 * em);
         let max_width = layout.gutter.width - 0.3 * em;
         pen.draw_first_fitting(("caches", 0, 0), &cache_heading(pen), position, font, max_width);
+        if layout.caches.height > 2.5 * em {
+            let origin = ["picture-cache-origin", "picture-cache-origin-short"]
+                .map(|key| pen.lang.text(key));
+            let below = (layout.gutter.left, position.1 + PanelLayout::LINE_HEIGHT * em);
+            pen.draw_first_fitting(("caches", 0, 1), &origin, below, font, max_width);
+        }
     }
 
     // Each running store shows its cache. A scene about lookups leaves out the stores that it is
@@ -108,11 +114,11 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let mut entries: Vec<_> = column.cache.iter().collect();
     entries.stable_sort_by_key(|entry| Some(entry.target) != looked_up);
 
-    // If some entries do not fit, the last line counts them, unless it is the only line. A scene
-    // that an author has staged keeps all its lines for entries.
+    // The last line counts the hidden entries. If only one line fits, "+2" follows its entry.
     let line_center = |index: usize| (card.middle(), top + (index as f64 + 0.5) * line_height);
     let mut shown = max_lines;
-    if entries.len() > max_lines && max_lines > 1 && !pen.picture.scene.is_authored {
+    let hidden_count = if max_lines == 1 { entries.len().saturating_sub(1) } else { 0 };
+    if entries.len() > max_lines && max_lines > 1 {
         shown -= 1;
         let more = format!("+{}", entries.len() - shown);
         let name = ("entries-left", card_id(column), 0);
@@ -125,7 +131,7 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
         let color = entry_color(entry, Some(entry.target) == looked_up);
         let font = Font::small_label(color);
         let font = if has_large_text { font.sized(1.25) } else { font };
-        let line = EntryLine { center, area, max_width, font, is_first: index == 0 };
+        let line = EntryLine { center, area, max_width, font, is_first: index == 0, hidden_count };
         draw_entry(pen, column, card, entry, line);
     }
 }
@@ -140,11 +146,13 @@ struct EntryLine {
     max_width: f64,
     font: Font,
     is_first: bool,
+    /// The number of hidden entries, which is appended as "+2" unless it is 0.
+    hidden_count: usize,
 }
 
 /// Draws one entry of a store's cache, in the longest wording that fits.
 fn draw_entry(pen: &mut Pen<'_>, column: &Column, card: Span, entry: &CacheEntry, line: EntryLine) {
-    let EntryLine { center, area, max_width, font, is_first } = line;
+    let EntryLine { center, area, max_width, font, is_first, hidden_count } = line;
     let card_id = card_id(column);
 
     // An entry with a problem gets a tinted background.
@@ -156,7 +164,11 @@ fn draw_entry(pen: &mut Pen<'_>, column: &Column, card: Span, entry: &CacheEntry
     }
 
     // If no wording fits, only the ID of the entry's store is drawn.
-    let wordings = labels::cache_entry(entry, pen.lang);
+    let mut wordings = labels::cache_entry(entry, pen.lang);
+    if hidden_count > 0 {
+        wordings = wordings.iter().map(|words| format!("{words} (+{hidden_count})")).collect();
+        wordings.push(format!("{} +{hidden_count}", entry.target));
+    }
     let fallback = pen.ellipsized(&entry.target.to_string(), font, card.width);
     let text = pen.first_fitting(&wordings, font, max_width).unwrap_or(&fallback);
     pen.draw_text(("entry", card_id, entry.target.0), text, center, font);
@@ -391,35 +403,36 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let background = Paint::tinted(color, Stroke::Thin);
     pen.draw_rect(("log", 0, 0), Depth::Card, Area::new(span, band), 0.4, background);
 
-    // The number of repeats goes on the right.
-    let repeats = text!(pen.lang, "picture-log-repeats", count);
+    // The number of repeats goes on the right. Beside a total of all stores, it says whose lookups
+    // it counts, as long as that leaves room for the line's first clause.
+    let font = Font::small(color).align_left();
     let repeats_font = Font::small(color).bold().align_right();
+    let first_clause = message.split_once(',').map_or(message, |(first_clause, _)| first_clause);
+    let mut repeats = text!(pen.lang, "picture-log-repeats", count);
+    let has_total = counts_undrawn_lookups(pen)
+        || pen.panel.measurement.is_some_and(|value| value.measure == ContrastMeasure::LogLines);
+    if has_total {
+        let (from, to) = (lookup.from, lookup.target);
+        let explained = [
+            text!(pen.lang, "picture-log-of-store", from, to, repeats),
+            text!(pen.lang, "picture-state-of", stores = format!("{from} → {to}"), state = repeats),
+        ];
+        let free_width = span.width - pen.text_width(first_clause, font) - 1.4 * em;
+        if let Some(fitting) = pen.first_fitting(&explained, repeats_font, free_width) {
+            fitting.clone_into(&mut repeats);
+        }
+    }
 
     // The line gets the remaining width, with as much detail as fits.
-    let font = Font::small(color).align_left();
     let max_width = span.width - pen.text_width(&repeats, repeats_font) - 1.4 * em;
     let level = level.name();
     let wordings = [
         format!("[{level}] [\"{message}\"] [store_id={}]", lookup.target),
         format!("[{level}] [\"{message}\"]"),
         message.to_owned(),
-        message.split_once(',').map_or(message, |(first_clause, _)| first_clause).to_owned(),
+        first_clause.to_owned(),
     ];
     let text = pen.fitting_or_ellipsized(&wordings, font, max_width);
-
-    // Beside a total of all stores, the number says what it counts if there is room left.
-    let has_total = counts_undrawn_lookups(pen)
-        || pen.panel.measurement.is_some_and(|value| value.measure == ContrastMeasure::LogLines);
-    let store = lookup.target;
-    let explained = [
-        text!(pen.lang, "picture-log-for-store", store, repeats = repeats.as_str()),
-        text!(pen.lang, "picture-state-of", stores = store, state = repeats.as_str()),
-    ];
-    let free_width = span.width - pen.text_width(&text, font) - 1.4 * em;
-    let repeats = match pen.first_fitting(&explained, repeats_font, free_width) {
-        Some(explained) if has_total => explained.to_owned(),
-        Some(_) | None => repeats,
-    };
     pen.draw_text(("log", 0, 1), &repeats, (span.right() - 0.5 * em, band.middle()), repeats_font);
     pen.draw_text(("log", 0, 2), &text, (span.left + 0.5 * em, band.middle()), font);
 }

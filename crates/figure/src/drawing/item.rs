@@ -312,6 +312,8 @@ pub struct Control {
     pub label: String,
     pub area: Area,
     pub is_selected: bool,
+    /// Whether a lesson asks the learner to use it.
+    pub is_pointed_at: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

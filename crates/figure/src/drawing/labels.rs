@@ -603,7 +603,14 @@ pub(super) fn table_name(block: &TableBlock, lang: Lang) -> String {
     }
     match &block.tables[..] {
         [] => lang.text("picture-no-table").to_owned(),
-        [(_, name)] => name.split_once('.').map_or(&**name, |(_, name)| name).to_owned(),
+        [(_, name)] => {
+            let table = name.split_once('.').map_or(&**name, |(_, table)| table);
+            if block.has_other_data {
+                text!(lang, "picture-table-and-other", table)
+            } else {
+                table.to_owned()
+            }
+        }
         tables => text!(lang, "picture-tables", count = tables.len()),
     }
 }
@@ -759,23 +766,38 @@ pub(super) fn cache_name(column: &Column, lang: Lang) -> String {
 /// The wordings of an address cache's entry, from `502 → host` down to `502 ✓`.
 pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
     let host = entry.host.as_str();
-    // The state in words, such as the address, and as a short sign.
+    // The state in words, and as a short sign. If room is short, a colored entry drops its
+    // address, and keeps the words that explain its color.
     let (long, short) = match entry.state {
-        CacheState::Retrying(seconds) => (vec![text!(lang, "picture-cache-retry", seconds)], "?"),
+        CacheState::Retrying(seconds) => {
+            let retry = text!(lang, "picture-cache-retry", seconds);
+            let long = text!(lang, "picture-cache-failed-retry", retry);
+            (vec![long, retry, text!(lang, "picture-cache-failed")], "?")
+        }
         CacheState::Asking => (texts(&["picture-cache-asking"], lang), "?"),
         CacheState::Blacklisted => (texts(&["picture-cache-blacklisted"], lang), "✕"),
         CacheState::GivenUp => (texts(&["picture-cache-given-up"], lang), "✕"),
         CacheState::Dialing => {
-            (vec![text!(lang, "picture-cache-dialing", host), host.to_owned()], "…")
+            let mut long = vec![text!(lang, "picture-cache-dialing", host)];
+            long.extend(texts(&["picture-cache-no-answer", "picture-cache-silent"], lang));
+            (long, "…")
         }
         CacheState::Stale => {
             let long = text!(lang, "picture-cache-stale", host);
-            (vec![long, host.to_owned()], lang.text("picture-cache-stale-short"))
+            (
+                vec![long, text!(lang, "picture-cache-outdated")],
+                lang.text("picture-cache-stale-short"),
+            )
         }
         CacheState::Healthy => (vec![host.to_owned()], "✓"),
     };
     let mut wordings: Vec<String> =
         long.iter().map(|state| format!("{} → {state}", entry.target)).collect();
+    if let Some(shortest) = long.last()
+        && entry.state != CacheState::Healthy
+    {
+        wordings.push(format!("{}: {shortest}", entry.target));
+    }
     wordings.extend([format!("{} → {short}", entry.target), format!("{} {short}", entry.target)]);
     wordings
 }

@@ -323,7 +323,8 @@ impl<'a> Pen<'a> {
         let is_selected = self.picture.selected.map(ClickTarget::Entity).as_ref() == Some(&target);
         let cluster = self.panel.cluster;
         let area = area.moved(self.corner);
-        let control = Control { cluster, target, role, label, area, is_selected };
+        let control =
+            Control { cluster, target, role, label, area, is_selected, is_pointed_at: false };
         Rc::make_mut(&mut self.drawing.controls).push(control);
     }
 }

@@ -1,6 +1,8 @@
 //! Points at the control that a lesson asks the learner to use: an outline around it, and a label
 //! with a tip. It is added to a finished drawing, so that the label can keep clear of all texts.
 
+use std::rc::Rc;
+
 use view::picture::{Band, ClickTarget, Grid};
 use view::{EntityRef, Lang};
 
@@ -21,6 +23,10 @@ impl Drawing {
     /// Points at `target`, if the drawing has such a control.
     pub fn point_at(&mut self, target: &ClickTarget, lang: Lang) {
         let Some(outline) = self.outline_around(target) else { return };
+        for control in Rc::make_mut(&mut self.controls) {
+            control.is_pointed_at = control.target == *target;
+        }
+
         let em = self.em;
         let is_switch = matches!(target, ClickTarget::Switch(_));
         let text = lang.text(if is_switch { "picture-use-switch" } else { "picture-select-this" });

@@ -77,14 +77,16 @@ struct ControlsProps {
 }
 
 /// The controls, grouped by cluster. They lie over the shapes, and are not animated. Their keys
-/// keep the focus on a control while others come and go. Tab stops only at the first, and the
-/// site's `picture-keys.js` leads the arrow keys to the others.
+/// keep the focus on a control while others come and go. Tab stops only at the one that a lesson
+/// points at, or else at the first. The site's `picture-keys.js` leads the arrow keys to the rest.
 #[yew::component]
 fn Controls(props: &ControlsProps) -> Html {
-    let is_first = |control: &Control| std::ptr::eq(control, &props.controls[0]);
+    let tab_stop = props.controls.iter().position(|control| control.is_pointed_at).unwrap_or(0);
+    let is_tab_stop = |control: &Control| std::ptr::eq(control, &props.controls[tab_stop]);
     let cluster_group = |controls: &[Control]| {
         let cluster = controls[0].cluster;
-        let controls = controls.iter().map(|control| control_element(control, is_first(control)));
+        let controls =
+            controls.iter().map(|control| control_element(control, is_tab_stop(control)));
         html! { <g key={cluster} data-world={cluster.to_string()}>{ for controls }</g> }
     };
     props.controls.chunk_by(|a, b| a.cluster == b.cluster).map(cluster_group).collect()

@@ -5,10 +5,12 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use scenario::story::StoryLayout;
 use scenario::{IssuedRequest, Request, RequestOrigin, Run, SimulatedCluster, Text};
-use sim::Cluster;
-use text::Lang;
+use text::{Lang, text};
 use tool_output::{Answer, AnswerStatus};
+
+use crate::release_label_in;
 
 /// An answer of more lines than this is folded.
 const MAX_OPEN_LINES: usize = 8;
@@ -82,7 +84,8 @@ fn table_cells(line: &str) -> Vec<&str> {
     line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect()
 }
 
-/// The answers of a run's first cluster, by the number of their line in the scenario file.
+/// The answers of a run, by the number of their line in the scenario file. They are those of the
+/// first cluster, except that a talk has those of both releases where they differ.
 #[derive(Clone, Default)]
 pub(crate) struct RecordedAnswers(Rc<RefCell<BTreeMap<usize, Text>>>);
 
@@ -91,10 +94,22 @@ impl RecordedAnswers {
     pub(crate) fn attach(run: &mut Run, jq: Option<JqFilter>) -> RecordedAnswers {
         let answers = RecordedAnswers::default();
         let RecordedAnswers(by_line) = answers.clone();
+        let scenario = run.scenario();
+        let compared =
+            if scenario.layout == StoryLayout::Talk { scenario.releases.pair() } else { None };
+        let label = |release| Text::from_fn(|lang| release_label_in(scenario, release, lang));
+        let labels = compared.map(|releases| releases.map(label));
+
         run.set_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
             let RequestOrigin::Step { line, .. } = issued.origin else { return };
-            let output = |lang| shown_output(issued, &clusters[0].cluster, jq, lang);
-            let text = Text::from_fn(|lang| output(lang).unwrap_or_default());
+            let text = Text::from_fn(|lang| {
+                let output =
+                    |index| shown_output(issued, clusters, index, jq, lang).unwrap_or_default();
+                match &labels {
+                    Some(labels) => compare_outputs(labels, &output(0), &output(1), lang),
+                    None => output(0),
+                }
+            });
             by_line.borrow_mut().insert(line, text);
         }));
         answers
@@ -107,11 +122,54 @@ impl RecordedAnswers {
     }
 }
 
+/// The outputs of two releases as one text: once if they are equal, and otherwise each after its
+/// release's label. Folding would hide the difference, so long outputs lose their common lines.
+fn compare_outputs(labels: &[Text; 2], first: &str, second: &str, lang: Lang) -> String {
+    if first == second {
+        return first.to_owned();
+    }
+    let line_count = |output| ShownAnswer::parse(output).line_count();
+    let is_long = labels.len() + line_count(first) + line_count(second) > MAX_OPEN_LINES;
+
+    let mut parts = Vec::new();
+    for (label, own, other) in [(&labels[0], first, second), (&labels[1], second, first)] {
+        let release = label.get(lang);
+        let (heading, lines) = if is_long {
+            (text!(lang, "story-answer-differences", release), differing_lines(own, other))
+        } else {
+            (text!(lang, "story-answer-in", release), own.trim_end().lines().collect())
+        };
+        match lines[..] {
+            [] => {}
+            [line] => parts.push(format!("{heading} {}", line.trim())),
+            _ => parts.push(format!("{heading}\n{}", lines.join("\n"))),
+        }
+    }
+    parts.join("\n")
+}
+
+/// The lines of `own` that have no counterpart in `other`, and the heading of an SQL table.
+fn differing_lines<'a>(own: &'a str, other: &str) -> Vec<&'a str> {
+    let heading = own.lines().find(|line| line.starts_with('|'));
+    let mut unmatched: Vec<&str> = other.lines().collect();
+    let mut differing = Vec::new();
+    for line in own.lines() {
+        match unmatched.iter().position(|candidate| *candidate == line) {
+            Some(index) if Some(line) != heading => {
+                unmatched.remove(index);
+            }
+            Some(_) | None => differing.push(line),
+        }
+    }
+    differing
+}
+
 /// The output of a real query or of a failed command. `None` for any other request, and for
 /// a query with `--jq` if `jq` is `None`.
 fn shown_output(
     issued: &IssuedRequest,
-    cluster: &Cluster,
+    clusters: &[SimulatedCluster],
+    cluster_index: usize,
     jq: Option<JqFilter>,
     lang: Lang,
 ) -> Option<String> {
@@ -119,7 +177,8 @@ fn shown_output(
     if !request.is_real() && !matches!(request, Request::Command(_)) {
         return None;
     }
-    let answer = Answer::from_outcome(cluster, request, issued.outcomes[0].as_ref()?, lang)?;
+    let outcome = issued.outcomes[cluster_index].as_ref()?;
+    let answer = Answer::from_outcome(&clusters[cluster_index].cluster, request, outcome, lang)?;
     if answer.status != AnswerStatus::Done {
         return Some(answer.text);
     }

@@ -30,6 +30,9 @@ impl Version {
     pub const WORKING_AUTO_DETECT: Version = Version::first_of_line(6, 5);
     /// PD's API can delete a Region from its storage. PD: `server/api/router.go`.
     pub const DELETE_STORED_REGION: Version = Version::first_of_line(7, 3);
+    /// The configuration of evict-slow-store-scheduler lists the evicted stores. Before, the list
+    /// is always `null`. PD: `evict_slow_store.go:listConfig`.
+    pub const LISTS_SLOW_STORES: Version = Version { major: 8, minor: 5, patch: 5 };
 
     const fn first_of_line(major: u32, minor: u32) -> Version {
         Version { major, minor, patch: 0 }

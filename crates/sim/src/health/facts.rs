@@ -64,6 +64,10 @@ pub struct Facts<'a> {
     pub nodes_to_prune: Vec<Option<StoreId>>,
     /// The stores that balancing does not fill, because nearly all Regions are empty.
     pub stores_left_empty: Vec<StoreId>,
+    /// The stores on which routine work has not advanced since an earlier sample.
+    pub stores_with_stuck_work: Vec<StoreId>,
+    /// Whether only one of PD and TiUP lists a PD node that is not known to be down.
+    pub do_pd_members_differ: bool,
     /// Whether PD has answered that it knows no Region.
     pub has_no_regions: bool,
     /// The Regions in the order of their keys, then those without a range.
@@ -274,6 +278,10 @@ pub struct SchedulingFacts {
     pub evicted_stores: Vec<StoreId>,
     /// The names of the balance schedulers that PD is known to lack.
     pub missing_balancers: Vec<&'static str>,
+    /// The names of the schedulers that are known to be paused.
+    pub paused_schedulers: Vec<String>,
+    /// The stores that PD is known to keep leaders off because it has found them slow.
+    pub slow_evicted_stores: Vec<StoreId>,
 }
 
 /// An unsafe recovery, as PD shows it.

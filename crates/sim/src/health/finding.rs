@@ -132,12 +132,18 @@ codes! {
     NodeDown: "node-down", Degraded;
     /// TiUP still has the node of a store that was given up.
     GivenUpNodeDeployed: "given-up-node-deployed", Degraded;
+    /// Only one of PD and TiUP lists a PD node, and that node is not known to be down.
+    PdMembersDiffer: "pd-members-differ", Degraded;
     /// `halt-scheduling` is set.
     SchedulingHalted: "scheduling-halted", Degraded;
     /// A schedule limit is 0.
     LimitZero: "schedule-limit-zero", Degraded;
     /// An evict-leader scheduler keeps leaders off a store.
     EvictLeader: "evict-leader", Degraded;
+    /// PD itself keeps leaders off a store that it has found slow.
+    SlowStoreEvicted: "slow-store-evicted", Degraded;
+    /// Two samples show no progress in work that is no fault by itself, such as a scale-out.
+    WorkStuck: "work-stuck", Degraded;
     /// A tool has printed an error. That is no fault in itself, but rules out an all-clear.
     ToolError: "tool-error", Note;
     /// PD is changing a Region, or has yet to hear of its change.
@@ -164,6 +170,8 @@ codes! {
     StoreWithoutLeaders: "store-without-leaders", Note;
     /// PD lacks a scheduler that balances Regions or leaders.
     BalancerMissing: "balancer-missing", Note;
+    /// A scheduler of PD is paused.
+    SchedulerPaused: "scheduler-paused", Note;
     /// Stores stay empty because nearly all Regions are, and PD does not balance those.
     EmptyRegions: "empty-regions", Note;
     /// TiUP shows a node of another role, such as Grafana, as Down or N/A.

@@ -4,6 +4,7 @@
 use super::facts::Facts;
 use crate::base::ids::{MINUTE, RegionId, StoreId, TableId};
 use crate::base::sorted::SortedSet;
+use crate::proto::tiup::TiupRole;
 
 /// A retry is logged every 5 s, or once a minute from 8.5.8. After twice that, it has ended.
 pub const QUIET_MS: u64 = 2 * MINUTE;
@@ -65,6 +66,8 @@ pub enum LogMessage {
     TombstoneKept(StoreId),
     /// PD warns that this store stays Offline, because fewer stores than `max-replicas` are left.
     StaysOffline(StoreId),
+    /// PD has found this store slow, and keeps leaders off it.
+    EvictedAsSlow(StoreId),
     /// TiDB waits for the TiFlash replica of a table.
     TiflashNotReady(TableId),
     /// A query waits for a TiFlash learner that is far behind its leader.
@@ -103,6 +106,10 @@ pub struct LogMatch {
     pub log_end_ms: Option<u64>,
     /// The details of the lines, sorted. Each [`LogMessage`] says what its details are.
     pub details: Vec<String>,
+    /// Whether an earlier process of the node ended with the same message.
+    pub has_survived_restart: bool,
+    /// The role of the node, if the message has survived a restart and the log shows the role.
+    pub role: Option<TiupRole>,
     /// The last such line, if the report quotes it. Masking removes it.
     pub quote: Option<String>,
     /// The most frequent lines of [`LogMessage::UnexplainedError`]. Masking removes them.
@@ -195,6 +202,7 @@ impl LogMessage {
             | LogMessage::ReachableVoterDemoted(store)
             | LogMessage::ErrorNamesStore(store)
             | LogMessage::StaysOffline(store)
+            | LogMessage::EvictedAsSlow(store)
             | LogMessage::TombstoneKept(store) => Some(store),
             LogMessage::DestroyedPeer(_)
             | LogMessage::SnapshotCanceled(_)

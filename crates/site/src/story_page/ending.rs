@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use figure::drawing::SceneView;
 use figure::story::StoryTask;
+use figure::terms::with_code;
 use figure::{Story, TriedCure, moment};
 use scenario::story::{IncidentCause, StatedHealth};
 use sim::ids::{MINUTE, SECOND};
@@ -108,7 +109,7 @@ fn cure_item(cure: &TriedCure, place: PageContext<'_>) -> Html {
     let result = cure_result(cure, lang);
     html! {
         <li>
-            <h3>{ cure.title.get(lang) }</h3>
+            <h3>{ with_code(cure.title.get(lang)) }</h3>
             <p><b {class}>{ result }</b></p>
             <p>{ place.glossary().link_text_with_code(cure.text.get(lang)) }</p>
             <a href={place.lab_link(&cure.address)}>{ lang.text("cure-watch") }</a>

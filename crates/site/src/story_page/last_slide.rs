@@ -2,6 +2,7 @@
 //! story ends in its author's words, because a verdict on the whole cluster may miss its point.
 
 use explore::Comparison;
+use figure::terms::with_code;
 use figure::{ReleasePanel, Story};
 use scenario::story::StatedHealth;
 use text::{Lang, text};
@@ -62,7 +63,7 @@ fn outcome(story: &Story, lang: Lang) -> Html {
     };
     html! {
         <div class="outcome">
-            <p class="headline">{ story.title.get(lang) }</p>
+            <p class="headline">{ with_code(story.title.get(lang)) }</p>
             { for last.panels.iter().map(result) }
             <p>{ last.sentence(lang).replace('`', "") }</p>
         </div>

@@ -6,6 +6,7 @@
 use explore::Comparison;
 use figure::moment::SceneFormat;
 use figure::story::Moment;
+use figure::terms::with_code;
 use figure::{FrameHeights, Story, moment};
 use scenario::{SavedRun, Text};
 use text::{Lang, text};
@@ -14,6 +15,7 @@ use yew::{Html, classes, html};
 use super::last_slide::last_slide;
 use super::procedure;
 use crate::pages::{PageContext, render_html, story_path};
+use crate::sides::line_notes_json;
 
 /// Renders the moments of a story. Their pictures take most of a site's rendering time, so a
 /// story's page and its page for iframes share the result.
@@ -70,17 +72,18 @@ pub(super) fn steps(
             data-start={place.lab_link(&story.start_address)}
             data-setup-steps={story.setup_step_count.to_string()}
             data-search={search_link(story, place)} data-heights={format!("{wide} {narrow}")}
+            data-line-notes={line_notes_json(&story.scenario, comparison, lang)}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             if place.is_embedded || !place.has_site { { frame_notes(story, place) } }
             <p class="story-name">
                 if let Some(issue) = &issue { <b>{ issue }</b>{ " · " } }
-                { text!(lang, "figure-simulation", title) }
+                { with_code(&text!(lang, "figure-simulation", title)) }
                 if !story.is_comparison() && !opening.is_empty() {
-                    { format!(" · {opening}") }
+                    { with_code(&format!(" · {opening}")) }
                 }
             </p>
             <h1 class={(!story.is_comparison()).then_some("unseen")}>
-                { if opening.is_empty() { title } else { opening } }
+                { with_code(if opening.is_empty() { title } else { opening }) }
             </h1>
             { figure::large_values(story, lang) }
             // The controls come first, so that Tab reaches them before the parts of the picture.
@@ -102,7 +105,7 @@ pub(super) fn steps(
             }
             if !story.is_comparison() {
                 <div class="title-slide">
-                    <p class="headline">{ title }</p>
+                    <p class="headline">{ with_code(title) }</p>
                     <p>{ place.glossary().link_text_with_code(opening) }</p>
                 </div>
             }

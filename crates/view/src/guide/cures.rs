@@ -157,6 +157,15 @@ fn reset_label(cure: &PlayableCure, lang: Lang) -> String {
     }
 }
 
+/// Whether a cure upgrades the cluster in order to run an unsafe recovery.
+pub(super) fn upgrades_and_recovers(cure: &PlayableCure) -> bool {
+    let is_recovery = |request: &Request| {
+        matches!(request, Request::Command(Command::Pd(PdCommand::RemoveFailedStores { .. })))
+    };
+    cure.steps.iter().any(|step| matches!(step.task(), Some(DeployTask::Upgrade(_))))
+        && cure.requests.iter().any(is_recovery)
+}
+
 /// The button label and the action kind for a cure, chosen by its main command.
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
 fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, ActionKind) {
@@ -164,6 +173,10 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
     // A cure that reloads nodes is named after the reload, whichever command comes first.
     if cure.steps.iter().any(|step| matches!(step.task(), Some(DeployTask::Reload(..)))) {
         return (text!(lang, "choice-reload"), ActionKind::Switch);
+    }
+
+    if upgrades_and_recovers(cure) {
+        return (text!(lang, "choice-upgrade-and-recover"), ActionKind::Recovery);
     }
 
     match main_command(cure) {

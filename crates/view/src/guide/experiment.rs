@@ -12,7 +12,8 @@ use super::allowed::{ActionKind, AllowedActions};
 use super::context_menu::{fill_or_free_disk, isolate_store};
 use super::names::store_name;
 use super::quick_action::{self, QuickAction};
-use crate::state::cluster_view::RegionRow;
+use crate::scene::Layer;
+use crate::state::cluster_view::{RegionRow, StoreView};
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +30,7 @@ pub enum ExperimentKind {
     StopTiflash,
     FillDisk,
     StopPd,
+    ForgetStore,
     LoseMajority,
 }
 
@@ -47,8 +49,13 @@ impl Experiment {
         for kind in ExperimentKind::ALL {
             let Some(action) = kind.action(view, row, lang) else { continue };
             // A user who may fail stores may stop them, even if switches are forbidden.
-            let is_allowed = allowed.contains(action.kind)
-                || (action.kind == ActionKind::Switch && allowed.contains(ActionKind::Fail));
+            let may_stop =
+                allowed.contains(ActionKind::Switch) || allowed.contains(ActionKind::Fail);
+            let is_allowed = match (kind, action.kind) {
+                (ExperimentKind::ForgetStore, other) => may_stop && allowed.contains(other),
+                (_, ActionKind::Switch) => may_stop,
+                (_, other) => allowed.contains(other),
+            };
             if is_allowed {
                 experiments.push(Experiment {
                     action,
@@ -62,12 +69,13 @@ impl Experiment {
 }
 
 impl ExperimentKind {
-    const ALL: [ExperimentKind; 6] = [
+    const ALL: [ExperimentKind; 7] = [
         ExperimentKind::StopLeader,
         ExperimentKind::IsolateLeader,
         ExperimentKind::StopTiflash,
         ExperimentKind::FillDisk,
         ExperimentKind::StopPd,
+        ExperimentKind::ForgetStore,
         ExperimentKind::LoseMajority,
     ];
 
@@ -107,6 +115,13 @@ impl ExperimentKind {
                 Some(ExperimentKind::FillDisk)
             }
             Command::Pd(PdCommand::StopPd) => Some(ExperimentKind::StopPd),
+            // A restart after `pd-recover`: the stores register again, except the stopped one.
+            Command::Machine(MachineCommand::Restart(_)) => {
+                let stores = &before.matrix.stores;
+                let is_forgotten = stores.iter().all(StoreView::is_gone)
+                    && stores.iter().any(StoreView::is_stopped);
+                is_forgotten.then_some(ExperimentKind::ForgetStore)
+            }
             _ => None,
         }
     }
@@ -118,6 +133,7 @@ impl ExperimentKind {
             ExperimentKind::StopTiflash => "experiment-stop-tiflash-question",
             ExperimentKind::FillDisk => "experiment-fill-disk-question",
             ExperimentKind::StopPd => "experiment-stop-pd-question",
+            ExperimentKind::ForgetStore => "experiment-forget-store-question",
             ExperimentKind::LoseMajority => "experiment-lose-majority-question",
         })
     }
@@ -151,6 +167,7 @@ impl ExperimentKind {
                     lang.text("disabled-pd-silent"),
                 ))
             }
+            ExperimentKind::ForgetStore => forget_follower(view, row, lang),
             ExperimentKind::LoseMajority => stop_majority(view, row, lang),
         }
     }
@@ -204,6 +221,39 @@ fn fill_follower_disk(view: &ClusterView, row: &RegionRow, lang: Lang) -> Option
             .disabled_if(store.is_stopped(), lang.text("disabled-store-stopped"))
             .disabled_if(store.has_other_files, lang.text("disabled-disk-filled")),
     )
+}
+
+/// Stops a follower's store, and rebuilds PD without it. The restart that follows empties the other
+/// stores' address caches, so they ask PD for an address that it no longer has. `None` if the
+/// Region cannot do without a follower.
+fn forget_follower(view: &ClusterView, row: &RegionRow, lang: Lang) -> Option<QuickAction> {
+    let followers = row.voters().filter(|voter| Some(voter.store) != row.leader);
+    let store = followers.min_by_key(|voter| !voter.is_working())?.store;
+    if !row.has_majority(|voter| voter.store != store) {
+        return None;
+    }
+
+    let mut requests = vec![Request::Command(Command::StopStores(vec![store]))];
+    requests.extend(quick_action::pd_recover_requests(view, PdCommand::RecoverPd, Some(store))?);
+    let label = text!(lang, "experiment-forget-store", store = store_name(view, store, lang));
+    let has_spare_voter = row.has_majority(|voter| voter.is_working() && voter.store != store);
+    Some(
+        QuickAction::new(label, ActionKind::Pd, requests)
+            .disabled_if(!view.pd.is_serving, lang.text("disabled-pd-silent"))
+            .disabled_if(!has_spare_voter, lang.text("disabled-no-spare-voter")),
+    )
+}
+
+/// The layer to open so that the effect of an experiment's `requests` is visible.
+pub fn layer_for_experiment(requests: &[&Request]) -> Option<Layer> {
+    match requests {
+        [
+            Request::Command(Command::StopStores(_)),
+            Request::Command(Command::Pd(PdCommand::RecoverPd)),
+            ..,
+        ] => Some(Layer::Caches),
+        _ => None,
+    }
 }
 
 /// Fails a zone that leaves some voters, but no majority. Without such a zone, stops just enough

@@ -20,8 +20,10 @@ mod experiment;
 mod names;
 mod narrator;
 mod repairs;
+mod setback;
 mod situation;
 mod suggestion;
+mod symptom;
 mod verdict;
 mod write;
 
@@ -33,7 +35,7 @@ pub use click_target::click_target_for;
 pub use cluster_work::ClusterWork;
 pub use context_menu::{store_group_actions, top_actions};
 pub use cures::CureCache;
-pub use experiment::{Experiment, ExperimentKind};
+pub use experiment::{Experiment, ExperimentKind, layer_for_experiment};
 pub use names::zone_or_store_names;
 pub use narrator::{
     Advantage, HeadlineKind, LastAction, Mechanism, NarratedCluster, Narration, Progress, Stage,
@@ -44,8 +46,10 @@ pub use quick_action::{
     QuickAction, continues_action, restore_links, toggle_stores, written_region,
 };
 pub use repairs::Repairs;
+pub use setback::{Setback, has_same_faults};
 pub use situation::{FailingRegions, Outage, OutageCause, Situation, WaitReason};
 pub use suggestion::Suggestion;
+pub use symptom::{Symptom, SymptomHistory, Trend};
 pub(crate) use verdict::are_replicas_coming;
 pub use verdict::{Health, Verdict, health_text, short_reason};
 pub use write::{TrackedWrite, WriteProgress};

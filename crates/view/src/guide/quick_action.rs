@@ -122,7 +122,7 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
 
     let is_next_step = matches!(
         (before, next),
-        (StopStores(_), LoseDisk(_) | Pd(StopMembers(_)))
+        (StopStores(_), LoseDisk(_) | Pd(StopMembers(_) | RecoverPd))
             | (Pd(RecoverPd | RebuildPd { .. }), Pd(StopPd))
             | (Pd(StopPd), Pd(StartPd))
             | (Heal(_), Delay { .. })
@@ -439,7 +439,7 @@ pub(super) fn add_stores(
 /// The action that rebuilds PD without its store records. It then restarts the running stores, so
 /// that they register again. `None` if no store is running.
 pub(super) fn lose_store_records(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    let requests = pd_recover_requests(view, PdCommand::RecoverPd)?;
+    let requests = pd_recover_requests(view, PdCommand::RecoverPd, None)?;
     let action = QuickAction::new(text!(lang, "choice-lose-records"), ActionKind::Pd, requests);
     Some(action.disabled_if(!view.pd.is_serving, lang.text("disabled-pd-silent")))
 }
@@ -451,13 +451,18 @@ pub(super) fn rebuild_pd(view: &ClusterView, lang: Lang) -> Option<QuickAction> 
         return None;
     }
     let command = PdCommand::RebuildPd { cluster_id: CLUSTER_ID, alloc_id: SAFE_ALLOC_ID };
-    let requests = pd_recover_requests(view, command)?;
+    let requests = pd_recover_requests(view, command, None)?;
     Some(QuickAction::new(text!(lang, "choice-rebuild-pd"), ActionKind::Pd, requests))
 }
 
-/// A command of `pd-recover`, and the restarts that have to follow it. `None` if no store runs.
-fn pd_recover_requests(view: &ClusterView, command: PdCommand) -> Option<Vec<Request>> {
-    let running = matching_stores(view, |store| !store.is_stopped())?;
+/// A command of `pd-recover`, and the restarts that have to follow it. The store `left_out` is
+/// not restarted. `None` if no other store runs.
+pub(super) fn pd_recover_requests(
+    view: &ClusterView,
+    command: PdCommand,
+    left_out: Option<StoreId>,
+) -> Option<Vec<Request>> {
+    let running = matching_stores(view, |store| !store.is_stopped() && Some(store.id) != left_out)?;
     Some(vec![
         // As on a real cluster, PD has to be restarted after `pd-recover`.
         command_request(command),

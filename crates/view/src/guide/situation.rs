@@ -129,7 +129,7 @@ impl FailingRegions {
 
 impl OutageCause {
     /// `None` if nothing is known that stops the Region's writes.
-    pub(super) fn from_row(row: &RegionRow, view: &ClusterView) -> Option<OutageCause> {
+    pub(crate) fn from_row(row: &RegionRow, view: &ClusterView) -> Option<OutageCause> {
         let Some(&code) = view.matrix.outages.get(&row.region) else {
             if !view.awaiting_first_write.contains(&row.region) {
                 return None;

@@ -8,10 +8,11 @@ use sim::store::{Engine, StoreStatus};
 use sim::{Cluster, Command};
 
 use super::allowed::AllowedActions;
-use super::cures::CureCache;
+use super::cures::{CureCache, upgrades_and_recovers};
 use super::experiment::Experiment;
 use super::quick_action::{self, QuickAction, matching_stores, usable_store_count};
 use super::repairs::Repairs;
+use super::setback::Setback;
 use super::verdict::{Health, Verdict};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::{ClusterView, Lang};
@@ -31,15 +32,15 @@ type StepBuilder = fn(&ClusterView, &Repairs, Lang) -> Option<QuickAction>;
 impl Suggestion {
     /// The suggestion for clusters that receive the same commands. `clusters` and `cures` have an
     /// entry for each view, or none at an earlier moment. While the clusters are busy with
-    /// elections or new replicas (`is_busy`), only urgent actions are suggested. Requests that were
-    /// just `refused` are not suggested again.
+    /// elections or new replicas (`is_busy`), only urgent actions are suggested. None of the
+    /// `setbacks` is repeated.
     pub fn new(
         views: &[&ClusterView],
         clusters: &[&Cluster],
         cures: &[CureCache],
         allowed: AllowedActions,
         is_busy: bool,
-        refused: &[&Request],
+        setbacks: &[Setback<'_>],
         lang: Lang,
     ) -> Suggestion {
         if views.iter().all(|view| Verdict::from_view(view).is_hopeless()) {
@@ -50,7 +51,7 @@ impl Suggestion {
         }
         let repairs = views.iter().map(|view| Repairs::from_view(view)).collect();
         let candidates =
-            Candidates { views, repairs, clusters, cures, allowed, is_busy, refused, lang };
+            Candidates { views, repairs, clusters, cures, allowed, is_busy, setbacks, lang };
 
         // Stores need PD to start, so PD and the other running nodes are restored first.
         if let Some(action) = candidates.restoring_action() {
@@ -67,11 +68,12 @@ impl Suggestion {
         }
 
         // Starting stores that have their data comes before giving them up.
-        let urgent_action =
-            candidates.first_cure(|cure| cure.restores() && starts_stores(cure)).or_else(|| {
-                let steps = [start_stores_step, reconnect_step, recovery_step, reset_tiflash_step];
-                candidates.first_step(&steps)
-            });
+        let urgent_action = candidates
+            .first_cure(|cure| cure.restores() && starts_stores(cure))
+            .or_else(|| candidates.first_step(&[start_stores_step, reconnect_step]))
+            // Where a bug makes the recovery fail, *What helps* upgrades first, and so does this.
+            .or_else(|| candidates.first_cure(upgrades_and_recovers))
+            .or_else(|| candidates.first_step(&[recovery_step, reset_tiflash_step]));
         if let Some(action) = urgent_action {
             return Suggestion::Do(action);
         }
@@ -157,13 +159,13 @@ struct Candidates<'a> {
     cures: &'a [CureCache],
     allowed: AllowedActions,
     is_busy: bool,
-    /// Requests that a cluster has just refused.
-    refused: &'a [&'a Request],
+    setbacks: &'a [Setback<'a>],
     lang: Lang,
 }
 
 impl Candidates<'_> {
-    /// Whether the action is allowed, would be accepted by a cluster, and has no futile request.
+    /// Whether the action is allowed, would be accepted by a cluster, and is neither needless nor
+    /// a repetition of a setback.
     fn is_possible(&self, action: &QuickAction, cluster_index: usize) -> bool {
         // Later commands depend on the effect of the first, so only that one can be checked.
         let is_accepted = match (self.clusters.get(cluster_index), action.requests.first()) {
@@ -174,14 +176,19 @@ impl Candidates<'_> {
         };
         self.allowed.contains(action.kind)
             && is_accepted
-            && !action.requests.iter().any(|request| self.is_futile(request, cluster_index))
+            && !action.requests.iter().any(|request| self.is_needless(request, cluster_index))
+            && !self.repeats_setback(action, cluster_index)
     }
 
-    /// Whether a request was just refused, or treats a fault that the picture does not show. The
-    /// diagnosis knows only what PD knows, which lags behind.
-    fn is_futile(&self, request: &Request, cluster_index: usize) -> bool {
+    fn repeats_setback(&self, action: &QuickAction, cluster_index: usize) -> bool {
+        self.setbacks.iter().any(|setback| setback.is_repeated_by(&action.requests, cluster_index))
+    }
+
+    /// Whether a request treats a fault that the picture does not show. The diagnosis knows only
+    /// what PD knows, which lags behind.
+    fn is_needless(&self, request: &Request, cluster_index: usize) -> bool {
         let matrix = &self.views[cluster_index].matrix;
-        let is_needless = match request {
+        match request {
             Request::Command(Command::StartStores(ids)) => {
                 // A cure may first erase a Tombstone's record, so such a store is not ruled out.
                 let mut stores = ids.iter().filter_map(|id| matrix.store(*id));
@@ -193,8 +200,7 @@ impl Candidates<'_> {
                 self.is_busy && !self.repairs[cluster_index].can_restore_links
             }
             Request::Command(_) | Request::Query(_) | Request::Wait(_) => false,
-        };
-        is_needless || self.refused.contains(&request)
+        }
     }
 
     /// The first action that brings PD, a process, links or disk space back, other than starting
@@ -246,7 +252,9 @@ impl Candidates<'_> {
             };
             // Unless all clusters need the action, apply it only to this one. Another could refuse
             // the same commands, or lose working replicas by them.
-            let is_needed_by_all = actions_by_cluster.iter().all(|others| others.contains(action));
+            let is_needed_by_all = actions_by_cluster.iter().enumerate().all(|(index, others)| {
+                others.contains(action) && !self.repeats_setback(action, index)
+            });
             let only_cluster = if is_needed_by_all { None } else { Some(cluster_index) };
             return Some(QuickAction { only_cluster, ..action.clone() });
         }

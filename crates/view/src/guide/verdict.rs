@@ -38,7 +38,8 @@ pub fn short_reason(code: Code, lang: Lang) -> &'static str {
         Code::NoMajority => "reason-no-majority",
         Code::NoLeader => "reason-no-leader",
         Code::RowsWithoutRegion => "reason-gap",
-        Code::RegionRefused | Code::RegionUnreported => "reason-unreported",
+        Code::RegionRefused => "reason-rejected",
+        Code::RegionUnreported => "reason-unreported",
         Code::WritesRefused | Code::DiskFull | Code::NoSpaceLeft => "reason-disk-full",
         Code::LowSpace => "reason-low-space",
         Code::GivenUpStoreRuns => "reason-given-up",
@@ -62,7 +63,9 @@ pub fn short_reason(code: Code, lang: Lang) -> &'static str {
         Code::StorePanic | Code::FatalError => "reason-crashed",
         Code::SchedulingHalted => "reason-halted",
         Code::LimitZero => "reason-limit-zero",
-        Code::EvictLeader => "reason-evicted",
+        Code::EvictLeader | Code::SlowStoreEvicted => "reason-evicted",
+        Code::WorkStuck => "reason-stuck",
+        Code::PdMembersDiffer => "reason-members-differ",
         // The other codes are notes, which never decide a verdict.
         _ => return diagnosis::words::code_name(code, lang),
     })
@@ -433,12 +436,7 @@ fn with_details(view: &ClusterView, finding: &FindingSummary) -> Option<LeadingF
         }
         Code::OfflineAtRisk | Code::StoreOffline => {
             let store = store?;
-            let is_stuck = view.pd.blocked_repairs.iter().any(|repair| {
-                repair.peer.store == store
-                    && repair.reason == BlockedReason::NoStoreToReplace
-                    && !repair.has_new_store
-            });
-            if is_stuck {
+            if is_offline_store_stuck(view, store) {
                 LeadingFinding::OfflineStuck(store)
             } else {
                 LeadingFinding::Offline(store)
@@ -454,6 +452,15 @@ fn with_details(view: &ClusterView, finding: &FindingSummary) -> Option<LeadingF
             LeadingFinding::FailingLookups { from: lookup.from, to: lookup.to }
         }
         _ => return None,
+    })
+}
+
+/// Whether PD has found no other store for a replica of an Offline `store`.
+pub(super) fn is_offline_store_stuck(view: &ClusterView, store: StoreId) -> bool {
+    view.pd.blocked_repairs.iter().any(|repair| {
+        repair.peer.store == store
+            && repair.reason == BlockedReason::NoStoreToReplace
+            && !repair.has_new_store
     })
 }
 

@@ -151,7 +151,9 @@ fn cache_state(owner: StoreId, cached: &ResolverTarget, view: &ClusterView) -> C
 /// A store's request for an address, with PD's answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShownLookup {
-    /// The column of the store that asks.
+    /// The store that asks.
+    pub from: StoreId,
+    /// Its column.
     pub column: usize,
     /// The store whose address is requested.
     pub target: StoreId,
@@ -215,7 +217,12 @@ impl ShownLookup {
             }
             Some(StatusInPd::Known(_) | StatusInPd::Unknown) | None => GetStoreError::NotFound,
         };
-        let error = last_error(view, failed.from, failed.to).unwrap_or(inferred_error);
+        // The last answer of a PD that has stopped since would look like a new one.
+        let error = if failed.state == LookupState::Retrying && !view.pd.is_serving {
+            GetStoreError::Unreachable
+        } else {
+            last_error(view, failed.from, failed.to).unwrap_or(inferred_error)
+        };
 
         let is_known = |store: &StoreView| store.pd_status != StatusInPd::Unknown;
         let is_answer_outdated =
@@ -223,6 +230,7 @@ impl ShownLookup {
 
         let final_state = final_state(failed, columns);
         Some(ShownLookup {
+            from: failed.from,
             column,
             target: failed.to,
             pd_column: pd_column(column, failed.to, columns, scene),
@@ -269,6 +277,7 @@ impl ShownLookup {
         }
 
         Some(ShownLookup {
+            from: store,
             column,
             target,
             pd_column: pd_column(column, target, columns, scene),

@@ -13,6 +13,7 @@ use super::columns::PanelColumns;
 use super::files::Caption;
 use super::groups::RegionGroup;
 use super::{PictureFocus, RaftDetail, RegionHealth, ReplicaLog, ReplicaState, region_health};
+use crate::guide::OutageCause;
 use crate::state::cluster_view::{
     CellRole, PeerCondition, RegionRow, SpaceState, StoreView, TableView,
 };
@@ -25,6 +26,8 @@ use crate::{ClusterView, EntityRef};
 pub struct TableBlock {
     /// The tables, each with its `db.name`.
     pub tables: Vec<(TableId, Rc<str>)>,
+    /// Whether the Regions outside all tables have their rows here.
+    pub has_other_data: bool,
     /// Whether its tables were dropped, or do not exist yet. The block only keeps their place.
     pub is_vacant: bool,
     /// Whether clients can write to all their Regions, including those without a row here.
@@ -159,6 +162,7 @@ impl RowSource<'_> {
 
         TableBlock {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
+            has_other_data: ids.contains(&None),
             is_vacant: !ids.contains(&None) && tables().next().is_none(),
             partial_tiflash_copies: only_table.and_then(|table| self.partial_tiflash_copies(table)),
             has_all_tiflash_copies: only_table
@@ -358,10 +362,15 @@ impl RowSource<'_> {
             // The Regions of a group look alike, so the first one's health applies to all.
             let Some(first) = regions.first() else { continue };
             hidden.regions += regions.len();
-            match region_health(first, &self.view.matrix) {
-                RegionHealth::Healthy => {}
-                RegionHealth::AtRisk => hidden.at_risk += regions.len(),
-                RegionHealth::Broken => hidden.broken += regions.len(),
+            let health = region_health(first, &self.view.matrix);
+            for row in regions {
+                // The large value also counts a Region whose majority waits for a snapshot.
+                if health == RegionHealth::Broken || OutageCause::from_row(row, self.view).is_some()
+                {
+                    hidden.broken += 1;
+                } else if health == RegionHealth::AtRisk {
+                    hidden.at_risk += 1;
+                }
             }
         }
         (hidden.regions > 0).then_some(hidden)

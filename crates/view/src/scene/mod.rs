@@ -21,11 +21,11 @@ use crate::why::event_subject;
 use crate::{ClusterView, EntityRef};
 pub use failed_service::FailedService;
 pub use faults::FAULT_LAYERS;
-pub(crate) use value::panel_grade;
 pub use value::{
     Amount, Grade, Measurement, contrast_measure, dead_learner_stores, differing_measure,
     diverging_measure,
 };
+pub(crate) use value::{is_unavailable, panel_grade, tiflash_tables};
 pub use value_subject::{SubjectName, ValueSubject};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
@@ -227,12 +227,6 @@ impl SceneOverrides {
     pub fn set_layer(&mut self, layer: Layer, is_on: bool) {
         self.shown = self.shown.with(layer, is_on);
         self.hidden = self.hidden.with(layer, !is_on);
-    }
-
-    /// Lets each scene decide again whether a layer is shown.
-    pub fn reset_layer(&mut self, layer: Layer) {
-        self.shown = self.shown.with(layer, false);
-        self.hidden = self.hidden.with(layer, false);
     }
 
     /// Returns the scene with the user's zoom level and layers.

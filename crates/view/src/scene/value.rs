@@ -432,7 +432,7 @@ fn measure_writes(view: &ClusterView, scene: &Scene) -> (Amount, Grade) {
 }
 
 /// Whether there is a reason why writes to a Region fail.
-pub(super) fn is_unavailable(row: &RegionRow, view: &ClusterView) -> bool {
+pub(crate) fn is_unavailable(row: &RegionRow, view: &ClusterView) -> bool {
     !view.can_write(row) || Outage::among(&[row], view).is_some()
 }
 
@@ -498,7 +498,8 @@ fn sum_failed_lookups(
 }
 
 /// Grades a store's status in PD. It is good if it matches reality: Up for a running store, and
-/// removed for a store without members.
+/// removed for a store without members. A stopped store is amber whether PD calls it Up, Offline or
+/// Down, or else the same failure would look worse in one release.
 fn store_status_grade(view: &ClusterView, store: StoreId) -> Grade {
     let matrix = &view.matrix;
     let has_members =
@@ -507,16 +508,13 @@ fn store_status_grade(view: &ClusterView, store: StoreId) -> Grade {
         StatusInPd::Unknown | StatusInPd::Known(StoreStatus::Tombstone) => {
             Grade::good_if(!has_members)
         }
-        StatusInPd::Known(StoreStatus::Up) => {
-            Grade::good_if(matrix.store(store).is_some_and(StoreView::is_up))
-        }
-        StatusInPd::Known(StoreStatus::Offline | StoreStatus::Disconnected) => Grade::AtRisk,
-        StatusInPd::Known(StoreStatus::Down) => Grade::Broken,
+        _ if matrix.store(store).is_some_and(StoreView::is_up) => Grade::Good,
+        StatusInPd::Known(_) => Grade::AtRisk,
     }
 }
 
 /// The tables of the scene that want a TiFlash replica.
-pub(super) fn tiflash_tables<'a>(
+pub(crate) fn tiflash_tables<'a>(
     view: &'a ClusterView,
     scene: &'a Scene,
 ) -> impl Iterator<Item = &'a TableView> {

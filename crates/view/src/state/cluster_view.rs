@@ -694,16 +694,19 @@ impl ReplicaMatrix {
     }
 
     /// The failed lookups that are still a fault: those that are being retried, and those that
-    /// blacklisted a store which is Up.
+    /// blacklisted a running member of the cluster.
     pub fn failing_lookups(&self) -> impl Iterator<Item = &FailedLookups> {
         self.failed_lookups.iter().filter(|lookup| match lookup.state {
             LookupState::Retrying => true,
-            LookupState::Blacklisted => self.store(lookup.to).is_some_and(StoreView::is_up),
+            // A restarted PD calls every store Disconnected for a moment, which ends no blacklist.
+            LookupState::Blacklisted => {
+                self.store(lookup.to).is_some_and(|store| !store.is_stopped() && !store.is_gone())
+            }
             LookupState::Ended => false,
         })
     }
 
-    /// The lookups after which a store has blacklisted another one that is Up.
+    /// The lookups after which a store has blacklisted a running member of the cluster.
     pub fn harmful_blacklistings(&self) -> impl Iterator<Item = &FailedLookups> {
         self.failing_lookups().filter(|lookup| lookup.state == LookupState::Blacklisted)
     }

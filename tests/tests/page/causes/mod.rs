@@ -93,6 +93,8 @@ impl Play {
             open_region,
             action: self.action_start().map(|index| LastAction::Issued(EventId(index as u64))),
             view_before_action: self.view_before_action.as_ref(),
+            shown_tables: &[],
+            symptom: None,
             allows_advice: true,
             has_met_goals: false,
         }

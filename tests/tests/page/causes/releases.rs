@@ -3,7 +3,8 @@
 
 use sim::StoreId;
 use sim::pd::steps::OpStep;
-use view::guide::{Advantage, HeadlineKind, Writes};
+use view::guide::{Advantage, HeadlineKind, Situation, Symptom, SymptomHistory, Writes};
+use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::{Amount, ContrastMeasure, FailedService, Grade, Measurement, Scene, ZoomLevel};
 
 use super::*;
@@ -41,6 +42,37 @@ impl Pair {
         let verdicts = self.views().map(Verdict::from_view);
         let clusters = [0, 1]
             .map(|index| self.plays[index].narrated(NAMES[index], &verdicts[index], open_region));
+        Narration::new(&clusters, Lang::En)
+    }
+
+    /// The scene of the story's last step.
+    fn last_scene(&self) -> Scene {
+        let scenario = self.plays[0].run.scenario();
+        let step = scenario.steps.iter().rfind(|step| !step.optional).expect("it has steps");
+        figure::staging::scene_for_step(scenario, step).expect("the last step has a look")
+    }
+
+    fn views_before_action(&self) -> [ClusterView; 2] {
+        self.plays
+            .each_ref()
+            .map(|play| play.view_before_action.as_ref().unwrap_or(&play.view).clone())
+    }
+
+    /// The narration in that scene, which also tells the incident's symptom.
+    fn narrate_with_symptom(&self) -> Narration {
+        let scene = self.last_scene();
+        let history = SymptomHistory {
+            at_story_end: &self.at_end,
+            before_action: &self.views_before_action(),
+            now: &self.views().map(Clone::clone),
+        };
+        let symptoms = Symptom::for_each_cluster(&scene, history);
+        let verdicts = self.views().map(Verdict::from_view);
+        let clusters = [0, 1].map(|index| NarratedCluster {
+            symptom: symptoms[index].as_ref(),
+            shown_tables: scene.tables(),
+            ..self.plays[index].narrated(NAMES[index], &verdicts[index], scene.region())
+        });
         Narration::new(&clusters, Lang::En)
     }
 
@@ -86,7 +118,7 @@ fn one_failure_with_two_outcomes_has_a_clause_for_each_release() {
 
     // Without new writes, the log is no longer compacted, and the next snapshot arrives.
     pair.enter("wait 1s", 30);
-    assert!(pair.narrate(Some(region)).is_shared());
+    assert!(pair.narrate(Some(region)).is_shared);
 }
 
 #[test]
@@ -168,8 +200,70 @@ fn a_new_store_that_gets_nothing_is_told_as_empty() {
     assert!(narration.stages.iter().all(|stage| stage.changed_stores.is_empty()));
 }
 
+#[test]
+fn a_stopped_store_does_not_look_worse_in_the_fixed_release() {
+    let mut pair = Pair::at_end_of("pd-10350");
+
+    pair.enter("stop store 4", 1);
+
+    let grades = pair.values(ContrastMeasure::State, None).into_iter().map(|value| value.grade);
+    assert_eq!(grades.collect::<Vec<_>>(), [Grade::AtRisk; 2]);
+}
+
+#[test]
+fn a_restart_of_pd_harms_both_releases_and_hides_no_blacklist() {
+    let mut pair = Pair::at_end_of("tikv-19980");
+    let count = pair.at_end[0].matrix.harmful_blacklistings().count();
+    assert!(count > 0);
+
+    pair.enter("stop pd", 30);
+    let sentence = pair.narrate_with_symptom().sentence;
+    assert!(sentence.starts_with("Writes and most reads need a timestamp"), "{sentence}");
+
+    pair.enter("start pd", 0);
+    for _ in 0..20 {
+        pair.enter("wait 1s", 0);
+        assert_eq!(pair.views()[0].matrix.harmful_blacklistings().count(), count);
+    }
+}
+
+#[test]
+fn hidden_regions_that_the_large_value_counts_are_called_broken() {
+    let mut pair = Pair::at_end_of("tikv-18872");
+    let scene = pair.last_scene();
+    let mut has_met_missing_snapshot = false;
+
+    pair.enter("cut 2 1,3", 0);
+    for _ in 0..30 {
+        pair.enter("wait 1s", 0);
+        let view = &pair.plays[0].view;
+        let detail = RaftDetail::from_cluster(pair.plays[0].cluster(), view, &scene);
+        let input = PanelInput { cluster: 0, view, detail: &detail, heading: None };
+        let picture = compose(&[input], &scene, &PictureFocus::default(), Size::new(1_345, 579));
+
+        let mut failing =
+            view.matrix.rows.iter().filter(|row| {
+                !scene.is_about(row) && Situation::new(view, Some(row)).outage.is_some()
+            });
+        let hidden = picture.panels[0].hidden_regions.expect("one Region is enlarged");
+        assert_eq!(hidden.broken, failing.clone().count());
+        has_met_missing_snapshot |= failing.any(|row| view.matrix.accepts_writes(row));
+    }
+    assert!(has_met_missing_snapshot);
+}
+
+#[test]
+fn a_release_without_a_tiflash_replica_is_not_better_off_when_tiflash_stops() {
+    let mut pair = Pair::at_end_of("pd-10924");
+
+    pair.enter("stop store 502", 2);
+
+    assert_eq!(pair.narrate_with_symptom().headline, "TiFlash 502 stopped.");
+}
+
 mod random {
     use sim::prng::Prng;
+    use view::guide::{Progress, Trend, short_reason};
 
     use super::super::random::{WAITS_MS, random_action};
     use super::*;
@@ -208,12 +302,13 @@ mod random {
         };
 
         match &narration.kind {
-            HeadlineKind::Stage(alike) if alike.len() == 2 => {
+            _ if narration.is_shared => {
                 let is_true = alone.iter().all(|own| own.headline == narration.headline);
                 require(is_true, "an unnamed headline is true of only one release")?;
             }
-            HeadlineKind::Stage(alike) => {
-                require(narration.headline.contains(NAMES[alike[0]]), "the release is not named")?;
+            HeadlineKind::Uncompared => {
+                let name = NAMES[narration.cluster_index];
+                require(narration.headline.contains(name), "the release is not named")?;
             }
             HeadlineKind::BetterOff(advantage, better) => {
                 let (better, worse) = (better[0], 1 - better[0]);
@@ -229,6 +324,10 @@ mod random {
             HeadlineKind::WritesFail => {
                 let fails = |own: &Narration| own.stages[0].writes != Writes::Work;
                 require(alone.iter().all(fails), "writes work in one release")?;
+            }
+            HeadlineKind::Alike => {
+                let [bug, fix] = alone.each_ref().map(|own| own.stages[0].progress);
+                require(bug == fix, "the releases have come differently far")?;
             }
             HeadlineKind::Action | HeadlineKind::Repaired(_) => {}
         }
@@ -246,7 +345,109 @@ mod random {
             let has_work = |store: &StoreId| has_work_on(play.cluster(), &play.view, *store);
             require(stage.changed_stores.iter().all(has_work), "PD has no such work")?;
         }
+        check_named_facts(pair, &narration, shown)?;
         Ok(narration.kind.clone())
+    }
+
+    /// The words under the name of the release at `index`. Empty if it has none.
+    fn words_of(narration: &Narration, index: usize) -> &str {
+        let label = |index: usize| format!("{}: ", NAMES[index]);
+        let (_, words) = narration.sentence.split_once(&label(index)).unwrap_or_default();
+        words.split(&label(1 - index)).next().unwrap_or_default().trim()
+    }
+
+    /// Checks that what stands under one release's name is not also true of the other: neither by
+    /// that one's state, nor by what the narrator says about it alone.
+    fn check_named_facts(
+        pair: &Pair,
+        narration: &Narration,
+        shown: Option<RegionId>,
+    ) -> Result<(), String> {
+        for (index, other) in pair.plays.iter().rev().enumerate() {
+            let words = words_of(narration, index);
+            let alone = other.narrate(shown);
+            let stage = &alone.stages[0];
+
+            let mut facts = Vec::new();
+            for fault in &other.view.findings.faults {
+                let is_shared = pair.plays[index].view.findings.get(fault.code).is_some();
+                if is_shared {
+                    facts.push(format!("degraded ({})", short_reason(fault.code, Lang::En)));
+                }
+            }
+            if stage.can_query == Some(false) {
+                facts.push("but analytics fail".to_owned());
+            }
+            if let Some(voters) = stage.voters {
+                facts.push(format!(
+                    "Writes go on, with {} of {} voters",
+                    voters.working, voters.total
+                ));
+            }
+
+            let is_said_of_other =
+                !words.is_empty() && (alone.headline == words || alone.sentence.starts_with(words));
+            if is_said_of_other || facts.iter().any(|fact| words.contains(fact)) {
+                return Err(format!("“{words}” is true of both in “{}”", narration.sentence));
+            }
+        }
+        Ok(())
+    }
+
+    /// Holds the words on the incident's symptom against the large value. Returns what they say.
+    fn check_symptom(pair: &Pair) -> Result<Option<Trend>, String> {
+        let scene = pair.last_scene();
+        let narration = pair.narrate_with_symptom();
+        check_named_facts(pair, &narration, scene.region())?;
+        let measure = scene.measure.expect("an incident has a large value");
+        let earlier_views = pair.views_before_action();
+        let [before, now] = [earlier_views.each_ref(), pair.views()]
+            .map(|views| Measurement::for_each_cluster(measure, &views, &scene)[0]);
+        let is_replaced =
+            FailedService::find(&pair.at_end.each_ref(), &pair.views(), &scene, None).is_some();
+
+        let answers =
+            [("is gone", Trend::Gone), ("is smaller", Trend::Smaller), ("remains", Trend::Stays)];
+        let told = answers.into_iter().find_map(|(words, trend)| {
+            words_of(&narration, 0).starts_with(&format!("The problem {words}")).then_some(trend)
+        });
+        // A count of lookups never falls, and is gray once it has stopped growing.
+        let is_total = matches!(measure, ContrastMeasure::Lookups | ContrastMeasure::LogLines);
+        let agrees = match (told, before.amount, now.amount) {
+            (Some(_), ..) if is_replaced => false,
+            (Some(Trend::Gone), ..) if is_total => now.grade == Grade::Neutral,
+            (Some(Trend::Gone), _, Amount::Health(_)) => {
+                now.reason != Some(sim::health::Code::SnapshotCanceled)
+            }
+            (Some(Trend::Gone), ..) => now.grade == Grade::Good,
+            (Some(_), ..) if is_total => now.grade >= Grade::AtRisk,
+            (Some(Trend::Smaller), Amount::Count(old), Amount::Count(new)) => {
+                (1..old).contains(&new)
+            }
+            (Some(Trend::Smaller), Amount::Percent(old), Amount::Percent(new)) => new > old,
+            (Some(_), ..) => now.grade != Grade::Good,
+            // An outcome beside the incident's own red value needs an answer.
+            (None, ..) => {
+                let stage = &narration.stages[0];
+                let is_settled = stage.progress != Progress::UnderWay
+                    && matches!(stage.writes, Writes::Work | Writes::Fail(_));
+                let has_acted = pair.plays[0].action_start().is_some();
+                let asks_for_other_store = is_total
+                    && pair.views()[0].matrix.failing_lookups().any(|lookup| {
+                        pair.at_end[0].matrix.failing_lookups().all(|old| old.to != lookup.to)
+                    });
+                asks_for_other_store
+                    || !has_acted
+                    || !is_settled
+                    || is_replaced
+                    || now.grade != Grade::Broken
+            }
+        };
+        if agrees {
+            Ok(told)
+        } else {
+            Err(format!("“{}” stands above {now:?}", narration.sentence))
+        }
     }
 
     fn check_values(pair: &Pair, shown: Option<RegionId>) -> Result<(), String> {
@@ -270,8 +471,12 @@ mod random {
         Ok(())
     }
 
-    /// Plays one seed, and collects the kinds of headline.
-    fn play(seed: u64, kinds: &mut Vec<HeadlineKind>) -> Result<(), String> {
+    /// Plays one seed, and collects the kinds of headline and the answers on the symptom.
+    fn play(
+        seed: u64,
+        kinds: &mut Vec<HeadlineKind>,
+        trends: &mut Vec<Trend>,
+    ) -> Result<(), String> {
         let random = &mut Prng::new(seed);
         let incidents: Vec<_> = library::incident_ids().collect();
         let id = incidents[seed as usize % incidents.len()];
@@ -288,13 +493,14 @@ mod random {
                 for play in &mut pair.plays {
                     play.wait(wait_ms);
                 }
+                let with_lines = |fault| format!("{fault} after {}", lines.join("; "));
+                trends.extend(check_symptom(&pair).map_err(with_lines)?);
                 let region = random.one_of(&pair.plays[0].view.matrix.rows).region;
                 let is_in_both = pair.plays[1].view.matrix.row(region).is_some();
                 for shown in [None, is_in_both.then_some(region)] {
                     let kind =
                         check_values(&pair, shown).and_then(|()| check_narration(&pair, shown));
-                    kinds
-                        .push(kind.map_err(|fault| format!("{fault} after {}", lines.join("; ")))?);
+                    kinds.push(kind.map_err(with_lines)?);
                 }
             }
         }
@@ -306,17 +512,21 @@ mod random {
         const SEEDS: u64 = 32;
         let seeds = seeds::range(SEEDS);
         let mut kinds = Vec::new();
+        let mut trends = Vec::new();
         let mut failures = Vec::new();
         for seed in seeds.clone() {
-            if let Err(fault) = play(seed, &mut kinds) {
+            if let Err(fault) = play(seed, &mut kinds, &mut trends) {
                 failures.push(format!("seed {seed}: {fault}"));
             }
         }
         assert!(failures.is_empty(), "{}", failures.join("\n"));
 
         if seeds::include_all(&seeds, SEEDS) {
+            for trend in [Trend::Gone, Trend::Smaller, Trend::Stays] {
+                assert!(trends.contains(&trend), "no play has met {trend:?}");
+            }
             for kind in [
-                HeadlineKind::Stage(vec![0, 1]),
+                HeadlineKind::Alike,
                 HeadlineKind::BetterOff(Advantage::Writes, vec![1]),
                 HeadlineKind::BetterOff(Advantage::Queries, vec![1]),
                 HeadlineKind::Action,

@@ -137,6 +137,8 @@ impl Session {
             release: "it",
             open_region: None,
             action: None,
+            shown_tables: &[],
+            symptom: None,
             allows_advice: true,
             has_met_goals: false,
             view_before_action: None,

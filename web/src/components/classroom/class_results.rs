@@ -26,8 +26,9 @@ pub(super) fn checking_bar(table: &ResultsTable) -> Html {
 
 /// The table's result in one sentence. Unchecked answers count as neither solved nor unsolved.
 fn summary(table: &ResultsTable, lang: Lang) -> String {
-    let count = |result| table.answers().filter(|row| row.result == result).count();
-    let done = table.answers().count();
+    let answers = class::counted_answers(table.answers());
+    let count = |result| answers.iter().filter(|row| row.result == result).count();
+    let done = answers.len();
     let unchecked = count(Assessment::NotChecked);
     let solved = count(Assessment::Solved);
     let all = done - unchecked;

@@ -43,15 +43,15 @@ pub(super) fn debrief(
                     <pre>{ lines.join("\n") }</pre>
                 </>
             }) }
-            { hand_in_controls(model, send) }
-            if can_link_to_site(model) {
-                <div class="in-sight">
+            <div class="in-sight after-debrief">
+                { hand_in_controls(model, send) }
+                if can_link_to_site(model) {
                     <a class="go-on"
                         href={key.next(model.choices.classroom.stored.drill_seed).to_query()}>
                         { lang.text("oncall-next") }
                     </a>
-                </div>
-            }
+                }
+            </div>
         </>
     }
 }

@@ -163,9 +163,11 @@ fn prediction_result(
 ) -> Html {
     let lang = model.choices.lang;
     let line = |is_right: bool, key: &'static str, choice: usize| {
+        // A new tab does not know the prediction, and a tick would suggest that it was right.
+        let is_judged = predicted.is_some();
         html! {
-            <p class={classes!("answered", is_right.then_some("met"))}>
-                <b aria-hidden="true">{ if is_right { "✓" } else { "✗" } }</b>
+            <p class={classes!(is_judged.then_some("answered"), is_right.then_some("met"))}>
+                if is_judged { <b aria-hidden="true">{ if is_right { "✓" } else { "✗" } }</b> }
                 <strong>{ lang.text(key) }</strong>{ " " }
                 { with_inline_code(prediction.choices[choice].text.get(lang)) }
             </p>

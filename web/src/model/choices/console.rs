@@ -4,6 +4,7 @@
 
 mod entry;
 mod completions;
+mod transcript;
 
 use std::rc::Rc;
 
@@ -23,6 +24,7 @@ use crate::model::runs::advice::RequestSearch;
 pub(crate) use completions::{CompletionList, completion_names};
 use entry::merge_and_name;
 pub(crate) use entry::{ConsoleEntry, EntryKind, answer_entries};
+pub(crate) use transcript::ConsoleTranscript;
 
 /// The number of typed lines that are remembered from visit to visit.
 const MAX_STORED_LINES: usize = 100;

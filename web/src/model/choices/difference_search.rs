@@ -61,7 +61,10 @@ pub(crate) enum TryResult {
 pub(crate) struct DifferenceSearch {
     /// The scenario whose cluster is searched.
     pub(crate) scenario: Scenario,
+    /// The releases from left to right, whichever of them a finding harms.
     pub(crate) releases: [Release; 2],
+    /// Whether the search was started from the last slide of a story.
+    pub(crate) follows_story: bool,
     pub(crate) seed: u64,
     pub(crate) phase: SearchPhase,
     pub(crate) tries: Vec<TryResult>,
@@ -78,6 +81,12 @@ pub(crate) struct DifferenceSearch {
 }
 
 impl DifferenceSearch {
+    /// Whether a finding has to be told apart from the story before it. Only an incident of the
+    /// library can be recognized in a finding.
+    pub(crate) fn is_other_case(&self, found: &FoundDifference) -> bool {
+        self.follows_story && found.incident.as_ref() != Some(&self.scenario.id)
+    }
+
     /// Shows the queued reports. At one that needs time to be read, stops and returns the timer
     /// that ends the pause. Once the search has ended, moves the focus to the next button.
     pub(crate) fn show_queued_reports(&mut self) -> Vec<Effect> {

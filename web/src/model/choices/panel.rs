@@ -89,6 +89,11 @@ impl PanelChoices {
         self.why_opener = None;
     }
 
+    pub(crate) fn chosen_inspector(&self) -> Option<Tab> {
+        let PanelTab::Inspector(tab) = self.chosen else { return None };
+        Some(tab)
+    }
+
     pub(crate) fn open_why(&mut self, opener: String) {
         self.why_opener = Some(opener);
     }

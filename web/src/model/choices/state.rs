@@ -77,7 +77,13 @@ impl<'a> State<'a> {
         let mut actions = session.actions().list.iter();
         let has_acted =
             actions.any(|action| action.step.is_none() && action.at <= self.runs.shown_at());
-        has_acted || session.releases()[0] != Some(session.scenario.releases[0])
+
+        // A search's finding is played with the releases on the sides that they had before.
+        let releases = session.releases();
+        let [first, second] = session.scenario.releases.comparison_pair().map(Some);
+        let is_only_swapped = releases[..] == [second, first]
+            && session.scenario.id.starts_with(scenario::FINDING_ID_PREFIX);
+        has_acted || (releases[0] != first && !is_only_swapped)
     }
 
     /// The commands of the last action. Of a lesson's step, only the learner's own command counts.

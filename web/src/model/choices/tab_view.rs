@@ -1,5 +1,6 @@
 //! What a tab remembers across a reload, apart from its run: the shown moment, whether the clock
-//! stands, an open debrief, and the help that was taken in each exercise.
+//! stands, an open debrief or inspector, the learner's place and predictions in a lesson, the
+//! console's recent entries, and the help that was taken in each exercise.
 //!
 //! `sessionStorage` has it as one line for each fact. A line that cannot be read is skipped.
 //!
@@ -8,14 +9,24 @@
 //! look at 19000
 //! paused
 //! debrief at 412000 after 3
+//! inspector story
+//! read before 3
+//! predicted 3 1
+//! drawer console
+//! console done
+//! console line stop store 5
 //! help drill-partition 5 2 true
 //! ```
 
 use std::fmt;
 
 use sim::Millis;
+use view::inspect::Tab;
 
 use super::classroom::drill::DrillEnd;
+use super::classroom::lesson::{LessonPlace, LessonState};
+use super::console::ConsoleTranscript;
+use super::drawer::DrawerTab;
 use super::state::State;
 use crate::model::runs::session::Session;
 use crate::model::runs::storage::StorageArea;
@@ -24,7 +35,7 @@ const TAB_VIEW_KEY: &str = "regionscope.tab-view.1";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct TabView {
-    /// Identifies the run that `cursor`, `is_paused` and `debrief` belong to: see [`run_label`].
+    /// Identifies the run that all fields but `help` belong to: see [`run_label`].
     run: String,
     /// The shown moment; `None` for the newest.
     pub(crate) cursor: Option<Millis>,
@@ -32,6 +43,11 @@ pub(crate) struct TabView {
     pub(crate) debrief: Option<DrillEnd>,
     /// Whether the tab showed a lesson of the course.
     pub(crate) is_lesson: bool,
+    pub(crate) lesson_place: LessonPlace,
+    pub(crate) inspector: Option<Tab>,
+    /// Whether the drawer was open on the console.
+    pub(crate) shows_console: bool,
+    pub(crate) console: ConsoleTranscript,
     /// A line for each exercise of this tab: see `ExerciseState::serialize_help`.
     help: String,
 }
@@ -48,6 +64,13 @@ impl TabView {
             is_paused: !runs.playback.clock.is_playing(),
             debrief: choices.classroom.drill().and_then(|drill| drill.end),
             is_lesson: choices.classroom.lesson().is_some(),
+            lesson_place: choices.classroom.lesson().map(LessonState::place).unwrap_or_default(),
+            inspector: choices.panel.chosen_inspector(),
+            shows_console: choices.drawer.tab == Some(DrawerTab::Console),
+            console: ConsoleTranscript {
+                entries: choices.console.entries.clone(),
+                lang: choices.lang,
+            },
             help: choices.classroom.stored.help.clone(),
         })
     }
@@ -88,6 +111,15 @@ impl TabView {
                 self.debrief = Some(DrillEnd { at, input_count: inputs.parse().ok()? });
             }
             ["lesson"] => self.is_lesson = true,
+            ["read", "before", step] => self.lesson_place.first_unread = Some(step.parse().ok()?),
+            ["predicted", step, choice] => {
+                self.lesson_place.predictions.push((step.parse().ok()?, choice.parse().ok()?));
+            }
+            ["inspector", tag] => {
+                self.inspector = Tab::ALL.iter().copied().find(|tab| tab.tag() == tag)
+            }
+            ["drawer", "console"] => self.shows_console = true,
+            ["console", ..] => self.console.read_line(&words[1..].join(" ")),
             ["help", ..] => self.help += &(words[1..].join(" ") + "\n"),
             _ => return None,
         }
@@ -109,6 +141,22 @@ impl fmt::Display for TabView {
         }
         if self.is_lesson {
             writeln!(f, "lesson")?;
+        }
+        if let Some(step) = self.lesson_place.first_unread {
+            writeln!(f, "read before {step}")?;
+        }
+        for (step, choice) in &self.lesson_place.predictions {
+            writeln!(f, "predicted {step} {choice}")?;
+        }
+
+        if let Some(tab) = self.inspector {
+            writeln!(f, "inspector {}", tab.tag())?;
+        }
+        if self.shows_console {
+            writeln!(f, "drawer console")?;
+        }
+        for line in self.console.to_lines() {
+            writeln!(f, "console {line}")?;
         }
         self.help.lines().try_for_each(|line| writeln!(f, "help {line}"))
     }

@@ -76,6 +76,12 @@ impl ViewChoices {
         self.overrides.zoom = None;
     }
 
+    /// Drops the visitor's zoom level and layers, and hides the Regions that were unfolded.
+    pub(crate) fn reset_view(&mut self) {
+        self.overrides = SceneOverrides::default();
+        self.shows_all_regions = false;
+    }
+
     /// Shows or hides the Regions that the picture of the whole cluster leaves out. Does nothing in
     /// any other scene.
     pub(crate) fn toggle_all_regions(&mut self, scene: &Scene) {
@@ -84,14 +90,17 @@ impl ViewChoices {
         }
     }
 
-    /// Lets a lesson's new stage decide between the picture and the monitoring, since its text
-    /// speaks of one of them. The task begins with what the last step showed.
-    pub(crate) fn follow_monitoring(&mut self, stage: LessonStage, scenario: &Scenario) {
+    /// Drops the learner's view when a lesson's next step or its task begins, because the text
+    /// describes the author's picture. The task shows the monitoring if the last step did.
+    pub(crate) fn follow_lesson(&mut self, stage: LessonStage, scenario: &Scenario) {
         let last_scene = lesson_steps(scenario).rev().find_map(|(_, step)| step.scenes.first());
         let was_shown = last_scene.is_some_and(|scene| scene.added_layers.has(Layer::Monitoring));
         match stage {
-            LessonStage::Task => self.overrides.set_layer(Layer::Monitoring, was_shown),
-            LessonStage::Before(_) => self.overrides.reset_layer(Layer::Monitoring),
+            LessonStage::Before(_) => self.reset_view(),
+            LessonStage::Task => {
+                self.reset_view();
+                self.overrides.set_layer(Layer::Monitoring, was_shown);
+            }
             LessonStage::Loading
             | LessonStage::Playing(_)
             | LessonStage::After(_)

@@ -88,6 +88,7 @@ pub(crate) enum Effect {
     CloseDialog(&'static str),
     /// Close the sheet, and restore the focus.
     CloseSheet,
+    CloseDropdowns,
 }
 
 /// The result of handling a message.

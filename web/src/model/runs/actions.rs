@@ -9,6 +9,8 @@ pub(crate) struct PastAction {
     pub(crate) at: Millis,
     /// Its commands, as they are typed.
     pub(crate) lines: Vec<String>,
+    /// Its commands and waits. Empty for a step.
+    pub(crate) requests: Vec<Request>,
     /// For each cluster, the event of the action's first command, if it has carried one out. Empty
     /// for a step.
     pub(crate) first_events: Vec<Option<EventId>>,
@@ -90,6 +92,7 @@ fn step_action(run: &Run, step: usize, requests: &[IssuedRequest]) -> Option<Pas
         lines: succeeded(requests)
             .map(|issued| scenario.with_cluster_name(&issued.request))
             .collect(),
+        requests: Vec::new(),
         first_events: Vec::new(),
         step: Some(step),
     })
@@ -112,7 +115,8 @@ fn visitor_action(
     let scenario = run.scenario();
     let lines =
         succeeded(requests).map(|issued| scenario.with_cluster_name(&issued.request)).collect();
-    Some(PastAction { at, lines, first_events, step: None })
+    let requests = requests.iter().map(|issued| issued.request.clone()).collect();
+    Some(PastAction { at, lines, requests, first_events, step: None })
 }
 
 /// The event of the first command among `requests` that a cluster has carried out.

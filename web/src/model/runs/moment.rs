@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use scenario::{ConsoleOutcome, Request, Run, SavedRun};
 use sim::{Event, Millis, StoreId};
-use view::guide::Verdict;
+use view::guide::{Setback, Verdict, has_same_faults};
 use view::state::cluster_view::ClusterView;
+use view::state::timeline::Frame;
 use view::why::Question;
 
 use super::Runs;
@@ -99,8 +100,38 @@ impl Runs {
         playback::recorded_moment(&self.current, self.shown_at(), unit, direction)
     }
 
+    /// The clusters just before an action.
+    pub(crate) fn frame_before(&self, action: &PastAction) -> Option<&Frame> {
+        Some(self.on_screen().timeline().frame_at(Millis(action.at.0.checked_sub(1)?))?)
+    }
+
+    /// The visitor's latest requests that have not helped these `clusters`. Each
+    /// `cluster_index` is relative to the start of that range.
+    pub(crate) fn setbacks(&self, clusters: Range<usize>) -> Vec<Setback<'_>> {
+        let mut setbacks: Vec<_> =
+            self.refused_requests().into_iter().map(Setback::Refused).collect();
+        for (cluster_index, cluster) in clusters.enumerate() {
+            // Include each action since the faults last changed. Otherwise the filled button
+            // could alternate between two useless repairs.
+            let actions = self.on_screen().actions().list.iter().rev();
+            for action in actions.skip_while(|action| action.at > self.shown_at()) {
+                let is_unchanged = self.frame_before(action).is_some_and(|before| {
+                    has_same_faults(&before.clusters[cluster], self.cluster_view(cluster))
+                });
+                if action.step.is_some() || !is_unchanged {
+                    break;
+                }
+                if action.first_events[cluster].is_some() {
+                    let requests = action.requests.iter().collect();
+                    setbacks.push(Setback::Ineffective { cluster_index, requests });
+                }
+            }
+        }
+        setbacks
+    }
+
     /// The commands that the clusters have refused since the last one that was carried out.
-    pub(crate) fn refused_requests(&self) -> Vec<&Request> {
+    fn refused_requests(&self) -> Vec<&Request> {
         let newest_first = self.on_screen().run().issued().iter().rev();
         let commands = newest_first.filter(|issued| {
             issued.at <= self.shown_at() && matches!(issued.request, Request::Command(_))

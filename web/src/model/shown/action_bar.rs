@@ -99,10 +99,10 @@ fn suggestion(
     let suggestion = Suggestion::new(
         &views,
         &clusters,
-        cures.get(targeted).unwrap_or_default(),
+        cures.get(targeted.clone()).unwrap_or_default(),
         choices.allowed_actions,
         inputs.is_busy || views.iter().any(|view| view.is_recovering()),
-        &runs.refused_requests(),
+        &runs.setbacks(targeted),
         choices.lang,
     )
     .or_experiment(&views, || experiments(state, focus, focus.panels[0]));

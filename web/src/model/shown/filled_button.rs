@@ -2,9 +2,12 @@
 //! the suggested action.
 
 use figure::action_bar::SuggestedButton;
-use view::guide::Suggestion;
+use scenario::ClusterTarget;
+use text::text;
+use view::guide::{QuickAction, Suggestion};
 
 use super::Shown;
+use super::narration::release_name;
 use crate::model::choices::screen::LayoutMode;
 use crate::model::choices::state::State;
 
@@ -60,7 +63,7 @@ impl Shown {
                 lang.text("tour-to-ending").to_owned()
             }
             (Some(TourNext::Ending), _) => lang.text("tour-to-causes").to_owned(),
-            (None, Some(Suggestion::Do(action))) => action.label.clone(),
+            (None, Some(Suggestion::Do(action))) => action_label(action, state),
             (None, Some(Suggestion::Watch)) => lang.text("bar-watch").to_owned(),
             (None, Some(Suggestion::StartOver)) => lang.text("bar-start-over").to_owned(),
             (None, None) => return None,
@@ -83,4 +86,18 @@ impl Shown {
             state.choices.tour.continuation(part).map_or(TourNext::Ending, TourNext::Part)
         })
     }
+}
+
+/// The label of a suggested action, with the name of its release if it goes to only one of several.
+fn action_label(action: &QuickAction, state: State<'_>) -> String {
+    let cluster = match (action.only_cluster, state.target_clusters()) {
+        (Some(cluster), _) | (None, ClusterTarget::One(cluster))
+            if state.runs.frame.clusters.len() > 1 =>
+        {
+            cluster
+        }
+        _ => return action.label.clone(),
+    };
+    let release = release_name(state, cluster);
+    text!(state.choices.lang, "choice-in-release", action = action.label, release)
 }

@@ -10,13 +10,14 @@ use std::ops::Range;
 
 use figure::staging;
 use scenario::ConsoleOutcome;
-use sim::{Millis, RegionId, Release};
+use sim::{RegionId, Release};
 use text::text;
 use view::Lang;
 use view::guide::{
-    Awaited, LastAction, Mechanism, NarratedCluster, Narration, Situation, TroubleElsewhere,
-    WaitReason, zone_or_store_names,
+    Awaited, LastAction, Mechanism, NarratedCluster, Narration, Situation, Symptom, SymptomHistory,
+    TroubleElsewhere, WaitReason, zone_or_store_names,
 };
+use view::state::cluster_view::TiupState;
 
 use super::focus::{Focus, SceneStep};
 use super::inputs::FocusInputs;
@@ -137,9 +138,10 @@ impl Narrator<'_> {
         let asked = question.map(|question| WhyQuestion { cluster, question });
         let may_point_away = self.focus.landmark.is_none() && !is_course;
         let elsewhere = if may_point_away { narration.elsewhere.clone() } else { None };
-        // One link is enough, and trouble matters more.
+        // One link is enough, and trouble matters more. After a symptom, a link to the headline's
+        // subject would seem to lead to that symptom.
         let mut subject_link = None;
-        if may_point_away && elsewhere.is_none() {
+        if may_point_away && elsewhere.is_none() && !narration.tells_symptom {
             subject_link =
                 asked.and_then(|asked| self.focus.link_to_subject(asked, self.state.runs));
         }
@@ -165,7 +167,7 @@ impl Narrator<'_> {
             altered_step_note: self.altered_step_note(),
             why: asked.map(|asked| NarratorWhy { asked, mechanism }),
             why_heading,
-            is_shared: narration.is_shared(),
+            is_shared: narration.is_shared,
             is_under_way: narration.is_under_way,
         }
     }
@@ -265,10 +267,12 @@ impl Narrator<'_> {
     fn narration(&self) -> (usize, Narration) {
         let shown_clusters = &self.focus.panels;
         let names: Vec<String> =
-            shown_clusters.iter().map(|cluster| self.release_name(*cluster)).collect();
+            shown_clusters.iter().map(|cluster| release_name(self.state, *cluster)).collect();
+        let symptoms = self.symptoms().unwrap_or_default();
         let mut narrated = Vec::new();
         for (&cluster, name) in shown_clusters.iter().zip(&names) {
-            narrated.push(self.narrated_cluster(cluster, name));
+            let symptom = symptoms.get(cluster).and_then(Option::as_ref);
+            narrated.push(NarratedCluster { symptom, ..self.narrated_cluster(cluster, name) });
         }
 
         // The narration numbers only the shown clusters, so its index has to be mapped back.
@@ -276,13 +280,32 @@ impl Narrator<'_> {
         (shown_clusters[narration.cluster_index], narration)
     }
 
-    /// What a sentence calls a cluster. The name "proposed" alone could not be its subject.
-    fn release_name(&self, cluster: usize) -> String {
-        let releases = self.state.runs.on_screen().releases();
-        if releases[cluster] != Some(Release::Proposed) {
-            return self.state.cluster_name(cluster);
+    /// The incident's symptom in each cluster. `None` unless the visitor has acted at the end of a
+    /// story. In a task, the reason why a symptom stays would give the answer away.
+    fn symptoms(&self) -> Option<Vec<Option<Symptom>>> {
+        let runs = self.state.runs;
+        let (step, at_story_end) = runs.step_before_actions()?;
+        let scenario = runs.on_screen().run().scenario();
+        let has_ended = scenario.steps[step + 1..].iter().all(|later| later.optional);
+        if !has_ended || runs.is_tour_scenario() || !self.allows_advice() {
+            return None;
         }
-        text!(self.state.choices.lang, "compared-proposed") + &cluster_suffix(&releases, cluster)
+        // Without an author's measure, the large value changes with the visitor's actions.
+        let measure = staging::scene_for_step(scenario, &scenario.steps[step])?.measure?;
+        if self.focus.scene.measure != Some(measure) {
+            return None;
+        }
+
+        let history = SymptomHistory {
+            at_story_end: &at_story_end.clusters,
+            before_action: &runs.frame_before(runs.last_action()?)?.clusters,
+            now: &runs.frame.clusters,
+        };
+        Some(Symptom::for_each_cluster(&self.focus.scene, history))
+    }
+
+    fn allows_advice(&self) -> bool {
+        !self.state.activity().is_course() && !self.state.is_in_exercise()
     }
 
     /// Whether the headline about `cluster`, and the mechanism behind it, also hold for `other`.
@@ -300,18 +323,18 @@ impl Narrator<'_> {
     fn narrated_cluster<'a>(&'a self, cluster: usize, release: &'a str) -> NarratedCluster<'a> {
         let session = self.state.runs.on_screen();
         let frame_before_action =
-            self.state.runs.last_action().and_then(|action| {
-                session.timeline().frame_at(Millis(action.at.0.checked_sub(1)?))
-            });
+            self.state.runs.last_action().and_then(|action| self.state.runs.frame_before(action));
         NarratedCluster {
             view: self.state.runs.cluster_view(cluster),
             verdict: self.state.runs.verdict(cluster),
             events: session.events(cluster),
             release,
             open_region: self.focus.chosen_region,
+            shown_tables: self.focus.scene.tables(),
             action: self.narrated_action(cluster),
             view_before_action: frame_before_action.map(|frame| &frame.clusters[cluster]),
-            allows_advice: !self.state.activity().is_course() && !self.state.is_in_exercise(),
+            allows_advice: self.allows_advice(),
+            symptom: None,
             has_met_goals: cluster == 0 && self.has_action_repaired_incident(),
         }
     }
@@ -343,8 +366,12 @@ impl Narrator<'_> {
     /// step of the scenario has come since.
     fn narrated_action(&self, cluster: usize) -> Option<LastAction> {
         let is_course = self.state.activity().is_course();
+        // A recovery that follows an upgrade waits for TiUP, and not for PD.
+        let is_tiup_running =
+            self.state.runs.frame.clusters.iter().any(|view| view.tiup == TiupState::Running);
         if self.state.runs.is_live()
             && self.state.choices.action.is_recovery_pending()
+            && !is_tiup_running
             && !is_course
         {
             return Some(LastAction::PendingRecovery);
@@ -362,4 +389,13 @@ impl Narrator<'_> {
         // An episode says what is in the way of a repair, which a learner has to find out.
         if is_course { None } else { Some(LastAction::Issued(first_event)) }
     }
+}
+
+/// A cluster's name in a sentence. The name "proposed" alone could not be its subject.
+pub(super) fn release_name(state: State<'_>, cluster: usize) -> String {
+    let releases = state.runs.on_screen().releases();
+    if releases[cluster] != Some(Release::Proposed) {
+        return state.cluster_name(cluster);
+    }
+    text!(state.choices.lang, "compared-proposed") + &cluster_suffix(&releases, cluster)
 }

@@ -260,6 +260,12 @@ fn is_worth_animating(state: State<'_>, old: &PictureInputs, new: &PictureInputs
     if is_opening && state.choices.screen.is_driven_by_story() {
         return false;
     }
+    // Do not animate into another run's panels: the old values would slide across the picture.
+    let is_other_run =
+        old.options.session != new.options.session || state.runs.current.is_replaying();
+    if is_other_run && old.options.clusters != new.options.clusters {
+        return false;
+    }
     let has_other_view = old.options.scene.zoom != new.options.scene.zoom
         || old.options.clusters != new.options.clusters;
     let has_major_event = |&cluster: &usize| {

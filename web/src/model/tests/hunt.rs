@@ -48,6 +48,25 @@ fn a_hit_that_does_not_hold_is_marked() {
     assert!(hunt.phase == SearchPhase::NothingFound && hunt.steps.is_empty());
 }
 
+#[test]
+fn a_finding_after_a_talk_keeps_the_sides_and_is_told_apart_from_the_story() {
+    // The harmed release comes first in a finding. Here it is the talk's second.
+    let story = "scenario found-1\nreleases 8.5.8 8.5.2\nstore 1,2,3 tikv\nstep\nwait 1s\n";
+    for (incident, is_other) in [("tikv-18440", false), ("tikv-18197", true), ("", true)] {
+        let mut model = model_of("tikv-18440");
+        model.choices.mode = LayoutMode::Embed;
+        send(&mut model, SearchMsg::Begin.into());
+
+        let search = show(&mut model, format!("found\nunavailable\n{incident}\n\n\n{story}"));
+
+        let SearchPhase::Found(found) = &search.phase else { panic!("{:?}", search.phase) };
+        assert_eq!(search.is_other_case(found), is_other, "{incident}");
+        send(&mut model, SearchMsg::Play.into());
+        assert_eq!(model.runs.current.releases()[..], [Release::V8_5_2, Release::V8_5_8].map(Some));
+        assert!(!model.state().is_scenario_altered());
+    }
+}
+
 mod slow {
     use super::*;
 

@@ -10,6 +10,7 @@ use view::state::replicas::ReplicasByTable;
 use super::classroom::{last_answer, lesson, opened, solve, tick_all, until};
 use super::*;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
+use crate::model::choices::viewing::ViewMsg;
 
 fn at_task(id: &str) -> Model {
     let mut model = opened(&format!("?lesson={id}"), "");
@@ -85,6 +86,30 @@ fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_learner_has_predicte
         }
     }
     assert_eq!(click_count, 10);
+}
+
+#[test]
+fn each_step_and_the_task_begin_in_their_own_view_whatever_the_learner_chose_before() {
+    let scenes_after = |choices: &[ViewMsg]| {
+        let mut model = opened("?lesson=majority", "");
+        let mut scenes = Vec::new();
+        for step in 1..=4 {
+            assert_eq!(model.state().lesson_stage(), Some(LessonStage::Before(step)));
+            lesson(&mut model, LessonMsg::Predict(0));
+            lesson(&mut model, LessonMsg::Continue);
+            for choice in choices {
+                model.handle_view(choice.clone());
+            }
+            lesson(&mut model, LessonMsg::Continue);
+            let scene = &model.shown.focus().scene;
+            scenes.push((scene.zoom, scene.layers));
+        }
+        assert!(model.state().is_in_task());
+        scenes
+    };
+
+    let choices = [ViewMsg::OneRegion, ViewMsg::ToggleLayer(Layer::Caches)];
+    assert_eq!(scenes_after(&choices), scenes_after(&[]));
 }
 
 #[test]

@@ -1,13 +1,15 @@
 //! What the learner was shown is what is stored, and what a reload shows again.
 
 use course::ProgressStatus;
+use view::inspect::Tab;
 
 use super::classroom::{lesson, opened, until, visit};
 use super::tab::MemoryArea;
 use super::*;
 use crate::model::choices::classroom::drill::DrillMsg;
-use crate::model::choices::classroom::lesson::LessonMsg;
+use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
 use crate::model::choices::classroom::progress::ProgressMsg;
+use crate::model::choices::panel::PanelTab;
 use crate::model::choices::tab_view::TabView;
 
 /// The view of `model`, after it has been written to a tab's storage and read again.
@@ -125,4 +127,61 @@ fn a_damaged_line_of_the_view_costs_only_itself() {
     let view = TabView::load(&area);
 
     assert_eq!((view.cursor, view.is_paused), (None, true));
+}
+
+#[test]
+fn a_reload_keeps_the_consoles_lines_with_their_answers() {
+    let lines = |model: &Model| -> Vec<_> {
+        let entries = model.choices.console.entries.iter();
+        entries.map(|entry| (entry.kind, entry.line.clone(), entry.text.clone())).collect()
+    };
+    let mut model = opened("?ticket=5", "");
+    for line in ["pd-ctl store", "tiup cluster display regionscope", "done", "stop store 1"] {
+        type_line(&mut model, line);
+    }
+
+    let reloaded = load_course(&mut model, "?ticket=5");
+
+    assert_eq!(lines(&reloaded).len(), 4);
+    assert_eq!(lines(&reloaded), lines(&model));
+    assert!(lines(&load_course(&mut model, "?ticket=12")).is_empty());
+}
+
+#[test]
+fn a_huge_answer_is_not_stored_and_costs_no_other() {
+    let mut model = page();
+    model.choices.console.refuse("small", "no");
+    model.choices.console.refuse("huge", &"x".repeat(1_000_000));
+
+    let entries = stored_view(&model).console.entries;
+
+    assert_eq!(entries.iter().map(|entry| &entry.line).collect::<Vec<_>>(), ["small"]);
+}
+
+#[test]
+fn a_reload_keeps_the_labs_inspector() {
+    let mut model = page();
+    model.choices.panel.choose(PanelTab::Inspector(Tab::Story));
+
+    let mut reloaded = page();
+    reloaded.restore_view(&stored_view(&model));
+
+    assert_eq!(reloaded.choices.panel.chosen_inspector(), Some(Tab::Story));
+}
+
+#[test]
+fn a_reload_keeps_the_learners_step_and_predictions() {
+    let mut model = opened("?lesson=majority", "");
+    // Twice, a step is played and read, and the next one is predicted.
+    for choice in [1, 0] {
+        for msg in [LessonMsg::Continue, LessonMsg::Continue, LessonMsg::Predict(choice)] {
+            lesson(&mut model, msg);
+        }
+    }
+
+    let reloaded = load_course(&mut model, "?lesson=majority");
+
+    assert_eq!(reloaded.state().lesson_stage(), Some(LessonStage::Before(3)));
+    let place = reloaded.choices.classroom.lesson().expect("it is open").place();
+    assert_eq!(place.predictions, [(2, 1), (3, 0)]);
 }

@@ -38,9 +38,10 @@ impl Model {
             }
             (
                 SearchMsg::Play,
-                Some(DifferenceSearch { phase: SearchPhase::Found(difference), .. }),
+                Some(DifferenceSearch { phase: SearchPhase::Found(difference), releases, .. }),
             ) => {
-                let story = SavedRun::at_start(difference.story.clone());
+                let mut story = SavedRun::at_start(difference.story.clone());
+                story.record.clusters = releases.map(ClusterConfig::from_release).into();
                 self.choices.search = None;
                 effects.extend([Effect::CloseDialog(SEARCH_DIALOG_ID), Effect::ScrollToPicture]);
                 effects.extend(self.open_and_play(story).effects);
@@ -81,6 +82,7 @@ impl Model {
         self.choices.search = Some(DifferenceSearch {
             scenario,
             releases,
+            follows_story: self.choices.mode == LayoutMode::Embed,
             seed,
             phase: SearchPhase::Trying,
             tries: Vec::new(),

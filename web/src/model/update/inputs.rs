@@ -7,7 +7,7 @@
 use scenario::{ClusterTarget, ConsoleOutcome, Request, RunInput, Wait};
 use sim::Command;
 use text::text;
-use view::guide::{Highlight, TrackedWrite, written_region};
+use view::guide::{Highlight, TrackedWrite, layer_for_experiment, written_region};
 
 use crate::model::Model;
 use crate::model::choices::action::{ActionInProgress, InputSubmission};
@@ -151,6 +151,11 @@ impl Model {
             && self.shown.focus().scene.region() != Some(region)
         {
             self.open_region(region);
+        }
+
+        let requests: Vec<&Request> = inputs.iter().filter_map(request_of).collect();
+        if let Some(layer) = layer_for_experiment(&requests) {
+            self.choices.viewing.overrides.set_layer(layer, true);
         }
 
         // An exercise drops the action's `wait until` lines: knowing when to wait is part of it.

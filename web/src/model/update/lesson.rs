@@ -153,8 +153,7 @@ impl Model {
             self.choices.drawer = Drawer::default();
         }
 
-        // The new stage may show the monitoring in place of the picture.
-        self.choices.viewing.follow_monitoring(stage, &scenario);
+        self.choices.viewing.follow_lesson(stage, &scenario);
         self.has_undrawn_work = true;
         effects
     }

@@ -4,7 +4,9 @@
 use course::drill::is_drill;
 
 use crate::model::Model;
+use crate::model::choices::drawer::DrawerTab;
 use crate::model::choices::notice::{Notice, SavingMsg};
+use crate::model::choices::panel::PanelTab;
 use crate::model::choices::tab_view::TabView;
 use crate::model::messages::{Effect, Update};
 use crate::model::runs::clock::PlayMode;
@@ -94,6 +96,18 @@ impl Model {
             self.runs.playback.clock.mode = PlayMode::Paused;
             self.choices.screen.was_paused_before_reload = true;
         }
+
+        self.choices.console.entries = view.console.entries.clone();
+        if view.shows_console {
+            self.choices.drawer.tab = Some(DrawerTab::Console);
+        }
+        if let Some(tab) = view.inspector {
+            self.choices.panel.choose(PanelTab::Inspector(tab));
+        }
+        if let Some(lesson) = self.choices.classroom.lesson_mut() {
+            lesson.restore_place(&view.lesson_place, &self.runs.current.scenario.steps);
+        }
+
         let effects = view.debrief.map(|end| self.reopen_debrief(end)).unwrap_or_default();
         self.refresh();
         effects

@@ -36,11 +36,14 @@ impl Model {
                 let (query, fragment) = arguments.split_once('#').unwrap_or((arguments, ""));
                 let page = self.choices.share.page.clone();
                 let address = Address { page, query: query.into(), fragment: fragment.into() };
-                self.choices.viewing.overrides = Default::default();
+                self.choices.viewing.reset_view();
                 self.choices.opening_count += 1;
                 self.choices.overlays.menu = None;
+                self.select(None);
                 self.choices.panel.close_why();
-                return self.handle_address(AddressMsg::Open(address));
+                effects = self.show_sheet(None).effects;
+                effects.push(Effect::CloseDropdowns);
+                effects.extend(self.handle_address(AddressMsg::Open(address)).effects);
             }
             "play" => {
                 frame.has_answered = false;

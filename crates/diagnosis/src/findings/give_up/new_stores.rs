@@ -8,6 +8,7 @@ use sim::StoreId;
 use sim::health::{Facts, StoreRecordState};
 use sim::store::{Engine, StoreMeta, StoreStatus};
 
+use crate::cure::command_text::CommandText;
 use crate::cure::commands::NewStore;
 use crate::facts::regions_on;
 use crate::findings::placement::{PlacementBlockers, with_status};
@@ -83,7 +84,7 @@ fn add_for_zones(new_stores: &mut Vec<NewStore>, facts: &Facts<'_>, lost: &[Stor
         let planned_count = in_zone.len();
         for store in lost_stores.into_iter().skip(planned_count) {
             let labels = store.labels.iter().filter(|(key, _)| rule.location_labels.contains(key));
-            let labels = labels.map(|(key, value)| (key.clone(), value.clone())).collect();
+            let labels = labels.map(|(key, value)| (key.clone(), value.as_str().into())).collect();
             new_stores.push(NewStore { engine: Engine::TiKv, labels });
         }
     }
@@ -105,8 +106,8 @@ fn add_for_room(
         // If replicas have to stay in their zone, the new stores need its label.
         let labels =
             group.example.labels.iter().filter(|(key, _)| Some(*key) == group.label.as_ref());
-        let labels: BTreeMap<_, _> =
-            labels.map(|(key, value)| (key.clone(), value.clone())).collect();
+        let labels: BTreeMap<String, CommandText> =
+            labels.map(|(key, value)| (key.clone(), value.as_str().into())).collect();
         let is_in_group = |store: &&NewStore| {
             store.engine == engine
                 && labels.iter().all(|(key, value)| store.labels.get(key) == Some(value))
@@ -116,7 +117,8 @@ fn add_for_room(
         // Even if the sum suffices, one store may have to take more than it has room for.
         let has_overflow = overflows.iter().any(|overflow| {
             let store = &snapshot.stores[&overflow.store].meta;
-            store.engine == engine && labels.iter().all(|(key, value)| store.label(key) == value)
+            store.engine == engine
+                && labels.iter().all(|(key, value)| store.label(key) == value.as_str())
         });
         let needed = group.stores_lacking().max(usize::from(has_overflow));
         let missing = needed.saturating_sub(planned);

@@ -101,7 +101,7 @@ impl Run {
 
         let request_index = match harm {
             // Outages are attributed while they are sampled, together with how they came about.
-            Harm::Outage(_) | Harm::Failures(_) => return observed.outages.blame_for_longest(),
+            Harm::Outage(_) | Harm::Failures(_) => return observed.outages.blame_for_worst(),
             Harm::Unwritable(table) => {
                 let table = cluster.tidb().table(table)?.id;
                 return observed.outages.current_blame_for_table(
@@ -112,7 +112,7 @@ impl Run {
             }
             // The story's own outage has exceeded the limit: the learner was only slow to end it.
             Harm::Downtime(max_ms) if observed.initial_outage_exceeds(*max_ms, self.now()) => None,
-            Harm::Downtime(_) => return observed.outages.blame_for_longest(),
+            Harm::Downtime(_) => return observed.outages.blame_for_worst(),
             // A missed deadline is not the effect of any single command.
             Harm::Late(_) => None,
             Harm::DroppedTable(table) => {

@@ -37,6 +37,16 @@ pub(super) enum Disruption {
     Space(StoreId),
 }
 
+impl Blame {
+    fn is_for_election(self) -> bool {
+        matches!(self.disruption, Some(Disruption::Election(..)))
+    }
+
+    fn is_for_lost_majority(self) -> bool {
+        matches!(self.disruption, Some(Disruption::Majority(..)))
+    }
+}
+
 /// The remaining service of a Region that takes no writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum RemainingService {
@@ -103,9 +113,19 @@ impl Outages {
         }
 
         let Some(failed_part) = self.find_failed_part(cluster) else { return };
-        // An outage that continues keeps its cause.
+        // An outage that continues keeps its cause, unless the Region was electing a leader, and
+        // has lost its majority since.
+        let has_lost_majority_since = |previous: &OutageSample| {
+            previous.blame.is_some_and(Blame::is_for_election)
+                && matches!(&failed_part, FailedPart::Region(region)
+                    if !has_working_majority(cluster, region))
+        };
         let blame = match previous {
-            Some(previous) if previous.part == failed_part => previous.blame,
+            Some(previous)
+                if previous.part == failed_part && !has_lost_majority_since(&previous) =>
+            {
+                previous.blame
+            }
             Some(_) | None => find_blame(cluster, &failed_part, commands),
         };
         self.latest = Some(OutageSample { at: now, part: failed_part, blame });
@@ -115,18 +135,24 @@ impl Outages {
     fn charge_command(&mut self, blame: Blame, outage_ms: u64) {
         let mut totals = self.ms_by_command.iter_mut();
         match totals.find(|(known, _)| known.request_index == blame.request_index) {
-            Some((_, total_ms)) => *total_ms += outage_ms,
+            Some((known, total_ms)) => {
+                *total_ms += outage_ms;
+                // TiUP stops one store after the other, so the worse effect can come later.
+                if known.is_for_election() && blame.is_for_lost_majority() {
+                    *known = blame;
+                }
+            }
             None => self.ms_by_command.push((blame, outage_ms)),
         }
     }
 
-    /// Finds the part that is out: PD if it gives no timestamps, or else the first Region that
-    /// serves worse than it has at some time during the exercise.
+    /// Finds the part that is out: PD if it gives no timestamps, or else a Region that serves
+    /// worse than it has at some time during the exercise. One without a majority comes first.
     ///
     /// Also updates `unwritable_since_start`. Those Regions are not the learner's fault, unless one
     /// that has served reads stops doing even that.
     fn find_failed_part(&mut self, cluster: &Cluster) -> Option<FailedPart> {
-        let mut failed_region = None;
+        let mut failed_regions = Vec::new();
         let mut still_unwritable = SortedMap::new();
         for (region, service) in unwritable_regions(cluster) {
             let has_got_worse = match self.unwritable_since_start.get(&region.id).copied() {
@@ -137,12 +163,16 @@ impl Outages {
                 // The Region has taken writes during the exercise, and no longer does.
                 None => true,
             };
-            if has_got_worse && failed_region.is_none() {
-                failed_region = Some(FailedPart::Region(region));
+            if has_got_worse {
+                failed_regions.push(region);
             }
         }
         self.unwritable_since_start = still_unwritable;
-        if cluster.pd().gives_timestamps() { failed_region } else { Some(FailedPart::Pd) }
+
+        if !cluster.pd().gives_timestamps() {
+            return Some(FailedPart::Pd);
+        }
+        worst_region(cluster, failed_regions.into_iter()).map(FailedPart::Region)
     }
 
     /// The total time of the outages that the learner's commands caused.
@@ -150,9 +180,14 @@ impl Outages {
         self.ms_by_command.iter().map(|(_, ms)| ms).sum()
     }
 
-    /// The command that has caused the most outage time.
-    pub(super) fn blame_for_longest(&self) -> Option<Blame> {
-        let longest = self.ms_by_command.iter().max_by_key(|(_, ms)| *ms);
+    /// The command that has caused the most outage time. Elections end by themselves, and many
+    /// exercises allow for one, so they are passed over if a Region has lost its majority.
+    pub(super) fn blame_for_worst(&self) -> Option<Blame> {
+        let totals = || self.ms_by_command.iter();
+        let was_majority_lost = totals().any(|(blame, _)| blame.is_for_lost_majority());
+        let longest = totals()
+            .filter(|(blame, _)| !(was_majority_lost && blame.is_for_election()))
+            .max_by_key(|(_, ms)| *ms);
         longest.map(|(blame, _)| *blame).or(self.current_blame())
     }
 
@@ -161,7 +196,7 @@ impl Outages {
         self.latest.as_ref()?.blame
     }
 
-    /// The command that keeps `table` from taking writes. A sample tracks only the first Region
+    /// The command that keeps `table` from taking writes. A sample tracks only the worst Region
     /// that is out, which may be another table's.
     pub(super) fn current_blame_for_table(
         &self,
@@ -180,8 +215,8 @@ impl Outages {
         }
 
         // The sampled Region is another table's, so examine a Region of this table.
-        let (region, _) =
-            unwritable_regions(cluster).find(|(region, _)| has_rows(region, table))?;
+        let unwritable = unwritable_regions(cluster).map(|(region, _)| region);
+        let region = worst_region(cluster, unwritable.filter(|region| has_rows(region, table)))?;
         // Fall back to the sample's command, without the details about the other table's Region.
         let fallback = sampled_blame.map(|blame| Blame { disruption: None, ..blame });
         find_blame(cluster, &FailedPart::Region(region), commands).or(fallback)
@@ -203,6 +238,22 @@ fn unwritable_regions(cluster: &Cluster) -> impl Iterator<Item = (Arc<Region>, R
     cluster.leaderless().map(|region| (region, RemainingService::Nothing)).chain(with_leader)
 }
 
+/// The first of `regions` that has lost its majority, or else the first of all.
+fn worst_region(
+    cluster: &Cluster,
+    regions: impl Iterator<Item = Arc<Region>>,
+) -> Option<Arc<Region>> {
+    regions.min_by_key(|region| has_working_majority(cluster, region))
+}
+
+fn has_working_majority(cluster: &Cluster, region: &Region) -> bool {
+    has_majority(region, |voter| is_working(cluster, voter.store))
+}
+
+fn is_working(cluster: &Cluster, id: StoreId) -> bool {
+    cluster.store(id).is_some_and(|store| store.is_running()) && !cluster.is_paused(id)
+}
+
 /// Finds the latest event that can have interrupted `part`, and the learner's command behind it.
 fn find_blame(cluster: &Cluster, part: &FailedPart, commands: &CommandLog) -> Option<Blame> {
     let events = cluster.events();
@@ -219,9 +270,6 @@ fn find_blame(cluster: &Cluster, part: &FailedPart, commands: &CommandLog) -> Op
 fn disruption_by_event(cluster: &Cluster, region: &Region, event: &Event) -> Option<Disruption> {
     let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
     let voters: Vec<StoreId> = voters.map(|peer| peer.store).collect();
-    let is_working = |id: &StoreId| {
-        cluster.store(*id).is_some_and(|store| store.is_running()) && !cluster.is_paused(*id)
-    };
     // Once a stopped store is back, or after a link is cut, the Region soon elects a leader. So
     // these events explain a missing leader only for as long as an election can take.
     let is_recent = cluster.now().since(event.at) <= AFTERMATH_MS;
@@ -229,9 +277,9 @@ fn disruption_by_event(cluster: &Cluster, region: &Region, event: &Event) -> Opt
     match &event.kind {
         // A voter's store has stopped, and either is still out or did so recently.
         E::StoreStopped(store) | E::StorePaused(store) | E::StorePanicked { store, .. }
-            if voters.contains(store) && (is_recent || !is_working(store)) =>
+            if voters.contains(store) && (is_recent || !is_working(cluster, *store)) =>
         {
-            if has_majority(region, |voter| is_working(&voter.store)) {
+            if has_working_majority(cluster, region) {
                 Some(Disruption::Election(*store, region.id))
             } else {
                 Some(Disruption::Majority(*store, region.id))

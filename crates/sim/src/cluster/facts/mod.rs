@@ -141,6 +141,8 @@ impl Cluster {
             do_settings_disagree: false,
             leftover_tiflash_rules: Vec::new(),
             stores_left_empty: Vec::new(),
+            stores_with_stuck_work: Vec::new(),
+            do_pd_members_differ: false,
             has_no_regions: false,
             has_region_gaps: false,
             has_lasting_gaps: false,
@@ -355,8 +357,10 @@ impl Cluster {
             is_halted: Some(self.pd.halt() == Halt::Halted),
             has_evict_leader: Some(self.pd.evicting_since().is_some()),
             evicted_stores: self.pd.evicted_stores().collect(),
-            // This note is only for a real cluster's files.
+            // These findings are only for a real cluster's files.
             missing_balancers: Vec::new(),
+            paused_schedulers: Vec::new(),
+            slow_evicted_stores: Vec::new(),
         }
     }
 

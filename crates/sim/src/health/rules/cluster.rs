@@ -31,6 +31,9 @@ pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink
         Some((up, total)) if up < total => sink(Case::new(Code::PdMemberDown)),
         Some(_) | None => {}
     }
+    if cluster.do_pd_members_differ {
+        sink(Case::new(Code::PdMembersDiffer));
+    }
     if cluster.has_no_regions {
         sink(Case::new(Code::PdNoRegions));
     }
@@ -68,7 +71,7 @@ fn check_recovery<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sin
 }
 
 /// Reports the settings that keep PD from scheduling: `halt-scheduling`, a schedule limit of 0, and
-/// the evict-leader scheduler.
+/// evictions of leaders. Also reports the work that is stuck.
 fn check_scheduling<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let scheduling = &cluster.scheduling;
     // A running recovery halts scheduling by design, and has a finding of its own.
@@ -85,6 +88,12 @@ fn check_scheduling<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
         for store in &scheduling.evicted_stores {
             sink(Case::on_store(Code::EvictLeader, *store));
         }
+    }
+    for store in &scheduling.slow_evicted_stores {
+        sink(Case::on_store(Code::SlowStoreEvicted, *store));
+    }
+    for store in &cluster.stores_with_stuck_work {
+        sink(Case::on_store(Code::WorkStuck, *store));
     }
 }
 

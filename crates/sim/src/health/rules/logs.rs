@@ -221,6 +221,9 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::OutOfScope(_) => (Code::OutOfScope, true),
         LogMessage::OperatorTimeout(_) => (Code::OperatorTimeout, true),
         LogMessage::TombstoneKept(_) => (Code::TombstoneKept, true),
+        LogMessage::EvictedAsSlow(store) => {
+            (Code::SlowStoreEvicted, cluster.scheduling.slow_evicted_stores.contains(&store))
+        }
         LogMessage::StaysOffline(store) => {
             let is_offline = target.and_then(StoreFacts::status) == Some(StoreStatus::Offline);
             (Code::StoreOffline, is_fresh && (is_offline || is_unknown(store)))

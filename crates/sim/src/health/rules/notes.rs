@@ -34,6 +34,9 @@ pub(super) fn check_notes<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     if !cluster.scheduling.missing_balancers.is_empty() {
         sink(Case::new(Code::BalancerMissing));
     }
+    if !cluster.scheduling.paused_schedulers.is_empty() {
+        sink(Case::new(Code::SchedulerPaused));
+    }
     for store in &cluster.stores_left_empty {
         sink(Case::on_store(Code::EmptyRegions, *store));
     }
@@ -74,7 +77,8 @@ fn check_stores_without_leaders<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) 
         let id = store.meta.id;
         let is_explained = store.has_just_started(cluster.now_ms)
             || store.slow_score.is_some_and(|score| score >= SLOW_SCORE)
-            || cluster.scheduling.evicted_stores.contains(&id);
+            || cluster.scheduling.evicted_stores.contains(&id)
+            || cluster.scheduling.slow_evicted_stores.contains(&id);
         // A simulated cluster shows its schedulers, so it needs no such hint.
         let is_from_files = store.process.is_none();
         let mut regions = cluster.regions.iter();

@@ -2,14 +2,16 @@
 //! reached. One action can end differently in two releases, and the visitor has come to see that.
 //! Start at [`HeadlineKind::decide`]. `wording.rs` puts the decision into words.
 
-use super::stage::{Progress, Stage, Writes};
+use super::stage::{Progress, Stage, Writes, service};
 use super::{Account, Urgency};
 
 /// The kind of a headline. Clusters are given by their indexes among the narrated ones.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HeadlineKind {
-    /// The stage that these clusters share. It names their releases, unless they are all.
-    Stage(Vec<usize>),
+    /// The stage of the cluster that is worst off. Not all have acted, so nothing is compared.
+    Uncompared,
+    /// The stage that all clusters have reached. They may differ in details, such as the leader.
+    Alike,
     /// What was done, and that the incident is repaired in this cluster.
     Repaired(usize),
     /// What was done, and that only these clusters have the advantage.
@@ -29,19 +31,44 @@ pub enum Advantage {
     Outcome,
 }
 
+/// How a cluster has reacted to the last action, without the details that chance decides.
+#[derive(PartialEq)]
+struct Reaction {
+    /// How well the action has gone. Faults that harm no service make no difference here.
+    urgency: Urgency,
+    do_writes_fail: bool,
+    /// Whether queries on TiFlash work, if the action has changed that while writes work.
+    changed_queries: Option<bool>,
+}
+
+impl Reaction {
+    fn from_account(account: &Account<'_>) -> Reaction {
+        let Account { cluster, stage, statement, .. } = account;
+        let earlier = cluster.view_before_action.map(|view| service(view, cluster.open_region));
+        let has_changed_queries = stage.writes == Writes::Work
+            && matches!(earlier, Some((Writes::Work, before)) if before != stage.can_query);
+        Reaction {
+            urgency: statement.urgency.min(Urgency::Degraded),
+            do_writes_fail: Advantage::Writes.is_lost_in(stage),
+            changed_queries: if has_changed_queries { stage.can_query } else { None },
+        }
+    }
+}
+
 impl HeadlineKind {
-    /// `worst` is the index of the account that is told if the clusters cannot be compared.
-    pub(super) fn decide(accounts: &[Account<'_>], worst: usize) -> HeadlineKind {
+    pub(super) fn decide(accounts: &[Account<'_>]) -> HeadlineKind {
         if let Some(index) = accounts.iter().position(Account::shows_repair) {
             return HeadlineKind::Repaired(index);
         }
 
         // Without an action, or with one that only some clusters have carried out, there are no
         // reactions to compare.
-        let have_all_acted = accounts.iter().all(|account| account.action.is_some());
-        let alike = indexes_where(accounts, |other| other.has_same_headline(&accounts[worst]));
-        if !have_all_acted || alike.len() == accounts.len() {
-            return HeadlineKind::Stage(alike);
+        if accounts.iter().any(|account| account.action.is_none()) {
+            return HeadlineKind::Uncompared;
+        }
+        let reactions: Vec<Reaction> = accounts.iter().map(Reaction::from_account).collect();
+        if reactions.iter().all(|reaction| *reaction == reactions[0]) {
+            return HeadlineKind::Alike;
         }
 
         for advantage in [Advantage::Writes, Advantage::Queries, Advantage::Outcome] {
@@ -54,7 +81,7 @@ impl HeadlineKind {
                 return HeadlineKind::BetterOff(advantage, better);
             }
         }
-        if accounts.iter().all(|account| Advantage::Writes.is_lost_in(&account.stage)) {
+        if do_writes_fail_everywhere(accounts) {
             return HeadlineKind::WritesFail;
         }
         HeadlineKind::Action
@@ -67,7 +94,10 @@ impl Advantage {
             && match self {
                 Advantage::Writes => true,
                 Advantage::Queries => stage.can_query == Some(true),
-                Advantage::Outcome => stage.progress == Progress::Done,
+                // A cluster whose queries had nothing to lose is not better off for that.
+                Advantage::Outcome => {
+                    stage.progress == Progress::Done && stage.can_query != Some(false)
+                }
             }
     }
 
@@ -85,19 +115,18 @@ impl Advantage {
 }
 
 impl Account<'_> {
-    /// Whether one headline tells both accounts. Equal stages can still differ in a detail that the
-    /// headline names, such as the new leader.
-    fn has_same_headline(&self, other: &Account<'_>) -> bool {
-        self.statement.clause == other.statement.clause
-    }
-
     /// Whether the incident's goals are met, and nothing on the screen contradicts that.
-    fn shows_repair(&self) -> bool {
+    pub(super) fn shows_repair(&self) -> bool {
         self.cluster.has_met_goals
+            && self.cluster.symptom.is_none_or(|symptom| !symptom.is_harmful())
             && self.action.is_some()
             && self.stage.writes == Writes::Work
             && self.statement.urgency >= Urgency::UnderWay
     }
+}
+
+pub(super) fn do_writes_fail_everywhere(accounts: &[Account<'_>]) -> bool {
+    accounts.iter().all(|account| Advantage::Writes.is_lost_in(&account.stage))
 }
 
 pub(super) fn indexes_where(

@@ -5,7 +5,7 @@ use sim::RegionId;
 use text::text;
 
 use super::Account;
-use super::comparison::{HeadlineKind, indexes_where};
+use super::comparison::indexes_where;
 use super::wording::release_label;
 use crate::guide::situation::{FailingRegions, OutageCause};
 use crate::guide::verdict::dead_learners;
@@ -21,21 +21,22 @@ pub struct TroubleElsewhere {
 
 impl TroubleElsewhere {
     /// The trouble of the first cluster that has some, under the names of the releases that share
-    /// it. `None` below a clause for each release, which leaves no room for it.
-    pub(super) fn in_any_cluster(
-        accounts: &[Account<'_>],
-        headline: &HeadlineKind,
-        lang: Lang,
-    ) -> Option<TroubleElsewhere> {
-        if !matches!(headline, HeadlineKind::Stage(_)) {
-            return None;
-        }
+    /// it.
+    pub(super) fn in_any_cluster(accounts: &[Account<'_>], lang: Lang) -> Option<TroubleElsewhere> {
         let find = |account: &Account<'_>| {
             TroubleElsewhere::find(account.cluster.view, account.cluster.open_region, lang)
         };
         let mut trouble = accounts.iter().find_map(find)?;
         let alike = indexes_where(accounts, |account| find(account).as_ref() == Some(&trouble));
-        if alike.len() < accounts.len() {
+        if alike.len() == accounts.len() {
+            return Some(trouble);
+        }
+
+        // Which Regions a stopped store has led differs by chance, so no release is named.
+        let cause = cause_elsewhere(&accounts[0]);
+        if cause.is_some() && accounts.iter().all(|other| cause_elsewhere(other) == cause) {
+            trouble.text = text!(lang, "elsewhere-in-each-release");
+        } else {
             trouble.text.insert_str(0, &release_label(&alike, accounts, lang));
         }
         Some(trouble)
@@ -75,4 +76,12 @@ impl TroubleElsewhere {
         let region = *regions.first()?;
         Some(TroubleElsewhere { text: text!(lang, "elsewhere-dead-learner", region), region })
     }
+}
+
+/// The most important reason why other Regions than the enlarged one take no writes.
+fn cause_elsewhere(account: &Account<'_>) -> Option<OutageCause> {
+    let view = account.cluster.view;
+    let others =
+        view.matrix.rows.iter().filter(|row| Some(row.region) != account.cluster.open_region);
+    others.filter_map(|row| OutageCause::from_row(row, view)).min()
 }

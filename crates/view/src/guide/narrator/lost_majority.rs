@@ -38,7 +38,7 @@ pub(super) fn explain_no_majority(
 
 /// The lookup by which a voter has blacklisted another one. `None` if none has, or if the running
 /// voters would be no majority even without that.
-pub(super) fn blacklisting_among_voters(
+pub(in crate::guide) fn blacklisting_among_voters(
     view: &ClusterView,
     row: &RegionRow,
 ) -> Option<FailedLookups> {

@@ -4,7 +4,7 @@
 //! cluster does about it, and how it ended (`episode`). Without an action, it states the cluster's
 //! worst finding (`condition` and `sentence`). It does so for each cluster on screen, which gives a
 //! `Statement` and a [`Stage`]. `comparison` then decides what the headline says about all of them,
-//! and `wording` words that.
+//! and `wording` words that. At an incident's end, it adds what has become of the [`Symptom`].
 //!
 //! All is derived from views and their events, so an earlier moment or a shared run gets the same
 //! words. Start reading at [`Narration::new`].
@@ -13,6 +13,7 @@ mod comparison;
 mod condition;
 mod elsewhere;
 mod episode;
+mod fact;
 mod lost_majority;
 mod mechanism;
 mod sentence;
@@ -25,6 +26,7 @@ use std::ops::Range;
 use sim::{Event, EventId, RegionId};
 use text::text;
 
+use super::symptom::{Symptom, Trend};
 use super::verdict::Verdict;
 use super::write::WriteProgress;
 use crate::why::Question;
@@ -33,7 +35,9 @@ pub use comparison::{Advantage, HeadlineKind};
 pub use elsewhere::TroubleElsewhere;
 use episode::ActionSummary;
 pub use episode::running::{are_of_one_kind, running_clause};
+pub(super) use lost_majority::blacklisting_among_voters;
 pub use mechanism::Mechanism;
+pub(super) use sentence::stopped_participant;
 pub use stage::{Progress, Stage, Writes};
 use statement::{Statement, Urgency};
 
@@ -48,6 +52,8 @@ pub struct NarratedCluster<'a> {
     pub release: &'a str,
     /// The Region that the picture shows enlarged, if any. The headline is then about that Region.
     pub open_region: Option<RegionId>,
+    /// The tables that the picture is limited to. Empty if it shows all.
+    pub shown_tables: &'a [String],
     /// The user's last action, if it has gone to this cluster.
     pub action: Option<LastAction>,
     /// The cluster shortly before that action, which tells old trouble from new.
@@ -56,6 +62,8 @@ pub struct NarratedCluster<'a> {
     pub allows_advice: bool,
     /// Whether the goals of the incident's exercise have come to be met since the last action.
     pub has_met_goals: bool,
+    /// The incident's symptom, if the user has acted at the end of one.
+    pub symptom: Option<&'a Symptom>,
 }
 
 /// The user's last action in one cluster.
@@ -80,6 +88,10 @@ pub struct Narration {
     /// Trouble in another Region than the enlarged one.
     pub elsewhere: Option<TroubleElsewhere>,
     pub kind: HeadlineKind,
+    /// Whether the headline is the one that each cluster would get alone.
+    pub is_shared: bool,
+    /// Whether the sentence says what has become of an incident's symptom.
+    pub tells_symptom: bool,
     /// The stage of each cluster.
     pub stages: Vec<Stage>,
     /// The index of the cluster that is worst off. *Why?* is about that one.
@@ -113,7 +125,8 @@ impl Narration {
             .expect("the screen shows a cluster");
         let Account { cluster, statement, stage, .. } = &accounts[cluster_index];
 
-        let kind = HeadlineKind::decide(&accounts, cluster_index);
+        let kind = HeadlineKind::decide(&accounts);
+        let is_shared = wording::is_headline_shared(&kind, &accounts);
         let (headline, sentence) = wording::words(&kind, &accounts, cluster_index, lang);
 
         // After an action, *Why?* can at least show the action's command.
@@ -122,23 +135,26 @@ impl Narration {
         let mut questions = statement.question.into_iter().chain(command);
         let question = questions.find(|question| question.answer(events).is_some());
 
+        // A clause for each release leaves no room for the line on other Regions.
+        let mut elsewhere = None;
+        if is_shared || kind == HeadlineKind::Uncompared {
+            elsewhere = TroubleElsewhere::in_any_cluster(&accounts, lang);
+        }
+
         Narration {
             headline,
             sentence: with_lost_writes(&sentence.text, clusters, cluster, lang),
             release_labels: sentence.release_labels,
-            elsewhere: TroubleElsewhere::in_any_cluster(&accounts, &kind, lang),
+            elsewhere,
             kind,
+            is_shared,
+            tells_symptom: accounts.iter().any(|account| account.symptom_to_tell().is_some()),
             stages: accounts.iter().map(|account| account.stage.clone()).collect(),
             cluster_index,
             mechanism: statement.mechanism,
             question,
             is_under_way: cluster.action.is_some() && stage.progress == Progress::UnderWay,
         }
-    }
-
-    /// Whether the headline tells a stage that all clusters share.
-    pub fn is_shared(&self) -> bool {
-        matches!(&self.kind, HeadlineKind::Stage(alike) if alike.len() == self.stages.len())
     }
 }
 
@@ -151,6 +167,20 @@ impl<'a> Account<'a> {
         let action = episode::summary(cluster, lang);
         let stage = Stage::new(cluster, &statement, action.as_ref().and_then(|done| done.region));
         Account { cluster, action, statement, stage }
+    }
+
+    /// The incident's symptom, if it is time to say what has become of it.
+    fn symptom_to_tell(&self) -> Option<&'a Symptom> {
+        let symptom = self.cluster.symptom?;
+        let is_due = match (symptom.trend, self.stage.writes) {
+            (Trend::Gone, writes) => writes == Writes::Work,
+            // The headline reports a repair, which "the problem remains" would contradict.
+            _ if self.shows_repair() => false,
+            (_, Writes::Paused(_) | Writes::Unconfirmed { .. }) => false,
+            // An action that meets an obstacle may never reach its outcome.
+            _ => self.stage.progress != Progress::UnderWay || symptom.has_obstacle(),
+        };
+        (is_due && self.action.is_some()).then_some(symptom)
     }
 }
 
@@ -193,6 +223,11 @@ fn with_lost_writes(
     } else {
         text!(lang, "now-lost", sentence, count)
     }
+}
+
+/// Gives a clause its capital letter and its full stop.
+pub(super) fn full_sentence(clause: &str, view: &ClusterView, lang: Lang) -> String {
+    text!(lang, "compared-clause", clause = capitalized(clause, view, lang))
 }
 
 /// Capitalizes an English clause to begin a sentence, unless its first word names a member of PD. A

@@ -354,7 +354,7 @@ pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String 
 }
 
 /// A stopped store for whose report the running unsafe recovery waits.
-fn stopped_participant(view: &ClusterView) -> Option<&StoreView> {
+pub(in crate::guide) fn stopped_participant(view: &ClusterView) -> Option<&StoreView> {
     let participants = view.pd.recovery.stores.iter();
     let awaited = participants.filter(|participant| participant.progress != PlanProgress::Reported);
     awaited

@@ -5,22 +5,17 @@ use std::ops::Range;
 
 use text::text;
 
-use super::comparison::{Advantage, HeadlineKind, indexes_where};
-use super::lost_majority::blacklisting_among_voters;
-use super::stage::{Writes, service};
-use super::{Account, capitalized};
+use super::comparison::{Advantage, HeadlineKind, do_writes_fail_everywhere, indexes_where};
+use super::fact::Fact;
+use super::stage::{Progress, Writes, service};
+use super::{Account, capitalized, full_sentence};
 use crate::Lang;
-use crate::guide::names::store_name;
-use crate::guide::situation::{FailingRegions, Outage, OutageCause};
-use crate::guide::verdict::{Health, short_reason};
-use crate::state::participation::VoterCount;
 
 /// The length that fits into the two lines below the headline. It is in bytes, because a Chinese
 /// character is wider than a letter.
 const MAX_SENTENCE_BYTES: usize = 175;
 
 /// The text below the headline.
-#[derive(Default)]
 pub(super) struct Sentence {
     pub(super) text: String,
     /// The places in `text` that name the releases of the words after them.
@@ -28,6 +23,21 @@ pub(super) struct Sentence {
 }
 
 impl Sentence {
+    /// The `common` words, and then each cluster's `own`. Clusters that agree share theirs.
+    fn new(common: &str, own: &[Option<String>], accounts: &[Account<'_>], lang: Lang) -> Sentence {
+        let mut sentence =
+            Sentence { text: common.trim_end().to_owned(), release_labels: Vec::new() };
+        for (index, words) in own.iter().enumerate() {
+            let alike: Vec<usize> = (0..own.len()).filter(|other| own[*other] == *words).collect();
+            if let Some(words) = words
+                && alike[0] == index
+            {
+                sentence.push(words, &alike, accounts, lang);
+            }
+        }
+        sentence
+    }
+
     /// Adds `words` that are true of the clusters at `indexes`, under their names unless they are
     /// all clusters.
     fn push(&mut self, words: &str, indexes: &[usize], accounts: &[Account<'_>], lang: Lang) {
@@ -53,39 +63,76 @@ pub(super) fn words(
 ) -> (String, Sentence) {
     let told = &accounts[worst];
     let done = shared_action_clause(accounts, lang);
+    let is_shared = is_headline_shared(kind, accounts);
     let clause = match kind {
-        HeadlineKind::Stage(indexes) if indexes.len() < accounts.len() => {
-            let release = release_names(indexes, accounts, lang);
-            let headline = text!(lang, "headline-in", release, clause = told.statement.clause);
-            return (headline, explanation(accounts, worst, lang));
+        _ if is_shared => told.statement.clause.clone(),
+        HeadlineKind::Uncompared => {
+            let clause = &told.statement.clause;
+            let alike = indexes_where(accounts, |other| other.statement.clause == *clause);
+            let release = release_names(&alike, accounts, lang);
+            let sentence =
+                symptoms(accounts, lang).unwrap_or_else(|| explanation(accounts, worst, lang));
+            return (text!(lang, "headline-in", release, clause), sentence);
         }
-        HeadlineKind::Stage(_) => told.statement.clause.clone(),
         HeadlineKind::Repaired(index) => {
             text!(lang, "compared-repaired", release = accounts[*index].cluster.release)
         }
         HeadlineKind::BetterOff(advantage, better) => {
             better_off_clause(*advantage, better, accounts, &done, lang)
         }
-        HeadlineKind::WritesFail => text!(lang, "episode-writes-fail", done),
+        HeadlineKind::Alike if !do_writes_fail_everywhere(accounts) => done,
+        HeadlineKind::Alike | HeadlineKind::WritesFail => text!(lang, "episode-writes-fail", done),
         HeadlineKind::Action => done,
     };
     let headline = text!(lang, "headline", clause = capitalized(&clause, told.cluster.view, lang));
 
-    let sentence = match kind {
-        HeadlineKind::Stage(_) => below_shared_headline(accounts, worst, lang),
-        _ => reactions(kind, accounts, lang),
+    let sentence = match symptoms(accounts, lang) {
+        // Omit a shared reaction: it would appear only under the release without the symptom.
+        Some(symptoms) if is_shared || *kind == HeadlineKind::Alike => symptoms,
+        Some(symptoms) => {
+            let whole = symptoms_and_others(kind, accounts, lang);
+            if whole.text.len() <= MAX_SENTENCE_BYTES { whole } else { symptoms }
+        }
+        None if is_shared => below_shared_headline(accounts, worst, lang),
+        None => reactions(accounts, lang),
     };
     (headline, sentence)
 }
 
-/// A short sentence on each cluster's reaction. If these agree, although the headline says that one
-/// cluster is better off, the state of the writes shows the difference.
-fn reactions(kind: &HeadlineKind, accounts: &[Account<'_>], lang: Lang) -> Sentence {
-    let reactions = per_release(&short_sentences(accounts, reaction_clause, lang), accounts, lang);
-    if reactions.release_labels.is_empty() && matches!(kind, HeadlineKind::BetterOff(..)) {
-        return per_release(&short_sentences(accounts, writes_clause, lang), accounts, lang);
-    }
-    reactions
+/// Whether one cluster's own headline can stand for all. Even clusters that react alike can have
+/// different headlines, for example if they elect different leaders.
+pub(super) fn is_headline_shared(kind: &HeadlineKind, accounts: &[Account<'_>]) -> bool {
+    !matches!(kind, HeadlineKind::Repaired(_) | HeadlineKind::BetterOff(..))
+        && have_same_clause(accounts)
+}
+
+fn have_same_clause(accounts: &[Account<'_>]) -> bool {
+    accounts.iter().all(|account| account.statement.clause == accounts[0].statement.clause)
+}
+
+/// Says what has become of the incident's symptom. `None` if there is nothing to say yet.
+fn symptoms(accounts: &[Account<'_>], lang: Lang) -> Option<Sentence> {
+    let own: Vec<_> = accounts.iter().map(|account| account.symptom_sentence(lang)).collect();
+    own.iter().any(Option::is_some).then(|| Sentence::new("", &own, accounts, lang))
+}
+
+/// The symptoms, and what sets each other cluster apart. Its reaction, such as "TiKV 9 joined", may
+/// be true of all, so that is told only beside a repair.
+fn symptoms_and_others(kind: &HeadlineKind, accounts: &[Account<'_>], lang: Lang) -> Sentence {
+    let own_sentence = |account: &Account<'_>| {
+        account.symptom_sentence(lang).or_else(|| match kind {
+            HeadlineKind::Repaired(_) => account.reaction_sentence(accounts, lang),
+            _ => account.state_sentence(accounts, lang),
+        })
+    };
+    Sentence::new("", &accounts.iter().map(own_sentence).collect::<Vec<_>>(), accounts, lang)
+}
+
+/// A short sentence on each cluster's reaction.
+fn reactions(accounts: &[Account<'_>], lang: Lang) -> Sentence {
+    let own: Vec<_> =
+        accounts.iter().map(|account| account.reaction_sentence(accounts, lang)).collect();
+    or_shared_state(&own, accounts, lang)
 }
 
 /// The sentence below a headline that is true of all clusters, which may still differ in its cause.
@@ -93,17 +140,36 @@ fn below_shared_headline(accounts: &[Account<'_>], worst: usize, lang: Lang) -> 
     if accounts.iter().any(|account| account.action.is_none()) {
         return explanation(accounts, worst, lang);
     }
-    let whole: Vec<String> =
-        accounts.iter().map(|account| account.sentence_with_advice(lang)).collect();
-    let sentence = per_release(&whole, accounts, lang);
-    if sentence.release_labels.is_empty() || sentence.text.len() <= MAX_SENTENCE_BYTES {
-        return sentence;
+    let (common, rests) = split_explanations(accounts, lang);
+    let whole = Sentence::new(&common, &rests, accounts, lang);
+    if whole.text.len() <= MAX_SENTENCE_BYTES {
+        return whole;
     }
 
-    // The explanations are too long side by side, so each release only gets its state. If that is
-    // the same, it would repeat the headline.
-    let states = per_release(&short_sentences(accounts, state_clause, lang), accounts, lang);
-    if states.release_labels.is_empty() { explanation(accounts, worst, lang) } else { states }
+    // The explanations are too long side by side. One of them alone would put a general truth under
+    // one release's name, so only their common part is told, or else the state of each cluster.
+    if !common.is_empty() {
+        return Sentence::new(&common, &[], accounts, lang);
+    }
+    let states: Vec<_> =
+        accounts.iter().map(|account| account.state_sentence(accounts, lang)).collect();
+    // A mechanism that only one release shows, such as a cleared blacklist, is no general truth.
+    let mechanism = accounts[worst].statement.mechanism;
+    let is_own_mechanism = accounts.iter().any(|other| other.statement.mechanism != mechanism);
+    if states.iter().all(Option::is_none) && is_own_mechanism {
+        return explanation(accounts, worst, lang);
+    }
+    or_shared_state(&states, accounts, lang)
+}
+
+/// The clusters' `own` sentences. If none has one, nothing sets them apart, and their state is told
+/// once.
+fn or_shared_state(own: &[Option<String>], accounts: &[Account<'_>], lang: Lang) -> Sentence {
+    let mut common = String::new();
+    if own.iter().all(Option::is_none) {
+        common = accounts[0].fact_sentence(Fact::most_important(&accounts[0]), lang);
+    }
+    Sentence::new(&common, own, accounts, lang)
 }
 
 /// The label before words that are true only of the clusters at `indexes`, such as `8.5.2: `.
@@ -171,127 +237,59 @@ fn better_off_clause(
     }
 }
 
-/// The whole sentence of the account at `index`, for all clusters of which it is true.
+/// The whole sentence of the account at `index`. Its beginning may be true of all clusters, and the
+/// rest stands under the names of those that share it.
 fn explanation(accounts: &[Account<'_>], index: usize, lang: Lang) -> Sentence {
-    let told = accounts[index].sentence_with_advice(lang);
-    let alike = indexes_where(accounts, |other| other.sentence_with_advice(lang) == told);
-    let mut sentence = Sentence::default();
-    sentence.push(&told, &alike, accounts, lang);
-    sentence
-}
-
-/// The `sentences` of the clusters in their order. Clusters that agree share one.
-fn per_release(sentences: &[String], accounts: &[Account<'_>], lang: Lang) -> Sentence {
-    let mut joined = Sentence::default();
-    for (index, sentence) in sentences.iter().enumerate() {
-        let alike: Vec<usize> =
-            (0..sentences.len()).filter(|other| sentences[*other] == *sentence).collect();
-        if alike[0] == index {
-            joined.push(sentence, &alike, accounts, lang);
-        }
+    let (common, mut rests) = split_explanations(accounts, lang);
+    let told = rests[index].clone();
+    for rest in &mut rests {
+        rest.take_if(|words| Some(&*words) != told.as_ref());
     }
-    joined
+    Sentence::new(&common, &rests, accounts, lang)
 }
 
-/// Makes a sentence of each cluster's `clause`.
-fn short_sentences(
-    accounts: &[Account<'_>],
-    clause: fn(&Account<'_>, Lang) -> String,
-    lang: Lang,
-) -> Vec<String> {
-    let sentence = |account: &Account<'_>| {
-        let clause = capitalized(&clause(account, lang), account.cluster.view, lang);
-        text!(lang, "compared-clause", clause)
-    };
-    accounts.iter().map(sentence).collect()
-}
+/// The sentences with which the explanations of all clusters begin, and the rest of each.
+fn split_explanations(accounts: &[Account<'_>], lang: Lang) -> (String, Vec<Option<String>>) {
+    let (full_stop, space) = if lang == Lang::En { (". ", " ") } else { ("。", "") };
+    let mut rests: Vec<String> =
+        accounts.iter().map(|account| account.sentence_with_advice(lang) + space).collect();
 
-/// Says how a cluster has reacted, without saying again what was done.
-fn reaction_clause(account: &Account<'_>, lang: Lang) -> String {
-    if account.statement.repeats_action {
-        state_clause(account, lang)
-    } else {
-        account.statement.clause.clone()
-    }
-}
-
-/// Says that a recovery is running, or else how the writes fare.
-fn state_clause(account: &Account<'_>, lang: Lang) -> String {
-    let view = account.cluster.view;
-    if view.is_recovering() && view.pd.is_serving {
-        return text!(lang, "verdict-recovering");
-    }
-    writes_clause(account, lang)
-}
-
-/// Says whether a cluster's writes work, and what keeps them from working or else is wrong.
-fn writes_clause(account: &Account<'_>, lang: Lang) -> String {
-    match account.stage.writes {
-        Writes::Work => working_clause(account, lang),
-        Writes::Unconfirmed { first, count } => {
-            text!(lang, "state-first-write", region = first, count)
-        }
-        Writes::Paused(outage) | Writes::Fail(outage) => match outage {
-            Outage::NoTimestamps => text!(lang, "state-pd-silent"),
-            Outage::Regions(failing) => failing_regions_clause(account, failing, lang),
-            Outage::Other(code) => {
-                text!(lang, "compared-writes-fail", reason = short_reason(code, lang))
-            }
-        },
-    }
-}
-
-fn working_clause(account: &Account<'_>, lang: Lang) -> String {
-    let verdict = account.cluster.verdict;
-    if verdict.health == Health::Unavailable
-        && let Some(region) = account.cluster.open_region
+    let mut common = String::new();
+    while let Some(first) = rests[0].split_inclusive(full_stop).next().map(str::to_owned)
+        && rests.iter().all(|rest| rest.starts_with(&first))
     {
-        return text!(lang, "compared-region-works", region);
+        for rest in &mut rests {
+            rest.drain(..first.len());
+        }
+        common.push_str(&first);
     }
-    if account.stage.can_query == Some(false) {
-        return text!(lang, "compared-analytics-fail");
-    }
-    match (account.stage.voters, verdict.code) {
-        (Some(VoterCount { working, total }), _) if working < total => {
-            text!(lang, "compared-fewer-voters", working, total)
-        }
-        (_, Some(code)) => text!(lang, "compared-degraded", reason = short_reason(code, lang)),
-        (_, None) => text!(lang, "state-healthy"),
-    }
-}
-
-fn failing_regions_clause(account: &Account<'_>, failing: FailingRegions, lang: Lang) -> String {
-    let view = account.cluster.view;
-    let name = |store| store_name(view, store, lang);
-    let FailingRegions { cause, first: region, count } = failing;
-    match cause {
-        OutageCause::NoMajority => {
-            let regions = text!(lang, "compared-no-majority", region, count);
-            match view.matrix.row(region).and_then(|row| blacklisting_among_voters(view, row)) {
-                Some(lookup) => {
-                    let [from, to] = [lookup.from, lookup.to].map(name);
-                    text!(lang, "compared-blacklisted", regions, from, to)
-                }
-                None => regions,
-            }
-        }
-        OutageCause::FullDisks => text!(lang, "compared-full-disks"),
-        OutageCause::StalledLeader(leader) => {
-            text!(lang, "episode-leads-but-stalled", store = name(leader))
-        }
-        OutageCause::EntriesDropped => text!(lang, "compared-entries-dropped"),
-        OutageCause::MissingSnapshot(voter) => {
-            text!(lang, "compared-lacks-snapshot", store = name(voter))
-        }
-        OutageCause::Election => text!(lang, "compared-electing", region, count),
-        OutageCause::Unreported => text!(lang, "compared-unreported", region, count),
-        OutageCause::Other(code) => {
-            text!(lang, "compared-writes-fail", reason = short_reason(code, lang))
-        }
-    }
+    let unless_empty = |rest: &String| (!rest.is_empty()).then(|| rest.trim_end().to_owned());
+    (common, rests.iter().map(unless_empty).collect())
 }
 
 impl Account<'_> {
+    fn symptom_sentence(&self, lang: Lang) -> Option<String> {
+        let is_under_way = self.stage.progress == Progress::UnderWay;
+        Some(self.symptom_to_tell()?.text(self.cluster.view, is_under_way, lang))
+    }
+
+    /// Says how the cluster has reacted, without saying again what was done. `None` if nothing sets
+    /// it apart from the other `accounts`.
+    fn reaction_sentence(&self, accounts: &[Account<'_>], lang: Lang) -> Option<String> {
+        if self.action.is_none() || self.statement.repeats_action || have_same_clause(accounts) {
+            return self.state_sentence(accounts, lang);
+        }
+        Some(full_sentence(&self.statement.clause, self.cluster.view, lang))
+    }
+
+    fn state_sentence(&self, accounts: &[Account<'_>], lang: Lang) -> Option<String> {
+        Some(self.fact_sentence(Fact::distinguishing(self, accounts)?, lang))
+    }
+
+    fn fact_sentence(&self, fact: Fact, lang: Lang) -> String {
+        full_sentence(&fact.clause(self.cluster.view, lang), self.cluster.view, lang)
+    }
+
     fn sentence_with_advice(&self, lang: Lang) -> String {
         let sentence = &self.statement.sentence;
         match &self.statement.advice {

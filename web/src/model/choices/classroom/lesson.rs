@@ -79,6 +79,15 @@ impl ReadSteps {
     }
 }
 
+/// The learner's progress within a lesson that its run does not record, and that a reload keeps.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct LessonPlace {
+    /// The step after the last one whose result was read.
+    pub(crate) first_unread: Option<usize>,
+    /// The indices of a step and of its predicted choice.
+    pub(crate) predictions: Vec<(usize, usize)>,
+}
+
 /// A lesson in the learner's variant.
 pub(crate) struct Assignment {
     pub(crate) scenario: Scenario,
@@ -188,6 +197,29 @@ impl LessonState {
             LessonStage::Loading => self.read_steps,
             // A finished lesson without a task starts over.
             LessonStage::End => ReadSteps::Nothing,
+        }
+    }
+
+    pub(crate) fn place(&self) -> LessonPlace {
+        let first_unread = match self.read_steps {
+            ReadSteps::Before(step) => Some(step),
+            ReadSteps::Nothing | ReadSteps::All => None,
+        };
+        let predictions = self.predictions.iter().map(|(step, choice)| (*step, *choice)).collect();
+        LessonPlace { first_unread, predictions }
+    }
+
+    /// Returns to a stored place. The lesson may have been reworded since, so a prediction counts
+    /// only if its choice still exists.
+    pub(crate) fn restore_place(&mut self, place: &LessonPlace, steps: &[Step]) {
+        if let Some(step) = place.first_unread {
+            self.read_steps = ReadSteps::Before(step);
+        }
+        for &(index, choice) in &place.predictions {
+            let prediction = steps.get(index).and_then(|step| step.prediction.as_ref());
+            if prediction.is_some_and(|prediction| choice < prediction.choices.len()) {
+                self.predictions.insert(index, choice);
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 //! The experiments of *Fail something* and of the filled button, and actions that do not apply.
 
 use view::guide::AllowedActions;
+use view::scene::Layer;
 
 use super::*;
 use crate::model::choices::menu::{MenuItem, MenuMsg};
@@ -50,6 +51,7 @@ fn the_filled_button_leads_through_each_experiment_once_and_then_starts_over() {
         "Stop TiFlash 502",
         "Fill the disk of TiKV",
         "Stop PD",
+        "Stop TiKV",
         "Fail zone dc1",
     ];
     assert_eq!(labels.len(), expected.len(), "{}", visitor.transcript);
@@ -114,4 +116,23 @@ fn one_region_opens_a_region_that_is_written_to() {
     send(&mut model, ViewMsg::WholeCluster.into());
     send(&mut model, ViewMsg::OneRegion.into());
     assert_eq!(model.shown.focus().scene.region(), Some(RegionId(60)));
+}
+
+#[test]
+fn one_experiment_opens_the_address_caches_and_makes_lookups_fail() {
+    let mut visitor = after(&[]);
+
+    visitor.click("Fail something");
+    visitor.choose("Stop TiKV 2, and make PD forget it");
+    assert!(visitor.model.shown.focus().scene.layers.has(Layer::Caches));
+    visitor.watch();
+
+    let headline = &visitor.model.shown.narration().headline;
+    assert!(
+        headline.ends_with("keeps asking for the address of TiKV 2."),
+        "{}",
+        visitor.transcript
+    );
+    assert!(tried_questions(&mut visitor).contains(&"How do stores find each other's addresses?"));
+    assert_eq!(visitor.model.runs.on_screen().actions().list.len(), 1, "one Undo takes it back");
 }

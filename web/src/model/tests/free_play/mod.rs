@@ -1,8 +1,9 @@
-//! Free play as a visitor reads it. The two transcripts hold each stage's headline, sentence, line
+//! Free play as a visitor reads it. The transcripts hold each stage's headline, sentence, line
 //! on (trouble elsewhere), large value and [filled button]. After `UPDATE_EXPECT=1`, read their
 //! changes as prose: each headline has to be true, and a sentence that a person would say.
 
 mod experiments;
+mod incidents;
 mod inspectors;
 mod repairs;
 mod second_actions;

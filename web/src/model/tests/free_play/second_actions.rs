@@ -429,7 +429,7 @@ fn a_new_store_that_gets_missing_replicas_is_not_said_to_get_moved_ones() {
     assert!(transcript.contains("PD is moving replicas to TiKV 6."), "{transcript}");
     let transcript =
         after(&["Fail something > Fail zone dc1", "Unsafe recovery", add_store]).transcript;
-    assert!(transcript.contains("PD is adding the missing replicas on TiKV 6."), "{transcript}");
+    assert!(transcript.contains("PD is adding the missing replicas on TiKV 6"), "{transcript}");
 }
 
 #[test]

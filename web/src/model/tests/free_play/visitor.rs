@@ -5,12 +5,13 @@ use std::fmt::Write;
 use sim::StoreId;
 use view::guide::Suggestion;
 use view::picture::{ClickTarget, Size};
-use view::scene::Measurement;
+use view::scene::{ContrastMeasure, Measurement};
 
 use crate::model::choices::menu::MenuMsg;
 use crate::model::choices::tour::TourMsg;
 use crate::model::choices::viewing::ViewMsg;
 use crate::model::messages::GuideMsg;
+use crate::model::tests::time::played_through;
 use crate::model::tests::tour::front_page;
 use crate::model::tests::*;
 
@@ -48,6 +49,13 @@ impl Visitor {
         visitor
     }
 
+    /// Plays an incident to its end in the lab.
+    pub(super) fn at_end_of(incident: &str) -> Visitor {
+        let mut model = played_through(incident);
+        model.runs.playback.clock.speed_index = clock::AUTO_SPEED;
+        Visitor { model, transcript: String::new(), last_screen: Vec::new() }
+    }
+
     /// Carries out a line of `plays.txt`, and watches until the screen has settled.
     pub(super) fn act(&mut self, line: &str) {
         let mut parts = line.split(" > ");
@@ -78,6 +86,7 @@ impl Visitor {
                 let region = EntityRef::Region(RegionId(60));
                 return send(&mut self.model, MenuMsg::Open(Some(region), None).into());
             }
+            ("type", line) => return type_line(&mut self.model, line),
             ("Skip", _) => return send(&mut self.model, Msg::Guide(GuideMsg::Skip)),
             _ => return self.click_button(name),
         };
@@ -165,7 +174,11 @@ impl Visitor {
         let scene = &self.model.shown.focus().scene;
         let Some(measure) = scene.measure else { return String::new() };
         let views: Vec<_> = self.model.runs.frame.clusters.iter().collect();
-        let value = |value: Measurement| format!("{:?} {:?}", value.amount, value.grade);
+        let value = |value: Measurement| match measure {
+            // A count that grows without end would never let the screen settle.
+            ContrastMeasure::Lookups => format!("{:?}", value.grade),
+            _ => format!("{:?} {:?}", value.amount, value.grade),
+        };
         let values = Measurement::for_each_cluster(measure, &views, scene).into_iter().map(value);
         format!("    {measure:?}: {}", values.collect::<Vec<_>>().join(" | "))
     }

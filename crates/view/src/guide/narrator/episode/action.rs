@@ -92,9 +92,11 @@ impl Action {
             })
             .collect();
 
-        // Most procedures are named by their last command. These are named by their first.
+        // Most procedures are named by their last command. These are named by an earlier one.
         Some(match commands.first()? {
-            Command::Pd(PdCommand::RecoverPd) if commands.len() > 1 => Action::LosePdRecords,
+            _ if commands.len() > 1 && commands.contains(&&Command::Pd(PdCommand::RecoverPd)) => {
+                Action::LosePdRecords
+            }
             Command::Pd(PdCommand::RebuildPd { .. }) if commands.len() > 1 => Action::RebuildPd,
             Command::StopStores(stores) if !matches!(commands.last()?, Command::LoseDisk(_)) => {
                 Action::Stop(stores.clone())

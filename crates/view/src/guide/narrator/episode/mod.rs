@@ -263,6 +263,17 @@ impl<'a> Episode<'a> {
         self.open_row.is_none_or(|row| row.region == region)
     }
 
+    fn is_drawn(&self, row: &RegionRow) -> bool {
+        let tables = self.cluster.shown_tables;
+        match self.open_row {
+            Some(open) => open.region == row.region,
+            None => {
+                tables.is_empty()
+                    || tables.iter().any(|name| row.table.as_deref() == Some(name.as_str()))
+            }
+        }
+    }
+
     fn event_kinds(&self) -> impl DoubleEndedIterator<Item = &'a EventKind> + use<'a> {
         self.events.iter().map(|event| &event.kind)
     }

@@ -12,6 +12,7 @@ use crate::Lang;
 use crate::guide::narrator::sentence::{
     describe_recovery_stage, failed_recovery_advice, running_recovery_advice,
 };
+use crate::guide::setback::has_same_faults;
 use crate::guide::verdict::dead_learners;
 use crate::state::cluster_view::StoreView;
 use crate::state::links::LinkFault;
@@ -63,10 +64,20 @@ pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
 
 /// The stage of the recovery that the user has started. `outage` tells why writes fail, if they do.
 pub(super) fn stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<Statement> {
-    let lang = episode.lang;
     if episode.view.is_recovering() {
         return Some(running_stage(episode));
     }
+    let mut stage = ended_stage(episode, outage)?;
+    // The advice would be to run the recovery that has just changed nothing.
+    let before = episode.cluster.view_before_action;
+    if before.is_some_and(|before| has_same_faults(before, episode.view)) {
+        stage.advice = None;
+    }
+    Some(stage)
+}
+
+fn ended_stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<Statement> {
+    let lang = episode.lang;
     if episode.view.pd.recovery.stage == RecoveryStage::Failed {
         let clause = match outage {
             Some(_) => text!(lang, "state-recovery-failed"),

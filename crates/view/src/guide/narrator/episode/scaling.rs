@@ -45,6 +45,8 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
         return Some(held_back_stage(episode, setting));
     }
 
+    let is_elsewhere = !replicas.is_empty()
+        && !rows.iter().any(|row| episode.is_drawn(row) && has_member_on(row, stores, view));
     let stage = if replicas.is_empty() && (episode.has_just_begun() || !is_receiving) {
         let clause = text!(lang, "episode-joined-empty", stores = names, count);
         let sentence = explain_source(episode, engine).unwrap_or_else(|| match engine {
@@ -58,9 +60,10 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
             Statement::outcome(clause, sentence, Mechanism::Balance)
         }
     } else if is_receiving {
-        let is_elsewhere = !replicas.is_empty()
-            && episode.open_row.is_some_and(|row| !has_member_on(row, stores, view));
-        let clause = if has_lacked_replicas(episode, engine) && !is_balancing(view) {
+        let is_repair = has_lacked_replicas(episode, engine) && !is_balancing(view);
+        let clause = if is_repair && is_elsewhere {
+            text!(lang, "episode-adding-others-on", stores = names)
+        } else if is_repair {
             text!(lang, "episode-adding-on", stores = names)
         } else if is_elsewhere {
             text!(lang, "episode-moving-others-to", stores = names)
@@ -76,7 +79,11 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
         });
         Statement { changed_stores, ..Statement::under_way(clause, sentence, Mechanism::Balance) }
     } else if is_needed {
-        let clause = text!(lang, "episode-holds-so-far", stores = names, replicas = replicas.len());
+        let clause = if is_elsewhere {
+            text!(lang, "episode-holds-others", stores = names, replicas = replicas.len())
+        } else {
+            text!(lang, "episode-holds-so-far", stores = names, replicas = replicas.len())
+        };
         let sentence =
             explain_source(episode, engine).unwrap_or_else(|| text!(lang, "episode-rebuild-steps"));
         Statement::under_way(clause, sentence, Mechanism::Balance)
@@ -84,8 +91,18 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
         // A replica that has only moved from a running store repairs nothing.
         let removed = episode.about_all_regions().removed_replicas();
         let is_running = |id| view.matrix.store(id).is_some_and(|store| !store.is_stopped());
-        let is_elsewhere = episode.open_row.is_some_and(|row| !has_member_on(row, stores, view));
-        let clause = if is_elsewhere {
+        let is_awaited = |store: &&StoreView| {
+            store.engine == engine
+                && store.is_stopped()
+                && !store.is_being_emptied()
+                && rows.iter().any(|row| has_member_on(row, &[store.id], view))
+        };
+        let clause = if let Some(awaited) = view.matrix.stores.iter().find(is_awaited)
+            && !is_elsewhere
+            && removed.iter().any(|(_, store)| is_running(*store))
+        {
+            text!(lang, "episode-balanced-and-waits", store = episode.store_name(awaited.id))
+        } else if is_elsewhere {
             text!(lang, "episode-holds-others", stores = names, replicas = replicas.len())
         } else if !removed.is_empty() && removed.iter().all(|(_, store)| is_running(*store)) {
             text!(lang, "episode-has-moved", stores = names, replicas = replicas.len())

@@ -1,0 +1,51 @@
+//! The limits of a safe answer: everything that matters to a command, but that the files do not
+//! show. None of it changes the answer.
+
+use ::commands::arguments::Unseen;
+use text::Lang;
+
+/// Something that a safe answer has not checked, in the order in which it is listed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Unchecked {
+    Argument(Unseen),
+    /// The configuration that a reload installs.
+    NewConfiguration,
+    TidbServers,
+
+    // The following are missing inputs.
+    ClusterName,
+    Settings,
+    Schedulers,
+    PausedSchedulers,
+    SlowStoreEviction,
+}
+
+impl Unchecked {
+    /// The name in JSON.
+    pub fn code(self) -> &'static str {
+        self.code_and_key().0
+    }
+
+    /// The entry in the "Not checked" line.
+    pub fn text(self, lang: Lang) -> &'static str {
+        lang.text(self.code_and_key().1)
+    }
+
+    fn code_and_key(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Argument(Unseen::Package) => ("package", "unseen-package"),
+            Self::Argument(Unseen::ReleaseNotes) => ("release-notes", "unseen-release-notes"),
+            Self::Argument(Unseen::TableDefinition) => {
+                ("table-definition", "unseen-table-definition")
+            }
+            Self::Argument(Unseen::ToolVersion) => ("tool-version", "unseen-tool-version"),
+            Self::NewConfiguration => ("new-configuration", "unseen-new-configuration"),
+            Self::TidbServers => ("tidb-servers", "unseen-tidb-servers"),
+            Self::ClusterName => ("cluster-name", "unseen-cluster-name"),
+            Self::Settings => ("settings", "unseen-settings"),
+            Self::Schedulers => ("schedulers", "unseen-schedulers"),
+            Self::PausedSchedulers => ("paused-schedulers", "unseen-paused-schedulers"),
+            Self::SlowStoreEviction => ("slow-store-eviction", "unseen-slow-store-eviction"),
+        }
+    }
+}

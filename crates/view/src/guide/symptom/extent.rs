@@ -1,0 +1,178 @@
+//! Reads from a large value how much of a symptom a cluster has, and whom it concerns.
+
+use sim::event::RecoveryStage;
+use sim::sorted::SortedSet;
+use sim::store::StoreStatus;
+use sim::{RegionId, StoreId, TableId};
+
+use crate::ClusterView;
+use crate::scene::{
+    Amount, ContrastMeasure, Grade, Measurement, Scene, is_unavailable, tiflash_tables,
+};
+use crate::state::cluster_view::{
+    FailedLookups, LookupState, PeerCondition, StatusInPd, StoreView,
+};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Extent {
+    /// The progress of the TiFlash replicas of these tables. One that does not answer has 0%.
+    Tiflash {
+        tables: Vec<TableId>,
+        percent: u64,
+    },
+    UnavailableRegions(usize),
+    /// The number of Regions whose record in PD is missing or wrong.
+    WrongRecords(usize),
+    /// The stores that keep `asking` for the `targets`, and those that did until they `stopped`.
+    Lookups {
+        asking: Vec<StoreId>,
+        stopped: Vec<StoreId>,
+        targets: Vec<StoreId>,
+    },
+    RecoveryRunning,
+    RecoveryFailed,
+    RecoveryFinished,
+    OfflineStore(StoreId),
+    /// A store that has left the cluster, or is Up.
+    SettledStore {
+        store: StoreId,
+        has_left: bool,
+    },
+    /// The replicas that needed a snapshot at the story's end, and have not caught up.
+    LaggingReplicas(Vec<(RegionId, StoreId)>),
+    /// The size of any other symptom, for which the narrator has no words of its own.
+    Other(usize),
+}
+
+impl Extent {
+    /// The extent that `value` shows in `view`. `None` if the value says nothing about the
+    /// symptom, as after the number of TiFlash replicas is set to 0.
+    pub(super) fn new(
+        value: Measurement,
+        view: &ClusterView,
+        at_story_end: &ClusterView,
+        scene: &Scene,
+    ) -> Option<Extent> {
+        use ContrastMeasure as M;
+        let is_good = value.grade == Grade::Good;
+        Some(match (value.measure, value.amount) {
+            (M::Lookups | M::LogLines, _) => lookups(view, at_story_end)?,
+            // PD forgets a recovery when it restarts, which repairs no Region.
+            (M::Recovery, Amount::Stage(RecoveryStage::Idle)) if !view.matrix.has_majorities() => {
+                unavailable_regions(view)
+            }
+            _ if value.grade == Grade::Neutral => return None,
+
+            (M::Tiflash, Amount::Percent(percent)) => tiflash(percent, view, scene),
+            (M::Tiflash, _) => tiflash(0, view, scene),
+            (M::Unavailable, _) => unavailable_regions(view),
+            (M::Routes, Amount::Count(count)) => Extent::WrongRecords(count as usize),
+            (M::Recovery, _) if is_good => Extent::RecoveryFinished,
+            (M::Recovery, _) if view.is_recovering() => Extent::RecoveryRunning,
+            (M::Recovery, _) => Extent::RecoveryFailed,
+            (_, Amount::StoreStatus(store, status)) => match status {
+                StatusInPd::Known(StoreStatus::Offline) => Extent::OfflineStore(store),
+                _ if !is_good => return None,
+                _ => {
+                    let has_left = status != StatusInPd::Known(StoreStatus::Up);
+                    Extent::SettledStore { store, has_left }
+                }
+            },
+            (M::Verdict, _) if !replicas_needing_snapshots(at_story_end).is_empty() => {
+                lagging_replicas(view, at_story_end)
+            }
+            (_, Amount::Count(count) | Amount::DeadLearners(count)) => {
+                Extent::Other(count as usize)
+            }
+            _ => Extent::Other(usize::from(!is_good)),
+        })
+    }
+
+    /// A number that falls as the symptom recedes, and is 0 once it is gone.
+    pub(super) fn size(&self) -> usize {
+        match self {
+            Extent::Tiflash { percent, .. } => 100_usize.saturating_sub(*percent as usize),
+            Extent::UnavailableRegions(count)
+            | Extent::WrongRecords(count)
+            | Extent::Other(count) => *count,
+            // Switching a store off ends its lookups too, but is no repair.
+            Extent::Lookups { asking, stopped, .. } => asking.len() + stopped.len(),
+            Extent::LaggingReplicas(replicas) => replicas.len(),
+            Extent::RecoveryRunning | Extent::RecoveryFailed | Extent::OfflineStore(_) => 1,
+            Extent::RecoveryFinished | Extent::SettledStore { .. } => 0,
+        }
+    }
+}
+
+fn unavailable_regions(view: &ClusterView) -> Extent {
+    let rows = view.matrix.rows.iter();
+    Extent::UnavailableRegions(rows.filter(|row| is_unavailable(row, view)).count())
+}
+
+/// The large value is the progress of the least complete tables, so only those are named.
+fn tiflash(percent: u64, view: &ClusterView, scene: &Scene) -> Extent {
+    let lowest = tiflash_tables(view, scene).map(|table| table.progress_bp).min();
+    let tables = tiflash_tables(view, scene).filter(|table| Some(table.progress_bp) == lowest);
+    let mut tables: Vec<TableId> = tables.map(|table| table.id).collect();
+
+    // TiDB may still report 100% for all tables, although only some of them answer.
+    let fails = |table: &TableId| {
+        let mut rows = view.matrix.rows.iter();
+        rows.any(|row| row.table_id == Some(*table) && view.can_query(row) == Some(false))
+    };
+    if percent == 0 && tables.iter().any(fails) {
+        tables.retain(fails);
+    }
+    Extent::Tiflash { tables, percent }
+}
+
+/// A count of failed lookups never falls. The symptom is that it grows, so the stores that make it
+/// grow are counted instead. `None` if they ask for another store than in the story.
+fn lookups(view: &ClusterView, at_story_end: &ClusterView) -> Option<Extent> {
+    let targets = stores_in_retries(view, |lookup| lookup.to);
+    let story_targets = stores_in_retries(at_story_end, |lookup| lookup.to);
+    if !targets.iter().all(|target| story_targets.contains(target)) {
+        return None;
+    }
+
+    let mut stopped = stores_in_retries(at_story_end, |lookup| lookup.from);
+    stopped.retain(|id| view.matrix.store(*id).is_some_and(StoreView::can_return));
+    Some(Extent::Lookups {
+        asking: stores_in_retries(view, |lookup| lookup.from),
+        stopped,
+        targets,
+    })
+}
+
+/// The stores at one `end` of the lookups that are being retried.
+fn stores_in_retries(view: &ClusterView, end: fn(&FailedLookups) -> StoreId) -> Vec<StoreId> {
+    let lookups = view.matrix.failed_lookups.iter();
+    let retried = lookups.filter(|lookup| lookup.state == LookupState::Retrying);
+    retried.map(end).collect::<SortedSet<_>>().into_iter().collect()
+}
+
+fn replicas_needing_snapshots(view: &ClusterView) -> Vec<(RegionId, StoreId)> {
+    let mut replicas = Vec::new();
+    for row in view.matrix.rows.iter() {
+        let lagging = view.matrix.members(row).filter(|(cell, _)| cell.needs_snapshot);
+        replicas.extend(lagging.map(|(_, store)| (row.region, store.id)));
+    }
+    replicas
+}
+
+/// Any stopped store makes the verdict Degraded. So the symptom is measured by the replicas that
+/// were lagging at the story's end.
+fn lagging_replicas(view: &ClusterView, at_story_end: &ClusterView) -> Extent {
+    let mut replicas = replicas_needing_snapshots(at_story_end);
+    replicas.retain(|&(region, id)| {
+        let mut members =
+            view.matrix.row(region).into_iter().flat_map(|row| view.matrix.members(row));
+        members.any(|(cell, store)| {
+            let has_caught_up = cell.is_working()
+                && !cell.needs_snapshot
+                && cell.live_condition == PeerCondition::Well;
+            store.id == id && !has_caught_up
+        })
+    });
+    Extent::LaggingReplicas(replicas)
+}

@@ -1,0 +1,113 @@
+//! Words a [`Symptom`]: first the answer, then what is left of it, and why.
+
+use sim::StoreId;
+use sim::sorted::SortedSet;
+use text::text;
+
+use super::extent::Extent;
+use super::obstacle::Obstacle;
+use super::{Symptom, Trend};
+use crate::guide::names::{listed_stores, store_name};
+use crate::guide::narrator::full_sentence;
+use crate::guide::verdict::table_names;
+use crate::{ClusterView, Lang};
+
+impl Symptom {
+    /// One or two sentences. While the action `is_under_way`, they claim no final result.
+    pub(in crate::guide) fn text(
+        &self,
+        view: &ClusterView,
+        is_under_way: bool,
+        lang: Lang,
+    ) -> String {
+        // Beside a count that has stopped growing, "the problem remains" would be untrue.
+        if let Extent::Lookups { asking, stopped, .. } = &self.extent
+            && asking.is_empty()
+            && !stopped.is_empty()
+        {
+            let stores = listed_stores(view, stopped, lang);
+            let clause = text!(lang, "symptom-askers-stopped", stores, count = stopped.len());
+            return full_sentence(&clause, view, lang);
+        }
+
+        let answer = match self.trend {
+            Trend::Gone if self.has_cost_data => text!(lang, "symptom-gone-with-loss"),
+            Trend::Gone => text!(lang, "symptom-gone"),
+            Trend::Smaller => text!(lang, "symptom-smaller"),
+            Trend::Stays if !self.is_harmful() => text!(lang, "symptom-only-on-record"),
+            Trend::Stays if is_under_way => text!(lang, "symptom-stays-so-far"),
+            Trend::Stays => text!(lang, "symptom-stays"),
+        };
+        let Some(mut clause) = extent_clause(&self.extent, view, lang) else { return answer };
+        if let Some(obstacle) = self.obstacle {
+            clause = with_obstacle(&clause, obstacle, view, lang);
+        }
+        text!(lang, "symptom-answer", answer, details = full_sentence(&clause, view, lang))
+    }
+}
+
+fn extent_clause(extent: &Extent, view: &ClusterView, lang: Lang) -> Option<String> {
+    let names = |stores: &[StoreId]| listed_stores(view, stores, lang);
+    Some(match extent {
+        Extent::Tiflash { tables, percent } => {
+            let named = view.tables.iter().filter(|table| tables.contains(&table.id));
+            let named: Vec<_> = named.map(|table| table.name.clone()).collect();
+            text!(lang, "symptom-tiflash", tables = table_names(&named, lang), percent)
+        }
+        Extent::UnavailableRegions(count) => text!(lang, "symptom-unavailable", count),
+        Extent::WrongRecords(count) => text!(lang, "symptom-records", count),
+        Extent::Lookups { asking, targets, .. } => {
+            let count = asking.len();
+            text!(lang, "symptom-lookups", stores = names(asking), targets = names(targets), count)
+        }
+        Extent::RecoveryRunning => text!(lang, "symptom-recovery-running"),
+        Extent::RecoveryFailed => text!(lang, "symptom-recovery-failed"),
+        Extent::RecoveryFinished => text!(lang, "done-recovered"),
+        Extent::OfflineStore(store) => text!(lang, "symptom-offline", store = names(&[*store])),
+        Extent::SettledStore { store, has_left: true } => {
+            text!(lang, "episode-has-left", stores = names(&[*store]), count = 1)
+        }
+        Extent::SettledStore { store, has_left: false } => {
+            text!(lang, "symptom-up", store = names(&[*store]))
+        }
+        Extent::LaggingReplicas(replicas) => {
+            let stores: SortedSet<StoreId> = replicas.iter().map(|(_, store)| *store).collect();
+            let stores = names(&stores.into_iter().collect::<Vec<_>>());
+            text!(lang, "symptom-lagging", stores, count = replicas.len())
+        }
+        Extent::Other(_) => return None,
+    })
+}
+
+fn with_obstacle(clause: &str, obstacle: Obstacle, view: &ClusterView, lang: Lang) -> String {
+    let name = |store| store_name(view, store, lang);
+    match obstacle {
+        Obstacle::DeadLearner(id) => text!(lang, "obstacle-dead-learner", clause, store = name(id)),
+        Obstacle::OldLearners(id) => text!(lang, "obstacle-old-learners", clause, store = name(id)),
+        Obstacle::EarlierMove(id) => text!(lang, "obstacle-earlier-move", clause, store = name(id)),
+        Obstacle::Blacklist { from, to } => {
+            text!(lang, "obstacle-blacklist", clause, from = name(from), to = name(to))
+        }
+        Obstacle::VoterOnTombstone(id) => {
+            text!(lang, "obstacle-tombstone", clause, store = name(id))
+        }
+        Obstacle::NoMajority => text!(lang, "obstacle-no-majority", clause),
+        Obstacle::StoredRegion(region) => text!(lang, "obstacle-stored-region", clause, region),
+        Obstacle::EndlessRetries => text!(lang, "obstacle-retries", clause),
+        Obstacle::StoppedReporter(id) => {
+            text!(lang, "obstacle-stopped-reporter", clause, store = name(id))
+        }
+        Obstacle::AwaitedLearner(id) => {
+            text!(lang, "obstacle-awaited-learner", clause, store = name(id))
+        }
+        Obstacle::SilentReporter(id) => {
+            text!(lang, "obstacle-silent-reporter", clause, store = name(id))
+        }
+        Obstacle::OldResult => text!(lang, "obstacle-old-result", clause),
+        Obstacle::NoSpareStore => text!(lang, "obstacle-no-spare-store", clause),
+        Obstacle::CanceledSnapshots => text!(lang, "obstacle-canceled-snapshots", clause),
+        Obstacle::StoppedStore(id) => {
+            text!(lang, "obstacle-stopped-store", clause, store = name(id))
+        }
+    }
+}

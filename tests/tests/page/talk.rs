@@ -1,0 +1,96 @@
+//! The slides of an author's own talk about two releases.
+
+use anyhow::Result;
+use figure::Story;
+use figure::procedure::{ProcedureLine, answer_rows};
+use scenario::Scenario;
+use view::Lang;
+use view::picture::Size;
+
+const HEAD: &str = "\
+scenario third-store
+title en Why `store delete` fails
+layout talk
+releases 5.4.3 8.5.8
+store 1,2,3 tikv
+table shop.orders regions 3
+
+step
+    wait 20s
+
+step
+title en Run `store delete`
+look 5.4.3 all on 3 by state
+look 8.5.8 all on 3
+    pd-ctl store delete 3
+";
+
+fn talk(more_lines: &str) -> Result<Story> {
+    Ok(Story::from_scenario(&Scenario::parse("talk.scn", &format!("{HEAD}{more_lines}\n"))?))
+}
+
+/// The answer to the slide's last command.
+fn last_answer(story: &Story) -> String {
+    let lines = story.lines_below_scene(&story.moments[0], Lang::En);
+    let Some(ProcedureLine::Command { answer: Some(answer), .. }) = lines.last() else {
+        panic!("no answer: {lines:?}");
+    };
+    answer_rows(answer, 1_000).join("\n")
+}
+
+#[test]
+fn a_refusal_in_one_release_is_on_the_slide_with_that_release() -> Result<()> {
+    let answer = last_answer(&talk("")?);
+
+    assert!(answer.starts_with("TiKV 8.5.8:") && answer.contains("ErrStoresNotEnough"), "{answer}");
+    assert!(!answer.contains("5.4.3"), "{answer}");
+    Ok(())
+}
+
+#[test]
+fn long_answers_keep_the_lines_that_differ() -> Result<()> {
+    let answer = last_answer(&talk("    pd-ctl store 3")?);
+
+    let (old, new) = answer.split_once("TiKV 8.5.8, lines that differ:").expect(&answer);
+    assert!(old.contains("Offline") && new.contains("\"Up\""), "{answer}");
+    assert!(!answer.contains("\"address\""), "{answer}");
+    Ok(())
+}
+
+#[test]
+fn an_equal_answer_is_shown_once() -> Result<()> {
+    let answer = last_answer(&talk("    pd-ctl store 3 | grep '\"id\"'")?);
+
+    assert_eq!(answer.trim(), "\"id\": 3,");
+    Ok(())
+}
+
+#[test]
+fn backticks_mark_code_in_titles_and_causes() -> Result<()> {
+    let story = talk("\ncause 2\ntext en It accepts `store delete`.")?;
+
+    let page = site::single_file(&story, Lang::En, &super::site::bundle())?;
+
+    for words in ["Why", "Run", "It accepts"] {
+        assert!(page.contains(&format!("{words} <code>store delete</code>")), "{words}");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_low_picture_does_not_pass_other_data_off_as_a_table() -> Result<()> {
+    let file = "scenario low\nreleases 8.5.8\nstore 1,2,3,4 tikv\ntable pay.ledger regions 6\n\
+                step\nlook all on 2\nwait 1m\n";
+    let story = Story::from_scenario(&Scenario::parse("low.scn", file)?);
+    let mut shared_count = 0;
+    for height in (150..300).step_by(5) {
+        let size = Size::new(900, height);
+        if story.moments[0].picture(size, Lang::En).panels[0].blocks.len() == 1 {
+            let items = format!("{:?}", story.moments[0].drawing(size, Lang::En).items);
+            assert!(items.contains("other"), "at a height of {height}");
+            shared_count += 1;
+        }
+    }
+    assert!(shared_count > 0, "the table always has a block of its own");
+    Ok(())
+}

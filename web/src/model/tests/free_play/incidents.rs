@@ -1,0 +1,110 @@
+//! "Did that help?": the narrator and the filled button after an action at an incident's end.
+
+use super::*;
+
+#[test]
+fn a_store_that_asks_in_vain_is_cured_by_a_restart_and_not_by_a_stop() {
+    let mut visitor = Visitor::at_end_of("tikv-17875");
+    for (line, answer) in [
+        ("switch 3", "8.5.2: The problem remains. TiKV 1 and 2 still ask"),
+        ("switch 3", "8.5.2: The problem is smaller. TiKV 1 and 2 still ask"),
+        ("type delay 1 2 5ms", "8.5.2: The problem remains."),
+        ("type restart store 1,2", "8.5.2: The problem is gone."),
+    ] {
+        visitor.act(line);
+        let sentence = &visitor.model.shown.narration().sentence;
+        assert!(sentence.starts_with(answer), "{}", visitor.transcript);
+    }
+}
+
+#[test]
+fn an_exercise_is_not_told_why_its_symptom_stays() {
+    let mut visitor = Visitor::at_end_of("pd-10350");
+    visitor.act("type delay 1 5 5ms");
+    assert!(visitor.transcript.contains("The problem remains."), "{}", visitor.transcript);
+
+    send(&mut visitor.model, Msg::Exercise(ExerciseMsg::Open));
+    replay(&mut visitor.model);
+    visitor.transcript.clear();
+    visitor.act("type delay 1 5 5ms");
+
+    assert!(!visitor.transcript.contains("The problem"), "{}", visitor.transcript);
+}
+
+#[test]
+fn an_action_is_a_setback_until_the_faults_change() {
+    let mut visitor = Visitor::at_end_of("pd-10350");
+
+    visitor.act("type pd-ctl config set replica-schedule-limit 128");
+    assert_eq!(visitor.model.runs.setbacks(0..1).len(), 1, "{}", visitor.transcript);
+
+    visitor.act("switch 4");
+    assert_eq!(visitor.model.runs.setbacks(0..1), []);
+}
+
+mod slow {
+    use std::fmt::Write;
+
+    use expect_test::expect_file;
+    use view::guide::{AllowedActions, Setback, Suggestion};
+
+    use super::*;
+
+    fn filled_label(visitor: &Visitor) -> String {
+        visitor
+            .model
+            .shown
+            .suggested_button(visitor.model.state())
+            .expect("there is a suggestion")
+            .label
+    }
+
+    #[test]
+    fn a_repair_that_has_changed_nothing_is_not_suggested_again() {
+        let visitor = Visitor::at_end_of("tikv-18197");
+        let views = [visitor.model.runs.cluster_view(0)];
+        let suggest = |setbacks: &[Setback<'_>]| {
+            Suggestion::new(&views, &[], &[], AllowedActions::ALL, false, setbacks, Lang::En)
+        };
+        let first = suggest(&[]);
+        let Suggestion::Do(recovery) = &first else { panic!("{first:?}") };
+        assert_eq!(recovery.label, "Run unsafe recovery");
+
+        let tried_in = |cluster_index| Setback::Ineffective {
+            cluster_index,
+            requests: recovery.requests.iter().collect(),
+        };
+
+        assert_ne!(suggest(&[tried_in(0)]), first);
+        assert_eq!(suggest(&[tried_in(1)]), first, "that was another release");
+    }
+
+    #[test]
+    fn the_filled_button_names_its_release_and_upgrades_where_a_recovery_would_fail() {
+        let mut visitor = Visitor::at_end_of("tikv-18197");
+        visitor.act("type delay 5 6 5ms");
+
+        assert_eq!(filled_label(&visitor), "Upgrade, then recover (only 8.5.0)");
+        visitor.act("suggestion");
+        assert!(
+            visitor.model.runs.cluster_view(0).matrix.has_majorities(),
+            "{}",
+            visitor.transcript
+        );
+    }
+
+    #[test]
+    fn requests_at_the_ends_of_incidents_read_as_recorded() {
+        let mut transcript = String::new();
+        // The first paragraph is a comment.
+        for play in include_str!("incidents.txt").split("\n\n").skip(1) {
+            let (incident, lines) = play.split_once('\n').expect("a play has actions");
+            let mut visitor = Visitor::at_end_of(incident);
+            for line in lines.lines() {
+                visitor.act(line);
+            }
+            writeln!(transcript, "# {incident}\n{}", visitor.transcript).expect("text");
+        }
+        expect_file!["incidents-transcript.txt"].assert_eq(&transcript);
+    }
+}
