@@ -11,7 +11,8 @@ const RELOAD: &str = "tiup cluster reload prod -R tikv";
 
 fn complete() -> Situation {
     Situation::after(FIVE, "wait 1s")
-        .with("display.txt", "Cluster name: prod")
+        .with_display("")
+        .edit("display prod \n", "display prod\nCluster name: prod\n")
         .with("paused.json", "» scheduler show --status paused\n[]")
         .with("slow.json", r#"{"evict-stores": []}"#)
 }

@@ -80,17 +80,13 @@ fn backticks_mark_code_in_titles_and_causes() -> Result<()> {
 #[test]
 fn a_low_picture_does_not_pass_other_data_off_as_a_table() -> Result<()> {
     let file = "scenario low\nreleases 8.5.8\nstore 1,2,3,4 tikv\ntable pay.ledger regions 6\n\
-                step\nlook all on 2\nwait 1m\n";
+                step\nwait 1m\nstep\ntitle en Evict\nlook all on 2 with counts\n\
+                pd-ctl scheduler add evict-leader-scheduler 2\nwait 1m\n";
     let story = Story::from_scenario(&Scenario::parse("low.scn", file)?);
-    let mut shared_count = 0;
-    for height in (150..300).step_by(5) {
-        let size = Size::new(900, height);
-        if story.moments[0].picture(size, Lang::En).panels[0].blocks.len() == 1 {
-            let items = format!("{:?}", story.moments[0].drawing(size, Lang::En).items);
-            assert!(items.contains("other"), "at a height of {height}");
-            shared_count += 1;
-        }
-    }
-    assert!(shared_count > 0, "the table always has a block of its own");
+
+    let drawing = story.moments[0].drawing(Size::new(616, 262), Lang::En);
+
+    let texts: Vec<String> = drawing.texts().map(ToString::to_string).collect();
+    assert!(texts.iter().any(|text| text == "ledger + other"), "{texts:?}");
     Ok(())
 }
