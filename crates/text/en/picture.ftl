@@ -452,3 +452,4 @@ measure-log-lines = { $count ->
 }
 measure-voters = TiKV replicas
 measure-verdict = whole cluster
+measure-elsewhere = in other Regions

@@ -405,3 +405,4 @@ measure-log-lines = { $count ->
 }
 measure-voters = TiKV 副本
 measure-verdict = 整个集群
+measure-elsewhere = 其他 Region

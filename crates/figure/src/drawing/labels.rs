@@ -113,6 +113,7 @@ pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String
         ContrastMeasure::Lookups => text!(lang, "measure-lookups", count),
         ContrastMeasure::LogLines => text!(lang, "measure-log-lines", count),
         ContrastMeasure::Voters => text!(lang, "measure-voters"),
+        ContrastMeasure::Verdict if value.is_outage_elsewhere => text!(lang, "measure-elsewhere"),
         ContrastMeasure::Verdict => match value.reason {
             Some(code) => short_reason(code, lang).to_owned(),
             None => text!(lang, "measure-verdict"),

@@ -27,6 +27,8 @@ pub struct Measurement {
     pub panel_grade: Grade,
     /// The finding behind the amount, if that is a verdict other than Healthy.
     pub reason: Option<Code>,
+    /// Whether the verdict is Unavailable only because of other Regions than the enlarged one.
+    pub is_outage_elsewhere: bool,
 }
 
 /// A measured quantity or state.
@@ -193,7 +195,17 @@ impl Measurement {
                 Amount::Health(_) => Verdict::from_view(view).code,
                 _ => None,
             };
-            measurements.push(Measurement { measure, amount, grade, panel_grade, reason });
+            let open_row = scene.region().and_then(|region| view.matrix.row(region));
+            let is_outage_elsewhere = amount == Amount::Health(Health::Unavailable)
+                && open_row.is_some_and(|row| view.do_writes_work(row));
+            measurements.push(Measurement {
+                measure,
+                amount,
+                grade,
+                panel_grade,
+                reason,
+                is_outage_elsewhere,
+            });
         }
         measurements
     }

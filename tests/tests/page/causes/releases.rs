@@ -122,6 +122,23 @@ fn one_failure_with_two_outcomes_has_a_clause_for_each_release() {
 }
 
 #[test]
+fn elections_elsewhere_are_told_of_neither_one_release_nor_the_enlarged_region() {
+    let mut pair = Pair::at_end_of("tikv-18872");
+    pair.enter("restart store 1", 3);
+
+    let narration = pair.narrate_with_symptom();
+
+    assert!(narration.sentence.starts_with("Bug: "), "{narration:?}");
+    let line = narration.elsewhere.expect("TiKV 1 has led other Regions");
+    assert_eq!(line.text, "In each release, other Regions take no writes.");
+    for (region, is_elsewhere) in [(RegionId(30), true), (line.region, false)] {
+        let scene = Scene::with_zoom(ZoomLevel::Region(region));
+        let values = Measurement::for_each_cluster(ContrastMeasure::Verdict, &pair.views(), &scene);
+        assert_eq!(values[0].is_outage_elsewhere, is_elsewhere, "Region {region}");
+    }
+}
+
+#[test]
 fn releases_that_agree_share_a_clause() {
     let pair = with_follower_stopped();
     let verdicts = pair.views().map(Verdict::from_view);

@@ -6,7 +6,7 @@ use text::text;
 
 use super::Account;
 use super::comparison::indexes_where;
-use super::wording::release_label;
+use super::wording::{Sentence, release_label};
 use crate::guide::situation::{FailingRegions, OutageCause};
 use crate::guide::verdict::dead_learners;
 use crate::{ClusterView, Lang};
@@ -21,14 +21,19 @@ pub struct TroubleElsewhere {
 
 impl TroubleElsewhere {
     /// The trouble of the first cluster that has some, under the names of the releases that share
-    /// it.
-    pub(super) fn in_any_cluster(accounts: &[Account<'_>], lang: Lang) -> Option<TroubleElsewhere> {
+    /// it. `sentence` stands before the line.
+    pub(super) fn in_any_cluster(
+        accounts: &[Account<'_>],
+        sentence: &Sentence,
+        lang: Lang,
+    ) -> Option<TroubleElsewhere> {
         let find = |account: &Account<'_>| {
             TroubleElsewhere::find(account.cluster.view, account.cluster.open_region, lang)
         };
         let mut trouble = accounts.iter().find_map(find)?;
         let alike = indexes_where(accounts, |account| find(account).as_ref() == Some(&trouble));
-        if alike.len() == accounts.len() {
+        // After "8.5.2: …", a line without names would seem to be about 8.5.2 alone.
+        if alike.len() == accounts.len() && sentence.release_labels.is_empty() {
             return Some(trouble);
         }
 

@@ -138,7 +138,7 @@ impl Narration {
         // A clause for each release leaves no room for the line on other Regions.
         let mut elsewhere = None;
         if is_shared || kind == HeadlineKind::Uncompared {
-            elsewhere = TroubleElsewhere::in_any_cluster(&accounts, lang);
+            elsewhere = TroubleElsewhere::in_any_cluster(&accounts, &sentence, lang);
         }
 
         Narration {
