@@ -190,6 +190,7 @@ symptom-gone = The problem is gone.
 symptom-gone-with-loss = The problem is gone, but so is the data of some Regions.
 symptom-only-on-record = The problem remains only on record: every Region takes writes again.
 symptom-smaller = The problem is smaller.
+symptom-unknown = Only a new TiFlash replica can show whether the problem is gone.
 symptom-stays = The problem remains.
 symptom-stays-so-far = The problem remains so far.
 symptom-tiflash = { $percent ->

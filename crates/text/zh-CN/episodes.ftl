@@ -177,6 +177,7 @@ symptom-gone = 问题已消失。
 symptom-gone-with-loss = 问题已消失，但部分 Region 的数据也丢失了。
 symptom-only-on-record = 问题只留在记录中：所有 Region 都已恢复写入。
 symptom-smaller = 问题有所缓解。
+symptom-unknown = 只有重新创建 TiFlash 副本，才能看出问题是否已消失。
 symptom-stays = 问题仍然存在。
 symptom-stays-so-far = 问题目前仍然存在。
 symptom-tiflash = { $percent ->

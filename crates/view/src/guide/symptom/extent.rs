@@ -20,6 +20,8 @@ pub(super) enum Extent {
         tables: Vec<TableId>,
         percent: u64,
     },
+    /// The user has set the number of TiFlash replicas to 0, so none can show the symptom.
+    NoTiflashReplica,
     UnavailableRegions(usize),
     /// The number of Regions whose record in PD is missing or wrong.
     WrongRecords(usize),
@@ -46,7 +48,7 @@ pub(super) enum Extent {
 
 impl Extent {
     /// The extent that `value` shows in `view`. `None` if the value says nothing about the
-    /// symptom, as after the number of TiFlash replicas is set to 0.
+    /// symptom, as between an election and the first write.
     pub(super) fn new(
         value: Measurement,
         view: &ClusterView,
@@ -61,6 +63,7 @@ impl Extent {
             (M::Recovery, Amount::Stage(RecoveryStage::Idle)) if !view.matrix.has_majorities() => {
                 unavailable_regions(view)
             }
+            (M::Tiflash, Amount::Nothing) => Extent::NoTiflashReplica,
             _ if value.grade == Grade::Neutral => return None,
 
             (M::Tiflash, Amount::Percent(percent)) => tiflash(percent, view, scene),
@@ -92,6 +95,7 @@ impl Extent {
     pub(super) fn size(&self) -> usize {
         match self {
             Extent::Tiflash { percent, .. } => 100_usize.saturating_sub(*percent as usize),
+            Extent::NoTiflashReplica => 100,
             Extent::UnavailableRegions(count)
             | Extent::WrongRecords(count)
             | Extent::Other(count) => *count,

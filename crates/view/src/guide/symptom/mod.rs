@@ -30,6 +30,8 @@ pub enum Trend {
     Gone,
     Smaller,
     Stays,
+    /// The action has taken away what showed the symptom, which may or may not return with it.
+    Unknown,
 }
 
 /// The clusters at three moments. Each list has a view for each cluster.
@@ -74,7 +76,8 @@ impl Symptom {
 
     /// Whether it still does harm. The mere record of a failed recovery does none.
     pub(super) fn is_harmful(&self) -> bool {
-        self.trend != Trend::Gone && self.obstacle != Some(Obstacle::OldResult)
+        matches!(self.trend, Trend::Smaller | Trend::Stays)
+            && self.obstacle != Some(Obstacle::OldResult)
     }
 
     pub(super) fn has_obstacle(&self) -> bool {
@@ -89,7 +92,8 @@ impl Trend {
         // again lowers the number of unavailable Regions, but only to what the story has left.
         let earlier = at_story_end.size().min(before_action.map_or(usize::MAX, Extent::size));
         match now.size() {
-            _ if at_story_end.size() == 0 => None,
+            _ if at_story_end.size() == 0 || *at_story_end == Extent::NoTiflashReplica => None,
+            _ if *now == Extent::NoTiflashReplica => Some(Trend::Unknown),
             0 => (earlier > 0).then_some(Trend::Gone),
             size if size < earlier => Some(Trend::Smaller),
             _ => Some(Trend::Stays),

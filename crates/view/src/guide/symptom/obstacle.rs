@@ -69,7 +69,10 @@ impl Obstacle {
                 is_offline_store_stuck(view, *store).then_some(Obstacle::NoSpareStore)
             }
             Extent::LaggingReplicas(replicas) => for_lagging_replica(replicas[0], view),
-            Extent::RecoveryFinished | Extent::SettledStore { .. } | Extent::Other(_) => None,
+            Extent::NoTiflashReplica
+            | Extent::RecoveryFinished
+            | Extent::SettledStore { .. }
+            | Extent::Other(_) => None,
         }
     }
 }

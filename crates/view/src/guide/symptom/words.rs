@@ -33,6 +33,7 @@ impl Symptom {
         let answer = match self.trend {
             Trend::Gone if self.has_cost_data => text!(lang, "symptom-gone-with-loss"),
             Trend::Gone => text!(lang, "symptom-gone"),
+            Trend::Unknown => text!(lang, "symptom-unknown"),
             Trend::Smaller => text!(lang, "symptom-smaller"),
             Trend::Stays if !self.is_harmful() => text!(lang, "symptom-only-on-record"),
             Trend::Stays if is_under_way => text!(lang, "symptom-stays-so-far"),
@@ -75,7 +76,7 @@ fn extent_clause(extent: &Extent, view: &ClusterView, lang: Lang) -> Option<Stri
             let stores = names(&stores.into_iter().collect::<Vec<_>>());
             text!(lang, "symptom-lagging", stores, count = replicas.len())
         }
-        Extent::Other(_) => return None,
+        Extent::NoTiflashReplica | Extent::Other(_) => return None,
     })
 }
 
