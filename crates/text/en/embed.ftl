@@ -67,6 +67,7 @@ embedding-markdown = Markdown: a link that embed.js turns into the frame
 story-not-simulated = The next command is not simulated.
 story-long-answer = Answer of { $count } lines
 story-answer-in = { $release }:
+story-answer-accepted = (accepts the command)
 story-answer-differences = { $release }, lines that differ:
 story-host-of-store = { $host } (store { $store })
 story-simulated = Simulated cluster

@@ -67,6 +67,7 @@ embedding-markdown = Markdown：链接，由 embed.js 替换为 iframe
 story-not-simulated = 下一条命令未经模拟。
 story-long-answer = 输出共 { $count } 行
 story-answer-in = { $release }：
+story-answer-accepted = （接受该命令）
 story-answer-differences = { $release } 中不同的行：
 story-host-of-store = { $host }（store { $store }）
 story-simulated = 模拟集群

@@ -42,8 +42,9 @@ fn last_answer(story: &Story) -> String {
 fn a_refusal_in_one_release_is_on_the_slide_with_that_release() -> Result<()> {
     let answer = last_answer(&talk("")?);
 
-    assert!(answer.starts_with("TiKV 8.5.8:") && answer.contains("ErrStoresNotEnough"), "{answer}");
-    assert!(!answer.contains("5.4.3"), "{answer}");
+    let (old, new) = answer.split_once("TiKV 8.5.8:").expect(&answer);
+    assert_eq!(old.trim(), "TiKV 5.4.3: (accepts the command)");
+    assert!(new.contains("ErrStoresNotEnough"), "{answer}");
     Ok(())
 }
 

@@ -103,12 +103,20 @@ impl RecordedAnswers {
         run.set_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
             let RequestOrigin::Step { line, .. } = issued.origin else { return };
             let text = Text::from_fn(|lang| {
-                let output =
-                    |index| shown_output(issued, clusters, index, jq, lang).unwrap_or_default();
-                match &labels {
-                    Some(labels) => compare_outputs(labels, &output(0), &output(1), lang),
-                    None => output(0),
+                let output = |index| shown_output(issued, clusters, index, jq, lang);
+                let Some(labels) = &labels else { return output(0).unwrap_or_default() };
+
+                // A command's success is worth a line only beside the other release's refusal.
+                let mut outputs = [output(0), output(1)];
+                if outputs.iter().any(Option::is_some) {
+                    for (output, outcome) in outputs.iter_mut().zip(&issued.outcomes) {
+                        if output.is_none() && outcome.is_some() {
+                            *output = Some(text!(lang, "story-answer-accepted"));
+                        }
+                    }
                 }
+                let [first, second] = outputs.map(Option::unwrap_or_default);
+                compare_outputs(labels, &first, &second, lang)
             });
             by_line.borrow_mut().insert(line, text);
         }));
