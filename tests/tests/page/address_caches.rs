@@ -5,7 +5,7 @@ use figure::drawing::Drawing;
 use sim::StoreId;
 use sim::health::HealthScope;
 use view::Lang;
-use view::guide::Remedy;
+use view::guide::{AllowedActions, CureCache, Remedy, Suggestion};
 use view::picture::Size;
 use view::scene::{Layer, Scene};
 
@@ -46,4 +46,17 @@ fn a_stopped_store_that_pd_has_forgotten_only_has_to_start() {
     let remedies = Remedy::all(&[advice], &["8.5.2".to_owned()], &play.view, Lang::En);
     assert_eq!(remedies[0].title, "Start TiKV 2");
     assert!(remedies[0].results[0].is_good, "{remedies:?}");
+
+    let cures = [CureCache::from_cluster(play.cluster(), &play.view)];
+    let filled_button = Suggestion::new(
+        &[&play.view],
+        &[play.cluster()],
+        &cures,
+        AllowedActions::ALL,
+        false,
+        &[],
+        Lang::En,
+    );
+    let Suggestion::Do(action) = filled_button else { panic!("{filled_button:?}") };
+    assert_eq!(action.label, remedies[0].title);
 }
