@@ -81,8 +81,8 @@ fn backticks_mark_code_in_titles_and_causes() -> Result<()> {
 #[test]
 fn a_low_picture_does_not_pass_other_data_off_as_a_table() -> Result<()> {
     let file = "scenario low\nreleases 8.5.8\nstore 1,2,3,4 tikv\ntable pay.ledger regions 6\n\
-                step\nwait 1m\nstep\ntitle en Evict\nlook all on 2 with counts\n\
-                pd-ctl scheduler add evict-leader-scheduler 2\nwait 1m\n";
+                step\nload all 2/s\nslow disk of 2 by 600ms\nwait 1m\n\
+                step\ntitle en Look\nlook all on 2 with counts\nwait 1s\n";
     let story = Story::from_scenario(&Scenario::parse("low.scn", file)?);
 
     let drawing = story.moments[0].drawing(Size::new(616, 262), Lang::En);

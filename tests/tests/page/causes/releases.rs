@@ -141,7 +141,7 @@ fn elections_elsewhere_are_told_of_neither_one_release_nor_the_enlarged_region()
 #[test]
 fn giving_up_the_tiflash_replica_leaves_the_symptom_open() {
     let mut pair = Pair::at_end_of("pd-9624");
-    pair.enter("ALTER TABLE shop.orders SET TIFLASH REPLICA 0", 120);
+    pair.enter("ALTER TABLE test.orders SET TIFLASH REPLICA 0", 120);
 
     let sentence = pair.narrate_with_symptom().sentence;
 
