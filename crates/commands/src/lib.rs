@@ -12,57 +12,107 @@
 //! [`Invocation`] reads a line that is meant for a real cluster, and keeps which cluster it names.
 
 // The families.
+#[path = "families/simulator/clients.rs"]
 mod clients;
+#[path = "families/pd/config_queries.rs"]
 mod config_queries;
+#[path = "families/pd/curl.rs"]
 mod curl;
+#[path = "families/files/mod.rs"]
 mod files;
+#[path = "request/grep.rs"]
 mod grep;
+#[path = "console/help.rs"]
 mod help;
+#[path = "families/host/mod.rs"]
 mod host;
+#[path = "line/jq.rs"]
 mod jq;
+#[path = "request/measure.rs"]
 mod measure;
+#[path = "families/simulator/network.rs"]
 mod network;
+#[path = "families/pd/operators.rs"]
 mod operators;
+#[path = "families/pd/admin.rs"]
 mod pd;
+#[path = "families/pd/config.rs"]
 mod pd_config;
+#[path = "line/pipes.rs"]
 mod pipes;
+#[path = "families/pd/members.rs"]
 mod pd_members;
+#[path = "families/pd/queries.rs"]
 mod queries;
+#[path = "families/pd/recovery.rs"]
 mod recovery;
+#[path = "families/sql/policies.rs"]
 mod policies;
+#[path = "families/pd/rules.rs"]
 mod rules;
+#[path = "families/pd/schedulers.rs"]
 mod schedulers;
+#[path = "families/sql/select.rs"]
 mod select;
+#[path = "families/pd/store_config.rs"]
 mod store_config;
+#[path = "families/simulator/stores.rs"]
 mod stores;
+#[path = "families/sql/tables.rs"]
 mod tables;
+#[path = "families/host/tikv_ctl.rs"]
 mod tikv_ctl;
+#[path = "families/simulator/tikv_test.rs"]
 mod tikv_test;
+#[path = "families/tiup/mod.rs"]
 mod tiup;
+#[path = "families/simulator/waits.rs"]
 mod waits;
 
+#[path = "families/pd/abbreviations.rs"]
 mod abbreviations;
+#[path = "grammar/arguments.rs"]
 pub mod arguments;
+#[path = "console/complete.rs"]
 mod complete;
+#[path = "read/error.rs"]
 mod error;
+#[path = "read/flags.rs"]
 mod flags;
+#[path = "line/invocation.rs"]
 mod invocation;
+#[path = "read/json.rs"]
 mod json;
 pub mod look;
+#[path = "grammar/menu_item.rs"]
 pub mod menu;
+#[path = "grammar/not_modelled.rs"]
 mod not_modelled;
+#[path = "line/pasted.rs"]
 mod pasted;
+#[path = "grammar/pattern.rs"]
 mod pattern;
+#[path = "line/recognize.rs"]
 mod recognize;
+#[path = "request/mod.rs"]
 mod request;
+#[path = "families/files/rule_json.rs"]
 mod rule_json;
+#[path = "read/shell.rs"]
 mod shell;
+#[path = "families/sql/statement.rs"]
 mod statement;
+#[path = "console/status.rs"]
 mod status;
+#[path = "grammar/syntax.rs"]
 mod syntax;
+#[path = "families/tiup/call.rs"]
 mod tiup_call;
+#[path = "families/files/topology.rs"]
 mod topology;
+#[path = "read/words.rs"]
 pub mod words;
+#[path = "read/yaml.rs"]
 mod yaml;
 
 use menu::MenuItemSpec;
