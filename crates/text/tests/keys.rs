@@ -96,7 +96,7 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 47] = [
+const NOT_OURS: [&str; 48] = [
     // What the real tools print and log.
     "tool-output/src/answer/",
     "tool-output/src/log",
@@ -138,6 +138,7 @@ const NOT_OURS: [&str; 47] = [
     "commands/src/families/pd/abbreviations.rs",
     "commands/src/families/host/mod.rs",
     "commands/src/families/simulator/waits.rs",
+    "commands/src/request/wait.rs",
     "scenario/src/file/line_check.rs",
     "scenario/src/migration/phrases.rs",
     // The titles of Grafana's panels.

@@ -11,9 +11,9 @@ use sim::setting::SchedulerKind;
 use sim::store::StoreState;
 use sim::{RegionId, StoreId};
 
-use crate::pattern::{Alternative, ArgWord, DEFAULT_PD_URL, Slot, SlotWord, is_keyword, patterns};
-use crate::syntax::{CommandTool, Syntax};
-use crate::{all_syntaxes, is_visible_for};
+use crate::grammar::pattern::{Alternative, ArgWord, DEFAULT_PD_URL, Slot, SlotWord, is_keyword};
+use crate::grammar::syntax::{CommandTool, Syntax};
+use crate::line::catalog::{all_syntaxes, is_visible_for, patterns};
 
 /// The IDs and names that exist in the cluster now, which completion offers as arguments.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -10,10 +10,10 @@ use sim::raftstore::Store;
 use sim::region::{Key, Peer, PeerRole, Region};
 use sim::sorted::SortedSet;
 use sim::store::Engine;
-use sim::{Cluster, Millis, RegionId, StoreId, TableId};
-use sim::{Event, EventKind};
+use sim::{Cluster, Event, EventKind, Millis, RegionId, StoreId, TableId};
 
-use crate::{ClusterMeasure, Condition, Wait};
+use crate::request::measure::ClusterMeasure;
+use crate::request::wait::{Condition, Wait};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConditionStatus {

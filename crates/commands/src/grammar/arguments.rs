@@ -16,9 +16,10 @@ use self::RealCommand::{
 };
 use self::Treatment::{Harmless, HarmlessFrom, HarmlessValues, Judged, PartlyJudged, Unjudged};
 use self::ValueType::{ClusterName, Int, Name, OneOf, SemVer, Switch, Text, Uint};
-use crate::error::ParseError;
-use crate::flags::Flags;
-use crate::words::Words;
+use crate::read::error::ParseError;
+use crate::read::flags::Flags;
+use crate::read::shell;
+use crate::read::words::Words;
 
 /// A command that `--before` judges, or something that may stand before one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -303,7 +304,7 @@ impl GivenArgument {
         if let Some((component, _)) = name.split_once(':') {
             format!("{component}:{value}").trim_end_matches(':').to_owned()
         } else if !name.starts_with('-') {
-            crate::shell::quoted_if_needed(value)
+            shell::quoted_if_needed(value)
         } else if spec.value_type == Switch && value == "true" {
             name.clone()
         } else {

@@ -1,8 +1,8 @@
 //! Recognizes commands that the real tools have and the simulation lacks, so that the error can say
 //! so and suggest the nearest simulated command. No suggestion destroys data.
 
-use crate::error::{ParseError, Problem};
-use crate::words::Words;
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::Words;
 
 /// The first words of such a command, in lower case, and the suggestion. `a|b` is a choice, and `…`
 /// is any word.

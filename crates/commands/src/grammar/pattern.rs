@@ -7,10 +7,7 @@
 //!
 //! Patterns only guide the user. Whether a line is valid is decided by the row's own parser.
 
-use std::sync::LazyLock;
-
-use crate::all_syntaxes;
-use crate::syntax::{CommandTool, Syntax};
+use crate::grammar::syntax::{CommandTool, Syntax};
 
 /// A placeholder in an argument pattern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -227,16 +224,9 @@ const ANY_HOST: &str = "http://…";
 /// The beginning with which completion replaces [`ANY_HOST`].
 pub(crate) const DEFAULT_PD_URL: &str = "http://127.0.0.1:2379";
 
-/// The patterns of all rows, in the order of [`all_syntaxes`].
-pub(crate) fn patterns() -> &'static [ArgPattern] {
-    static PATTERNS: LazyLock<Vec<ArgPattern>> =
-        LazyLock::new(|| all_syntaxes().map(ArgPattern::parse).collect());
-    &PATTERNS
-}
-
 impl ArgPattern {
     /// Parses a row's fixed words and arguments.
-    fn parse(syntax: &'static Syntax) -> ArgPattern {
+    pub(crate) fn parse(syntax: &'static Syntax) -> ArgPattern {
         // Fixed words are never slots, not even `TABLE` in `ALTER TABLE`.
         let fixed_words = syntax.words.split_whitespace();
         let mut args: Vec<Arg> = fixed_words.map(ArgWord::literal).map(Arg::Word).collect();

@@ -1,6 +1,7 @@
 //! Checks the argument patterns of all rows of the grammar.
 
 use super::*;
+use crate::line::catalog::{all_syntaxes, patterns};
 
 /// The words in capitals that the patterns of SQL statements mean literally.
 const SQL_KEYWORDS: &str = "AND BETWEEN BY EXISTS IF NOT PLACEMENT POLICY READ_FROM_STORAGE \

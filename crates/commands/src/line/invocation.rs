@@ -1,45 +1,20 @@
-//! Parses a command that is meant for a real cluster, so that `diagnose --before` can judge it.
+//! Parses a command that is meant for a real cluster into an [`Invocation`].
 //!
-//! The console has one cluster, so its [`Request`] forgets which one a line names. An
-//! [`Invocation`] keeps that, and also covers a few commands that the simulation cannot carry out.
 //! Every word is either understood or an error: a part of a line is never taken for all of it.
 
-use crate::arguments::{GivenArgument, RealCommand, ValueType};
-use crate::error::{ParseError, Problem};
-use crate::flags::Flags;
-use crate::request::Request;
-use crate::tiup_call::TiupCall;
-use crate::words::{Word, Words, is_name};
-use crate::{curl, shell, split_pasted, tables, tiup};
-
-/// One command for a real cluster.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Invocation {
-    Tiup(TiupCall),
-    /// `pd-ctl store delete addr ADDRESS`.
-    DeleteStoreAt {
-        address: String,
-        pd_urls: Vec<String>,
-    },
-    /// `ALTER TABLE … SET TIFLASH REPLICA`.
-    SetTiflashReplica {
-        table: String,
-        count: u64,
-        location_labels: Vec<String>,
-    },
-    StopHost(String),
-    RestartHost(String),
-    /// `kubectl delete pod`.
-    DeletePod {
-        pod: String,
-        namespace: Option<String>,
-    },
-    /// Any other line of the console, such as a command of pd-ctl.
-    Console {
-        request: Request,
-        pd_urls: Vec<String>,
-    },
-}
+use crate::families::host::launchers::skip_launchers;
+use crate::families::pd::curl;
+use crate::families::pd::prefix::{parse_pd_ctl_flags, skip_pd_ctl_name};
+use crate::families::sql::tables;
+use crate::families::tiup::options::skip_global_flags;
+use crate::grammar::arguments::{GivenArgument, RealCommand};
+use crate::line::parse::{check_hyphens, parse_by_grammar, piped_into_pd_ctl};
+use crate::line::pasted::split_pasted;
+use crate::read::error::{ParseError, Problem};
+use crate::read::flags::Flags;
+use crate::read::shell;
+use crate::read::words::{Word, Words};
+use crate::request::invocation::{Invocation, TiupCall};
 
 impl Invocation {
     /// Parses a command as it is pasted: it may have a prompt, a comment and continued lines.
@@ -67,20 +42,6 @@ impl Invocation {
         let mut arguments = Vec::new();
         Ok((parse_line(&line, &mut arguments)?, arguments))
     }
-
-    /// The URLs at which the command looks for PD: those of pd-ctl's `-u`, or that of curl.
-    pub fn pd_urls(&self) -> &[String] {
-        match self {
-            Invocation::DeleteStoreAt { pd_urls, .. } | Invocation::Console { pd_urls, .. } => {
-                pd_urls
-            }
-            Invocation::Tiup(_)
-            | Invocation::SetTiflashReplica { .. }
-            | Invocation::StopHost(_)
-            | Invocation::RestartHost(_)
-            | Invocation::DeletePod { .. } => &[],
-        }
-    }
 }
 
 fn parse_line(line: &str, arguments: &mut Vec<GivenArgument>) -> Result<Invocation, ParseError> {
@@ -95,10 +56,10 @@ fn parse_line(line: &str, arguments: &mut Vec<GivenArgument>) -> Result<Invocati
         }
         return Ok(invocation);
     }
-    crate::check_hyphens(&words)?;
+    check_hyphens(&words)?;
 
     if let Some((command, program)) = shell::split_at(line, '|')
-        && let Some(joined) = crate::piped_into_pd_ctl(command, program)
+        && let Some(joined) = piped_into_pd_ctl(command, program)
     {
         return parse_line(&joined, arguments);
     }
@@ -113,51 +74,6 @@ fn parse_line(line: &str, arguments: &mut Vec<GivenArgument>) -> Result<Invocati
     words.unquote();
     skip_launchers(&mut words)?;
     parse_program(line, &mut words, arguments)
-}
-
-/// Consumes `sudo`, `env` and assignments of variables, and removes the directory of the program
-/// that follows them.
-pub(crate) fn skip_launchers(words: &mut Words<'_>) -> Result<(), ParseError> {
-    while let Some(word) = words.peek() {
-        if let Some((variable, _value)) = word.text.split_once('=')
-            && is_name(variable)
-        {
-            if RealCommand::Environment.argument(variable).is_none() {
-                return Err(word.expected("expect-program"));
-            }
-            words.next();
-            continue;
-        }
-
-        words.strip_directory();
-        if words.skip("sudo") {
-            skip_sudo_flags(words)?;
-        } else if !words.skip("env") {
-            return Ok(());
-        }
-    }
-    Err(words.error_at_end(Problem::Empty))
-}
-
-/// Consumes the flags of `sudo` that only choose the user and the environment.
-fn skip_sudo_flags(words: &mut Words<'_>) -> Result<(), ParseError> {
-    while let Some(flag) = words.peek().filter(|word| word.text.starts_with('-')) {
-        words.next();
-        let name = if flag.text.strip_prefix("--user=").is_some_and(|user| !user.is_empty()) {
-            "--user"
-        } else {
-            flag.text
-        };
-        let unknown = || flag.error(Problem::UnknownFlag(flag.text.to_owned()));
-        let spec = RealCommand::Sudo.argument(name).ok_or_else(unknown)?;
-        if spec.value_type != ValueType::Switch && name == flag.text {
-            let user = words.next_word("expect-flag-value")?;
-            if matches!(user.text, "" | "''" | "\"\"") {
-                return Err(user.expected("expect-flag-value"));
-            }
-        }
-    }
-    Ok(())
 }
 
 /// Parses the `words` of `line` from the program's name on, and adds its `arguments`.
@@ -189,13 +105,13 @@ fn parse_program(
     }
     // pd-ctl's own prompt takes its commands without the program's name.
     let is_at_prompt = words.peek().is_some_and(|word| matches!(word.text, "store" | "unsafe"));
-    let is_for_pd_ctl = crate::skip_pd_ctl_name(words)? || is_at_prompt;
+    let is_for_pd_ctl = skip_pd_ctl_name(words)? || is_at_prompt;
     let pd_ctl_words = words.clone();
-    let pd_urls = if is_for_pd_ctl { crate::parse_pd_ctl_flags(words)? } else { Vec::new() };
+    let pd_urls = if is_for_pd_ctl { parse_pd_ctl_flags(words)? } else { Vec::new() };
     let invocation = if let ["store", "delete", "addr", address] = texts(words)[..] {
         Invocation::DeleteStoreAt { address: address.to_owned(), pd_urls }
     } else {
-        let request = crate::parse_by_grammar(line, words, is_for_pd_ctl)?;
+        let request = parse_by_grammar(line, words, is_for_pd_ctl)?;
         Invocation::Console { request, pd_urls }
     };
     if is_for_pd_ctl {
@@ -223,7 +139,7 @@ fn parse_tiup_cluster(
     }
 
     let all_words = words.clone();
-    tiup::skip_global_flags(&mut words)?;
+    skip_global_flags(&mut words)?;
     let parsed = words.next().and_then(|verb| TiupCall::parse(verb.text, &mut words));
     let Some((command, call)) = parsed else { return Ok(None) };
     let call = call?;

@@ -1,8 +1,10 @@
-//! Parses and prints jq filters on queries: pd-ctl's `--jq` flag, and `| jq`.
+//! Parses jq filters on queries: pd-ctl's `--jq` flag, and `| jq`.
 
-use crate::error::Problem;
-use crate::request::{Query, Request};
-use crate::shell;
+use crate::line::print::{jq_line, query_line};
+use crate::read::error::Problem;
+use crate::read::shell;
+use crate::request::Request;
+use crate::request::query::{Query, example_filter, has_jq_flag};
 
 const FLAG: &str = "--jq";
 
@@ -32,17 +34,11 @@ pub(crate) fn with_filter(request: Request, filter: String) -> Result<Request, P
     }
 }
 
-/// Prints a filtered query: with `--jq` where pd-ctl has that flag, and otherwise with a pipe.
-pub(crate) fn line(query: &Query, filter: &str) -> String {
-    let separator = if has_jq_flag(query) { "--jq=" } else { "| jq " };
-    format!("{} {separator}{}", crate::queries::line(query), shell::quoted(filter))
-}
-
 /// Pipes the query's answer into `program`. Fails unless that is jq, and the answer is JSON and not
 /// filtered yet.
 pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem> {
     // If the pipe is refused, the error suggests the query without it.
-    let unfiltered = Problem::NotModelled(crate::queries::line(&query));
+    let unfiltered = Problem::NotModelled(query_line(&query));
     if let Query::Jq { .. } = query {
         return Err(unfiltered);
     }
@@ -65,35 +61,11 @@ pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem
     if !is_jq || !is_json {
         // Suggest a working `--jq` filter if the query has that flag.
         return Err(match example_filter(&query) {
-            Some(filter) => Problem::NotModelled(line(&query, filter)),
+            Some(filter) => Problem::NotModelled(jq_line(&query, filter)),
             None => unfiltered,
         });
     }
     // Without a filter, jq prints its input.
     let filter = filter.unwrap_or_else(|| ".".to_owned());
     Ok(Query::Jq { query: Box::new(query), filter })
-}
-
-/// Whether pd-ctl's command for this query has the flag `--jq`.
-fn has_jq_flag(query: &Query) -> bool {
-    example_filter(query).is_some()
-}
-
-/// An example filter for the query. `None` if pd-ctl has no `--jq` for it: only queries of stores
-/// and Regions do.
-fn example_filter(query: &Query) -> Option<&'static str> {
-    if let Query::Stores(_) | Query::StoresShown(_) = query {
-        return Some(".stores[].store.address");
-    }
-    if let Query::Store(_) = query {
-        return Some(".store.address");
-    }
-    if let Query::Region(_) = query {
-        return Some(".peers");
-    }
-    let has_regions = matches!(
-        query,
-        Query::Regions | Query::RegionsWith(_) | Query::RegionsByKey | Query::TopRegions(..)
-    );
-    has_regions.then_some(".regions[].id")
 }

@@ -3,8 +3,10 @@
 
 use std::iter;
 
-use crate::words::{LONGEST_LINE, Words};
-use crate::{shell, tables};
+use crate::families::sql::tables;
+use crate::line::parse::parse;
+use crate::read::shell;
+use crate::read::words::{LONGEST_LINE, Words};
 
 /// Splits pasted lines into commands, and yields each as soon as its last line has been read. An
 /// SQL statement continues until its `;` or `\G`, and any line that ends with `\` continues in the
@@ -17,7 +19,7 @@ pub fn split_pasted(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator
 /// prompt of root.
 pub fn is_commented_command(text: &str) -> bool {
     let mut comments = text.lines().filter_map(|line| line.trim().strip_prefix('#'));
-    comments.any(|comment| crate::parse(comment.trim()).is_ok())
+    comments.any(|comment| parse(comment.trim()).is_ok())
         && split_pasted(text.lines()).next().is_none()
 }
 

@@ -16,10 +16,15 @@ use sim::{
     ClientRequest, Command, PdCommand, Scheduler, Setting, SplitPoints, TableCommand, TikvTest,
 };
 
-use crate::{
-    ClusterMeasure, Condition, ConfigQuery, HostQuery, MemberQuery, Query, Request, Syntax,
-    TikvCtlTarget, TopRegionsBy, Wait, all_syntaxes, operators,
+use crate::families::pd::operators;
+use crate::grammar::syntax::Syntax;
+use crate::line::catalog::all_syntaxes;
+use crate::request::Request;
+use crate::request::measure::ClusterMeasure;
+use crate::request::query::{
+    ConfigQuery, HostQuery, MemberQuery, Query, TikvCtlTarget, TopRegionsBy,
 };
+use crate::request::wait::{Condition, Wait};
 
 impl Request {
     /// The request's row in the grammar, which has its help text and its tool's reply. `None` if

@@ -1,26 +1,8 @@
 //! Flags as TiUP, pd-ctl and curl take them: anywhere in the line, and as `--node X`, `--node=X`,
 //! `-N X`, `-NX` or `-yN X`.
 
-use crate::error::{ParseError, Problem};
-use crate::words::{Word, Words};
-
-/// An argument as the shell hands it to a program.
-#[derive(Clone, Debug)]
-pub(crate) struct Argument {
-    pub(crate) text: String,
-    pub(crate) line: usize,
-    pub(crate) column: usize,
-}
-
-impl Argument {
-    pub(crate) fn word(&self) -> Word<'_> {
-        Word { text: &self.text, line: self.line, column: self.column }
-    }
-
-    fn with_text(&self, text: &str) -> Argument {
-        Argument { text: text.to_owned(), ..*self }
-    }
-}
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::{Argument, Word, Words, split_flag};
 
 /// The arguments of a command, sorted into flags and positional arguments.
 pub(crate) struct Flags {
@@ -118,16 +100,6 @@ impl Flags {
     pub(crate) fn expect_at_most(&self, count: usize) -> Result<(), ParseError> {
         self.positional.get(count).map_or(Ok(()), |extra| Err(extra.word().expected("expect-end")))
     }
-}
-
-/// Splits a flag into its name and the attached rest: `--node` and `=X`, or `-N` and `X`. `None` if
-/// the text is not a flag.
-pub(crate) fn split_flag(text: &str) -> Option<(&str, &str)> {
-    let length = match text.strip_prefix('-')?.chars().next()? {
-        '-' => text.find('=').unwrap_or(text.len()),
-        letter => 1 + letter.len_utf8(),
-    };
-    Some(text.split_at(length))
 }
 
 /// Accepts only a name that needs no quoting, so that the command can be printed and parsed again.

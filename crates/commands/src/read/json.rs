@@ -3,9 +3,9 @@
 use serde_json::Value;
 use sim::limits::MAX_COUNT;
 
-use crate::error::{ParseError, Problem};
-use crate::flags::plain_name;
-use crate::words::{Word, number_up_to};
+use crate::read::error::{ParseError, Problem};
+use crate::read::flags::plain_name;
+use crate::read::words::{Word, number_up_to};
 
 /// Reads an argument as JSON.
 pub(crate) fn parse(argument: Word<'_>) -> Result<Value, ParseError> {

@@ -1,5 +1,8 @@
 //! A shell's processing of a line before a command sees it: quotation marks, pipes and comments.
 
+/// Begins a file that is given in place.
+pub(crate) const INLINE_FILE: &str = "<(echo";
+
 /// The first word of `text` without its quoting, and its length in bytes with the quoting. An
 /// unquoted space or pipe ends it.
 pub(crate) fn first_word(text: &str) -> (String, usize) {

@@ -12,9 +12,8 @@ use sim::limits::{MAX_COUNT, MAX_ID, MAX_SPAN_MS};
 use sim::region::Key;
 use sim::setting::RATIO_ONE;
 
-use crate::error::{Expected, ParseError, Problem};
-use crate::flags::{self, Argument};
-use crate::{files, shell};
+use crate::read::error::{Expected, ParseError, Problem};
+use crate::read::shell;
 
 /// The longest line, in characters.
 pub(crate) const LONGEST_LINE: usize = 20_000;
@@ -67,6 +66,24 @@ impl Word<'_> {
             what: expected_key.into(),
             found: Some(self.text.to_owned()),
         })
+    }
+}
+
+/// An argument as the shell hands it to a program.
+#[derive(Clone, Debug)]
+pub(crate) struct Argument {
+    pub(crate) text: String,
+    pub(crate) line: usize,
+    pub(crate) column: usize,
+}
+
+impl Argument {
+    pub(crate) fn word(&self) -> Word<'_> {
+        Word { text: &self.text, line: self.line, column: self.column }
+    }
+
+    pub(crate) fn with_text(&self, text: &str) -> Argument {
+        Argument { text: text.to_owned(), ..*self }
     }
 }
 
@@ -136,7 +153,7 @@ impl<'a> Words<'a> {
         let mut values = Vec::new();
         let mut remaining = Vec::new();
         while let Some(word) = self.next() {
-            match flags::split_flag(word.text).filter(|(name, _)| names.contains(name)) {
+            match split_flag(word.text).filter(|(name, _)| names.contains(name)) {
                 // The value is the next word.
                 Some((_, "")) => values.push(self.next_word(expected_key)?),
                 Some((_, attached)) => {
@@ -170,7 +187,7 @@ impl<'a> Words<'a> {
                 .any(|start| unread_columns.binary_search(start).is_ok());
             if length > 0 && is_unread {
                 // The content after `<(echo` belongs to the same argument.
-                match arguments.last_mut().filter(|last| last.text.ends_with(files::INLINE)) {
+                match arguments.last_mut().filter(|last| last.text.ends_with(shell::INLINE_FILE)) {
                     Some(inline_file) => inline_file.text += &format!(" {text}"),
                     None => arguments.push(Argument { text, line: self.end_line, column }),
                 }
@@ -461,6 +478,25 @@ pub fn id(word: Word<'_>, text: &str, expected_key: &'static str) -> Result<u64,
         0 => Err(word.expected(expected_key)),
         id => Ok(id),
     }
+}
+
+/// Splits a flag into its name and the attached rest: `--node` and `=X`, or `-N` and `X`. `None` if
+/// the text is not a flag.
+pub(crate) fn split_flag(text: &str) -> Option<(&str, &str)> {
+    let length = match text.strip_prefix('-')?.chars().next()? {
+        '-' => text.find('=').unwrap_or(text.len()),
+        letter => 1 + letter.len_utf8(),
+    };
+    Some(text.split_at(length))
+}
+
+pub(crate) fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Digits with decimal points, which need no quotes.
+pub(crate) fn is_decimal(text: &str) -> bool {
+    is_number(&text.replace('.', ""))
 }
 
 /// Whether a text is a name that TiDB reads without quotes: `pkg/parser/misc.go:isIdentChar`.

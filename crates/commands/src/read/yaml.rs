@@ -3,7 +3,7 @@
 
 use serde_json::{Map, Value};
 
-use crate::shell;
+use crate::read::shell;
 
 const MAX_DEPTH: usize = 16;
 

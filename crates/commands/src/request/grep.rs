@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use crate::flags::Flags;
-use crate::shell;
-use crate::words::Words;
+use crate::read::flags::Flags;
+use crate::read::shell;
+use crate::read::words::Words;
 
 const MAX_PATTERN_BYTES: usize = 200;
 

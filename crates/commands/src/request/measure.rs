@@ -4,8 +4,8 @@ use std::fmt;
 
 use sim::StoreId;
 
-use crate::error::ParseError;
-use crate::words::Words;
+use crate::read::error::ParseError;
+use crate::read::words::Words;
 
 /// A number that can be read from a cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,26 +1,32 @@
 //! Simulated files, such as topologies and placement rules, that commands read. `echo '…' > FILE`
 //! writes one, and `<(echo '…')` gives one inline, as in Bash.
+//!
+//! Start at [`command_with_file`], with which TiUP and pd-ctl take a file. [`topology`] and
+//! [`rule_json`](mod@rule_json) read and write the two formats.
+
+pub(crate) mod rule_json;
+pub(crate) mod topology;
 
 use serde_json::Value;
 use sim::Command;
 use sim::file::{FileCommand, FileContent, FileReader};
+use sim::host::HostSelector;
 
-use crate::error::{ParseError, Problem};
-use crate::flags::{Flags, plain_name};
-use crate::json::{self, DocumentField};
+use crate::families::files::rule_json::{bundle_json, parse_bundle, parse_rule, rule_json};
+use crate::grammar::syntax::{Syntax, other};
+use crate::read::error::{ParseError, Problem};
+use crate::read::flags::{Flags, plain_name};
+use crate::read::json::{self, DocumentField};
+use crate::read::shell::{self, INLINE_FILE};
+use crate::read::words::{Word, Words};
+use crate::read::yaml;
+use crate::request::query::{HostQuery, Query};
 use crate::request::{Request, ok_command};
-use crate::rule_json::{bundle_json, parse_bundle, parse_rule, rule_json};
-use crate::syntax::{Syntax, other};
-use crate::words::{Word, Words};
-use crate::{host, shell, topology, yaml};
 
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("echo", "TEXT… > FILE", "command-write-file", parse_echo),
-    other("cat", "FILE", "command-cat", host::cat),
+    other("cat", "FILE", "command-cat", cat),
 ];
-
-/// Begins a file that is given in place.
-pub(crate) const INLINE: &str = "<(echo";
 
 /// Parses the arguments of `echo TEXT > FILE`.
 fn parse_echo(words: &mut Words<'_>) -> Result<Request, ParseError> {
@@ -40,6 +46,19 @@ fn parse_echo(words: &mut Words<'_>) -> Result<Request, ParseError> {
     ok_command(Command::File(FileCommand::Write(file_name(name)?, Box::new(document))))
 }
 
+/// Parses the argument of `cat`: a host's `/etc/fstab`, or a simulated file.
+fn cat(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let file = words.next_word("expect-file-name")?;
+    // Writing with `cat > FILE`, and reading several files, are not simulated.
+    if file.text == ">" || !words.is_empty() {
+        return Err(file.error(Problem::NotModelled("echo '…' > FILE".to_owned())));
+    }
+    if file.text == "/etc/fstab" {
+        return Ok(Request::Query(Query::Host(HostSelector::Unnamed, HostQuery::Fstab)));
+    }
+    Ok(Request::Query(Query::File(file_name(file)?)))
+}
+
 /// The last part of a path, since simulated files have no directories.
 pub(crate) fn file_name(path: Word<'_>) -> Result<String, ParseError> {
     plain_name(Word { text: path.text.rsplit('/').next().unwrap_or_default(), ..path })
@@ -48,7 +67,7 @@ pub(crate) fn file_name(path: Word<'_>) -> Result<String, ParseError> {
 /// The request that gives `file` to `reader`, the tool that reads it (`scale-out`, or one of
 /// pd-ctl's commands for placement rules). `file` is a file name, or `<(echo CONTENT)`.
 pub(crate) fn command_with_file(reader: FileReader, file: Word<'_>) -> Result<Request, ParseError> {
-    let inline_text = file.text.strip_prefix(INLINE).and_then(|rest| rest.strip_suffix(')'));
+    let inline_text = file.text.strip_prefix(INLINE_FILE).and_then(|rest| rest.strip_suffix(')'));
     let Some(inline_text) = inline_text else {
         // A named file is only read when the command is carried out.
         let read = FileCommand::Read(file_name(file)?, reader);
@@ -112,7 +131,7 @@ pub fn file_text(document: &FileContent) -> String {
 
 /// Prints the command of `reader` with `document` as an inline file.
 pub(crate) fn inline_line(reader: FileReader, document: &FileContent) -> String {
-    reader_line(reader, &format!("{INLINE} {})", quoted_content(document)))
+    reader_line(reader, &format!("{INLINE_FILE} {})", quoted_content(document)))
 }
 
 /// Prints the command that hands `file` to `reader`.

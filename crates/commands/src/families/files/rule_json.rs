@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 use sim::placement::{LabelConstraint, LabelOp, Rule, RuleBundle, RuleGroup, RuleRole};
 
-use crate::error::{ParseError, Problem};
-use crate::json::DocumentField;
-use crate::words::hex;
+use crate::read::error::{ParseError, Problem};
+use crate::read::json::DocumentField;
+use crate::read::words::hex;
 
 /// Parses a placement rule. `group` applies if it has no `group_id`: the ID of the enclosing
 /// bundle, or empty.

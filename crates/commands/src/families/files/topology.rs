@@ -5,8 +5,8 @@ use sim::file::FileContent;
 use sim::store::Engine;
 use sim::tiup::{NewNode, host_and_port};
 
-use crate::error::{ParseError, Problem};
-use crate::json::DocumentField;
+use crate::read::error::{ParseError, Problem};
+use crate::read::json::DocumentField;
 
 /// The names in the file of an engine's list, port and configuration, and the default port.
 const SECTIONS: [(Engine, &str, &str, &str, u64); 2] = [

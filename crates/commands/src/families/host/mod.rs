@@ -1,19 +1,31 @@
 //! Shell commands on the hosts of the cluster: after `ssh HOST`, in `tiup cluster exec`, or alone
 //! where only one host fits.
+//!
+//! Start at [`SYNTAX`], and at [`parse_remote`], which reads the line that a host runs.
+//! [`tikv_ctl`] is here because it works on a host's disk.
+
+pub(crate) mod launchers;
+pub(crate) mod tikv_ctl;
 
 use sim::Command;
 use sim::command::MachineCommand;
 use sim::host::{HostAction, HostSelector, ServiceVerb};
 use sim::tiup::host_and_port;
 
-use crate::error::{Expected, ParseError, Problem};
-use crate::flags::{Flags, plain_name};
-use crate::menu::{MenuContext, MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show, when};
-use crate::request::{Query, Request, ok_command};
-use crate::syntax::{Syntax, other};
-use crate::tikv_ctl::TikvCtlTarget;
-use crate::words::{Word, Words};
-use crate::{files, not_modelled, shell, stores, tiup};
+use crate::families::tiup::options::{
+    NAME_ONLY, node_flags, parse_with_cluster_name, selected_nodes, selection_flags,
+};
+use crate::grammar::menu_context::MenuContext;
+use crate::grammar::menu_item::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show};
+use crate::grammar::syntax::{Syntax, other};
+use crate::grammar::{not_modelled, when};
+use crate::line::parse::parse;
+use crate::read::error::{Expected, ParseError, Problem};
+use crate::read::flags::{Flags, plain_name};
+use crate::read::shell;
+use crate::read::words::{Word, Words};
+use crate::request::query::{HostQuery, Query, TikvCtlTarget};
+use crate::request::{Request, ok_command};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -38,32 +50,6 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
 fn on_store(query: HostQuery, ctx: &MenuContext<'_>) -> Option<Request> {
     let (host, _port) = host_and_port(ctx.store?.address);
     show(Query::Host(HostSelector::Ssh(host.to_owned()), query))
-}
-
-/// A read-only shell command.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HostQuery {
-    /// `df -h`: the mounted file systems, or the one that holds a directory.
-    Df(Option<String>),
-    /// `lsblk`: the disks, mounted or not.
-    Lsblk,
-    /// `cat /etc/fstab`: where each disk belongs.
-    Fstab,
-    /// `systemctl status UNIT`.
-    Status(String),
-}
-
-impl HostQuery {
-    /// The command as the host's shell gets it.
-    pub fn text(&self) -> String {
-        match self {
-            HostQuery::Df(None) => "df -h".to_owned(),
-            HostQuery::Df(Some(directory)) => format!("df -h {directory}"),
-            HostQuery::Lsblk => "lsblk".to_owned(),
-            HostQuery::Fstab => "cat /etc/fstab".to_owned(),
-            HostQuery::Status(unit) => format!("systemctl status {unit}"),
-        }
-    }
 }
 
 /// Parses a host's shell command that is typed without `ssh`. `None` for any other program.
@@ -151,19 +137,6 @@ fn parse_systemctl(words: &mut Words<'_>) -> Result<Request, ParseError> {
     }
 }
 
-/// Parses the argument of `cat`: a host's `/etc/fstab`, or a simulated file.
-pub(crate) fn cat(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let file = words.next_word("expect-file-name")?;
-    // Writing with `cat > FILE`, and reading several files, are not simulated.
-    if file.text == ">" || !words.is_empty() {
-        return Err(file.error(Problem::NotModelled("echo '…' > FILE".to_owned())));
-    }
-    if file.text == "/etc/fstab" {
-        return query_on_unnamed_host(HostQuery::Fstab);
-    }
-    Ok(Request::Query(Query::File(files::file_name(file)?)))
-}
-
 /// Parses `[FLAGS] [USER@]HOST COMMAND`.
 fn parse_ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
     // ssh's own flags stand before the host.
@@ -186,12 +159,12 @@ fn parse_ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
 
 /// Parses `tiup cluster exec NAME --command '…'`, which runs a shell command on the selected nodes.
 fn parse_tiup_exec(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let known = format!("{} --command= --sudo", tiup::selection_flags());
-    let flags = tiup::parse_with_cluster_name(words, &known, tiup::NAME_ONLY)?;
+    let known = format!("{} --command= --sudo", selection_flags());
+    let flags = parse_with_cluster_name(words, &known, NAME_ONLY)?;
     let example = "tiup cluster exec prod -N tikv-1 --command 'df -h'".to_owned();
     let missing = || words.expected(Expected::OneOf(vec!["--command".to_owned()], example));
     parse_remote(
-        HostSelector::Exec(tiup::selected_nodes(&flags)?),
+        HostSelector::Exec(selected_nodes(&flags)?),
         flags.value("--command").ok_or_else(missing)?,
     )
 }
@@ -211,7 +184,7 @@ fn parse_remote(hosts: HostSelector, line: Word<'_>) -> Result<Request, ParseErr
     }
 
     // Parse it as if it were typed alone, and then fill in the hosts.
-    let mut request = crate::parse(line.text).map_err(|error| line.error(error.problem))?;
+    let mut request = parse(line.text).map_err(|error| line.error(error.problem))?;
     let target = match &mut request {
         Request::Command(Command::Machine(MachineCommand::OnHost(target, _))) => target,
         Request::Query(query) => match query.source_mut() {
@@ -234,20 +207,9 @@ pub(crate) fn line(hosts: &HostSelector, command: &str) -> String {
         HostSelector::Unnamed => command.to_owned(),
         HostSelector::Ssh(host) => format!("ssh {host} {command}"),
         HostSelector::Exec(nodes) => {
-            let filters = tiup::node_flags(nodes);
+            let filters = node_flags(nodes);
             let command = shell::quoted(command);
             format!("tiup cluster exec regionscope{filters} --command {command}")
         }
     }
-}
-
-/// The text of a shell command that changes something.
-pub(crate) fn action_line(hosts: &HostSelector, action: &HostAction) -> String {
-    let command = match action {
-        HostAction::Mount(names) if names.is_empty() => "sudo mount -a".to_owned(),
-        HostAction::Mount(names) => format!("sudo mount {}", names.join(" ")),
-        HostAction::Systemctl(verb, unit) => format!("sudo systemctl {} {unit}", verb.name()),
-        HostAction::TikvCtl(path, command) => stores::line(command, Some(path)),
-    };
-    line(hosts, &command)
 }

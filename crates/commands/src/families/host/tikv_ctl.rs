@@ -8,16 +8,17 @@ use sim::command::{MachineCommand, RemoveFailStores};
 use sim::host::{ANY_STORE, HostAction, HostSelector, data_dir};
 use sim::{Command, RegionId, Release, StoreId, Version};
 
-use crate::error::{Expected, ParseError, Problem};
-use crate::flags::{self, Flags, plain_name};
-use crate::host;
-use crate::menu::{
-    MenuGroup::{Inspect, Replicas},
-    MenuItemSpec, MenuKind, offer, run, show, when,
+use crate::families::host;
+use crate::grammar::menu_item::{
+    MenuGroup::Inspect, MenuGroup::Replicas, MenuItemSpec, MenuKind, offer, run, show,
 };
-use crate::request::{Query, Request, ok_command, refused_by_tool};
-use crate::syntax::{Syntax, other};
-use crate::words::{List, Word, Words, id};
+use crate::grammar::syntax::{Syntax, other};
+use crate::grammar::when;
+use crate::read::error::{Expected, ParseError, Problem};
+use crate::read::flags::{Flags, plain_name};
+use crate::read::words::{List, Word, Words, id, split_flag};
+use crate::request::query::{Query, TikvCtlTarget};
+use crate::request::{Request, ok_command, refused_by_tool};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -45,17 +46,6 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         run(Command::Machine(MachineCommand::Tombstone { store, regions, force: true }))
     }).dangerous(),
 ];
-
-/// The store on which `tikv-ctl` works.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TikvCtlTarget {
-    /// `--data-dir`: a store's, whether it runs or not.
-    Store(StoreId),
-    /// `--data-dir` with a path that has no store ID.
-    Directory(HostSelector, String),
-    /// `--host`: that of the store which listens there.
-    Host(String),
-}
 
 /// tikv-ctl's answer to `--db` from 5.1 on. TiKV: `cmd/tikv-ctl/src/cmd.rs`.
 const DB_IS_DEPRECATED: &str =
@@ -289,7 +279,7 @@ fn flag_and_value<'a>(
     word: Word<'a>,
     words: &mut Words<'a>,
 ) -> Result<(&'a str, Word<'a>), ParseError> {
-    match flags::split_flag(word.text) {
+    match split_flag(word.text) {
         Some((flag, "")) => Ok((flag, words.next_word("expect-flag-value")?)),
         Some((flag, joined)) => {
             Ok((flag, Word { text: joined.trim_start_matches('='), ..word }.unquoted()))

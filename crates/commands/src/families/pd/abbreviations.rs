@@ -6,7 +6,7 @@
 
 use sim::Release;
 
-use crate::words::Words;
+use crate::read::words::Words;
 
 /// Commands of pd-ctl 8.2, each with all its subcommands. Those that are not simulated are listed
 /// too, because they make a beginning ambiguous. PD: `tools/pd-ctl/pdctl/command`.

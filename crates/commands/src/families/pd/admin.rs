@@ -1,21 +1,19 @@
-//! Commands for PD's processes, store records and schedulers, and helpers that parse arguments with
-//! pd-ctl's errors. Operators are in `operators`, settings in `pd_config`, queries in `queries`,
-//! and unsafe recovery in `recovery`.
+//! Commands that lose or recover PD itself, delete stores, and add or remove schedulers.
 //!
 //! Usages and messages are those of PD's `tools/pd-ctl/pdctl/command`.
 
-use sim::{Halt, PdCommand, Refusal, Scheduler, StoreId};
-use text::{Lang, text};
+use sim::{PdCommand, Refusal, Scheduler, StoreId};
 
-use crate::curl::API;
-use crate::error::{ParseError, Problem};
-use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, when};
-use crate::pattern::Slot;
-use crate::pd_config::{self, line as set};
+use crate::families::pd::operands::{
+    expect_no_more, go_number, next_argument, number_or_message, numbers,
+};
+use crate::grammar::menu_item::{MenuGroup, MenuItemSpec, MenuKind, offer, run};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, other, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::{Word, Words};
 use crate::request::{Request, ok_command};
-use crate::syntax::{Syntax, other, pd_ctl};
-use crate::words::{List, Thousandths, Word, Words};
-use crate::{operators, pd_members, recovery, rules, schedulers, store_config};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -107,114 +105,6 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |_| run(PdCommand::RemoveScheduler(Scheduler::BalanceRegion))),
 ];
 
-/// The text of a command to PD.
-pub(crate) fn line(command: &PdCommand) -> String {
-    match command {
-        PdCommand::StopPd => "stop pd".to_owned(),
-        PdCommand::StartPd => "start pd".to_owned(),
-        PdCommand::StopMembers(members) => format!("stop pd {}", List(members)),
-        PdCommand::StartMembers(members) => format!("start pd {}", List(members)),
-        PdCommand::DeleteMember(key) => pd_members::delete_line(*key),
-        PdCommand::LosePdLeader => "lose pd leader".to_owned(),
-        PdCommand::LosePdDisks => "lose pd disks".to_owned(),
-        PdCommand::ForceNewPdCluster => "pd-server --force-new-cluster".to_owned(),
-        PdCommand::RecoverPd => "pd-recover --from-old-member".to_owned(),
-        PdCommand::RebuildPd { cluster_id, alloc_id } => {
-            format!("pd-recover --cluster-id {cluster_id} --alloc-id {alloc_id}")
-        }
-        PdCommand::DestroyStore(store) => {
-            format!("curl -X DELETE {API}/store/{store}?force")
-        }
-        PdCommand::DeleteRegionStorage(region) => {
-            format!("curl -X DELETE {API}/admin/storage/region/{region}")
-        }
-        PdCommand::DeleteRegionCache(region) => {
-            format!("curl -X DELETE {API}/admin/cache/region/{region}")
-        }
-        PdCommand::ResignPdLeader => "pd-ctl member leader resign".to_owned(),
-        PdCommand::DeleteStore(store) => format!("pd-ctl store delete {store}"),
-        PdCommand::CancelDeleteStore(store) => format!("pd-ctl store cancel-delete {store}"),
-        PdCommand::RemoveTombstone => "pd-ctl store remove-tombstone".to_owned(),
-        PdCommand::AddOperator(operator) => operators::line(operator),
-        PdCommand::SplitRegion { region, policy, keys } => {
-            operators::split_line(*region, *policy, keys)
-        }
-        PdCommand::TransferRegion { region, stores } => {
-            let stores: String = stores.iter().map(|store| format!(" {store}")).collect();
-            format!("pd-ctl operator add transfer-region {region}{stores}")
-        }
-        PdCommand::RemoveOperator(region) => format!("pd-ctl operator remove {region}"),
-        PdCommand::UpStore(store) => format!("curl -X POST {API}/store/{store}/state?state=Up"),
-        PdCommand::SetStoreLabels { store, change } => store_config::label_line(*store, change),
-        PdCommand::SetStoreWeight { store, leader, region } => {
-            format!("pd-ctl store weight {store} {} {}", Thousandths(*leader), Thousandths(*region))
-        }
-        PdCommand::Rules(change) => rules::line(change),
-        PdCommand::RemoveEvictLeader => "pd-ctl scheduler remove evict-leader-scheduler".to_owned(),
-        PdCommand::PauseScheduler { kind, seconds } => schedulers::pause_line(*kind, *seconds),
-        PdCommand::SetEvictBatch(batch) => {
-            format!("pd-ctl scheduler config evict-leader-scheduler set batch {batch}")
-        }
-        PdCommand::SetStoreLimit { store, labels, per_minute, load } => {
-            let labels: String =
-                labels.iter().map(|(key, value)| format!(" {key} {value}")).collect();
-            let target = store.map_or("all".to_owned(), |store| store.to_string());
-            let load = load.map_or(String::new(), |load| format!(" {}", load.name()));
-            format!("pd-ctl store limit {target}{labels} {per_minute}{load}")
-        }
-        PdCommand::AddScheduler(Scheduler::BalanceLeader) => {
-            "pd-ctl scheduler add balance-leader-scheduler".to_owned()
-        }
-        PdCommand::AddScheduler(Scheduler::BalanceRegion) => {
-            "pd-ctl scheduler add balance-region-scheduler".to_owned()
-        }
-        PdCommand::AddScheduler(Scheduler::EvictLeader(store)) => {
-            format!("pd-ctl scheduler add evict-leader-scheduler {store}")
-        }
-        PdCommand::RemoveScheduler(Scheduler::BalanceLeader) => {
-            "pd-ctl scheduler remove balance-leader-scheduler".to_owned()
-        }
-        PdCommand::RemoveScheduler(Scheduler::BalanceRegion) => {
-            "pd-ctl scheduler remove balance-region-scheduler".to_owned()
-        }
-        PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)) => {
-            format!("pd-ctl scheduler remove evict-leader-scheduler-{store}")
-        }
-        PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options } => {
-            recovery::line(stores, *auto_detect, *timeout_s, *options)
-        }
-        PdCommand::AbortRecovery => "pd-ctl unsafe remove-failed-stores abort".to_owned(),
-        PdCommand::SetMaxReplicas(count) => set("max-replicas", count),
-        PdCommand::SetLocationLabels(labels) => {
-            pd_config::labels_line("location-labels", &labels.join(","))
-        }
-        PdCommand::SetIsolationLevel(level) => pd_config::labels_line("isolation-level", level),
-        PdCommand::Set(setting) => pd_config::setting_line(*setting),
-        PdCommand::SetHaltScheduling(halt) => set("halt-scheduling", *halt == Halt::Halted),
-        PdCommand::SetReplication(option) => pd_config::replication_line(option),
-    }
-}
-
-/// The commands on PD's processes, each with the key of the sentence about it.
-const SENTENCES: &[(PdCommand, &str)] = &[
-    (PdCommand::StopPd, "pd-stopped"),
-    (PdCommand::StartPd, "pd-started"),
-    (PdCommand::LosePdLeader, "pd-leader-lost"),
-    (PdCommand::LosePdDisks, "pd-disks-lost"),
-];
-
-/// A sentence about a fault or restart of PD's processes. `None` for all other commands.
-pub(crate) fn describe(command: &PdCommand, lang: Lang) -> Option<String> {
-    if let PdCommand::StopMembers(members) = command {
-        return Some(text!(lang, "pd-members-stopped", members = List(members)));
-    }
-    if let PdCommand::StartMembers(members) = command {
-        return Some(text!(lang, "pd-members-started", members = List(members)));
-    }
-    let (_, key) = SENTENCES.iter().find(|(known, _)| known == command)?;
-    Some(lang.text(key).to_owned())
-}
-
 const SCHEDULED: &str = "Success! The scheduler is created.";
 const RECOVERED: &str = "recover success! please restart the PD cluster";
 
@@ -303,49 +193,6 @@ fn flag_and_value<'a>(
     }
 }
 
-/// Consumes the next argument, or fails with the command's `usage`, as pd-ctl does.
-pub(crate) fn next_argument<'a>(
-    words: &mut Words<'a>,
-    usage: &'static str,
-) -> Result<Word<'a>, ParseError> {
-    let missing = || Problem::Usage { message: None, usage: usage.to_owned() };
-    words.next().ok_or_else(|| words.error_at_end(missing()))
-}
-
-/// The error at `word` with which pd-ctl prints the command's `usage`.
-pub(crate) fn usage_error(word: Word<'_>, usage: &'static str) -> ParseError {
-    word.error(Problem::Usage { message: None, usage: usage.to_owned() })
-}
-
-/// Fails if an argument is left: with pd-ctl's error for an unknown flag, or with the `usage`.
-pub(crate) fn expect_no_more(words: &Words<'_>, usage: &'static str) -> Result<(), ParseError> {
-    match words.peek() {
-        None => Ok(()),
-        Some(word) if word.text.starts_with('-') => {
-            Err(word.error(Problem::UnknownFlag(word.text.to_owned())))
-        }
-        Some(word) => Err(usage_error(word, usage)),
-    }
-}
-
-/// Parses exactly `COUNT` numbers. Like pd-ctl, checks the number of arguments before their values.
-pub(crate) fn numbers<const COUNT: usize>(
-    words: &mut Words<'_>,
-    usage: &'static str,
-) -> Result<[u64; COUNT], ParseError> {
-    let mut arguments = Vec::new();
-    for _ in 0..COUNT {
-        arguments.push(next_argument(words, usage)?);
-    }
-    expect_no_more(words, usage)?;
-
-    let mut numbers = [0; COUNT];
-    for (number, argument) in numbers.iter_mut().zip(arguments) {
-        *number = go_number(argument)?;
-    }
-    Ok(numbers)
-}
-
 /// Parses a store ID that is the command's only argument.
 fn parse_store_id(words: &mut Words<'_>, usage: &'static str) -> Result<StoreId, ParseError> {
     let word = next_argument(words, usage)?;
@@ -357,30 +204,4 @@ fn parse_store_id(words: &mut Words<'_>, usage: &'static str) -> Result<StoreId,
 fn without_arguments(pd_command: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
     words.expect_end()?;
     ok_command(pd_command)
-}
-
-pub(crate) fn is_number(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
-}
-
-/// Parses an ID, or fails with `message`, pd-ctl's own text for this argument.
-pub(crate) fn number_or_message(word: Word<'_>, message: &'static str) -> Result<u64, ParseError> {
-    match word.text.parse() {
-        Ok(number) if is_number(word.text) => Ok(number),
-        Ok(_) | Err(_) => Err(word.error(Problem::PdCtl(message))),
-    }
-}
-
-/// Parses an ID, or fails with the error of Go's `strconv.ParseUint`, which pd-ctl prints.
-pub(crate) fn go_number(word: Word<'_>) -> Result<u64, ParseError> {
-    // Rust would also accept a leading `+`.
-    let is_digits = is_number(word.text);
-    match word.text.parse() {
-        Ok(number) if is_digits => Ok(number),
-        Ok(_) | Err(_) => {
-            // Digits alone fail to parse only if the number is too large.
-            let problem = Problem::GoNumber { word: word.text.to_owned(), out_of_range: is_digits };
-            Err(word.error(problem))
-        }
-    }
 }

@@ -6,13 +6,15 @@ use sim::command::{ReplicationMode, ReplicationOption};
 use sim::ids::{HOUR, MINUTE};
 use sim::{Halt, PdCommand, Setting};
 
-use crate::error::{ParseError, Problem};
-use crate::menu::{MenuGroup::Pd, MenuItemSpec, MenuKind, offer, run, when};
-use crate::pattern::Slot;
-use crate::pd::{expect_no_more, is_number, next_argument};
+use crate::families::pd::operands::{expect_no_more, next_argument};
+use crate::grammar::menu_item::{MenuGroup::Pd, MenuItemSpec, MenuKind, offer, run};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::{Span, Thousandths, Word, Words, is_number};
+use crate::request::query::ConfigQuery;
 use crate::request::{Request, ok_command};
-use crate::syntax::{Syntax, pd_ctl};
-use crate::words::{Span, Thousandths, Word, Words};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -87,7 +89,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         finish_set(PdCommand::Set(Setting::HighSpaceRatio(value)), words)
     }),
     pd_ctl("config set enable-placement-rules true", "", "set-enable-rules",
-        |words| crate::ConfigQuery::EnableRules.into_request(words)),
+        |words| ConfigQuery::EnableRules.into_request(words)),
     pd_ctl("config set halt-scheduling", "true|false", "set-halt-scheduling", |words| {
         let halt = if parse_bool(words)? { Halt::Halted } else { Halt::Active };
         finish_set(PdCommand::SetHaltScheduling(halt), words)

@@ -1,10 +1,12 @@
 //! Queries of PD's configuration.
 
-use crate::error::ParseError;
-use crate::menu::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show, when};
-use crate::request::{Query, Request};
-use crate::syntax::{Syntax, pd_ctl};
-use crate::words::Words;
+use crate::grammar::menu_item::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show};
+use crate::grammar::syntax::{Syntax, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::ParseError;
+use crate::read::words::Words;
+use crate::request::Request;
+use crate::request::query::{ConfigQuery, Query};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -35,30 +37,6 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Pd], Inspect, "command-labels", when::always,
         |_| show(Query::Config(ConfigQuery::Labels))),
 ];
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ConfigQuery {
-    /// The settings for replication and scheduling.
-    All,
-    Schedule,
-    /// Those of DR Auto-Sync.
-    ReplicationMode,
-    ClusterVersion,
-    Cluster,
-    Labels,
-    /// The stores whose leaders are evicted.
-    EvictLeader,
-    PausedSchedulers,
-    /// Enables placement rules. It changes nothing, since they are always on here.
-    EnableRules,
-    Rule {
-        group: String,
-        id: String,
-    },
-    RuleGroup(String),
-    Bundle(String),
-    Bundles,
-}
 
 impl ConfigQuery {
     /// Returns this query as a request, or fails if any word is left.

@@ -6,15 +6,18 @@ use sim::file::FileReader;
 use sim::placement::RuleChange;
 use sim::{PdCommand, RegionId, StoreId};
 
-use crate::arguments::RealCommand;
-use crate::error::{ParseError, Problem};
-use crate::files;
-use crate::flags::{Flags, plain_name};
-use crate::json::{self, DocumentField};
-use crate::request::{Query, Request, ok_command};
-use crate::rule_json::{parse_bundle, parse_group, parse_rule};
-use crate::syntax::{Syntax, other};
-use crate::words::{Word, Words, number};
+use crate::families::files;
+use crate::families::files::rule_json::{parse_bundle, parse_group, parse_rule};
+use crate::grammar::arguments::RealCommand;
+use crate::grammar::syntax::{Syntax, other};
+use crate::line::parse::parse;
+use crate::read::error::{ParseError, Problem};
+use crate::read::flags::{Flags, plain_name};
+use crate::read::json::{self, DocumentField};
+use crate::read::shell::INLINE_FILE;
+use crate::read::words::{Word, Words, number};
+use crate::request::query::Query;
+use crate::request::{Request, ok_command};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -194,7 +197,7 @@ impl ApiCall<'_> {
             }
             ("POST", ["config", "placement-rule"]) => {
                 let file =
-                    Word { text: &format!("{} {})", files::INLINE, body.value), ..body.argument };
+                    Word { text: &format!("{INLINE_FILE} {})", body.value), ..body.argument };
                 files::command_with_file(FileReader::SaveBundles { partial: has("partial") }, file)
             }
             ("POST", ["config", "placement-rule", group]) if body.value["group_id"] == *group => {
@@ -234,7 +237,7 @@ impl ApiCall<'_> {
 
     /// Parses the equivalent pd-ctl line, and reports its errors at the URL.
     fn parse_as_pd_ctl(&self, line: &str) -> Result<Request, ParseError> {
-        crate::parse(&format!("pd-ctl {line}")).map_err(|error| self.url.error(error.problem))
+        parse(&format!("pd-ctl {line}")).map_err(|error| self.url.error(error.problem))
     }
 
     /// Finds the call in `ROUTES`, and fills the pd-ctl template from its path and body.

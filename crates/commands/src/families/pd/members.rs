@@ -3,14 +3,16 @@
 use sim::command::MemberKey;
 use sim::{PdCommand, PdMemberId};
 
-use crate::error::ParseError;
-use crate::flags::plain_name;
-use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
-use crate::pattern::Slot;
-use crate::pd::{expect_no_more, go_number, next_argument};
-use crate::request::{Query, Request, ok_command, refused_by_pd};
-use crate::syntax::{Syntax, other, pd_ctl};
-use crate::words::Words;
+use crate::families::pd::operands::{expect_no_more, go_number, next_argument};
+use crate::grammar::menu_item::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, other, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::ParseError;
+use crate::read::flags::plain_name;
+use crate::read::words::Words;
+use crate::request::query::{MemberQuery, Query};
+use crate::request::{Request, ok_command, refused_by_pd};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -57,17 +59,6 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Pd], MenuGroup::Inspect, "command-member-leader", when::always,
         |_| show(Query::Members(MemberQuery::Leader))),
 ];
-
-/// A question to PD about its own members.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MemberQuery {
-    /// `pd-ctl member`: lists a dead member like a living one.
-    All,
-    /// `pd-ctl member leader show`.
-    Leader,
-    /// `pd-ctl health`: tells which members answer.
-    Health,
-}
 
 impl MemberQuery {
     pub(crate) fn line(self) -> &'static str {

@@ -6,13 +6,14 @@ use sim::command::SplitPolicy;
 use sim::region::Key;
 use sim::{AddOperator, PdCommand, RegionId, StoreId};
 
-use crate::error::{ParseError, Problem};
-use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, when};
-use crate::pattern::Slot;
-use crate::pd::{go_number, next_argument, numbers, usage_error};
+use crate::families::pd::operands::{go_number, next_argument, numbers, usage_error};
+use crate::grammar::menu_item::{MenuGroup, MenuItemSpec, MenuKind, offer, run};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::{Words, hex};
 use crate::request::{Request, ok_command};
-use crate::syntax::{Syntax, pd_ctl};
-use crate::words::{Words, hex};
 
 /// The output of pd-ctl when PD has accepted an operator.
 const CREATED: &str = "Success! The operator is created.";

@@ -1,27 +1,23 @@
-//! [`Query`]: the requests that read the cluster and change nothing. This module parses most of
-//! pd-ctl's queries, and prints all. SQL is parsed in `tables`.
+//! pd-ctl's queries of stores, Regions and operators. `store limit` is among them, although it can
+//! also set a limit.
 
-use sim::clients::ReadFrom;
 use sim::command::StoreLimitType;
-use sim::host::HostSelector;
 use sim::pd::region_check::RegionCheck;
 use sim::region::Key;
 use sim::store::StoreState;
-use sim::tiup::NodeSelector;
 use sim::{PdCommand, RegionId, StoreId};
 
-use crate::curl::STATUS_URL;
-use crate::error::{ParseError, Problem};
-use crate::flags::plain_name;
-use crate::menu::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show, when};
-use crate::pattern::Slot;
-use crate::pd::{expect_no_more, is_number, next_argument, number_or_message, numbers};
-use crate::request::{Request, refused_by_tool};
-use crate::select::Select;
-use crate::syntax::{Syntax, other, pd_ctl, unknown_command};
-use crate::tikv_ctl::{self, TikvCtlTarget};
-use crate::words::{Word, Words, hex, number, table_name};
-use crate::{ConfigQuery, HostQuery, LineFilter, MemberQuery, help, host, jq, tables, tiup};
+use crate::families::pd::operands::{expect_no_more, next_argument, number_or_message, numbers};
+use crate::grammar::menu_item::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::flags::plain_name;
+use crate::read::suggest::unknown_command;
+use crate::read::words::{Word, Words, hex, is_number, number};
+use crate::request::query::{Query, TopRegionsBy};
+use crate::request::{Request, ok_command, ok_query, refused_by_tool};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -82,29 +78,6 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         expect_no_more(words, "config show replication [flags]")?;
         ok_query(Query::Replication)
     }),
-    other("alerts", "", "command-alerts", |words| {
-        words.expect_end()?;
-        ok_query(Query::Alerts)
-    }),
-    other("metrics pd", "", "command-metrics-pd", |words| {
-        words.expect_end()?;
-        ok_query(Query::PdMetrics)
-    }),
-    other("metrics", "[store STORE]", "command-metrics", |words| {
-        let mut store = None;
-        if !words.is_empty() {
-            words.expect_word("store", "expect-metrics")?;
-            store = Some(words.store()?);
-        }
-        words.expect_end()?;
-        ok_query(Query::Metrics(store))
-    }),
-    other("precheck", "TABLE", "command-precheck", |words| {
-        let table = table_name(words.next_word("expect-table")?)?;
-        words.expect_end()?;
-        ok_query(Query::Precheck(table))
-    }),
-    other("help", "[TEXT…]", "command-help", |words| help::parse_topic(words)),
 ];
 
 #[rustfmt::skip]
@@ -113,14 +86,10 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |ctx| show(Query::Store(ctx.store()?))),
     offer(&[MenuKind::Store], Inspect, "command-region-store", when::always,
         |ctx| show(Query::RegionsOnStore(ctx.store()?))),
-    offer(&[MenuKind::Store], Inspect, "menu-metrics-store", when::running,
-        |ctx| show(Query::Metrics(ctx.store()))),
     offer(&[MenuKind::Region, MenuKind::Peer], Inspect, "menu-show-region", when::always,
         |ctx| show(Query::Region(ctx.region()?))),
     offer(&[MenuKind::Region], Inspect, "command-operator-check", when::operator,
         |ctx| show(Query::Operator(ctx.region()?))),
-    offer(&[MenuKind::Table], Inspect, "command-precheck", when::always,
-        |ctx| show(Query::Precheck(ctx.table()?))),
     offer(&[MenuKind::Table], Inspect, "menu-region-of-table", when::always,
         |ctx| show(Query::RegionOfKey(Key::record_prefix(ctx.table?.id)))),
     offer(&[MenuKind::Pd], Inspect, "command-operator-show", when::always,
@@ -157,268 +126,7 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |_| show(Query::RuleGroups)),
     offer(&[MenuKind::Pd], Inspect, "command-replication-status", when::always,
         |_| show(Query::ReplicationStatus)),
-    offer(&[MenuKind::Pd], Inspect, "command-metrics-pd", when::always, |_| show(Query::PdMetrics)),
-    offer(&[MenuKind::Cluster], Inspect, "command-alerts", when::always, |_| show(Query::Alerts)),
-    offer(&[MenuKind::Cluster], Inspect, "command-metrics", when::always,
-        |_| show(Query::Metrics(None))),
-    offer(&[MenuKind::Cluster], Inspect, "command-help", when::always, |_| show(Query::Help)),
 ];
-
-/// A read-only request. Another crate computes the answer, in the real tool's format.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Query {
-    /// `pd-ctl store [--state=…]`: the stores in these states; those that are Up or Offline where
-    /// none is named.
-    Stores(Vec<StoreState>),
-    /// `pd-ctl store check disconnected`: the stores that PD shows by this name, which may be none
-    /// that it knows.
-    StoresShown(String),
-    /// `pd-ctl store 502`: one store.
-    Store(StoreId),
-    /// `pd-ctl region`: every region in PD's cache.
-    Regions,
-    /// `pd-ctl region 52973`: one region as PD's cache has it.
-    Region(RegionId),
-    /// `pd-ctl region key 7480…`: the region that holds an encoded key.
-    RegionOfKey(Key),
-    /// `pd-ctl region store 502`: the regions with a member on a store.
-    RegionsOnStore(StoreId),
-    /// `pd-ctl region check miss-peer`: the regions with which something is the matter.
-    RegionsWith(RegionCheck),
-    /// `pd-ctl region sibling 52973`: the regions before and after it.
-    Siblings(RegionId),
-    /// `pd-ctl region scan`: every region in PD's cache, by their keys.
-    RegionsByKey,
-    /// `pd-ctl region topsize 10`: so many regions with the most of something.
-    TopRegions(TopRegionsBy, u64),
-    /// `pd-ctl store limit`: how many peers a minute PD adds to and removes from each store.
-    StoreLimits,
-    /// `pd-ctl … --jq='.count'`: what jq makes of an answer in JSON.
-    Jq {
-        /// The question.
-        query: Box<Query>,
-        /// jq's filter.
-        filter: String,
-    },
-    /// `pd-ctl operator show [admin]`: every operator under way, or those of a kind.
-    Operators(Option<String>),
-    /// `pd-ctl operator check 52973`: the operator of one region.
-    Operator(RegionId),
-    /// `pd-ctl unsafe remove-failed-stores show`: the stages of unsafe recovery so far.
-    Recovery,
-    /// `pd-ctl config show replication`: how many replicas there are to be.
-    Replication,
-    /// `pd-ctl config placement-rules show [--group=tiflash]`: the placement rules.
-    PlacementRules(Option<String>),
-    /// `pd-ctl config placement-rules show --region=52973`: those that apply to a region.
-    RulesOfRegion(RegionId),
-    /// `pd-ctl scheduler show`.
-    Schedulers,
-    /// `pd-ctl config placement-rules rule-group show`: the groups of placement rules.
-    RuleGroups,
-    /// `SELECT … FROM information_schema.…`: the tables on stores, regions and replicas.
-    Select(Select),
-    /// `SHOW TABLE tpcc.stock REGIONS`: the regions of a table.
-    TableRegions {
-        table: String,
-        /// `\G`: a line a column.
-        vertical: bool,
-    },
-    /// `tiup cluster display`: every node and its state.
-    Nodes(NodeSelector),
-    /// `tiup cluster audit`: the output of TiUP's latest command.
-    TiupOutput,
-    /// PD's own members.
-    Members(MemberQuery),
-    /// `ssh tikv-3 df -h`: a look at a host.
-    Host(HostSelector, HostQuery),
-    /// `cat scale-out.yml`: a simulated file.
-    File(String),
-    /// PD's configuration.
-    Config(ConfigQuery),
-    /// `… | grep Down | wc -l`: the lines of an answer, after each filter in turn.
-    Piped(Box<Query>, Vec<LineFilter>),
-    /// `tikv-ctl … raft region …`: what lies on a store's disk.
-    RaftRegion {
-        at: TikvCtlTarget,
-        /// The region; all where none is named.
-        region: Option<RegionId>,
-    },
-    /// `SELECT COUNT(*) FROM tpcc.stock`: the rows that clients have inserted.
-    CountRows {
-        table: String,
-        /// `/*+ READ_FROM_STORAGE(TIFLASH[stock]) */`, or none.
-        from: ReadFrom,
-    },
-    /// `precheck tpcc.stock`: what speaks against changing a table's replicas now.
-    Precheck(String),
-    /// `alerts`: the alerts that fire, and those that are pending.
-    Alerts,
-    /// `metrics pd`: the gauges that PD exports about regions and stores.
-    PdMetrics,
-    /// `faults`: what people have done to networks and machines and not undone.
-    Faults,
-    /// `curl http://pd:2379/pd/api/v1/replication_mode/status`: DR Auto-Sync, for which pd-ctl has
-    /// no command.
-    ReplicationStatus,
-    /// `metrics store 5`: what the store's process counts of its resolves and dropped messages;
-    /// `metrics`: of every store that runs.
-    Metrics(Option<StoreId>),
-    /// `help`: an overview of what can be typed.
-    Help,
-    /// `help store`, `pd-ctl store --help`: the commands with these words.
-    HelpOn(String),
-}
-
-impl Query {
-    /// The jq filter, and the line filters that follow it. The caller applies them, because jq is
-    /// not part of the simulation.
-    pub fn jq(&self) -> Option<(&str, &[LineFilter])> {
-        if let Query::Piped(query, filters) = self {
-            return query.jq().map(|(filter, _)| (filter, filters.as_slice()));
-        }
-        let Query::Jq { filter, .. } = self else { return None };
-        Some((filter, &[]))
-    }
-
-    /// The question whose answer is filtered, or else this one.
-    pub(crate) fn source_mut(&mut self) -> &mut Query {
-        if let Query::Jq { query, .. } | Query::Piped(query, _) = self {
-            return query.source_mut();
-        }
-        self
-    }
-
-    /// Whether PD answers the query, and not TiDB, a host or the simulator.
-    pub fn asks_pd(&self) -> bool {
-        match self {
-            Query::Stores(_)
-            | Query::StoresShown(_)
-            | Query::Store(_)
-            | Query::Regions
-            | Query::Region(_)
-            | Query::RegionOfKey(_)
-            | Query::RegionsOnStore(_)
-            | Query::RegionsWith(_)
-            | Query::Siblings(_)
-            | Query::RegionsByKey
-            | Query::TopRegions(..)
-            | Query::StoreLimits
-            | Query::Operators(_)
-            | Query::Operator(_)
-            | Query::Recovery
-            | Query::Replication
-            | Query::PlacementRules(_)
-            | Query::RulesOfRegion(_)
-            | Query::RuleGroups
-            | Query::Config(_)
-            | Query::Schedulers
-            | Query::PdMetrics
-            | Query::ReplicationStatus => true,
-            Query::Jq { query, .. } | Query::Piped(query, _) => query.asks_pd(),
-            Query::Select(_)
-            | Query::TableRegions { .. }
-            | Query::Nodes(_)
-            | Query::Members(_)
-            | Query::TiupOutput
-            | Query::Host(..)
-            | Query::File(_)
-            | Query::RaftRegion { .. }
-            | Query::CountRows { .. }
-            | Query::Precheck(_)
-            | Query::Faults
-            | Query::Alerts
-            | Query::Metrics(_)
-            | Query::Help
-            | Query::HelpOn(_) => false,
-        }
-    }
-}
-
-/// Prints a query as it is typed.
-pub(crate) fn line(query: &Query) -> String {
-    match query {
-        Query::Stores(states) if states.is_empty() => "pd-ctl store".to_owned(),
-        Query::Stores(states) => {
-            let names: Vec<&str> = states.iter().map(|state| state.name()).collect();
-            format!("pd-ctl store --state={}", names.join(","))
-        }
-        Query::StoresShown(status) => format!("pd-ctl store check {status}"),
-        Query::Store(store) => format!("pd-ctl store {store}"),
-        Query::Regions => "pd-ctl region".to_owned(),
-        Query::Region(region) => format!("pd-ctl region {region}"),
-        Query::RegionOfKey(key) => format!("pd-ctl region key {key}"),
-        Query::RegionsOnStore(store) => format!("pd-ctl region store {store}"),
-        Query::RegionsWith(check) => format!("pd-ctl region check {}", check.name()),
-        Query::Operators(None) => "pd-ctl operator show".to_owned(),
-        Query::Operators(Some(kind)) => format!("pd-ctl operator show {kind}"),
-        Query::Operator(region) => format!("pd-ctl operator check {region}"),
-        Query::Recovery => "pd-ctl unsafe remove-failed-stores show".to_owned(),
-        Query::Replication => "pd-ctl config show replication".to_owned(),
-        Query::PlacementRules(None) => "pd-ctl config placement-rules show".to_owned(),
-        Query::PlacementRules(Some(group)) => {
-            format!("pd-ctl config placement-rules show --group={group}")
-        }
-        Query::RulesOfRegion(region) => {
-            format!("pd-ctl config placement-rules show --region={region}")
-        }
-        Query::RuleGroups => "pd-ctl config placement-rules rule-group show".to_owned(),
-        Query::Schedulers => "pd-ctl scheduler show".to_owned(),
-        Query::ReplicationStatus => format!("curl {STATUS_URL}"),
-        Query::Siblings(region) => format!("pd-ctl region sibling {region}"),
-        Query::RegionsByKey => "pd-ctl region scan".to_owned(),
-        Query::TopRegions(top, count) => format!("pd-ctl region {} {count}", top.name()),
-        Query::StoreLimits => "pd-ctl store limit".to_owned(),
-        Query::Jq { query, filter } => jq::line(query, filter),
-        Query::Select(select) => select.to_string(),
-        Query::TableRegions { table, vertical } => {
-            format!("SHOW TABLE {table} REGIONS{}", if *vertical { "\\G" } else { ";" })
-        }
-        Query::Nodes(nodes) => format!("tiup cluster display{}", tiup::node_flags(nodes)),
-        Query::TiupOutput => "tiup cluster audit".to_owned(),
-        Query::Host(hosts, query) => host::line(hosts, &query.text()),
-        Query::File(name) => format!("cat {name}"),
-        Query::Config(query) => query.line(),
-        Query::Members(query) => query.line().to_owned(),
-        Query::Piped(query, filters) => {
-            filters.iter().fold(line(query), |line, filter| format!("{line} | {filter}"))
-        }
-        Query::RaftRegion { at, region } => tikv_ctl::raft_region_line(at, *region),
-        Query::CountRows { table, from } => tables::count_rows(table, *from),
-        Query::Precheck(table) => format!("precheck {table}"),
-        Query::Faults => "faults".to_owned(),
-        Query::Alerts => "alerts".to_owned(),
-        Query::PdMetrics => "metrics pd".to_owned(),
-        Query::Metrics(None) => "metrics".to_owned(),
-        Query::Metrics(Some(store)) => format!("metrics store {store}"),
-        Query::Help => "help".to_owned(),
-        Query::HelpOn(topic) => format!("help {topic}"),
-    }
-}
-
-/// The quantity by which `region top…` ranks Regions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TopRegionsBy {
-    /// Mebibytes.
-    Size,
-    Keys,
-    /// Changes of its members.
-    ConfVer,
-    /// Splits and merges.
-    Version,
-}
-
-impl TopRegionsBy {
-    /// pd-ctl's word.
-    pub fn name(self) -> &'static str {
-        match self {
-            TopRegionsBy::Size => "topsize",
-            TopRegionsBy::Keys => "topkeys",
-            TopRegionsBy::ConfVer => "topconfver",
-            TopRegionsBy::Version => "topversion",
-        }
-    }
-}
 
 /// How many regions `region topsize` shows unless told. PD: `defaultRegionLimit`.
 const TOP_COUNT: u64 = 16;
@@ -462,19 +170,28 @@ fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let load = words.next().map(parse_limit_type).transpose()?;
     expect_no_more(words, "store limit [all|<store_id>] <rate> [add-peer|remove-peer] [flags]")?;
 
-    let request =
-        Request::Command(PdCommand::SetStoreLimit { store, labels, per_minute, load }.into());
+    let line = || store_limit_line(store, &labels, per_minute, load);
     if per_minute == 0 {
-        return Ok(refused_by_tool(request.to_string(), RATE_NOT_POSITIVE));
+        return Ok(refused_by_tool(line(), RATE_NOT_POSITIVE));
     }
     // pd-ctl bounds the rate only for all stores.
     if is_for_all && per_minute > MOST_PER_MINUTE {
-        return Ok(refused_by_tool(
-            request.to_string(),
-            "rate should less than 200.000000 for all",
-        ));
+        return Ok(refused_by_tool(line(), "rate should less than 200.000000 for all"));
     }
-    Ok(request)
+    ok_command(PdCommand::SetStoreLimit { store, labels, per_minute, load })
+}
+
+/// The text of a `store limit` that sets a limit.
+pub(crate) fn store_limit_line(
+    store: Option<StoreId>,
+    labels: &[(String, String)],
+    per_minute: u64,
+    load: Option<StoreLimitType>,
+) -> String {
+    let labels: String = labels.iter().map(|(key, value)| format!(" {key} {value}")).collect();
+    let target = store.map_or("all".to_owned(), |store| store.to_string());
+    let load = load.map_or(String::new(), |load| format!(" {}", load.name()));
+    format!("pd-ctl store limit {target}{labels} {per_minute}{load}")
 }
 
 /// Parses the rate of `store limit`, in peers a minute.
@@ -500,10 +217,6 @@ fn parse_limit_type(word: Word<'_>) -> Result<StoreLimitType, ParseError> {
 const MOST_PER_MINUTE: u64 = 200;
 
 const RATE_NOT_POSITIVE: &str = "rate should be a number that > 0.";
-
-fn ok_query(query: Query) -> Result<Request, ParseError> {
-    Ok(Request::Query(query))
-}
 
 /// Parses the arguments of `store`: nothing, `--state` or an ID.
 fn parse_store_query(words: &mut Words<'_>) -> Result<Request, ParseError> {

@@ -6,12 +6,14 @@ use sim::ids::SECOND;
 use sim::limits::MAX_SPAN_MS;
 use sim::{PdCommand, RecoveryOptions, StoreId};
 
-use crate::error::{ParseError, Problem};
-use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
-use crate::pd::{expect_no_more, go_number};
-use crate::request::{Query, Request, ok_command, refused_by_tool};
-use crate::syntax::{Syntax, pd_ctl};
-use crate::words::{List, Word, Words, number_up_to};
+use crate::families::pd::operands::{expect_no_more, go_number};
+use crate::grammar::menu_item::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show};
+use crate::grammar::syntax::{Syntax, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::{List, Word, Words, number_up_to};
+use crate::request::query::Query;
+use crate::request::{Request, ok_command, refused_by_tool};
 
 const ACCEPTED: &str = "Success! Request has been accepted.";
 
@@ -108,18 +110,17 @@ fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseErr
 
     let names_stores = stores.is_some();
     let stores = stores.unwrap_or_default();
-    let command = PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options };
-    let request = Request::Command(command.into());
+    let refuse = |answer| refused_by_tool(line(&stores, auto_detect, timeout_s, options), answer);
     if options.plan_timeout_s == Some(0) {
         let answer = "plan-execution-timeout must be a positive integer number of seconds no \
                       greater than 4611686018";
-        return Ok(refused_by_tool(request.to_string(), answer));
+        return Ok(refuse(answer));
     }
     if names_stores && auto_detect {
         let answer = "The flag `auto-detect` is set, no need to specify failed store ids";
-        return Ok(refused_by_tool(request.to_string(), answer));
+        return Ok(refuse(answer));
     }
-    Ok(request)
+    ok_command(PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options })
 }
 
 /// Parses a flag's seconds from `value`, the part after `=`, or else from the next word.

@@ -4,18 +4,20 @@ use sim::file::{FileContent, FileReader};
 use sim::placement::{Rule, RuleChange, RuleGroup};
 use sim::{PdCommand, RegionId};
 
-use crate::config_queries::ConfigQuery;
-use crate::curl::API;
-use crate::error::{ParseError, Problem};
-use crate::flags::{Flags, plain_name};
-use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
-use crate::pattern::Slot;
-use crate::pd::{expect_no_more, next_argument, number_or_message};
-use crate::request::{Query, Request, ok_command};
-use crate::rule_json::rule_json;
-use crate::syntax::{Syntax, pd_ctl};
-use crate::words::{Word, Words, number_up_to};
-use crate::{files, shell};
+use crate::families::files;
+use crate::families::files::rule_json::rule_json;
+use crate::families::pd::curl::API;
+use crate::families::pd::operands::{expect_no_more, next_argument, number_or_message};
+use crate::grammar::menu_item::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::flags::{Flags, plain_name};
+use crate::read::shell;
+use crate::read::words::{Word, Words, number_up_to};
+use crate::request::query::{ConfigQuery, Query};
+use crate::request::{Request, ok_command};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -84,9 +86,8 @@ fn parse_show(words: &mut Words<'_>) -> Result<Query, ParseError> {
     flags.expect_at_most(0)?;
     // `--detail` is a real flag, but not simulated.
     if let Some(flag) = flags.value("--detail") {
-        return Err(
-            flag.error(Problem::NotModelled(crate::queries::line(&Query::PlacementRules(None))))
-        );
+        let nearest = "pd-ctl config placement-rules show".to_owned();
+        return Err(flag.error(Problem::NotModelled(nearest)));
     }
     let refuse = |word: Word<'_>, answer| Err(word.error(Problem::PdCtl(answer)));
     match ["--region", "--group", "--id"].map(|name| flags.value(name)) {

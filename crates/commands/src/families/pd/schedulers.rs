@@ -4,15 +4,16 @@ use sim::config_error::ConfigError;
 use sim::setting::SchedulerKind;
 use sim::{PdCommand, Scheduler, StoreId};
 
-use crate::config_queries::ConfigQuery;
-use crate::error::{ParseError, Problem};
-use crate::flags::Flags;
-use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
-use crate::pattern::Slot;
-use crate::pd::{expect_no_more, next_argument, numbers};
-use crate::request::{Query, Request, ok_command};
-use crate::syntax::{Syntax, pd_ctl};
-use crate::words::Words;
+use crate::families::pd::operands::{expect_no_more, next_argument, numbers, usage_error};
+use crate::grammar::menu_item::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::flags::Flags;
+use crate::read::words::Words;
+use crate::request::query::{ConfigQuery, Query};
+use crate::request::{Request, ok_command};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -89,7 +90,7 @@ fn parse_evict_config(words: &mut Words<'_>) -> Result<Request, ParseError> {
         "add-store" => |id| PdCommand::AddScheduler(Scheduler::EvictLeader(StoreId(id))),
         "delete-store" => |id| PdCommand::RemoveScheduler(Scheduler::EvictLeader(StoreId(id))),
         "set" if words.skip("batch") => PdCommand::SetEvictBatch,
-        _ => return Err(crate::pd::usage_error(word, usage)),
+        _ => return Err(usage_error(word, usage)),
     };
     let [number] = numbers(words, usage)?;
     ok_command(make_command(number))

@@ -3,14 +3,15 @@
 use sim::setting::LabelChange;
 use sim::{PdCommand, StoreId};
 
-use crate::error::{ParseError, Problem};
-use crate::flags::{Argument, Flags, plain_name};
-use crate::menu::{MenuGroup::Pd, MenuItemSpec, MenuKind, offer, run, when};
-use crate::pattern::Slot;
-use crate::pd::{expect_no_more, next_argument, number_or_message};
+use crate::families::pd::operands::{expect_no_more, next_argument, number_or_message};
+use crate::grammar::menu_item::{MenuGroup::Pd, MenuItemSpec, MenuKind, offer, run};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, pd_ctl};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::flags::{Flags, plain_name};
+use crate::read::words::{Argument, Thousandths, Word, Words};
 use crate::request::{Request, ok_command};
-use crate::syntax::{Syntax, pd_ctl};
-use crate::words::{Thousandths, Word, Words};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[

@@ -3,12 +3,13 @@
 use sim::Command;
 use sim::limits::MAX_PER_MINUTE;
 
-use crate::error::{ParseError, Problem};
-use crate::menu::{MenuGroup::Table, MenuItemSpec, MenuKind, offer, run, when};
-use crate::pattern::Slot;
+use crate::grammar::menu_item::{MenuGroup::Table, MenuItemSpec, MenuKind, offer, run};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, other};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::{Word, Words, digits, table_name};
 use crate::request::ok_command;
-use crate::syntax::{Syntax, other};
-use crate::words::{Word, Words, digits, table_name};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[

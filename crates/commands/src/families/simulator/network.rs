@@ -2,17 +2,18 @@
 
 use sim::Command;
 use sim::fault::{Links, MessageFault, MessageFaults, MessageKind, Node};
-use text::{Lang, text};
 
-use crate::error::{ParseError, Problem};
-use crate::menu::{
-    MenuContext, MenuGroup::Inspect, MenuGroup::Network, MenuItemSpec, MenuKind, offer, run, show,
-    when,
+use crate::grammar::menu_context::MenuContext;
+use crate::grammar::menu_item::{
+    MenuGroup::Inspect, MenuGroup::Network, MenuItemSpec, MenuKind, offer, run, show,
 };
-use crate::pattern::Slot;
-use crate::request::{Query, Request, ok_command};
-use crate::syntax::{Syntax, other};
-use crate::words::{List, Span, Words, number};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, other};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::{List, Span, Words, number};
+use crate::request::query::Query;
+use crate::request::{Request, ok_command};
 
 const MESSAGES: &str = "[RATE%] [MSG] [region REGION] STORE,… [<->] STORE,…";
 
@@ -186,29 +187,4 @@ fn links_text(links: &Links, without_arrow: bool) -> String {
         return format!("{} {}", List::<Node>(&links.from), List::<Node>(&links.to));
     }
     links.to_string()
-}
-
-/// How long messages are delayed from now on, in a sentence.
-pub(crate) fn describe_delay(links: &Links, by_ms: u64, lang: Lang) -> String {
-    match by_ms {
-        0 => text!(lang, "links-not-delayed", links),
-        _ => text!(lang, "links-delayed", links, span = Span(by_ms)),
-    }
-}
-
-/// Which messages are faulty from now on, in a sentence.
-pub(crate) fn describe_message_faults(
-    links: &Links,
-    faults: MessageFaults,
-    percent: u64,
-    lang: Lang,
-) -> String {
-    let kind = faults.kind.map_or(String::new(), |kind| format!("{}, ", kind.name()));
-    let region = faults.region.map_or(String::new(), |region| format!("region {region}, "));
-    let messages = format!("{kind}{region}{links}");
-    match faults.message_fault {
-        MessageFault::Drop => text!(lang, "messages-dropped", percent, of = messages),
-        MessageFault::Duplicate => text!(lang, "messages-duplicated", percent, of = messages),
-        MessageFault::Reorder => text!(lang, "messages-reordered", percent, of = messages),
-    }
 }

@@ -1,20 +1,18 @@
 //! Stores as machines: they join, stop, start, stall, and lose their disks.
 
-use sim::sorted::SortedMap;
-
 use sim::command::MachineCommand;
-use sim::host::data_dir;
+use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreMeta};
 use sim::{Command, StoreId};
-use text::{Lang, text};
 
-use crate::error::ParseError;
-use crate::menu::{MenuContext, MenuGroup::Process, MenuItemSpec, MenuKind, offer, run, when};
-use crate::pattern::Slot;
+use crate::grammar::menu_context::MenuContext;
+use crate::grammar::menu_item::{MenuGroup::Process, MenuItemSpec, MenuKind, offer, run};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, other};
+use crate::grammar::when;
+use crate::read::error::ParseError;
+use crate::read::words::{List, Words, number_up_to};
 use crate::request::{Request, ok_command};
-use crate::syntax::{Syntax, other};
-use crate::words::{List, Size, Span, Words, number_up_to};
-use crate::{host, tikv_ctl};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -225,83 +223,4 @@ pub(crate) fn add(stores: &[StoreMeta]) -> String {
         line += &format!(" address {address}");
     }
     line
-}
-
-/// The text of a command to a machine. `path` is the `--data-dir` of `tikv-ctl`, if it was given
-/// without a store ID.
-pub(crate) fn line(command: &MachineCommand, path: Option<&str>) -> String {
-    let directory = |store: StoreId| path.map_or_else(|| data_dir(store), str::to_owned);
-    match command {
-        MachineCommand::Restart(stores) => format!("restart store {}", List(stores)),
-        MachineCommand::Pause(stores) => format!("pause store {}", List(stores)),
-        MachineCommand::Resume(stores) => format!("resume store {}", List(stores)),
-        MachineCommand::PauseApply(store) => format!("pause apply of {store}"),
-        MachineCommand::ResumeApply(store) => format!("resume apply of {store}"),
-        MachineCommand::SlowDisk { store, by_ms } => {
-            format!("slow disk of {store} by {}", Span(*by_ms))
-        }
-        MachineCommand::SkewClock { store, by_ms } => {
-            let sign = if *by_ms < 0 { "-" } else { "" };
-            format!("skew clock of {store} by {sign}{}", Span(by_ms.unsigned_abs()))
-        }
-        MachineCommand::FillDisk { store, percent } => {
-            format!("fill disk of {store} to {percent}%")
-        }
-        MachineCommand::ResizeDisk { store, mib } => {
-            format!("resize disk of {store} to {}", Size(*mib))
-        }
-        MachineCommand::UnmountDisk(store) => format!("unmount disk of {store}"),
-        MachineCommand::MountDisks(stores) => format!("mount disk of {}", List(stores)),
-        MachineCommand::OnHost(hosts, action) => host::action_line(hosts, action),
-        MachineCommand::RecreateRegion { store, region } => {
-            let directory = directory(*store);
-            format!("tikv-ctl --data-dir {directory} recreate-region -p pd:2379 -r {region}")
-        }
-        MachineCommand::Tombstone { store, regions, force } => {
-            // With `-p`, tikv-ctl would ask PD in spite of `--force`, so only one is printed.
-            let (pd, force) = if *force { ("", " --force") } else { (" -p pd:2379", "") };
-            let directory = directory(*store);
-            let regions = List(regions);
-            format!("tikv-ctl --data-dir {directory} tombstone{pd} -r {regions}{force}")
-        }
-        MachineCommand::RemoveFailStores(removal) => {
-            tikv_ctl::line(removal, &directory(removal.store))
-        }
-    }
-}
-
-/// The effect of a command on a machine, in a sentence.
-pub(crate) fn describe(command: &MachineCommand, lang: Lang) -> String {
-    match command {
-        MachineCommand::Restart(stores) => text!(lang, "store-restarted", stores = List(stores)),
-        MachineCommand::Pause(stores) => text!(lang, "store-paused", stores = List(stores)),
-        MachineCommand::Resume(stores) => text!(lang, "store-resumed", stores = List(stores)),
-        MachineCommand::PauseApply(store) => text!(lang, "apply-paused", store),
-        MachineCommand::ResumeApply(store) => text!(lang, "apply-resumed", store),
-        MachineCommand::SlowDisk { store, by_ms: 0 } => text!(lang, "disk-normal", store),
-        MachineCommand::SlowDisk { store, by_ms } => {
-            text!(lang, "disk-slow", store, span = Span(*by_ms))
-        }
-        MachineCommand::SkewClock { store, by_ms: 0 } => text!(lang, "clock-right", store),
-        MachineCommand::SkewClock { store, by_ms } => {
-            let span = Span(by_ms.unsigned_abs());
-            match *by_ms < 0 {
-                true => text!(lang, "clock-behind", store, span),
-                false => text!(lang, "clock-ahead", store, span),
-            }
-        }
-        MachineCommand::FillDisk { store, percent: 0 } => text!(lang, "disk-freed", store),
-        MachineCommand::FillDisk { store, percent } => text!(lang, "disk-filled", store, percent),
-        MachineCommand::ResizeDisk { store, mib } => {
-            text!(lang, "disk-resized", store, size = Size(*mib))
-        }
-        MachineCommand::UnmountDisk(store) => text!(lang, "disk-unmounted", store),
-        MachineCommand::MountDisks(stores) => text!(lang, "disk-mounted", stores = List(stores)),
-        MachineCommand::OnHost(..)
-        | MachineCommand::RemoveFailStores(_)
-        | MachineCommand::RecreateRegion { .. }
-        | MachineCommand::Tombstone { .. } => {
-            text!(lang, "command-ran", command = line(command, None))
-        }
-    }
 }

@@ -8,10 +8,10 @@ use sim::message::{DemotePlan, ForceLeaderPlan, PeerChange, RecoveryPlan};
 use sim::region::{Peer, PeerRole, Region, RegionEpoch};
 use sim::{ClientRequest, Command, PeerId, RegionId, StoreId, TikvTest};
 
-use crate::error::{ParseError, Problem};
+use crate::grammar::syntax::{Syntax, other};
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::{self, List, Word, Words, number};
 use crate::request::{Request, ok_command};
-use crate::syntax::{Syntax, other};
-use crate::words::{self, List, Word, Words, number};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[

@@ -3,12 +3,13 @@
 use sim::TableCommand;
 use sim::policy::{PlacementPolicy, PolicyOption};
 
-use crate::error::ParseError;
-use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, when};
-use crate::pattern::Slot;
+use crate::families::sql::statement::Statement;
+use crate::grammar::menu_item::{MenuGroup, MenuItemSpec, MenuKind, offer, run};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, sql};
+use crate::grammar::when;
+use crate::read::error::ParseError;
 use crate::request::{Request, ok_command};
-use crate::statement::Statement;
-use crate::syntax::{Syntax, sql};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[

@@ -4,11 +4,9 @@
 //! which says nothing about its validity. TiDB's syntax error is only for the places at which its
 //! own grammar (`pkg/parser/parser.y`) has no alternative.
 
-use crate::error::{ParseError, Problem};
-use crate::pd::is_number;
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::{Word, Words, is_decimal, is_name, is_number};
 use crate::request::{Request, refused_by_tool};
-use crate::tables;
-use crate::words::{Word, Words, is_name};
 
 /// Marks and reserved words with which no statement can end.
 const NEVER_LAST: [&str; 20] = [
@@ -30,11 +28,16 @@ pub(crate) struct Statement<'a> {
     unknown_column: Option<ParseError>,
     /// TiDB's error for the first value that it refuses.
     refusal: Option<String>,
+    /// Finds the simulated statement that an error suggests in place of this one.
+    find_nearest: fn(&Statement<'_>) -> String,
 }
 
 impl<'a> Statement<'a> {
     /// Splits the words of a line further at punctuation.
-    pub(crate) fn new(words: &Words<'a>) -> Statement<'a> {
+    pub(crate) fn new(
+        words: &Words<'a>,
+        find_nearest: fn(&Statement<'_>) -> String,
+    ) -> Statement<'a> {
         let mut tokens = Vec::new();
         for word in words.rest() {
             push_tokens(word, &mut tokens);
@@ -45,7 +48,7 @@ impl<'a> Statement<'a> {
         let mut end = words.error_at_end(Problem::Empty);
         let column = end.column - 1;
         end.problem = Problem::SqlSyntax { column, near: String::new() };
-        Statement { tokens, next: 0, end, unknown_column: None, refusal: None }
+        Statement { tokens, next: 0, end, unknown_column: None, refusal: None, find_nearest }
     }
 
     /// Consumes the next token if it is this keyword, and returns whether it was.
@@ -271,7 +274,7 @@ impl<'a> Statement<'a> {
 
     /// The error for a `token` that the console does not read.
     pub(crate) fn unread_at(&self, token: Word<'a>) -> ParseError {
-        let nearest = tables::nearest_statement(self);
+        let nearest = (self.find_nearest)(self);
         token.error(Problem::UnreadSql { word: token.text.to_owned(), nearest })
     }
 
@@ -334,11 +337,6 @@ fn push_tokens<'a>(word: Word<'a>, tokens: &mut Vec<Word<'a>>) {
 pub(crate) fn name(text: &str) -> Option<&str> {
     let bare = text.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(text);
     is_name(bare).then_some(bare)
-}
-
-/// Digits with decimal points, which need no quotes.
-pub(crate) fn is_decimal(text: &str) -> bool {
-    is_number(&text.replace('.', ""))
 }
 
 /// The value of a number, or of a text in quotation marks.

@@ -7,16 +7,18 @@ use sim::clients::ReadFrom;
 use sim::tidb::SYSTEM_SCHEMAS;
 use sim::{Command, SplitPoints, TableCommand};
 
-use crate::error::{ParseError, Problem};
-use crate::invocation::Invocation;
-use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
-use crate::pattern::Slot;
-use crate::policies;
-use crate::request::{Query, Request, ok_command};
-use crate::select::{self, Select};
-use crate::statement::{Statement, name};
-use crate::syntax::{Syntax, sql};
-use crate::words::Words;
+use crate::families::sql::statement::{Statement, name};
+use crate::families::sql::{policies, select};
+use crate::grammar::menu_item::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, sql};
+use crate::grammar::when;
+use crate::read::error::{ParseError, Problem};
+use crate::read::words::Words;
+use crate::request::invocation::Invocation;
+use crate::request::query::Query;
+use crate::request::select::Select;
+use crate::request::{Request, ok_command};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -82,7 +84,7 @@ pub(crate) fn is_sql(words: &Words<'_>) -> bool {
 
 /// Reads one statement; `words` are all its words.
 pub(crate) fn parse_statement(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let mut statement = Statement::new(words);
+    let mut statement = Statement::new(words, nearest_statement);
     let request = if statement.skip_keyword("alter") {
         parse_alter(&mut statement)?
     } else if statement.skip_keyword("create") {
@@ -135,7 +137,7 @@ fn parse_replica_count(statement: &mut Statement<'_>) -> Result<u64, ParseError>
 
 /// Parses `ALTER TABLE … SET TIFLASH REPLICA` with its `LOCATION LABELS`, which are not simulated.
 pub(crate) fn parse_real_tiflash_replica(words: &Words<'_>) -> Result<Invocation, ParseError> {
-    let mut statement = Statement::new(words);
+    let mut statement = Statement::new(words, nearest_statement);
     statement.expect_keyword("alter")?;
     statement.expect_keyword("table")?;
     let table = statement.table()?;
@@ -349,7 +351,7 @@ fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError
 }
 
 /// The simulated statement that comes nearest to one that the console cannot read.
-pub(crate) fn nearest_statement(statement: &Statement<'_>) -> String {
+fn nearest_statement(statement: &Statement<'_>) -> String {
     if statement.leading_words_of("select") > 0 {
         if let Some(table) = select::table_of(statement) {
             return Select::all(table).to_string();

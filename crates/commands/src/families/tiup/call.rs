@@ -5,78 +5,15 @@ use sim::limits::MAX_COUNT;
 use sim::tiup::{NodeSelector, Rolling, TiupAction, TiupRole, is_whole_pd};
 use sim::{PdCommand, Release, Version};
 
-use crate::arguments::RealCommand;
-use crate::error::{ParseError, Problem};
-use crate::flags::Flags;
+use crate::families::tiup::options::{
+    NAME_AND_ARGUMENT, NAME_ONLY, parse_with_cluster_name, selected_nodes,
+};
+use crate::grammar::arguments::RealCommand;
+use crate::read::error::{ParseError, Problem};
+use crate::read::flags::Flags;
+use crate::read::words::{Words, number_up_to};
+use crate::request::invocation::{TiupCall, TiupVerb};
 use crate::request::{Request, ok_command};
-use crate::tiup::{NAME_AND_ARGUMENT, NAME_ONLY, parse_with_cluster_name, selected_nodes};
-use crate::words::{Words, number_up_to};
-
-/// `tiup cluster VERB NAME …`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TiupCall {
-    /// The cluster's name. Saved scenarios may omit it if they select nodes.
-    pub cluster: Option<String>,
-    pub verb: TiupVerb,
-    /// The roles and nodes of `-R` and `-N`.
-    pub nodes: NodeSelector,
-    /// The version of an upgrade. The verb's release stands for all patch releases that behave
-    /// alike, and so cannot tell an upgrade from a downgrade.
-    pub version: Option<Version>,
-}
-
-/// A subcommand of `tiup cluster`, with the flags that change its effect.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TiupVerb {
-    /// One that the simulation can carry out, too.
-    Action(TiupAction),
-    /// Replaces the program of the selected nodes, and restarts them one after the other.
-    Patch(Rolling),
-}
-
-impl TiupVerb {
-    /// Its flags, if it goes through the nodes one after the other.
-    pub fn rolling(&self) -> Option<Rolling> {
-        match self {
-            TiupVerb::Patch(rolling)
-            | TiupVerb::Action(TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling)) => {
-                Some(*rolling)
-            }
-            TiupVerb::Action(_) => None,
-        }
-    }
-
-    pub fn is_forced(&self) -> bool {
-        match self {
-            TiupVerb::Action(action) => action.is_forced(),
-            TiupVerb::Patch(rolling) => rolling.force,
-        }
-    }
-
-    #[must_use]
-    pub fn without_force(mut self) -> TiupVerb {
-        match &mut self {
-            TiupVerb::Patch(rolling)
-            | TiupVerb::Action(TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling)) => {
-                rolling.force = false
-            }
-            TiupVerb::Action(TiupAction::ScaleIn { force } | TiupAction::Prune { force }) => {
-                *force = false
-            }
-            TiupVerb::Action(_) => {}
-        }
-        self
-    }
-
-    /// Whether TiUP has to copy files to a node's machine, and so fails unless it reaches it.
-    pub fn must_copy_files_to(&self, is_node_selected: bool) -> bool {
-        match self {
-            TiupVerb::Action(action) => action.must_copy_files_to(is_node_selected),
-            // TiUP: `manager/patch.go`.
-            TiupVerb::Patch(_) => is_node_selected,
-        }
-    }
-}
 
 impl TiupCall {
     /// Parses the `words` after the subcommand `verb`, and says which command that is. `None` if it

@@ -1,26 +1,31 @@
 //! `tiup cluster …` in the console, where the cluster's name makes no difference. The flags are
 //! those of TiUP's `components/cluster/command`.
+//!
+//! Start at [`SYNTAX`]. [`call`] parses the subcommands that act on deployed nodes, and [`options`]
+//! the arguments that all subcommands share.
+
+pub(crate) mod call;
+pub(crate) mod options;
 
 use sim::file::{FileContent, FileReader};
 use sim::store::Engine;
 use sim::tiup::{NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupRole, node_id};
 use sim::{Command, Release};
 
-use crate::arguments::{RealCommand, TIUP_COMMANDS};
-use crate::error::{ParseError, Problem};
-use crate::files;
-use crate::flags::{Flags, split_flag};
-use crate::menu::{
-    MenuContext,
-    MenuGroup::{Inspect, Process},
-    MenuItemSpec, MenuKind, offer, run, show, when,
+use crate::families::files;
+use crate::families::tiup::options::{
+    NAME_AND_ARGUMENT, global_flags, node_flags, parse_flags, parse_with_cluster_name,
+    selected_nodes, selection_flags,
 };
-use crate::pattern::Slot;
-use crate::request::{Query, Request};
-use crate::shell;
-use crate::syntax::{Syntax, other};
-use crate::tiup_call;
-use crate::words::{Word, Words};
+use crate::grammar::menu_context::MenuContext;
+use crate::grammar::menu_item::{
+    MenuGroup::Inspect, MenuGroup::Process, MenuItemSpec, MenuKind, offer, run, show,
+};
+use crate::grammar::pattern::Slot;
+use crate::grammar::syntax::{Syntax, other};
+use crate::grammar::when;
+use crate::request::Request;
+use crate::request::query::Query;
 
 const SELECTION: &str = "NAME [-N HOST:PORT,…] [-R ROLE,…]";
 
@@ -31,19 +36,19 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         Ok(Request::Query(Query::Nodes(selected_nodes(&flags)?)))
     }),
     other("tiup cluster stop", SELECTION, "command-tiup-stop",
-        |words| tiup_call::parse_process_action(TiupAction::Stop, words)?.into_request())
+        |words| call::parse_process_action(TiupAction::Stop, words)?.into_request())
         .replies("Stopped cluster successfully"),
     other("tiup cluster start", SELECTION, "command-tiup-start",
-        |words| tiup_call::parse_process_action(TiupAction::Start, words)?.into_request())
+        |words| call::parse_process_action(TiupAction::Start, words)?.into_request())
         .replies("Started cluster successfully"),
     other("tiup cluster restart", SELECTION, "command-tiup-restart",
-        |words| tiup_call::parse_process_action(TiupAction::Restart, words)?.into_request())
+        |words| call::parse_process_action(TiupAction::Restart, words)?.into_request())
         .replies("Restarted cluster successfully"),
     other("tiup cluster reload", "NAME [-N HOST:PORT,…] [-R ROLE,…] [--force]",
-        "command-tiup-reload", |words| tiup_call::parse_reload(words)?.into_request())
+        "command-tiup-reload", |words| call::parse_reload(words)?.into_request())
         .replies("Reloaded cluster successfully"),
     other("tiup cluster upgrade", "NAME VERSION [--force]", "command-tiup-upgrade",
-        |words| tiup_call::parse_upgrade(words)?.into_request())
+        |words| call::parse_upgrade(words)?.into_request())
         .replies("Upgraded cluster successfully"),
     other("tiup cluster scale-out", "NAME FILE", "command-tiup-scale-out", |words| {
         let known = "--user|-u= --identity_file|-i= --password|-p --skip-create-user --no-labels";
@@ -53,10 +58,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         files::command_with_file(FileReader::ScaleOut, file.word())
     }).replies("Scaled cluster out successfully"),
     other("tiup cluster scale-in", "NAME -N HOST:PORT,… [--force]", "command-tiup-scale-in",
-        |words| tiup_call::parse_scale_in(words)?.into_request())
+        |words| call::parse_scale_in(words)?.into_request())
         .replies("Scaled cluster in successfully"),
     other("tiup cluster prune", "NAME [--force]", "command-tiup-prune",
-        |words| tiup_call::parse_prune(words)?.into_request()).replies("Destroy success"),
+        |words| call::parse_prune(words)?.into_request()).replies("Destroy success"),
     other("tiup cluster audit", "", "command-tiup-audit", |words| {
         words.expect_end()?;
         Ok(Request::Query(Query::TiupOutput))
@@ -101,105 +106,6 @@ fn all_tikv(action: TiupAction) -> Option<Request> {
 
 fn on_store(action: TiupAction, ctx: &MenuContext<'_>) -> Option<Request> {
     run(action.on(NodeSelector::At(vec![node_id(ctx.store?.engine, ctx.store?.address)])))
-}
-
-/// The positional arguments of a subcommand that takes only the cluster's name.
-pub(crate) const NAME_ONLY: usize = 1;
-/// The positional arguments of a subcommand that also takes a version or a file.
-pub(crate) const NAME_AND_ARGUMENT: usize = 2;
-
-/// The flags of every subcommand, which have no effect in the simulation.
-fn global_flags() -> String {
-    RealCommand::shared_flags(TIUP_COMMANDS)
-}
-
-/// The global flags, with `--node` and `--role`.
-pub(crate) fn selection_flags() -> String {
-    RealCommand::StartOrStop.flags()
-}
-
-const NOT_MODELLED: &str = "--evict-leaders --restore-leaders --init --stage1 --stage2 --uptime \
-                            --dashboard --version --versions --labels --process --format";
-
-/// Consumes the global flags that stand before the subcommand.
-pub(crate) fn skip_global_flags(words: &mut Words<'_>) -> Result<(), ParseError> {
-    let global_flags = global_flags();
-    while let Some(word) = words.peek()
-        && let Some((name, attached)) = split_flag(word.text)
-    {
-        let has_name = |spec: &&str| spec.split(['|', '=']).any(|alias| alias == name);
-        let spec = global_flags.split(' ').find(has_name);
-        words.next();
-        let takes_value = spec.map(|spec| spec.ends_with('='));
-        match (takes_value, attached) {
-            (Some(true), "") => _ = words.next_word("expect-flag-value")?,
-            (Some(true), _) | (Some(false), "") => {}
-            // After a switch, as in `-yN`, another flag would follow.
-            (Some(false) | None, _) => {
-                return Err(word.error(Problem::UnknownFlag(word.text.to_owned())));
-            }
-        }
-    }
-    Ok(())
-}
-
-/// Parses the `known` flags. Reports TiUP's other flags as not modelled.
-fn parse_flags(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
-    Flags::parse(words, known).map_err(|mut error| {
-        if let Problem::UnknownFlag(flag) = &error.problem
-            && NOT_MODELLED.split(' ').any(|known| known == flag)
-        {
-            error.problem = Problem::NotModelled("tiup cluster display".to_owned());
-        }
-        error
-    })
-}
-
-/// Parses the flags of a command with at most `max_positional` positional arguments, of which the
-/// first is the cluster's name.
-pub(crate) fn parse_with_cluster_name(
-    words: &mut Words<'_>,
-    known: &str,
-    max_positional: usize,
-) -> Result<Flags, ParseError> {
-    let flags = parse_flags(words, known)?;
-    flags.expect_at_most(max_positional)?;
-    // Saved scenarios may omit the name if they select nodes.
-    if flags.positional.is_empty() && selected_nodes(&flags)? == NodeSelector::All {
-        return Err(words.expected("expect-cluster-name"));
-    }
-    Ok(flags)
-}
-
-/// The nodes that `--node` and `--role` select.
-pub(crate) fn selected_nodes(flags: &Flags) -> Result<NodeSelector, ParseError> {
-    let role = |word: Word<'_>| {
-        let known = TiupRole::ALL.into_iter().find(|role| role.name() == word.text);
-        known.ok_or_else(|| word.expected("expect-role"))
-    };
-    let roles: Vec<TiupRole> =
-        flags.list("--role").into_iter().map(role).collect::<Result<_, _>>()?;
-    let ids: Vec<String> = flags.list("--node").iter().map(|id| id.text.to_owned()).collect();
-    Ok(match (ids.is_empty(), roles.is_empty()) {
-        (true, true) => NodeSelector::All,
-        (false, true) => NodeSelector::At(ids),
-        (true, false) => NodeSelector::Roles(roles),
-        (false, false) => NodeSelector::Both(ids, roles),
-    })
-}
-
-/// The flags that select these nodes, each after a space.
-pub(crate) fn node_flags(nodes: &NodeSelector) -> String {
-    let (ids, roles) = nodes.filters();
-    let roles: Vec<&str> = roles.iter().map(|role| role.name()).collect();
-    let mut flags = String::new();
-    if !ids.is_empty() {
-        flags += &format!(" -N {}", shell::quoted_if_needed(&ids.join(",")));
-    }
-    if !roles.is_empty() {
-        flags += &format!(" -R {}", roles.join(","));
-    }
-    flags
 }
 
 /// Prints a TiUP command as it is typed. The simulated cluster's name is `regionscope`.
