@@ -67,6 +67,25 @@ const PAGE_LAYERS: [(&str, &[&str]); 5] = [
     ("update", &["runs", "messages", "choices", "shown", "Model"]),
 ];
 
+/// The same for the console's grammar.
+const COMMAND_LAYERS: [(&str, &[&str]); 7] = [
+    ("look", &[]),
+    ("read", &[]),
+    ("request", &["read"]),
+    ("grammar", &["read", "request"]),
+    ("families", &["read", "request", "grammar"]),
+    ("line", &["read", "request", "grammar", "families"]),
+    ("console", &["read", "request", "grammar", "families", "line"]),
+];
+
+/// The only imports against that order, each with its file.
+const COMMAND_LAYER_EXCEPTIONS: [(&str, &str); 2] = [
+    // `ssh` and `tiup cluster exec` contain another line.
+    ("families/host/mod.rs", "use crate::line::parse::parse;"),
+    // A call of PD's API is translated into a line of pd-ctl.
+    ("families/pd/curl.rs", "use crate::line::parse::parse;"),
+];
+
 /// The folders whose runs must be the same everywhere.
 const SIMULATED: [&str; 4] = ["crates/sim", "crates/scenario", "crates/tool-output", "crates/view"];
 
@@ -151,6 +170,31 @@ fn each_layer_of_the_page_imports_only_those_below_it() -> Result<()> {
     Ok(())
 }
 
+#[test]
+fn each_layer_of_the_commands_imports_only_those_below_it() -> Result<()> {
+    let folder = "crates/commands/src";
+    let mut files = project::files(folder, ".rs")?;
+
+    // A test may use any layer, for example to parse its examples.
+    files.retain(|file| !file.path.ends_with("_tests.rs"));
+    for File { text, .. } in &mut files {
+        if let Some(start) = text.find("\nmod tests {") {
+            text.truncate(start);
+        }
+    }
+
+    for (path, import) in COMMAND_LAYER_EXCEPTIONS {
+        let file =
+            files.iter_mut().find(|file| file.path.ends_with(path) && file.text.contains(import));
+        let file = file.with_context(|| format!("{path} no longer needs its exception"))?;
+        file.text = file.text.replace(import, "");
+    }
+
+    let faults = wrong_imports_in(files, folder, "crate::", &COMMAND_LAYERS)?;
+    none_of("a layer of crates/commands/src imports what it may not", &faults);
+    Ok(())
+}
+
 /// A part's messages are defined beside its state, where the test of the imports would allow them.
 #[test]
 fn what_the_page_shows_knows_no_message() -> Result<()> {
@@ -180,8 +224,18 @@ fn only_the_update_layer_takes_the_page_model_to_change_it() -> Result<()> {
 /// The imports by which the `layers` in `folder` break their order. `root` is the path with which
 /// the code names that folder's module.
 fn wrong_imports(folder: &str, root: &str, layers: &[(&str, &[&str])]) -> Result<Vec<String>> {
+    wrong_imports_in(project::files(folder, ".rs")?, folder, root, layers)
+}
+
+/// Like [`wrong_imports`], for these `files` of the folder.
+fn wrong_imports_in(
+    files: Vec<File>,
+    folder: &str,
+    root: &str,
+    layers: &[(&str, &[&str])],
+) -> Result<Vec<String>> {
     let mut faults = Vec::new();
-    for File { path, text } in project::files(folder, ".rs")? {
+    for File { path, text } in files {
         let within = path[folder.len() + 1..].trim_end_matches(".rs");
         let place: Vec<&str> = within.split('/').filter(|part| *part != "mod").collect();
         let layer = place[0];
