@@ -13,7 +13,7 @@ use gloo::render::AnimationFrame;
 use gloo::timers::callback::Timeout;
 use yew::{Callback, Component, Context, Html, Properties};
 
-use crate::components::live_picture::SceneFeed;
+use crate::components::picture::live_picture::SceneFeed;
 use crate::components::page;
 use crate::effects::busy::BusyGuard;
 use crate::effects::storage::{self, BrowserArea};

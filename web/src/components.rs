@@ -4,60 +4,21 @@
 //! Most are plain functions of the `Model` and of `send`, the callback that passes a `Msg` to the
 //! model. A part that time rarely changes gets only its own properties, and is drawn through
 //! `memo`, so that Yew skips it while they are unchanged. A part with a state of its own is a Yew
-//! component. Start reading at `page`, which arranges the other parts.
+//! component.
+//!
+//! Each folder draws one part of the screen. Start reading at `page`, which arranges the others.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "these matches only decide what is drawn")]
 
-mod advice;
-mod overlays;
-mod fold;
-mod indented_json;
-mod inspector_rows;
-mod build;
-mod classroom;
-mod console;
-mod deferred;
-mod drawer;
-mod ending;
-mod exercise;
-mod exercise_status;
-mod filter;
-mod guide;
-mod header;
-mod heatmap;
-mod heatmap_symbols;
-mod inspector_blocks;
-mod instruments;
-mod just_happened;
-mod behaviors;
-mod lab_history;
-mod lab_tools;
-pub(crate) mod live_picture;
-mod links;
-mod log;
-mod memo;
-mod menu;
-mod messages;
-mod monitoring;
-mod notices;
 pub(crate) mod page;
-mod palette;
-mod region_table;
-mod settings;
-mod share;
-mod sheet;
-mod inspectors;
-mod steps;
-mod glossary;
+mod guide;
+pub(crate) mod picture;
 mod time_bar;
-mod timeline;
-mod time_tools;
-mod timeline_buttons;
-mod difference_search;
-mod release_comparison;
-mod tour;
-mod why;
-mod cluster;
+mod panel;
+mod drawer;
+mod overlays;
+mod classroom;
+mod shared;
 
 use yew::{Callback, Html, KeyboardEvent, html};
 

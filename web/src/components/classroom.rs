@@ -23,7 +23,7 @@ use std::fmt::Debug;
 
 use yew::{Callback, Event, Html, html};
 
-use super::glossary;
+use super::overlays::glossary;
 use crate::effects::{self, share as files};
 use crate::model::Model;
 use crate::model::choices::classroom::CoursePage;

@@ -1,14 +1,20 @@
-//! The drawer below the picture: its tabs, the open one's content, and the console's prompt.
+//! The drawer below the picture, with the console, the log and the monitoring. Start at [`drawer`],
+//! which draws its tabs, the open one's content, and the console's prompt.
+
+pub(super) mod console;
+mod indented_json;
+pub(super) mod log;
+pub(super) mod monitoring;
 
 use view::Lang;
 use yew::{Callback, Html, classes, html};
 
-use super::console::console_panel;
-use super::deferred::{Deferred, unless_held};
-use super::log::log_panel;
-use super::memo::memo;
-use super::monitoring::monitoring;
+use self::console::console_panel;
+use self::log::log_panel;
+use self::monitoring::monitoring;
 use super::send_on_event;
+use super::shared::deferred::{Deferred, unless_held};
+use super::shared::memo::memo;
 use crate::model::Model;
 use crate::model::choices::drawer::{DRAWER_ID, Drawer, DrawerMsg, DrawerTab};
 use crate::model::messages::Msg;

@@ -1,5 +1,9 @@
-//! The narrator (a headline and a sentence), the action bar, and the
-//! commands of the last action.
+//! The parts that lead the visitor: the narrator (a headline and a sentence), the action bar with
+//! its links, the commands of the last action, and the tour. Start with the narrator, in this file.
+
+pub(super) mod ending;
+pub(super) mod links;
+pub(super) mod tour;
 
 use std::rc::Rc;
 
@@ -12,9 +16,9 @@ use view::guide::{BarButton, TroubleElsewhere};
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, html};
 
-use super::memo::memo;
+use super::panel::steps::has_next_step_button;
 use super::send_on_event;
-use super::steps::has_next_step_button;
+use super::shared::memo::memo;
 use crate::model::Model;
 use crate::model::messages::{BranchMsg, GuideMsg, Msg};
 use crate::model::runs::landmark::Landmark;

@@ -1,16 +1,28 @@
-//! The overlays above the page: the answer to *Why?*, a sheet (modal dialog), the command palette
-//! and the menu of actions. Also the button that opens the palette.
+//! The menus, dialogs and popovers that open over the page. Start at [`overlays`], which shows the
+//! answer to *Why?*, a sheet (modal dialog), the command palette or the menu of actions. `page`
+//! places the others, such as Share and the settings.
+
+pub(super) mod build;
+pub(super) mod difference_search;
+pub(super) mod glossary;
+mod lab_history;
+mod menu;
+mod palette;
+pub(super) mod release_comparison;
+pub(super) mod settings;
+pub(super) mod share;
+mod sheet;
 
 use view::Lang;
 use yew::{Callback, Html, html};
 
-use super::cluster::target_names;
-use super::lab_history::LabHistory;
-use super::menu::MenuBox;
-use super::palette::PaletteBox;
+use self::lab_history::LabHistory;
+use self::menu::MenuBox;
+use self::palette::PaletteBox;
+use self::sheet::sheet;
+use super::panel::why::why_panel;
+use super::picture::target_names;
 use super::send_on_event;
-use super::sheet::sheet;
-use super::why::why_panel;
 use crate::effects;
 use crate::model::Model;
 use crate::model::choices::palette::PaletteMsg;

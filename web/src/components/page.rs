@@ -1,4 +1,8 @@
-//! The whole page. Playground, lab, course and embedded cluster share one layout.
+//! The whole page, with its header and its notices. Playground, lab, course and embedded cluster
+//! share one layout. Start at [`page`], which arranges the other parts of the screen.
+
+mod header;
+mod notices;
 
 use std::rc::Rc;
 
@@ -6,23 +10,24 @@ use figure::screen::{Screen, screen};
 use figure::staging::ShownPanels;
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
-use super::cluster::{cluster_display, release_pickers, view_choices};
-use super::deferred::Deferred;
-use super::difference_search::search_dialog;
+use self::header::header;
+use self::notices::notices;
 use super::drawer::drawer;
-use super::glossary::Glossary;
-use super::header::header;
-use super::instruments::{has_side_panel, instruments};
-use super::links::{compare_menu, link_row};
-use super::live_picture::SceneFeed;
-use super::notices::notices;
+use super::guide::links::{compare_menu, link_row};
+use super::guide::{self, ending, tour};
+use super::overlays::difference_search::search_dialog;
+use super::overlays::glossary::Glossary;
+use super::overlays::release_comparison::release_comparison;
+use super::overlays::settings::SettingsSheet;
+use super::overlays::share::share_dialog;
 use super::overlays::{key_hint, overlays};
-use super::release_comparison::release_comparison;
-use super::settings::SettingsSheet;
-use super::share::share_dialog;
-use super::steps::{has_next_step_button, next_step_button};
+use super::panel::steps::{has_next_step_button, next_step_button};
+use super::panel::{has_side_panel, instruments};
+use super::picture::live_picture::SceneFeed;
+use super::picture::{cluster_display, release_pickers, view_choices};
+use super::shared::deferred::Deferred;
 use super::time_bar::time_bar;
-use super::{classroom, ending, guide, send_if_some, tour};
+use super::{classroom, send_if_some};
 use crate::effects;
 use crate::model::Model;
 use crate::model::choices::menu::MenuMsg;

@@ -1,4 +1,9 @@
 //! The time bar: the play button, the clock, the timeline, and what the clusters are waiting for.
+//! Start at [`time_bar`].
+
+mod time_tools;
+mod timeline;
+mod timeline_buttons;
 
 use sim::Millis;
 use sim::ids::MINUTE;
@@ -7,8 +12,8 @@ use view::guide::Awaited;
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
-use super::time_tools::{icon, time_tools};
-use super::timeline::timeline_slider;
+use self::time_tools::{icon, time_tools};
+use self::timeline::timeline_slider;
 use super::{guide, send_on_event};
 use crate::model::Model;
 use crate::model::choices::notice::Notice;

@@ -7,7 +7,7 @@ use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
 use super::can_link_to_site;
-use crate::components::exercise::hand_in_controls;
+use crate::components::panel::exercise::hand_in_controls;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::drill::DrillMsg;

@@ -11,8 +11,10 @@ use super::lesson_outline::outline;
 use super::lesson_step::{current_step, step_controls, step_title};
 use super::progress::learner_line;
 use super::{can_link_to_site, problems};
-use crate::components::exercise::{exercise_task, exercise_title, hand_in_controls, solutions};
-use crate::components::exercise_status::exercise_status;
+use crate::components::panel::exercise::{
+    exercise_task, exercise_title, hand_in_controls, solutions,
+};
+use crate::components::panel::exercise_status::exercise_status;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};

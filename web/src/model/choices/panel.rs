@@ -3,7 +3,7 @@
 //!
 //! A new inspector is a variant of `view::inspect::Tab`, and needs no change here. Any other tab is
 //! a variant of [`PanelTab`], with a [`SidePanelMsg`] that `update/panels.rs` handles.
-//! `shown::panel` derives its content, and `components/instruments.rs` draws it. There it needs one
+//! `shown::panel` derives its content, and `components/panel.rs` draws it. There it needs one
 //! of the `TAB_BUTTONS`, because More lists only inspectors. Its title goes in `cluster.ftl`.
 
 use sim::RegionId;

@@ -1,0 +1,136 @@
+//! The links beside the action bar, and the menu that compares releases.
+
+use view::Lang;
+use view::guide::AllowedActions;
+use yew::{Callback, Html, html};
+
+use crate::components::overlays::share::share_button;
+use crate::components::shared::memo::memo;
+use crate::components::{send_from_dropdown, send_on_event};
+use crate::effects;
+use crate::model::Model;
+use crate::model::choices::difference_search::SearchMsg;
+use crate::model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
+use crate::model::choices::release_comparison::ComparisonMsg;
+use crate::model::choices::screen::{LayoutMode, ScreenMsg};
+use crate::model::messages::{BranchMsg, Msg, SeekTarget};
+
+/// The links beside the actions: *Why?*, Undo, Share, and a navigation link. That one opens
+/// the lab, or returns to the article (the story) around an embedded frame.
+pub(crate) fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
+    // A lesson in a single HTML file has no site, and so no lab to open.
+    let has_site = model.choices.screen.site_root.is_some();
+    let navigation = match model.choices.mode {
+        _ if model.choices.screen.story_frame.is_some() => {
+            Some(("figure-live-return", ScreenMsg::Leave))
+        }
+        LayoutMode::Playground => Some(("header-lab", ScreenMsg::ToggleLab)),
+        LayoutMode::Course if has_site => Some(("header-lab", ScreenMsg::OpenInLab)),
+        // An author who restricts the actions of an embedded cluster offers no way to the lab.
+        LayoutMode::Embed
+            if has_site && model.choices.allowed_actions == AllowedActions::default() =>
+        {
+            Some(("header-lab", ScreenMsg::OpenInLab))
+        }
+        _ => None,
+    };
+    let props = LinkProps {
+        has_why: model.shown.narration().why.is_some() || model.choices.mode == LayoutMode::Lab,
+        can_undo: model.state().can_undo(),
+        can_share: matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab),
+        navigation,
+        lang: model.choices.lang,
+        send: send.clone(),
+    };
+    memo(draw_links, props)
+}
+
+#[derive(PartialEq)]
+struct LinkProps {
+    /// Outside the lab, *Why?* needs a question about the headline.
+    has_why: bool,
+    can_undo: bool,
+    can_share: bool,
+    /// The navigation link's text key and its message.
+    navigation: Option<(&'static str, ScreenMsg)>,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
+fn draw_links(props: &LinkProps) -> Html {
+    let LinkProps { lang, ref send, .. } = *props;
+    let navigate = |msg: ScreenMsg| {
+        send.reform(move |_| {
+            // This link disappears in the lab, so move the keyboard's focus first.
+            if msg == ScreenMsg::ToggleLab {
+                effects::focus("screen");
+            }
+            msg.clone().into()
+        })
+    };
+    html! {
+        <>
+            <button type="button" class="screen-link" id={NARRATOR_WHY_ID} disabled={!props.has_why}
+                onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::AskNarrator))}>
+                { lang.text("why") }
+            </button>
+            <button type="button" class="screen-link" data-testid="undo"
+                disabled={!props.can_undo}
+                onclick={send_on_event(send, Msg::Branch(BranchMsg::Undo))}>
+                { lang.text("pace-undo") }
+            </button>
+            if props.can_share { { share_button(lang, send) } }
+            if let Some((key, msg)) = props.navigation.clone() {
+                <button type="button" class="screen-link" data-testid="toggle-lab"
+                    onclick={navigate(msg)}>
+                    { lang.text(key) }
+                </button>
+            }
+        </>
+    }
+}
+
+/// The menu that goes to where this run's releases diverge, plays the run in all releases, or
+/// searches for another run in which two differ.
+pub(crate) fn compare_menu(model: &Model, send: &Callback<Msg>) -> Html {
+    if model.state().is_on_tour()
+        || !matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab)
+    {
+        return Html::default();
+    }
+    let has_divergence = model.runs.on_screen().divergence().is_some();
+    let lang = model.choices.lang;
+    memo(draw_compare_menu, CompareProps { has_divergence, lang, send: send.clone() })
+}
+
+#[derive(PartialEq)]
+struct CompareProps {
+    has_divergence: bool,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
+fn draw_compare_menu(props: &CompareProps) -> Html {
+    let CompareProps { has_divergence, lang, ref send } = *props;
+    html! {
+        <details class="layers compare-menu">
+            <summary data-testid="compare">{ lang.text("lab-compare") }</summary>
+            <div>
+                if has_divergence {
+                    <button type="button" data-testid="first-difference"
+                        onclick={send_from_dropdown(send, Msg::Seek(SeekTarget::Divergence))}>
+                        { lang.text("lab-first-difference") }
+                    </button>
+                }
+                <button type="button" data-testid="all-releases"
+                    onclick={send_from_dropdown(send, ComparisonMsg::Open.into())}>
+                    { lang.text("releases-open") }
+                </button>
+                <button type="button" data-testid="find-difference"
+                    onclick={send_from_dropdown(send, SearchMsg::Begin.into())}>
+                    { lang.text("hunt-open") }
+                </button>
+            </div>
+        </details>
+    }
+}

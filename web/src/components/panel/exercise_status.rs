@@ -1,0 +1,251 @@
+//! The goals and the verdict of an exercise, which stay in view at the foot of its panel.
+//!
+//! An `Attempt` is the judge's assessment of what the learner has done so far, in the first
+//! cluster. It is *met* while its goals hold, and *lost* once it can no longer be solved.
+
+use scenario::story::{Exercise, StatedHealth, StepRole};
+use scenario::{Attempt, Condition, Step};
+use text::text;
+use view::guide::Awaited;
+use view::state::replicas::ReplicasByTable;
+use view::words::phrases;
+use yew::{Callback, Html, classes, html};
+
+use crate::components::classroom::next_lesson_link;
+use crate::components::{send_on_event, with_inline_code};
+use crate::model::Model;
+use crate::model::choices::exercise::ExerciseMsg;
+use crate::model::messages::Msg;
+
+/// The verdict, the goals, and the buttons that lead on. Harm precedes the goals, so that no tick
+/// is seen without it. `cause` is a lesson's question about the cause.
+pub(crate) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) -> Html {
+    let lang = model.choices.lang;
+    let scenario = model.runs.on_screen().run().scenario();
+    let (Some(exercise), Some(attempt)) = (&scenario.exercise, model.state().attempt()) else {
+        // There is no attempt during a replay, or at a moment before the exercise.
+        let key = if model.runs.current.is_replaying() { "replaying" } else { "looking-back" };
+        return html! { <p class="mute">{ lang.text(key) }</p> };
+    };
+
+    let is_solved = model.state().is_solved_and_settled(&attempt);
+    let is_solution_kept = !is_solved && model.state().was_task_solved();
+    // In a drill, the goals would give the cause away.
+    let shows_goals = !model.state().activity().is_drill_like_task();
+    let has_verdict = is_solved || attempt.is_lost() || !attempt.harms.is_empty();
+    let met = attempt.goals_met.iter().filter(|is_met| **is_met).count();
+    html! {
+        <>
+            <section class="turn goals" data-testid="exercise" tabindex="0"
+                aria-label={lang.text("site-exercise")}>
+                if is_solution_kept {
+                    <strong data-testid="solution-kept">
+                        { lang.text("lesson-solution-kept") }
+                    </strong>
+                }
+                <ul class="verdicts">
+                    { harm_items(model, &attempt) }
+                    { named_cause_item(model, exercise) }
+                </ul>
+                <div role="status" data-testid="exercise-outcome">
+                    { attempt_outcome(model, &attempt) }
+                </div>
+                { cause }
+                if shows_goals && !has_verdict {
+                    <b>{ text!(lang, "exercise-tally", met, count = exercise.goals.len()) }</b>
+                }
+                if shows_goals { <ul>{ goal_items(model, exercise, &attempt) }</ul> }
+            </section>
+            <div class="act">
+                if is_solved || is_solution_kept { { next_lesson_link(model) } }
+                <button type="button" class="screen-link" data-testid="exercise-back"
+                    onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
+                    { lang.text("exercise-back") }
+                </button>
+            </div>
+        </>
+    }
+}
+
+/// An item of the exercise's checklist. Screen readers get the text `status_key` for the symbol.
+fn checklist_item(
+    model: &Model,
+    class: &'static str,
+    symbol: &'static str,
+    status_key: &'static str,
+    label: &str,
+) -> Html {
+    html! {
+        <li {class}>
+            <b aria-hidden="true">{ symbol }</b>
+            <span class="unseen">{ model.choices.lang.text(status_key) }{ " " }</span>
+            { with_inline_code(label) }
+        </li>
+    }
+}
+
+/// A checklist item for each goal. An open goal also shows its progress, unless the learner is not
+/// allowed to see the cluster.
+fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
+    let lang = model.choices.lang;
+    let replicas = ReplicasByTable::from_view(model.runs.cluster_view(0));
+    let goals = exercise.goals.iter().zip(&attempt.goals_met).enumerate();
+    let items = goals.map(|(index, (goal, met))| {
+        let mut label = match exercise.goal_wording(index) {
+            Some(wording) => wording.get(lang).to_owned(),
+            None => phrases::describe_goal(&goal.condition, goal.holds, lang),
+        };
+        if *met {
+            return checklist_item(model, "met", "✓", "goal-met", &label);
+        }
+        if model.state().activity().hides_cluster() {
+            return checklist_item(model, "open", "○", "goal-open", &label);
+        }
+
+        // Add how many of the goal's replicas are in place, or that the table has none to count.
+        match (replicas.progress(&goal.condition), &goal.condition) {
+            (Some((done, all)), _) if done < all => {
+                label = format!("{label} · {}", text!(lang, "goal-progress", done, all));
+            }
+            (None, Condition::Available(_)) => {
+                label = format!("{label} · {}", lang.text("goal-no-replica"));
+            }
+            (Some(_) | None, _) => {}
+        }
+        // A learner who has tried something is told what is in the way.
+        if attempt.command_count > 0 && replicas.is_blocked(&goal.condition) {
+            label = format!("{label} · {}", lang.text("goal-blocked"));
+        }
+        checklist_item(model, "open", "○", "goal-open", &label)
+    });
+    items.collect()
+}
+
+/// The checklist item that says whether the learner has named the right cause, as a drill asks.
+fn named_cause_item(model: &Model, exercise: &Exercise) -> Html {
+    let lang = model.choices.lang;
+    let run = model.runs.on_screen().run();
+    if !exercise.rules.asks_cause {
+        return Html::default();
+    }
+    if let Some(flaw) = course::diagnosis_failure(run) {
+        return checklist_item(model, "bad", "✗", "oncall-failed", flaw.get(lang));
+    }
+    let cause = run.scenario().title.get(lang);
+    checklist_item(model, "met", "✓", "goal-met", &text!(lang, "class-true-cause", cause))
+}
+
+/// A checklist item for each harm that the learner caused, and for why the run does not count.
+fn harm_items(model: &Model, attempt: &Attempt) -> Html {
+    let run = model.runs.on_screen().run();
+    let harms = attempt.harms.iter().map(|harm| run.explain_harm(0, harm, model.choices.lang));
+    let mismatches =
+        attempt.start_mismatch.iter().map(|mismatch| mismatch.text(model.choices.lang));
+    harms
+        .chain(mismatches)
+        .map(|label| checklist_item(model, "bad", "✗", "goal-harm", &label))
+        .collect()
+}
+
+/// The cure or solution that issued the run's last command, with its index among the steps.
+pub(super) fn watched_step(model: &Model) -> Option<(usize, &Step)> {
+    let run = model.runs.on_screen().run();
+    let index = run.issued().last()?.origin.step()?;
+    let step = run.scenario().steps.get(index)?;
+    step.optional.then_some((index, step))
+}
+
+/// The status above the goals: the result of a watched cure, the verdict on a solved exercise,
+/// or else guidance on how to go on.
+fn attempt_outcome(model: &Model, attempt: &Attempt) -> Html {
+    // A watched step without a role is a cure.
+    if let Some((step_index, step)) = watched_step(model)
+        && step.role == StepRole::Plain
+    {
+        return cure_outcome(model, attempt, step_index, step);
+    }
+    let run = model.runs.on_screen().run();
+    // The cluster is repaired, but the learner has not named the right cause.
+    if attempt.is_met() && course::diagnosis_failure(run).is_some() {
+        let verdict = model.choices.lang.text("oncall-repaired-only");
+        return html! { <strong class="bad">{ verdict }</strong> };
+    }
+    if model.state().is_solved_and_settled(attempt) && !attempt.is_solution_played {
+        return solved_outcome(model, attempt);
+    }
+    guidance(model, attempt)
+}
+
+/// Describes the cure that is being watched. Once it has finished, also says whether it helped.
+fn cure_outcome(model: &Model, attempt: &Attempt, step_index: usize, step: &Step) -> Html {
+    let lang = model.choices.lang;
+    let has_finished = attempt.is_solved() || model.runs.on_screen().run().is_step_done(step_index);
+    let result = if has_finished { step.outcome() } else { None };
+    html! {
+        <>
+            if let Some((health, outcome)) = result {
+                <strong class={classes!((*health == StatedHealth::Broken).then_some("bad"))}>
+                    { if *health == StatedHealth::Broken { "✗ " } else { "✓ " } }
+                    { outcome.get(lang) }
+                </strong>
+            }
+            <p>
+                if step.has_title() { <b>{ step.title.get(lang) }</b>{ ". " } }
+                { with_inline_code(step.text.get(lang)) }
+            </p>
+            if model.state().is_solved_and_settled(attempt) {
+                <p>{ lang.text("lesson-played") }</p>
+            }
+        </>
+    }
+}
+
+/// The verdict on an exercise that the learner has solved with their own commands.
+fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
+    let lang = model.choices.lang;
+    let run = model.runs.on_screen().run();
+    html! {
+        <>
+            <strong>{ text!(lang, "exercise-solved", count = attempt.command_count) }</strong>
+            if let Some(warning) = course::repair_warning(run) {
+                <p>{ "△ " }{ with_inline_code(warning.get(lang)) }</p>
+            }
+            if model.choices.classroom.is_assisted(&model.choices.exercise) {
+                <p>{ lang.text("lesson-assisted") }</p>
+            }
+        </>
+    }
+}
+
+/// Explains a known mistake that the learner has made, and the state of the attempt.
+fn guidance(model: &Model, attempt: &Attempt) -> Html {
+    let lang = model.choices.lang;
+    let steps = &model.runs.on_screen().run().scenario().steps;
+    let mistake = attempt.mistake_step.map(|index| steps[index].text.get(lang));
+    // Once the goals hold, an earlier mistake no longer needs explaining.
+    let shown_mistake = if attempt.is_met() { None } else { mistake };
+
+    // The learner is stuck if nothing is under way, there is no other advice to give, and the
+    // cluster is waiting for nothing that ends soon.
+    let is_stuck = attempt.is_idle
+        && mistake.is_none()
+        && attempt.conditional_hints.is_empty()
+        && model.runs.pace.awaited.is_none_or(Awaited::is_long);
+    // The first state that applies is shown.
+    let states = [
+        (model.state().is_solved_and_settled(attempt), "lesson-played"),
+        (attempt.is_met(), "lesson-holding"),
+        (attempt.is_lost() && model.state().activity().hides_cluster(), "lesson-lost-for-good"),
+        (attempt.is_lost() && model.state().was_task_solved(), "lesson-experiment-failed"),
+        (attempt.is_lost(), "lesson-lost"),
+        (is_stuck, "exercise-idle"),
+    ];
+    html! {
+        <>
+            { for shown_mistake.map(|mistake| html! { <p>{ with_inline_code(mistake) }</p> }) }
+            if let Some((_, key)) = states.into_iter().find(|(applies, _)| *applies) {
+                <p>{ lang.text(key) }</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,271 @@
+//! The lab's list of scenarios, its menu of tools, and the tools that are open.
+
+use std::rc::Rc;
+
+use figure::issue_link;
+use scenario::{ClusterTarget, MAX_CLUSTERS, Text};
+use sim::sorted::SortedSet;
+use view::Lang;
+use yew::{Callback, Event, Html, classes, html};
+
+use super::behaviors::BehaviorPanel;
+use super::filter::filter_bar;
+use crate::components::overlays::build::build_button;
+use crate::components::overlays::palette_button;
+use crate::components::picture::joined_names;
+use crate::components::shared::memo::memo;
+use crate::components::{send_from_dropdown, send_on_event};
+use crate::effects;
+use crate::model::Model;
+use crate::model::choices::console::ConsoleMsg;
+use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::panel::{SidePanelMsg, Tool};
+use crate::model::choices::screen::ScreenMsg;
+use crate::model::choices::settings::{Preference, RegionDisplay};
+use crate::model::messages::{ClusterMsg, Msg};
+
+pub(super) fn scenario_and_tools(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="setup-row panel-top">
+            { scenario_picker(model, send) }
+            { tool_menu(model, send) }
+        </div>
+    }
+}
+
+/// The tools that the visitor has opened. They stand below the tab's content, so no tab moves.
+pub(super) fn open_tools(model: &Model, send: &Callback<Msg>) -> Html {
+    // The filter bar stays visible without the tools while a filter hides Regions, or while the
+    // heatmap or table is shown: the bar has the switch back to the picture.
+    let is_view_changed = !model.choices.filter.text.is_empty()
+        || model.state().region_display() != RegionDisplay::Picture;
+    html! {
+        <div class="setup">
+            if model.choices.panel.shows(Tool::Build) {
+                <div class="setup-row">
+                    { build_button(model, send) }
+                    { palette_button(model.choices.lang, send) }
+                </div>
+            }
+            if model.choices.panel.shows(Tool::Behaviors) {
+                <div class="cluster-tools">
+                    { for (0..model.runs.frame.clusters.len()).map(|index| {
+                        cluster_tools(model, index, send)
+                    }) }
+                </div>
+            }
+            if model.choices.panel.shows(Tool::Filter) || is_view_changed {
+                { filter_bar(model, view_switch(model, send), send) }
+            }
+        </div>
+    }
+}
+
+fn tool_menu(model: &Model, send: &Callback<Msg>) -> Html {
+    let state = model.state();
+    let props = ToolMenuProps {
+        open_tools: model.choices.panel.open_tools.clone(),
+        is_pinned: model.choices.panel.pinned,
+        cluster_names: state.cluster_names(),
+        target: state.target_clusters(),
+        selection_name: state.selection_name(),
+        lang: model.choices.lang,
+        send: send.clone(),
+    };
+    memo(draw_tool_menu, props)
+}
+
+#[derive(PartialEq)]
+struct ToolMenuProps {
+    open_tools: SortedSet<Tool>,
+    is_pinned: bool,
+    cluster_names: Vec<String>,
+    /// The clusters that commands go to.
+    target: ClusterTarget,
+    selection_name: String,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
+/// The menu with the tools, Pin, Run in, the actions on the selection, and the way out of the lab.
+fn draw_tool_menu(props: &ToolMenuProps) -> Html {
+    let ToolMenuProps { lang, ref send, .. } = *props;
+    let item = |tool: Tool, label_key: &'static str| {
+        let onchange = send_from_dropdown(send, Msg::SidePanel(SidePanelMsg::ToggleTool(tool)));
+        html! {
+            <label>
+                <input type="checkbox" checked={props.open_tools.contains(&tool)} {onchange}
+                    data-testid={label_key} />
+                { lang.text(label_key) }
+            </label>
+        }
+    };
+    let toggle_pin = send_from_dropdown(send, Msg::SidePanel(SidePanelMsg::TogglePin));
+    let close_lab = send.reform(|_| {
+        // The menu disappears with the lab, so move the keyboard's focus first.
+        effects::focus("screen");
+        ScreenMsg::ToggleLab.into()
+    });
+    html! {
+        <details class="layers tool-menu">
+            <summary id="tools" data-testid="tools">{ lang.text("lab-tools") }</summary>
+            <div>
+                { item(Tool::Build, "lab-tool-build") }
+                { item(Tool::Behaviors, "lab-tool-behaviors") }
+                { item(Tool::Filter, "lab-tool-filter") }
+                { item(Tool::Time, "lab-tool-time") }
+                <hr />
+                <label>
+                    <input type="checkbox" checked={props.is_pinned} data-testid="pin"
+                        onchange={toggle_pin} />
+                    { lang.text("inspect-pin") }
+                </label>
+                if props.cluster_names.len() > 1 { { target_picker(props) } }
+                <hr />
+                <button type="button" data-testid="held-menu" aria-haspopup="menu"
+                    onclick={send_from_dropdown(send, MenuMsg::OpenForSelection.into())}>
+                    { format!("{}: {}", lang.text("actions"), props.selection_name) }
+                </button>
+                <button type="button" data-testid="toggle-lab" onclick={close_lab}>
+                    { lang.text("lab-close") }
+                </button>
+            </div>
+        </details>
+    }
+}
+
+/// The dropdown that chooses where commands are sent: to all clusters, or to one of them.
+fn target_picker(props: &ToolMenuProps) -> Html {
+    let ToolMenuProps { ref cluster_names, target: chosen, lang, ref send, .. } = *props;
+    // An option's value is its cluster's index, or empty for all clusters.
+    let onchange = send.reform(|event: Event| {
+        let index = effects::target_value(&event).parse();
+        Msg::Console(ConsoleMsg::SetTarget(index.map_or(ClusterTarget::All, ClusterTarget::One)))
+    });
+    let option = |target: ClusterTarget, value: String, label: &str| {
+        // The key changes with the selection, because a browser ignores `selected` on an option
+        // that the user has once picked.
+        let selected = target == chosen;
+        let key = format!("{value} {selected}");
+        html! { <option {key} {value} {selected}>{ label }</option> }
+    };
+    html! {
+        <label class="console-target">
+            { lang.text("console-clusters") }
+            <select data-testid="console-target" {onchange}>
+                { option(ClusterTarget::All, String::new(), &joined_names(cluster_names, lang)) }
+                { for cluster_names.iter().enumerate().map(|(cluster, name)| {
+                    option(ClusterTarget::One(cluster), cluster.to_string(), name)
+                }) }
+            </select>
+        </label>
+    }
+}
+
+/// The dropdown that opens another incident or cluster from the library.
+fn scenario_picker(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.choices.lang;
+    let open_id = model.runs.on_screen().run().scenario().id.clone();
+    let custom_title = model.state().custom_title().map(|title| title.get(lang).to_owned());
+    let label = lang.text(if model.runs.has_steps() { "incident" } else { "cluster" });
+    let incidents = model.choices.incidents.clone();
+    let send = send.clone();
+    memo(scenario_dropdown, ScenariosProps { lang, label, incidents, open_id, custom_title, send })
+}
+
+#[derive(PartialEq)]
+struct ScenariosProps {
+    lang: Lang,
+    label: &'static str,
+    incidents: Rc<[(&'static str, Text)]>,
+    /// The ID of the scenario on the screen.
+    open_id: String,
+    /// The title of that scenario, if it is the user's own and therefore not among `incidents`.
+    custom_title: Option<String>,
+    send: Callback<Msg>,
+}
+
+/// A dropdown of the library's scenarios. A user's own scenario is an extra option at the top.
+fn scenario_dropdown(props: &ScenariosProps) -> Html {
+    let ScenariosProps { lang, label, ref incidents, ref open_id, ref custom_title, ref send } =
+        *props;
+    let onchange = send.reform(|event: Event| Msg::OpenScenario(effects::target_value(&event)));
+    html! {
+        <select {onchange} aria-label={label} data-testid="incident">
+            if let Some(title) = custom_title {
+                <option value="" selected=true>{ title.clone() }</option>
+            }
+            { for incidents.iter().map(|(id, title)| {
+                // A browser ignores `selected` on an option that the user has once picked. The key
+                // changes with the selection, so that Yew recreates the option.
+                let selected = custom_title.is_none() && id == open_id;
+                html! {
+                    <option key={format!("{id} {selected}")} value={*id} {selected}>
+                        if let Some((issue, _)) = issue_link(id) { { issue }{ " · " } }
+                        { title.get(lang) }
+                    </option>
+                }
+            }) }
+        </select>
+    }
+}
+
+/// A cluster's behaviors and invariants, and the buttons that copy and remove it.
+fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
+    let lang = model.choices.lang;
+    let cluster_count = model.runs.frame.clusters.len();
+    let behaviors = model.runs.on_screen().behaviors()[index].behaviors;
+    let button = |key: &'static str, id: &str, msg: ClusterMsg| {
+        html! {
+            <button type="button" class="quiet" data-testid={format!("{id}-{index}")}
+                onclick={send_on_event(send, Msg::Clusters(msg))}>
+                { lang.text(key) }
+            </button>
+        }
+    };
+    html! {
+        <div key={index} role="group" aria-label={model.state().cluster_name(index)}>
+            <b>{ model.state().cluster_name(index) }</b>
+            <BehaviorPanel world={index} {lang} {behaviors} send={send.clone()} />
+            if cluster_count < MAX_CLUSTERS {
+                { button("cluster-copy", "copy-world", ClusterMsg::Copy(index)) }
+            }
+            if cluster_count > 1 {
+                { button("cluster-remove", "remove-world", ClusterMsg::Remove(index)) }
+            }
+            { invariant_lamp(model, index) }
+        </div>
+    }
+}
+
+/// A lamp that shows whether the cluster's invariants hold. Its tooltip names the first violation.
+fn invariant_lamp(model: &Model, cluster_index: usize) -> Html {
+    let lang = model.choices.lang;
+    let (class, symbol, title) = match model.runs.cluster_view(cluster_index).violations.first() {
+        None => ("lamp ok", "✓", lang.text("invariants-hold").to_owned()),
+        Some(violation) => {
+            ("lamp bad", "✗", format!("{}: {violation}", lang.text("invariants-broken")))
+        }
+    };
+    html! { <span {class} role="img" aria-label={title.clone()} {title}>{ symbol }</span> }
+}
+
+/// The buttons that show the Regions as a picture, a heatmap or a table.
+fn view_switch(model: &Model, send: &Callback<Msg>) -> Html {
+    let button = |display: RegionDisplay| {
+        let is_on = display == model.state().region_display();
+        let choose = Msg::SetPreference(Preference::RegionDisplay(display));
+        html! {
+            <button type="button" class={classes!(is_on.then_some("on"))}
+                aria-pressed={is_on.to_string()} data-testid={format!("form-{}", display.name())}
+                onclick={send_on_event(send, choose)}>
+                { model.choices.lang.text(display.label_key()) }
+            </button>
+        }
+    };
+    html! {
+        <div class="segments" role="group" aria-label={model.choices.lang.text("view")}>
+            { for RegionDisplay::ALL.map(button) }
+        </div>
+    }
+}
