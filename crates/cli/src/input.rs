@@ -10,7 +10,7 @@ use course::FileKind;
 
 use crate::pd::PdConnection;
 use crate::progress::ProgressLine;
-use crate::snapshot::Download;
+use crate::subcommands::snapshot::Download;
 use crate::terminal;
 
 /// How much of a file is read to tell whether it is meant for another command.

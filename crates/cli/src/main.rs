@@ -1,45 +1,29 @@
 //! `regionscope`: the simulation on the command line, with the same crates as the page.
 //!
-//! Start at [`CliCommand`], which lists the subcommands. Most have a module with their `Options`
-//! and a function that returns an [`ExitReason`]. `source.rs` loads and plays scenarios, `input.rs`
-//! reads real clusters, `terminal.rs` prints, and `output.rs` writes files.
+//! Start at [`CliCommand`], which lists the [`subcommands`]. They share the other modules:
+//! `source.rs` loads and plays scenarios, `input.rs` reads real clusters, `terminal.rs` prints, and
+//! `output.rs` writes files.
 
 mod bundle;
 mod checks;
-mod conformance;
-mod console;
-mod contrast;
 mod cores;
-mod diagnose;
-mod figure;
 mod folder;
 mod help;
 mod input;
 mod jq_process;
-mod lesson;
 mod limited;
-mod list;
 #[cfg(test)]
 mod manual_tests;
 mod output;
 mod overwrite;
-mod plan;
-mod precheck;
 mod progress;
-mod releases;
-mod render;
 mod report;
-mod run;
-mod search;
-mod serve;
-mod site;
 mod pd;
-mod snapshot;
 mod soundness;
 mod source;
+mod subcommands;
 mod terminal;
 mod transcript;
-mod verify;
 mod wrap;
 
 use std::process::ExitCode;
@@ -47,6 +31,11 @@ use std::process::ExitCode;
 use anyhow::Result;
 use clap::{CommandFactory, Parser, Subcommand};
 use clap_complete::CompleteEnv;
+
+use crate::subcommands::{
+    check, conform, console, contrast, diagnose, figure, list, plan, precheck, releases, render,
+    run, search, serve, site, snapshot, verify,
+};
 
 /// Simulate incidents of TiKV clusters, in one release or in two side by side
 #[derive(Parser)]
@@ -112,10 +101,10 @@ enum CliCommand {
     List(list::Options),
     /// Run test cases of unsafe recovery against the simulated PD
     #[command(after_help = help::examples_and_exit_codes(help::CONFORM))]
-    Conform(conformance::Options),
+    Conform(conform::Options),
     /// Test your own lessons, or the built-in lessons and drills, by playing them
     #[command(after_help = help::examples_and_exit_codes(help::CHECK))]
-    Check(lesson::Options),
+    Check(check::Options),
     /// Replay learners' answers, and print a table that says which answers solve their exercise
     #[command(after_help = help::examples_and_exit_codes(help::VERIFY))]
     Verify(verify::Options),
@@ -215,8 +204,8 @@ impl CliCommand {
             CliCommand::Figure(options) => figure::figure(options),
             CliCommand::Render(options) => render::render(options),
             CliCommand::List(options) => list::list(options),
-            CliCommand::Conform(options) => conformance::conform(options),
-            CliCommand::Check(options) => lesson::check(options),
+            CliCommand::Conform(options) => conform::conform(options),
+            CliCommand::Check(options) => check::check(options),
             CliCommand::Verify(options) => verify::verify(options),
             CliCommand::Completions(options) => options.print(),
             CliCommand::Man(options) => options.print(),

@@ -5,7 +5,8 @@ use commands::CommandTool;
 use expect_test::expect_file;
 use view::Lang;
 
-use crate::{Arguments, console};
+use crate::Arguments;
+use crate::subcommands::console;
 
 const GENERATED: &str = "<!-- Generated from the grammar by crates/cli/src/manual_tests.rs. -->\n";
 

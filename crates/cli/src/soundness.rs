@@ -8,7 +8,7 @@ use scenario::{Condition, ConsoleOutcome, Request, RequestOrigin, Run, Scenario,
 use sim::{Cluster, Command, Release};
 
 use crate::checks::unexpected_outage;
-use crate::run::{cluster_name_failures, failed_lines};
+use crate::subcommands::run::{cluster_name_failures, failed_lines};
 use crate::terminal;
 use crate::transcript::{Exchange, Transcript};
 

@@ -12,9 +12,10 @@ use diagnosis::{MajorityVerdict, Report};
 use sim::{Release, StoreId};
 use view::Lang;
 
+use super::diagnose;
 use crate::pd::PdConnection;
 use crate::source::{self, Language};
-use crate::{ExitReason, diagnose, input, output, terminal};
+use crate::{ExitReason, input, output, terminal};
 
 /// What is known of the cluster, and which stores have failed.
 #[derive(Args)]

@@ -14,9 +14,10 @@ use scenario::{OpenedRun, Text};
 use textwrap::core::display_width;
 use view::Lang;
 
+use super::check;
+use crate::ExitReason;
 use crate::source::{self, Language};
 use crate::terminal::{self, BAD, BOLD, GOOD};
-use crate::{ExitReason, lesson};
 
 /// The spaces between two columns of the table.
 const COLUMN_GAP: usize = 2;
@@ -130,8 +131,8 @@ fn open_lessons(name: &str) -> Result<Vec<Lesson>> {
     match Course::from_file_or_link(&text) {
         Some(Ok(course)) => Ok(course.lessons),
         Some(Err(error)) => bail!("the course cannot be opened: {}", error.en),
-        None if is_stdin || is_file => Ok(vec![lesson::parse_lesson(name, &text)?]),
-        None => Ok(vec![lesson::open(name)?]),
+        None if is_stdin || is_file => Ok(vec![check::parse_lesson(name, &text)?]),
+        None => Ok(vec![check::open(name)?]),
     }
 }
 

@@ -71,7 +71,7 @@ mod tests {
     use resvg::tiny_skia::Pixmap;
 
     use super::*;
-    use crate::render::raster::encode_png;
+    use crate::subcommands::render::raster::encode_png;
 
     /// A PNG of one pixel, with this comment beside the watermark.
     fn png_with(comment: String, pixel: [u8; 4]) -> anyhow::Result<Vec<u8>> {

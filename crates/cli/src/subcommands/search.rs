@@ -18,8 +18,8 @@ use sim::ids::SECOND;
 use sim::{Command, Millis, Release};
 use view::Lang;
 
+use super::releases::{self, wrapped};
 use crate::cores::ParallelHost;
-use crate::releases::{self, wrapped};
 use crate::terminal::{self, BOLD};
 use crate::{ExitReason, help, input, output, source};
 

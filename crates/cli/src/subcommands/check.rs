@@ -13,9 +13,10 @@ use course::drill::DrillKey;
 use course::{Course, FileKind, Lesson};
 use scenario::{Run, SavedRun, library};
 
+use super::run;
 use crate::terminal::{self, BAD, GOOD};
 use crate::transcript::Transcript;
-use crate::{ExitReason, run, source};
+use crate::{ExitReason, source};
 
 /// The lessons to check.
 #[derive(Args)]

@@ -23,7 +23,7 @@ use view::{ClusterView, Lang, Projector};
 
 use self::checksum::recognize_image;
 use self::raster::Painter;
-use crate::figure::play_story;
+use super::figure::play_story;
 use crate::overwrite::{self, FileOrigin};
 use crate::source::{self, FinishedRun, Language, Playback, ScenarioSource};
 use crate::{ExitReason, soundness, terminal};
