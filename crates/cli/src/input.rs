@@ -8,9 +8,9 @@ use anyhow::Result;
 use cluster_files::{Reader, Snapshot, to_printable};
 use course::FileKind;
 
+use crate::download::Download;
 use crate::pd::PdConnection;
 use crate::progress::ProgressLine;
-use crate::subcommands::snapshot::Download;
 use crate::terminal;
 
 /// How much of a file is read to tell whether it is meant for another command.

@@ -7,6 +7,7 @@
 mod bundle;
 mod checks;
 mod cores;
+mod download;
 mod folder;
 mod help;
 mod input;

@@ -8,7 +8,6 @@ use scenario::{Condition, ConsoleOutcome, Request, RequestOrigin, Run, Scenario,
 use sim::{Cluster, Command, Release};
 
 use crate::checks::unexpected_outage;
-use crate::subcommands::run::{cluster_name_failures, failed_lines};
 use crate::terminal;
 use crate::transcript::{Exchange, Transcript};
 
@@ -204,6 +203,34 @@ fn missing_subjects(spec: &SceneSpec, cluster: &Cluster) -> Vec<String> {
         }
     }
     missing
+}
+
+/// A failure for each TiUP command that names a different cluster than the scenario's first did.
+pub(crate) fn cluster_name_failures(scenario: &Scenario) -> Vec<String> {
+    let first = scenario.cluster_name.as_deref().unwrap_or_default();
+    let mut failures = Vec::new();
+    for (line, name) in scenario.other_cluster_names() {
+        failures.push(format!("line {line}: the cluster is called {first} before, not {name}"));
+    }
+    failures
+}
+
+/// A message for each check that was not met and, if `strict`, for each request that failed
+/// unexpectedly.
+pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
+    let mut failures = Vec::new();
+    for exchange @ Exchange { command, answer, checks, origin, .. } in commands {
+        if strict && exchange.fails_unexpectedly() {
+            let answer = answer.lines().next().unwrap_or_default();
+            failures.push(match origin {
+                RequestOrigin::Step { line, .. } => format!("line {line}: {command}: {answer}"),
+                RequestOrigin::Console => format!("{command}: {answer}"),
+            });
+        }
+        let unmet = checks.iter().filter(|check| !check.as_expected);
+        failures.extend(unmet.map(|result| format!("line {}: {}", result.line, result.check)));
+    }
+    failures
 }
 
 #[cfg(test)]

@@ -13,10 +13,9 @@ use course::drill::DrillKey;
 use course::{Course, FileKind, Lesson};
 use scenario::{Run, SavedRun, library};
 
-use super::run;
 use crate::terminal::{self, BAD, GOOD};
 use crate::transcript::Transcript;
-use crate::{ExitReason, source};
+use crate::{ExitReason, soundness, source};
 
 /// The lessons to check.
 #[derive(Args)]
@@ -166,7 +165,7 @@ fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
     }
     run.finish_script();
     let strict = true;
-    let failures = run::failed_lines(&transcript.take(), strict);
+    let failures = soundness::failed_lines(&transcript.take(), strict);
     failures.into_iter().map(|line| (variant, line)).collect()
 }
 

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
-use scenario::{RequestOrigin, Run, is_unknown_release};
+use scenario::{Run, is_unknown_release};
 use serde::Serialize;
 use sim::{Millis, Release, StoreId};
 use tool_output::log::{self, LogFile, LogLine};
@@ -13,6 +13,7 @@ use view::Lang;
 use view::export::summary::ClusterSummary;
 
 use crate::report::{self, ExpectationResult};
+use crate::soundness::{cluster_name_failures, failed_lines};
 use crate::source::{self, FinishedRun, ScenarioSource};
 use crate::terminal::{self, BAD, WARNING};
 use crate::transcript::{Exchange, Transcript};
@@ -159,34 +160,6 @@ fn strict_failures(
         !expected.is_empty() || commands.iter().any(|exchange| !exchange.checks.is_empty());
     if has_checks(run) && !is_checked {
         failures.push("no `expect` or `check` of the scenario applies to this run".to_owned());
-    }
-    failures
-}
-
-/// A failure for each TiUP command that names a different cluster than the scenario's first did.
-pub(crate) fn cluster_name_failures(scenario: &scenario::Scenario) -> Vec<String> {
-    let first = scenario.cluster_name.as_deref().unwrap_or_default();
-    let mut failures = Vec::new();
-    for (line, name) in scenario.other_cluster_names() {
-        failures.push(format!("line {line}: the cluster is called {first} before, not {name}"));
-    }
-    failures
-}
-
-/// A message for each check that was not met and, if `strict`, for each request that failed
-/// unexpectedly.
-pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
-    let mut failures = Vec::new();
-    for exchange @ Exchange { command, answer, checks, origin, .. } in commands {
-        if strict && exchange.fails_unexpectedly() {
-            let answer = answer.lines().next().unwrap_or_default();
-            failures.push(match origin {
-                RequestOrigin::Step { line, .. } => format!("line {line}: {command}: {answer}"),
-                RequestOrigin::Console => format!("{command}: {answer}"),
-            });
-        }
-        let unmet = checks.iter().filter(|check| !check.as_expected);
-        failures.extend(unmet.map(|result| format!("line {}: {}", result.line, result.check)));
     }
     failures
 }
