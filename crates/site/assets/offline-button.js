@@ -7,10 +7,13 @@ if (button instanceof HTMLButtonElement && "serviceWorker" in navigator) {
   keepOffline([location.href]).catch(() => {});
   const { working = "", done = "", failed = "" } = button.dataset;
   button.hidden = false;
+  let isWorking = false;
   button.onclick = async () => {
     // A disabled button would lose the keyboard's focus.
-    if (button.textContent === working) return;
+    if (isWorking) return;
+    isWorking = true;
     button.textContent = working;
     button.textContent = await keepOffline().then(() => done, () => failed);
+    isWorking = false;
   };
 }

@@ -1,8 +1,9 @@
 //! Each incident has an exercise, which is solved by the cures that help, and by nothing less.
 
 use scenario::{ClusterTarget, Request, Run, Scenario, Step, library};
+use sim::command::{MachineCommand, TiupAction, TiupCommand};
 use sim::ids::{MINUTE, SECOND};
-use sim::{Command, StoreId};
+use sim::{AddOperator, Command, PdCommand, StoreId};
 use view::Lang;
 use view::words::phrases;
 
@@ -26,10 +27,13 @@ fn is_solved(run: &mut Run) -> bool {
 /// `tikv-ctl unsafe-recover` on every store, and a majority is enough to elect a leader. Removing a
 /// dead node from TiUP only makes the next command safe, which the module `safety` tests. After one
 /// leader is transferred, PD's balancing may happen to move another.
-fn is_spare(request: &Request) -> bool {
-    let line = request.to_string();
-    let removes_dead_node = line.starts_with("tiup cluster scale-in") && line.ends_with("--force");
-    line.starts_with("tikv-ctl") || removes_dead_node || line.contains("transfer-leader")
+fn is_spare(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Machine(MachineCommand::RemoveFailStores(_))
+            | Command::Tiup(TiupCommand { action: TiupAction::ScaleIn { force: true }, .. })
+            | Command::Pd(PdCommand::AddOperator(AddOperator::TransferLeader { .. }))
+    )
 }
 
 /// Carries out the step without one of its lines.
@@ -79,8 +83,9 @@ mod slow {
                 let printed = result.mistake_step.map(|printed| &scenario.steps[printed]);
                 let is_told = is_solution || printed == Some(step);
                 expect(is_told, format!("it is not said why {title} fails"));
-                let is_needed = |request: &Request| {
-                    matches!(request, Request::Command(_)) && !is_spare(request)
+                let is_needed = |request: &Request| match request {
+                    Request::Command(command) => !is_spare(command),
+                    Request::Query(_) | Request::Wait(_) => false,
                 };
                 let lines = step.lines.iter().enumerate();
                 for (at, line) in lines.filter(|(_, line)| is_solution && is_needed(&line.request))

@@ -21,6 +21,7 @@ use super::send_on_event;
 use super::shared::memo::memo;
 use crate::model::Model;
 use crate::model::messages::{BranchMsg, GuideMsg, Msg};
+use crate::model::runs::actions::main_line;
 use crate::model::runs::landmark::Landmark;
 use crate::model::shown::narration::ShownNarration;
 
@@ -161,16 +162,14 @@ fn draw_action_bar(ActionBarProps { filled, others, lang, send }: &ActionBarProp
 /// The main command of the last action. It expands to all commands of the action.
 pub(crate) fn last_commands(model: &Model) -> Html {
     let lines = model.state().last_action_lines();
-    // Show the first `heal`, because `delay`s may follow it. Otherwise show the last command.
-    let heal = lines.iter().find(|line| line.starts_with("heal"));
-    let main = heal.or_else(|| lines.iter().rfind(|line| !line.starts_with("wait")));
+    let texts: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
     html! {
-        if let Some(main) = main {
+        if let Some(main) = main_line(lines) {
             <details class="ran" data-testid="ran">
                 <summary title={model.choices.lang.text("bar-commands")}>
-                    <code>{ main }</code>
+                    <code>{ &main.text }</code>
                 </summary>
-                <pre tabindex="0">{ lines.join("\n") }</pre>
+                <pre tabindex="0">{ texts.join("\n") }</pre>
             </details>
         }
     }

@@ -3,6 +3,7 @@
 //! makes its store IDs vary between learners, and `stored` saves the form. Start reading at
 //! [`LessonDraft::from_run`].
 
+mod named_stores;
 mod renumber;
 mod stored;
 

@@ -4,6 +4,8 @@
 use commands::words::List;
 use sim::sorted::SortedSet;
 
+use super::named_stores::names_store;
+
 /// How far the IDs of a variant can lie beyond the author's.
 const MAX_ID_SHIFT: u64 = 90;
 
@@ -142,12 +144,30 @@ fn parses_as_store_id(line: &str, offset: usize) -> bool {
     // A goal is a condition, which parses as part of a wait.
     let as_wait = format!("wait until {}", probe.trim_start().trim_start_matches("not "));
     let parsed = commands::parse(&probe).or_else(|_| commands::parse(&as_wait));
-    let sentinel_store = format!("{:?}", sim::StoreId(SENTINEL));
-    parsed.is_ok_and(|request| format!("{request:?}").contains(&sentinel_store))
+    parsed.is_ok_and(|request| names_store(&request, sim::StoreId(SENTINEL)))
 }
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn only_the_stores_of_a_command_or_a_goal_vary() {
+        for expected in [
+            "stop store {S2},{S3}",
+            "cut {S2} {S3}",
+            "pd-ctl store {S2}",
+            "pd-ctl region 2",
+            "pd-ctl config set max-replicas 3",
+            "pd-ctl operator add transfer-peer 2 {S2} {S3}",
+            "tikv-ctl --data-dir /tikv/{S2}/data unsafe-recover remove-fail-stores -s {S3} -r 2",
+            "not {S2} blacklists {S3}",
+            "dead peers at least 2",
+        ] {
+            let line = expected.replace("{S2}", "2").replace("{S3}", "3");
+            let varied = super::with_varied_stores(&format!("store 2,3 tikv\n    {line}\n"));
+            assert_eq!(varied.lines().last().map(str::trim), Some(expected));
+        }
+    }
+
     #[test]
     fn a_store_varies_under_the_label_that_the_picture_gives_it() {
         let draft = "seed 1\nstore 2,8 tikv\nhint en TiKV 2 runs TiKV 8.5.2, and has 2 leaders\n";

@@ -7,6 +7,7 @@ use view::control::actions::entity_name;
 use super::Choices;
 use super::notice::Notice;
 use crate::model::runs::Runs;
+use crate::model::runs::actions::ActionLine;
 use crate::model::runs::branches::{BranchHistory, BranchRow};
 use crate::model::runs::names::{cluster_name, name_from_configs};
 
@@ -87,17 +88,16 @@ impl<'a> State<'a> {
     }
 
     /// The commands of the last action. Of a lesson's step, only the learner's own command counts.
-    pub(crate) fn last_action_lines(self) -> &'a [String] {
+    pub(crate) fn last_action_lines(self) -> &'a [ActionLine] {
         let Some(last_action) = self.runs.last_action() else { return &[] };
         let scenario = self.runs.on_screen().run().scenario();
         match last_action.step.and_then(|index| scenario.steps.get(index)) {
             Some(step) if scenario.setup_steps().contains(&step) => &[],
             Some(step) if self.activity().is_course() && !step.optional => {
                 // The learner's command comes first, and is listed only if it has succeeded.
-                let learner_command =
-                    step.learner_request().map(|request| scenario.with_cluster_name(request));
-                let has_succeeded = learner_command.is_some()
-                    && learner_command.as_ref() == last_action.lines.first();
+                let first = last_action.lines.first();
+                let has_succeeded =
+                    first.is_some_and(|line| step.learner_request() == Some(&line.request));
                 if has_succeeded { &last_action.lines[..1] } else { &[] }
             }
             Some(_) | None => &last_action.lines,

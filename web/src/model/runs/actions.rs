@@ -2,13 +2,13 @@
 //! of the visitor that belong together, such as those of one click.
 
 use scenario::{ConsoleOutcome, IssuedRequest, RecordedInput, Request, Run, RunInput, Wait};
-use sim::{EventId, EventKind, Millis};
+use sim::{Command, EventId, EventKind, Millis};
 
 /// An action of the visitor, or a step of the scenario.
 pub(crate) struct PastAction {
     pub(crate) at: Millis,
-    /// Its commands, as they are typed.
-    pub(crate) lines: Vec<String>,
+    /// Its requests that at least one cluster has carried out.
+    pub(crate) lines: Vec<ActionLine>,
     /// Its commands and waits. Empty for a step.
     pub(crate) requests: Vec<Request>,
     /// For each cluster, the event of the action's first command, if it has carried one out. Empty
@@ -16,6 +16,19 @@ pub(crate) struct PastAction {
     pub(crate) first_events: Vec<Option<EventId>>,
     /// The index of the step, if the action is one.
     pub(crate) step: Option<usize>,
+}
+
+/// A request with its text, which is kept so that it is not printed again for each frame.
+pub(crate) struct ActionLine {
+    pub(crate) request: Request,
+    pub(crate) text: String,
+}
+
+/// The line that stands for a whole action: its first `heal`, because `delay`s may follow that, or
+/// else its last command.
+pub(crate) fn main_line(lines: &[ActionLine]) -> Option<&ActionLine> {
+    let heal = lines.iter().find(|line| matches!(line.request, Request::Command(Command::Heal(_))));
+    heal.or_else(|| lines.iter().rfind(|line| !matches!(line.request, Request::Wait(_))))
 }
 
 /// The actions of a run.
@@ -89,9 +102,7 @@ fn step_action(run: &Run, step: usize, requests: &[IssuedRequest]) -> Option<Pas
     }
     Some(PastAction {
         at: requests[0].at,
-        lines: succeeded(requests)
-            .map(|issued| scenario.with_cluster_name(&issued.request))
-            .collect(),
+        lines: action_lines(run, requests),
         requests: Vec::new(),
         first_events: Vec::new(),
         step: Some(step),
@@ -112,11 +123,17 @@ fn visitor_action(
     if first_events.iter().all(Option::is_none) {
         return None;
     }
-    let scenario = run.scenario();
-    let lines =
-        succeeded(requests).map(|issued| scenario.with_cluster_name(&issued.request)).collect();
+    let lines = action_lines(run, requests);
     let requests = requests.iter().map(|issued| issued.request.clone()).collect();
     Some(PastAction { at, lines, requests, first_events, step: None })
+}
+
+fn action_lines(run: &Run, requests: &[IssuedRequest]) -> Vec<ActionLine> {
+    let line = |issued: &IssuedRequest| ActionLine {
+        request: issued.request.clone(),
+        text: run.scenario().with_cluster_name(&issued.request),
+    };
+    succeeded(requests).map(line).collect()
 }
 
 /// The event of the first command among `requests` that a cluster has carried out.
@@ -170,4 +187,27 @@ pub(crate) fn continues_action(inputs: &[RecordedInput], index: usize) -> bool {
     };
     let Some(previous) = index.checked_sub(1).and_then(request) else { return false };
     request(index).is_some_and(|next| belong_to_one_action(previous, next))
+}
+
+#[cfg(test)]
+mod tests {
+    use sim::StoreId;
+
+    use super::*;
+
+    #[test]
+    fn an_action_is_shown_by_its_heal_or_else_by_its_last_command() {
+        let lines = [
+            Request::Command(Command::Heal(None)),
+            Request::Command(Command::StopStores(vec![StoreId(1)])),
+            Request::Command(Command::StartStores(vec![StoreId(1)])),
+            Request::Wait(Wait::For(1_000)),
+        ]
+        .map(|request| ActionLine { request, text: String::new() });
+        let main_from = |first: usize| main_line(&lines[first..]).map(|line| &line.request);
+
+        assert_eq!(main_from(0), Some(&lines[0].request));
+        assert_eq!(main_from(1), Some(&lines[2].request));
+        assert_eq!(main_from(3), None);
+    }
 }

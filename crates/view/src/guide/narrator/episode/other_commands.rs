@@ -45,9 +45,7 @@ pub(super) fn clause(command: &Command, view: &ClusterView, lang: Lang) -> Strin
             | TableCommand::DropPolicy { .. }
             | TableCommand::Place { .. },
         ) => Some(text!(lang, "done-policies")),
-        Command::Pd(pd_command) => {
-            pd_clause(pd_command, view, lang).or_else(|| setting_clause(command, lang))
-        }
+        Command::Pd(pd_command) => pd_clause(pd_command, view, lang),
         _ => None,
     };
     clause.unwrap_or_else(|| text!(lang, "done-command"))
@@ -139,6 +137,10 @@ fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<Stri
     let name = |store: &StoreId| store_name(view, *store, lang);
     Some(match command {
         PdCommand::SetMaxReplicas(count) => text!(lang, "done-max-replicas", count),
+        PdCommand::Set(_)
+        | PdCommand::SetLocationLabels(_)
+        | PdCommand::SetIsolationLevel(_)
+        | PdCommand::SetReplication(_) => setting_clause(command, lang),
         PdCommand::SetHaltScheduling(Halt::Halted) => text!(lang, "done-halted"),
         PdCommand::SetHaltScheduling(Halt::Active) => text!(lang, "done-resumed-scheduling"),
         PdCommand::AddScheduler(Scheduler::EvictLeader(store)) => {
@@ -191,9 +193,8 @@ fn scheduler_kind(scheduler: Scheduler) -> SchedulerKind {
     }
 }
 
-/// Names the setting and its value as they are typed. `None` unless the command is a `config set`.
-fn setting_clause(command: &Command, lang: Lang) -> Option<String> {
-    let line = Request::Command(command.clone()).to_string();
-    let (_, setting) = line.split_once("config set ")?;
-    Some(text!(lang, "done-setting", setting))
+/// Quotes the option and the value of a `config set` as they are typed.
+fn setting_clause(command: &PdCommand, lang: Lang) -> String {
+    let line = Request::Command(command.clone().into()).to_string();
+    text!(lang, "done-setting", setting = line.trim_start_matches("pd-ctl config set "))
 }
