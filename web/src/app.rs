@@ -2,8 +2,8 @@
 //! out the [`Effect`]s that it returns, and schedules the animation frames in which time passes.
 //! A *picture* is the drawing of the clusters; it is published through a feed, outside Yew's
 //! redraw. The *static picture* is the one in the HTML, shown until the app has loaded. The page is
-//! marked as *busy* while work is pending, so that browser tests can wait for it. A *story* is an
-//! article that shows the app in a frame, and exchanges lines of text with it.
+//! marked as *busy* while work is pending, so that browser tests can wait for it. A *story page* is
+//! an article that shows the app in a frame, and exchanges lines of text with it.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -13,8 +13,8 @@ use gloo::render::AnimationFrame;
 use gloo::timers::callback::Timeout;
 use yew::{Callback, Component, Context, Html, Properties};
 
-use crate::components::picture::live_picture::SceneFeed;
 use crate::components::page;
+use crate::components::picture::live_picture::SceneFeed;
 use crate::effects::busy::BusyGuard;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, Gesture, GestureListeners, crash, editor, screen, share};
@@ -271,8 +271,8 @@ impl App {
         (timestamp - previous).max(0.0)
     }
 
-    /// Draws the picture's next frame, `elapsed_ms` after the last. If the app is in a story's
-    /// frame, also reports the new state to that story.
+    /// Draws the picture's next frame, `elapsed_ms` after the last. If the app is in a story page's
+    /// frame, also reports the new state to that page.
     fn publish_picture(&mut self, elapsed_ms: f64) {
         let has_motion = screen::root_attribute("data-motion").as_deref() != Some("less");
         self.feed.publish(self.model.draw_scene(elapsed_ms.min(MAX_FRAME_MS), has_motion));

@@ -135,7 +135,7 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
 
 /// Reads the page's configuration from the `data-` attributes of its root element.
 fn apply_document_attributes(choices: &mut Choices, lang: Lang) {
-    // `data-stage` marks a frame that is controlled by the article (the story) around it.
+    // `data-stage` marks a frame that is controlled by the story page around it.
     choices.screen.story_frame = root_attribute("data-stage").map(|_| StoryFrame::default());
     choices.allowed_actions = root_attribute("data-actions")
         .map(|actions| AllowedActions::parse(&actions))

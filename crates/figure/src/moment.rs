@@ -1,4 +1,4 @@
-//! Renders a *moment* (the state of the clusters after one step of a story) as HTML or as an SVG
+//! Renders the clusters at the end of a story's step as HTML or as an SVG
 //! file: a headline, a sentence and a scene.
 
 use std::rc::Rc;
@@ -81,7 +81,7 @@ impl SceneFormat {
     }
 }
 
-/// Renders a moment as a section with the element ID `id`, and with `procedure` below the scene.
+/// Renders a step as a section with the element ID `id`, and with `procedure` below the scene.
 /// If the scene is `interactive`, its parts are buttons and switches.
 pub fn moment_section(
     moment: &Moment,
@@ -103,7 +103,7 @@ pub fn moment_section(
     }
 }
 
-/// Renders a moment's scene in every format. The style sheet shows the one that fits.
+/// Renders a step's scene in every format. The style sheet shows the one that fits.
 pub fn scenes(
     moment: &Moment,
     scene_size: impl Fn(SceneFormat) -> Size,
@@ -126,7 +126,7 @@ pub fn scenes(
     SceneFormat::ALL.map(scene).into_iter().collect()
 }
 
-/// Draws the first panel of a moment without its heading, as small as its text allows.
+/// Draws the first panel of a step without its heading, as small as its text allows.
 pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
     let first = Moment {
         panels: moment.panels[..1].to_vec(),
@@ -137,7 +137,7 @@ pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
     first.drawing(Size::new(350, 240), lang)
 }
 
-/// A moment as a standalone SVG file in the wide format, with all lines below its scene.
+/// A step as a standalone SVG file in the wide format, with all lines below its scene.
 pub fn svg_file(story: &Story, moment: &Moment, lang: Lang) -> String {
     let drawing = moment.drawing(SceneFormat::Wide.size(), lang);
     let rows = rows_by_line(story, moment, lang).concat();

@@ -1,4 +1,4 @@
-//! Renders a story as 16:9 slides, one for each *moment* (the state after a step), and as the
+//! Renders a story as 16:9 slides, one for each step, and as the
 //! frames of an animation. Each slide or frame is an SVG file.
 //!
 //! A *runbook* is a story that shows a procedure. Its slides also list the procedure of each
@@ -40,7 +40,7 @@ pub struct SlideFrame {
     pub is_still: bool,
 }
 
-/// The slides of one moment: its title, its sentence, its scene and the lines below that.
+/// The slides of one step: its title, its sentence, its scene and the lines below that.
 /// There is more than one if the procedure does not fit.
 pub fn slides(story: &Story, moment: &Moment, lang: Lang) -> Vec<String> {
     let step = StepSlides::new(story, moment, lang);
@@ -79,7 +79,7 @@ impl<'a> StepSlides<'a> {
     }
 }
 
-/// The rows of each line below a moment's scene.
+/// The rows of each line below a step's scene.
 pub(crate) fn rows_by_line(story: &Story, moment: &Moment, lang: Lang) -> Vec<Vec<TextRow>> {
     let lines = story.lines_below_scene(moment, lang);
     lines.iter().map(|line| line_rows(line, ROW_WIDTH, lang)).collect()
@@ -116,7 +116,7 @@ fn split_into_parts(lines: &[Vec<TextRow>], max_rows: usize) -> Vec<Vec<TextRow>
     parts
 }
 
-/// The frames of a whole story. For each moment, the shapes move from the previous moment's
+/// The frames of a whole story. For each step, the shapes move from the previous step's
 /// drawing to the new one, as on the page, and then stand still long enough to read the text.
 pub fn animation_frames(story: &Story, lang: Lang) -> Vec<SlideFrame> {
     let mut frames = Vec::new();
@@ -124,7 +124,7 @@ pub fn animation_frames(story: &Story, lang: Lang) -> Vec<SlideFrame> {
     for moment in &story.moments {
         let step = StepSlides::new(story, moment, lang);
 
-        // The frames of the movement from the previous moment, if anything moves.
+        // The frames of the movement from the previous step, if anything moves.
         if let Some(previous) = &previous_drawing
             && previous.needs_movement_to(&step.drawing)
         {

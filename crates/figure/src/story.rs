@@ -1,9 +1,9 @@
-//! Plays a scenario, and records it as a *story*: a *moment* after each step, with a panel for each
-//! release, and the result of each *cure* (an optional step that tries to repair the failure).
+//! Plays a scenario's story, and records the clusters at the end of each step, with a panel for
+//! each release, and the result of each *cure* (an optional step that tries to repair the failure).
 //!
 //! A step's `look` line (its *scene spec*) has the narrator's sentence, and names the tables and
 //! stores that the sentence *mentions*. A scenario's first release is the *faulty* one, with the
-//! bug. The *lab* is the live page, in which a reader can continue from any moment.
+//! bug. The *lab* is the live page, in which a reader can continue from any step.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -31,7 +31,7 @@ use crate::staging::{self, ShownPanels};
 /// A chain of causes that is shorter than this says no more than the picture.
 const MIN_CAUSES: usize = 3;
 
-/// A played scenario: what happened step by step, why, and what helps.
+/// A played story: what happened step by step, why, and what helps.
 #[derive(Clone)]
 pub struct Story {
     pub scenario: Scenario,
@@ -41,15 +41,15 @@ pub struct Story {
     pub opening: Text,
     /// The only release, or the release with the bug and the one with the fix.
     pub releases: scenario::Releases,
-    /// The number of setup steps, which are played before the first moment and are not published.
+    /// The number of setup steps, which are played first and are not published.
     pub setup_step_count: usize,
     /// The state from which the first published step is played, in that step's scene.
     pub start: Option<Moment>,
     /// The state after each published step.
     pub moments: Vec<Moment>,
-    /// For each moment, the query or fragment that opens it in the lab.
+    /// For the end of each step, the query or fragment that opens it in the lab.
     pub addresses: Vec<String>,
-    /// The same for the state before the first moment, from which its step is played.
+    /// The same for the state before the first published step, from which that step is played.
     pub start_address: String,
     /// The causes of the incident, as the scenario states them.
     pub causes: Vec<IncidentCause>,
@@ -70,7 +70,7 @@ pub struct StoryTask {
     pub address: String,
 }
 
-/// The state of the clusters after a step, with the step's texts.
+/// The clusters at the moment at which a step ends, with the step's texts.
 #[derive(Clone)]
 pub struct Moment {
     pub at: Millis,
@@ -186,8 +186,8 @@ impl Story {
         }
     }
 
-    /// The number of each moment's step in addresses and file names. These count the setup steps
-    /// too, while readers see the moments counted from 1.
+    /// The number of each published step in addresses and file names. These count the setup steps
+    /// too, while readers see the steps counted from 1.
     pub fn step_numbers(&self) -> RangeInclusive<usize> {
         self.setup_step_count + 1..=self.last_step_number()
     }
@@ -231,7 +231,7 @@ impl Story {
         self.moments.iter().any(|moment| moment.procedure.has_commands())
     }
 
-    /// The lines that pages and slides show below a moment's scene: a runbook's whole procedure,
+    /// The lines that pages and slides show below a step's scene: a runbook's whole procedure,
     /// or a talk's commands.
     pub fn lines_below_scene(&self, moment: &Moment, lang: Lang) -> Vec<ProcedureLine> {
         let lines = moment.procedure.lines(lang);
@@ -269,7 +269,7 @@ fn play_steps(scenario: &Scenario, jq: Option<JqFilter>) -> (Vec<Moment>, Vec<St
         addresses.push(lab_address(scenario, run.record()));
     }
 
-    // The last moment also has to meet the scenario's `expect` lines.
+    // The last step also has to meet the scenario's `expect` lines.
     if let Some(last) = moments.last_mut() {
         let expectations = (0..run.clusters().len()).filter_map(|index| run.expectation(index));
         let are_all_met = expectations.flat_map(|(_, results)| results).all(|is_met| is_met);
@@ -326,7 +326,7 @@ impl Moment {
         }
     }
 
-    /// The scene and the panels of this moment, the story's first, before its step has begun.
+    /// The scene and the panels of the story's first step, before it has begun.
     fn at_story_start(&self, scenario: &Scenario) -> Moment {
         let mut run = new_run(scenario, &scenario.releases);
         for _ in scenario.setup_steps() {
@@ -555,7 +555,7 @@ impl TriedCure {
     }
 
     /// Plays the faulty release up to the exercise, and then the cure at `step_index`. If that step
-    /// has no scene spec, the spec of the story's last moment is used.
+    /// has no scene spec, the spec of the story's last step is used.
     fn from_step(
         scenario: &Scenario,
         step_index: usize,

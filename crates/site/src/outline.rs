@@ -1,6 +1,6 @@
 //! A story as plain text, for its author: the picture and the sentences of each step.
 //!
-//! A moment is the state after a step. It has one panel for each release, or group of releases,
+//! A step has one panel for each release, or group of releases,
 //! that the story compares.
 
 use std::fmt::{self, Write as _};

@@ -1,8 +1,8 @@
 //! Generates the site's pages and pictures, and assigns their addresses.
 //!
 //! [`Pages`] collects the files, either all or only one that a server needs. Each page exists once
-//! per language. A story is a played scenario, and a moment is its state after a step. All moments
-//! are in the story's HTML, so that it can be read without JavaScript.
+//! per language. All steps of a story are in its page's HTML, so that it can be read without
+//! JavaScript.
 
 use std::cell::LazyCell;
 use std::ops::Deref;
@@ -231,7 +231,7 @@ impl<'a> Pages<'a> {
         self.add_thumbnails(story);
         for lang in Lang::ALL {
             let [top, place] = self.contexts(lang);
-            // Rendering the moments is slow, so both pages share them.
+            // Rendering the steps is slow, so both pages share them.
             let moments = LazyCell::new(|| story_page::render_moments(story, place));
             let name = story_path(id);
             self.add_file(lang, &name, || {
@@ -253,7 +253,7 @@ impl<'a> Pages<'a> {
                 self.add_file(lang, &name, || moment::svg_file(story, moment, lang));
             }
             if is_front {
-                // Relative links differ in the top folder, so the moments are rendered again.
+                // Relative links differ in the top folder, so the steps are rendered again.
                 let moments = story_page::render_moments(story, top);
                 self.add_file(lang, FRONT, || {
                     story_document(story, &moments, &comparison, FRONT, top)

@@ -1,8 +1,8 @@
 //! The content of a story's page: its steps, what its fix changes, its outcome in every release,
 //! and its ending.
 //!
-//! A story is a played scenario. `moments` are its steps, already rendered as HTML, and
-//! `comparison` is its outcome in every release.
+//! `moments` are the story's steps, already rendered as HTML, and `comparison` is its outcome in
+//! every release.
 
 mod ending;
 mod fix;

@@ -188,7 +188,7 @@ fn format_seconds(ms: u64) -> String {
     format!("{} s", ms / sim::ids::SECOND)
 }
 
-/// The content of a tab for one cluster. Empty for the story and the log, which the page draws from
+/// The content of a tab for one cluster. Empty for the steps and the log, which the page draws from
 /// the recorded events.
 pub fn inspect(
     tab: Tab,

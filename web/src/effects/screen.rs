@@ -104,7 +104,8 @@ pub(crate) fn on_parent_message(callback: yew::Callback<String>) -> Option<Event
     }))
 }
 
-/// Sets how many pixels are reserved below the scene for the controls, in a frame over a story.
+/// Sets how many pixels are reserved below the scene for the controls, in a frame over a story
+/// page.
 pub(crate) fn set_bar_height(height: u32) {
     if let Some(root) = document().and_then(|document| document.document_element()) {
         let style = root.unchecked_ref::<HtmlElement>().style();

@@ -58,7 +58,7 @@ pub(crate) fn play_story(scenario: &Scenario) -> Story {
 /// Checks the scenario, writes its figure, and prints the path of the page to open.
 pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     let scenario = source::load_saved(&options.scenario)?.scenario;
-    // A scenario tells a story if a step has a `look` line, which describes a scene to draw.
+    // A scenario gets a story page if a step has a `look` line, which describes a scene to draw.
     let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
     ensure!(
         has_story || !options.single_file,
@@ -100,7 +100,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
                 scenario.id
             ));
         }
-        // Without a story, the page to open is the scenario's live cluster.
+        // Without a story page, the page to open is the scenario's live cluster.
         out.push(if has_story { "index.html".to_owned() } else { site::live_page(&scenario) });
     }
     writeln!(terminal::stdout(), "{}", out.display())?;

@@ -1,5 +1,5 @@
 //! `regionscope render`: exports a run as a picture, slides, an animation, or a file for other
-//! tools. It renders either the scenario's *story* (a slide for each step), or a single moment.
+//! tools. It renders either the scenario's story (a slide for each step), or a single moment.
 
 mod animation;
 mod checksum;

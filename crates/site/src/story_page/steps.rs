@@ -1,7 +1,7 @@
 //! The steps of a story, and the controls that lead through them.
 //!
-//! A moment is the state after a step. A comparison story shows two releases side by side; a
-//! runbook and a talk show the commands of each step.
+//! A comparison story shows two releases side by side; a runbook and a talk show the commands of
+//! each step.
 
 use explore::Comparison;
 use figure::moment::SceneFormat;
@@ -17,7 +17,7 @@ use super::procedure;
 use crate::pages::{PageContext, render_html, story_path};
 use crate::sides::line_notes_json;
 
-/// Renders the moments of a story. Their pictures take most of a site's rendering time, so a
+/// Renders the steps of a story. Their pictures take most of a site's rendering time, so a
 /// story's page and its page for iframes share the result.
 pub(crate) fn render_moments(story: &Story, place: PageContext<'_>) -> Vec<Html> {
     let lang = place.lang;

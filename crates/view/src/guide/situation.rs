@@ -54,7 +54,7 @@ pub enum OutageCause {
     MissingSnapshot(StoreId),
     /// It has a majority, which has yet to elect a leader.
     Election,
-    /// A finding for which the narrator has no story of its own.
+    /// A finding for which the narrator has no explanation of its own.
     Other(Code),
     /// It has a leader, but clients cannot find it until it has reported to PD.
     Unreported,

@@ -206,7 +206,7 @@ fn trainer_links(model: &Model) -> Html {
     }
 }
 
-/// Links to the incidents' stories. A site that was built for one scenario does not have them.
+/// Links to the incidents' story pages. A site that was built for one scenario does not have them.
 fn further_reading(model: &Model) -> Html {
     let lang = model.choices.lang;
     let Some(root) = library_root(model) else {

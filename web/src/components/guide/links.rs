@@ -16,7 +16,7 @@ use crate::model::choices::screen::{LayoutMode, ScreenMsg};
 use crate::model::messages::{BranchMsg, Msg, SeekTarget};
 
 /// The links beside the actions: *Why?*, Undo, Share, and a navigation link. That one opens
-/// the lab, or returns to the article (the story) around an embedded frame.
+/// the lab, or returns to the story page around an embedded frame.
 pub(crate) fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
     // A lesson in a single HTML file has no site, and so no lab to open.
     let has_site = model.choices.screen.site_root.is_some();

@@ -68,10 +68,10 @@ fn progress_bar(progress: Option<ComparisonProgress>, lang: Lang) -> Html {
     }
 }
 
-/// The path to the site's root, for links to the stories (articles) about the library's incidents.
-/// `None` on an author's own site, which has no such stories.
+/// The path to the site's root, for links to the story pages of the library's incidents.
+/// `None` on an author's own site, which has no such pages.
 pub(crate) fn library_root(model: &Model) -> Option<&str> {
-    // Only a site with the stories names a story for its playground.
+    // Only a site with those pages names one for its playground.
     let has_stories = model.choices.screen.story.is_some();
     if has_stories { model.choices.screen.site_root.as_deref() } else { None }
 }

@@ -1,7 +1,7 @@
 //! The screen around the picture: its layout mode and its size. *Early clicks* are those on the
 //! static picture that is shown while the app loads. The *instruments* are the lab's console,
-//! inspectors and other tools. An *embed* is the app in a frame of another page, and a *story* is
-//! such a page with steps.
+//! inspectors and other tools. An *embed* is the app in a frame of another page, and a *story page*
+//! is such a page with steps.
 
 use figure::staging::ShownPanels;
 use scenario::library::PLAYGROUND;
@@ -49,7 +49,7 @@ pub(crate) enum ScreenMsg {
     EarlyClick(String),
     /// The box of the scene has this size now.
     Resized(Size),
-    /// A line from the story around this frame.
+    /// A line from the story page around this frame.
     FromStory(String),
     /// Whether any of the screen is within the window.
     InSight(bool),
@@ -70,7 +70,7 @@ pub(crate) struct Screen {
     pub(crate) host_open_region: Option<RegionId>,
     /// The path to the root of the site. A single file has none.
     pub(crate) site_root: Option<String>,
-    /// The incident that the playground reproduces, if the site has its story.
+    /// The incident that the playground reproduces, if the site has its story page.
     pub(crate) story: Option<String>,
     /// The size of the scene's box; `None` until the page is laid out.
     pub(crate) scene_box: Option<Size>,
@@ -82,8 +82,8 @@ pub(crate) struct Screen {
 }
 
 impl Screen {
-    /// The size for which the scene is laid out. Over a story it is that of the static scene, so
-    /// that nothing moves when one takes the other's place.
+    /// The size for which the scene is laid out. Over a story page it is that of the static scene,
+    /// so that nothing moves when one takes the other's place.
     pub(crate) fn scene_size(&self) -> Option<Size> {
         self.story_frame.as_ref().map_or(self.scene_box, |frame| frame.size)
     }

@@ -3,7 +3,7 @@
 //!
 //! | Line | Meaning |
 //! |---|---|
-//! | `size WIDTH HEIGHT FONT BAR` | Draw in the story's format, above a bar of this height |
+//! | `size WIDTH HEIGHT FONT BAR` | Draw in the page's format, above a bar of this height |
 //! | `open ADDRESS` | Go to the end of a step |
 //! | `play PANELS` | Play the next step in the panels that it has at its end, and stop there |
 //! | `skip` | End that step at once |
@@ -21,11 +21,11 @@ use view::picture::Size;
 /// The state of the conversation with the story page.
 #[derive(Debug, Default)]
 pub(crate) struct StoryFrame {
-    /// The size of the story's scene, once the story has sent it.
+    /// The size of the story's scene, once the story page has sent it.
     pub(crate) size: Option<Size>,
     /// Whether the reader has taken over.
     pub(crate) is_live: bool,
-    /// Whether the story has got its answer to the last request.
+    /// Whether the story page has got its answer to the last request.
     pub(crate) has_answered: bool,
     /// The `say` line that was sent last.
     pub(crate) last_say_line: String,
@@ -44,6 +44,6 @@ pub(crate) struct StepPlay {
     pub(crate) work: WorkNarrator,
     /// How much longer the shown line is being read. Simulated time stands still meanwhile.
     pub(crate) reading_ms: f64,
-    /// The `now` line that the story has not got yet.
+    /// The `now` line that the story page has not got yet.
     pub(crate) unsent_line: Option<String>,
 }

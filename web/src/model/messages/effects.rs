@@ -55,7 +55,8 @@ pub(crate) enum Effect {
     Reveal(&'static str),
     /// Post a line to the page that embeds this frame.
     PostToParent(String),
-    /// Keep this many pixels below the scene for the controls, as the story around the frame does.
+    /// Keep this many pixels below the scene for the controls, as the story page around the frame
+    /// does.
     SetBarHeight(u32),
     OpenTab(String),
     /// Save a value in browser storage for the next visit.

@@ -77,7 +77,7 @@ impl Focus {
             choose_scene(state, step, memory);
 
         let count = runs.frame.clusters.len();
-        // A story shows all its panels at any size, and has no switch between them.
+        // A story page shows all its panels at any size, and has no switch between them.
         let fits_all = choices.screen.is_driven_by_story()
             || choices.screen.scene_size().is_none_or(|size| size.fits_panels(count));
         let (clusters, panels) = match sides {

@@ -255,7 +255,7 @@ fn is_worth_animating(state: State<'_>, old: &PictureInputs, new: &PictureInputs
     if old.options.size != new.options.size || old.options.lang != new.options.lang {
         return false;
     }
-    // A story's frame is hidden while it opens a moment, so nobody has seen the old picture.
+    // A story page's frame is hidden while it opens a moment, so nobody has seen the old picture.
     let is_opening = old.options.opening_count != new.options.opening_count;
     if is_opening && state.choices.screen.is_driven_by_story() {
         return false;

@@ -27,7 +27,7 @@ impl Model {
                 return self.click_picture(target, cluster, point);
             }
             ScreenMsg::Ready(clicks) => effects = self.take_over_static_picture(&clicks),
-            // The button at the end of a story opens a frame just for this search.
+            // The button at the end of a story page opens a frame just for this search.
             ScreenMsg::EarlyClick(name) if name == "search" => {
                 return self.handle_search(SearchMsg::Begin);
             }
@@ -71,7 +71,7 @@ impl Model {
     /// Takes over from the static picture: starts the clock, unless the visitor came for a
     /// particular moment, and queues the early `clicks`.
     fn take_over_static_picture(&self, clicks: &str) -> Vec<Effect> {
-        // Over a story, the story page decides what plays, and only has to know that the app runs.
+        // Over a story page, that page decides what plays, and only has to know that the app runs.
         if self.choices.screen.story_frame.is_some() {
             return vec![Effect::PostToParent("loaded".into())];
         }

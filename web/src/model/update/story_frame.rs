@@ -70,12 +70,12 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Begins the story's next step, in the `panels` that the story shows at its end.
+    /// Begins the story's next step, in the `panels` that the story page shows at its end.
     fn play_story_step(&mut self, panels: ShownPanels) -> Vec<Effect> {
         let Some(step) = self.runs.run().next_step() else { return Vec::new() };
         let scenario = self.runs.run().scenario();
         let phases = StepPhase::all_in(&scenario.steps[step]);
-        // The story never shows the frame's picture of the setup, so nothing of that may stay.
+        // The story page never shows the frame's picture of the setup, so nothing of that may stay.
         if step == scenario.setup_steps().len() {
             self.choices.opening_count += 1;
         }
@@ -83,7 +83,8 @@ impl Model {
         self.runs.playback.cursor = None;
         self.runs.current.pause_script_before(phases.first().map(|phase| phase.line_number));
         if let Some(frame) = &mut self.choices.screen.story_frame {
-            // The story shows this frame when it gets `now`, also for a step without any phase.
+            // The story page shows this frame when it gets `now`, also for a step without any
+            // phase.
             let unsent_line = Some(now_line(0, phases.len(), ""));
             frame.play = Some(StepPlay {
                 panels,
@@ -155,7 +156,7 @@ impl Model {
         }
     }
 
-    /// Sends a line of the playing step to the story, and stops time while it is read.
+    /// Sends a line of the playing step to the story page, and stops time while it is read.
     fn show_phase_line(&mut self, line: &str) {
         let frame = self.choices.screen.story_frame.as_mut();
         let Some(play) = frame.and_then(|frame| frame.play.as_mut()) else { return };
@@ -175,7 +176,7 @@ impl Model {
     }
 
     /// The line to post to the story page now, if any: `now` when a phase has begun, `ready` once
-    /// the story's last request is drawn, or `say` when the narration has changed.
+    /// that page's last request is drawn, or `say` when the narration has changed.
     pub(crate) fn line_for_story(&mut self) -> Option<String> {
         let frame = self.choices.screen.story_frame.as_mut()?;
         if let Some(line) = frame.play.as_mut().and_then(|play| play.unsent_line.take()) {
@@ -191,8 +192,8 @@ impl Model {
             return Some("ready".to_owned());
         }
 
-        // The story shows the step's own text. No `say` replaces it until the reader has acted and
-        // so has left the step.
+        // The story page shows the step's own text. No `say` replaces it until the reader has acted
+        // and so has left the step.
         let keeps_step_text = shows_step && frame.last_say_line.is_empty();
         if !frame.is_live || keeps_step_text {
             return None;

@@ -76,7 +76,7 @@ pub(super) fn choose_scene(
     } else if let Some(step) = step
         && choices.screen.story_frame.is_some()
     {
-        // The story's own picture of a step without a `look`, which this frame lies over.
+        // The story page's own picture of a step without a `look`, which this frame lies over.
         let session = runs.on_screen();
         let views: Vec<&ClusterView> = runs.frame.clusters.iter().collect();
         let scene = staging::story_scene(session.run().scenario(), step.step_in(session), &views);
