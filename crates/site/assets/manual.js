@@ -4,6 +4,14 @@ import { keepOffline } from "./offline.js";
 
 // Sections of earlier versions, each with the section that has its subject now.
 const MOVED_SECTIONS = new Map([
+  ["architecture#common-changes", "common-changes.html#common-changes"],
+  ["architecture#add-a-command", "common-changes.html#add-a-command"],
+  ["architecture#add-a-finding", "common-changes.html#add-a-finding"],
+  ["architecture#add-an-incident", "common-changes.html#add-an-incident"],
+  ["architecture#add-a-lesson-or-a-drill", "common-changes.html#add-a-lesson-or-a-drill"],
+  ["architecture#add-a-release", "common-changes.html#add-a-release"],
+  ["architecture#add-a-release-behavior", "common-changes.html#add-a-release-behavior"],
+  ["architecture#changes-that-the-compiler-does-not-check", "common-changes.html#changes-that-the-compiler-does-not-check"],
   ["command-line#the-json-of-a-cluster", "json.html#the-json-of-a-cluster"],
   ["compatibility#the-front-page", "compatibility.html#promises"],
   ["compatibility#formats", "compatibility.html#promises"],
@@ -46,7 +54,7 @@ const MOVED_SECTIONS = new Map([
   ["saved-runs#storage-keys", "saved-runs.html#files"],
   ["scenario-format#in-the-console", "command-line.html#console"],
   ["troubleshooting#links-and-saved-runs", "troubleshooting.html#in-the-browser"],
-  ["write-a-lesson#add-it-to-the-built-in-course", "architecture.html#add-a-lesson-or-a-drill"],
+  ["write-a-lesson#add-it-to-the-built-in-course", "common-changes.html#add-a-lesson-or-a-drill"],
 ]);
 
 // Some hosts leave out `.html`.

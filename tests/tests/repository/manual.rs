@@ -97,6 +97,33 @@ fn each_moved_section_of_the_manual_leads_to_one_that_exists() {
 }
 
 #[test]
+fn each_published_section_of_the_architecture_is_there_or_redirected() {
+    let script = include_str!("../../../crates/site/assets/manual.js");
+    for anchor in [
+        "map",
+        "terms",
+        "where-each-judgement-is-made",
+        "the-layers-of-the-page",
+        "one-click-from-the-switch-to-the-picture",
+        "from-the-sources-to-the-site",
+        "common-changes",
+        "add-a-command",
+        "add-a-finding",
+        "add-an-incident",
+        "add-a-lesson-or-a-drill",
+        "add-a-release",
+        "add-a-release-behavior",
+        "changes-that-the-compiler-does-not-check",
+        "invariants",
+        "design-decisions",
+    ] {
+        let is_there = on_site("docs/architecture.html").contains(&format!("id=\"{anchor}\""));
+        let is_redirected = script.contains(&format!("[\"architecture#{anchor}\","));
+        assert_ne!(is_there, is_redirected, "{anchor}");
+    }
+}
+
+#[test]
 fn every_page_is_in_the_table_of_contents() {
     let mut faults = Vec::new();
     for path in SITE.keys().filter(|path| path.contains("docs/")) {
@@ -225,11 +252,14 @@ fn the_architecture_draws_every_crate_and_names_only_files_that_exist() -> anyho
             faults.push(format!("docs/pictures/crates.svg lacks {name}"));
         }
     }
-    for code in SOURCES["ARCHITECTURE.md"].split('`').skip(1).step_by(2) {
-        let is_path = !code.contains(' ') && (code.contains("/src") || code.starts_with("tests/"));
-        let exists = |folder| project::root().join(folder).join(code).exists();
-        if is_path && !exists("") && !exists("crates") {
-            faults.push(format!("ARCHITECTURE.md names {code}, which does not exist"));
+    for page in ["ARCHITECTURE.md", "docs/common-changes.md"] {
+        for code in SOURCES[page].split('`').skip(1).step_by(2) {
+            let is_path =
+                !code.contains(' ') && (code.contains("/src") || code.starts_with("tests/"));
+            let exists = |folder| project::root().join(folder).join(code).exists();
+            if is_path && !exists("") && !exists("crates") {
+                faults.push(format!("{page} names {code}, which does not exist"));
+            }
         }
     }
     assert_none(&faults);
