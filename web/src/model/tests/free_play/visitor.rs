@@ -174,10 +174,13 @@ impl Visitor {
         let scene = &self.model.shown.focus().scene;
         let Some(measure) = scene.measure else { return String::new() };
         let views: Vec<_> = self.model.runs.frame.clusters.iter().collect();
-        let value = |value: Measurement| match measure {
+        let value = |value: Measurement| {
             // A count that grows without end would never let the screen settle.
-            ContrastMeasure::Lookups => format!("{:?}", value.grade),
-            _ => format!("{:?} {:?}", value.amount, value.grade),
+            if measure == ContrastMeasure::Lookups {
+                format!("{:?}", value.grade)
+            } else {
+                format!("{:?} {:?}", value.amount, value.grade)
+            }
         };
         let values = Measurement::for_each_cluster(measure, &views, scene).into_iter().map(value);
         format!("    {measure:?}: {}", values.collect::<Vec<_>>().join(" | "))
