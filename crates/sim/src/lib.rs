@@ -68,10 +68,10 @@
 //! # Using it
 //!
 //! A [`Cluster`] is built from a [`Setup`], the [`ReleaseBehaviors`] of a [`Release`], and a seed.
-//! It changes in two functions only: [`Cluster::apply`] carries out a [`Command`] or refuses it
-//! with a [`Refusal`]; [`Cluster::advance`] lets time pass. Both return the [`Event`]s that
-//! happened, each with its causes. The same seed, setup, behaviors and commands give the same run,
-//! bit by bit, natively and in wasm, as [`Cluster::fingerprint`] shows.
+//! It changes in two ways only: [`Cluster::apply`] carries out a [`Command`] or refuses it with a
+//! [`Refusal`]; [`Cluster::advance`] lets time pass, which its variants do in slices. Both return
+//! the [`Event`]s that happened, each with its causes. The same seed, setup, behaviors and commands
+//! give the same run, bit by bit, natively and in wasm, as [`Cluster::fingerprint`] shows.
 //!
 //! Here one Region has a voter on each of three stores. It survives the loss of its leader, but not
 //! that of a second store:

@@ -1,8 +1,8 @@
 //! The behaviors in which releases differ. Each [`Release`] maps to [`ReleaseBehaviors`], with one
 //! field for each behavior; files and flags call a behavior a *knob*.
 //!
-//! The simulation never compares versions. Each behavior is read at the one place where it
-//! acts, through a [`BehaviorReader`](crate::BehaviorReader). Versions and pull requests are those
+//! The simulation never compares versions. Each behavior is read only where it has an effect,
+//! through a [`BehaviorReader`](crate::BehaviorReader). Versions and pull requests are those
 //! at which TiKV, PD or TiDB changed. A *line* is a major and minor version, such as 8.5.
 //!
 //! To add a release, add a value to `releases!`; if nothing changed in it, raise the last patch
