@@ -1,7 +1,8 @@
 //! Questions about a snapshot's stores: which are silent, and which release they run.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use sim::sorted::SortedMap;
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Release, StoreId, Version};
 
@@ -78,7 +79,7 @@ impl Snapshot {
     /// The version that most TiKV stores run; `None` if it is not known.
     pub fn version(&self) -> Option<&str> {
         let tikv = self.stores.values().filter(|store| store.meta.engine == Engine::TiKv);
-        let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut counts: SortedMap<&str, usize> = SortedMap::new();
         for store in tikv.filter(|store| !store.version.is_empty()) {
             *counts.entry(&store.version).or_default() += 1;
         }

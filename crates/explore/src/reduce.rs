@@ -1,11 +1,11 @@
 //! Reduces a large cluster to one Region of each kind, so that a search can simulate it a thousand
 //! times. Regions are of one kind if their peers have the same roles on comparable stores.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use sim::region::{Key, Peer, PeerRole};
 use sim::setup::RegionSetup;
-use sim::sorted::StableSort;
+use sim::sorted::{SortedMap, StableSort};
 use sim::store::{Engine, StoreState};
 use sim::{PeerId, RegionId, Setup, TableId};
 
@@ -25,8 +25,8 @@ type PeerKind<'a> = (PeerRole, bool, Option<(Engine, StoreState, Option<&'a Stri
 /// the number of kinds. Little is lost: Regions of one kind differ only in which stores of a zone
 /// they are on, and a search tries the failure of a Region's own stores anyway.
 pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
-    let stores: BTreeMap<_, _> = setup.stores.iter().map(|store| (store.meta.id, store)).collect();
-    let tables: BTreeMap<_, _> = setup.tables.iter().map(|table| (table.id, table)).collect();
+    let stores: SortedMap<_, _> = setup.stores.iter().map(|store| (store.meta.id, store)).collect();
+    let tables: SortedMap<_, _> = setup.tables.iter().map(|table| (table.id, table)).collect();
     // The table whose rows a Region holds, if any. An empty end key means that there is no end.
     let table_with_rows_in = |region: &RegionSetup| {
         let table = region.region.start.table().and_then(|id| tables.get(&id))?;
@@ -49,7 +49,7 @@ pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
     // Choose the first Region of each kind. Regions with rows are preferred, because a search
     // reports unavailability by table, and a Region without rows makes no table unavailable.
     let mut kinds = BTreeSet::new();
-    let mut by_table: BTreeMap<TableId, Vec<&RegionSetup>> = BTreeMap::new();
+    let mut by_table: SortedMap<TableId, Vec<&RegionSetup>> = SortedMap::new();
     for region in &setup.regions {
         if let Some(table) = table_with_rows_in(region)
             && kinds.insert(kind(region))
@@ -81,7 +81,7 @@ pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
 /// the chosen Regions that hold rows. Returns `None` if no Region was chosen.
 fn lay_out(
     setup: &Setup,
-    by_table: &BTreeMap<TableId, Vec<&RegionSetup>>,
+    by_table: &SortedMap<TableId, Vec<&RegionSetup>>,
     without_rows: &[&RegionSetup],
 ) -> Option<RegionLayout> {
     // The Regions that fill gaps copy the first chosen one, and get IDs above all existing ones.

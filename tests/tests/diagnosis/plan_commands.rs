@@ -1,7 +1,7 @@
 //! The commands of a plan do what they are given for: a simulated cluster fails, the plan is made
 //! of what its pd-ctl prints, and its commands are typed there.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use cluster_files::{Reader, Snapshot};
 use diagnosis::cure::commands::{NewStore, PlannedCommand};
@@ -15,6 +15,7 @@ use scenario::{ClusterConfig, Run, Scenario};
 use sim::health::HealthScope;
 use sim::health::recovery::RecoveryObstacle;
 use sim::release::ShowWords;
+use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreState};
 use sim::{Millis, Release, StoreId, TableId};
 use tests::console::type_line;
@@ -440,7 +441,7 @@ fn recovers(steps: &[PlannedCommand], argument: &str) -> bool {
 }
 
 fn tikv() -> NewStore {
-    NewStore { engine: Engine::TiKv, labels: BTreeMap::new() }
+    NewStore { engine: Engine::TiKv, labels: SortedMap::new() }
 }
 
 /// The cluster after these lines.

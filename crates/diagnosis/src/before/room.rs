@@ -2,15 +2,13 @@
 //! show that: a store cannot take a second replica of a Region, so one may have to take them all.
 //! A store's *room* is its free space below `low-space-ratio`.
 
-use std::collections::BTreeMap;
-
 use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::{Facts, RegionFacts, StoreFacts};
 use sim::pd::store_load::is_low_space;
 use sim::region::{Peer, Region};
-use sim::sorted::StableSort;
+use sim::sorted::{SortedMap, StableSort};
 use sim::store::{Engine, StoreStatus};
 
 use super::capacity::{confining_label, room_mib};
@@ -192,12 +190,12 @@ fn shortage_on(
 /// gives the Region's share of a store's used space.
 struct DiskShares<'a> {
     snapshot: &'a Snapshot,
-    region_mib_by_store: BTreeMap<StoreId, u64>,
+    region_mib_by_store: SortedMap<StoreId, u64>,
 }
 
 impl<'a> DiskShares<'a> {
     fn new(snapshot: &'a Snapshot, facts: &Facts<'_>) -> DiskShares<'a> {
-        let mut region_mib_by_store = BTreeMap::new();
+        let mut region_mib_by_store = SortedMap::new();
         for RegionFacts { region, .. } in &facts.regions {
             let mib = region_mib(snapshot, region);
             for peer in &region.peers {
@@ -278,7 +276,7 @@ fn find_overflows(snapshot: &Snapshot, mut replicas: Vec<NewReplicas>) -> Vec<Ov
     let room = |store: &StoreId| {
         snapshot.stores[store].space.map_or(u64::MAX, |disk| room_mib(snapshot, disk))
     };
-    let mut intakes: BTreeMap<StoreId, Intake> = BTreeMap::new();
+    let mut intakes: SortedMap<StoreId, Intake> = SortedMap::new();
     replicas.stable_sort_by_key(|replicas| replicas.candidates.len());
     for NewReplicas { mib, count, mut candidates } in replicas {
         let is_forced = candidates.len() <= count;

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ::commands::Request;
 use ::commands::words::List;
 use sim::release::{PdCommands, ShowWords};
-use sim::sorted::StableSort;
+use sim::sorted::{SortedMap, StableSort};
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
 use sim::{RegionId, Release, StoreId, TableId};
@@ -181,7 +181,7 @@ pub(crate) enum ResetReason {
 pub struct NewStore {
     pub engine: Engine,
     /// The labels that it needs.
-    pub labels: BTreeMap<String, CommandText>,
+    pub labels: SortedMap<String, CommandText>,
 }
 
 /// Where a step is typed.
@@ -704,7 +704,7 @@ pub(super) fn plain_labels(store: &NewStore) -> impl Iterator<Item = (CommandTex
 
 /// The command that writes a topology for TiUP on one line, with a placeholder for each host.
 fn write_topology(stores: &[NewStore]) -> CommandText {
-    let mut nodes_by_role: BTreeMap<TiupRole, Vec<CommandText>> = BTreeMap::new();
+    let mut nodes_by_role: SortedMap<TiupRole, Vec<CommandText>> = SortedMap::new();
     for (store, number) in stores.iter().zip(1..) {
         let host = CommandText::from(Placeholder::NewHost(number));
         let labels = labels_setting(store);

@@ -2,11 +2,10 @@
 //! placement policy let PD put them there, because they exclude only `engine=tiflash`
 //! (tiflash#9750, tidb#58633).
 
-use std::collections::BTreeSet;
-
 use sim::StoreId;
 use sim::health::{Code, HealthFinding};
 use sim::placement::{LabelOp, Rule};
+use sim::sorted::SortedSet;
 
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
@@ -43,7 +42,7 @@ pub(super) fn explain(
         return None;
     }
 
-    let mut names = BTreeSet::new();
+    let mut names = SortedSet::new();
     for region in regions_on(facts, &nodes) {
         let rules = facts.rules.at(&region.region.start).iter();
         for (group, id) in rules.filter(|rule| admits_compute_nodes(rule)).map(|rule| rule.name()) {

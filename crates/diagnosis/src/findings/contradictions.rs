@@ -2,10 +2,11 @@
 //! addresses that are not unique, settings that PD does not follow, and what an earlier change has
 //! left behind.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use cluster_snapshot::{Snapshot, Store};
 use sim::health::RecoveryFacts;
+use sim::sorted::{SortedMap, SortedSet};
 use sim::store::StoreStatus;
 use sim::{StoreId, TableId};
 
@@ -15,11 +16,11 @@ use super::given_up::{GivenUp, GivenUpStores};
 /// Each address that several stores advertise, with those stores. PD checks only `address`, and
 /// not `peer_address` (pd#11002). It lets a new store take the address of a Tombstone or of a store
 /// that is marked as destroyed. PD: `cluster.go:putStoreImpl`.
-pub(crate) fn shared_addresses(snapshot: &Snapshot) -> BTreeMap<&str, BTreeSet<StoreId>> {
+pub(crate) fn shared_addresses(snapshot: &Snapshot) -> SortedMap<&str, SortedSet<StoreId>> {
     let holds_address = |store: &&Store| {
         store.status.is_some_and(|status| status != StoreStatus::Tombstone) && !store.is_destroyed
     };
-    let mut holders: BTreeMap<&str, BTreeSet<StoreId>> = BTreeMap::new();
+    let mut holders: SortedMap<&str, SortedSet<StoreId>> = SortedMap::new();
     for store in snapshot.stores.values().filter(holds_address) {
         for address in store.peer_address.iter().chain([&store.meta.address]) {
             holders.entry(address).or_default().insert(store.meta.id);

@@ -1,10 +1,9 @@
 //! The nodes that TiUP shows as Down or N/A, and the machines on which every node is down.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use cluster_snapshot::Snapshot;
 use cluster_snapshot::topology::{DisplayScope, TSO_ROLE, TiupNode};
 use sim::health::{Code, Facts};
+use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::{TiupRole, host_and_port};
 use sim::{StoreId, Version};
@@ -155,10 +154,10 @@ pub(super) fn explain(context: ExplainContext<'_>) -> Explanation {
 pub(crate) fn down_by_address<'a>(
     snapshot: &'a Snapshot,
     facts: &Facts<'a>,
-) -> BTreeMap<&'a String, bool> {
+) -> SortedMap<&'a String, bool> {
     let stores = facts.stores.values().filter(|store| !store.is_removed());
     let other_nodes = snapshot.topology.nodes.iter().filter(|(_, node)| node.engine().is_none());
-    let mut is_down: BTreeMap<&String, bool> =
+    let mut is_down: SortedMap<&String, bool> =
         other_nodes.map(|(id, node)| (id, node.is_down())).collect();
     is_down.extend(snapshot.pd_members.iter().map(|(id, is_up)| (id, !is_up)));
     is_down.extend(stores.map(|store| (&store.meta.address, store.is_silent())));
@@ -175,7 +174,7 @@ pub(super) fn lost_hosts(context: ExplainContext<'_>, silent: &[StoreId]) -> Opt
         nodes.clone().count() > 1 && nodes.all(|(_, is_down)| *is_down)
     };
     let stores = silent.iter().filter_map(|id| facts.stores.get(id));
-    let hosts: BTreeSet<&str> = stores.map(|store| host_and_port(&store.meta.address).0).collect();
+    let hosts: SortedSet<&str> = stores.map(|store| host_and_port(&store.meta.address).0).collect();
     if !facts.knows_stores || hosts.is_empty() || !hosts.iter().all(is_lost) {
         return None;
     }

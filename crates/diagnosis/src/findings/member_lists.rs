@@ -1,10 +1,9 @@
 //! Compares PD's members with TiUP's PD nodes. Each difference is repaired with the tool that still
 //! lists the node, because the other one has nothing to act on.
 
-use std::collections::BTreeSet;
-
 use cluster_snapshot::Snapshot;
 use cluster_snapshot::topology::DisplayScope;
+use sim::sorted::SortedSet;
 use sim::tiup::TiupRole;
 
 use super::{Cause, CureDraft, CureKind, Explanation, Prognosis, down_nodes};
@@ -47,9 +46,9 @@ impl MemberDifferences {
     pub(crate) fn from_snapshot(snapshot: &Snapshot) -> MemberDifferences {
         let topology = &snapshot.topology;
         let nodes = topology.nodes.iter().filter(|(_, node)| node.role() == Some(TiupRole::Pd));
-        let nodes: BTreeSet<&String> = nodes.map(|(id, _)| id).collect();
+        let nodes: SortedSet<&String> = nodes.map(|(id, _)| id).collect();
         // Without `pd-ctl health`, `pd_members` is only a copy of TiUP's rows.
-        let members: BTreeSet<&String> = if snapshot.listed_pd_members.is_empty() {
+        let members: SortedSet<&String> = if snapshot.listed_pd_members.is_empty() {
             snapshot.pd_members.keys().collect()
         } else {
             snapshot.listed_pd_members.iter().collect()

@@ -1,11 +1,10 @@
 //! The advice for connections that fail. A test of the network names the links that the evidence
 //! shows to be broken: any other link may work, and would clear the network wrongly.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use sim::StoreId;
 use sim::health::log::LogMessage;
 use sim::health::{Facts, HealthFinding, LeaderState};
+use sim::sorted::{SortedMap, SortedSet};
 
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
@@ -52,7 +51,7 @@ pub(super) fn check_steps(
     };
 
     // A log does not name its store, but the operator knows which machine it is from.
-    let mut targets_by_log: BTreeMap<&str, Vec<StoreId>> = BTreeMap::new();
+    let mut targets_by_log: SortedMap<&str, Vec<StoreId>> = SortedMap::new();
     for log_match in observation.log_matches.iter().map(|index| &snapshot.log_matches[*index]) {
         if let LogMessage::ConnectFailed(store) = log_match.message {
             targets_by_log.entry(&log_match.file).or_default().push(store);
@@ -85,7 +84,7 @@ fn leaders_of_lagging_peers(
     observation: &HealthFinding,
     stores: &[StoreId],
 ) -> Vec<StoreId> {
-    let mut leaders = BTreeSet::new();
+    let mut leaders = SortedSet::new();
     for listed in context.regions_of(observation) {
         let mut peers = listed.region.peers.iter().filter(|peer| stores.contains(&peer.store));
         if let LeaderState::Reported(leader) = listed.leader

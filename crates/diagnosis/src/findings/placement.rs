@@ -11,7 +11,7 @@ use sim::limits::MAX_REPLICAS;
 use sim::placement::{LabelConstraint, LabelOp, Rule};
 use sim::region::{Peer, PeerRole, Region};
 use sim::release::{RuleSwap, SingleReplica};
-use sim::sorted::StableSort;
+use sim::sorted::{SortedMap, SortedSet, StableSort};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, Release, StoreId, TableId};
 
@@ -51,7 +51,7 @@ impl PlacementBlockers {
             let can_be_changed = has_majority(region.region, |peer| facts.may_answer(peer));
             // PD splits a Region at the boundaries of rules, and repairs each part by itself.
             // Several parts may keep the same peer, which can be removed only once.
-            let mut kept_stores = BTreeSet::new();
+            let mut kept_stores = SortedSet::new();
             let before_move = without_incoming_learners(facts, region);
             let settled =
                 RegionFacts { region: before_move.as_ref().unwrap_or(region.region), ..*region };
@@ -118,7 +118,7 @@ impl PlacementBlockers {
 
     /// The step that frees disk space, if low space is the only reason for all shortfalls.
     pub(crate) fn make_room_step(&self, snapshot: &Snapshot) -> Option<PlannedCommand> {
-        let mut stores = BTreeSet::new();
+        let mut stores = SortedSet::new();
         for shortfall in &self.shortfalls {
             let Hindrance::LowSpace(low) = &shortfall.hindrance else { return None };
             stores.extend(low.iter().copied());
@@ -207,7 +207,7 @@ fn without_incoming_learners(facts: &Facts<'_>, listed: &RegionFacts<'_>) -> Opt
     Some(region)
 }
 
-type Labels = BTreeMap<String, CommandText>;
+type Labels = SortedMap<String, CommandText>;
 
 /// Returns the labels that the `nth` new store for a rule must have, and its other location labels.
 /// Values are taken from the store that it replaces, or else are placeholders.
@@ -309,7 +309,7 @@ pub(crate) fn evicted_targets(facts: &Facts<'_>, leaving: &[StoreId]) -> Evicted
         peer.role != PeerRole::Learner && !leaving.contains(&peer.store) && !is_evicted(peer.store)
     };
 
-    let mut stores = BTreeSet::new();
+    let mut stores = SortedSet::new();
     let mut is_chosen = false;
     for RegionFacts { region, .. } in regions_on(facts, leaving) {
         let moves = |peer: &&Peer| peer.role != PeerRole::Learner && leaving.contains(&peer.store);

@@ -260,6 +260,14 @@ impl<T: Ord> SortedSet<T> {
         self.iter().filter(|item| !other.contains(item))
     }
 
+    pub fn is_subset(&self, other: &SortedSet<T>) -> bool {
+        self.difference(other).next().is_none()
+    }
+
+    pub fn is_disjoint(&self, other: &SortedSet<T>) -> bool {
+        self.intersection(other).next().is_none()
+    }
+
     pub fn contains<Q: Ord + ?Sized>(&self, item: &Q) -> bool
     where
         T: Borrow<Q>,

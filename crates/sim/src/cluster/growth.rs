@@ -4,13 +4,14 @@
 //! and commands are therefore judged by the size at which all splits are done and all rules met.
 //! [`ReplicaDemand`] predicts that size. The *size* of a Region here is its number of peers.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Cluster;
 use crate::base::ids::TableId;
 use crate::base::limits::{ENTRY_BYTES, Limit, RegionTotals};
 use crate::base::region::{Key, Region};
+use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::store::Engine;
 use crate::proto::command::{AddOperator, Command, PdCommand, TableCommand};
 use crate::proto::event::EventKind;
@@ -79,9 +80,9 @@ struct ReplicaDemand {
     tiflash_stores: u64,
     max_replicas: u64,
     /// Replicas by placement policy, in place of `max_replicas`.
-    policies: BTreeMap<TableId, u64>,
+    policies: SortedMap<TableId, u64>,
     /// TiFlash replicas by table.
-    tiflash: BTreeMap<TableId, u64>,
+    tiflash: SortedMap<TableId, u64>,
     /// Custom rules, counted as if they overrode no other.
     custom: Vec<Arc<Rule>>,
     /// Regions that a command creates or widens.
@@ -102,7 +103,7 @@ impl ReplicaDemand {
 
     /// The number of replicas that PD will give a Region of `table` that begins at `start`.
     fn replicas(&self, table: Option<TableId>, start: &Key) -> u64 {
-        let count_for_table = |counts: &BTreeMap<TableId, u64>| counts.get(&table?).copied();
+        let count_for_table = |counts: &SortedMap<TableId, u64>| counts.get(&table?).copied();
         // A placement policy replaces `max-replicas`. A store holds at most one replica of a
         // Region.
         let tikv_wanted = count_for_table(&self.policies).unwrap_or(self.max_replicas);
@@ -116,7 +117,7 @@ impl ReplicaDemand {
     }
 
     /// The keys at which a placement rule begins or ends. PD splits Regions there.
-    fn rule_boundaries(&self) -> BTreeSet<Key> {
+    fn rule_boundaries(&self) -> SortedSet<Key> {
         let table_end = |table: &TableId| Key::table_prefix(TableId(table.0 + 1));
         // A policy covers a whole table, but a TiFlash rule only its records, without the indexes.
         let policies = self.policies.keys().flat_map(|id| [Key::table_prefix(*id), table_end(id)]);

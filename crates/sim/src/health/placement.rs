@@ -9,7 +9,7 @@ use crate::base::disk::{DiskSpace, TIB};
 use crate::base::ids::{Millis, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::release::ReleaseBehaviors;
-use crate::base::sorted::StableSort;
+use crate::base::sorted::{SortedMap, StableSort};
 use crate::base::store::{DOWN_AFTER, Engine, StoreState, StoreStatus};
 use crate::pd::forecast::{CheckerForecast, NOW};
 pub use crate::pd::forecast::{Hindrance, Shortfall};
@@ -108,7 +108,7 @@ pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreI
     };
     for (depth, label) in rule.location_labels.iter().enumerate() {
         // Group the stores, with their Region counts, by their location down to this label.
-        let mut groups: BTreeMap<Vec<&str>, Vec<(StoreId, u64)>> = BTreeMap::new();
+        let mut groups: SortedMap<Vec<&str>, Vec<(StoreId, u64)>> = SortedMap::new();
         for store in cluster.stores.values().filter(is_in_service) {
             let location = rule.location_labels[..=depth].iter().map(|key| store.meta.label(key));
             groups
@@ -135,7 +135,7 @@ pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreI
 /// The stores that hold at least 50% more replicas than the average store of the largest group.
 /// `groups` has the stores of each location, with their Region counts. `None` if there is no group.
 fn overloaded_in_smaller_groups(
-    groups: &BTreeMap<Vec<&str>, Vec<(StoreId, u64)>>,
+    groups: &SortedMap<Vec<&str>, Vec<(StoreId, u64)>>,
 ) -> Option<Vec<StoreId>> {
     /// Below this number of replicas, differences between stores are random.
     const MIN_AVERAGE: u64 = 10;

@@ -10,10 +10,9 @@
 //! The page passes its runs as a *journal*: one text with a section for each run, the current one
 //! first. *Legacy* values are those of earlier versions, which kept all runs under one key.
 
-use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use sim::sorted::StableSort;
+use sim::sorted::{SortedSet, StableSort};
 
 use super::RunKind;
 use super::journal::{self, JournalSection};
@@ -54,14 +53,14 @@ pub(crate) struct RunStorage<A> {
     /// `sessionStorage`.
     tab: A,
     /// The shared entries that this tab has read or written. It removes no others.
-    known_keys: BTreeSet<String>,
+    known_keys: SortedSet<String>,
     /// The shared legacy value as it was read, until its runs have entries of their own.
     legacy: Option<String>,
 }
 
 impl<A: StorageArea> RunStorage<A> {
     pub(crate) fn new(shared: A, tab: A) -> Self {
-        RunStorage { shared, tab, known_keys: BTreeSet::new(), legacy: None }
+        RunStorage { shared, tab, known_keys: SortedSet::new(), legacy: None }
     }
 
     /// Returns the journal of all stored runs, which begins with this tab's run or else the newest,
@@ -89,7 +88,7 @@ impl<A: StorageArea> RunStorage<A> {
         let first = tab_runs.as_deref().or_else(pop_newest_entry);
         let texts = first.into_iter().chain(self.legacy.as_deref());
         let texts = texts.chain(entries.into_iter().map(|(_, text)| text));
-        let mut seen_keys = BTreeSet::new();
+        let mut seen_keys = SortedSet::new();
         let sections =
             texts.flat_map(journal::split).filter(|run| seen_keys.insert(storage_key(run)));
         (journal::join(sections), previous_exit)
@@ -151,8 +150,8 @@ impl<A: StorageArea> RunStorage<A> {
         &mut self,
         runs: &'a [(String, JournalSection)],
         unix_ms: u64,
-    ) -> (Vec<Change<'a>>, BTreeSet<String>) {
-        let mut wanted_keys = BTreeSet::new();
+    ) -> (Vec<Change<'a>>, SortedSet<String>) {
+        let mut wanted_keys = SortedSet::new();
         let mut writes = Vec::new();
         for (index, (key, run)) in runs.iter().enumerate() {
             // An untouched run is just a scenario of the library, and is not worth an entry.
@@ -206,8 +205,8 @@ type Change<'a> = (&'a str, Option<String>);
 /// The changes that remove the `known` keys that are no longer `wanted`, and optionally the legacy
 /// value.
 fn plan_removals<'a>(
-    known: &'a BTreeSet<String>,
-    wanted: &'a BTreeSet<String>,
+    known: &'a SortedSet<String>,
+    wanted: &'a SortedSet<String>,
     removes_legacy: bool,
 ) -> Vec<Change<'a>> {
     let mut removals: Vec<Change<'a>> =

@@ -1,11 +1,10 @@
 //! Finds the stores that have to be added when others are given up: for the placement rules, for a
 //! zone that would be gone, and for the data that the remaining disks cannot take.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::health::{Facts, StoreRecordState};
+use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreMeta, StoreStatus};
 
 use crate::cure::command_text::CommandText;
@@ -58,8 +57,8 @@ fn add_for_zones(new_stores: &mut Vec<NewStore>, facts: &Facts<'_>, lost: &[Stor
     let Some(rule) = facts.rules.all().iter().find(|rule| rule.is_default()) else { return };
     let Some(key) = rule.location_labels.first() else { return };
 
-    let mut kept_zones = BTreeSet::new();
-    let mut lost_by_zone: BTreeMap<&str, Vec<&StoreMeta>> = BTreeMap::new();
+    let mut kept_zones = SortedSet::new();
+    let mut lost_by_zone: SortedMap<&str, Vec<&StoreMeta>> = SortedMap::new();
     for store in facts.stores.values().filter(|store| rule.admits(store.meta)) {
         let zone = store.meta.label(key);
         if lost.contains(&store.meta.id) {
@@ -76,7 +75,7 @@ fn add_for_zones(new_stores: &mut Vec<NewStore>, facts: &Facts<'_>, lost: &[Stor
         let (in_zone, elsewhere): (Vec<&str>, Vec<&str>) = planned
             .filter_map(|store| Some(store.labels.get(key)?.as_str()))
             .partition(|planned_zone| *planned_zone == zone);
-        let other_zones: BTreeSet<&str> = kept_zones.iter().copied().chain(elsewhere).collect();
+        let other_zones: SortedSet<&str> = kept_zones.iter().copied().chain(elsewhere).collect();
         if other_zones.len() as u64 >= rule.count {
             continue;
         }
@@ -106,7 +105,7 @@ fn add_for_room(
         // If replicas have to stay in their zone, the new stores need its label.
         let labels =
             group.example.labels.iter().filter(|(key, _)| Some(*key) == group.label.as_ref());
-        let labels: BTreeMap<String, CommandText> =
+        let labels: SortedMap<String, CommandText> =
             labels.map(|(key, value)| (key.clone(), value.as_str().into())).collect();
         let is_in_group = |store: &&NewStore| {
             store.engine == engine

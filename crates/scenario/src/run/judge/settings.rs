@@ -1,6 +1,5 @@
 //! Notices the settings and schedulers of PD that a learner leaves changed.
 
-use std::collections::BTreeSet;
 use std::mem::discriminant;
 
 use sim::command::{ReplicationOption, Scheduler, StoreLimitType};
@@ -8,6 +7,7 @@ use sim::pd::Pd;
 use sim::pd::stores::{StoreRecord, Weights};
 use sim::placement::{Rule, RuleChange};
 use sim::setting::{LabelChange, SchedulerKind};
+use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreState};
 use sim::{Cluster, Command, PdCommand};
 
@@ -60,8 +60,8 @@ impl SettingsLog {
         &self,
         cluster: &Cluster,
         exempt: &[&Command],
-    ) -> BTreeSet<usize> {
-        let mut requests = BTreeSet::new();
+    ) -> SortedSet<usize> {
+        let mut requests = SortedSet::new();
         for current in PdSettings::from_cluster(cluster).0 {
             if exempt.iter().any(|command| {
                 let Command::Pd(command) = command else { return false };

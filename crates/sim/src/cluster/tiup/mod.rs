@@ -9,11 +9,11 @@
 mod plan;
 mod steps;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use super::Cluster;
 use crate::base::ids::{EventId, Millis, SECOND, StoreId};
-use crate::base::sorted::{SortedSet, StableSort};
+use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 use crate::base::store::{StoreMeta, StoreState};
 use crate::pd::stores::StoreRecord;
 use crate::proto::event::EventKind;
@@ -33,7 +33,7 @@ pub struct Tiup {
     /// The addresses of nodes that were scaled in and not pruned yet. TiUP: `offline: true`.
     scaled_in: SortedSet<String>,
     /// The running jobs and the latest one, by the event of their command.
-    jobs: BTreeMap<EventId, TiupJob>,
+    jobs: SortedMap<EventId, TiupJob>,
 }
 
 /// One TiUP command, running or finished.
@@ -106,7 +106,7 @@ impl Cluster {
         // store represents it, or else the one with the highest ID. The sort puts that store last,
         // so that it overwrites the others in the map.
         stores.stable_sort_by_key(|store| store.is_running());
-        let by_address: BTreeMap<&str, &StoreMeta> =
+        let by_address: SortedMap<&str, &StoreMeta> =
             stores.into_iter().map(|store| (store.meta().address.as_str(), store.meta())).collect();
 
         let mut selected: Vec<&StoreMeta> = by_address.into_values().collect();

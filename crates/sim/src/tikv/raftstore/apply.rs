@@ -18,6 +18,7 @@ use super::proposal::{Proposal, conf_change, decode_changes, encode_changes};
 use crate::base::ids::{EventId, SECOND};
 use crate::base::region::{PeerRole, Region};
 use crate::base::release::VoterChangeCheck;
+use crate::base::sorted::StableSort;
 use crate::proto::event::{DestroyReason, EventKind};
 use crate::proto::message::{PeerChange, ScheduleRequest, ScheduleStep};
 use crate::runtime::context::Context;
@@ -274,7 +275,7 @@ impl PeerFsm {
             .filter(|peer| matches!(peer.role, PeerRole::Voter | PeerRole::IncomingVoter))
             .map(|peer| self.node.raft.prs().get(peer.id.0).map_or(0, |progress| progress.matched))
             .collect();
-        matched.sort();
+        matched.stable_sort();
 
         // A member can follow the log if the entries that it lacks are not yet compacted. It is
         // enough to check the slowest of the fastest majority: of five voters, the third fastest.

@@ -7,10 +7,9 @@
 //! others are counted as hidden. A row without Regions is *vacant*, and keeps its place.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 use sim::TableId;
-use sim::sorted::{SortedSet, StableSort};
+use sim::sorted::{SortedMap, SortedSet, StableSort};
 
 use crate::picture::groups::{RegionGroup, RegionGrouper, RowKey, join_across_tables};
 use crate::picture::{PanelLayout, PictureFocus, RegionHealth};
@@ -403,7 +402,7 @@ fn blocks_by_table(
     keeps_block: fn(&RegionGroup) -> bool,
 ) -> Vec<Block> {
     let qualifying = groups.iter().filter(|group| keeps_block(group));
-    let mut tables: BTreeMap<TableId, Block> =
+    let mut tables: SortedMap<TableId, Block> =
         qualifying.filter_map(|group| Some((group.table?, Block::default()))).collect();
     let mut others = Vec::new();
     for group in groups {
